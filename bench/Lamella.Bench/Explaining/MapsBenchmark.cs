@@ -33,10 +33,10 @@ internal sealed class MapsBenchmark : IBenchmark
             options: new LearningOptions { Threads = Environment.ProcessorCount }, bags: bags);
         var explainer = new PatientExplainer(shape, trainer, shape.Manifest.InitialWeights(1));
         Example[] patients = [.. Enumerable.Range(0, 2).Select(i => Draw(i, pool))];
-        // The first map of a process takes up to a second longer.
-        explainer.ContributionsOf(patients[1]);
-
         var start = Stopwatch.GetTimestamp();
+        explainer.ContributionsOf(patients[1]);
+        yield return BenchmarkRow.Plain($"maps/{head}/first map", Stopwatch.GetElapsedTime(start).TotalSeconds, "s");
+        start = Stopwatch.GetTimestamp();
         var map = explainer.ContributionsOf(patients[0]);
         yield return BenchmarkRow.AtMost($"maps/{head}/map", Stopwatch.GetElapsedTime(start).TotalSeconds, "s", MapSeconds);
         start = Stopwatch.GetTimestamp();

@@ -17,6 +17,9 @@ internal static class TensorArithmetic
     /// <summary>Computes a - b.</summary>
     public static Tensor Minus(this Tensor a, Tensor b) => a.add(b, MinusOne);
 
+    /// <summary>Adds values to some rows of a tensor, in place.</summary>
+    public static void AddToRows(this Tensor a, Tensor rows, Tensor values) => a.index_add_(0, rows, values, One);
+
     /// <summary>Computes factor * a.</summary>
     public static Tensor Times(this Tensor a, double factor)
     {

@@ -27,7 +27,7 @@ internal sealed class GatedAttentionLayer(ILayer v, ILayer? u, ILayer w, bool ha
     private static Tensor WithoutEach(Tensor x, Tensor scores)
     {
         var (rows, weights) = (x.to(ScalarType.Float64), scores.to(ScalarType.Float64).softmax(0));
-        var pooled = weights.t().matmul(rows).sub(weights.mul(rows)).div(weights.neg().add(1));
+        var pooled = weights.t().matmul(rows).sub(weights.mul(rows)).div(ones_like(weights).Minus(weights));
 
         // What is left beside the most important tile is summed by itself: subtracting that tile would leave rounding errors.
         var first = scores.argmax().item<long>();

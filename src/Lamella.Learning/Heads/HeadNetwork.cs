@@ -22,7 +22,8 @@ internal sealed class HeadNetwork
         // Once the last block that compares tiles has run, a head that takes the class token needs no other row.
         var last = blocks.Exists(b => b is TakeClassTokenBlock)
             ? blocks.FindLastIndex(LayerFactory.ComparesTiles) : -1;
-        layers = [.. shape.Blocks.Select((b, i) => factory.Create(b, onlyToken: i == last))];
+        var shown = shape.Blocks.ToList().FindLastIndex(LayerFactory.AttendsFromToken);
+        layers = [.. shape.Blocks.Select((b, i) => factory.Create(b, explainsByToken: i == shown, onlyToken: i == last))];
         covariatesAt = shape.Blocks.Index().FirstOrDefault(b => b.Item.TakesCovariates, (-1, null!)).Index;
         lateFusion = shape.Fusion == Fusion.Late ? byName[ModelShape.LateFusionWeight] : null;
     }

@@ -6,12 +6,16 @@ internal sealed class LayerFactory(IReadOnlyDictionary<string, Tensor> parameter
     /// <summary>Gets whether each row of a block's output rests on other tiles, too.</summary>
     public static bool ComparesTiles(Block block) => block is SelfAttentionBlock or NystromAttentionBlock or PositionConvolutionBlock;
 
+    /// <summary>Gets whether a block can score tiles by the class token's attention to them.</summary>
+    public static bool AttendsFromToken(BlockPlan plan) =>
+        plan is { Block: SelfAttentionBlock or NystromAttentionBlock, In: { Rows: 0, HasToken: true } };
+
+    /// <param name="explainsByToken">Whether this block's attention is the one that is shown.</param>
     /// <param name="onlyToken">Whether only the class token's row is needed afterwards.</param>
-    public ILayer Create(BlockPlan plan, bool onlyToken)
+    public ILayer Create(BlockPlan plan, bool explainsByToken, bool onlyToken)
     {
         var name = plan.Name;
         var rowsAreTiles = plan.In.Rows == 0;
-        var explainsByToken = rowsAreTiles && plan.In.HasToken;
         return plan.Block switch
         {
             LinearBlock => Linear(name),

@@ -6,43 +6,64 @@ internal sealed class NystromAttentionLayer(ILayer norm, Tensor qkv, ILayer proj
     bool explainsByToken, bool onlyToken) : ILayer
 {
     private const int PseudoInverseSteps = 6;
+    private const int Queries = 0, Keys = 1, Values = 2;
 
     public Tensor Forward(Tensor x, ForwardPass pass)
     {
-        var (q, k, v) = HeadSplit.QueriesKeysValues(nn.functional.linear(norm.Forward(x, pass), qkv, null), heads);
-        var (asked, token) = (onlyToken ? q.narrow(1, 0, 1) : q, q.narrow(1, 0, 1));
-        Tensor mixed, row;
-        if (q.shape[1] <= landmarks)
-        {
-            (mixed, row) = (HeadSplit.Attend(asked, k, v), HeadSplit.Weights(token, k));
-        }
-        else
-        {
-            // Attention is F A+ B: rows to landmarks, the inverse of landmarks to landmarks, landmarks to rows.
-            var (queryMarks, keyMarks) = (Landmarks(q), Landmarks(k));
-            var (inverse, columns) = (PseudoInverse(HeadSplit.Weights(queryMarks, keyMarks)), HeadSplit.Weights(queryMarks, k));
-            mixed = HeadSplit.Attend(asked, keyMarks, inverse.matmul(columns.matmul(v)));
-            row = HeadSplit.Weights(token, keyMarks).matmul(inverse).matmul(columns);
-        }
+        var rows = norm.Forward(x, pass);
+        var keys = Project(rows, Keys);
 
-        if (pass.Explains && explainsByToken)
-            pass.TileScores = HeadSplit.OfTiles(row);
-        var output = proj.Forward(HeadSplit.Join(mixed.Plus(Neighbours(v))), pass);
-        return (onlyToken ? x.narrow(0, 0, 1) : x).Plus(output);
+        // Attention is F A+ B: rows to landmarks, the inverse of landmarks to landmarks, landmarks to rows. Small bags need no landmarks.
+        var marks = rows.shape[0] > landmarks ? FindLandmarks(rows) : null;
+        var explains = pass.Explains && explainsByToken;
+        var token = onlyToken || explains ? WeighForToken(rows, keys, marks) : null;
+        if (explains)
+            pass.TileScores = HeadSplit.OfTiles(token!);
+        return onlyToken ? x.narrow(0, 0, 1).Plus(proj.Forward(MixToken(rows, token!), pass))
+            : x.Plus(proj.Forward(MixAll(rows, keys, marks), pass));
     }
 
-    /// <summary>Sums the values of rows near each one, with learnt weights.</summary>
-    private Tensor Neighbours(Tensor v)
+    /// <summary>Computes the class token's attention to all rows [heads, 1, rows].</summary>
+    private Tensor WeighForToken(Tensor rows, Tensor keys, Landmarks? marks)
     {
-        var padding = residual.shape[2] / 2;
-        var near = onlyToken ? v.narrow(1, 0, Math.Min(padding + 1, v.shape[1])) : v;
-        var sums = nn.functional.conv2d(near.unsqueeze(0), residual, null, strides: [1, 1], padding: [padding, 0], dilation: [1, 1],
-            groups: heads).squeeze(0);
-        return onlyToken ? sums.narrow(1, 0, 1) : sums;
+        var query = Project(rows.narrow(0, 0, 1), Queries);
+        return marks is null ? HeadSplit.Weights(query, keys)
+            : HeadSplit.Weights(query, marks.Keys).matmul(marks.Inverse).matmul(HeadSplit.Weights(marks.Queries, keys));
     }
 
-    /// <summary>Averages consecutive segments [heads, landmarks, e]; if they do not divide evenly, neighbours share a row.</summary>
-    private Tensor Landmarks(Tensor rows) => nn.functional.adaptive_avg_pool1d(rows.transpose(1, 2), landmarks).transpose(1, 2);
+    /// <summary>Averages the rows first and projects the average: that saves computing the values of all rows.</summary>
+    private Tensor MixToken(Tensor rows, Tensor weights)
+    {
+        var mixed = weights.matmul(rows).matmul(GetWeights(Values).view(heads, -1, rows.shape[1]).transpose(1, 2));
+        var near = rows.narrow(0, 0, Math.Min((residual.shape[2] / 2) + 1, rows.shape[0]));
+        return HeadSplit.Join(mixed).Plus(SumNeighbours(Project(near, Values)).narrow(0, 0, 1));
+    }
+
+    private Tensor MixAll(Tensor rows, Tensor keys, Landmarks? marks)
+    {
+        var (queries, values) = (Project(rows, Queries), Project(rows, Values));
+        var mixed = marks is null ? HeadSplit.Attend(queries, keys, values)
+            : HeadSplit.Attend(queries, marks.Keys, marks.Inverse.matmul(HeadSplit.Attend(marks.Queries, keys, values)));
+        return HeadSplit.Join(mixed).Plus(SumNeighbours(values));
+    }
+
+    /// <summary>Sums the values of rows near each one, with the learnt weights of their head [rows, width].</summary>
+    private Tensor SumNeighbours(Tensor values) => RowImage.ToRows(RowImage.Convolve(
+        RowImage.FromRows(HeadSplit.Join(values), columns: 1), residual.repeat_interleave(values.shape[2], 0), bias: null));
+
+    /// <summary>Averages consecutive segments of rows; if they do not divide evenly, neighbours share a row.</summary>
+    private Landmarks FindLandmarks(Tensor rows)
+    {
+        var means = RowImage.ToRows(nn.functional.adaptive_avg_pool2d(RowImage.FromRows(rows, columns: 1), [landmarks, 1]));
+        var (queries, keys) = (Project(means, Queries), Project(means, Keys));
+        return new Landmarks(queries, keys, PseudoInverse(HeadSplit.Weights(queries, keys)));
+    }
+
+    /// <summary>Computes queries, keys or values [heads, rows, width / heads].</summary>
+    private Tensor Project(Tensor rows, int part) =>
+        nn.functional.linear(rows, GetWeights(part), null).view(rows.shape[0], heads, -1).transpose(0, 1);
+
+    private Tensor GetWeights(int part) => qkv.view(3, -1, qkv.shape[1]).select(0, part);
 
     /// <summary>
     /// Computes the Moore-Penrose inverse by the third-order iteration of Razavi et al. 2014, as in Xiong et al. 2021, equation 15.
@@ -60,4 +81,6 @@ internal sealed class NystromAttentionLayer(ILayer norm, Tensor qkv, ILayer proj
 
         return z;
     }
+
+    private sealed record Landmarks(Tensor Queries, Tensor Keys, Tensor Inverse);
 }

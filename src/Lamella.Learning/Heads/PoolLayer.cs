@@ -13,9 +13,9 @@ internal sealed class PoolLayer(PoolKind function) : ILayer
     private Tensor WithoutEach(Tensor x)
     {
         if (function == PoolKind.Mean)
-            return x.sum(0, keepdim: true, type: ScalarType.Float64).sub(x).div(x.shape[0] - 1).to(x.dtype);
+            return x.sum(0, keepdim: true, type: ScalarType.Float64).sub(x).Times(1.0 / (x.shape[0] - 1)).to(x.dtype);
         var (values, rows) = x.topk(2, 0, largest: true, sorted: true);
-        var isHighest = arange(x.shape[0], device: x.device).unsqueeze(1).eq(rows.narrow(0, 0, 1));
+        var isHighest = tensor(Enumerable.Range(0, (int)x.shape[0]).ToArray(), device: x.device).unsqueeze(1).eq(rows.narrow(0, 0, 1));
         return where(isHighest, values.narrow(0, 1, 1), values.narrow(0, 0, 1));
     }
 }

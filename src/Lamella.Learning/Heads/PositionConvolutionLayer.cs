@@ -8,19 +8,19 @@ internal sealed class PositionConvolutionLayer((Tensor Weight, Tensor Bias)[] co
     public Tensor Forward(Tensor x, ForwardPass pass)
     {
         var tiles = hasToken ? x.narrow(0, 1, x.shape[0] - 1) : x;
-        long count = tiles.shape[0], width = tiles.shape[1], side = (long)Math.Ceiling(Math.Sqrt(count));
+        long count = tiles.shape[0], side = (long)Math.Ceiling(Math.Sqrt(count));
         var missing = side * side - count;
         var filled = missing == 0 ? tiles : cat([tiles, tiles.narrow(0, 0, missing)], 0);
-        var image = filled.t().reshape(1, width, side, side);
-        var sum = image;
-        foreach (var (weight, bias) in convolutions)
+
+        // The sum of several convolutions is one convolution with the sum of their kernels.
+        var (kernels, biases) = convolutions[0];
+        foreach (var (weight, bias) in convolutions.Skip(1))
         {
-            var padding = weight.shape[2] / 2;
-            sum = sum.Plus(
-                nn.functional.conv2d(image, weight, bias, strides: [1, 1], padding: [padding, padding], dilation: [1, 1], groups: width));
+            var margin = (kernels.shape[2] - weight.shape[2]) / 2;
+            (kernels, biases) = (kernels.Plus(nn.functional.pad(weight, [margin, margin, margin, margin])), biases.Plus(bias));
         }
 
-        var output = sum.view(width, side * side).t().narrow(0, 0, count);
+        var output = tiles.Plus(RowImage.ToRows(RowImage.Convolve(RowImage.FromRows(filled, side), kernels, biases)).narrow(0, 0, count));
         return hasToken ? cat([x.narrow(0, 0, 1), output], 0) : output;
     }
 }

@@ -62,11 +62,11 @@ internal sealed class TileContributions(ModelShape shape, HeadNetwork network)
             var without = whole.index_select(1, others).view(bags * size, size - 1, -1);
             var differences = network.Forward(whole, covariates, ForwardPass.Prediction, selection)
                 .sub(network.Forward(without, covariates, ForwardPass.Prediction, selection).view(bags, size, -1));
-            sums.index_add_(0, dealt, differences.view(bags * size, -1), 1);
-            times.index_add_(0, dealt, ones(bags * size, 1), 1);
+            sums.AddToRows(dealt, differences.view(bags * size, -1));
+            times.AddToRows(dealt, ones(bags * size, 1));
         }
 
-        return sums.div(times).mul((double)size / count);
+        return sums.div(times).Times((double)size / count);
     }
 
     /// <summary>
@@ -83,11 +83,11 @@ internal sealed class TileContributions(ModelShape shape, HeadNetwork network)
         for (var part = 0; part < parts; part++)
         {
             using var scope = NewDisposeScope();
-            var rows = arange(part, count, parts);
+            var rows = tensor(Enumerable.Sequence(part, count - 1, parts).ToArray());
             var (own, scores) = EstimatePart(tiles.index_select(0, rows), covariates);
-            contributions.index_copy_(0, rows, own.div(parts));
+            contributions.index_copy_(0, rows, own.Times(1.0 / parts));
             if (scores is not null)
-                (attention ??= empty(count).MoveToOuterDisposeScope()).index_copy_(0, rows, scores.div(parts));
+                (attention ??= empty(count).MoveToOuterDisposeScope()).index_copy_(0, rows, scores.Times(1.0 / parts));
         }
 
         return (contributions, attention);
@@ -96,7 +96,7 @@ internal sealed class TileContributions(ModelShape shape, HeadNetwork network)
     /// <summary>Multiplies each tile's difference from the average one with the output's gradient.</summary>
     private (Tensor Contributions, Tensor? Attention) EstimatePart(Tensor tiles, Tensor? covariates)
     {
-        var input = tiles.clone().requires_grad_(true);
+        var input = tiles.detach().requires_grad_(true);
         var pass = new ForwardPass { Explains = true };
         var output = network.Forward(input, covariates, pass);
         var differences = tiles.sub(tiles.mean([0], keepdim: true));
