@@ -32,6 +32,9 @@ public sealed record StudyTiles(string Results, string? Data, string? Site, stri
             _ => throw new LamellaException(ErrorCodes.UsageWrong, "The command needs the patients of one hospital.",
                 "After 'simulate' give --data and --site, after 'study fetch' --site-folder."),
         };
+        if (job.Study.ReadProtocol().Task is MulticlassTask)
+            throw new LamellaException(ErrorCodes.UsageWrong, "Tiles are reviewed for one result, and this model has one for each class.",
+                "Choose a study that predicts one class against the others.");
         return job.Store is not null ? job : throw new LamellaException(ErrorCodes.UsageWrong,
             "There is nothing to show: the tiles come without slides.",
             "Extract them from slides: ./lamella slides extract SLIDES --out STORE");
@@ -39,17 +42,15 @@ public sealed record StudyTiles(string Results, string? Data, string? Site, stri
 
     private TilesJob OfSimulation(Study study, string name, string output)
     {
-        var site = study.FindSite(name);
-        var (protocol, seed) = (study.Protocol, StudyExplainer.SeedOf(study.Protocol, Results));
-        var source = StudyExplainer.RequireTiles(study, site);
+        var arms = StudyExplainer.CreateJob(study, Results, study.FindSite(name), seed: null, output);
         return new TilesJob
         {
-            Study = new StudyUse(JsonElement.Parse(ProtocolEncoding.Encode(protocol)), site, source.Secret, TriesLeak: false),
-            Map = MapReader.WithFullPaths(source.Map, Path.GetFullPath(source.Folder)),
-            MapFile = Path.GetFullPath(source.MapFile),
-            Model = ModelOf(protocol, seed),
-            Seed = seed,
-            Totals = new StudyDataLoader(study).Load(seed).Sites.First(s => s.Site.Id == site).Totals,
+            Study = arms.Study,
+            Map = arms.Map,
+            MapFile = arms.MapFile,
+            Model = arms.Models[0].File,
+            Seed = arms.Seed,
+            Totals = arms.Totals,
             NameKey = RandomNumberGenerator.GetBytes(32),
             Output = output,
         };

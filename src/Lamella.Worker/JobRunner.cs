@@ -20,6 +20,7 @@ public sealed class JobRunner : IDisposable
                 CheckJob check => new JobResult(job) { Check = StudyTrial.Run(check) },
                 SlidesJob slides => new JobResult(job) { Slides = SlidesHandler.Run(slides, progress, cancellation) },
                 ModelJob model => new JobResult(job) { Applied = ModelHandler.Run(model, progress, cancellation) },
+                ArmsJob arms => new JobResult(job) { Applied = CasesHandler.Run(arms, progress, cancellation) },
                 TilesJob tiles => new JobResult(job) { Tiles = TilesHandler.Run(tiles, progress, cancellation) },
                 SelfTestJob => new JobResult(job) { SelfTest = new SelfTest(EngineFault(spec), OpenSlideLibrary.Version?.ToString()) },
                 _ => throw new ArgumentException($"Unknown job: {spec.GetType().Name}.", nameof(folder)),

@@ -19,7 +19,9 @@ public sealed class CaseBookTests(CaseBookPages pages)
         await Expect(page.Slides).ToHaveCountAsync(3);
         if (width == 390)
             await page.Browser.ClickAsync("#list-button");
+        await page.Browser.ClickAsync("#proof summary");
         await page.Browser.Locator("#tiles a").First.ClickAsync();
+        await Expect(page.Browser.Locator("#proof svg").Nth(1)).ToBeVisibleAsync();
         await Expect(page.Similar).ToHaveCountAsync(6);
         Assert.Empty(await FindBarriersAsync(page));
     }
@@ -122,6 +124,8 @@ public sealed class CaseBookTests(CaseBookPages pages)
         var whole = await page.GetMagnificationAsync();
         await page.Browser.Locator("#tiles a").First.ClickAsync();
         await page.WaitForMagnificationAsync(1.2 * whole);
+        await page.Browser.WaitForFunctionAsync(
+            "OpenSeadragon.getViewer(document.querySelector('.slide')).world.getItemAt(1)?.getFullyLoaded()");
         await Expect(page.Similar).ToHaveCountAsync(6);
 
         var similar = page.Browser.Locator("#similar a").First;

@@ -20,7 +20,7 @@ internal static class PaintedCaseBook
         var readers = new TileReviewFolder(Path.Combine(folder, Reading));
         var reading = new TileReview(painted.Protocol, painted.Models[0], painted.Store, readers, nameKey: []).Write(
             new SiteId("alder"), new string('0', 64), shown, Cases, tilesPerPatient: 3, seed: 1, _ => { }, CancellationToken.None);
-        var book = new CaseBook(painted.Protocol, painted.Models, painted.Store, Path.Combine(folder, "cases"))
+        var book = new CaseBook(painted.Protocol, painted.Models, painted.Store, Path.Combine(folder, "cases"), new PageChoices())
         {
             Archive = painted.All,
             Patients = "",

@@ -43,8 +43,8 @@ public sealed class PatientFolderTests : FolderTests
     }
 
     private void Write(PaintedPatients painted, Example[] patients, string? regions, string? folder = null) =>
-        new CaseBook(painted.Protocol, painted.Models[..1], painted.Store, folder ?? PathOf("cases")) { Patients = "", Regions = regions }
-            .Write(patients, _ => { }, CancellationToken.None);
+        new CaseBook(painted.Protocol, painted.Models[..1], painted.Store, folder ?? PathOf("cases"), new PageChoices())
+        { Patients = "", Regions = regions }.Write(patients, _ => { }, CancellationToken.None);
 
     private bool HasRegions(int number)
     {

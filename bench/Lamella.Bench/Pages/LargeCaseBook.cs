@@ -18,7 +18,8 @@ internal static class LargeCaseBook
     {
         WritePyramid(folder, Path.Combine(folder, "slides", "large"));
         var random = new RandomStream(1, "pages", Purposes.Synthetic, 0);
-        var proof = new ModelProof("", new MeanInterval(1, 0.5, 1.5), null, new ProofCurve([0.1, 0.5], [1, 2], [0.1, 0.2]), null);
+        var proof = new ModelProof("", new MeanInterval(1, 0.5, 1.5), null,
+            new ProofCurves(new ProofCurve([0.1, 0.5], [1, 2], [0.1, 0.2]), null), null);
         var book = new CaseBookFolder(folder, new SlideFiles(new Dictionary<string, SlideRecord>()));
         for (var i = 0; i < tiles.Length; i++)
             book.Write(i, Describe(tiles[i], ref random));
@@ -52,7 +53,7 @@ internal static class LargeCaseBook
     {
         var painted = PaintedSlideBuilder.Build(new PaintedSlideOptions { OutputFolder = Path.Combine(folder, "painted"), Slides = 1 });
         using (var slide = SlideOpener.Open(painted[0].File))
-            SlidePyramid.Write(slide, null, 1, Path.Combine(folder, "source"));
+            SlidePyramid.Write(slide, 1, Path.Combine(folder, "source"));
         var images = Directory.GetFiles(Path.Combine(folder, "source"), "*_*.jpg", SearchOption.AllDirectories)
             .OrderByDescending(f => new FileInfo(f).Length).Take(Images).ToArray();
         for (var level = 0; level < Levels; level++)

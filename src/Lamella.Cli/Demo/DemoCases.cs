@@ -10,13 +10,15 @@ internal static class DemoCases
 
     /// <summary>Writes the page while the sites' folders exist.</summary>
     /// <returns>The path of the page.</returns>
-    public static string Write(DemoFolder folder, SiteId site, CancellationToken cancellation)
+    public static async Task<string> WriteAsync(DemoFolder folder, SiteId site, CancellationToken cancellation)
     {
         KeepOwnModels(folder);
         var study = Study.LoadResults(folder.FullName, folder.Data);
-        var seed = study.Protocol.Seeds[0];
-        return StudyExplainer.Write(study, StudyExplainer.ModelsOf(study, folder.FullName, seed), site, seed, Patients, regions: null,
-            folder.Cases, folder.FullName, cancellation: cancellation);
+        var job = StudyExplainer.CreateJob(study, folder.FullName, site, seed: null, folder.Cases) with { Cases = Patients };
+
+        // The demo has painted these slides itself, so it also runs where there is no sandbox.
+        await ConfinedWorker.ApplyAsync(job, isUnconfined: true, cancellation);
+        return Path.Combine(job.Output, CasesJob.Page);
     }
 
     /// <summary>

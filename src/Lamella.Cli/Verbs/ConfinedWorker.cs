@@ -3,6 +3,16 @@ namespace Lamella.Cli;
 /// <summary>Runs a job on slides in a confined worker process, which has no network access and sees only what the job names.</summary>
 internal static class ConfinedWorker
 {
+    /// <summary>Applies models to patients. The worker sees slides only if it shows some.</summary>
+    /// <exception cref="LamellaException">The job failed, or there is no sandbox (<see cref="ErrorCodes.ConfinementMissing"/>).</exception>
+    public static Task<ModelApplied> ApplyAsync(CasesJob job, bool isUnconfined, CancellationToken cancellation)
+    {
+        CaseBook.RequireFolder(job.Output);
+        DurableFile.CreatePrivateFolder(job.Output);
+        return RunAsync(job with { Slides = job.Cases > 0 ? SlideFolders.Find(job) : [] }, result => result.Applied, "patients",
+            isUnconfined, cancellation);
+    }
+
     /// <summary>Runs the job and shows its progress.</summary>
     /// <param name="read">Gets the answer from a result; null if it is invalid.</param>
     /// <param name="what">What is counted, for the progress: slides or patients.</param>

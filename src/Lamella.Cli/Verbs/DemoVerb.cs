@@ -43,7 +43,7 @@ internal static class DemoVerb
         await federation.EndAsync(cancellation);
         Prove(folder, federation.CheckEgress());
         var shown = hospitals[^1].Id;
-        var cases = DemoCases.Write(folder, new SiteId(shown), cancellation);
+        var cases = await DemoCases.WriteAsync(folder, new SiteId(shown), cancellation);
         Directory.Delete(folder.Hosts, recursive: true);
         PrintSummary(folder, shown, hospitals[0].Id, DemoHospital.PageOf(hospitals[0]), cases);
         return 0;

@@ -16,14 +16,10 @@ internal static class ExplainVerb
         var data = new Option<string?>("--data") { Description = "After 'simulate': the folder with the sites' data." };
         var site = new Option<string?>("--site") { Description = "After 'simulate': the hospital whose test patients are shown." };
         var seed = new Option<ulong?>("--seed") { Description = "Seed of the models. Default: the first that was trained." };
-        var cases = new Option<int>("--cases") { Description = "Maximum number of patients.", DefaultValueFactory = _ => 30 };
-        cases.Validators.Add(result =>
-        {
-            if (result.Tokens.Count > 0 && (!int.TryParse(result.Tokens[0].Value, out var count) || count < 1))
-                result.AddError("--cases must be a whole number from 1.");
-        });
+        var page = new PageArguments();
         var command = new Command("explain", "Show on slides what a study's models look at, and whether that "
-            + "stands the test.") { results, data, site, seed, cases, arguments.Without };
+            + "stands the test.") { results, data, site, seed };
+        page.AddTo(command);
         arguments.AddTo(command);
         command.SetAction((parsed, cancellation) => Task.Run(async () =>
         {
@@ -31,20 +27,17 @@ internal static class ExplainVerb
             if ((parsed.GetValue(data) is null) != (parsed.GetValue(site) is null))
                 throw new LamellaException(ErrorCodes.UsageWrong, "--data and --site belong together.",
                     "After 'simulate' give both; for a model with its passport, none.");
-            if ((parsed.GetValue(data), parsed.GetValue(site)) is not ({ } hospitals, { } hospital))
-            {
-                await arguments.RunAsync(parsed, folder, parsed.GetValue(cases), cancellation);
-                return;
-            }
-
-            var study = Study.LoadResults(folder, hospitals);
-            var drawn = parsed.GetValue(seed) ?? StudyExplainer.SeedOf(study.Protocol, folder);
-            var page = StudyExplainer.Write(study, StudyExplainer.ModelsOf(study, folder, drawn), study.FindSite(hospital),
-                drawn, parsed.GetValue(cases), parsed.GetValue(arguments.Without),
-                Path.GetFullPath(parsed.GetRequiredValue(arguments.Output)), folder,
-                done => Console.Error.Write(Console.IsErrorRedirected ? "" : $"\r{done} patients"), cancellation);
-            Console.Error.WriteLine();
-            Console.WriteLine($"Page: {page}");
+            CasesJob job = parsed.GetValue(data) is { } hospitals && Study.LoadResults(folder, hospitals) is var study
+                ? StudyExplainer.CreateJob(study, folder, study.FindSite(parsed.GetValue(site)!), parsed.GetValue(seed),
+                    parsed.GetRequiredValue(arguments.Output))
+                : arguments.CreateJob(parsed, folder);
+            var (cases, regions, choices) = page.Read(parsed);
+            var applied = await ConfinedWorker.ApplyAsync(job with { Cases = cases, Regions = regions, Choices = choices },
+                parsed.GetValue(arguments.Unconfined), cancellation);
+            if (job is ModelJob)
+                ModelSummary.Write(applied, job.Output, Console.Out);
+            else
+                Console.WriteLine($"Page: {Path.Combine(job.Output, CasesJob.Page)}");
         }, cancellation));
         return command;
     }

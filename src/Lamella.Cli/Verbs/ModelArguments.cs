@@ -9,19 +9,12 @@ internal sealed class ModelArguments
         Description = "Slide store or folder of bags, instead of --map, for a model that reads only slides.",
     };
 
-    private readonly Option<bool> unconfined = CreateUnconfined();
+    public Option<bool> Unconfined { get; } = CreateUnconfined();
 
     public Option<string> Output { get; } = new("--out")
     {
         Description = "Folder for the results. They have the hospital's own case names, and stay at the hospital.",
         Required = true
-    };
-
-    /// <summary>Gets the option for drawn regions, for commands that show results on slides.</summary>
-    public Option<string?> Without { get; } = new("--without")
-    {
-        Description = "Folder of QuPath GeoJSON files, named like the slides. Results are also given without these regions, and with "
-            + "them alone."
     };
 
     public static Option<bool> CreateUnconfined() => new("--unconfined")
@@ -31,37 +24,22 @@ internal sealed class ModelArguments
 
     public void AddTo(Command command)
     {
-        foreach (var option in new Option[] { map, bags, Output, unconfined })
+        foreach (var option in new Option[] { map, bags, Output, Unconfined })
             command.Add(option);
     }
 
-    /// <summary>Applies a model in a confined worker, and prints the result.</summary>
-    /// <exception cref="LamellaException">The model or the data are invalid, or the worker cannot run.</exception>
-    public async Task RunAsync(ParseResult parsed, string passport, int cases, CancellationToken cancellation)
+    /// <summary>Creates the job that applies a model.</summary>
+    /// <exception cref="LamellaException">The map is missing or invalid.</exception>
+    public ModelJob CreateJob(ParseResult parsed, string passport)
     {
         var (patients, file) = ReadMap(parsed);
-        var job = new ModelJob
+        return new ModelJob
         {
             Passport = Path.GetFullPath(passport),
             Map = patients,
             MapFile = file,
             Output = Path.GetFullPath(parsed.GetRequiredValue(Output)),
-            Cases = cases,
-            Regions = parsed.GetValue(Without) is { } regions ? Path.GetFullPath(regions) : null,
         };
-        job = job with { Slides = FindSlides(job) };
-        DurableFile.CreatePrivateFolder(job.Output);
-        var applied = await ConfinedWorker.RunAsync(job, result => result.Applied, "patients", parsed.GetValue(unconfined), cancellation);
-        ModelSummary.Write(applied, job.Output, Console.Out);
-    }
-
-    /// <summary>Gets the folders of the slides that a job's bags were made from.</summary>
-    public static ImmutableArray<string> FindSlides(PatientsJob job)
-    {
-        if (job.Store is not { } folder)
-            return [];
-        using var store = SlideStore.OpenForReading(folder);
-        return [.. store.Catalogue.Slides().Select(s => Path.GetDirectoryName(s.File)!).Distinct()];
     }
 
     /// <summary>Reads a map, with paths in full.</summary>

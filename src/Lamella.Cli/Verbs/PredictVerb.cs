@@ -9,7 +9,12 @@ internal static class PredictVerb
         var arguments = new ModelArguments();
         var command = new Command("predict", "Apply a trained model to patients. Research only.") { model };
         arguments.AddTo(command);
-        command.SetAction((parsed, cancellation) => arguments.RunAsync(parsed, parsed.GetRequiredValue(model), cases: 0, cancellation));
+        command.SetAction(async (parsed, cancellation) =>
+        {
+            var job = arguments.CreateJob(parsed, parsed.GetRequiredValue(model));
+            var applied = await ConfinedWorker.ApplyAsync(job, parsed.GetValue(arguments.Unconfined), cancellation);
+            ModelSummary.Write(applied, job.Output, Console.Out);
+        });
         return command;
     }
 }

@@ -57,7 +57,7 @@ internal static class ReviewTilesVerb
     }
 
     private static Task<TilesRead> RunAsync(TilesJob job, bool isUnconfined, CancellationToken cancellation) => ConfinedWorker.RunAsync(
-        job with { Slides = ModelArguments.FindSlides(job) }, result => result.Tiles, "patients", isUnconfined, cancellation);
+        job with { Slides = SlideFolders.Find(job) }, result => result.Tiles, "patients", isUnconfined, cancellation);
 
     private static Command Import()
     {

@@ -12,8 +12,12 @@ public static class ModelSummary
                 + $"{applied.ExampleWithoutSlides}. If there are slides, check how patients are named.");
         if (applied.Unlike > 0)
             output.WriteLine($"{applied.Unlike} of them have slides that differ from those of the study. Do not rely on their results.");
+        if (applied.Unlike is null)
+            output.WriteLine("Not checked: whether these slides look like those of the study. The model has no statistics of its slides.");
+        if (applied.IsScaledByPatients)
+            output.WriteLine("This model scales its inputs by the patients that it is given. With other patients, each result changes.");
         if (applied.HasPage)
-            output.WriteLine($"Page: {Path.Combine(folder, ModelJob.Page)}");
+            output.WriteLine($"Page: {Path.Combine(folder, CasesJob.Page)}");
         output.WriteLine(StudyLimits.Research);
     }
 }

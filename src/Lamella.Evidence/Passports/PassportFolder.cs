@@ -109,6 +109,8 @@ public sealed class PassportFolder
 
         if (passport.Files[ProtocolName] != passport.ProtocolSha256)
             throw Changed(ProtocolName, "the protocol belongs to another study");
+        if (passport.Results.IsDefaultOrEmpty)
+            throw Changed(Facts, "the model's results are missing");
         return new PassportFolder(folder, passport, signature, scheme.ProvesIdentity);
     }
 
@@ -163,8 +165,7 @@ public sealed class PassportFolder
         Safetensors.Read(weights, UpdateLayout.ShapeOf(protocol).Manifest, "The model"), InputScales.FromTotals(protocol, totals));
 
     /// <summary>Gets whether nothing of a model stayed at the hospitals, neither layers nor scales.</summary>
-    private static bool IsWhole(StudyProtocol protocol) => protocol.Training.KeepLocal.IsEmpty
-        && new[] { protocol.Inputs.Standardise, protocol.Inputs.Bags?.Standardise }.All(s => s is not Standardisation.Site);
+    private static bool IsWhole(StudyProtocol protocol) => protocol.Training.KeepLocal.IsEmpty && !InputScales.AreOfEachSite(protocol);
 
     private static bool IsSigned(ISignatureScheme scheme, PassportSignature signature, byte[] bytes)
     {

@@ -58,6 +58,9 @@ public sealed class FeatureBag
     /// <summary>Gets the names of the joined slides; empty if unknown.</summary>
     public IReadOnlyList<string> Slides { get; }
 
+    /// <summary>Gets a name for each slide: a bag that names none is one slide, named like its patient.</summary>
+    public IReadOnlyList<string> SlideNames => Slides.Count > 0 ? Slides : [PatientId];
+
     /// <summary>Gets the hash of the bag's source; empty if unknown.</summary>
     public string SourceSha256 { get; }
 

@@ -63,9 +63,11 @@ public sealed class SlideCatalogue : IDisposable
         }
     }
 
-    /// <summary>Gets slides by name. One that was moved is listed twice, and the file that still exists counts.</summary>
-    public Dictionary<string, SlideRecord> SlidesByName() =>
-        Slides().OrderByDescending(s => File.Exists(s.File)).DistinctBy(s => s.Slide).ToDictionary(s => s.Slide);
+    /// <summary>
+    /// Gets slides by name. One that was moved or copied is listed twice: the row of its bag counts, with a file that still exists.
+    /// </summary>
+    public Dictionary<string, SlideRecord> SlidesByName() => Slides().OrderByDescending(s => s.BagSha256.Length > 0).GroupBy(s => s.Slide)
+        .ToDictionary(rows => rows.Key, rows => rows.First() with { File = rows.MaxBy(s => File.Exists(s.File))!.File });
 
     /// <summary>Gets all slides, sorted by file.</summary>
     public IReadOnlyList<SlideRecord> Slides()

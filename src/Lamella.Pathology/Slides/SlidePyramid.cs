@@ -17,13 +17,10 @@ public sealed record SlidePyramid(int Width, int Height, int Levels, double Scal
     static SlidePyramid() => VipsLibrary.Prepare();
 
     /// <summary>Writes the images; keeps those that exist.</summary>
-    /// <param name="resolution">um/px of level 0; null if unknown.</param>
-    /// <param name="micronsPerPixel">um/px of the finest level; a slide that is coarser stays as it is.</param>
+    /// <param name="scale">Level-0 pixels for one pixel of the finest level; at least 1.</param>
     /// <exception cref="SlideException">The slide is unreadable.</exception>
-    public static SlidePyramid Write(ISlide slide, double? resolution, double micronsPerPixel, string folder,
-        CancellationToken cancellation = default)
+    public static SlidePyramid Write(ISlide slide, double scale, string folder, CancellationToken cancellation = default)
     {
-        var scale = resolution is { } size ? Math.Max(1, micronsPerPixel / size) : 1;
         int width = (int)Math.Ceiling(slide.Info.Width / scale), height = (int)Math.Ceiling(slide.Info.Height / scale);
         var levels = 1 + (int)Math.Ceiling(Math.Log2(Math.Max(1, Math.Max(width, height) / (double)Side)));
         var usable = PyramidCheck.UsableLevels(slide);

@@ -67,15 +67,23 @@ public sealed class SiteAdministration(
     /// <exception cref="LamellaException">Model or cohort are invalid, or another coordinator signed the model.</exception>
     public async Task<ModelApplied> ExplainAsync(ExplainRequest request, CancellationToken cancellation)
     {
-        var passport = PassportFolder.Open(request.Model);
-        var (coordinator, study) = await site.RunAsync(agent =>
-            (agent.View.CoordinatorKey, agent.View.Studies.GetValueOrDefault(passport.Passport.ProtocolSha256)));
-        if (passport.Key != coordinator && (study is not null || !request.IsForeign))
-            throw new LamellaException(ErrorCodes.PassportInvalid, "This federation's coordinator did not sign the model.",
-                "Get it from the coordinator's people. For a model of another federation that you trust, add --foreign.");
-        var applied = await cohorts.ApplyAsync(request, passport.Passport, study, id, cancellation);
-        log.ModelApplied(passport.Passport.Study, request.Cohort);
+        var (passport, study) = await OpenAsync(request.Model);
+        foreach (var other in request.Choices.Passports)
+            await OpenAsync(other);
+        var applied = await cohorts.ApplyAsync(request, passport, study, id, cancellation);
+        log.ModelApplied(passport.Study, request.Cohort);
         return applied;
+
+        async Task<(ModelPassport, StudyState?)> OpenAsync(string place)
+        {
+            var model = PassportFolder.Open(place);
+            var (coordinator, known) = await site.RunAsync(agent =>
+                (agent.View.CoordinatorKey, agent.View.Studies.GetValueOrDefault(model.Passport.ProtocolSha256)));
+            return model.Key == coordinator || (known is null && request.IsForeign) ? (model.Passport, known)
+                : throw new LamellaException(ErrorCodes.PassportInvalid,
+                    $"This federation's coordinator did not sign the model in '{place}'.",
+                    "Get it from the coordinator's people. For a model of another federation that you trust, add --foreign.");
+        }
     }
 
     /// <summary>Pauses or resumes new work, also after restarts. Running work continues.</summary>

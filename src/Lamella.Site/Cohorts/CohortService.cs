@@ -163,6 +163,7 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
                 Slides = request.Slides is { } slides ? [slides] : [],
                 Regions = request.Regions,
                 Cases = request.Cases,
+                Choices = request.Choices,
                 OwnModel = hasPart && File.Exists(own) ? own : null,
                 Study = hasPart
                     ? new StudyUse(JsonOf(study!.Protocol), site, new StudySecrets(folder).Of(study.Study), TriesLeak: false)

@@ -22,7 +22,7 @@ public sealed record JobResult(string Job)
 
     public JsonElement? Slides { get; init; }
 
-    /// <summary>Gets the result of a <see cref="ModelJob"/>.</summary>
+    /// <summary>Gets the result of a <see cref="CasesJob"/>.</summary>
     public ModelApplied? Applied { get; init; }
 
     /// <summary>Gets the result of a <see cref="TilesJob"/>.</summary>

@@ -10,6 +10,7 @@ namespace Lamella.Storage;
 [JsonDerivedType(typeof(CheckJob), "check")]
 [JsonDerivedType(typeof(SlidesJob), "slides")]
 [JsonDerivedType(typeof(ModelJob), "model")]
+[JsonDerivedType(typeof(ArmsJob), "arms")]
 [JsonDerivedType(typeof(TilesJob), "tiles")]
 [JsonDerivedType(typeof(SelfTestJob), "self-test")]
 public abstract record JobSpec

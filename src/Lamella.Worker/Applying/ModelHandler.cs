@@ -17,37 +17,27 @@ internal static class ModelHandler
         using var bags = new BagCache(0);
         using var trainer = new LocalTrainer(shape, protocol.Task, protocol.Training, bags: bags);
         var scores = OutputScores.Of(protocol.Task, trainer.Predict(model.Weights, patients, cancellation));
-        var unlike = patients.Select(model.IsUnlike).ToArray();
+        var unlike = patients.Select(p => TrainedModel.IsUnlike(protocol, p)).ToArray();
         DurableFile.ReplaceText(Path.Combine(job.Output, ModelJob.Predictions),
             string.Concat(Lines(protocol.Task, patients, scores, unlike).Select(line => line + "\n")));
-        var hasPage = job.Cases > 0 && protocol.Inputs.Bags is { Kind: BagKind.Tiles } && protocol.Task is not MulticlassTask;
+        var hasPage = job.Cases > 0 && protocol.Inputs.Bags is { Kind: BagKind.Tiles };
         if (hasPage)
         {
-            using var store = job.Store is { } folder ? SlideStore.OpenForReading(folder) : null;
             List<ExplainedModel> models = [new("Federated", model.Weights)];
             if (job.OwnModel is { } own)
                 models.Add(new("This hospital alone", ModelFile.Read(shape, own, isShared: false, model.Seed)));
-
-            var count = Math.Min(job.Cases, patients.Count);
-            var book = new CaseBook(protocol, models, store, job.Output)
-            {
-                Patients = job.Study is null ? "If the model was trained on these patients, its results here are too good."
-                    : $"These are {count} of the {patients.Count} patients whom the study tested here"
-                        + (count < patients.Count ? ", drawn at random." : "."),
-                Regions = job.Regions,
-                Archive = archive.All,
-            };
-            book.Write(book.Choose(patients, count), done => progress(new JobProgress(done, count)), cancellation);
+            CasesHandler.WritePage(job, protocol, models, archive, job.Study?.Site, progress, cancellation);
         }
 
-        return new ModelApplied(patients.Count, unlike.Count(u => u), hasPage)
+        return new ModelApplied(patients.Count, unlike.Contains(null) ? null : unlike.Count(u => u is true), hasPage)
         {
             WithoutSlides = without.Count,
             ExampleWithoutSlides = without.FirstOrDefault(),
+            IsScaledByPatients = job.Study is null && InputScales.AreOfEachSite(protocol),
         };
     }
 
-    private static IEnumerable<string> Lines(TaskSpec task, IReadOnlyList<Example> patients, float[] scores, bool[] unlike)
+    private static IEnumerable<string> Lines(TaskSpec task, IReadOnlyList<Example> patients, float[] scores, bool?[] unlike)
     {
         IEnumerable<string> columns = task switch
         {
@@ -59,7 +49,8 @@ internal static class ModelHandler
         yield return Line(["patient", .. columns, "slides unlike the study's"]);
         for (var i = 0; i < patients.Count; i++)
             yield return Line([patients[i].PatientId,
-                .. scores[(i * task.Outputs)..((i + 1) * task.Outputs)].Select(s => s.ToString("0.######")), unlike[i] ? "yes" : "no"]);
+                .. scores[(i * task.Outputs)..((i + 1) * task.Outputs)].Select(s => s.ToString("0.######")),
+                unlike[i] switch { true => "yes", false => "no", null => "not checked" }]);
 
         static string Line(IEnumerable<string> cells) => string.Join(',', cells.Select(CsvCell.Write));
     }

@@ -8,6 +8,9 @@ public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] We
     /// <summary>Root mean square of the distances, in standard deviations, above which patients are unlike those of the study.</summary>
     private const double MaxKnownDistance = 2.5;
 
+    /// <summary>Fewer patients give no usable mean and spread: a single one would always be the average patient.</summary>
+    private const int MinScaling = 20;
+
     /// <summary>Opens a model, after checking its passport.</summary>
     /// <exception cref="LamellaException">The passport is invalid, or the model has layers that stayed at the hospitals.</exception>
     public static TrainedModel Open(PassportFolder passport)
@@ -47,6 +50,10 @@ public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] We
         if (patients.IsEmpty)
             throw new LamellaException(ErrorCodes.CohortEmpty, "There is no patient with all that the model needs.",
                 "In the map, check tables, filter and 'bags'.");
+        if (InputScales.AreOfEachSite(Protocol) && patients.Length < MinScaling)
+            throw new LamellaException(ErrorCodes.CohortEmpty, "This model scales its inputs by the hospital's own patients, and needs "
+                + $"at least {MinScaling} of them; there are {patients.Length}.",
+                "Give it all patients of the hospital together, or use a model that was trained with 'standardise: federated'.");
         var encoder = CovariateEncoder.ForOthers(Protocol);
         var scales = InputScales.FromTotals(Protocol, Totals);
         var clinical = scales.Numbers ?? encoder.Standardise(Protocol.Inputs.Standardise, patients, []);
@@ -57,10 +64,13 @@ public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] We
     }
 
     /// <summary>Gets whether a patient's slides look unlike those of the study: the model's answer then means little.</summary>
-    public bool IsUnlike(Example patient)
+    /// <returns>Null if the study has no mean and spread of its slides.</returns>
+    public static bool? IsUnlike(StudyProtocol protocol, Example patient)
     {
-        if (Protocol.Inputs.Bags?.Standardise != Standardisation.Federated || patient.Bag is not { } bag)
+        if (patient.Bag is not { } bag)
             return false;
+        if (protocol.Inputs.Bags!.Standardise != Standardisation.Federated)
+            return null;
         var rows = new float[bag.Count * bag.Dimension];
         bag.Read(rows);
         var means = new double[bag.Dimension];

@@ -33,6 +33,9 @@ public sealed class PatientBag(IBagSource rows, Standardiser? scale) : IBagSourc
         input.ModelPool is { } pool ? new PooledBag(tiles, pool, input.HasShares ? [.. input.GetShareCuts(scale!)] : null) : tiles,
         scale is null ? null : input.AddShares(scale));
 
+    /// <summary>Reads a patient's tiles as they are stored, with their places.</summary>
+    public static FeatureBag Load(Example patient) => ((StoredBag)((PatientBag)patient.Bag!).Tiles).Load();
+
     /// <summary>Prepares other tiles in the same way.</summary>
     public PatientBag Of(IBagSource tiles) => new(Pooled?.Of(tiles) ?? tiles, scale);
 

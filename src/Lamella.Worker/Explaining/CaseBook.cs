@@ -6,16 +6,15 @@ namespace Lamella.Worker;
 /// </summary>
 /// <param name="models">The models to compare; the first is the main one.</param>
 /// <param name="store">The store of the patients' slides; null for maps without pictures.</param>
-public sealed class CaseBook(StudyProtocol protocol, IReadOnlyList<ExplainedModel> models, SlideStore? store, string folder)
+/// <exception cref="LamellaException">The chosen class does not fit the task.</exception>
+public sealed class CaseBook(StudyProtocol protocol, IReadOnlyList<ExplainedModel> models, SlideStore? store, string folder,
+    PageChoices choices)
 {
-    /// <summary>Tiles up to which threads wait for one another longer than they compute.</summary>
-    private const int SmallBag = 1000;
-
     /// <summary>Tiles that are shown for and against a result.</summary>
     private const int TopTiles = 12;
 
     private readonly SlideFiles files = new(store?.Catalogue.SlidesByName() ?? []);
-    private readonly OutcomeNames names = new(protocol);
+    private readonly ExplainedOutcome outcome = new(protocol, choices.Class);
 
     /// <summary>Gets whose patients these are, as a sentence for readers.</summary>
     public required string Patients { get; init; }
@@ -30,16 +29,17 @@ public sealed class CaseBook(StudyProtocol protocol, IReadOnlyList<ExplainedMode
     /// <exception cref="LamellaException">It has other files.</exception>
     public static void RequireFolder(string folder) => CaseBookFolder.Require(folder);
 
-    /// <summary>Chooses patients for the page: first those with drawn regions, then others at random.</summary>
+    /// <summary>Chooses patients for the page: first the chosen ones, then those with drawn regions, then others at random.</summary>
     /// <param name="max">Maximum number of patients.</param>
     public IReadOnlyList<Example> Choose(IReadOnlyList<Example> patients, int max)
     {
         var order = Enumerable.Range(0, patients.Count).ToArray();
         new RandomStream(1, "cases", "", 0).Shuffle(order.AsSpan());
-        return [.. order.OrderByDescending(i => HasRegions(patients[i])).Take(max).Order().Select(i => patients[i])];
+        return [.. order.OrderByDescending(i => choices.Patients.Contains(patients[i].PatientId))
+            .ThenByDescending(i => HasRegions(patients[i])).Take(max).Order().Select(i => patients[i])];
 
-        bool HasRegions(Example patient) => Regions is not null && ((StoredBag)((PatientBag)patient.Bag!).Tiles).Load() is var bag
-            && (bag.Slides.Count > 0 ? bag.Slides : [bag.PatientId]).Any(slide => files.FindRegions(Regions, slide) is not null);
+        bool HasRegions(Example patient) =>
+            Regions is not null && PatientBag.Load(patient).SlideNames.Any(slide => files.FindRegions(Regions, slide) is not null);
     }
 
     /// <summary>Explains patients and writes their pages.</summary>
@@ -48,13 +48,21 @@ public sealed class CaseBook(StudyProtocol protocol, IReadOnlyList<ExplainedMode
     /// <returns>The path of the page.</returns>
     public string Write(IReadOnlyList<Example> patients, Action<int> progress, CancellationToken cancellation)
     {
-        var shape = UpdateLayout.ShapeOf(protocol);
-        var isLarge = patients.Any(p => ((PatientBag)p.Bag!).Tiles.Count > SmallBag);
-        using var bags = new BagCache(0);
-        using var trainer = new LocalTrainer(shape, protocol.Task, protocol.Training,
-            options: new LearningOptions { Threads = isLarge ? Environment.ProcessorCount : 1 }, bags: bags);
-        var explained = models.Select(m => new ModelExplanation(m, new PatientExplainer(shape, trainer, m.Weights), protocol, patients))
-            .ToList();
+        var explained = new List<ModelExplanation>();
+        try
+        {
+            explained.AddRange(models.Select(m => new ModelExplanation(m, m.Protocol ?? protocol, outcome, patients)));
+            return Write(patients, explained, progress, cancellation);
+        }
+        finally
+        {
+            explained.ForEach(m => m.Dispose());
+        }
+    }
+
+    private string Write(IReadOnlyList<Example> patients, List<ModelExplanation> explained, Action<int> progress,
+        CancellationToken cancellation)
+    {
         var (range, attentionRange) = (explained.ConvertAll(_ => new List<double>()), explained.ConvertAll(_ => new List<double>()));
         var (similar, book) = (new SimilarTiles(Archive ?? patients), new CaseBookFolder(folder, files));
         book.Begin();
@@ -62,7 +70,7 @@ public sealed class CaseBook(StudyProtocol protocol, IReadOnlyList<ExplainedMode
         for (var i = 0; i < patients.Count; i++)
         {
             cancellation.ThrowIfCancellationRequested();
-            var tiles = ((StoredBag)((PatientBag)patients[i].Bag!).Tiles).Load();
+            var tiles = PatientBag.Load(patients[i]);
             var explanations = explained.ConvertAll(m => m.Explain(i, tiles.TileLabels));
             for (var m = 0; m < range.Count; m++)
             {
@@ -76,7 +84,11 @@ public sealed class CaseBook(StudyProtocol protocol, IReadOnlyList<ExplainedMode
                 return [.. explained.Select(m => m.ScoreOf(i, rows))];
             });
             withRegions += regions is null ? 0 : 1;
-            book.Write(i, AddSlides(book, tiles, explanations, similar, drawn, cancellation) with { Regions = regions });
+            book.Write(i, AddSlides(book, tiles, explanations, similar, drawn, cancellation) with
+            {
+                Regions = regions,
+                Curves = [.. explained.Zip(explanations, (m, map) => m.Test(i, map.Contributions))],
+            });
             progress(i + 1);
         }
 
@@ -85,11 +97,11 @@ public sealed class CaseBook(StudyProtocol protocol, IReadOnlyList<ExplainedMode
                 "Name each file like its slide: A007.geojson for A007.svs. If slides in several folders have the same name, put each "
                     + "file in a folder named like its slide's: PATIENT/A007.geojson.");
         return book.Write(new CaseIndex(protocol.Title, $"{protocol.Caution} {Patients}".Trim(),
-            names.Output, names.Classes, explained[0].IsMarkedFor,
+            outcome.Output, outcome.Classes, explained[0].IsMarkedFor,
             [.. explained.Select(m => m.Prove(explained[0].IsMarkedFor))],
             [.. range.Select(EndOf)],
-            [.. patients.Select((p, i) =>
-                new CaseEntry(p.PatientId, names.Of(p.Outcome), [.. explained.Select(m => m.Scores[i])]))])
+            [.. patients.Select((p, i) => new CaseEntry(p.PatientId, outcome.Of(p.Outcome), [.. explained.Select(m => m.Scores[i])],
+                TrainedModel.IsUnlike(protocol, p) is true))])
         {
             AttentionRange = [.. attentionRange.Select(r => r.Count == 0 ? (double?)null : EndOf(r))],
         }, cancellation);
@@ -102,7 +114,7 @@ public sealed class CaseBook(StudyProtocol protocol, IReadOnlyList<ExplainedMode
     private CaseData AddSlides(CaseBookFolder book, FeatureBag tiles, List<TileExplanation> explanations, SimilarTiles similar,
         RegionTest? drawn, CancellationToken cancellation)
     {
-        var slideNames = tiles.Slides.Count > 0 ? tiles.Slides : [tiles.PatientId];
+        var slideNames = tiles.SlideNames;
         var contributions = explanations.ConvertAll(e => e.Contributions);
         var (slides, top) = (new List<CaseSlide>(), models.Select(_ => new List<CaseTile>()).ToList());
         for (var s = 0; s < slideNames.Count; s++)
@@ -110,11 +122,11 @@ public sealed class CaseBook(StudyProtocol protocol, IReadOnlyList<ExplainedMode
             int[] own = [.. Enumerable.Range(0, tiles.Count).Where(t => (tiles.SlideIndex?[t] ?? 0) == s)];
             var (record, side) = (files.Find(slideNames[s]), files.SideOf(slideNames[s], tiles.Contract));
             var places = PlacesOf(tiles, own, side);
-            var pictures = book.WriteSlide(slideNames[s], cancellation);
+            var pictures = book.WriteSlide(slideNames[s], isFullSize: choices.Patients.Contains(tiles.PatientId), cancellation);
             var pyramid = pictures?.Pyramid ?? Grid(places, side);
             slides.Add(new CaseSlide(pictures?.Name, pyramid.Width, pyramid.Height, pyramid.Levels, side / pyramid.Scale,
-                record?.Measures.MicronsPerPixel * pyramid.Scale, [.. places.Select(p => Round(p.X / pyramid.Scale))],
-                [.. places.Select(p => Round(p.Y / pyramid.Scale))],
+                record?.Measures.MicronsPerPixel * pyramid.Scale, [.. places.Select(p => Math.Round(p.X / pyramid.Scale, 1))],
+                [.. places.Select(p => Math.Round(p.Y / pyramid.Scale, 1))],
                 [.. contributions.Select(OfSlide)],
                 tiles.TileLabels is { } truth ? [.. own.Index().Where(t => truth[t.Item] > 0).Select(t => t.Index)] : null)
             {
@@ -128,14 +140,15 @@ public sealed class CaseBook(StudyProtocol protocol, IReadOnlyList<ExplainedMode
                 foreach (var (onSlide, tile) in ranked.Take(TopTiles).Concat(ranked.TakeLast(TopTiles)).Distinct())
                 {
                     top[m].Add(new CaseTile(s, onSlide, Round(contributions[m][tile] * tiles.Count),
-                        book.AddTile(slideNames[s], tiles.Coordinates is { } c ? (c[2 * tile], c[(2 * tile) + 1]) : null, tiles.Contract),
+                        book.AddTile(slideNames[s], tiles.Coordinates is { } c ? (c[2 * tile], c[(2 * tile) + 1]) : null, tiles.Contract,
+                            isFullSize: true),
                         [.. similar.Find(tiles.PatientId, tiles.Row(tile)).Select(t => new SimilarTile(t.Patient.PatientId,
-                            names.Of(t.Patient.Outcome), t.Slide, t.Tile, book.AddTile(t.SlideName, t.Place, tiles.Contract)))]));
+                            outcome.Of(t.Patient.Outcome), t.Slide, t.Tile, book.AddTile(t.SlideName, t.Place, tiles.Contract)))]));
                 }
             }
 
             if (record is not null && own.Length > 0 && tiles.Coordinates is not null)
-                book.AddMap(record, new QuPathMap(side, names.Output,
+                book.AddMap(record, new QuPathMap(side, outcome.Output,
                     [.. own.Zip(places, (t, p) => (p.X, p.Y, (double)contributions[0][t] * tiles.Count))],
                     [.. top[0].Where(t => t.Slide == s).Select(t => t.Tile)]));
 

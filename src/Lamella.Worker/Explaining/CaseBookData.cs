@@ -15,11 +15,11 @@ internal sealed record CaseIndex(string Title, string Caution, string Output, st
 /// <summary>How well a model's maps do when they are tested.</summary>
 /// <param name="Needed">Taking away the most relevant tiles minus taking as many at random, mean over patients.</param>
 /// <param name="Enough">Adding them to another patient minus adding as many at random.</param>
-/// <param name="Curve">The mean curves behind it.</param>
+/// <param name="Curves">The mean curves behind both.</param>
 /// <param name="Truth">
 /// How well the map tells marked tiles from others, in the direction of the main model: mean of the AUC over patients; null without marks.
 /// </param>
-internal sealed record ModelProof(string Name, MeanInterval? Needed, MeanInterval? Enough, ProofCurve Curve, MeanInterval? Truth)
+internal sealed record ModelProof(string Name, MeanInterval? Needed, MeanInterval? Enough, ProofCurves Curves, MeanInterval? Truth)
 {
     /// <summary>Gets AUC or C-index on the patients of the page; null where undefined.</summary>
     public double? Accuracy { get; init; }
@@ -34,18 +34,26 @@ internal sealed record ModelProof(string Name, MeanInterval? Needed, MeanInterva
     public ChangedAnswers? ChangedWith { get; init; }
 }
 
-/// <summary>Mean change of the result by share of tiles that were taken away.</summary>
+/// <summary>How a result changes when tiles are taken away, and when they are added to another patient; null if not tested.</summary>
+internal sealed record ProofCurves(ProofCurve? Needed, ProofCurve? Enough);
+
+/// <summary>Change of the raw output by share of tiles.</summary>
 internal sealed record ProofCurve(double[] Shares, double[] Relevant, double[] Random);
 
 /// <summary>A patient in the worklist.</summary>
 /// <param name="Name">The hospital's own name of the case.</param>
 /// <param name="Outcome">The observed outcome; empty if it is not known.</param>
 /// <param name="Scores">Each model's result: a probability, a log-risk or a number.</param>
-internal sealed record CaseEntry(string Name, string Outcome, double[] Scores);
+/// <param name="IsUnlike">Whether the slides look unlike those of the main model's study.</param>
+internal sealed record CaseEntry(string Name, string Outcome, double[] Scores, bool IsUnlike = false);
 
 /// <summary>A patient's slides and tiles.</summary>
 /// <param name="Regions">Results without drawn regions; null without any.</param>
-internal sealed record CaseData(ImmutableArray<CaseSlide> Slides, ImmutableArray<ImmutableArray<CaseTile>> Top, RegionScores? Regions);
+internal sealed record CaseData(ImmutableArray<CaseSlide> Slides, ImmutableArray<ImmutableArray<CaseTile>> Top, RegionScores? Regions)
+{
+    /// <summary>Gets the test of each model's map of this patient.</summary>
+    public ImmutableArray<ProofCurves> Curves { get; init; } = [];
+}
 
 /// <summary>Each model's result without the tiles of drawn regions, and with them alone.</summary>
 /// <param name="Tiles">Number of tiles in the regions.</param>

@@ -8,11 +8,11 @@ internal sealed partial class CaseBookFolder(string folder, SlideFiles slides)
 {
     private const string Index = "cases.js", QuPath = "qupath";
 
-    /// <summary>um/px of the pictures.</summary>
+    /// <summary>um/px of slides that are not shown at full size.</summary>
     private const double PictureResolution = 1;
 
-    /// <summary>Pixels on each side of a tile's picture.</summary>
-    private const int TilePixels = 224;
+    /// <summary>Pixels on each side of a tile's picture, and the most at full size.</summary>
+    private const int TilePixels = 224, MaxTilePixels = 2048;
 
     private static readonly JsonSerializerOptions Format = new()
     {
@@ -21,7 +21,7 @@ internal sealed partial class CaseBookFolder(string folder, SlideFiles slides)
         NumberHandling = System.Text.Json.Serialization.JsonNumberHandling.AllowNamedFloatingPointLiterals,
     };
 
-    private readonly Dictionary<string, (SlideRecord Slide, int X, int Y, double Side)> tiles = [];
+    private readonly Dictionary<string, (SlideRecord Slide, int X, int Y, double Side, int Pixels)> tiles = [];
     private readonly Dictionary<string, QuPathMap> maps = [];
 
     /// <summary>Names of this run's files; those of a slide's pyramid, or of its map, have one name together.</summary>
@@ -48,26 +48,30 @@ internal sealed partial class CaseBookFolder(string folder, SlideFiles slides)
     }
 
     /// <summary>Writes a slide's pictures; null if the slide is missing.</summary>
-    public (string Name, SlidePyramid Pyramid)? WriteSlide(string slide, CancellationToken cancellation)
+    public (string Name, SlidePyramid Pyramid)? WriteSlide(string slide, bool isFullSize, CancellationToken cancellation)
     {
         if (slides.Find(slide) is not { } record || !File.Exists(record.File))
             return null;
         using var opened = SlideOpener.Open(record.File, cancellationToken: cancellation);
-        var name = Name($"slides/{slide}");
-        return (name, SlidePyramid.Write(opened, record.Measures.MicronsPerPixel, PictureResolution, Path.Combine(folder, name),
-            cancellation));
+        var scale = isFullSize ? 1 : Math.Max(1, PictureResolution / record.Measures.MicronsPerPixel ?? 1);
+
+        // Pictures of earlier runs are used again, so their names say all that they depend on.
+        var name = Name($"slides/{slide}-{scale:G6}");
+        return (name, SlidePyramid.Write(opened, scale, Path.Combine(folder, name), cancellation));
     }
 
     /// <summary>Adds a tile's picture, which is written once however often it is shown.</summary>
     /// <param name="place">The tile's corner in level-0 pixels; null if unknown.</param>
     /// <param name="contract">How tiles were cut.</param>
     /// <returns>The picture's name; null if the slide or the place is unknown.</returns>
-    public string? AddTile(string slide, (int X, int Y)? place, FeatureContract contract)
+    public string? AddTile(string slide, (int X, int Y)? place, FeatureContract contract, bool isFullSize = false)
     {
         if (place is not var (x, y) || slides.Find(slide) is not { } record || !File.Exists(record.File))
             return null;
-        var name = Name($"tiles/{slide}/{x}-{y}.jpg");
-        tiles[name] = (record, x, y, slides.SideOf(slide, contract));
+        var side = slides.SideOf(slide, contract);
+        var pixels = isFullSize ? Math.Clamp((int)Math.Round(side), TilePixels, MaxTilePixels) : TilePixels;
+        var name = Name($"tiles/{slide}-{side:G6}-{pixels}/{x}-{y}.jpg");
+        tiles[name] = (record, x, y, side, pixels);
         return name;
     }
 
@@ -90,7 +94,7 @@ internal sealed partial class CaseBookFolder(string folder, SlideFiles slides)
             ViewerFiles.WriteTo(Path.Combine(folder, QuPath), [QuPathMap.Script]);
         ViewerFiles.WriteTo(folder);
         DeleteEarlier();
-        return Path.Combine(folder, ModelJob.Page);
+        return Path.Combine(folder, CasesJob.Page);
     }
 
     private string Name(string name)
@@ -108,10 +112,10 @@ internal sealed partial class CaseBookFolder(string folder, SlideFiles slides)
         foreach (var missing in tiles.Where(t => !File.Exists(Path.Combine(folder, t.Key))).GroupBy(t => t.Value.Slide.File))
         {
             using var slide = SlideOpener.Open(missing.Key, cancellationToken: cancellation);
-            foreach (var (name, (_, x, y, side)) in missing)
+            foreach (var (name, (_, x, y, side, pixels)) in missing)
             {
                 cancellation.ThrowIfCancellationRequested();
-                SlidePyramid.WriteSquare(slide, x, y, side, TilePixels, Path.Combine(folder, name));
+                SlidePyramid.WriteSquare(slide, x, y, side, pixels, Path.Combine(folder, name));
             }
         }
     }

@@ -1,7 +1,7 @@
 namespace Lamella.Worker;
 
 /// <summary>Explains a model's results by the tiles they rest on. Not thread-safe.</summary>
-/// <param name="output">The output to explain, such as a class; the only one for most tasks.</param>
+/// <param name="output">Of several classes, the one whose logit against all others is explained.</param>
 public sealed class PatientExplainer(ModelShape shape, LocalTrainer trainer, float[] weights, int output = 0)
 {
     /// <summary>Rows per prediction where one row describes all tiles.</summary>
@@ -19,11 +19,18 @@ public sealed class PatientExplainer(ModelShape shape, LocalTrainer trainer, flo
         if (patient.Bag is PatientBag { Pooled: { } pooled } bag)
             return new TileExplanation(WithoutEach(patient, bag, pooled), Attention: null);
         var explanation = trainer.ExplainTiles(weights, patient);
-        return explanation with { Contributions = [.. explanation.Contributions.Where((_, i) => i % shape.Outputs == output)] };
+        if (shape.Outputs == 1)
+            return explanation;
+        var whole = trainer.Predict(weights, [patient]);
+        return explanation with
+        {
+            Contributions = [.. explanation.Contributions.Chunk(shape.Outputs)
+                .Select(added => (float)(Reduce(whole) - Reduce([.. whole.Zip(added, (all, own) => all - own)])))],
+        };
     }
 
     /// <summary>Gets the model's raw output for a patient.</summary>
-    public double ScoreOf(Example patient) => trainer.Predict(weights, [patient])[output];
+    public double ScoreOf(Example patient) => Reduce(trainer.Predict(weights, [patient]));
 
     /// <summary>Gets the model's raw output for a patient with other tiles.</summary>
     /// <param name="tiles">Their features as stored.</param>
@@ -31,6 +38,16 @@ public sealed class PatientExplainer(ModelShape shape, LocalTrainer trainer, flo
     {
         Bag = ((PatientBag)patient.Bag!).Of(new MemoryBag(tiles, ((PatientBag)patient.Bag).Tiles.Dimension)),
     });
+
+    /// <summary>Gets the one value to explain. A class's own output would not do: adding the same to all changes no result.</summary>
+    private double Reduce(float[] outputs)
+    {
+        if (outputs is [var only])
+            return only;
+        var others = outputs.Where((_, i) => i != output).ToList();
+        double max = others.Max();
+        return outputs[output] - max - Math.Log(others.Sum(other => Math.Exp(other - max)));
+    }
 
     private float[] WithoutEach(Example patient, PatientBag bag, PooledBag pooled)
     {
@@ -40,7 +57,7 @@ public sealed class PatientExplainer(ModelShape shape, LocalTrainer trainer, flo
         // Scored after the columns were sorted for the first tiles, so that they are sorted once.
         double? whole = null;
         return [.. pooled.WithoutEach(Chunk).SelectMany(rows => trainer.Predict(weights,
-            [.. rows.Select(row => patient with { Bag = bag.OfRow(row) })]).Where((_, i) => i % shape.Outputs == output)
+            [.. rows.Select(row => patient with { Bag = bag.OfRow(row) })]).Chunk(shape.Outputs).Select(Reduce)
             .Select(without => (float)((whole ??= ScoreOf(patient)) - without)))];
     }
 }

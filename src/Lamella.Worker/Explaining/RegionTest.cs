@@ -14,7 +14,7 @@ internal sealed class RegionTest(string folder, SlideFiles files)
     /// <param name="score">Scores the patient with some tiles only, by each model.</param>
     public RegionScores? Run(FeatureBag tiles, Func<IReadOnlyList<int>, double[]> score)
     {
-        var slides = tiles.Slides.Count > 0 ? tiles.Slides : [tiles.PatientId];
+        var slides = tiles.SlideNames;
         var regions = slides.Select(Read).ToList();
         var sides = slides.Select(name => files.SideOf(name, tiles.Contract)).ToList();
         var isInside = Enumerable.Range(0, tiles.Count).ToLookup(t =>

@@ -21,11 +21,11 @@ internal sealed class SimilarTiles
         var chosen = Spread(patients.Count, MaxPatients).ToList();
         foreach (var patient in chosen)
         {
-            var tiles = ((StoredBag)((PatientBag)patients[patient].Bag!).Tiles).Load();
+            var tiles = PatientBag.Load(patients[patient]);
             foreach (var tile in Spread(tiles.Count, Math.Max(1, MaxSampled / chosen.Count)))
             {
                 var slide = tiles.SlideIndex?[tile] ?? 0;
-                places.Add(new SampledTile(patients[patient], slide, tiles.Slides.Count > 0 ? tiles.Slides[slide] : tiles.PatientId,
+                places.Add(new SampledTile(patients[patient], slide, tiles.SlideNames[slide],
                     tiles.SlideIndex?.Take(tile).Count(s => s == slide) ?? tile,
                     tiles.Coordinates is { } at ? (at[2 * tile], at[(2 * tile) + 1]) : null));
                 rows.Add(tiles.Row(tile).ToArray());

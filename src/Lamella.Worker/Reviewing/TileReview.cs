@@ -18,7 +18,7 @@ public sealed class TileReview(StudyProtocol protocol, ExplainedModel model, Sli
 
     private static readonly ImmutableArray<string> PageFiles = ["review.html", "review.css", "review.js"];
 
-    private readonly Dictionary<string, SlideRecord> slides = store.Catalogue.SlidesByName();
+    private readonly SlideFiles slides = new(store.Catalogue.SlidesByName());
 
     /// <summary>Writes the folder.</summary>
     /// <param name="modelSha256">SHA-256 of the model's file.</param>
@@ -72,7 +72,7 @@ public sealed class TileReview(StudyProtocol protocol, ExplainedModel model, Sli
     /// </summary>
     private IEnumerable<DrawnTile> Draw(int number, Example patient, float[] contributions, int count, RandomStream draw)
     {
-        var tiles = ((StoredBag)((PatientBag)patient.Bag!).Tiles).Load();
+        var tiles = PatientBag.Load(patient);
         count = Math.Min(count, tiles.Count / 4);
         int[] ranked = [.. Enumerable.Range(0, tiles.Count).OrderByDescending(t => contributions[t])];
         List<int> most = [.. ranked.Take(count).Where(t => contributions[t] > 0)],
@@ -84,13 +84,12 @@ public sealed class TileReview(StudyProtocol protocol, ExplainedModel model, Sli
 
         DrawnTile Tile(int tile, TileKind kind)
         {
-            var name = tiles.Slides.Count > 0 ? tiles.Slides[tiles.SlideIndex?[tile] ?? 0] : tiles.PatientId;
-            if (tiles.Coordinates is null || !slides.TryGetValue(name, out var slide) || !File.Exists(slide.File))
+            var name = tiles.SlideNames[tiles.SlideIndex?[tile] ?? 0];
+            if (tiles.Coordinates is null || slides.Find(name) is not { } slide || !File.Exists(slide.File))
                 throw new LamellaException(ErrorCodes.FileMissing, "A slide of a patient is missing, so its tiles cannot be shown.",
                     "Make the slides available where they were when their tiles were extracted.");
             return new DrawnTile(number, kind, tiles.Row(tile).ToArray(), slide.File, tiles.Coordinates[2 * tile],
-                tiles.Coordinates[(2 * tile) + 1],
-                tiles.Contract.TileSize * tiles.Contract.MicronsPerPixel / (slide.Measures.MicronsPerPixel ?? 1));
+                tiles.Coordinates[(2 * tile) + 1], slides.SideOf(name, tiles.Contract));
         }
     }
 

@@ -20,8 +20,8 @@ public sealed class ExplainTests : FolderTests
         await DoAsync("simulate", PathOf("study.yaml"), "--data", PathOf("data"), "--out", PathOf("out"), "--seed", "42", "--set",
             "title=Lesions", "question=Which slides show a lesion?");
         var page = await DoAsync("explain", PathOf("out"), "--data", PathOf("data"), "--site", "alder", "--without",
-            PathOf("data", "alder", "truth"), "--out", PathOf("cases"));
-        Assert.Contains(PathOf("cases", ModelJob.Page), page);
+            PathOf("data", "alder", "truth"), "--out", PathOf("cases"), "--unconfined");
+        Assert.Contains(PathOf("cases", CasesJob.Page), page);
 
         var script = await File.ReadAllTextAsync(PathOf("cases", "cases.js"));
         var index = JsonDocument.Parse(script["book.open(".Length..^3]).RootElement;
@@ -77,8 +77,7 @@ public sealed class ExplainTests : FolderTests
     {
         var study = Study.Load(PathOf("out", ProtocolYaml.FileName), PathOf("data"));
         var patients = new StudyDataLoader(study).Load(42).Sites[0].Test;
-        var labels = patients.Select(p => ((StoredBag)((PatientBag)p.Bag!).Tiles).Load().TileLabels!.Select(l => l > 0 ? 1f : 0f).ToArray())
-            .ToList();
+        var labels = patients.Select(p => PatientBag.Load(p).TileLabels!.Select(l => l > 0 ? 1f : 0f).ToArray()).ToList();
         var shape = UpdateLayout.ShapeOf(study.Protocol);
         using var trainer = new LocalTrainer(shape, study.Protocol.Task, study.Protocol.Training, bags: new BagCache(0));
         var found = Enumerable.Range(0, 50).Select(seed =>

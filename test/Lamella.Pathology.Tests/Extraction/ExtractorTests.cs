@@ -75,6 +75,8 @@ public sealed class ExtractorTests : ExtractionTests
 
         Assert.Equal("P0001", Row("P0001_HE.tif").Patient);
         Assert.Equal(Row("P0001_HE.tif").PatientPseudonym, Bag("P0001_HE.tif").PatientId);
+        using (var store = SlideStore.OpenForReading(Store))
+            Assert.Equal(SlideOf("P0001_HE.tif"), Assert.Single(store.Catalogue.SlidesByName()).Value.File);
         var copy = Assert.Single(Row("AA_backup.tif").Findings);
         Assert.Equal((FindingCodes.Duplicate, SlideOf("P0001_HE.tif")), (copy.Code, copy.UsedFile));
         Assert.Equal(["P0001_HE.tif", null], scanned.Select(slide => slide.Findings[0].UsedFile));

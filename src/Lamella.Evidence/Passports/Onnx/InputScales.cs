@@ -26,6 +26,10 @@ public sealed record InputScales(Standardiser? Numbers, Standardiser? Bags)
             protocol.Inputs.Bags?.Standardise == Standardisation.Federated ? Standardiser.FromSums([totals!.Slice(numbers..)]) : null);
     }
 
+    /// <summary>Gets whether each hospital scaled some inputs by its own patients.</summary>
+    public static bool AreOfEachSite(StudyProtocol protocol) => protocol.Inputs.Bags?.Standardise is Standardisation.Site
+        || (protocol.Inputs.Standardise is Standardisation.Site && CovariateLayout.Numbers(protocol).Length > 0);
+
     /// <summary>Gets the scale of each clinical column, which leaves codes as they are; null: not scaled.</summary>
     public Standardiser? GetCovariateScale(StudyProtocol protocol)
     {

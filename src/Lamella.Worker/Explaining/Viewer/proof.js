@@ -7,10 +7,11 @@ class Proof {
   // A model that is sound sees the marked tissue as the main one does.
   static isDoubtful(model) { return model.truth !== null && !(model.truth.low > 0.5); }
 
-  static describe(model, { classes, output, isMarkedFor, cases }) {
+  // own has the curves of the case that is shown.
+  static describe(model, { classes, output, isMarkedFor, cases }, own) {
     const interval = m => `${number(m.mean)} (${number(m.low)} to ${number(m.high)})`;
     const text = (textContent, className = '') => element('p', { className, textContent });
-    const { needed, enough, truth, curve, changedWithout, changedWith } = model;
+    const { needed, enough, truth, curves, changedWithout, changedWith } = model;
     const useless = Proof.#describeUseless(model), times = numbers => numbers.map(n => Number(n.toFixed(1))).join(' and ');
     const change = classes ? 'answers change' : 'patients move between the lower and the higher half';
     return [
@@ -23,10 +24,11 @@ class Proof {
         + `of ${changedWith.patients} answers, half of them ${changedWith.relevant[1]}. Random tiles change ${times(changedWith.random)}.`),
       truth && text(Proof.#describeTruth(truth, output, isMarkedFor), truth.low > Proof.#useful && !useless ? 'right' : truth.low > 0.5 ? '' : 'wrong'),
       Proof.#describeAccuracy(model, classes ? 'AUC' : 'C-index', cases.filter(c => c.outcome).length),
-      curve.shares.length > 0 && element('details', {}, element('summary', { textContent: 'In figures' }),
+      curves.needed && element('details', {}, element('summary', { textContent: 'Curves, for this case and for all' }),
         needed && text(`The model's raw output moves by ${interval(needed)} more than without random tiles`
           + `${enough ? `, and by ${interval(enough)} more when they are added` : ''}.`),
-        text('How far it moves when tiles are taken away: the most relevant first (orange), or at random (dashed):'), Proof.#plot(curve)),
+        text('How far it moves with the most relevant tiles first (orange), and with random ones (dashed):'),
+        ...Proof.#plot('tiles taken away', own?.needed, curves.needed), ...Proof.#plot('added to another patient', own?.enough, curves.enough)),
     ].filter(part => part);
   }
 
@@ -60,15 +62,20 @@ class Proof {
     return parts.length > 0 && element('p', { textContent: `${metric} of the model: ${parts.join('; ')}.` });
   }
 
-  static #plot({ shares, relevant, random }) {
-    const all = [...relevant, ...random, 0], low = Math.min(...all), high = Math.max(...all);
-    const x = share => 2 + 258 * Math.sqrt(share / Math.max(...shares)), y = value => 84 - 80 * (value - low) / (high - low || 1);
-    const line = (values, name) => `<polyline class="${name}" points="${[[2, y(0)], ...values.map((v, i) => [x(shares[i]), y(v)])]
-      .map(point => point.map(n => n.toFixed(1)).join()).join(' ')}"/>`;
-    const holder = element('div');
-    holder.innerHTML = `<svg viewBox="0 0 262 102" role="img" aria-label="Change of the result by share of tiles taken away">
-      <line x1="2" x2="260" y1="${y(0)}" y2="${y(0)}"/>${line(random, 'random')}${line(relevant, 'relevant')}
-      <text x="2" y="99">no tiles</text><text x="260" y="99" text-anchor="end">half of the tiles</text></svg>`;
-    return holder;
+  // Draws the curves of one case and their mean over all, on one scale.
+  static #plot(what, own, mean) {
+    const shown = [['This case', own], ['All cases', mean]].filter(([, curve]) => curve);
+    const all = shown.flatMap(([, curve]) => [...curve.relevant, ...curve.random]), low = Math.min(0, ...all), high = Math.max(0, ...all);
+    return shown.map(([whose, { shares, relevant, random }]) => {
+      const x = share => 34 + 224 * Math.sqrt(share / shares.at(-1)), y = value => 86 - 60 * (value - low) / (high - low || 1);
+      const line = (values, name) => `<polyline class="${name}" points="${[[x(0), y(0)], ...values.map((v, i) => [x(shares[i]), y(v)])]
+        .map(point => point.map(n => n.toFixed(1)).join()).join(' ')}"/>`;
+      const label = (left, top, words, anchor = 'end') => `<text x="${left}" y="${top}" text-anchor="${anchor}">${words}</text>`;
+      const end = high >= -low ? high : low;
+      return element('div', { innerHTML: `<svg viewBox="0 0 262 104" role="img" aria-label="${whose}: ${what}">
+        ${label(0, 14, `${whose}: ${what}`, 'start')}${label(30, y(0) + 3, 0)}${end ? label(30, y(end) + 3, +end.toPrecision(2)) : ''}
+        <line x1="${x(0)}" x2="258" y1="${y(0)}" y2="${y(0)}"/>${line(random, 'random')}${line(relevant, 'relevant')}
+        ${label(x(0.01), 100, '1 %', 'middle')}${label(x(0.1), 100, '10 %', 'middle')}${label(260, 100, '50 % of tiles')}</svg>` });
+    });
   }
 }

@@ -11,6 +11,7 @@ class SlideView {
   #colors = element('canvas', { className: 'map' });
   #marks = element('canvas');
   #slide; #map; #outline; #drawn; #look;
+  #sharp = new Set();
 
   // Whether the images of the shown place are loaded.
   isLoaded = false;
@@ -45,6 +46,7 @@ class SlideView {
   open(slide) {
     if (slide === this.#slide) return;
     this.#slide = slide;
+    this.#sharp.clear();
     this.isLoaded = false;
     // Colours take their light from the tissue, and without a picture there is none.
     this.#colors.style.mixBlendMode = slide.folder ? '' : 'normal';
@@ -58,6 +60,17 @@ class SlideView {
   whenOpen(action) {
     if (this.osd.isOpen()) action();
     else this.osd.addOnceHandler('open', action);
+  }
+
+  // Lays the picture of a decisive tile over its place: it has all of the scanner's pixels, which the slide may not.
+  sharpen({ tile, picture } = {}) {
+    const slide = this.#slide, { x, y, side, width } = slide;
+    this.whenOpen(() => {
+      if (!picture || slide !== this.#slide || this.#sharp.has(tile)) return;
+      this.#sharp.add(tile);
+      const tileSource = { type: 'image', url: picture, buildPyramid: false };
+      this.osd.addTiledImage({ tileSource, x: x[tile] / width, y: y[tile] / width, width: side / width });
+    });
   }
 
   // Shows a value of each tile, such as its contribution; range is the one at which the colours end.

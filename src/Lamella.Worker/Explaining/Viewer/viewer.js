@@ -9,6 +9,7 @@ const book = (() => {
   let index, list, data, views = [], isFollowing = false;
 
   const linkTo = (i, ...place) => `#${[encodeURIComponent(index.cases[i].name), ...place].join('/')}`;
+  const chosenTile = () => data.top.flat().find(t => t.slide === state.slide && t.tile === state.tile);
   const answerOf = score => index.classes[+(score >= 0.5)];
   const isUndecided = score => index.classes !== null && number(score) === '0.50';
   const isWrong = (c, score) => index.classes !== null && c.outcome !== '' && !isUndecided(score) && answerOf(score) !== c.outcome;
@@ -147,7 +148,9 @@ const book = (() => {
     look();
     showRegions();
     showTiles();
-    $('proof').lastChild.replaceChildren(...Proof.describe(index.models[state.model], index));
+    const hasCurves = $('proof').querySelector('details[open]') !== null;
+    $('proof').lastChild.replaceChildren(...Proof.describe(index.models[state.model], index, data.curves[state.model]));
+    $('proof').querySelector('details')?.toggleAttribute('open', hasCurves);
   }
 
   // One view for each map that is shown, all on the same place. Views stay while their number does.
@@ -164,6 +167,7 @@ const book = (() => {
     views.forEach((view, i) => {
       const { model, isAttention } = maps[i], proof = index.models[model], caption = $('views').children[i].querySelector('button');
       view.open(slide);
+      view.sharpen(chosenTile());
       if (isAttention) view.showMap(slide.attention[model], index.attentionRange[model], SlideView.attention);
       else view.showMap(slide.contributions[model], index.range[model]);
       $('views').children[i].classList.toggle('unproven', !isAttention && !Proof.isExplanation(proof));
@@ -218,7 +222,8 @@ const book = (() => {
       : `${subject} said ${undecided ? number(score) : `${answerOf(score)} (${number(score)})`}.`;
     $('case').textContent = c.name;
     $('verdict').replaceChildren(hasVerdict ? element('b', { className: wrong ? 'wrong' : undecided ? '' : 'right', textContent: verdict }) : '',
-      `${said} ${c.outcome ? `Outcome: ${c.outcome}.` : 'The outcome is not known.'}`);
+      `${said} ${c.outcome ? `Outcome: ${c.outcome}.` : 'The outcome is not known.'}`,
+      c.isUnlike ? element('b', { className: 'wrong', textContent: ' These slides are unlike those of the study: do not rely on the result.' }) : '');
     $('tested').className = proven === count ? 'right' : 'wrong';
     const doubtful = models.map(m => index.models[m]).filter(Proof.isDoubtful).map(m => shorten(m.name));
     const { hasPlaces } = data.slides[state.slide];
@@ -248,7 +253,7 @@ const book = (() => {
 
   // Shows the tiles of the hospital's other patients that look most like the chosen one, with what happened to these patients.
   function showSimilar() {
-    const found = data.top.flat().find(t => t.slide === state.slide && t.tile === state.tile)?.similar ?? [];
+    const found = chosenTile()?.similar ?? [];
     const show = ({ name, outcome, slide, tile, picture }) => {
       const i = index.cases.findIndex(c => c.name === name);
       return element(i < 0 ? 'div' : 'a', i < 0 ? {} : { href: linkTo(i, slide, tile) },

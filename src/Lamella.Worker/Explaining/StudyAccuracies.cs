@@ -1,19 +1,16 @@
-namespace Lamella.Simulation;
+namespace Lamella.Worker;
 
 /// <summary>Reads from a simulated study's results how well each model did at each hospital.</summary>
-/// <param name="results">The study's output folder.</param>
+/// <param name="results">The file of the results.</param>
 internal sealed class StudyAccuracies(StudyProtocol protocol, string results, ulong seed)
 {
     private readonly string metric = protocol.Task is SurvivalTask ? MetricNames.CIndex : MetricNames.Auc;
-    private readonly List<RunResult> runs =
-        [.. ResultsFile.ReadResults(Path.Combine(results, ResultsFile.ResultsName)).Runs.Where(r => r.Seed == seed)];
+    private readonly List<RunResult> runs = [.. ResultsFile.ReadResults(results).Runs.Where(r => r.Seed == seed)];
 
-    /// <summary>Gets the accuracy of a model; null if it has none.</summary>
-    /// <param name="name">Its name for readers.</param>
-    public StudyAccuracy? Find(string name)
+    /// <summary>Gets the accuracy of an arm's model; null if it has none.</summary>
+    public StudyAccuracy? Find(string arm)
     {
-        if (runs.FirstOrDefault(r => (r.Arm == ArmNames.Federated || ArmNames.SiteOf(r.Arm) is not null)
-            && StudyExplainer.NameOf(protocol, r.Arm) == name) is not { } run)
+        if (runs.FirstOrDefault(r => r.Arm == arm) is not { } run)
             return null;
         var isHome = run.Metrics.Where(m => m.Name == metric && m.Value is not null && ScopeNames.SiteOf(m.Scope) is not null)
             .ToLookup(m => IsTrainedAt(run.Arm, ScopeNames.SiteOf(m.Scope)!));

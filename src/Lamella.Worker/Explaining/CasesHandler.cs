@@ -1,0 +1,82 @@
+namespace Lamella.Worker;
+
+/// <summary>Writes the page of cases that a job asks for.</summary>
+internal static class CasesHandler
+{
+    /// <summary>Shows the models of a simulated study.</summary>
+    /// <exception cref="LamellaException">A model, the patients' data or the reader's choices are invalid.</exception>
+    public static ModelApplied Run(ArmsJob job, Action<JobProgress> progress, CancellationToken cancellation)
+    {
+        CaseBook.RequireFolder(job.Output);
+        var protocol = job.Study.ReadProtocol();
+        var (shape, accuracies) = (UpdateLayout.ShapeOf(protocol), new StudyAccuracies(protocol, job.Results, job.Seed));
+        var models = job.Models.Select(m => new ExplainedModel(
+            ArmNames.SiteOf(m.Arm) is { } site ? $"{NameOf(protocol, new SiteId(site))} alone" : "Federated",
+            ModelFile.Read(shape, m.File, isShared: m.Arm == ArmNames.Federated, job.Seed))
+        { InStudy = accuracies.Find(m.Arm) });
+        var patients = StudyPatients.Read(job, job.Study, protocol, job.Seed, job.Totals);
+        WritePage(job, protocol, models, patients, job.Study.Site, progress, cancellation);
+        return new ModelApplied(patients.Test.Count, Unlike: null, HasPage: true);
+    }
+
+    /// <param name="models">The models of the study; the first is the main one.</param>
+    /// <param name="patients">The hospital's patients, of whom the test patients can be shown.</param>
+    /// <param name="site">The hospital's name in the study; null if it is not known who trained the model.</param>
+    /// <exception cref="LamellaException">The reader's choices are invalid.</exception>
+    public static void WritePage(CasesJob job, StudyProtocol protocol, IEnumerable<ExplainedModel> models, SiteExamples patients,
+        SiteId? site, Action<JobProgress> progress, CancellationToken cancellation)
+    {
+        Example[] test = [.. patients.Test.OrderBy(p => p.PatientId, StringComparer.Ordinal)];
+        if (test.Length == 0)
+            throw new LamellaException(ErrorCodes.CohortEmpty, "This hospital has no test patients.", "Choose a hospital that has some.");
+        if (job.Choices.Patients.Except(test.Select(p => p.PatientId)).FirstOrDefault() is { } missing)
+            throw new LamellaException(ErrorCodes.UsageWrong, patients.All.Any(p => p.PatientId == missing)
+                    ? $"Patient '{missing}' was used for training. Only test patients are shown."
+                    : $"There is no patient '{missing}' with slides.",
+                $"Choose another patient, for example: --case {ShellWord.Quote(test[0].PatientId)}");
+
+        var count = Math.Clamp(job.Cases, job.Choices.Patients.Distinct().Count(), test.Length);
+        var others = job.Choices.Passports.Select(folder => OpenOther(folder, job, protocol)).ToList();
+        var whose = site is not { } id ? "If a model was trained on these patients, its results here are too good."
+            : $"These are {count} of the {test.Length} test patients of {NameOf(protocol, id)}"
+                + (count < test.Length && job.Choices.Patients.IsEmpty && job.Regions is null ? ", drawn at random." : ".")
+                + string.Concat(others.Select(m => $" '{m.Name}' may have been trained on them."));
+        using var store = job.Store is { } place ? SlideStore.OpenForReading(place) : null;
+        var book = new CaseBook(protocol, [.. models, .. others], store, job.Output, job.Choices)
+        {
+            Patients = whose,
+            Regions = job.Regions,
+            Archive = patients.All,
+        };
+        book.Write(book.Choose(test, count), done => progress(new JobProgress(done, count)), cancellation);
+    }
+
+    /// <summary>Opens a model of another study. It gets the same tiles as the main one, and prepares them in its own way.</summary>
+    private static ExplainedModel OpenOther(string folder, CasesJob job, StudyProtocol main)
+    {
+        var model = TrainedModel.Open(PassportFolder.Open(folder));
+        if (model.Protocol.Inputs.Bags is not { Kind: BagKind.Tiles } || !IsSameOutcome(model.Protocol.Task, main.Task))
+            throw Unfit("predicts another outcome, or reads no tiles");
+        var own = model.Read(job.Map, job.MapFile).ToDictionary(p => p.PatientId);
+        return new ExplainedModel(model.Protocol.Study, model.Weights)
+        {
+            Protocol = model.Protocol,
+            Prepare = patient => own.GetValueOrDefault(patient.PatientId) is { Bag: PatientBag bag } prepared
+                ? patient with { Covariates = prepared.Covariates, Bag = bag.Of(((PatientBag)patient.Bag!).Tiles) }
+                : throw Unfit($"has no result for patient '{patient.PatientId}'"),
+        };
+
+        LamellaException Unfit(string why) => new(ErrorCodes.UsageWrong, $"The model in '{folder}' {why}.",
+            "Remove it from --beside, and explain it on a page of its own.");
+    }
+
+    private static bool IsSameOutcome(TaskSpec a, TaskSpec b) => a.OutcomeVariables.SequenceEqual(b.OutcomeVariables) && (a, b) switch
+    {
+        (BinaryTask x, BinaryTask y) => x.PositiveName == y.PositiveName,
+        (MulticlassTask x, MulticlassTask y) => x.Classes.SequenceEqual(y.Classes),
+        _ => a.GetType() == b.GetType(),
+    };
+
+    private static string NameOf(StudyProtocol protocol, SiteId site) =>
+        protocol.Sites.First(s => s.Id == site).Name is { Length: > 0 } name ? name : site.Value;
+}
