@@ -20,5 +20,6 @@ public sealed class TissueTableTests
         Assert.Contains(TissueChance.GetProbability(table).ToString("0.0000"), output.ToString());
         Assert.DoesNotContain(table.FisherP.ToString("0.0000"), output.ToString());
         Assert.Contains(TissueChance.Describe(2), output.ToString());
+        Assert.ThrowsCode(ErrorCodes.UsageWrong, () => TissueTable.Write([reading, reading], output));
     }
 }

@@ -134,6 +134,15 @@ public sealed class CaseBookTests(CaseBookPages pages)
         await Expect(page.Case).ToHaveTextAsync(target![1..].Split('/')[0]);
     }
 
+    [Fact]
+    public async Task A_model_is_not_called_doubtful_for_want_of_patients()
+    {
+        var page = await pages.OpenAsync();
+        var doubtful = await page.Browser.EvaluateAsync<bool[]>(
+            "[[1, null], [2, 0.3], [24, 0.3]].map(([marked, low]) => Proof.isDoubtful({ marked, truth: { low } }))");
+        Assert.Equal([false, false, true], doubtful);
+    }
+
     /// <summary>Asserts that values fall, but for their rounding.</summary>
     private static void AssertFalls(IEnumerable<double> values)
     {

@@ -13,6 +13,9 @@ internal static class TissueTable
         if (readings.Any(r => (r.Key.Study, r.Key.Model) != (key.Study, key.Model)))
             throw new LamellaException(ErrorCodes.UsageWrong, "The folders have tiles of different models.",
                 "Compare hospitals on the same study and model.");
+        if (readings.CountBy(r => r.Key.Site).FirstOrDefault(site => site.Value > 1) is { Value: > 1, Key: var twice })
+            throw new LamellaException(ErrorCodes.UsageWrong, $"Several folders have tiles of {twice}. Its patients would count twice.",
+                "Give one folder for each hospital.");
         var hospitals = readings.Select(r => r.Count(1)!).ToList();
         foreach (var (reading, counts) in readings.Zip(hospitals))
         {

@@ -45,8 +45,9 @@ internal static class RiskTexts
         ]);
         if (protocol.Reporting.TileCategories is not null)
             risks.Add(new DossierLine("Counts of tissue are shared", "If pathologists at the hospital name the tissue of tiles, counts "
-                + "leave, and means of how results change without a tissue. Each is 0 or comes from at least as many patients as the "
-                + "smallest cell. Counts of a second study could tell one patient's tissue if that patient was excluded in between. So "
+                + "leave, and means of how results change without a tissue. Counts of fewer patients than the smallest cell are "
+                + "rounded, and means of so few stay at the hospital. "
+                + "Counts of a second study could tell one patient's tissue if that patient was excluded in between. So "
                 + "the site sends none for nearly the same patients. All stay in every copy of the ledger."));
         risks.Add(new DossierLine("The number of test patients is shared", "Each result states on how many patients it rests, whatever the "
             + "hospital's policy says about counts."));

@@ -49,7 +49,7 @@ internal static class StatementTexts
                 + "numbers of positive and negative patients by predicted probability, none between 0 and the smallest cell"))),
         ("tiles-reviewed", "Pathologists at the hospital named the tissue in the parts of slides that decide the model's results. No image "
             + "leaves.", Fields(("run", Run), ("counts", "numbers of tiles by tissue: those that raise and lower results most, and random "
-                + "ones, each 0 or from at least as many patients as the smallest cell; number of patients and readers, how far the "
+                + "ones, rounded if from fewer patients than the smallest cell; number of patients and readers, how far the "
                 + "readers agree, and how far tiles of one patient are alike; how far the model's results change without a kind of tissue: "
                 + "mean and standard deviation over at least as many patients, and how well the tissue is recognised"))),
     ];

@@ -24,10 +24,12 @@ internal static class TissueSection
                 + "vouch for their readers."),
             Figure(PlotOdds(tissues), El("b", "Tissue of decisive tiles."), " Above 1, tiles that raise results, or lower them, show the "
                 + "tissue more often than random ones. Odds ratios over hospitals (Mantel\u2013Haenszel); lines: 95 % intervals, wider "
-                + $"where tiles of one patient are alike. {TissueChance.Describe(tissues.Count)}"),
-            Table("Share of tiles with each tissue, over the hospitals that name it. Hospitals count rare tissue as \u201Cother\u201D.",
-                ["Tissue", "Raise the result", "Lower it", "Random"],
-                tissues.Select(t => (object?[])[t.Category, Percent(t.High.Share), Percent(t.Low.Share), Percent(t.Random)])),
+                + "where tiles of one patient are alike. Tiles are compared within a patient: if one tissue lowers results, the rest "
+                + $"raises them, even if it says nothing itself. {TissueChance.Describe(tissues.Count)}"),
+            Table("Share of tiles with each tissue, over the hospitals that name it. Hospitals count rare tissue as \u201Cother\u201D, "
+                    + $"and round counts of fewer than {view.Protocol.Reporting.MinimumCell} patients.",
+                ["Tissue", "Raise the result", "Lower it", "Random", "Hospitals"],
+                tissues.Select(t => (object?[])[t.Category, Percent(t.High.Share), Percent(t.Low.Share), Percent(t.Random), t.Hospitals])),
             ShowNeeds(view, NeedResult.Of(view.Protocol.Reporting.TileCategories ?? [], [.. reviews.Select(r => r.Counts)])),
             El("p", Class("note"), $"Agreement of the readers beyond chance (kappa): {string.Join(", ", reviews.Select(r =>
                 $"{view.SiteName(r.Site.Value)} {(r.Counts.Kappa is { } kappa ? kappa.ToString("0.00") : "one reader")}"))}."));

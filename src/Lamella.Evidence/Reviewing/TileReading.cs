@@ -12,7 +12,8 @@ public sealed record TileReading(TileKey Key, ImmutableArray<TileAnswers> Reader
 
     /// <summary>Gets how far the readers agree; null with one reader.</summary>
     public ReaderAgreement? Agreement =>
-        ReaderAgreement.Of([.. Readers.Select(r => r.Answers.Where((_, tile) => !IsWithout(tile)).ToImmutableArray())]);
+        ReaderAgreement.Of([.. Readers.Select(r => r.Answers.Where((_, tile) => !IsWithout(tile)).ToImmutableArray())],
+            [.. Key.Tiles.Where((_, tile) => !IsWithout(tile)).Select(t => t.Patient)]);
 
     /// <summary>Gets the tiles on whose category most readers agree.</summary>
     public IReadOnlyList<ReadTile> Tiles =>

@@ -4,7 +4,8 @@ namespace Lamella.Evidence;
 /// <param name="High">The tiles that speak most for a high result.</param>
 /// <param name="Low">Those that speak most for a low one.</param>
 /// <param name="Random">Share of random tiles with it.</param>
-public sealed record TissueResult(string Category, TissueShare High, TissueShare Low, double Random)
+/// <param name="Hospitals">Number of hospitals that name it.</param>
+public sealed record TissueResult(string Category, TissueShare High, TissueShare Low, double Random, int Hospitals)
 {
     /// <summary>
     /// Compares each category that a hospital names, without <see cref="TileCounts.Other"/>, which differs from hospital to hospital.
@@ -17,7 +18,7 @@ public sealed record TissueResult(string Category, TissueShare High, TissueShare
            where named.Count > 0
            select new TissueResult(category, new TissueShare(Share(named, category, c => c.For), Odds(named, category, isHigh: true)),
                new TissueShare(Share(named, category, c => c.Against), Odds(named, category, isHigh: false)),
-               Share(named, category, c => c.Random)),
+               Share(named, category, c => c.Random), named.Count),
     ];
 
     private static OddsRatio? Odds(List<TileCounts> hospitals, string category, bool isHigh) =>

@@ -11,8 +11,9 @@ public readonly record struct ReaderAgreement(double Kappa, Interval Interval)
     /// count as independent.
     /// </summary>
     /// <param name="readers">Each reader's category of each item; null where the reader gave none.</param>
+    /// <param name="patients">Each item's patient. The interval is wider where those of one patient are alike.</param>
     /// <returns>Null if no two readers have items in common, or all their answers are the same category.</returns>
-    public static ReaderAgreement? Of(IReadOnlyList<IReadOnlyList<int?>> readers)
+    public static ReaderAgreement? Of(IReadOnlyList<IReadOnlyList<int?>> readers, IReadOnlyList<int>? patients = null)
     {
         var influence = new double[readers.Count == 0 ? 0 : readers[0].Count];
         var kappas = new List<double>();
@@ -27,7 +28,10 @@ public readonly record struct ReaderAgreement(double Kappa, Interval Interval)
 
         if (kappas.Count == 0)
             return null;
-        var (mean, half) = (kappas.Average(), Interval.Z95 * Math.Sqrt(influence.Sum(u => u * u)) / kappas.Count);
+        var variance = influence.Sum(u => u * u);
+        if (patients?.Zip(influence).GroupBy(i => i.First, i => i.Second).Select(own => own.Sum()).ToList() is { Count: > 1 } sums)
+            variance = Math.Max(variance, sums.Sum(u => u * u) * sums.Count / (sums.Count - 1));
+        var (mean, half) = (kappas.Average(), Interval.Z95 * Math.Sqrt(variance) / kappas.Count);
         return new ReaderAgreement(mean, new Interval(mean - half, Math.Min(1, mean + half)));
     }
 

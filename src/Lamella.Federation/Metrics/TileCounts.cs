@@ -24,8 +24,8 @@ public sealed record TileCounts(long Patients, int Readers, double? Kappa, Immut
     public const int MaxReaders = 100, MaxTiles = 100_000;
 
     /// <summary>
-    /// Counts tiles. A category joins <see cref="Other"/> unless each of its counts is 0 or rests on enough patients; so do the next ones,
-    /// from the rarest on, until that holds for <see cref="Other"/> too.
+    /// Counts tiles. Rare categories join <see cref="Other"/>, and counts that rest on few patients are rounded
+    /// (<see cref="SmallTileCounts"/>). Where that is not possible, further categories join it, from the rarest on.
     /// </summary>
     /// <param name="tiles">Each tile with its category's place in the study's list; beyond the list: other.</param>
     /// <param name="categories">The study's categories.</param>
@@ -33,23 +33,20 @@ public sealed record TileCounts(long Patients, int Readers, double? Kappa, Immut
     public static TileCounts? Of(IReadOnlyCollection<ReadTile> tiles, ImmutableArray<string> categories, int readers, double? kappa,
         int minimumCell)
     {
-        var named = tiles.Where(t => t.Category < categories.Length).ToLookup(t => t.Category);
-        List<ReadTile> rest = [.. tiles.Where(t => t.Category >= categories.Length)];
-        List<int> kept = [.. Enumerable.Range(0, categories.Length).OrderByDescending(c => named[c].Count())];
-        foreach (var rare in kept.Where(c => !IsReleasable(named[c], minimumCell)))
-            rest.AddRange(named[rare]);
-        kept.RemoveAll(c => !IsReleasable(named[c], minimumCell));
-        while (!IsReleasable(rest, minimumCell))
+        var small = new SmallTileCounts(minimumCell);
+        List<int> kept = [.. Enumerable.Range(0, categories.Length).Where(c => small.CanName(tiles, c))
+            .OrderByDescending(c => tiles.Count(t => t.Category == c))];
+        List<ReadTile>? rounded;
+        while ((rounded = small.Round(tiles.Select(t => kept.Contains(t.Category) ? t : t with { Category = categories.Length }))) is null)
         {
             if (kept.Count == 0)
                 return null;
-            rest.AddRange(named[kept[^1]]);
             kept.RemoveAt(kept.Count - 1);
         }
 
         return new TileCounts(tiles.Select(t => t.Patient).Distinct().Count(), readers, kappa is { } k ? Math.Round(k, 2) : null,
-            [.. kept.Order().Select(c => TileCategory.Of(categories[c], tiles, t => t.Category == c)),
-                TileCategory.Of(Other, tiles, t => !kept.Contains(t.Category))]);
+            [.. kept.Order().Select(c => TileCategory.Of(categories[c], rounded, t => t.Category == c)),
+                TileCategory.Of(Other, rounded, t => !kept.Contains(t.Category))]);
     }
 
     /// <summary>
@@ -83,7 +80,4 @@ public sealed record TileCounts(long Patients, int Readers, double? Kappa, Immut
         var (decisive, random) = (Categories.Sum(Decisive), Categories.Sum(c => c.Random));
         return new TwoByTwo(Decisive(own), decisive - Decisive(own), own.Random, random - own.Random) { DesignEffect = own.DesignEffect };
     }
-
-    private static bool IsReleasable(IEnumerable<ReadTile> tiles, int minimumCell) =>
-        tiles.GroupBy(t => t.Kind).All(kind => kind.Select(t => t.Patient).Distinct().Take(minimumCell).Count() >= minimumCell);
 }

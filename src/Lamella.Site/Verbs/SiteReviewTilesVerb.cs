@@ -56,6 +56,7 @@ internal static class SiteReviewTilesVerb
         output.WriteLine($"  {"tissue".PadRight(width)}  {"raise",7}  {"lower",7}  {"random",7}");
         foreach (var category in counts.Categories)
             output.WriteLine($"  {category.Name.PadRight(width)}  {category.For,7}  {category.Against,7}  {category.Random,7}");
+        output.WriteLine("Counts that rest on few patients are rounded, so they can differ from those of 'review-tiles stats'.");
         if (counts.Needs is not { } needs)
             return;
         output.WriteLine("Change of the result without a quarter, half and all of the tissue: mean (standard deviation) over patients");

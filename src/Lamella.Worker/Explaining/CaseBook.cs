@@ -120,7 +120,7 @@ public sealed class CaseBook(StudyProtocol protocol, IReadOnlyList<ExplainedMode
         for (var s = 0; s < slideNames.Count; s++)
         {
             int[] own = [.. Enumerable.Range(0, tiles.Count).Where(t => (tiles.SlideIndex?[t] ?? 0) == s)];
-            var (record, side) = (files.Find(slideNames[s]), files.SideOf(slideNames[s], tiles.Contract));
+            var (record, side) = (files.Find(slideNames[s]), files.SideOf(tiles, s));
             var places = PlacesOf(tiles, own, side);
             var pictures = book.WriteSlide(slideNames[s], isFullSize: choices.Patients.Contains(tiles.PatientId), cancellation);
             var pyramid = pictures?.Pyramid ?? Grid(places, side);

@@ -21,6 +21,9 @@ internal sealed record CaseIndex(string Title, string Caution, string Output, st
 /// </param>
 internal sealed record ModelProof(string Name, MeanInterval? Needed, MeanInterval? Enough, ProofCurves Curves, MeanInterval? Truth)
 {
+    /// <summary>Gets the number of patients behind <see cref="Truth"/>.</summary>
+    public int Marked { get; init; }
+
     /// <summary>Gets AUC or C-index on the patients of the page; null where undefined.</summary>
     public double? Accuracy { get; init; }
 
@@ -58,8 +61,8 @@ internal sealed record CaseData(ImmutableArray<CaseSlide> Slides, ImmutableArray
 /// <summary>Each model's result without the tiles of drawn regions, and with them alone.</summary>
 /// <param name="Tiles">Number of tiles in the regions.</param>
 /// <param name="Without">Null if all tiles are in them.</param>
-/// <param name="Control">Without as many other tiles, the mean of some random draws; null if there are too few others.</param>
-internal sealed record RegionScores(int Tiles, double[]? Without, double[] Alone, double[]? Control);
+/// <param name="Control">Lowest and highest result without as many random tiles; null if all tiles are in the regions.</param>
+internal sealed record RegionScores(int Tiles, double[]? Without, double[] Alone, double[][]? Control);
 
 /// <summary>A slide with the contribution of each tile.</summary>
 /// <param name="Folder">Folder of its images; null if the slide is missing.</param>

@@ -94,6 +94,7 @@ internal sealed class ModelExplanation : IDisposable
             new ProofCurves(Average(needed), Average(enough)),
             MeanInterval.Of(truth.ConvertAll(auc => isMarkedFor is false ? 1 - auc : auc)))
         {
+            Marked = truth.Count,
             Accuracy = GetAccuracy(),
             InStudy = model.InStudy,
             ChangedWithout = ChangedAnswers.Of(needed, threshold),

@@ -7,8 +7,8 @@ internal sealed class RegionTest(string folder, SlideFiles files)
     /// <summary>Share of a tile above which it belongs to a region.</summary>
     private const double InsideShare = 0.5;
 
-    /// <summary>Number of random draws beside the regions.</summary>
-    private const int Draws = 5;
+    /// <summary>Number of random draws beside the regions. One region in ten of scattered tiles would lie outside them all.</summary>
+    private const int Draws = 19;
 
     /// <summary>Scores a patient; null if no region has a tile.</summary>
     /// <param name="score">Scores the patient with some tiles only, by each model.</param>
@@ -16,7 +16,7 @@ internal sealed class RegionTest(string folder, SlideFiles files)
     {
         var slides = tiles.SlideNames;
         var regions = slides.Select(Read).ToList();
-        var sides = slides.Select(name => files.SideOf(name, tiles.Contract)).ToList();
+        var sides = slides.Select((_, slide) => files.SideOf(tiles, slide)).ToList();
         var isInside = Enumerable.Range(0, tiles.Count).ToLookup(t =>
         {
             var (slide, x, y) = (tiles.SlideIndex?[t] ?? 0, tiles.Coordinates?[2 * t] ?? 0, tiles.Coordinates?[(2 * t) + 1] ?? 0);
@@ -25,7 +25,7 @@ internal sealed class RegionTest(string folder, SlideFiles files)
         int[] inside = [.. isInside[true]], outside = [.. isInside[false]];
         return inside.Length == 0 ? null
             : new RegionScores(inside.Length, outside.Length == 0 ? null : score(outside), score(inside),
-                outside.Length <= inside.Length ? null : ScoreControl(inside, outside, score));
+                outside.Length == 0 ? null : ScoreControl(tiles.Count, outside.Length, score));
     }
 
     /// <summary>Gets the outlines of a slide's regions, each as x, y, x, y, ...</summary>
@@ -33,16 +33,18 @@ internal sealed class RegionTest(string folder, SlideFiles files)
     public IEnumerable<double[]> OutlinesOf(string slide, double scale) => (Read(slide)?.Items ?? []).SelectMany(r => r.Polygons)
         .SelectMany(p => p.Rings).Select(ring => ring.SelectMany(v => new[] { v.X, v.Y }).Select(v => Math.Round(v / scale, 1)).ToArray());
 
-    /// <summary>Scores the patient without as many tiles as the regions have, drawn from the others.</summary>
-    private static double[] ScoreControl(int[] inside, int[] outside, Func<IReadOnlyList<int>, double[]> score)
+    /// <summary>
+    /// Gets each model's lowest and highest result with some tiles, drawn from all. Sparing the regions would make them weigh more.
+    /// </summary>
+    private static double[][] ScoreControl(int tiles, int kept, Func<IReadOnlyList<int>, double[]> score)
     {
         var draws = Enumerable.Range(0, Draws).Select(draw =>
         {
-            int[] order = [.. outside];
+            int[] order = [.. Enumerable.Range(0, tiles)];
             new RandomStream(1, "regions", "control", (ulong)draw).Shuffle(order.AsSpan());
-            return score([.. inside.Concat(order.Skip(inside.Length)).Order()]);
+            return score([.. order.Take(kept).Order()]);
         }).ToList();
-        return [.. draws[0].Select((_, model) => Math.Round(draws.Average(scores => scores[model]), 4))];
+        return [.. draws[0].Select((_, model) => new[] { draws.Min(scores => scores[model]), draws.Max(scores => scores[model]) })];
     }
 
     private Regions? Read(string slide)

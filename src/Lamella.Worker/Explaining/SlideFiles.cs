@@ -1,3 +1,5 @@
+using System.Numerics;
+
 namespace Lamella.Worker;
 
 /// <summary>
@@ -6,6 +8,9 @@ namespace Lamella.Worker;
 /// </summary>
 internal sealed class SlideFiles
 {
+    /// <summary>No tile has fewer pixels on a side.</summary>
+    private const int MinSide = 16;
+
     private readonly IReadOnlyDictionary<string, SlideRecord> slides;
     private readonly Dictionary<string, int> slidesByEnd;
 
@@ -29,6 +34,24 @@ internal sealed class SlideFiles
     /// <param name="contract">How tiles were cut.</param>
     public double SideOf(string slide, FeatureContract contract) =>
         contract.TileSize * contract.MicronsPerPixel / (Find(slide)?.Measures.MicronsPerPixel ?? 1);
+
+    /// <summary>Gets the same for a slide of a bag. Without the slide, its resolution is unknown, and the grid of tiles tells.</summary>
+    /// <param name="slide">Number of the slide in the bag.</param>
+    public double SideOf(FeatureBag tiles, int slide)
+    {
+        var side = SideOf(tiles.SlideNames[slide], tiles.Contract);
+        if (Find(tiles.SlideNames[slide]) is not null || tiles.Coordinates is not { } at)
+            return side;
+        var own = Enumerable.Range(0, tiles.Count).Where(t => (tiles.SlideIndex?[t] ?? 0) == slide).ToList();
+        int[] gaps = [.. GapsAlong(0), .. GapsAlong(1)];
+
+        // In a sample, no two tiles may be neighbours. Places that were rounded have no common step.
+        var step = gaps.Aggregate(0, (a, b) => (int)BigInteger.GreatestCommonDivisor(a, b));
+        return gaps.Length == 0 ? side : step >= MinSide ? step : gaps.Min();
+
+        IEnumerable<int> GapsAlong(int axis) => own.GroupBy(t => at[(2 * t) + 1 - axis], t => at[(2 * t) + axis])
+            .Select(line => line.Distinct().Order().ToList()).SelectMany(line => line.Zip(line.Skip(1), (a, b) => b - a));
+    }
 
     /// <summary>
     /// Gets the path for files about a slide: that of the slide in the folder of all slides, with more folders if another slide's path ends

@@ -7,15 +7,20 @@ internal sealed class StudyAccuracies(StudyProtocol protocol, string results, ul
     private readonly string metric = protocol.Task is SurvivalTask ? MetricNames.CIndex : MetricNames.Auc;
     private readonly List<RunResult> runs = [.. ResultsFile.ReadResults(results).Runs.Where(r => r.Seed == seed)];
 
-    /// <summary>Gets the accuracy of an arm's model; null if it has none.</summary>
+    /// <summary>Gets the accuracy of an arm's model; null if it has none, or only a mean over classes.</summary>
     public StudyAccuracy? Find(string arm)
     {
-        if (runs.FirstOrDefault(r => r.Arm == arm) is not { } run)
+        if (protocol.Task is MulticlassTask || runs.FirstOrDefault(r => r.Arm == arm) is not { } run)
             return null;
         var isHome = run.Metrics.Where(m => m.Name == metric && m.Value is not null && ScopeNames.SiteOf(m.Scope) is not null)
             .ToLookup(m => IsTrainedAt(run.Arm, ScopeNames.SiteOf(m.Scope)!));
-        return isHome.Count == 0 ? null : new StudyAccuracy(isHome[true].Average(m => m.Value), isHome[false].Average(m => m.Value),
-            IntervalOf([.. isHome[isHome.Contains(true)]]));
+        if (isHome.Count == 0)
+            return null;
+
+        // The report's mean counts: it leaves out hospitals that tested too few patients.
+        var reported = run.Metrics.FirstOrDefault(m => arm == ArmNames.Federated && m.Name == metric && m.Scope == ScopeNames.MeanOfSites);
+        return new StudyAccuracy(reported?.Value ?? isHome[true].Average(m => m.Value), isHome[false].Average(m => m.Value),
+            IntervalOf(reported is { Value: not null, Low: not null } ? [reported] : [.. isHome[isHome.Contains(true)]]));
     }
 
     /// <summary>Gets the interval of a mean over hospitals from those of the hospitals.</summary>

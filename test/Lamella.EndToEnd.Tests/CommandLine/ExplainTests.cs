@@ -66,6 +66,8 @@ public sealed class ExplainTests : FolderTests
             tested++;
             var score = entry.GetProperty("scores")[0].GetDouble();
             Assert.True(regions.GetProperty("without")[0].GetDouble() < score, $"{score}: {regions}");
+            var control = regions.GetProperty("control")[0];
+            Assert.True(regions.GetProperty("without")[0].GetDouble() < control[0].GetDouble(), $"{score}: {regions}");
             Assert.True(regions.GetProperty("alone")[0].GetDouble() > score, $"{score}: {regions}");
         }
 

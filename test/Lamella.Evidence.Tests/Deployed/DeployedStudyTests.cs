@@ -94,7 +94,7 @@ public sealed class DeployedStudyTests : FolderTests
         Assert.Equal((12 + (100 / 9.0)) / (2 + (10 / 9.0)), OddsRatio.Of(new(30, 10, 20, 40), new(20, 10, 10, 50))!.Value.Value, 12);
         Assert.Contains("tumour 7.43 (", section.Descendants("desc").Single().Value);
         var shares = section.Descendants("tr").Skip(1).Select(r => string.Join(' ', r.Elements().Select(c => c.Value)));
-        Assert.Equal(["tumour 71 % 40 % 25 %", "stroma 25 % 50 % 33 %", "fat 0 % 0 % 33 %"], shares);
+        Assert.Equal(["tumour 71 % 40 % 25 % 2", "stroma 25 % 50 % 33 % 1", "fat 0 % 0 % 33 % 1"], shares);
         Assert.True(File.Exists(PathOf("out", "figures", "tissue-odds.svg")));
     }
 

@@ -3,6 +3,15 @@ namespace Lamella.Federation.Tests;
 public class ReaderAgreementTests
 {
     [Fact]
+    public void Tiles_that_only_repeat_those_of_their_patient_add_no_certainty()
+    {
+        var (one, other) = Answers([[20, 5], [10, 15]]);
+        var once = ReaderAgreement.Of([one, other])!.Value;
+        var twice = ReaderAgreement.Of([[.. one, .. one], [.. other, .. other]], [.. Enumerable.Range(0, 100).Select(i => i % 50)])!.Value;
+        Assert.Equal(once.Interval.Low, twice.Interval.Low, 0.003);
+    }
+
+    [Fact]
     public void Two_readers_have_Cohens_kappa_with_the_published_variance()
     {
         // Both say yes 20 times and no 15 times: agreement .7, by chance .5.

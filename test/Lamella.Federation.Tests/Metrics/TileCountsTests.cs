@@ -27,7 +27,7 @@ public class TileCountsTests
     [Theory]
     [InlineData(2)]
     [InlineData(5)]
-    public void No_count_rests_on_few_patients_and_no_tile_is_lost(int minimum)
+    public void No_count_tells_of_few_patients_and_no_tile_is_lost(int minimum)
     {
         var draw = new RandomStream(1, "", "test", 0);
         for (var study = 0; study < 300; study++)
@@ -38,9 +38,47 @@ public class TileCountsTests
                 continue;
             Assert.Equal(tiles.Count, counts.Categories.Sum(c => c.For + c.Against + c.Random));
             var hidden = tiles.ToLookup(t => t.Category < 3 && counts.Categories.Any(c => c.Name == Asked[t.Category]) ? t.Category : 3);
-            Assert.All(hidden.SelectMany(c => c.GroupBy(t => t.Kind)),
-                cell => Assert.True(cell.DistinctBy(t => t.Patient).Count() >= minimum));
+            foreach (var category in counts.Categories)
+            {
+                var own = hidden[Asked.Add(TileCounts.Other).IndexOf(category.Name)];
+                (TileKind Kind, long Count)[] cells =
+                    [(TileKind.For, category.For), (TileKind.Against, category.Against), (TileKind.Random, category.Random)];
+                Assert.All(cells.Where(cell => own.Where(t => t.Kind == cell.Kind).DistinctBy(t => t.Patient).Count() < minimum),
+                    cell => Assert.Contains(cell.Count, new long[] { 0, minimum }));
+            }
         }
+    }
+
+    [Fact]
+    public void Tissue_that_decides_is_named_and_nothing_tells_how_few_patients_have_it_on_the_other_side()
+    {
+        // Tumour is in all tiles that raise results, in a third of the random ones, and in one that lowers them for some patients.
+        static ImmutableArray<TileCategory> With(params int[] patients) => TileCounts.Of(Draw((patient, tile) =>
+            tile is < 3 or > 9 || (tile == 3 && patients.Contains(patient)) ? 0 : 1), Asked, 1, null, 5)!.Categories;
+
+        Assert.Equal([(90, 0, 60), (0, 90, 120)], With(7).Take(2).Select(c => (c.For, c.Against, c.Random)));
+        Assert.Equal(With(), With(7, 20));
+        Assert.Equal(With(0, 1, 2, 3, 4), With(7, 20, 21));
+        Assert.Equal(With(0, 1, 2, 3, 4), With(9, 11, 12, 29));
+    }
+
+    [Theory]
+    [InlineData(0.04)]
+    [InlineData(0.06)]
+    [InlineData(0.1)]
+    public void Rounded_counts_of_four_hospitals_show_no_effect_where_there_is_none(double share)
+    {
+        const int Studies = 500;
+        var (draw, found) = (new RandomStream(3, "", "test", 0), new List<string>());
+        for (var study = 0; study < Studies; study++)
+        {
+            var hospitals = Enumerable.Range(0, 4).Select(_ => TileCounts.Of(
+                Draw((_, _) => draw.NextDouble() is var x && x < share ? 0 : x < 0.98 ? 1 : 3), Asked, 1, null, 5)!).ToList();
+            found.AddRange(Asked.Where(tissue => OddsRatio.Of([.. hospitals.Select(h => h.TableOf(tissue, isHigh: true))
+                .OfType<TwoByTwo>()])?.Interval is { Low: > 1 } or { High: < 1 }));
+        }
+
+        Assert.All(found.CountBy(tissue => tissue), tissue => Assert.InRange(tissue.Value / (double)Studies, 0, 0.07));
     }
 
     [Fact]
@@ -71,6 +109,14 @@ public class TileCountsTests
         int Draw() => draw.NextDouble() < 0.4 ? 0 : 1;
         static bool Excludes1(TwoByTwo table) => OddsRatio.Of(table)!.Value.Interval is { Low: > 1 } or { High: < 1 };
     }
+
+    /// <summary>Gets the usual reading: of 30 patients, three tiles that raise results, three that lower them, and six others.</summary>
+    private static List<ReadTile> Draw(Func<int, int, int> category) =>
+    [
+        .. from patient in Enumerable.Range(0, 30)
+           from tile in Enumerable.Range(0, 12)
+           select new ReadTile(patient, tile < 3 ? TileKind.For : tile < 6 ? TileKind.Against : TileKind.Random, category(patient, tile)),
+    ];
 
     private static ImmutableArray<TileCategory> Count(List<ReadTile> tiles, int minimum, ImmutableArray<string>? asked = null) =>
         [.. TileCounts.Of(tiles, asked ?? Asked, 1, null, minimum)!.Categories.Select(c => c with { DesignEffect = 1 })];

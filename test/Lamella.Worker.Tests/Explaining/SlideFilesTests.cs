@@ -36,6 +36,17 @@ public sealed class SlideFilesTests : FolderTests
         Assert.Equal(expected is null ? null : PathOf("regions", expected), found);
     }
 
+    [Theory]
+    [InlineData(50, 1, 1, 101, 1, 101, 151)]
+    [InlineData(448, 0, 0, 449, 0, 897, 0)]
+    [InlineData(112, 7, 9)]
+    public void Without_the_slide_tiles_are_as_large_as_their_grid(int side, params int[] places)
+    {
+        var contract = new FeatureContract { EncoderSha256 = "", MicronsPerPixel = 0.5, TileSize = 224, Preprocessing = "", Dimension = 2 };
+        var bag = new FeatureBag("P1", places.Length / 2, new float[places.Length], contract, places);
+        Assert.Equal(side, new SlideFiles(Records("slides/A1.tif")).SideOf(bag, 0));
+    }
+
     private Dictionary<string, SlideRecord> Records(string slides) => slides.Split(' ').Index().ToDictionary(s => $"slide-{s.Index}",
         s => new SlideRecord { File = Path.GetFullPath(PathOf(s.Item)), Slide = $"slide-{s.Index}" });
 }

@@ -5,11 +5,23 @@ class Proof {
   static isExplanation(model) { return model.needed?.low > 0; }
 
   // A model that is sound sees the marked tissue as the main one does.
-  static isDoubtful(model) { return model.truth !== null && !(model.truth.low > 0.5); }
+  static isDoubtful(model) { return Proof.#canJudge(model) && model.truth.low <= 0.5; }
+
+  // With fewer patients, intervals are so wide that every model would look doubtful.
+  static #canJudge({ marked }) { return marked >= 5; }
+
+  // Compares the result without a drawn region with the range of results without as many random tiles.
+  static describeRegion(score, without, [low, high], isProbability) {
+    const logit = p => Math.log((p + 1e-4) / (1 - p + 1e-4)), isSlight = isProbability && Math.abs(logit(without) - logit(score)) < 0.4;
+    const answer = without >= Math.min(low, score) && without <= Math.max(high, score) ? 'Random tiles can matter as much as'
+      : isSlight ? 'The result depends a little on' : 'The result depends on';
+    return `${answer} the tissue that you drew. Without it, the result is ${number(without)} instead of ${number(score)}; `
+      + `without as many random tiles, ${number(low)} to ${number(high)}.`;
+  }
 
   // own has the curves of the case that is shown.
   static describe(model, { classes, output, isMarkedFor, cases }, own) {
-    const interval = m => `${number(m.mean)} (${number(m.low)} to ${number(m.high)})`;
+    const interval = m => number(m.mean) + (m.low === null ? '' : ` (${number(m.low)} to ${number(m.high)})`);
     const text = (textContent, className = '') => element('p', { className, textContent });
     const { needed, enough, truth, curves, changedWithout, changedWith } = model;
     const useless = Proof.#describeUseless(model), times = numbers => numbers.map(n => Number(n.toFixed(1))).join(' and ');
@@ -17,12 +29,13 @@ class Proof {
     return [
       useless && text(`${useless} What it uses says nothing about the disease.`, 'wrong'),
       Proof.isExplanation(model) ? text('Yes: results change more without the tiles that it marks than without random ones.', useless ? '' : 'right')
-        : text(`Not shown: as far as the ${cases.length} patients of this page can tell, random tiles may matter as much.`, 'wrong'),
+        : text(`Not shown: as far as ${cases.length === 1 ? 'one patient' : `the ${cases.length} patients of this page`} can tell, random tiles may matter as much.`, 'wrong'),
       changedWithout && text(`Without the most relevant tenth of the tiles, ${changedWithout.relevant[0]} of ${changedWithout.patients} ${change}; `
         + `without half of them, ${changedWithout.relevant[1]}. Without random tiles: ${times(changedWithout.random)}.`),
       changedWith && text(`These tiles were also added to a patient with the opposite answer. A tenth of them changes ${changedWith.relevant[0]} `
         + `of ${changedWith.patients} answers, half of them ${changedWith.relevant[1]}. Random tiles change ${times(changedWith.random)}.`),
-      truth && text(Proof.#describeTruth(truth, output, isMarkedFor), truth.low > Proof.#useful && !useless ? 'right' : truth.low > 0.5 ? '' : 'wrong'),
+      truth && !Proof.#canJudge(model) && text(`Too few patients have marked areas to judge the model by them. AUC of tiles: ${number(truth.mean)}.`),
+      Proof.#canJudge(model) && text(Proof.#describeTruth(truth, output, isMarkedFor), truth.low > Proof.#useful && !useless ? 'right' : truth.low > 0.5 ? '' : 'wrong'),
       Proof.#describeAccuracy(model, classes ? 'AUC' : 'C-index', cases.filter(c => c.outcome).length),
       curves.needed && element('details', {}, element('summary', { textContent: 'Curves, for this case and for all' }),
         needed && text(`The model's raw output moves by ${interval(needed)} more than without random tiles`

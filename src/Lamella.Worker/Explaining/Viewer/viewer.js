@@ -199,13 +199,8 @@ const book = (() => {
     $('regions').hidden = !data.regions;
     if (!data.regions) return;
     const { without, alone, control } = data.regions, m = state.model, score = index.cases[state.case].scores[m];
-    const moves = (values, least) => Math.abs(values[m] - score) > least;
-    const answer = !without || !control ? '' : moves(without, 2 * Math.abs(control[m] - score)) && moves(without, 0.1)
-      ? 'The result depends on the tissue that you drew. ' : 'The result hardly depends on the tissue that you drew. ';
-    $('regions').lastChild.textContent = answer
-      + `${without ? `Without it, it is ${number(without[m])} instead of ${number(score)}.` : 'No tile is left without it.'} `
-      + `${control ? `Without as many other tiles, drawn at random, it is ${number(control[m])}. ` : ''}`
-      + `With this tissue alone it is ${number(alone[m])}.`;
+    $('regions').lastChild.textContent = `${without ? Proof.describeRegion(score, without[m], control[m], index.classes !== null)
+      : 'No tile is left without the tissue that you drew.'} With this tissue alone the result is ${number(alone[m])}.`;
   }
 
   // Says what the models said and what happened, and whether their maps explain it.
