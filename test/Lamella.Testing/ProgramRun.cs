@@ -26,10 +26,10 @@ public sealed record ProgramRun(int Exit, string Output, string Errors)
         {
             using var process = Process.Start(start)!;
             var (output, errors) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
-            if (!process.WaitForExit(Longest))
+            if (!process.WaitForExit(Longest) || !Task.WaitAll([output, errors], Longest))
             {
                 process.Kill();
-                Assert.Fail($"{program} did not end within {Longest}.");
+                Assert.Fail($"{program} did not end and close its output within {Longest}.");
             }
 
             return new ProgramRun(process.ExitCode, output.Result, errors.Result);

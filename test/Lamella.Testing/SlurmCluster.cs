@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Net;
-using System.Net.Sockets;
 
 namespace Lamella.Testing;
 
@@ -29,8 +28,8 @@ public sealed class SlurmCluster : IDisposable
             SlurmctldHost={node}(127.0.0.1)
             SlurmUser=root
             AuthInfo=socket={At("munge/socket")}
-            SlurmctldPort={FreePort()}
-            SlurmdPort={FreePort()}
+            SlurmctldPort={Ports.FindFree()}
+            SlurmdPort={Ports.FindFree()}
             StateSaveLocation={At("state")}
             SlurmdSpoolDir={At("spool")}
             SlurmctldPidFile={At("controller.pid")}
@@ -85,16 +84,29 @@ public sealed class SlurmCluster : IDisposable
         new ClusterExecutor(Settings, command, WorkerSandbox.Detect(), home, TimeProvider.System) { AllowsUnconfinedWork = () => true };
 
     /// <summary>The names of all jobs that it was given, waiting, running and ended.</summary>
-    public IReadOnlyList<string> JobNames()
+    public IReadOnlyList<string> JobNames() => ListJobs("--format=%j");
+
+    /// <summary>Gets Slurm's word for a job, such as PENDING; null if it has no job of this name.</summary>
+    public string? GetState(string job) => ListJobs("--format=%T", $"--name={job}").SingleOrDefault();
+
+    /// <summary>Gets settings with which some jobs stay in the queue until <see cref="Release"/>.</summary>
+    /// <param name="condition">A shell command that succeeds for these jobs.</param>
+    public ClusterSettings HoldJobsIf(string condition)
     {
-        // A controller that has just been killed does not answer at once.
-        ProgramRun? names = null;
-        Await(() => (names = ProgramRun.Of("squeue", ["--noheader", "--states=all", "--format=%j"])).Exit == 0, "answering");
-        return names!.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        var (submit, state, cancel) = Settings.GetCommands();
+        return new() { Submit = submit.Replace("sbatch", $"sbatch $({condition} && echo --hold)"), State = state, Cancel = cancel };
     }
 
+    /// <summary>Lets a job start that was held in the queue.</summary>
+    public void Release(string job) => Await(() => ProgramRun.Of("scontrol", ["release", $"jobname={job}"]).Exit == 0, "answering");
+
     /// <summary>Kills the controller, which then starts again.</summary>
-    public void KillController() => Process.GetProcessById(int.Parse(File.ReadAllText(At("controller.pid")))).Kill();
+    /// <param name="jobs">Jobs that it must have saved first; it forgets those of its last seconds.</param>
+    public void KillController(params string[] jobs)
+    {
+        Await(() => jobs.All(job => ProgramRun.Of("grep", ["-q", job, At("state/job_state")]).Exit == 0), "saved");
+        Process.GetProcessById(int.Parse(File.ReadAllText(At("controller.pid")))).Kill();
+    }
 
     /// <summary>Takes the node away with all that runs on it, or gives it back.</summary>
     public void SetNode(bool isUp)
@@ -123,6 +135,14 @@ public sealed class SlurmCluster : IDisposable
         guard.Dispose();
     }
 
+    private string[] ListJobs(params string[] options)
+    {
+        // A controller that has just been killed does not answer at once.
+        ProgramRun? jobs = null;
+        Await(() => (jobs = ProgramRun.Of("squeue", ["--noheader", "--states=all", .. options])).Exit == 0, "answering");
+        return jobs!.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+    }
+
     private void Await(string state)
     {
         static string State() => ProgramRun.Of("sinfo", ["--noheader", "--format=%T"]).Output;
@@ -131,20 +151,14 @@ public sealed class SlurmCluster : IDisposable
 
     private void Await(Func<bool> holds, string state)
     {
-        for (var waited = 0; !holds(); waited++)
+        var start = Stopwatch.GetTimestamp();
+        while (!holds())
         {
-            if (waited == 300)
+            if (Stopwatch.GetElapsedTime(start) > Eventually.Longest)
                 throw new InvalidOperationException($"The node is not {state}: {File.ReadAllText(At("controller.log"))}");
             Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System).Wait();
         }
     }
 
     private string At(string name) => Path.Combine(folder, name);
-
-    private static int FreePort()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
-    }
 }

@@ -3,7 +3,7 @@ namespace Lamella.Cli;
 /// <summary>The options shared by commands for a folder of slides, a field for each.</summary>
 internal sealed class SlideArguments
 {
-    private readonly Argument<string> folder = new("folder") { Description = "Folder with the slides. Read only." };
+    private readonly Argument<string> folder = new("folder") { Description = "Folder with the slides, or its DICOMDIR. Read only." };
     private readonly Option<string?> contract =
         new("--contract")
         {
@@ -68,7 +68,7 @@ internal sealed class SlideArguments
         var slides = parsed.GetRequiredValue(folder);
 
         // Media from an archive name their files in a list; all of them lie beside it or below.
-        if (Path.GetFileName(slides) == "DICOMDIR" && File.Exists(slides))
+        if (IsDicomDir(slides) && File.Exists(slides))
             slides = Path.GetDirectoryName(Path.GetFullPath(slides))!;
         if (!Directory.Exists(slides))
             throw new LamellaException(ErrorCodes.FileMissing, $"The folder '{slides}' does not exist.", File.Exists(slides) ? "This is a "
@@ -99,6 +99,9 @@ internal sealed class SlideArguments
             WebGpuRuntime = card == EncoderDevice.WebGpu ? runtime : null,
         };
     }
+
+    /// <summary>Returns true if a path names a DICOMDIR. Linux may show the names on a disc in lower case.</summary>
+    public static bool IsDicomDir(string path) => Path.GetFileName(path).Equals("DICOMDIR", StringComparison.OrdinalIgnoreCase);
 
     private static string? FullPath(string? path) => path is null ? null : Path.GetFullPath(path);
 

@@ -10,6 +10,8 @@ internal sealed class SlideWorkers
 
     private const string Counted = "slides";
 
+    private static readonly TimeSpan QueueInterval = TimeSpan.FromSeconds(2);
+
     private readonly int count;
     private readonly ClusterSettings? cluster;
     private readonly bool isUnconfined;
@@ -74,12 +76,20 @@ internal sealed class SlideWorkers
             return;
         if (cluster is null)
             job = job with { Readers = job.Readers ?? Math.Max(1, Environment.ProcessorCount / count) };
-        var faults = await ConfinedWorker.RunAsync(job.Store, Counted, isUnconfined, cluster, (workers, progress) =>
+        var faults = await ConfinedWorker.RunAsync(job.Store, Counted, isUnconfined, cluster, async (workers, progress) =>
         {
             var all = new SharedProgress(total, progress);
-            return Task.WhenAll(Enumerable.Range(0, Math.Min(count, total)).Select(_ =>
-                RunWorkerAsync(job, queue, workers, all, cancellation)));
+            using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+            var running = Task.WhenAll(Enumerable.Range(0, Math.Min(count, total)).Select(_ =>
+                RunWorkerAsync(job, queue, workers, all, stop.Token)));
+            while (!running.IsCompleted && queue.CountSlides() > 0)
+                await Task.WhenAny(running, Task.Delay(QueueInterval, TimeProvider.System, CancellationToken.None));
+
+            // Jobs that still wait for a node have nothing left to do.
+            await stop.CancelAsync();
+            return await running;
         });
+        cancellation.ThrowIfCancellationRequested();
         foreach (var fault in faults.OfType<LamellaException>())
             Report(fault);
         if (queue.CountSlides() > 0 && faults.OfType<LamellaException>().FirstOrDefault() is { } first)
@@ -87,7 +97,7 @@ internal sealed class SlideWorkers
     }
 
     /// <summary>Runs a worker until all slides are finished, and starts it again when it was killed.</summary>
-    /// <returns>Why it has ended early; null if it has not.</returns>
+    /// <returns>Why it has failed; null if it has finished or was cancelled.</returns>
     private static async Task<LamellaException?> RunWorkerAsync(SlidesJob job, SlideQueue queue, WorkerQuestions workers,
         SharedProgress progress, CancellationToken cancellation)
     {
@@ -98,6 +108,10 @@ internal sealed class SlideWorkers
             try
             {
                 _ = await workers.AskAsync(job with { Worker = name }, IsDone, step => progress.Report(name, step), cancellation);
+            }
+            catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
+            {
+                break;
             }
             catch (LamellaException fault)
             {

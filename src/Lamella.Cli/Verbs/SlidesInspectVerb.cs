@@ -16,7 +16,7 @@ internal static class SlidesInspectVerb
             if (!File.Exists(path))
                 throw new LamellaException(ErrorCodes.FileMissing, $"The slide '{path}' does not exist.",
                     Directory.Exists(path) ? "This is a folder. To check all its slides: ./lamella slides scan FOLDER" : "Check the path.");
-            if (Path.GetFileName(path) == "DICOMDIR")
+            if (SlideArguments.IsDicomDir(path))
                 throw new LamellaException(ErrorCodes.UsageWrong, $"'{path}' is a list of slides, not a slide.",
                     $"To check all slides in it: ./lamella slides scan {ShellWord.Quote(path)}");
             var inspection = SlideInspection.Of(path, parsed.GetValue(mpp), cancellation);

@@ -8,10 +8,10 @@ public sealed record SlideRecord
     /// <summary>Gets the full path of the file.</summary>
     public required string File { get; init; }
 
-    /// <summary>Gets the size of the file in bytes.</summary>
+    /// <summary>Gets the size of all its files in bytes.</summary>
     public long Bytes { get; init; }
 
-    /// <summary>Gets when the file was last changed.</summary>
+    /// <summary>Gets when the last of its files was changed.</summary>
     public DateTimeOffset Changed { get; init; }
 
     /// <summary>Gets the hash of its content; empty if the file is unreadable.</summary>

@@ -13,7 +13,12 @@ internal sealed class BagCommitter(ExtractionJob job, SlideStore store)
             ExceptionDispatchInfo.Throw(slide.Fault);
         var record = slide.IsKept ? Renamed(slide) : Bagged(slide);
         foreach (var old in slide.Replaces)
+        {
+            var replaced = store.Catalogue.Find(old);
             store.Catalogue.Remove(old);
+            DeleteReplaced(replaced, record);
+        }
+
         store.Catalogue.Save(record);
         DeleteReplaced(slide.Before, record);
         return record;

@@ -13,6 +13,7 @@ internal sealed class SlidePreparer
     private readonly Dictionary<string, (string File, string Patient)> used = [];
     private readonly Lazy<HashSet<long>> goneSizes;
     private readonly SlideExaminer examiner;
+    private readonly SlideFileIndex index = new();
     private readonly string contract;
 
     /// <param name="files">All slides of the folder; none for a worker, which sees only its own.</param>
@@ -37,7 +38,7 @@ internal sealed class SlidePreparer
     public IEnumerable<string> Order(IEnumerable<string> files) => files.OrderBy(file => PatientOf(file).Length == 0);
 
     /// <summary>
-    /// Returns true if a slide must be examined, as far as the catalogue tells. The file is not read. One that may be a renamed slide or a
+    /// Returns true if a slide must be examined, as far as the catalogue tells. No pixels are read. One that may be a renamed slide or a
     /// copy is left to <see cref="Prepare"/>.
     /// </summary>
     public bool IsNew(string file)
@@ -221,10 +222,10 @@ internal sealed class SlidePreparer
         known.Values.FirstOrDefault(
             old => old.Slide == record.Slide && old.File != record.File && old.BagSha256.Length > 0 && !File.Exists(old.File));
 
-    /// <summary>Finds rows to delete because their file was renamed.</summary>
+    /// <summary>Finds rows to delete because their file was renamed, or their series is now known by another of its files.</summary>
     private string[] Renamed(SlideRecord record) =>
         [.. known.Values.Where(old => old.Slide == record.Slide && old.File != record.File && !File.Exists(old.File))
-            .Select(old => old.File)];
+            .Select(old => old.File), .. index.GetFiles(record.File).Where(file => file != record.File && known.ContainsKey(file))];
 
     /// <summary>Finds out whether the same slide exists under another name, in this run or elsewhere in the store.</summary>
     private Finding? Twin(SlideRecord record)
@@ -238,13 +239,7 @@ internal sealed class SlidePreparer
 
     private string FullName(string file) => Path.GetFullPath(Path.Combine(job.SlideFolder, file));
 
-    private (long Bytes, DateTimeOffset Changed) Facts(string file)
-    {
-        // Use the target of a link, because it may now point to another slide.
-        var link = new FileInfo(Path.Combine(job.SlideFolder, file));
-        var info = link.Exists && link.ResolveLinkTarget(returnFinalTarget: true) is FileInfo target ? target : link;
-        return info.Exists ? (info.Length, info.LastWriteTimeUtc) : (0, default);
-    }
+    private (long Bytes, DateTimeOffset Changed) Facts(string file) => index.Measure(FullName(file));
 
     private static string Hash(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 }

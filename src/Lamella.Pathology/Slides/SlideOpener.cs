@@ -24,13 +24,13 @@ public static class SlideOpener
             yield break;
         }
 
-        yield return path;
-        if (IsMirax(path) && Directory.Exists(PartsOf(path)))
-        {
-            foreach (var part in Directory.EnumerateFiles(PartsOf(path)).Order(StringComparer.Ordinal))
-                yield return part;
-        }
+        foreach (var file in ListMiraxParts(path).Prepend(path))
+            yield return file;
     }
+
+    /// <summary>Lists the files in the folder next to a MIRAX slide; none for other slides.</summary>
+    internal static IEnumerable<string> ListMiraxParts(string path) =>
+        IsMirax(path) && Directory.Exists(PartsOf(path)) ? Directory.EnumerateFiles(PartsOf(path)).Order(StringComparer.Ordinal) : [];
 
     /// <summary>Gets the numbers by which the hospital's own table may know a slide: those in a DICOM slide.</summary>
     internal static IReadOnlyList<string> IdsOf(string path) => DicomSeries.Find(path)?.Ids ?? [];

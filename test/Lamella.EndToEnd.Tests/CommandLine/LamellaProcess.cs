@@ -75,8 +75,20 @@ internal sealed class LamellaProcess : IDisposable
 
     public async Task<(int Exit, string Output, string Errors)> WaitAsync()
     {
-        await process.WaitForExitAsync().WaitAsync(Longest);
+        // A child that outlives the process keeps its pipes open.
+        await Task.WhenAll(process.WaitForExitAsync(), output, errors).WaitAsync(Longest);
         return (process.ExitCode, await output, await errors);
+    }
+
+    /// <summary>Waits until a condition is true or the process has ended. Looks often, so that a test can interrupt short work.</summary>
+    public async Task RunUntilAsync(Func<bool> holds)
+    {
+        var start = Stopwatch.GetTimestamp();
+        while (!process.HasExited && !holds())
+        {
+            Assert.InRange(Stopwatch.GetElapsedTime(start), TimeSpan.Zero, Longest);
+            await Task.Delay(TimeSpan.FromMilliseconds(2));
+        }
     }
 
     /// <summary>Until its output holds a text.</summary>
@@ -92,21 +104,21 @@ internal sealed class LamellaProcess : IDisposable
 
         var first = await Task.WhenAny(heard.Task, output).WaitAsync(Longest);
         if (first != heard.Task)
-            throw new InvalidOperationException($"It ended and never said '{text}': {await output}{await errors}");
+            throw new InvalidOperationException($"It ended and never said '{text}': {await output}{await errors.WaitAsync(Longest)}");
     }
 
     /// <summary>SIGKILL: no handler runs, nothing is flushed.</summary>
     public async Task KillAsync()
     {
         process.Kill();
-        await process.WaitForExitAsync();
+        await process.WaitForExitAsync().WaitAsync(Longest);
     }
 
     /// <summary>SIGTERM: it may end in order.</summary>
     public async Task<int> EndAsync()
     {
         using (var kill = Process.Start("kill", ["-TERM", process.Id.ToString()]))
-            await kill.WaitForExitAsync();
+            await kill.WaitForExitAsync().WaitAsync(Longest);
         return (await WaitAsync()).Exit;
     }
 

@@ -16,8 +16,7 @@ public class SimulateTests
         {
             using var lamella = LamellaProcess.Start(consortium.Simulate(killed, "--parallel", "2"));
             var seen = RoundsIn(killed);
-            while (!lamella.HasExited && RoundsIn(killed) < seen + 3)
-                await Task.Yield();
+            await lamella.RunUntilAsync(() => RoundsIn(killed) >= seen + 3);
             await lamella.KillAsync();
         }
 

@@ -37,10 +37,10 @@ public class NetworkStudyTests
                 fourth.TrySetResult();
         };
         await federation.BeginAsync();
-        await second.Task;
+        await second.Task.WaitAsync(Eventually.Longest);
         await federation.StopCoordinatorAsync();
         await federation.StartCoordinatorAsync();
-        await fourth.Task;
+        await fourth.Task.WaitAsync(Eventually.Longest);
         await federation.StopSiteAsync("beta");
         await federation.StartSiteAsync("beta");
         await federation.EndWithAsync(simulated.Result.Model);

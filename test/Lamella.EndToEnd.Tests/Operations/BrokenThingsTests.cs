@@ -199,7 +199,7 @@ public sealed class BrokenThingsTests : IAsyncDisposable
                 started.TrySetResult();
         };
         await federation.BeginAsync();
-        await started.Task;
+        await started.Task.WaitAsync(Eventually.Longest);
     }
 
     /// <summary>Restarts site beta with a shell script in its worker's place.</summary>

@@ -21,7 +21,7 @@ public sealed class DatabaseTests(PostgresServer server) : FolderTests, IClassFi
                 second.TrySetResult();
         };
         await federation.BeginAsync();
-        await second.Task;
+        await second.Task.WaitAsync(Eventually.Longest);
         await federation.StopCoordinatorAsync();
         await federation.StartCoordinatorAsync();
         await federation.EndWithAsync(simulated.Result.Model);

@@ -20,7 +20,7 @@ public class DrainTests : FolderTests
                 submitted.TrySetResult();
         };
         await federation.BeginAsync();
-        await submitted.Task;
+        await submitted.Task.WaitAsync(Eventually.Longest);
         var clock = Stopwatch.StartNew();
         await federation.StopCoordinatorAsync();
         Assert.InRange(clock.Elapsed, TimeSpan.Zero, Bound);

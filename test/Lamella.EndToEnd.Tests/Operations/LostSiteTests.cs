@@ -28,7 +28,7 @@ public class LostSiteTests
                 started.TrySetResult();
         };
         await federation.BeginAsync();
-        await started.Task;
+        await started.Task.WaitAsync(Eventually.Longest);
         using var scrape = new Scrape(federation.Coordinator.Operations!);
         Assert.Equal(1, (await scrape.MetricsAsync())["lamella_site_connected{site=\"beta\"}"]);
         Assert.Equal(HealthVerdict.Pass, await VerdictAsync(federation, "sites"));

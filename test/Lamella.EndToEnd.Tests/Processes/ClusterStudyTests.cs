@@ -2,12 +2,12 @@ namespace Lamella.EndToEnd.Tests;
 
 /// <summary>Hospitals with a cluster and hospitals without one train together.</summary>
 [Collection(nameof(OnCluster))]
-public sealed class ClusterStudyTests(SlurmCluster cluster)
+public sealed class ClusterStudyTests(SlurmCluster cluster) : FolderTests
 {
     [Fact]
-    public async Task Two_of_four_sites_train_on_a_cluster_and_one_is_killed_and_the_models_are_those_of_the_simulation()
+    public async Task Two_of_four_sites_train_on_a_cluster_and_the_models_are_the_same_although_site_controller_and_node_fail()
     {
-        var settings = cluster.Settings;
+        var settings = new[] { "north", "south" }.ToDictionary(site => site, HoldFirstJob);
         using var hospitals = new TableConsortium(four: true);
         DeployedConsortium? consortium = null;
         await using var own = consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data)
@@ -15,16 +15,58 @@ public sealed class ClusterStudyTests(SlurmCluster cluster)
             Hospitals = ["north", "south", "west", "east"],
             Joined = site =>
             {
-                if (site is "north" or "south")
-                    new SiteSettings { Cluster = settings }.Write(new SiteFolder(consortium!.PlaceOf(site)).Settings);
+                if (settings.TryGetValue(site, out var held))
+                    new SiteSettings { Cluster = held }.Write(new SiteFolder(consortium!.PlaceOf(site)).Settings);
             },
         };
         await consortium.BeginAsync();
-        await consortium.KillSiteAsync("north");
-        await consortium.StartSiteAsync("north");
+        await Eventually.HoldsAsync(() => settings.Keys.All(site => JobsOf(site) is [var job] && cluster.GetState(job) == "PENDING"));
+        var (north, south) = (JobsOf("north")[0], JobsOf("south")[0]);
+
+        // No round closes while south's job is held, so every failure falls into the study.
+        await consortium.KillSiteAsync("south");
+        cluster.KillController(north, south);
+        await FailNodeAsync(north, consortium.PlaceOf("north"));
+        Assert.Equal("PENDING", cluster.GetState(south));
+        await consortium.StartSiteAsync("south");
+        cluster.Release(south);
+
+        // A site repeats a failed order after a minute, or at once when it starts.
+        var incidents = new SiteFolder(consortium.PlaceOf("north")).WorkerLog;
+        await Eventually.HoldsAsync(() => File.Exists(incidents) || JobsOf("north").Length > 1);
+        if (JobsOf("north").Length == 1)
+        {
+            await consortium.KillSiteAsync("north");
+            await consortium.StartSiteAsync("north");
+        }
 
         var models = await consortium.FetchAsync();
         Assert.Equal(2, models.Count);
         Assert.Equal(await consortium.SimulateAsync(), models);
+        Assert.Equal([south], JobsOf("south"));
+        Assert.Equal(2, JobsOf("north").Length);
+    }
+
+    /// <summary>Gets settings that record a site's jobs for the study and hold the first. Questions about its data just run.</summary>
+    private ClusterSettings HoldFirstJob(string site) => cluster.HoldJobsIf(
+        $"echo {{script}} | grep -qv /{WorkerQuestions.Prefix} && echo {{name}} >> '{PathOf(site)}' && mkdir '{PathOf(site)}.held'");
+
+    private string[] JobsOf(string site) => File.Exists(PathOf(site)) ? File.ReadAllLines(PathOf(site)) : [];
+
+    /// <summary>Lets a job start, and takes its node away while it runs.</summary>
+    private async Task FailNodeAsync(string job, string site)
+    {
+        var folder = Directory.GetDirectories(site, job, SearchOption.AllDirectories).Single();
+        cluster.Release(job);
+        await Eventually.HoldsAsync(() => File.Exists(Path.Combine(folder, "lines")));
+        try
+        {
+            cluster.SetNode(isUp: false);
+            await Eventually.HoldsAsync(() => cluster.GetState(job) == "NODE_FAIL");
+        }
+        finally
+        {
+            cluster.SetNode(isUp: true);
+        }
     }
 }

@@ -20,11 +20,11 @@ public sealed class LargeSlideTests : FolderTests
         using var extraction = LamellaProcess.Start("slides", "extract", "--unconfined",
             PathOf("slides"), "--out", PathOf("store"), "--json");
         var peak = 0.0;
-        while (!extraction.HasExited)
+        await extraction.RunUntilAsync(() =>
         {
             peak = Math.Max(peak, extraction.PeakMegabytes() ?? 0);
-            await Task.Delay(TimeSpan.FromMilliseconds(50));
-        }
+            return false;
+        });
 
         var (exit, output, errors) = await extraction.WaitAsync();
         Assert.True(exit == 0, errors);

@@ -24,8 +24,7 @@ public sealed class SlideRestartTests : FolderTests
         for (var bags = 1; bags < Slides; bags += 2)
         {
             using var extraction = LamellaProcess.Start(Extract("killed"));
-            while (!extraction.HasExited && Bags("killed").Count < bags)
-                await Task.Delay(TimeSpan.FromMilliseconds(2));
+            await extraction.RunUntilAsync(() => Bags("killed").Count >= bags);
             await extraction.KillAsync();
 
             var before = Bags("killed");
@@ -33,8 +32,7 @@ public sealed class SlideRestartTests : FolderTests
             Assert.InRange(before.Count - Rows("killed").Count(row => row.BagSha256.Length > 0), 0, 1);
             using (var again = LamellaProcess.Start(Extract("killed")))
             {
-                while (!again.HasExited && Bags("killed").Count < Math.Min(Slides, before.Count + 1))
-                    await Task.Delay(TimeSpan.FromMilliseconds(2));
+                await again.RunUntilAsync(() => Bags("killed").Count >= Math.Min(Slides, before.Count + 1));
                 await again.KillAsync();
             }
 
@@ -54,8 +52,7 @@ public sealed class SlideRestartTests : FolderTests
     public async Task A_worker_that_dies_is_started_again_and_all_slides_are_extracted()
     {
         using var extraction = LamellaProcess.Start(Extract("again"));
-        while (!extraction.HasExited && Bags("again").Count == 0)
-            await Task.Delay(TimeSpan.FromMilliseconds(2));
+        await extraction.RunUntilAsync(() => Bags("again").Count > 0);
         ProgramRun.Of("pkill", ["-KILL", "-P", $"{extraction.Id}"]);
         var (exit, _, errors) = await extraction.WaitAsync();
         Assert.Equal(0, exit);

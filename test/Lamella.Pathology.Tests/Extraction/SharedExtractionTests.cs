@@ -15,7 +15,8 @@ public sealed class SharedExtractionTests : ExtractionTests
         new SlideZoo(Slides).DamagedPixels();
         Assert.Equal(SlideCount, Directory.GetFiles(Slides).Length);
         File.WriteAllText(PathOf("clinical.csv"), "patient,slide\n"
-            + string.Concat(Directory.GetFiles(Slides).Skip(2).Select((file, i) => $"P{i:D3},{Path.GetFileName(file)}\n")));
+            + string.Concat(Directory.GetFiles(Slides).Order(StringComparer.Ordinal).Skip(2)
+                .Select((file, i) => $"P{i:D3},{Path.GetFileName(file)}\n")));
         ExtractionJob WithTable(ExtractionJob job) => job with { Patients = SlidePatients.Read(PathOf("clinical.csv")) };
         var alone = Extract(WithTable);
         var expected = ReadStore();
@@ -56,7 +57,7 @@ public sealed class SharedExtractionTests : ExtractionTests
 
         Plan(job => job);
         Assert.Equal(3, slides.CountSlides());
-        var other = Task.Run(() => Work("other", job => job with { Time = time }, death: null));
+        var other = Task.Run(() => Work("other", job => job with { Time = time }, death: null)).WaitAsync(Eventually.Longest);
         while (!other.IsCompleted)
         {
             time.Advance(QueueMember.HeartbeatInterval);

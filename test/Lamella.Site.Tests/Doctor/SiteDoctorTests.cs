@@ -101,7 +101,7 @@ public sealed class SiteDoctorTests : FolderTests
         var hanging = new Hanging();
         var looking = new SiteDoctor(time, TimeSpan.FromSeconds(15)).RunAsync([new Good("first", null), hanging,
             new Good("second", "hangs"), new Good("third", "second")], default);
-        await hanging.Begun.Task;
+        await hanging.Begun.Task.WaitAsync(Eventually.Longest);
         time.Advance(TimeSpan.FromSeconds(14));
         Assert.False(looking.IsCompleted);
 

@@ -69,6 +69,8 @@ internal sealed class PostgresPrograms
     private static void Wait(ProcessStartInfo info)
     {
         using var process = Process.Start(info)!;
+        if (!process.WaitForExit(Eventually.Longest))
+            process.Kill(entireProcessTree: true);
         process.WaitForExit();
         if (process.ExitCode != 0)
             throw new InvalidOperationException($"{info.FileName} {string.Join(' ', info.ArgumentList)} ended with {process.ExitCode}.");

@@ -121,7 +121,8 @@ public sealed class PostgresServer : IDisposable
         if (guard is not null)
         {
             guard.StandardInput.Close();
-            guard.WaitForExit();
+            if (!guard.WaitForExit(Eventually.Longest))
+                guard.Kill(entireProcessTree: true);
             guard.Dispose();
         }
 

@@ -73,7 +73,7 @@ internal sealed class DicomFrames : IDisposable
 
     /// <summary>
     /// Finds compressed frames. The first part may list where each begins; long files do that in an element before. Otherwise each part is
-    /// a frame.
+    /// a frame, unless there are more parts than frames.
     /// </summary>
     private long[] Find(long at, int count, long[] listed)
     {
@@ -92,14 +92,35 @@ internal sealed class DicomFrames : IDisposable
         places[0] = first;
         for (var i = 0; i < count; i++)
             places[i + 1] = places[i] + PartHead + Require(places[i]);
-        return places;
+        return LengthAt(places[^1]) is null ? places : FindByMarks(first, count);
+    }
+
+    /// <summary>Finds frames of several parts by the mark with which an image begins. An empty part is an empty frame.</summary>
+    private long[] FindByMarks(long part, int count)
+    {
+        var starts = new List<long>();
+        for (; starts.Count <= count && LengthAt(part) is { } length; part += PartHead + (long)length)
+        {
+            if (starts.Count == 0 || length == 0 || IsImageStart(part + PartHead))
+                starts.Add(part);
+        }
+
+        return starts.Count == count ? [.. starts, part] : throw SlideException.Damaged("it has another number of tiles than it says");
+    }
+
+    /// <summary>Returns true at the mark of JPEG, of JPEG 2000, or of a JP2 file.</summary>
+    private bool IsImageStart(long at)
+    {
+        Span<byte> mark = stackalloc byte[6];
+        return mark[..RandomAccess.Read(file, mark, at)] is [0xFF, 0xD8, 0xFF, ..] or [0xFF, 0x4F, 0xFF, 0x51, ..]
+            or [0, 0, 0, 0x0C, 0x6A, 0x50];
     }
 
     /// <summary>Gets where the last frame ends.</summary>
     private long EndOf(long part)
     {
         while (LengthAt(part) is { } length)
-            part += PartHead + length;
+            part += PartHead + (long)length;
         return part;
     }
 

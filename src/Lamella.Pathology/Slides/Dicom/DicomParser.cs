@@ -65,7 +65,7 @@ internal sealed class DicomParser(Stream file)
                 return;
             var (isKnown, next) = (Enum.IsDefined(tag), EndOf(length, end));
             if (length == Undefined || (isKnown && type == "SQ") || (type.Length == 0 && tag is DicomTag.AllFrames or DicomTag.EachFrame
-                or DicomTag.PixelMeasures or DicomTag.Place))
+                or DicomTag.PixelMeasures or DicomTag.Place or DicomTag.Origin))
                 ReadItems(into, tag, type, next, isKnown, depth);
             else if (isKnown && length <= MaxValue)
                 into.Add(tag, ReadValue((int)length));

@@ -28,9 +28,13 @@ internal static class DicomSeries
         path = Path.GetFullPath(path);
         var own = Find(path) ?? DicomHeader.Read(path);
         return own.Series.Length == 0 ? [own]
-            : [.. Directory.EnumerateFiles(Path.GetDirectoryName(path)!).Where(file => file != path && IsCandidate(file)).Select(Find)
-                .OfType<DicomHeader>().Where(h => h.Series == own.Series).Append(own).OrderBy(h => h.File, StringComparer.Ordinal)];
+            : [.. ListHeaders(Path.GetDirectoryName(path)!).Where(h => h.File != path && h.Series == own.Series).Append(own)
+                .OrderBy(h => h.File, StringComparer.Ordinal)];
     }
+
+    /// <summary>Lists the headers of a folder's DICOM files.</summary>
+    public static IEnumerable<DicomHeader> ListHeaders(string folder) =>
+        Directory.EnumerateFiles(folder).Where(IsCandidate).Select(Find).OfType<DicomHeader>();
 
     /// <summary>Finds the DICOM objects among a folder's files.</summary>
     /// <returns>
@@ -46,7 +50,7 @@ internal static class DicomSeries
     }
 
     /// <summary>Gets whether a file may be DICOM by its name: archives call their files anything.</summary>
-    private static bool IsCandidate(string file) => !Path.GetFileName(file).StartsWith('.')
+    public static bool IsCandidate(string file) => !Path.GetFileName(file).StartsWith('.')
         && !OtherEndings.Contains(Path.GetExtension(file)) && !UnsupportedFormats.Contains(file);
 
     /// <summary>Gets a file's header; null if it is not DICOM or cannot be read.</summary>

@@ -90,11 +90,13 @@ public sealed class DicomSlideTests : ExtractionTests
     }
 
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void Tiles_in_JPEG_2000_are_decoded(bool hasTable)
+    [InlineData(false, false)]
+    [InlineData(false, true)]
+    [InlineData(true, true)]
+    public void Tiles_in_JPEG_2000_are_decoded(bool hasTable, bool isSplit)
     {
-        new DicomWriter { Syntax = Jpeg2000, HasTable = hasTable }.Write(SlideOf("a.dcm"), DicomWriter.Gradient(), DicomWriter.Gradient());
+        new DicomWriter { Syntax = Jpeg2000, HasTable = hasTable, IsSplit = isSplit }
+            .Write(SlideOf("a.dcm"), DicomWriter.Gradient(), DicomWriter.Gradient());
 
         Assert.Equal((16 * 3, 16 * 5, 200 - (8 * 3)), PixelAt(16 + 3, 5));
     }
@@ -111,10 +113,10 @@ public sealed class DicomSlideTests : ExtractionTests
     }
 
     [Theory]
-    [InlineData("TILED_SPARSE")]
-    [InlineData("3D")]
-    [InlineData("")]
-    public void Tiles_in_another_order_give_the_same_region(string order)
+    [InlineData("TILED_SPARSE", false)]
+    [InlineData("3D", false)]
+    [InlineData("", true)]
+    public void Tiles_in_another_order_or_in_parts_give_the_same_region(string order, bool isSplit)
     {
         const int columns = 9, rows = 12;
         var source = DicomHeader.Read(Directory.GetFiles(Series, "*.dcm").Order().First());
@@ -128,6 +130,7 @@ public sealed class DicomSlideTests : ExtractionTests
             Columns = columns,
             Rows = rows,
             Order = order,
+            IsSplit = isSplit,
             Places = [.. reversed.Select(i => (i % columns, i / columns))],
         }.Write(SlideOf("a.dcm"), [.. reversed.Select(frames.Read)]);
 
@@ -164,13 +167,55 @@ public sealed class DicomSlideTests : ExtractionTests
     }
 
     [Theory]
+    [InlineData("a.dcm", "b.dcm")]
+    [InlineData("b.dcm", "a.dcm")]
+    public void A_series_is_examined_again_when_its_missing_file_arrives(string first, string second)
+    {
+        WritePart(first, 0, hasPlaces: false, 10, 20);
+        Extract();
+        Assert.Contains(Row(first).Findings, finding => finding.Code == FindingCodes.Unreadable);
+
+        WritePart(second, 2, hasPlaces: false, 30, 40);
+        File.SetLastWriteTimeUtc(SlideOf(second), File.GetLastWriteTimeUtc(SlideOf(first)));
+        Extract();
+
+        Assert.Equal(4 * 16, Assert.Single(Catalogue()).Width);
+    }
+
+    [Fact]
+    public void A_series_that_is_known_by_another_file_now_has_one_bag()
+    {
+        CopySeries();
+        Extract();
+        File.Copy(Assert.Single(Catalogue()).File, SlideOf("!first.dcm"));
+        Extract();
+
+        Assert.Equal(SlideOf("!first.dcm"), Assert.Single(Catalogue()).File);
+        Assert.Single(Directory.GetFiles(Path.Combine(Store, "bags"), "*.h5"));
+    }
+
+    [Theory]
+    [InlineData(32, 0.001, 20.0005, true)]
+    [InlineData(32, 0.0005, 20, false)]
+    [InlineData(32, 0.001, 25, false)]
+    [InlineData(64, 0.0005, 20, false)]
+    public void Only_a_smaller_image_of_the_same_area_is_a_level(int side, double pixel, double x, bool isLevel)
+    {
+        new DicomWriter { Columns = 1, Side = 64, Area = (0.0005, 20) }.Write(SlideOf("a.dcm"), DicomWriter.Plain(64, 1, 2, 3));
+        new DicomWriter { Columns = 1, Side = side, Area = (pixel, x) }.Write(SlideOf("b.dcm"), DicomWriter.Plain(side, 1, 2, 3));
+
+        var slide = Assert.Single(Scan().Slides);
+        Assert.Equal(isLevel ? (64, false) : (0, true), (slide.Width, slide.Findings.Any(f => f.Code == FindingCodes.FormatUnsupported)));
+    }
+
+    [Theory]
     [InlineData("slide.dcm.1")]
     [InlineData("VLw.1.2.826.0.1")]
     [InlineData("IM_0001")]
     public void Slides_are_found_whatever_their_files_are_called(string name)
     {
         new DicomWriter().Write(SlideOf(name), DicomWriter.Plain(16, 1, 2, 3), DicomWriter.Plain(16, 4, 5, 6));
-        new DicomWriter { Columns = 1 }.Write(SlideOf("0." + name), DicomWriter.Plain(16, 1, 2, 3));
+        new DicomWriter { Side = 8 }.Write(SlideOf("0." + name), DicomWriter.Plain(8, 1, 2, 3), DicomWriter.Plain(8, 4, 5, 6));
 
         Assert.Equal(name, Assert.Single(Scan().Slides).File);
         using var slide = SlideOpener.Open(SlideOf(name));

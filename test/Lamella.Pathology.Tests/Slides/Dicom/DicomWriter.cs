@@ -36,6 +36,12 @@ internal sealed class DicomWriter
     /// <summary>Gets whether the first part lists where each frame begins, and frames are in two parts each.</summary>
     public bool HasTable { get; init; }
 
+    /// <summary>Gets whether frames are in two parts each, also without a table.</summary>
+    public bool IsSplit { get; init; }
+
+    /// <summary>Gets the size of a pixel and the image's place on the glass, in millimetres; null: it states neither.</summary>
+    public (double Pixel, double X)? Area { get; init; }
+
     /// <summary>Writes the file.</summary>
     /// <param name="frames">Plain pixels, or what <see cref="Syntax"/> says.</param>
     public void Write(string path, params byte[][] frames)
@@ -63,7 +69,11 @@ internal sealed class DicomWriter
         Number(0x0028_0100, 8);
         Long(0x0048_0006, Side * Columns);
         Long(0x0048_0007, Side * Rows);
+        if (Area is not null)
+            Nest(0x0048_0008, () => Text(0x0040_072A, "DS", $"{Area.Value.X}"));
         Long(0x0048_0303, FocalPlanes);
+        if (Area is { Pixel: var pixel })
+            Nest(0x5200_9229, () => Nest(0x0028_9110, () => Text(0x0028_0030, "DS", $@"{pixel}\{pixel}")));
         if (Places is not null)
             WritePlaces();
         if (Syntax.StartsWith("1.2.840.10008.1.2.4.", StringComparison.Ordinal))
@@ -83,6 +93,15 @@ internal sealed class DicomWriter
         + "VhdGVkIGJ5IE9wZW5KUEVHIHZlcnNpb24gMi41LjD/kAAKAAAAAADJAAH/k8+0vBKDjlkG+I5XNOsuusYBClIyqcQYNoqz/SBMtWYaoU57nDqW"
         + "9rpn+CbTpvfQ+MpX34GIE82+T2oeB/9eZOMsILvvCgc7LzWqpGvO7TErjfr9ThnzNFt4m4RvWqAQ7JqYS8/zP9+BMCd1ZoqfHKW9uo86r1sz/J"
         + "dCkHT3om9RLmHe9kjLuFHDWHbsB/9/wDocD5AgNqGXPaY0X8D5AkHzhQA19ZfPPmKisD/B84SD5wo2oZnPPmKisD//2Q==");
+
+    private void Nest(uint tag, Action write)
+    {
+        Head(tag, "SQ", uint.MaxValue);
+        Item(uint.MaxValue);
+        write();
+        Tag(0xE00D, 0);
+        Tag(0xE0DD, 0);
+    }
 
     private void WritePlaces()
     {
@@ -113,8 +132,8 @@ internal sealed class DicomWriter
 
         foreach (var frame in frames)
         {
-            var half = HasTable ? frame.Length / 4 * 2 : frame.Length;
-            foreach (var part in new[] { frame[..half], frame[half..] }.Where(p => p.Length > 0 || !HasTable).Take(HasTable ? 2 : 1))
+            var half = frame.Length / 4 * 2;
+            foreach (var part in HasTable || IsSplit ? new[] { frame[..half], frame[half..] } : [frame])
             {
                 Item((uint)part.Length);
                 bytes.AddRange(part);
