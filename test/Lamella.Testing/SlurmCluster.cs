@@ -101,10 +101,13 @@ public sealed class SlurmCluster : IDisposable
     public void Release(string job) => Await(() => ProgramRun.Of("scontrol", ["release", $"jobname={job}"]).Exit == 0, "answering");
 
     /// <summary>Kills the controller, which then starts again.</summary>
-    /// <param name="jobs">Jobs that it must have saved first; it forgets those of its last seconds.</param>
-    public void KillController(params string[] jobs)
+    public void KillController()
     {
-        Await(() => jobs.All(job => ProgramRun.Of("grep", ["-q", job, At("state/job_state")]).Exit == 0), "saved");
+        // Slurm saves its jobs every few seconds. Killed sooner, it uses a running job's number again, and then drains the node for good.
+        // Once this job, which never starts, is saved, so is everything before it.
+        var last = $"last-{RandomNumberGenerator.GetHexString(12)}";
+        Await(() => ProgramRun.Of("sbatch", ["--hold", $"--job-name={last}", "--wrap=true"]).Exit == 0, "answering");
+        Await(() => ProgramRun.Of("grep", ["-q", last, At("state/job_state")]).Exit == 0, "saved");
         Process.GetProcessById(int.Parse(File.ReadAllText(At("controller.pid")))).Kill();
     }
 

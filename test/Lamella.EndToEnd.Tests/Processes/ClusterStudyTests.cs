@@ -25,7 +25,7 @@ public sealed class ClusterStudyTests(SlurmCluster cluster) : FolderTests
 
         // No round closes while south's job is held, so every failure falls into the study.
         await consortium.KillSiteAsync("south");
-        cluster.KillController(north, south);
+        cluster.KillController();
         await FailNodeAsync(north, consortium.PlaceOf("north"));
         Assert.Equal("PENDING", cluster.GetState(south));
         await consortium.StartSiteAsync("south");
