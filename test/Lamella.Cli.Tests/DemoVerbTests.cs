@@ -18,6 +18,13 @@ public sealed class DemoVerbTests : FolderTests
     }
 
     [Fact]
+    public void The_study_asks_for_the_bags_that_the_hospitals_make()
+    {
+        var bags = DemoFolder.Open(PathOf("demo")).ReadProtocol().Inputs.Bags!;
+        Assert.Equal(DemoHospital.Contract.ToFeatureContract(bags.Dimension).Hash(), bags.ContractSha256);
+    }
+
+    [Fact]
     public void What_the_demos_hospitals_allow_is_what_its_study_asks_of_their_fifty_training_patients()
     {
         var demo = DemoFolder.Open(PathOf("demo"));

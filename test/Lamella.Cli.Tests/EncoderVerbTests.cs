@@ -34,6 +34,16 @@ public sealed class EncoderVerbTests : FolderTests
         Assert.ThrowsCode(ErrorCodes.FileMissing, () => Run("add", PathOf("none.onnx"), "--license", "MIT"));
     }
 
+    [Theory]
+    [InlineData(2)]
+    [InlineData(1, "--leave-out", "fold")]
+    [InlineData(0, "--leave-out")]
+    public void A_contract_leaves_out_the_defects_that_are_asked_for(int defects, params string[] option)
+    {
+        Run(["contract", "builtin", "--out", PathOf("contract.json"), .. option]);
+        Assert.Equal(defects, ExtractionContract.Read(PathOf("contract.json")).LeaveOut!.Count);
+    }
+
     [Fact]
     public void A_licence_is_asked_for()
     {

@@ -27,6 +27,9 @@ public sealed class PassportPageTests : FolderTests
         PageChoices[] wrong = [new() { Patients = ["nobody"] }, new() { Class = "yes" }, new() { Passports = [opposite] }];
         Assert.All(wrong, choices => Assert.ThrowsCode(ErrorCodes.UsageWrong, () => Apply(painted, first, choices)));
 
+        var pinned = first with { Inputs = new InputSpec { Bags = first.Inputs.Bags! with { ContractSha256 = new string('a', 64) } } };
+        Assert.ThrowsCode(ErrorCodes.ContractMismatch, () => Apply(painted, pinned, new PageChoices()));
+
         // Three patients give no scale.
         var scaled = first with { Inputs = new InputSpec { Bags = first.Inputs.Bags! with { Standardise = Standardisation.Site } } };
         Assert.ThrowsCode(ErrorCodes.CohortEmpty, () => Apply(painted, scaled, new PageChoices()));

@@ -11,7 +11,8 @@ public sealed class PatientFolderTests : FolderTests
         var regions = PathOf("regions");
         Directory.CreateDirectory(Path.Combine(regions, withLesion.Item.Patient));
         File.Copy(withLesion.Item.TruthFile, Path.Combine(regions, withLesion.Item.Patient, "A1.geojson"));
-        Write(painted, painted.All, regions);
+        File.Copy(withLesion.Item.TruthFile, Path.Combine(regions, "misspelt.geojson"));
+        Assert.Equal([Path.Combine(regions, "misspelt.geojson")], Write(painted, painted.All, regions).UnusedRegions);
 
         Assert.Equal(painted.Slides.Select(s => $"{s.Patient}/A1.tif").Order(StringComparer.Ordinal), MapsIn("png"));
         Assert.Equal(MapsIn("png"), MapsIn("geojson"));
@@ -42,9 +43,13 @@ public sealed class PatientFolderTests : FolderTests
         CaseBook.RequireFolder(PathOf("cases"));
     }
 
-    private void Write(PaintedPatients painted, Example[] patients, string? regions, string? folder = null) =>
-        new CaseBook(painted.Protocol, painted.Models[..1], painted.Store, folder ?? PathOf("cases"), new PageChoices())
-        { Patients = "", Regions = regions }.Write(patients, _ => { }, CancellationToken.None);
+    private CaseBook Write(PaintedPatients painted, Example[] patients, string? regions, string? folder = null)
+    {
+        var book = new CaseBook(painted.Protocol, painted.Models[..1], painted.Store, folder ?? PathOf("cases"), new PageChoices())
+        { Patients = "", Regions = regions };
+        book.Write(patients, _ => { }, CancellationToken.None);
+        return book;
+    }
 
     private bool HasRegions(int number)
     {

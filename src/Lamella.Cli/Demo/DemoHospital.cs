@@ -6,17 +6,20 @@ internal static class DemoHospital
     /// <summary>Side of a tile in pixels: 112 um, as usual.</summary>
     private const int TileSize = 112;
 
+    /// <summary>Gets how tiles are cut; the demo's protocol has its hash.</summary>
+    public static ExtractionContract Contract { get; } =
+        new() { MicronsPerPixel = SyntheticConsortium.MicronsPerPixel, TileSize = TileSize };
+
     /// <summary>Extracts feature bags from the slides; keeps existing ones.</summary>
     public static void Extract(SyntheticSite site, CancellationToken cancellation)
     {
-        var contract = new ExtractionContract { MicronsPerPixel = SyntheticConsortium.MicronsPerPixel, TileSize = TileSize };
-        using var encoder = new BuiltInEncoder(contract.TileSize, contract.MicronsPerPixel);
-        using var store = SlideStore.OpenForWriting(site.StoreFolder, contract);
+        using var encoder = new BuiltInEncoder(Contract.TileSize, Contract.MicronsPerPixel);
+        using var store = SlideStore.OpenForWriting(site.StoreFolder, Contract);
         var summary = Extractor.Run(
             new ExtractionJob
             {
                 SlideFolder = site.SlideFolder,
-                Contract = contract,
+                Contract = Contract,
                 Encoder = encoder,
                 Patients = SlidePatients.Read(site.ClinicalFile, site.PatientColumn, site.SlideColumn),
                 RegionFolder = site.TruthFolder,

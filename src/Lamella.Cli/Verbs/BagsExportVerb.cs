@@ -15,7 +15,10 @@ internal static class BagsExportVerb
             var folder = parsed.GetRequiredValue(output);
             using var opened = SlideStore.OpenForReading(parsed.GetRequiredValue(store));
             var count = BagExport.Run(opened, parsed.GetRequiredValue(program), folder);
-            Console.WriteLine($"Wrote {count} bags to {folder}. They are named as in 'slides.csv' in the store.");
+            Console.WriteLine($"Wrote {count} bags to {folder}.");
+            Console.WriteLine(opened.Catalogue.Slides().Count(s => s.BagSha256.Length > 0 && s.Patient.Length == 0) is > 0 and var unlinked
+                ? $"{unlinked} of them have no patient. To list them in the store's 'slides.csv', repeat 'slides extract' with --table."
+                : "The store's 'slides.csv' names the patient of each.");
         });
         return command;
     }

@@ -63,7 +63,7 @@ internal static class EncoderContractVerb
                 MaxTiles = parsed.GetValue(most),
                 Seed = parsed.GetValue(seed),
                 NormaliseTo = parsed.GetValue(normalise) ? StainMatrix.Reference : null,
-                LeaveOut = parsed.GetValue(leaveOut),
+                LeaveOut = parsed.GetResult(leaveOut) is { Implicit: false, Tokens.Count: 0 } ? [] : parsed.GetValue(leaveOut),
             };
             contract.Check("these options");
             var path = parsed.GetRequiredValue(output);

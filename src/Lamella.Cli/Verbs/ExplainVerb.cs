@@ -37,7 +37,7 @@ internal static class ExplainVerb
             if (job is ModelJob)
                 ModelSummary.Write(applied, job.Output, Console.Out);
             else
-                Console.WriteLine($"Page: {Path.Combine(job.Output, CasesJob.Page)}");
+                ModelSummary.WritePage(applied, job.Output, Console.Out);
         }, cancellation));
         return command;
     }

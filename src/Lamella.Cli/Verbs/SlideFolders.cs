@@ -12,7 +12,10 @@ internal static class SlideFolders
         if (job.Store is not { } folder)
             return [];
         using var store = SlideStore.OpenForReading(folder);
-        return Cover(store.Catalogue.Slides().Select(s => s.File));
+
+        // A worker wrote the catalogue, so its word alone opens no folder.
+        return Cover(store.Catalogue.Slides().Select(s => s.File).GroupBy(Path.GetDirectoryName)
+            .SelectMany(files => files.Where(SlideSearch.LooksLikeSlide).Take(1)));
     }
 
     /// <summary>Gets the folders of files. While there are too many, the deepest ones are replaced by their parents.</summary>

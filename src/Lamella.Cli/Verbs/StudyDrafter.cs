@@ -10,6 +10,7 @@ internal static class StudyDrafter
                 + "of bags.", "Give one folder with --bags, or one for each table.");
         var data = DataFolder(request);
         var sites = SitesOf(request.Tables).ToList();
+        var bag = request.Bags.Count > 0 ? FirstOf(SlideStoreFolder.BagsIn(request.Bags[0])) : null;
         var draft = DraftWriter.Write(
             [.. request.Tables.Select((table, i) => WithBags(Read(data, Relative(data, table), sites[i]), FolderOf(request, i), data))],
             new DraftOptions
@@ -20,7 +21,8 @@ internal static class StudyDrafter
                 Time = request.Time,
                 Event = request.Event,
                 Site = request.Site,
-                BagDimension = request.Bags.Count > 0 ? FirstOf(SlideStoreFolder.BagsIn(request.Bags[0])).Dimension : 0,
+                BagDimension = bag?.Dimension ?? 0,
+                BagContract = bag is { Layout: BagLayout.Lamella } ? bag.Contract?.Hash() : null,
             });
         if (request.Output.Length > 0)
         {

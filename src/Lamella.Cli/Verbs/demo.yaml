@@ -23,6 +23,7 @@ inputs:
   clinical: [age, ki67, node]
   bags:
     dimension: 64             # the built-in encoder
+    contractSha256: 9d131a86f7ee48e4694f4f973267f26c917bffde23625eba3e9ea4ef97728a0f   # tiles of 112 px at 1 um/px
     standardise: federated    # sites send only sums; no patient data leave
     pool: [mean, spread, quartiles]   # describes all tiles of a patient in one row
   standardise: federated

@@ -36,7 +36,7 @@ internal static class ModelCard
                             passport.Rounds.Count(r => r.Patients.ContainsKey(h.Site)).ToString(),
                             passport.Rounds.Select(r => r.Patients.GetValueOrDefault(h.Site)).DefaultIfEmpty().Max().ToString("N0")]))),
                     Section("privacy", "Privacy", El("ul", passport.Privacy.Select(p => El("li", p)))),
-                    Section("origin", "Origin", El("ul", Origin(passport).Select(o => El("li", o))))),
+                    Section("origin", "Origin", El("ul", Origin(passport, protocol).Select(o => El("li", o))))),
                 El("footer", El("p", "This page is part of the model's passport. Check it before use: ./lamella passport check FOLDER"))));
     }
 
@@ -56,9 +56,11 @@ internal static class ModelCard
         return string.Join("; ", parts);
     }
 
-    private static IEnumerable<string> Origin(ModelPassport passport)
+    private static IEnumerable<string> Origin(ModelPassport passport, StudyProtocol protocol)
     {
         yield return $"Protocol (SHA-256): {passport.ProtocolSha256}";
+        if (protocol.Inputs.Bags is { ContractSha256: { Length: > 0 } contract })
+            yield return $"Feature contract (SHA-256): {contract}";
         yield return $"Strategy {passport.Strategy}, seed {passport.Seed}";
         yield return $"Ledger of federation {passport.Federation}: entry {passport.Ledger.Index}, {passport.Ledger.Hash}";
     }

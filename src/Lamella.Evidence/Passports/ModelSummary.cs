@@ -14,10 +14,17 @@ public static class ModelSummary
             output.WriteLine($"{applied.Unlike} of them have slides that differ from those of the study. Do not rely on their results.");
         if (applied.Unlike is null)
             output.WriteLine("Not checked: whether these slides look like those of the study. The model has no statistics of its slides.");
-        if (applied.IsScaledByPatients)
-            output.WriteLine("This model scales its inputs by the patients that it is given. With other patients, each result changes.");
+        WritePage(applied, folder, output);
+        output.WriteLine(StudyLimits.Research);
+    }
+
+    /// <summary>Writes the cautions, and where the page is.</summary>
+    public static void WritePage(ModelApplied applied, string folder, TextWriter output)
+    {
+        // They contain names from the model's passport, which must not control the terminal.
+        foreach (var caution in applied.Cautions)
+            output.WriteLine(string.Concat(caution.Where(c => !char.IsControl(c))));
         if (applied.HasPage)
             output.WriteLine($"Page: {Path.Combine(folder, CasesJob.Page)}");
-        output.WriteLine(StudyLimits.Research);
     }
 }

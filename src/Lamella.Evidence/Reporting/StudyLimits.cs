@@ -1,7 +1,7 @@
 namespace Lamella.Evidence;
 
 /// <summary>Lists what a reader must not conclude from a simulated study.</summary>
-internal static class StudyLimits
+public static class StudyLimits
 {
     /// <summary>Minimum number of events and non-events advised for validating a model (Collins et al. 2016, Stat Med 35:214).</summary>
     private const int EnoughEvents = 100;
@@ -9,7 +9,7 @@ internal static class StudyLimits
     /// <summary>The last limit of every study.</summary>
     public const string Research = "This is research. The model is not a medical device. Do not use it for decisions about patients.";
 
-    public static IEnumerable<string> Of(ReportView view)
+    internal static IEnumerable<string> Of(ReportView view)
     {
         var protocol = view.Protocol;
         if (view.Model.SyntheticData)
@@ -32,7 +32,7 @@ internal static class StudyLimits
     }
 
     /// <summary>Lists the limits that simulated and deployed studies share.</summary>
-    public static IEnumerable<string> OfEveryStudy(StudyProtocol protocol)
+    internal static IEnumerable<string> OfEveryStudy(StudyProtocol protocol)
     {
         if (protocol.Reporting.PermuteOutcome)
             yield return "This is a negative control: outcomes were shuffled before training, so every value should be near chance.";

@@ -14,8 +14,10 @@ internal sealed class SmallTileCounts(int minimumCell)
     public bool CanName(IReadOnlyCollection<ReadTile> tiles, int category)
     {
         List<ReadTile> own = [.. tiles.Where(t => t.Category == category)];
-        return !own.GroupBy(t => t.Kind).Any(IsSmall)
-            || (!IsSmall(own) && tiles.CountBy(t => t.Kind).All(kind => (double)own.Count * kind.Value / tiles.Count >= minimumCell));
+
+        // Absent tissue is treated like rare tissue: otherwise the lack of a row would tell that a few patients have it.
+        return minimumCell <= 1 || (!IsSmall(own) && (!own.GroupBy(t => t.Kind).Any(IsSmall)
+            || tiles.CountBy(t => t.Kind).All(kind => (double)own.Count * kind.Value / tiles.Count >= minimumCell)));
     }
 
     /// <summary>

@@ -64,16 +64,13 @@ public sealed class SlidePatients
     {
         file = file.Replace('\\', '/');
         string name = Path.GetFileName(file), stem = Path.GetFileNameWithoutExtension(file);
-        foreach (var key in ids.Concat([file, name, stem]))
-        {
-            if (bySlide.TryGetValue(key, out var named))
-                return named;
-        }
+        var listed = ids.Concat([file, name, stem]).Select(bySlide.GetValueOrDefault).FirstOrDefault(patient => patient is not null);
 
+        // A slide that itself names another patient than the table does may be the wrong one. Short numbers agree by accident.
         if (SlideColumn is not null)
-            return null;
-        if (patients.FirstOrDefault(ids.Contains) is { } known)
-            return known;
+            return patients.Any(id => id != listed && ids.Contains(id) && IsDistinctive(id)) ? null : listed;
+        if (patients.Where(ids.Contains).ToArray() is [var known, .. var others])
+            return others.Length == 0 ? known : null;
         // Short numbers such as "1" or "14" also occur in dates and block numbers.
         var fitting = patients.Where(id => id == stem || (IsDistinctive(id) && IsPartOf(stem, id))).ToArray();
         // If one id contains another, the longest applies: P1-2, not P1.

@@ -26,8 +26,8 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
         if (said is { Exclude: true })
             return new ExaminedSlide
             {
-                Findings =
-                    [new Finding(FindingCodes.Excluded, SlideVerdict.Refused, "The hospital's table of overrides excludes this slide.")]
+                Findings = [new Finding(FindingCodes.Excluded, SlideVerdict.Refused,
+                    "The hospital's table of overrides excludes this slide. To use it again, list it there with 'no' in 'exclude'.")]
             };
         if (PictureNames.ShowsLabel(file))
             return new ExaminedSlide

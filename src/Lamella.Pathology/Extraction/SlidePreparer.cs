@@ -46,6 +46,8 @@ internal sealed class SlidePreparer
         var (bytes, changed) = Facts(file);
         if (known.GetValueOrDefault(FullName(file)) is not { } before)
             return !goneSizes.Value.Contains(bytes);
+        if (StaysExcluded(before, file))
+            return false;
         if (before.Digest.Length == 0 || before.Bytes != bytes || before.Changed != changed)
             return true;
         var record = Record(file, bytes, changed, before.Digest, Inputs(file));
@@ -90,6 +92,8 @@ internal sealed class SlidePreparer
         cancellationToken.ThrowIfCancellationRequested();
         var (bytes, changed) = Facts(file);
         var before = known.GetValueOrDefault(FullName(file));
+        if (before is not null && StaysExcluded(before, file))
+            return new SlideWork(before, examined: null, kept: true, job.Encoder.Dimension);
         string digest;
         try
         {
@@ -194,6 +198,10 @@ internal sealed class SlidePreparer
     private BagHeader? Current(SlideRecord before, SlideRecord now) =>
         before.Slide == now.Slide && before.Inputs == now.Inputs && before.BagSha256.Length > 0 && Whole(before) is { } header
             && header.Count == before.TilesInBag ? header : null;
+
+    /// <summary>Returns true if a slide was excluded and this run says nothing of it: a forgotten option must not bring it back.</summary>
+    private bool StaysExcluded(SlideRecord before, string file) =>
+        job.Overrides.Find(file) is null && before.Findings.Any(finding => finding.Code == FindingCodes.Excluded);
 
     /// <summary>Returns true if an earlier refusal is still valid. For damaged slides, it is valid until the file changes.</summary>
     private static bool IsStillRefused(SlideRecord before, SlideRecord now) =>

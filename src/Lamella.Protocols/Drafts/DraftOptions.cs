@@ -25,4 +25,7 @@ public sealed record DraftOptions
 
     /// <summary>Features per tile of the bags; 0: a study without slides.</summary>
     public int BagDimension { get; init; }
+
+    /// <summary>Gets the hash of the bags' feature contract; null if they do not state one.</summary>
+    public string? BagContract { get; init; }
 }

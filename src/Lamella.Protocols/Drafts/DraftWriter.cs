@@ -122,8 +122,9 @@ public static class DraftWriter
 
     private static string Inputs(DraftPlan plan, DraftOptions options)
     {
+        var contract = options.BagContract is { } hash ? $", contractSha256: \"{hash}\"" : "";
         var bags = options.BagDimension == 0 ? ""
-            : $"bags: {{dimension: {options.BagDimension}, standardise: federated, pool: [mean, spread, quartiles]}}";
+            : $"bags: {{dimension: {options.BagDimension}, standardise: federated, pool: [mean, spread, quartiles]{contract}}}";
         var clinical = plan.Variables.Any(plan.IsPredictor) ? "clinical: all, standardise: declared, smallestGroup: 10" : "";
         var fusion = bags.Length > 0 && clinical.Length > 0 ? "fusion: early" : "";
         return $"inputs: {{{string.Join(", ", new[] { clinical, bags, fusion }.Where(p => p.Length > 0))}}}   # CHECK: clinical: all, or a "

@@ -65,16 +65,17 @@ public sealed class SiteAdministration(
     /// Applies a trained model to a cohort. If this hospital took part in its study, only the study's test patients are used.
     /// </summary>
     /// <exception cref="LamellaException">Model or cohort are invalid, or another coordinator signed the model.</exception>
-    public async Task<ModelApplied> ExplainAsync(ExplainRequest request, CancellationToken cancellation)
+    public async Task<ModelApplied> ExplainAsync(ExplainRequest request, string account, CancellationToken cancellation)
     {
         var (passport, study) = await OpenAsync(request.Model);
+        List<string> studies = [passport.Study];
         foreach (var other in request.Choices.Passports)
-            await OpenAsync(other);
+            studies.Add((await OpenAsync(other)).Passport.Study);
         var applied = await cohorts.ApplyAsync(request, passport, study, id, cancellation);
-        log.ModelApplied(passport.Study, request.Cohort);
+        log.ModelApplied(account, string.Join(", ", studies), request.Cohort, request.Output);
         return applied;
 
-        async Task<(ModelPassport, StudyState?)> OpenAsync(string place)
+        async Task<(ModelPassport Passport, StudyState? Study)> OpenAsync(string place)
         {
             var model = PassportFolder.Open(place);
             var (coordinator, known) = await site.RunAsync(agent =>

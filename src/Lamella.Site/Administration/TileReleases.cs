@@ -32,7 +32,7 @@ public sealed class TileReleases(SiteFolder folder, SiteId site)
         if (reading.Tiles.Count == 0 || reading.Count(minimum) is not { } counts)
             throw new LamellaException(ErrorCodes.RequestRefused, $"There is nothing to send: no count rests on {minimum} patients.",
                 "Draw tiles of more patients, with --patients.");
-        releases.RequireDistant(PatientsOf(reading), minimum);
+        releases.RequireUncounted(PatientsOf(reading));
         return new TileRelease(counts, false);
     }
 

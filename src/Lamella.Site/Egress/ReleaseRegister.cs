@@ -5,7 +5,7 @@ namespace Lamella.Site;
 /// released once for the same patients, over all studies (<c>releases.json</c>). The same question gets the stored answer, even after
 /// exclusions; other questions about these patients are rejected. Metrics of a model are released once per study
 /// (<c>studies/PROTOCOLHASH.told</c>), and so are counts of the tiles that decide its results (<c>studies/PROTOCOLHASH.tiles</c>). Counts
-/// for another study are rejected if they are about nearly the same patients: the difference would tell what the others' tissue shows.
+/// for another study are rejected if they are about any of the same patients: the difference could tell what one's tissue shows.
 /// </summary>
 public sealed class ReleaseRegister(SiteFolder folder)
 {
@@ -102,18 +102,16 @@ public sealed class ReleaseRegister(SiteFolder folder)
         JsonFile.Replace(GetTilesFile(study), counts, Json);
     }
 
-    /// <summary>Checks that counts are about the same patients as earlier ones, or about clearly different ones.</summary>
+    /// <summary>Checks that counts are about other patients than all earlier ones.</summary>
     /// <param name="groups">The patients of each kind of count, as <see cref="PatientPseudonym"/> names them under
     /// <see cref="NameKey"/>.</param>
-    /// <param name="minimumCell">The fewest patients that a count may rest on, and so also a difference.</param>
-    /// <exception cref="LamellaException">A few patients make the difference (<see cref="ErrorCodes.SumsReleased"/>).</exception>
-    public void RequireDistant(IEnumerable<IEnumerable<string>> groups, int minimumCell)
+    /// <exception cref="LamellaException">Some patients were counted before (<see cref="ErrorCodes.SumsReleased"/>).</exception>
+    public void RequireUncounted(IEnumerable<IEnumerable<string>> groups)
     {
         var asked = SetsOf(groups);
-        if (Read().Tissues.SelectMany(before => before.Zip(asked).Where(sets => !sets.First.IsEmpty && !sets.Second.IsEmpty))
-            .Select(sets => sets.First.SymmetricExcept(sets.Second).Count).Any(count => count > 0 && count < minimumCell))
+        if (Read().Tissues.SelectMany(before => before.Zip(asked)).Any(sets => sets.First.Overlaps(sets.Second)))
             throw new LamellaException(ErrorCodes.SumsReleased,
-                "This hospital has released such counts before, for nearly the same patients. From the difference, others could tell what "
+                "This hospital has released such counts before, for some of these patients. From the difference, others could tell what "
                     + "a single patient's tissue shows.", "Nothing can be done: this study gets no counts from this hospital.");
     }
 

@@ -50,8 +50,8 @@ public static class SiteExtensions
             (CheckRequest request, SiteAdministration people, CancellationToken cancellation) => people.CheckAsync(request, cancellation));
         routes.MapPost("/answers", (StudyAnswer answer, SiteAdministration people, HttpContext call) =>
             people.AnswerAsync(answer, LocalCaller.AccountOf(call), call.RequestAborted));
-        routes.MapPost("/explanations", (ExplainRequest request, SiteAdministration people, CancellationToken cancellation) =>
-            people.ExplainAsync(request, cancellation));
+        routes.MapPost("/explanations", (ExplainRequest request, SiteAdministration people, HttpContext call) =>
+            people.ExplainAsync(request, LocalCaller.AccountOf(call), call.RequestAborted));
         routes.MapPost("/tile-counts", (TileCountsRequest request, SiteAdministration people) => people.GetTileCountsAsync(request));
         routes.MapPost("/tile-releases", (TileCountsRequest request, SiteAdministration people, HttpContext call) =>
             people.SendTileCountsAsync(request, LocalCaller.AccountOf(call)));

@@ -56,6 +56,6 @@ internal static partial class SiteLog
     [LoggerMessage(1025, LogLevel.Information, "The site's certificate was renewed; it is valid until {Until}.")]
     public static partial void CertificateRenewed(this ILogger log, string until);
 
-    [LoggerMessage(1027, LogLevel.Information, "The model of study {Study} was applied to cohort {Cohort}.")]
-    public static partial void ModelApplied(this ILogger log, LogText study, LogText cohort);
+    [LoggerMessage(1027, LogLevel.Information, "Account {Account} applied the models of {Study} to cohort {Cohort}, into {Output}.")]
+    public static partial void ModelApplied(this ILogger log, LogText account, LogText study, LogText cohort, LogText output);
 }

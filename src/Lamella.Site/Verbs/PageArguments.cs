@@ -32,6 +32,11 @@ public sealed class PageArguments
             if (result.Tokens.Count > 0 && (!int.TryParse(result.Tokens[0].Value, out var count) || count < 1))
                 result.AddError("--cases must be a whole number from 1.");
         });
+        without.Validators.Add(result =>
+        {
+            if (result.Tokens is [{ Value: var folder }] && !Directory.Exists(folder))
+                result.AddError($"--without needs a folder of GeoJSON files, and '{folder}' is not a folder.");
+        });
         foreach (var option in new Option[] { cases, chosen, without, beside, explained })
             command.Add(option);
     }

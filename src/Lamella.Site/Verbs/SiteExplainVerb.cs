@@ -14,7 +14,7 @@ internal static class SiteExplainVerb
         var model = new Argument<string>("model") { Description = "Folder of a model with its passport." };
         var cohort = new Option<string>("--cohort") { Description = "The patients (see site cohort add).", Required = true };
         var output = new Option<string>("--out") { Description = "Folder for the page. It has tissue and case names.", Required = true };
-        var slides = new Option<string?>("--slides") { Description = "Folder of the original slides. Without it, maps have no pictures." };
+        var slides = new Option<string?>("--slides") { Description = "Folder that the slides were extracted from, for their pictures." };
         var foreign = new Option<bool>("--foreign") { Description = "Accept a model of another federation. Use only one that you trust." };
         var page = new PageArguments();
         var command = new Command("explain", "Apply a trained model to this hospital's patients, and show on their slides what it looks "
@@ -28,7 +28,8 @@ internal static class SiteExplainVerb
                 parsed.GetValue(slides) is { } place ? Path.GetFullPath(place) : null, regions, cases, parsed.GetValue(foreign))
             { Choices = choices };
             ModelSummary.Write(await SiteVerb.DoAsync(parsed.GetRequiredValue(folder), "explanations", asked,
-                people => people.ExplainAsync(asked, cancellation), cancellation), asked.Output, parsed.InvocationConfiguration.Output);
+                people => people.ExplainAsync(asked, Environment.UserName, cancellation), cancellation),
+                asked.Output, parsed.InvocationConfiguration.Output);
         });
         return command;
     }

@@ -36,6 +36,6 @@ public sealed record ModelApplied(int Patients, int? Unlike, bool HasPage)
     /// <summary>Gets one of them, so that a wrong name is found; it stays at the hospital.</summary>
     public string? ExampleWithoutSlides { get; init; }
 
-    /// <summary>Gets whether inputs were scaled by these patients' own means, so that each result depends on the others.</summary>
-    public bool IsScaledByPatients { get; init; }
+    /// <summary>Gets what people should know before they rely on the results; it stays at the hospital.</summary>
+    public ImmutableArray<string> Cautions { get; init; } = [];
 }

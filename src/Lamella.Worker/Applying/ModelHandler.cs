@@ -9,9 +9,9 @@ internal static class ModelHandler
         CaseBook.RequireFolder(job.Output);
         var model = TrainedModel.Open(PassportFolder.Open(job.Passport));
         var protocol = model.Protocol;
-        var without = new List<string>();
+        List<string> without = [], cautions = [];
         var archive = job.Study is { } use ? StudyPatients.Read(job, use, protocol, model.Seed, model.Totals)
-            : new SiteExamples([], []) { Test = model.Read(job.Map, job.MapFile, without) };
+            : new SiteExamples([], []) { Test = model.Read(job.Map, job.MapFile, without, cautions) };
         var patients = archive.Test;
         var shape = UpdateLayout.ShapeOf(protocol);
         using var bags = new BagCache(0);
@@ -26,14 +26,14 @@ internal static class ModelHandler
             List<ExplainedModel> models = [new("Federated", model.Weights)];
             if (job.OwnModel is { } own)
                 models.Add(new("This hospital alone", ModelFile.Read(shape, own, isShared: false, model.Seed)));
-            CasesHandler.WritePage(job, protocol, models, archive, job.Study?.Site, progress, cancellation);
+            cautions.AddRange(CasesHandler.WritePage(job, protocol, models, archive, job.Study?.Site, progress, cancellation));
         }
 
         return new ModelApplied(patients.Count, unlike.Contains(null) ? null : unlike.Count(u => u is true), hasPage)
         {
             WithoutSlides = without.Count,
             ExampleWithoutSlides = without.FirstOrDefault(),
-            IsScaledByPatients = job.Study is null && InputScales.AreOfEachSite(protocol),
+            Cautions = [.. cautions],
         };
     }
 

@@ -31,7 +31,8 @@ public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] We
     /// <param name="map">Where they are, with paths in full; without tables, all patients with a bag.</param>
     /// <exception cref="LamellaException">The data are missing, or were made in another way than the study's.</exception>
     /// <param name="withoutSlides">Receives the ids of patients who are left out.</param>
-    public IReadOnlyList<Example> Read(SiteMap map, string mapFile, ICollection<string>? withoutSlides = null)
+    /// <param name="cautions">Receives reasons why results may be wrong.</param>
+    public IReadOnlyList<Example> Read(SiteMap map, string mapFile, List<string>? withoutSlides = null, List<string>? cautions = null)
     {
         if (map.Tables.IsEmpty && !Protocol.Inputs.Clinical.IsEmpty)
             throw new LamellaException(ErrorCodes.UsageWrong,
@@ -40,7 +41,8 @@ public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] We
         var bags = Protocol.Inputs.Bags is { } input
             ? SiteBags.Open(null, new SiteSource(map, mapFile, Folder: "/"), input, Protocol.Seeds[0], null) : null;
         if (bags is not null && Protocol.Inputs.Bags!.GetContractFault(bags.Contract) is { } fault)
-            throw SiteDataLoader.CreateMismatchException(fault);
+            throw new LamellaException(ErrorCodes.ContractMismatch, fault, "Ask those who trained the model for contract.json of a slide "
+                + "store, and extract with it: ./lamella slides extract SLIDES --contract contract.json --out STORE");
         var all = map.Tables.IsEmpty ? [.. bags!.Patients.Order(StringComparer.Ordinal)
                 .Select(id => new CohortPatient(id, [], float.NaN, float.NaN))]
             : CohortReader.ReadAll(Protocol, map, "/");
@@ -56,6 +58,7 @@ public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] We
                 "Give it all patients of the hospital together, or use a model that was trained with 'standardise: federated'.");
         var encoder = CovariateEncoder.ForOthers(Protocol);
         var scales = InputScales.FromTotals(Protocol, Totals);
+        cautions?.AddRange(InputCautions.Find(Protocol, scales.Numbers, patients));
         var clinical = scales.Numbers ?? encoder.Standardise(Protocol.Inputs.Standardise, patients, []);
         var tiles = Protocol.Inputs.Bags?.Standardise == Standardisation.Site
             ? Standardiser.FromSums([bags!.Sum(patients.Select(p => p.Id))]) : scales.Bags;

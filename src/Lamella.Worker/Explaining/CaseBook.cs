@@ -25,6 +25,12 @@ public sealed class CaseBook(StudyProtocol protocol, IReadOnlyList<ExplainedMode
     /// <summary>Gets all patients of the hospital, among whose tiles similar ones are found; null: those of the page.</summary>
     public IReadOnlyList<Example>? Archive { get; init; }
 
+    /// <summary>Gets the region files that had no effect on the page that was written.</summary>
+    public IReadOnlyList<string> UnusedRegions { get; private set; } = [];
+
+    /// <summary>Gets the files of slides that were not where they had been extracted from.</summary>
+    internal List<string> MissingSlides { get; } = [];
+
     /// <summary>Checks that a folder is empty, or has an earlier case book.</summary>
     /// <exception cref="LamellaException">It has other files.</exception>
     public static void RequireFolder(string folder) => CaseBookFolder.Require(folder);
@@ -95,14 +101,16 @@ public sealed class CaseBook(StudyProtocol protocol, IReadOnlyList<ExplainedMode
         if (Regions is not null && withRegions == 0)
             throw new LamellaException(ErrorCodes.RegionsInvalid, $"No region in '{Regions}' has a tile of these patients.",
                 "Name each file like its slide: A007.geojson for A007.svs. If slides in several folders have the same name, put each "
-                    + "file in a folder named like its slide's: PATIENT/A007.geojson.");
-        return book.Write(new CaseIndex(protocol.Title, $"{protocol.Caution} {Patients}".Trim(),
+                    + "file in a folder named like its slide's: PATIENT/A007.geojson. A region must cover more than half of a tile.");
+        UnusedRegions = drawn?.ListUnused() ?? [];
+        return book.Write(new CaseIndex(protocol.Title, $"{StudyLimits.Research} {protocol.Caution} {Patients}".Trim(),
             outcome.Output, outcome.Classes, explained[0].IsMarkedFor,
             [.. explained.Select(m => m.Prove(explained[0].IsMarkedFor))],
             [.. range.Select(EndOf)],
             [.. patients.Select((p, i) => new CaseEntry(p.PatientId, outcome.Of(p.Outcome), [.. explained.Select(m => m.Scores[i])],
                 TrainedModel.IsUnlike(protocol, p) is true))])
         {
+            Clinical = protocol.Inputs.Clinical,
             AttentionRange = [.. attentionRange.Select(r => r.Count == 0 ? (double?)null : EndOf(r))],
         }, cancellation);
     }
@@ -123,6 +131,8 @@ public sealed class CaseBook(StudyProtocol protocol, IReadOnlyList<ExplainedMode
             var (record, side) = (files.Find(slideNames[s]), files.SideOf(tiles, s));
             var places = PlacesOf(tiles, own, side);
             var pictures = book.WriteSlide(slideNames[s], isFullSize: choices.Patients.Contains(tiles.PatientId), cancellation);
+            if (pictures is null && record is not null)
+                MissingSlides.Add(record.File);
             var pyramid = pictures?.Pyramid ?? Grid(places, side);
             slides.Add(new CaseSlide(pictures?.Name, pyramid.Width, pyramid.Height, pyramid.Levels, side / pyramid.Scale,
                 record?.Measures.MicronsPerPixel * pyramid.Scale, [.. places.Select(p => Math.Round(p.X / pyramid.Scale, 1))],
@@ -130,6 +140,7 @@ public sealed class CaseBook(StudyProtocol protocol, IReadOnlyList<ExplainedMode
                 [.. contributions.Select(OfSlide)],
                 tiles.TileLabels is { } truth ? [.. own.Index().Where(t => truth[t.Item] > 0).Select(t => t.Index)] : null)
             {
+                Name = record is null ? slideNames[s] : files.NameOf(record),
                 HasPlaces = tiles.Coordinates is not null,
                 Drawn = [.. drawn?.OutlinesOf(slideNames[s], pyramid.Scale) ?? []],
                 Attention = [.. explanations.Select(e => e.Attention is { } attention ? OfSlide(attention) : null)],

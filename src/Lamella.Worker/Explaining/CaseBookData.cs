@@ -10,6 +10,9 @@ internal sealed record CaseIndex(string Title, string Caution, string Output, st
 {
     /// <summary>Gets the attention at which each model's colours end, as a multiple of the average tile's; null without any.</summary>
     public ImmutableArray<double?> AttentionRange { get; init; } = [];
+
+    /// <summary>Gets the clinical variables that the main model also reads.</summary>
+    public ImmutableArray<string> Clinical { get; init; } = [];
 }
 
 /// <summary>How well a model's maps do when they are tested.</summary>
@@ -75,6 +78,9 @@ internal sealed record CaseSlide(string? Folder, int Width, int Height, int Leve
 {
     /// <summary>Gets, for each model, the attention to each tile as a multiple of the average tile's; null without any.</summary>
     public ImmutableArray<double[]?> Attention { get; init; } = [];
+
+    /// <summary>Gets the hospital's own name of it, after which a region file is named.</summary>
+    public string Name { get; init; } = "";
 
     /// <summary>Gets whether the bag says where tiles are; if not, their places are made up.</summary>
     public bool HasPlaces { get; init; } = true;

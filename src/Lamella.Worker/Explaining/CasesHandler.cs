@@ -15,15 +15,16 @@ internal static class CasesHandler
             ModelFile.Read(shape, m.File, isShared: m.Arm == ArmNames.Federated, job.Seed))
         { InStudy = accuracies.Find(m.Arm) });
         var patients = StudyPatients.Read(job, job.Study, protocol, job.Seed, job.Totals);
-        WritePage(job, protocol, models, patients, job.Study.Site, progress, cancellation);
-        return new ModelApplied(patients.Test.Count, Unlike: null, HasPage: true);
+        var cautions = WritePage(job, protocol, models, patients, job.Study.Site, progress, cancellation);
+        return new ModelApplied(patients.Test.Count, Unlike: null, HasPage: true) { Cautions = [.. cautions] };
     }
 
     /// <param name="models">The models of the study; the first is the main one.</param>
     /// <param name="patients">The hospital's patients, of whom the test patients can be shown.</param>
     /// <param name="site">The hospital's name in the study; null if it is not known who trained the model.</param>
+    /// <returns>What readers should know.</returns>
     /// <exception cref="LamellaException">The reader's choices are invalid.</exception>
-    public static void WritePage(CasesJob job, StudyProtocol protocol, IEnumerable<ExplainedModel> models, SiteExamples patients,
+    public static List<string> WritePage(CasesJob job, StudyProtocol protocol, IEnumerable<ExplainedModel> models, SiteExamples patients,
         SiteId? site, Action<JobProgress> progress, CancellationToken cancellation)
     {
         Example[] test = [.. patients.Test.OrderBy(p => p.PatientId, StringComparer.Ordinal)];
@@ -36,7 +37,8 @@ internal static class CasesHandler
                 $"Choose another patient, for example: --case {ShellWord.Quote(test[0].PatientId)}");
 
         var count = Math.Clamp(job.Cases, job.Choices.Patients.Distinct().Count(), test.Length);
-        var others = job.Choices.Passports.Select(folder => OpenOther(folder, job, protocol)).ToList();
+        var cautions = new List<string>();
+        var others = job.Choices.Passports.Select(folder => OpenOther(folder, job, protocol, cautions)).ToList();
         var whose = site is not { } id ? "If a model was trained on these patients, its results here are too good."
             : $"These are {count} of the {test.Length} test patients of {NameOf(protocol, id)}"
                 + (count < test.Length && job.Choices.Patients.IsEmpty && job.Regions is null ? ", drawn at random." : ".")
@@ -49,15 +51,24 @@ internal static class CasesHandler
             Archive = patients.All,
         };
         book.Write(book.Choose(test, count), done => progress(new JobProgress(done, count)), cancellation);
+        if (book.UnusedRegions is [var first, ..] unused)
+            cautions.Add($"Not used: {Readable.Counted(unused.Count, "region file")}, for example '{first}'. No slide on the page has "
+                + "that name, or the region covers no tile.");
+        if (book.MissingSlides is [var file, ..] gone)
+            cautions.Add($"No pictures for {Readable.Counted(gone.Count, "slide")}, for example '{file}'. Slides must be where they were "
+                + "extracted from; 'site explain' needs that folder as --slides.");
+        return cautions;
     }
 
     /// <summary>Opens a model of another study. It gets the same tiles as the main one, and prepares them in its own way.</summary>
-    private static ExplainedModel OpenOther(string folder, CasesJob job, StudyProtocol main)
+    private static ExplainedModel OpenOther(string folder, CasesJob job, StudyProtocol main, List<string> cautions)
     {
         var model = TrainedModel.Open(PassportFolder.Open(folder));
         if (model.Protocol.Inputs.Bags is not { Kind: BagKind.Tiles } || !IsSameOutcome(model.Protocol.Task, main.Task))
             throw Unfit("predicts another outcome, or reads no tiles");
-        var own = model.Read(job.Map, job.MapFile).ToDictionary(p => p.PatientId);
+        var found = new List<string>();
+        var own = model.Read(job.Map, job.MapFile, cautions: found).ToDictionary(p => p.PatientId);
+        cautions.AddRange(found.Select(caution => $"{model.Protocol.Study}: {caution}"));
         return new ExplainedModel(model.Protocol.Study, model.Weights)
         {
             Protocol = model.Protocol,

@@ -10,6 +10,12 @@ internal sealed class RegionTest(string folder, SlideFiles files)
     /// <summary>Number of random draws beside the regions. One region in ten of scattered tiles would lie outside them all.</summary>
     private const int Draws = 19;
 
+    private readonly HashSet<string> used = [];
+
+    /// <summary>Lists the files that have covered no tile so far.</summary>
+    public IReadOnlyList<string> ListUnused() =>
+        [.. Directory.EnumerateFiles(folder, "*.geojson", SearchOption.AllDirectories).Except(used).Order(StringComparer.Ordinal)];
+
     /// <summary>Scores a patient; null if no region has a tile.</summary>
     /// <param name="score">Scores the patient with some tiles only, by each model.</param>
     public RegionScores? Run(FeatureBag tiles, Func<IReadOnlyList<int>, double[]> score)
@@ -23,6 +29,7 @@ internal sealed class RegionTest(string folder, SlideFiles files)
             return regions[slide]?.Coverage(null, x, y, x + sides[slide], y + sides[slide]) > InsideShare;
         });
         int[] inside = [.. isInside[true]], outside = [.. isInside[false]];
+        used.UnionWith(inside.Select(t => slides[tiles.SlideIndex?[t] ?? 0]).Distinct().Select(s => files.FindRegions(folder, s)!));
         return inside.Length == 0 ? null
             : new RegionScores(inside.Length, outside.Length == 0 ? null : score(outside), score(inside),
                 outside.Length == 0 ? null : ScoreControl(tiles.Count, outside.Length, score));

@@ -79,6 +79,7 @@ public sealed class ExplainTests : FolderTests
     {
         var study = Study.Load(PathOf("out", ProtocolYaml.FileName), PathOf("data"));
         var patients = new StudyDataLoader(study).Load(42).Sites[0].Test;
+        Assert.Equal(PatientBag.Load(patients[0]).Contract.Hash(), study.Protocol.Inputs.Bags!.ContractSha256);
         var labels = patients.Select(p => PatientBag.Load(p).TileLabels!.Select(l => l > 0 ? 1f : 0f).ToArray()).ToList();
         var shape = UpdateLayout.ShapeOf(study.Protocol);
         using var trainer = new LocalTrainer(shape, study.Protocol.Task, study.Protocol.Training, bags: new BagCache(0));

@@ -43,6 +43,24 @@ public sealed class PassportTests : FolderTests
     }
 
     [Theory]
+    [InlineData("simulated:anybody", true)]
+    [InlineData("the key of a real coordinator", false)]
+    public void A_signature_that_anybody_can_make_does_not_pass_for_a_real_key(string key, bool isAccepted)
+    {
+        Write();
+        var file = PathOf("model", "signature.json");
+        var signed = JsonSerializer.Deserialize<PassportSignature>(File.ReadAllText(file), JsonSerializerOptions.Web)!;
+        var forged = HMACSHA256.HashData(Encoding.UTF8.GetBytes(key), SHA256.HashData(File.ReadAllBytes(PathOf("model", "passport.json"))));
+        File.WriteAllText(file,
+            File.ReadAllText(file).Replace(signed.PublicKey, key).Replace(signed.Signature, Convert.ToBase64String(forged)));
+
+        if (isAccepted)
+            Assert.False(PassportFolder.Open(PathOf("model")).ProvesIdentity);
+        else
+            Assert.ThrowsCode(ErrorCodes.PassportInvalid, () => PassportFolder.Open(PathOf("model")));
+    }
+
+    [Theory]
     [InlineData(true, "./lamella explain")]
     [InlineData(false, "'passport'")]
     public void A_folder_without_a_model_is_refused_and_a_simulated_study_has_other_uses(bool isSimulated, string remedy)

@@ -19,7 +19,7 @@ public class TileCountsTests
 
         // With three patients each, fat and the single tile would show one patient: stroma and then tumour join them.
         Assert.Equal([new("other", 6, 4, 15)], Count([.. tiles, new(1, TileKind.Random, 2)], 3));
-        Assert.Equal([new("tumour", 6, 0, 6), new("stroma", 0, 3, 0), new("fat", 0, 0, 0), new("other", 0, 0, 0)],
+        Assert.Equal([new("tumour", 6, 0, 6), new("stroma", 0, 3, 0), new("other", 0, 0, 0)],
             Count([.. tiles.Where(t => t.Category < 2)], 3));
         Assert.Null(TileCounts.Of(tiles, Asked, 1, null, 7));
     }
@@ -58,6 +58,7 @@ public class TileCountsTests
 
         Assert.Equal([(90, 0, 60), (0, 90, 120)], With(7).Take(2).Select(c => (c.For, c.Against, c.Random)));
         Assert.Equal(With(), With(7, 20));
+        Assert.Equal(Count(Draw((_, _) => 0), 5), Count(Draw((patient, tile) => patient + tile == 0 ? 2 : 0), 5));
         Assert.Equal(With(0, 1, 2, 3, 4), With(7, 20, 21));
         Assert.Equal(With(0, 1, 2, 3, 4), With(9, 11, 12, 29));
     }

@@ -301,6 +301,13 @@ public sealed class ExtractorTests : ExtractionTests
         Assert.True(Row("no-mpp.tif").TilesInBag > 8);
         Assert.Equal(FindingCodes.Excluded, Assert.Single(Row("good.tif").Findings).Code);
         Assert.Equal(4, Row("big.tif").TilesInBag);
+
+        // An exclusion lasts until it is lifted.
+        Extract();
+        Assert.Equal(0, Row("good.tif").TilesInBag);
+        File.WriteAllText(PathOf("overrides.csv"), "slide,exclude\ngood.tif,no\n");
+        Extract(job => job with { Overrides = OverrideTable.Read(PathOf("overrides.csv")) });
+        Assert.NotEqual(0, Row("good.tif").TilesInBag);
     }
 
     [Fact]

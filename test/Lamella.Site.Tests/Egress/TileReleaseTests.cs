@@ -41,7 +41,7 @@ public sealed class TileReleaseTests : FolderTests
         Read("Dr Canary", tile => tile % 4 == 0 ? 0 : 1);
         var release = Find();
         Assert.False(release.IsSent);
-        Assert.Equal([new("tumour", 6, 0, 0), new("stroma", 0, 6, 12), new("fat", 0, 0, 0), new("other", 0, 0, 0)],
+        Assert.Equal([new("tumour", 6, 0, 0), new("stroma", 0, 6, 12), new("other", 0, 0, 0)],
             release.Counts.Categories.Select(c => c with { DesignEffect = 1 }));
         Assert.True(Send(release.Counts).IsSent);
         var said = Assert.Single(agent.Unsent, s => s.Statement is TilesReviewed);
@@ -81,9 +81,11 @@ public sealed class TileReleaseTests : FolderTests
         Send(Find().Counts);
         var register = new ReleaseRegister(new SiteFolder(PathOf("site")));
         string[] all = [.. Enumerable.Range(0, 7).Select(NameOf)];
-        register.RequireDistant([all, []], 5);
-        register.RequireDistant([all[..2], []], 5);
-        Assert.ThrowsCode(ErrorCodes.SumsReleased, () => register.RequireDistant([all[1..], []], 5));
+        register.RequireUncounted([[NameOf(7), NameOf(8)], []]);
+        Assert.ThrowsCode(ErrorCodes.SumsReleased, () => register.RequireUncounted([all[1..], []]));
+
+        // With other kinds of tissue, the same patients would be rounded in another way.
+        Assert.ThrowsCode(ErrorCodes.SumsReleased, () => register.RequireUncounted([all, []]));
     }
 
     [Fact]

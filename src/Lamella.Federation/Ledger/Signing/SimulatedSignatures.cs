@@ -9,6 +9,9 @@ public static class SimulatedSignatures
     /// <summary>Name of the scheme in a ledger.</summary>
     public const string SchemeName = "simulated";
 
+    /// <summary>Start of every key. Anybody can sign for such a key, so a real one must never pass for it.</summary>
+    private const string KeyPrefix = "simulated:";
+
     public static ISignatureScheme Scheme { get; } = new NamedScheme();
 
     /// <summary>Creates a signer whose key is a name.</summary>
@@ -18,7 +21,7 @@ public static class SimulatedSignatures
 
     private sealed class NamedSigner(string name) : ISigner
     {
-        public string PublicKey => "simulated:" + name;
+        public string PublicKey => KeyPrefix + name;
 
         public byte[] Sign(ReadOnlySpan<byte> hash) => SimulatedSignatures.Sign(PublicKey, hash);
     }
@@ -30,6 +33,6 @@ public static class SimulatedSignatures
         public bool ProvesIdentity => false;
 
         public bool Verify(string publicKey, ReadOnlySpan<byte> hash, ReadOnlySpan<byte> signature) =>
-            signature.SequenceEqual(Sign(publicKey, hash));
+            publicKey.StartsWith(KeyPrefix, StringComparison.Ordinal) && signature.SequenceEqual(Sign(publicKey, hash));
     }
 }

@@ -17,6 +17,9 @@ internal sealed class DicomParser(Stream file)
     /// <summary>Maximum number of elements, also in lists: about 20 for each of 800,000 frames.</summary>
     private const int MaxElements = 1 << 24;
 
+    /// <summary>Maximum number of items that are kept in memory: two for each frame.</summary>
+    private const int MaxItems = 1 << 21;
+
     private const uint Undefined = uint.MaxValue;
     private const ushort MetaGroup = 2;
 
@@ -24,7 +27,7 @@ internal sealed class DicomParser(Stream file)
     private static readonly HashSet<string> LongTypes = ["OB", "OD", "OF", "OL", "OV", "OW", "SQ", "SV", "UC", "UN", "UR", "UT", "UV"];
 
     private bool hasTypes = true;
-    private int count;
+    private int count, itemCount;
 
     /// <summary>Reads elements of the file itself, up to one that is not read.</summary>
     /// <exception cref="InvalidDataException">The file is not valid.</exception>
@@ -93,6 +96,8 @@ internal sealed class DicomParser(Stream file)
             ReadElements(item, next, depth + 1, default);
             if (size != Undefined)
                 file.Position = next;
+            if (isKnown && ++itemCount > MaxItems)
+                throw new InvalidDataException("its lists are too long");
             if (isKnown)
                 items.Add(item);
         }

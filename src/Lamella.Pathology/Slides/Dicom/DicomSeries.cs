@@ -57,27 +57,22 @@ internal static class DicomSeries
     public static DicomHeader? Find(string path)
     {
         path = Path.GetFullPath(path);
-        var file = new FileInfo(path);
-
-        // It may be gone since it was listed. Pipes have no length, and would wait for ever.
-        if (!file.Exists || file.Length == 0)
-            return null;
-        if (Known.TryGetValue(path, out var known) && known.Bytes == file.Length && known.Changed == file.LastWriteTimeUtc)
-            return known.Header;
-        if (Known.Count >= MaxKnown)
-            Known.Clear();
-        DicomHeader? header;
         try
         {
-            header = DicomHeader.IsDicom(path) ? DicomHeader.Read(path) : null;
+            if (SlideSearch.FindContent(path) is not { } file)
+                return null;
+            if (Known.TryGetValue(path, out var known) && known.Bytes == file.Length && known.Changed == file.LastWriteTimeUtc)
+                return known.Header;
+            if (Known.Count >= MaxKnown)
+                Known.Clear();
+            var header = DicomHeader.IsDicom(path) ? DicomHeader.Read(path) : null;
+            Known[path] = (file.Length, file.LastWriteTimeUtc, header);
+            return header;
         }
         catch (Exception fault) when (fault is SlideException or IOException or UnauthorizedAccessException)
         {
             // Opening it will say why.
             return null;
         }
-
-        Known[path] = (file.Length, file.LastWriteTimeUtc, header);
-        return header;
     }
 }

@@ -14,19 +14,27 @@ internal static class DicomSlide
         if (series[0].OtherKind is { } kind)
             throw SlideException.Unsupported($"The file is {kind}, not a slide.", "Leave it out.");
 
+        if (series.Select(h => h.Elements.Text(DicomTag.PatientId)).Where(id => id.Length > 0).Distinct().Count() > 1)
+            throw SlideException.Unsupported("The files of its series name different patients.",
+                "Export it again, or move each patient's files into a folder of their own.");
+
         // Copies of a file are one.
         var tissue = series.Where(h => h.IsTissue).OrderByDescending(h => h.Width).DistinctBy(h => h.NameIn(DicomTag.Instance)).ToList();
         if (tissue.Count == 0)
             throw SlideException.Unsupported("The files only show the label or the whole glass.", "Export the slide's own images, too.");
+
+        // Some scanners fill up each level to whole tiles. Such a level would show tissue in the wrong place, so a finer one is read.
+        var finest = tissue[0];
+        tissue.RemoveAll(h => !HasSameArea(h, finest) && HasSameArea(h, finest, padding: h.Elements.Number(DicomTag.Columns) ?? 0));
         var levels = new List<DicomLevel>();
         try
         {
             levels.AddRange(tissue.GroupBy(h => h.NameIn(DicomTag.Concatenation))
                 .Select(parts => new DicomLevel([.. parts.OrderBy(h => h.Elements.Number(DicomTag.FirstFrame))])));
-            if (levels.DistinctBy(l => (l.Width, l.Height)).Count() < levels.Count || !tissue.All(h => HasSameArea(h, tissue[0])))
+            if (levels.DistinctBy(l => (l.Width, l.Height)).Count() < levels.Count || !tissue.All(h => HasSameArea(h, finest)))
                 throw SlideException.Unsupported("Its series contains several images: different areas, depths of focus or stains.",
                     "Move the files of each image into a folder of their own, or export each image as a series of its own.");
-            return new TiledSlide("dicom", levels, ResolutionOf(tissue[0].Elements),
+            return new TiledSlide("dicom", levels, ResolutionOf(finest.Elements),
                 [.. series.SelectMany(h => h.Identifying).Distinct().OrderBy(i => i.Kind).ThenBy(i => i.Where, StringComparer.Ordinal)]);
         }
         catch
@@ -37,13 +45,17 @@ internal static class DicomSlide
     }
 
     /// <summary>Returns true if a level shows the same area of the glass as the finest, as far as their files state it.</summary>
-    private static bool HasSameArea(DicomHeader level, DicomHeader finest)
+    /// <param name="padding">Pixels that a coarser level may have beyond that area.</param>
+    private static bool HasSameArea(DicomHeader level, DicomHeader finest, long padding = 0)
     {
         var microns = ResolutionOf(level.Elements)?.Mean;
         var scale = (microns / ResolutionOf(finest.Elements)?.Mean) ?? (finest.Width / (double)level.Width);
         var side = Math.Max(level.Width, level.Height);
-        return IsNear(level.Width - (finest.Width / scale), level.Width) && IsNear(level.Height - (finest.Height / scale), level.Height)
+        return Fits(level.Width, finest.Width / scale) && Fits(level.Height, finest.Height / scale)
             && IsNear(Shift(DicomTag.OriginX), side) && IsNear(Shift(DicomTag.OriginY), side);
+
+        bool Fits(long length, double expected) =>
+            IsNear(length - expected, length) || (scale > 1 && length > expected && length - expected < padding);
 
         double Shift(DicomTag axis) => ((OriginOf(level, axis) - OriginOf(finest, axis)) / microns) ?? 0;
 

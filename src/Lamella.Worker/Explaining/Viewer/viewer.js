@@ -18,6 +18,8 @@ const book = (() => {
     index = opened;
     document.title = $('title').textContent = index.title;
     $('caution').textContent = index.caution;
+    $('clinical').hidden = index.clinical.length === 0;
+    $('clinical').textContent = `The result also rests on what no map shows: ${index.clinical.join(', ')}.`;
     $('for').textContent = `for: ${index.output}`;
     $('model').append(...index.models.map((m, i) => element('option', { value: i, textContent: `${i + 1}  ${m.name}` })));
     $('model').hidden = $('compare').hidden = index.models.length < 2;
@@ -196,6 +198,7 @@ const book = (() => {
 
   // Says how a model's result changes without the regions that were drawn.
   function showRegions() {
+    $('region-file').textContent = `${data.slides[state.slide].name}.geojson`;
     $('regions').hidden = !data.regions;
     if (!data.regions) return;
     const { without, alone, control } = data.regions, m = state.model, score = index.cases[state.case].scores[m];
@@ -226,7 +229,8 @@ const book = (() => {
     $('tested').textContent = !hasPlaces ? 'No map: the bags do not say where tiles are. They are shown in the order of the file.'
       : doubtful.length > 0 ? `Right for a wrong reason? ${doubtful.join(', ')}.`
       : count > 1 ? `Tested: ${proven} of ${count} maps explain their results.`
-      : proven ? 'Tested: the result rests on the coloured tiles.' : 'Not shown that the result rests on the coloured tiles.';
+      : proven ? `Tested on ${index.cases.length} cases: the coloured tiles move results.`
+      : index.cases.length < 2 ? 'One case is too few to test the map.' : 'Not shown that the coloured tiles move results.';
     for (const [id, step] of [['previous', -1], ['next', 1]]) {
       const link = list.neighbour(step);
       if (link) $(id).href = link.hash;

@@ -45,6 +45,28 @@ public sealed class DicomSlideTests : ExtractionTests
             TensorPrimitives.CosineSimilarity(source.Row(i), series.Row(i)), 0.99f, 1.0001f));
     }
 
+    [Fact]
+    public void Files_of_two_patients_are_not_one_slide()
+    {
+        CopySeries();
+        var file = Directory.GetFiles(Slides, "*.dcm", SearchOption.AllDirectories).Order().Last();
+        var bytes = File.ReadAllBytes(file);
+        bytes[bytes.AsSpan().IndexOf("HOSP-00417"u8)] = (byte)'X';
+        File.WriteAllBytes(file + ".other.dcm", bytes);
+
+        Assert.Equal(FindingCodes.FormatUnsupported, Assert.Single(Scan().Slides).Findings[0].Code);
+    }
+
+    [Fact]
+    public void A_slide_whose_case_is_listed_for_another_patient_than_its_own_gets_none()
+    {
+        File.WriteAllText(PathOf("patients.csv"), "id,accession\nHOSP-00417,B26-009999\nHOSP-00999,B26-001234\n");
+        var table = SlidePatients.Read(PathOf("patients.csv"));
+
+        Assert.Null(table.Of("1.dcm", ["HOSP-00417", "B26-001234"]));
+        Assert.Equal("HOSP-00417", table.Of("1.dcm", ["HOSP-00417", "B26-009999"]));
+    }
+
     [Theory]
     [InlineData("B26-001234")]
     [InlineData("B26-001234-A-1")]
@@ -196,10 +218,11 @@ public sealed class DicomSlideTests : ExtractionTests
 
     [Theory]
     [InlineData(32, 0.001, 20.0005, true)]
+    [InlineData(48, 0.001, 20, true)]
     [InlineData(32, 0.0005, 20, false)]
     [InlineData(32, 0.001, 25, false)]
     [InlineData(64, 0.0005, 20, false)]
-    public void Only_a_smaller_image_of_the_same_area_is_a_level(int side, double pixel, double x, bool isLevel)
+    public void Only_a_smaller_image_of_the_same_area_belongs_to_the_slide(int side, double pixel, double x, bool isLevel)
     {
         new DicomWriter { Columns = 1, Side = 64, Area = (0.0005, 20) }.Write(SlideOf("a.dcm"), DicomWriter.Plain(64, 1, 2, 3));
         new DicomWriter { Columns = 1, Side = side, Area = (pixel, x) }.Write(SlideOf("b.dcm"), DicomWriter.Plain(side, 1, 2, 3));

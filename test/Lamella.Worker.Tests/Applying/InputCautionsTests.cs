@@ -1,0 +1,17 @@
+namespace Lamella.Worker.Tests;
+
+public sealed class InputCautionsTests
+{
+    [Theory]
+    [InlineData(95, 0)]
+    [InlineData(60 * 365, 1)]
+    [InlineData(double.NaN, 1)]
+    public void An_age_in_days_or_none_at_all_is_named(double age, int cautions)
+    {
+        var found = InputCautions.Find(SampleStudy.Of("ages", [new SiteId("north")], variables: 2), new Standardiser([0, 60], [1, 10]),
+            [new CohortPatient("P1", [0, age], 1), new CohortPatient("P2", [1, 50], 0)]).ToList();
+
+        Assert.Equal(cautions, found.Count);
+        Assert.All(found, caution => Assert.Contains("'x1'", caution));
+    }
+}
