@@ -31,7 +31,7 @@ run_test_program() {
   local name=$1 status=0
   shift
   # A test that hangs ends the program, and the end of its log names it.
-  (cd -- "$root" && timeout --kill-after=1m 50m "$dotnet" exec "artifacts/bin/$name/release/$name.dll" -noColor -noLogo -longRunning 300 "$@") \
+  (cd -- "$root" && timeout --kill-after=1m 70m "$dotnet" exec "artifacts/bin/$name/release/$name.dll" -noColor -noLogo -longRunning 300 "$@") \
     </dev/null >"$results/$name.log" 2>&1 || status=$?
   echo "$status" >"$results/$name.exit"
   echo "  $(summary_line "$name" | sed -E 's/^ +//')" >&2

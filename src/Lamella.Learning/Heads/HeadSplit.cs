@@ -6,8 +6,8 @@ internal static class HeadSplit
     /// <summary>Splits [n, 3 k] into three tensors [heads, n, k / heads].</summary>
     public static (Tensor Queries, Tensor Keys, Tensor Values) QueriesKeysValues(Tensor joined, int heads)
     {
-        var split = joined.view(joined.shape[0], 3, heads, joined.shape[1] / (3 * heads)).permute(1, 2, 0, 3);
-        return (split.select(0, 0), split.select(0, 1), split.select(0, 2));
+        var split = joined.view(joined.shape[0], 3, heads, joined.shape[1] / (3 * heads)).unbind(1);
+        return (split[0].transpose(0, 1), split[1].transpose(0, 1), split[2].transpose(0, 1));
     }
 
     /// <summary>Joins [heads, n, e] to [n, heads * e].</summary>

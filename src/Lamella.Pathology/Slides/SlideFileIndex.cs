@@ -29,9 +29,7 @@ internal sealed class SlideFileIndex
     public (long Bytes, DateTimeOffset Changed) Measure(string path)
     {
         // Use the target of a link, because it may now point to another slide.
-        var files = GetFiles(path).Select(file => new FileInfo(file))
-            .Select(link => link.Exists && link.ResolveLinkTarget(returnFinalTarget: true) is FileInfo target ? target : link)
-            .Where(file => file.Exists).ToList();
+        var files = GetFiles(path).Select(SlideOpener.Resolve).Where(file => file.Exists).ToList();
         return files.Count > 0 ? (files.Sum(file => file.Length), files.Max(file => file.LastWriteTimeUtc)) : (0, default);
     }
 }

@@ -17,6 +17,8 @@ public static class SlideOpener
     /// <summary>Gets the files of a slide: the file itself and, for MIRAX, the folder next to it; for DICOM, all of its series.</summary>
     internal static IEnumerable<string> FilesOf(string path)
     {
+        if (Resolve(path) is { Exists: true, Length: 0 })
+            yield break;
         if (DicomHeader.IsDicom(path))
         {
             foreach (var file in DicomSeries.Of(path))
@@ -26,6 +28,13 @@ public static class SlideOpener
 
         foreach (var file in ListMiraxParts(path).Prepend(path))
             yield return file;
+    }
+
+    /// <summary>Gets a file, or the target of a link. One without length must not be opened: a pipe would wait for ever.</summary>
+    internal static FileInfo Resolve(string path)
+    {
+        var file = new FileInfo(path);
+        return file.Exists && file.ResolveLinkTarget(returnFinalTarget: true) is FileInfo target ? target : file;
     }
 
     /// <summary>Lists the files in the folder next to a MIRAX slide; none for other slides.</summary>
@@ -41,7 +50,7 @@ public static class SlideOpener
 
     private static ISlide OpenOnce(string path)
     {
-        if (new FileInfo(path).Length == 0)
+        if (Resolve(path).Length == 0)
             throw SlideException.Unreadable("it is empty");
         if (DicomHeader.IsDicom(path))
             return DicomSlide.Open(path);

@@ -21,21 +21,12 @@ public static class SlideSearch
     {
         try
         {
-            return FindContent(file) is not null && (Extensions.Contains(Path.GetExtension(file)) || DicomHeader.IsDicom(file));
+            return SlideOpener.Resolve(file).Length > 0 && (Extensions.Contains(Path.GetExtension(file)) || DicomHeader.IsDicom(file));
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
             return false;
         }
-    }
-
-    /// <summary>Gets a file, or the target of a link; null if it is missing or empty. Pipes are empty, and would wait for ever.</summary>
-    /// <exception cref="IOException">The links form a circle.</exception>
-    internal static FileInfo? FindContent(string path)
-    {
-        var file = new FileInfo(path);
-        return file.Exists && (file.ResolveLinkTarget(returnFinalTarget: true) ?? file) is FileInfo { Exists: true, Length: > 0 } target
-            ? target : null;
     }
 
     /// <summary>Lists slides. Follows each link to a folder once, and skips hidden files and folders.</summary>

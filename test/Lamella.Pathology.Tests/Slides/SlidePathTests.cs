@@ -21,6 +21,19 @@ public sealed class SlidePathTests : ExtractionTests
     }
 
     [Fact]
+    public async Task Links_to_a_pipe_do_not_hold_up_the_other_slides()
+    {
+        new SlideZoo(Slides).Good();
+        Assert.Equal(0, ProgramRun.Of("mkfifo", [PathOf("pipe")]).Exit);
+        File.CreateSymbolicLink(SlideOf("a.svs"), PathOf("pipe"));
+        File.CreateSymbolicLink(SlideOf("IM1"), PathOf("pipe"));
+
+        var summary = await Task.Run(() => Extract()).WaitAsync(Eventually.Longest);
+
+        Assert.Equal((1, 1), (summary.Made, summary.Refused));
+    }
+
+    [Fact]
     public void A_loop_of_links_ends_where_it_began_and_a_link_to_a_slide_is_that_slide()
     {
         var target = new SlideZoo(Elsewhere).Good();

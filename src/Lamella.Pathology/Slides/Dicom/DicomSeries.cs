@@ -59,7 +59,7 @@ internal static class DicomSeries
         path = Path.GetFullPath(path);
         try
         {
-            if (SlideSearch.FindContent(path) is not { } file)
+            if (SlideOpener.Resolve(path) is not { Exists: true, Length: > 0 } file)
                 return null;
             if (Known.TryGetValue(path, out var known) && known.Bytes == file.Length && known.Changed == file.LastWriteTimeUtc)
                 return known.Header;
