@@ -17,8 +17,6 @@ public static class SlideOpener
     /// <summary>Gets the files of a slide: the file itself and, for MIRAX, the folder next to it; for DICOM, all of its series.</summary>
     internal static IEnumerable<string> FilesOf(string path)
     {
-        if (Resolve(path) is { Exists: true, Length: 0 })
-            yield break;
         if (DicomHeader.IsDicom(path))
         {
             foreach (var file in DicomSeries.Of(path))
@@ -30,7 +28,7 @@ public static class SlideOpener
             yield return file;
     }
 
-    /// <summary>Gets a file, or the target of a link. One without length must not be opened: a pipe would wait for ever.</summary>
+    /// <summary>Gets a file, or the target of a link.</summary>
     internal static FileInfo Resolve(string path)
     {
         var file = new FileInfo(path);
@@ -50,7 +48,7 @@ public static class SlideOpener
 
     private static ISlide OpenOnce(string path)
     {
-        if (Resolve(path).Length == 0)
+        if (new FileInfo(path).Length == 0)
             throw SlideException.Unreadable("it is empty");
         if (DicomHeader.IsDicom(path))
             return DicomSlide.Open(path);

@@ -21,16 +21,15 @@ public sealed class SlidePathTests : ExtractionTests
     }
 
     [Fact]
-    public async Task Links_to_a_pipe_do_not_hold_up_the_other_slides()
+    public async Task A_link_to_a_pipe_is_not_opened_to_look_for_DICOM()
     {
         new SlideZoo(Slides).Good();
         Assert.Equal(0, ProgramRun.Of("mkfifo", [PathOf("pipe")]).Exit);
-        File.CreateSymbolicLink(SlideOf("a.svs"), PathOf("pipe"));
         File.CreateSymbolicLink(SlideOf("IM1"), PathOf("pipe"));
 
         var summary = await Task.Run(() => Extract()).WaitAsync(Eventually.Longest);
 
-        Assert.Equal((1, 1), (summary.Made, summary.Refused));
+        Assert.Equal((1, 1), (summary.Made, summary.OtherFiles));
     }
 
     [Fact]

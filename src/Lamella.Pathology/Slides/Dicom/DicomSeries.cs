@@ -59,6 +59,7 @@ internal static class DicomSeries
         path = Path.GetFullPath(path);
         try
         {
+            // It may be gone since it was listed. Pipes have no length, and would wait for ever.
             if (SlideOpener.Resolve(path) is not { Exists: true, Length: > 0 } file)
                 return null;
             if (Known.TryGetValue(path, out var known) && known.Bytes == file.Length && known.Changed == file.LastWriteTimeUtc)
