@@ -38,7 +38,7 @@ follow() {
     # The protocol's author writes the two lines that nobody can guess.
     [[ $command != *'study new '* ]] || sed -i 's/^title: .*/title: Lesions/; s/^question: .*/question: Which slides show a lesion?/' study.yaml
   done 3< <(commands_of "$page")
-  jobs -p | xargs -r kill; wait
+  jobs -rp | xargs -r kill; wait
   echo "== $page: $((SECONDS - start)) s"
 }
 
