@@ -15,12 +15,6 @@ public static class UpdateAttack
     /// <summary>Maximum number of seeds to attack; each trains on different patients.</summary>
     private const int MaxSeeds = 5;
 
-    /// <summary>Maximum error of a recovered value, in standard deviations of its column.</summary>
-    private const double Tolerance = .01;
-
-    /// <summary>Number of tables with shuffled columns, to count matches that occur by chance.</summary>
-    private const int Placebos = 10;
-
     /// <summary>Attacks a site's own updates; returns null if the site only tests, or if training diverges.</summary>
     /// <exception cref="LamellaException">The data are missing or invalid.</exception>
     public static UpdateLeak? TryMeasure(StudyProtocol protocol, SiteSpec site, SiteSource source)
@@ -48,7 +42,7 @@ public static class UpdateAttack
         var shape = UpdateLayout.ShapeOf(protocol);
         var strategies = protocol.Strategies.DistinctBy(s => (s.Optimiser, (s as FedProxSpec)?.Mu)).ToList();
         var most = Math.Max(1, (shape.Input.Stage == Stage.Matrix ? MaxBagSteps : MaxTableSteps) / (strategies.Count * seeds.Count));
-        var findings = new Findings();
+        var findings = new AttackFindings();
         foreach (var (index, data) in seeds.Index())
         {
             var patients = data.WithTotals(data.Sums).Train;
@@ -62,7 +56,7 @@ public static class UpdateAttack
 
     private static void Attack(
         StudyProtocol protocol, ModelShape shape, StrategySpec strategy, ulong seed, SiteData data, IReadOnlyList<Example> patients,
-        int maxSteps, Findings findings)
+        int maxSteps, AttackFindings findings)
     {
         var spec = strategy.Optimiser ?? protocol.Training.Optimiser;
         var schedule = new BatchSchedule(seed, data.Draws, patients.Count, protocol.Training.Batch);
@@ -137,80 +131,5 @@ public static class UpdateAttack
         }
 
         int IndexOf(string name) => manifest.Parameters.Index().First(p => p.Item.Name == name).Index;
-    }
-
-    /// <summary>The patients recovered from the hospital's table and, by chance, from shuffled ones.</summary>
-    private sealed class Findings
-    {
-        private readonly HashSet<string> everybody = new();
-        private readonly HashSet<string>[] found = [.. Enumerable.Range(0, Placebos + 1).Select(_ => new HashSet<string>())];
-        private Dictionary<bool, PatientRows> rows = [];
-
-        /// <summary>Gets the result; it is 0 if shuffled tables give as many matches.</summary>
-        public UpdateLeak Leak => new(found[0].Count > found.Skip(1).Max(f => f.Count) ? found[0].Count : 0, everybody.Count);
-
-        /// <summary>Starts with the training patients of another seed.</summary>
-        public void Begin(IReadOnlyList<Example> patients, ModelShape shape)
-        {
-            everybody.UnionWith(patients.Select(p => p.PatientId));
-            rows = PatientLayer.Of(shape).Select(l => l.SeesTiles).Distinct()
-                .ToDictionary(tiles => tiles, tiles => new PatientRows(patients, shape, tiles));
-        }
-
-        public void Match(bool isTile, float[] row)
-        {
-            for (var shuffle = 0; shuffle <= Placebos; shuffle++)
-                rows[isTile].Match(row, shuffle, found[shuffle]);
-        }
-    }
-
-    /// <summary>The patients' rows that the attack tries to recover.</summary>
-    private sealed class PatientRows
-    {
-        private readonly List<(string Patient, float[] Row)> all = [];
-        private readonly double[] tolerance;
-
-        public PatientRows(IReadOnlyList<Example> patients, ModelShape shape, bool tiles)
-        {
-            foreach (var patient in patients)
-            {
-                if (!tiles && shape.Covariates > 0)
-                {
-                    all.Add((patient.PatientId, patient.Covariates.ToArray()));
-                    continue;
-                }
-
-                var bag = patient.Bag!;
-                var values = new float[bag.Count * bag.Dimension];
-                bag.Read(values);
-                all.AddRange(values.Chunk(bag.Dimension).Select(row => (patient.PatientId, row)));
-            }
-
-            // Ignore constant columns, which distinguish nobody, and allow for rounding in the others.
-            tolerance = new double[all[0].Row.Length];
-            for (var c = 0; c < tolerance.Length; c++)
-            {
-                var mean = all.Average(r => r.Row[c]);
-                var deviation = Math.Sqrt(all.Average(r => (r.Row[c] - mean) * (r.Row[c] - mean)));
-                tolerance[c] = deviation > 1e-6 * Math.Max(1, Math.Abs(mean)) ? Tolerance * deviation : double.PositiveInfinity;
-            }
-        }
-
-        /// <summary>
-        /// Adds the patients whose row matches. With a shuffle above 0, each column is shifted by a different number of rows.
-        /// </summary>
-        public void Match(float[] found, int shuffle, HashSet<string> patients)
-        {
-            if (found.Length != tolerance.Length)
-                return;
-            for (var i = 0; i < all.Count; i++)
-            {
-                var same = true;
-                for (var c = 0; same && c < found.Length; c++)
-                    same = Math.Abs(found[c] - all[(i + (shuffle * c)) % all.Count].Row[c]) <= tolerance[c];
-                if (same)
-                    patients.Add(all[i].Patient);
-            }
-        }
     }
 }

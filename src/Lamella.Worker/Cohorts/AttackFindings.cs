@@ -1,0 +1,29 @@
+namespace Lamella.Worker;
+
+/// <summary>The patients recovered from the hospital's table and, by chance, from shuffled ones.</summary>
+internal sealed class AttackFindings
+{
+    /// <summary>Number of tables with shuffled columns, to count matches that occur by chance.</summary>
+    private const int Placebos = 10;
+
+    private readonly HashSet<string> everybody = new();
+    private readonly HashSet<string>[] found = [.. Enumerable.Range(0, Placebos + 1).Select(_ => new HashSet<string>())];
+    private Dictionary<bool, PatientRows> rows = [];
+
+    /// <summary>Gets the result; it is 0 if shuffled tables give as many matches.</summary>
+    public UpdateLeak Leak => new(found[0].Count > found.Skip(1).Max(f => f.Count) ? found[0].Count : 0, everybody.Count);
+
+    /// <summary>Starts with the training patients of another seed.</summary>
+    public void Begin(IReadOnlyList<Example> patients, ModelShape shape)
+    {
+        everybody.UnionWith(patients.Select(p => p.PatientId));
+        rows = PatientLayer.Of(shape).Select(l => l.SeesTiles).Distinct()
+            .ToDictionary(tiles => tiles, tiles => new PatientRows(patients, shape, tiles));
+    }
+
+    public void Match(bool isTile, float[] row)
+    {
+        for (var shuffle = 0; shuffle <= Placebos; shuffle++)
+            rows[isTile].Match(row, shuffle, found[shuffle]);
+    }
+}
