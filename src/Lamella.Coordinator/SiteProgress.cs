@@ -79,7 +79,7 @@ internal sealed class SiteProgress
         if (!ledger.State.Runs.ContainsKey(run))
             return 0;
         var study = ledger.State.StudyOf(run);
-        var training = study.Protocol.Training;
+        var training = study.Protocol.ForModel(run.Strategy).Training;
         return training.RoundSteps > 0 ? training.RoundSteps
             : training.RoundEpochs * (study.ApprovalOf(site, ledger.Now)?.MostSamples ?? 0);
     }

@@ -5,6 +5,9 @@ namespace Lamella.Evidence;
 /// </summary>
 public static class StudyFiles
 {
+    /// <summary>Name of the folder with the complete output of each model, in a study with several.</summary>
+    public const string ByModelName = "by-model";
+
     /// <summary>Files that a finished study has; <c>results.json</c> is written last.</summary>
     private static readonly string[] Names = [
         ResultsFile.ComparisonsName, ReportWriter.FileName, ProtocolYaml.FileName, TripodChecklist.FileName, ResultsFile.ResultsName];
@@ -14,7 +17,7 @@ public static class StudyFiles
     /// <param name="model">The report without what follows from its runs.</param>
     public static StudyOutcome Write(string folder, ReportModel model, IReadOnlyCollection<FederatedRun> runs)
     {
-        model = model with
+        model = TrainingAdvice.MarkOverfitted(model) with
         {
             Participation = [.. runs.SelectMany(Participation)],
             Endings = [.. runs.Select(r => new RunConclusion(r.Strategy, r.Seed, StatusText.ToCode(r.Status), r.Detail))],
@@ -40,6 +43,21 @@ public static class StudyFiles
         ResultsFile.Write(Path.Combine(folder, ResultsFile.ResultsName), model.Results);
         return new StudyOutcome(folder, model.Results, model.Comparisons);
     }
+
+    /// <summary>Writes the files of the primary model and, in a study with several, those of each in a folder of its own.</summary>
+    /// <param name="folder">The output folder.</param>
+    /// <param name="models">The models, after <see cref="ModelComparer"/>.</param>
+    public static StudyOutcome Write(string folder, IReadOnlyList<ModelReport> models)
+    {
+        foreach (var model in models.Where(m => m.Report.Comparisons.Model is not null))
+            Write(Path.Combine(folder, ByModelName, model.Name), model.Report with { ModelsLink = ".." }, model.Runs);
+        var primary = models.Single(m => m.IsPrimary);
+        return Write(folder, primary.Report, primary.Runs);
+    }
+
+    /// <summary>Gets the model that an output folder is about; null in a study with one.</summary>
+    public static string? ModelOf(string folder, StudyProtocol study) =>
+        study.Models is null ? null : ResultsFile.ReadComparisons(Path.Combine(folder, ResultsFile.ComparisonsName)).Model;
 
     /// <summary>Reads the output of a finished study; null if a file is missing.</summary>
     /// <exception cref="LamellaException">A file is damaged (<see cref="ErrorCodes.ResultsUnreadable"/>).</exception>

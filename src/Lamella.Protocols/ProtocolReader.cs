@@ -16,16 +16,15 @@ public static class ProtocolReader
         var faults = new FaultList();
         if (DocumentReader.Read(text, faults) is not { } root)
             return new ProtocolReading(null, faults.Sorted());
-        Overrides.Apply(root, overrides ?? [], NameOf, faults);
+        Overrides.Apply(root, (overrides ?? []).SelectMany(setting => SeveralModelsReader.ForEachModel(root, setting)), NameOf, faults);
         StudyShape.Root.Check(root, "", faults);
-        StudyChecks.Check(root, faults);
-        ModelChecks.CheckLayout(root, faults);
-        if (faults.Count > 0)
-            return new ProtocolReading(null, faults.Sorted());
-        var protocol = StudyBuilder.Build(root);
-        if (root["tune"] is { } tune)
+        var protocol = root["models"] is null ? ReadOneModel(root, faults) : SeveralModelsReader.Read(root, faults);
+        if (protocol is not null && root["tune"] is { } tune)
             protocol = TuneChecks.AddSettings(protocol, tune, setting => Read(text, [.. overrides ?? [], .. setting]), faults);
-        return new ProtocolReading(faults.Count > 0 ? null : protocol, faults.Sorted());
+        return new ProtocolReading(faults.Count > 0 ? null : protocol, faults.Sorted())
+        {
+            IsDeployed = root["runs"] is { } runs ? runs.Text == "deployed" : null,
+        };
     }
 
     /// <exception cref="LamellaException"><see cref="ErrorCodes.FileMissing"/>.</exception>
@@ -38,6 +37,16 @@ public static class ProtocolReader
     {
         var reading = ReadFile(path, overrides);
         return reading.Protocol ?? throw SourceFile.Invalid(ErrorCodes.ProtocolInvalid, path, reading.Faults);
+    }
+
+    /// <summary>Checks the sections of a document against each other, and builds its protocol; null if there is any fault.</summary>
+    internal static StudyProtocol? ReadOneModel(DocumentNode root, FaultList faults)
+    {
+        if (root["primary"] is { } primary)
+            faults.Add(primary, "primary", "The study has one model.", "Allowed: with models only.");
+        StudyChecks.Check(root, faults);
+        ModelChecks.CheckLayout(root, faults);
+        return faults.Count > 0 ? null : StudyBuilder.Build(root);
     }
 
     private static string? NameOf(DocumentNode element) => element["id"]?.Text ?? StudyBuilder.StrategyName(element);

@@ -81,6 +81,13 @@ public sealed class Study
         return ColumnSums.Read(file, Protocol, ModelFiles[^1]);
     }
 
+    /// <summary>Gets each model as a study of its own; they share the sites' open bags.</summary>
+    internal IEnumerable<Study> EachModel()
+    {
+        var shared = Sites.ToImmutableSortedDictionary(s => s.Key, s => s.Value.Shared());
+        return Protocol.EachModel().Select(model => new Study(model, File, shared));
+    }
+
     /// <summary>Gets a study on the same data with another protocol, which may have fewer sites.</summary>
     internal Study With(StudyProtocol protocol) =>
         new(protocol, File, Sites.Where(s => protocol.Sites.Any(p => p.Id == s.Key)).ToImmutableSortedDictionary());

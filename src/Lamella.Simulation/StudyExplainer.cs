@@ -10,13 +10,15 @@ public static class StudyExplainer
     /// <exception cref="LamellaException">The study has no tiles, or a model is missing.</exception>
     public static ArmsJob CreateJob(Study study, string results, SiteId site, ulong? seed, string output)
     {
+        var (whole, model) = (study.Protocol, StudyFiles.ModelOf(results, study.Protocol));
+        study = model is null ? study : study.With(whole.ForModel(model));
         if (study.Protocol.Inputs.Bags is not { Kind: BagKind.Tiles })
             throw new LamellaException(ErrorCodes.UsageWrong, "There is nothing to show: the models of this study do not read tiles.",
                 "Choose a study of slides.");
         var (source, drawn) = (study.Sites[site], seed ?? SeedOf(study.Protocol, results));
         return new ArmsJob
         {
-            Study = new StudyUse(JsonElement.Parse(ProtocolEncoding.Encode(study.Protocol)), site, source.Secret, TriesLeak: false),
+            Study = new StudyUse(JsonElement.Parse(ProtocolEncoding.Encode(whole)), site, source.Secret, TriesLeak: false) { Model = model },
             Map = MapReader.WithFullPaths(source.Map, Path.GetFullPath(source.Folder)),
             MapFile = Path.GetFullPath(source.MapFile),
             Models = ModelsOf(study, Path.GetFullPath(results), drawn),

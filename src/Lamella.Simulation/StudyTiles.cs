@@ -66,9 +66,11 @@ public sealed record StudyTiles(string Results, string? Data, string? Site, stri
                 "Choose the site's folder with --site-folder. After the study's data were deleted there, no tiles can be drawn.");
         var last = new JobFolder(folder);
         var spec = (RunJob)last.ReadJob();
+        var model = StudyFiles.ModelOf(Results, protocol);
+        protocol = model is null ? protocol : protocol.ForModel(model);
         return new TilesJob
         {
-            Study = new StudyUse(spec.Protocol, spec.Site, spec.Secret, TriesLeak: false) { Trained = spec.Trained },
+            Study = new StudyUse(spec.Protocol, spec.Site, spec.Secret, TriesLeak: false) { Trained = spec.Trained, Model = model },
             Map = spec.Map with { Without = [.. spec.Map.Without.Union(new CohortStore(new SiteFolder(siteFolder)).ListExcluded())] },
             MapFile = spec.MapFile,
             Model = ModelOf(protocol, protocol.Seeds[0]),

@@ -1,9 +1,12 @@
 namespace Lamella.Worker;
 
 /// <summary>Tests a run's models on the site's test patients, and compares them once every seed of the strategy was tested.</summary>
-internal sealed class ModelScoring(JobFolder folder, StudyProtocol protocol, RunId run, SiteData data, ModelShape shape,
-    LocalTrainer trainer, BagCache bags)
+internal sealed class ModelScoring(JobFolder folder, StudyProtocol study, RunId run, SiteData data, ModelShape shape, LocalTrainer trainer,
+    BagCache bags)
 {
+    private readonly StudyProtocol protocol = study.ForModel(run.Strategy);
+    private readonly ModelComparisons comparisons = new(folder, study, run, data.TestShare);
+
     /// <summary>Tests the federated model, and the models that the study asks for beside it.</summary>
     /// <param name="weights">The federated model.</param>
     /// <param name="sha256">Hash of its file.</param>
@@ -16,16 +19,17 @@ internal sealed class ModelScoring(JobFolder folder, StudyProtocol protocol, Run
         var score = ScoreOf(ArmNames.Federated, sha256, federated);
         var asked = ArmNames.ScoredBySites(protocol, data.Site.Role == SiteRole.Train);
         var scores = ImmutableArray.CreateBuilder<SiteScore>();
+        var tested = new TestedPatients(federated.Patients, federated.Scored.Outcome, federated.Scored.Time, federated.Scored.Scores, []);
         if (asked.Contains(ArmNames.OwnModels))
         {
-            var trained = new LocalModel(folder.LocalOf(run.Seed), progress);
-            var local = trained.File(protocol, shape, data.Draws.Named(ArmNames.Local(data.Site.Id)), run.Seed, patients, bags,
+            var trained = new LocalModel(folder.LocalOf(study, run), progress);
+            var local = trained.File(protocol, shape, data.Draws.Named(ArmNames.Local(data.Site.Id)), run.Seed, patients.AtHome(), bags,
                 cancellation);
             using var alone = File.OpenRead(local);
             var hash = Convert.ToHexStringLower(SHA256.HashData(alone));
             alone.Position = 0;
-            var own = Predict(Safetensors.Read(alone, shape.Manifest, local), patients, cancellation);
-            score = score with { Difference = Compare(federated, own, trained.IsUnfinished) };
+            var own = Predict(Safetensors.Read(alone, shape.Manifest, local), patients.AtHome(), cancellation);
+            tested = tested with { Own = own.Scored.Scores, OwnIsUnfinished = trained.IsUnfinished };
             scores.Add(ScoreOf(ArmNames.OwnModels, hash, own));
         }
 
@@ -39,33 +43,8 @@ internal sealed class ModelScoring(JobFolder folder, StudyProtocol protocol, Run
                 Predict(tuned, patients, cancellation)));
         }
 
-        return [score, .. scores];
+        return [data.Site.Role == SiteRole.Train ? comparisons.AddTo(score, tested) : score, .. scores];
     }
-
-    /// <summary>
-    /// Keeps the patients' scores at the site, and compares the models once every seed of the strategy was scored; null before.
-    /// </summary>
-    private SiteDifference? Compare(SeedScores federated, SeedScores own, bool ownIsUnfinished)
-    {
-        if (protocol.Reporting.Verdict is null)
-            return null;
-        DurableFile.Replace(TestedFile(run.Seed), stream => JsonSerializer.Serialize(stream,
-            new TestedPatients(federated.Patients, federated.Scored.Outcome, federated.Scored.Time, federated.Scored.Scores,
-                own.Scored.Scores, ownIsUnfinished)));
-        if (!protocol.Seeds.All(seed => File.Exists(TestedFile(seed))))
-            return null;
-        var seeds = protocol.Seeds.ToDictionary(seed => seed,
-            seed => JsonSerializer.Deserialize<TestedPatients>(File.ReadAllBytes(TestedFile(seed)))!);
-        var tests = PairedScores.JoinFolds(protocol.Split,
-            seeds.ToDictionary(s => s.Key, s => s.Value.ToPairs(protocol.Task.Outputs)));
-        if (tests.Values.Any(t => MinimumCell.GetSuppressionReason(protocol.Task, t.First, protocol.Reporting.MinimumCell)
-            is not null))
-            return null;
-        var difference = SiteDifference.Of(protocol, tests, data.TestShare);
-        return seeds.Values.Any(s => s.OwnIsUnfinished) && difference is not null ? difference with { OwnIsUnfinished = true } : difference;
-    }
-
-    private string TestedFile(ulong seed) => Path.Combine(folder.StateOf(run with { Seed = seed }), JobFolder.Tested);
 
     /// <summary>Keeps four decimals: all digits of many figures would together tell single patients' scores.</summary>
     private static ScoredMetric Round(ScoredMetric metric)

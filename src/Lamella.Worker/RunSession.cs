@@ -4,7 +4,7 @@ namespace Lamella.Worker;
 internal sealed class RunSession : IDisposable
 {
     private readonly JobFolder folder;
-    private readonly StudyProtocol protocol;
+    private readonly StudyProtocol study, protocol;
     private readonly SiteData data;
     private readonly ModelShape shape;
     private readonly SiteRunPlan plan;
@@ -14,13 +14,12 @@ internal sealed class RunSession : IDisposable
 
     /// <summary>Reads the site's data.</summary>
     /// <exception cref="LamellaException">The data are missing or invalid.</exception>
-    public RunSession(JobFolder folder, RunJob spec, StudyProtocol protocol, BagCache bags)
+    public RunSession(JobFolder folder, RunJob spec, StudyProtocol study, SiteSource source, BagCache bags)
     {
-        (this.folder, this.protocol, this.bags) = (folder, protocol, bags);
+        (this.folder, this.study, protocol, this.bags) = (folder, study, study.ForModel(spec.Run.Strategy), bags);
         var site = protocol.Sites.FirstOrDefault(s => s.Id == spec.Site)
             ?? throw new LamellaException(ErrorCodes.NotApproved, $"Site {spec.Site} is not in the protocol "
                 + $"of study {protocol.Study}.", "Add the site to the protocol, and propose the study again.");
-        var source = new SiteSource(spec.Map, spec.MapFile, Folder: "/", spec.Secret) { Trained = spec.Trained };
         data = new SiteDataLoader(protocol, site, source).Load(spec.Run.Seed);
         shape = UpdateLayout.ShapeOf(protocol);
         plan = SiteRunPlan.Create(protocol, spec.Run, data, shape);
@@ -50,7 +49,7 @@ internal sealed class RunSession : IDisposable
         using var file = Open(spec, JobFolder.Model)!;
         var published = Safetensors.Read(file, shape.Manifest.Shared(), "The final model");
         var weights = handler.WithLocalWeights(published, shape.Manifest.InitialWeights(Run.Seed));
-        return new ModelScoring(folder, protocol, Run, data, shape, trainer, bags).Score(
+        return new ModelScoring(folder, study, Run, data, shape, trainer, bags).Score(
             weights, spec.Inputs.Single(i => i.Name == JobFolder.Model).Sha256, patients, progress, cancellation);
     }
 

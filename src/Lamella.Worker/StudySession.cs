@@ -5,12 +5,13 @@ namespace Lamella.Worker;
 /// </summary>
 internal sealed class StudySession(JobFolder folder, RunJob spec) : IDisposable
 {
-    /// <summary>Maximum number of runs to keep; each has a copy of the model and of the site's tables.</summary>
+    /// <summary>Maximum number of runs to keep for each model; each has a copy of the model and of the site's tables.</summary>
     private const int MaxRuns = 8;
 
     private readonly StudyProtocol protocol = spec.ReadProtocol();
     private readonly BagCache bags = new(LearningOptions.Default.CacheMegabytes);
     private readonly List<RunSession> runs = [];
+    private readonly SiteSource source = new SiteSource(spec.Map, spec.MapFile, "/", spec.Secret) { Trained = spec.Trained }.Shared();
 
     /// <summary>Returns true if the session can run a job.</summary>
     public bool CanRun(JobFolder other, RunJob asked) =>
@@ -42,13 +43,13 @@ internal sealed class StudySession(JobFolder folder, RunJob spec) : IDisposable
         var run = runs.Find(r => r.Run == asked);
         if (run is not null)
             runs.Remove(run);
-        else if (runs.Count == MaxRuns)
+        else if (runs.Count == MaxRuns * (protocol.Models?.Length ?? 1))
         {
             runs[0].Dispose();
             runs.RemoveAt(0);
         }
 
-        run ??= new RunSession(folder, spec with { Run = asked }, protocol, bags);
+        run ??= new RunSession(folder, spec with { Run = asked }, protocol, source, bags);
         runs.Add(run);
         return run;
     }

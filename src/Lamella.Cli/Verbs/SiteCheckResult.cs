@@ -9,6 +9,9 @@ internal sealed record SiteCheckResult(SiteSpec Site, Cohort? Cohort, FeatureCon
     /// <summary>Gets what a trial attack recovered from the site's updates; null if none was run.</summary>
     public UpdateLeak? Leak { get; init; }
 
+    /// <summary>Gets the fewest patients behind one of its updates.</summary>
+    public int MinTrained { get; init; }
+
     public static SiteCheckResult Of(string file, StudyProtocol protocol, SiteSpec site, string data)
     {
         Cohort? cohort = null;
@@ -18,9 +21,13 @@ internal sealed record SiteCheckResult(SiteSpec Site, Cohort? Cohort, FeatureCon
             var map = MapReader.ReadOrThrow(mapFile);
             cohort = CohortReader.Read(protocol, site.Id, map, folder, protocol.Seeds[0]);
             var contract = protocol.Inputs.Bags is null ? null : ContractOf(protocol, site, map, folder, cohort);
-            return new SiteCheckResult(site, cohort, contract,
-                null)
-            { Leak = UpdateAttack.TryMeasure(protocol, site, new SiteSource(map, mapFile, folder)) };
+            var source = new SiteSource(map, mapFile, folder);
+            var loader = new SiteDataLoader(protocol, site, source);
+            return new SiteCheckResult(site, cohort, contract, null)
+            {
+                Leak = UpdateAttack.TryMeasure(protocol, site, source),
+                MinTrained = protocol.Seeds.Min(seed => loader.GetReportedCounts(loader.ReadCohort(seed)).Train),
+            };
         }
         catch (LamellaException fault)
         {

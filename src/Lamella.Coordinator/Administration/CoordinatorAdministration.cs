@@ -72,13 +72,8 @@ internal sealed class CoordinatorAdministration(
     public async Task<StudyView> ProposeAsync(ProposalRequest request, string account)
     {
         var protocol = Read(request.Protocol);
-        if (protocol.Tune is not null)
-            throw new LamellaException(ErrorCodes.UsageWrong, "The protocol has settings to choose from, which only simulated studies can "
-                + "do.", "Choose in a simulation, for example on public data: ./lamella simulate STUDY --data FOLDER --out RESULTS. Write "
-                + "the chosen settings into the protocol, and remove 'tune'.");
-        if (protocol.Inputs.IsHarmonised)
-            throw new LamellaException(ErrorCodes.UsageWrong, "The protocol harmonises inputs between hospitals, which only simulated "
-                + "studies can do: it needs sums of patients by outcome.", "Scale inputs with 'standardise: site' instead.");
+        if (Capability.Refused(protocol).FirstOrDefault() is { } simulated)
+            throw new LamellaException(ErrorCodes.UsageWrong, simulated.Reason, simulated.Remedy!);
         var (study, purpose, by) = (ProtocolEncoding.Hash(protocol), RequireText(request.Purpose, "purpose"),
             RequireText(request.By, "name"));
         await DoAsync(coordinator =>
@@ -117,17 +112,17 @@ internal sealed class CoordinatorAdministration(
     /// <summary>Exports the ledger as text; the caller disposes the stream, which deletes its file.</summary>
     public Task<Stream> ExportLedgerAsync() => LedgerText.ExportAsync(folder.NewExport(), host.ReadLedgerAsync);
 
-    /// <summary>Exports the signed passport of a study's main model as a zip file; empty if it has none yet.</summary>
+    /// <summary>Exports the signed passport of a study's model (null: the main one) as a zip file; empty if it has none yet.</summary>
     /// <returns>The file, from its start; the caller disposes it, which deletes it.</returns>
     /// <exception cref="LamellaException">The study does not exist.</exception>
-    public Task<Stream> ExportPassportAsync(string study) => Task.Run(() =>
+    public Task<Stream> ExportPassportAsync(string study, string? model) => Task.Run(() =>
     {
         var place = Directory.CreateDirectory(folder.NewExport());
         try
         {
             var file = new FileStream(folder.NewExport(), FileMode.CreateNew, FileAccess.ReadWrite, FileShare.None, 1 << 16,
                 FileOptions.DeleteOnClose);
-            if (DeployedStudy.WritePassport(ReadLedger(), FederationViews.Find(host.State, study).Study, blobs.OpenRead,
+            if (DeployedStudy.WritePassport(ReadLedger(), FederationViews.Find(host.State, study).Study, model, blobs.OpenRead,
                 keys.CreateSigner(), EcdsaP256.Scheme, place.FullName) is not null)
                 ZipFile.CreateFromDirectory(place.FullName, file);
             file.Position = 0;

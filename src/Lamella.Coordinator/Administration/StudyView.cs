@@ -9,6 +9,9 @@ namespace Lamella.Coordinator;
 public sealed record StudyView(string Study, string Name, string Purpose, string By, StudyStatus Status, IReadOnlyList<StudySiteView> Sites,
     IReadOnlyList<RunView> Runs)
 {
+    /// <summary>Gets the names of the models of a study with several; empty in a study with one.</summary>
+    public IReadOnlyList<string> Models { get; init; } = [];
+
     /// <summary>Gets whether every run has ended.</summary>
     public bool IsOver => Status is not (StudyStatus.Proposed or StudyStatus.Approved or StudyStatus.Running);
 

@@ -16,7 +16,10 @@ internal sealed class StudyViewFactory(
         study.Proposal.ProposedBy,
         state.StatusOf(study),
         [.. study.Protocol.Sites.Select(s => s.Id).Order().Select(site => SiteIn(study, site))],
-        [.. study.Runs.Select(state.RunOf).Select(run => RunIn(study, run))]);
+        [.. study.Runs.Select(state.RunOf).Select(run => RunIn(study, run))])
+    {
+        Models = [.. (study.Protocol.Models ?? []).Select(m => m.Name)],
+    };
 
     private StudySiteView SiteIn(StudyState study, SiteId site)
     {

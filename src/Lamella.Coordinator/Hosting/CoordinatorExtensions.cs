@@ -53,7 +53,8 @@ public static class CoordinatorExtensions
         routes.MapGet("/ledger",
             async (CoordinatorAdministration people) => Results.Stream(await people.ExportLedgerAsync()));
         routes.MapGet("/studies/{study}/passport",
-            async (string study, CoordinatorAdministration people) => Results.Stream(await people.ExportPassportAsync(study)));
+            async (string study, string? model, CoordinatorAdministration people) =>
+                Results.Stream(await people.ExportPassportAsync(study, model)));
         routes.MapPost("/models", (Stream file, CoordinatorAdministration people) => people.ImportAsync(file));
         routes.MapGet("/models/{sha256}", (string sha256, CoordinatorAdministration people) => Results.Stream(people.OpenModel(sha256)));
     }

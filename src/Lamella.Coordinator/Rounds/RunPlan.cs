@@ -24,10 +24,11 @@ public sealed record RunPlan
     /// <exception cref="LamellaException">The protocol's model is invalid.</exception>
     public static RunPlan Of(StudyProtocol protocol, RunId run)
     {
+        protocol = protocol.ForModel(run.Strategy);
         var spec = protocol.Strategies.First(s => s.Name == run.Strategy);
         var strategy = FederatedStrategies.Create(spec);
         var shape = UpdateLayout.ShapeOf(protocol);
-        var rounds = spec.Rounds ?? protocol.Training.Rounds;
+        var rounds = RunLength.Visits(protocol, spec);
         return new RunPlan
         {
             Run = run,

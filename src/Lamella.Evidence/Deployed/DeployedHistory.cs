@@ -18,6 +18,14 @@ internal sealed class DeployedHistory
         Runs = [.. Study.Runs.OrderBy(r => order.IndexOf(r.Strategy)).ThenBy(r => r.Seed).Select(Run)];
     }
 
+    private DeployedHistory(DeployedHistory whole, StudyProtocol model)
+    {
+        (State, answered) = (whole.State, whole.answered);
+        Runs = [.. whole.Runs.Where(r => model.Strategies.Any(s => s.Name == r.Strategy))];
+        var others = whole.Study.TileReviews.Where(t => Runs.All(r => r.State.Run != t.Value.Run)).Select(t => t.Key);
+        Study = whole.Study with { Protocol = model, TileReviews = whole.Study.TileReviews.RemoveRange(others) };
+    }
+
     /// <summary>Gets the federation's state at the end of the ledger.</summary>
     public FederationState State { get; private set; } = FederationState.Empty;
 
@@ -34,6 +42,9 @@ internal sealed class DeployedHistory
     /// <exception cref="LamellaException">The entries break the rules, or the study is missing
     /// (<see cref="ErrorCodes.RequestRefused"/>).</exception>
     public static DeployedHistory Read(IEnumerable<LedgerEntry> entries, string study) => new(entries, study);
+
+    /// <summary>Gets the history of each model, as if the study had no other.</summary>
+    public IEnumerable<DeployedHistory> EachModel() => Study.Protocol.EachModel().Select(model => new DeployedHistory(this, model));
 
     /// <summary>Gets a site's score of its own model under a seed; null if it has signed none.</summary>
     public ModelScored? Own(SiteId site, ulong seed) =>

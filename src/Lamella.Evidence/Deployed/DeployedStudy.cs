@@ -17,7 +17,7 @@ public static class DeployedStudy
         if (verdict.Flaw is { } flaw)
             throw flaw;
         var history = DeployedHistory.Read(ledger, study);
-        return StudyFiles.Write(folder, Describe(history, command, verdict.ProvesIdentity), RunsOf(history));
+        return StudyFiles.Write(folder, DescribeModels(history, command, verdict.ProvesIdentity));
     }
 
     /// <summary>Writes the passport of a study's main model.</summary>
@@ -27,19 +27,32 @@ public static class DeployedStudy
     /// <param name="signer">The coordinator's key.</param>
     /// <returns>Null if the study trained no model, or has not tested it.</returns>
     public static PassportFolder? WritePassport(IEnumerable<LedgerEntry> ledger, string study, Func<string, Stream> open, ISigner signer,
-        ISignatureScheme scheme, string folder)
+        ISignatureScheme scheme, string folder) => WritePassport(ledger, study, null, open, signer, scheme, folder);
+
+    /// <summary>Writes the passport of one of a study's models; with null, of the primary one. Returns null before it was tested.</summary>
+    public static PassportFolder? WritePassport(IEnumerable<LedgerEntry> ledger, string study, string? model, Func<string, Stream> open,
+        ISigner signer, ISignatureScheme scheme, string folder)
     {
         var history = DeployedHistory.Read(ledger, study);
-        var (protocol, runs) = (history.Study.Protocol, RunsOf(history));
-        var report = Describe(history, "", scheme.ProvesIdentity);
-        if (ModelPassport.Of(report, report.Deployment!, runs) is not { } passport)
+        var found = DescribeModels(history, "", scheme.ProvesIdentity).FirstOrDefault(m => model is null ? m.IsPrimary : m.Name == model);
+        if (found is not var (report, runs) || ModelPassport.Of(report, report.Deployment!, runs) is not { } passport)
             return null;
         var state = history.Runs.First(r => r.Strategy == passport.Strategy && r.Seed == passport.Seed).State;
         using var weights = open(state.Model!);
         using var totals = state.Aggregates is { } sums ? open(sums) : null;
-        return PassportFolder.Write(folder, passport, protocol, weights, totals is null ? null
-            : ColumnSums.Read(totals, protocol, "The totals"), signer, scheme.Name);
+        return PassportFolder.Write(folder, passport, history.Study.Protocol, weights, totals is null ? null
+            : ColumnSums.Read(totals, report.Protocol, "The totals"), signer, scheme.Name);
     }
+
+    private static IReadOnlyList<ModelReport> DescribeModels(DeployedHistory whole, string command, bool provesIdentity) =>
+        ModelComparer.Compare(whole.Study.Protocol,
+        [
+            .. whole.EachModel().Select(history => new ModelReport(Describe(history, command, provesIdentity), RunsOf(history))
+            {
+                SignedOverClinical = [.. history.Ended.SelectMany(r => r.State.Scores).Where(s => s.OverClinical is not null)
+                    .DistinctBy(s => s.Site).OrderBy(s => s.Site).Select(s => ((int)s.Patients, s.OverClinical!))],
+            }),
+        ]);
 
     private static ImmutableArray<FederatedRun> RunsOf(DeployedHistory history) =>
         [.. history.Runs.Select(r => new FederatedRun(r.Strategy, r.Seed, r.Rounds, r.State.Status,

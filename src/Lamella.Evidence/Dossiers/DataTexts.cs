@@ -19,7 +19,7 @@ internal static class DataTexts
             data.Add(new DossierData(
                 "whole-slide images", "images of tissue", $"the hospital computes features from them: {bags.Dimension} numbers for each "
                     + $"{(bags.Kind == BagKind.Slide ? "slide" : "tile")}",
-                bags.Standardise == Standardisation.Federated && protocol.NeedsSums
+                bags.UsesSums && protocol.NeedsSums
                     ? $"the images: {Home}. Of their features, {SumsLeave}" : Home));
         }
 

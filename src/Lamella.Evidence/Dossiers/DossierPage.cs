@@ -113,7 +113,8 @@ internal static class DossierPage
         Facts("The most that one training hospital sends and receives.", [
             ("Model weights exchanged", Number(volume.Parameters)), ("Largest update (weights or sums)", Bytes(volume.LongestUpdate)),
             ("Updates", Number(volume.Updates)),
-            ("Sent in total", Bytes(volume.BytesUp)), ("Received in total", Bytes(volume.BytesDown))]));
+            ("Sent in total", Bytes(volume.BytesUp)), ("Received in total", Bytes(volume.BytesDown)),
+            .. (volume.Models ?? []).Select(m => ($"Of this, model \u201C{m.Name}\u201D", m.Words))]));
 
     private static XElement Hospital(DossierTerms hospital) => Part(
         "hospital",

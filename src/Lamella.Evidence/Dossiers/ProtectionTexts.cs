@@ -39,12 +39,13 @@ internal static class ProtectionTexts
         ];
     }
 
+    private static DossierProtection KeptLayers(string[] kept) => new("Layers kept at the hospital", kept.Length == 0 ? Off : On,
+        kept.Length == 0 ? "All layers of the model are exchanged." : $"These layers stay at the hospital: {string.Join(", ", kept)}.");
+
     /// <summary>Lists what protects the updates of a study that trains.</summary>
     private static IEnumerable<DossierProtection> OfTraining(StudyProtocol protocol) =>
     [
-        new("Layers kept at the hospital", protocol.Training.KeepLocal.IsEmpty ? Off : On,
-            protocol.Training.KeepLocal.IsEmpty ? "All layers of the model are exchanged."
-                : $"These layers stay at the hospital: {string.Join(", ", protocol.Training.KeepLocal)}."),
+        KeptLayers([.. protocol.EachModel().SelectMany(m => m.Training.KeepLocal).Distinct()]),
         new("Robust averaging", protocol.Aggregation is null ? Off : On, protocol.Aggregation switch
         {
             null => "A weighted mean, or the strategy's own rule. A manipulated update that looks plausible is not detected.",

@@ -45,6 +45,8 @@ internal static class StatementTexts
             ("withheld", "why the metrics are withheld"), ("metrics", "metrics over all test patients, such as AUC, with intervals"),
             ("difference", "federated model minus the hospital's own: one number for each seed, the variance of their mean, and whether "
                 + $"fewer than {SiteDifference.SmallGroup} patients of an outcome were tested"),
+            ("overClinical", "in a study with several models, the same for a federated model on slides minus the one on clinical "
+                + "variables alone"),
             ("calibration", "for the federated model under the first seed: expected number of positive patients, calibration line, and "
                 + "numbers of positive and negative patients by predicted probability, none between 0 and the smallest cell"))),
         ("tiles-reviewed", "Pathologists at the hospital named the tissue in the parts of slides that decide the model's results. No image "
@@ -69,6 +71,8 @@ internal static class StatementTexts
         ("update-submitted", "loss") => Figure(subject, SiteMetrics.TrainingLoss),
         ("update-submitted", "holdoutLoss" or "holdoutSamples") => Figure(subject, SiteMetrics.HoldoutLoss),
         ("model-scored", "calibration") => Figure(subject, SiteMetrics.TestCalibration),
+        ("model-scored", "overClinical") when subject.Protocol.Strategies.All(s => subject.Protocol.ClinicalBaselineOf(s.Name) is null) =>
+            FieldUse.NotAsked,
         ("model-scored", _) => Figure(subject, SiteMetrics.TestMetrics),
         ("tiles-reviewed", _) => Figure(subject, SiteMetrics.TileCounts),
         ("data-checked", "trainingPatients") =>

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Evidence;
 
 /// <summary>The dossier as data; both the page and the JSON document are made from it.</summary>
@@ -44,7 +46,12 @@ internal sealed record DossierMessage(string Name, string WhatFor, long MostByte
 internal sealed record DossierField(string Name, string Words, string InThisStudy);
 
 /// <summary>The most that one training hospital sends and receives, in bytes.</summary>
-internal sealed record DossierVolume(long Parameters, long LongestUpdate, long Updates, long BytesUp, long BytesDown);
+internal sealed record DossierVolume(long Parameters, long LongestUpdate, long Updates, long BytesUp, long BytesDown)
+{
+    /// <summary>Gets the part of each model in these totals; null (and not written) in a study with one model.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<DossierLine>? Models { get; init; }
+}
 
 /// <summary>A hospital of the study.</summary>
 internal sealed record DossierSite(string Id, string Name, string Role);

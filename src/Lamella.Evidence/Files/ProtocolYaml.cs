@@ -21,7 +21,7 @@ public static partial class ProtocolYaml
     /// <summary>Keys that come first, in this order; the others follow by name.</summary>
     private static readonly string[] Order = [
         "study", "title", "question", "caution", "seeds", "sites", "dictionary", "task", "inputs", "split", "model", "start", "training",
-        "strategies", "baselines", "tune", "kind", "id", "name", "names", "head"];
+        "strategies", "models", "primary", "baselines", "tune", "kind", "id", "name", "names", "head"];
 
     /// <summary>Gets the text of the file.</summary>
     /// <param name="seeds">The seeds that were run. They may differ from the protocol's.</param>
@@ -44,15 +44,23 @@ public static partial class ProtocolYaml
             task.Remove("alsoPositive");
         }
 
-        JsonNode?[] trained = [root["training"], root["baselines"], .. root["strategies"]!.AsArray()];
+        JsonNode[] trainings = [root["training"]!, .. (root["models"]?.AsArray() ?? []).Select(m => m!["training"]!)];
+        JsonNode?[] trained = [.. trainings, root["baselines"], .. root["strategies"]!.AsArray()];
         foreach (var optimiser in trained.Select(part => part!["optimiser"]).OfType<JsonObject>())
         {
             foreach (var foreign in (string?)optimiser["kind"] == "sgd" ? new[] { "beta1", "beta2", "epsilon" } : ["momentum"])
                 optimiser.Remove(foreign);
         }
 
-        foreach (var unused in new[] { "roundSteps", "roundEpochs" }.Where(key => (int)root["training"]![key]! == 0))
-            root["training"]!.AsObject().Remove(unused);
+        foreach (var training in trainings)
+        {
+            RemoveZero(training, "roundSteps");
+            RemoveZero(training, "roundEpochs");
+            RemoveZero(training["earlyStopping"], "share");
+        }
+
+        if (protocol.Models is { } models)
+            MoveIntoModels(root, models);
         var text = new StringBuilder($"# The protocol with every setting. SHA-256: {ProtocolEncoding.Hash(protocol)}\n");
         if (!seeds.SequenceEqual(protocol.Seeds))
             text.Append($"# Run with these seeds instead: {string.Join(", ", SeedsAsWritten(protocol.Split, seeds))}\n");
@@ -64,6 +72,24 @@ public static partial class ProtocolYaml
     /// <summary>Gets seeds as files and commands write them: one for all runs of a cross-validation.</summary>
     public static IEnumerable<ulong> SeedsAsWritten(SplitSpec split, IEnumerable<ulong> runs) =>
         split is FoldSplit { Seed: null } ? runs.Select(split.RepetitionOf).Distinct() : runs;
+
+    private static void RemoveZero(JsonNode? section, string key)
+    {
+        if ((double?)section?[key] == 0)
+            section!.AsObject().Remove(key);
+    }
+
+    /// <summary>Gives each of several models its head and strategy, as files have them.</summary>
+    private static void MoveIntoModels(JsonObject root, ImmutableArray<StudyModel> models)
+    {
+        foreach (var (model, node, strategy) in models.Zip(root["models"]!.AsArray(), root["strategies"]!.AsArray()))
+        {
+            strategy!.AsObject().Remove("name");
+            (node!["model"], node["strategy"]) = (Model(model.Model, node["model"]!.AsObject()), strategy.DeepClone());
+        }
+
+        (root["model"], root["training"], root["strategies"], root["inputs"]!["fusion"]) = (null, null, null, null);
+    }
 
     /// <summary>Gets the variables that <c>clinical: all</c> stands for.</summary>
     private static IEnumerable<string> Predictors(StudyProtocol protocol) => protocol.Dictionary
@@ -191,9 +217,9 @@ public static partial class ProtocolYaml
         _ => node.ToJsonString(),
     };
 
-    /// <summary>Gets the entries that say something, in reading order. Files leave out empty texts and lists.</summary>
+    /// <summary>Gets the entries that say something, in reading order. Files leave out empty texts and lists, unless a preset fills them.</summary>
     private static IEnumerable<KeyValuePair<string, JsonNode?>> Entries(JsonObject map) => map
-        .Where(e => e.Value is not (null or JsonArray { Count: 0 }) && e.Value.ToJsonString() != "\"\"")
+        .Where(e => e.Value is not null && (e.Key == "hidden" || e.Value.ToJsonString() is not ("[]" or "\"\"")))
         .OrderBy(e => Array.IndexOf(Order, e.Key) is var at and >= 0 ? at : Order.Length).ThenBy(e => e.Key, StringComparer.Ordinal);
 
     private static string Scalar(string text) => Plain().IsMatch(text) && !Ambiguous().IsMatch(text)

@@ -61,6 +61,7 @@ public sealed class PassportFolder
         }
 
         Add(ProtocolName, stream => stream.Write(ProtocolEncoding.Encode(protocol)));
+        protocol = protocol.ForModel(passport.Strategy);
         Add(Weights, weights.CopyTo);
         if (totals is not null)
             Add(Totals, totals.Write);
@@ -114,13 +115,13 @@ public sealed class PassportFolder
         return new PassportFolder(folder, passport, signature, scheme.ProvesIdentity);
     }
 
-    /// <summary>Reads the study's protocol.</summary>
+    /// <summary>Reads the study's protocol; of several models, that of this one.</summary>
     /// <exception cref="LamellaException">It is invalid.</exception>
     public StudyProtocol ReadProtocol()
     {
         try
         {
-            return ProtocolEncoding.Decode(ReadBytes(folder, ProtocolName));
+            return ProtocolEncoding.Decode(ReadBytes(folder, ProtocolName)).ForModel(Passport.Strategy);
         }
         catch (Exception fault) when (fault is JsonException or NotSupportedException or ArgumentException or InvalidOperationException)
         {

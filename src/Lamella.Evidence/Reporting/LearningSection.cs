@@ -14,6 +14,7 @@ internal static class LearningSection
             "learning",
             "How the models learned",
             validation is null && loss is null ? El("p", "No learning curves were recorded.") : null,
+            TrainingAdvice.Describe(view) is { } kept ? El("p", kept) : null,
             validation is null ? null : Figure(validation, El("b", "Loss on validation patients."), " Thin lines: single seeds; thick "
                 + "line: their mean. These patients decided when training stopped; test patients take no part in it."),
             loss is null ? null : Figure(loss, El("b", "Training loss of each round."), " Thin lines: single seeds; thick line: their "

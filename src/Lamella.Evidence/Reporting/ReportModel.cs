@@ -5,7 +5,7 @@ public sealed record ReportModel
 {
     public required StudyProtocol Protocol { get; init; }
 
-    /// <summary>Gets the protocol as declared, if the study ran with other seeds; null if it ran as declared.</summary>
+    /// <summary>Gets the protocol as declared, if it has other seeds or further models; null if it is the same.</summary>
     public StudyProtocol? DeclaredProtocol { get; init; }
 
     /// <summary>Gets the results of every run.</summary>
@@ -62,4 +62,7 @@ public sealed record ReportModel
 
     /// <summary>Gets when the report was written, as text; empty to leave it out.</summary>
     public string Written { get; init; } = "";
+
+    /// <summary>Gets the path from the report to the folder with the results of each model.</summary>
+    internal string ModelsLink { get; init; } = StudyFiles.ByModelName;
 }

@@ -53,14 +53,16 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
     {
         var hospitals = view.OwnModels.Where(c => c.Scope != ScopeNames.MeanOfSites && c.IsOutOfMean is null).ToList();
         double? Level(Func<ArmComparison, ArmSummary?> find) => OwnModelComparer.Mean(hospitals.Select(h => find(h)?.Mean));
-        var interval = mean.Low is null ? "" : $" ({100 * (mean.Level ?? 0.95):0} % interval "
-            + $"{ReportFormat.Range(mean.Low, mean.High, signed: true)})";
         return $"On each hospital\u2019s own test patients the federated model ({view.Main}) reached {view.MetricName} "
             + $"{ReportFormat.Value(Level(h => view.Summary(ArmNames.Federated, view.Main, h.Scope!)))} and the hospital\u2019s own model "
             + $"{ReportFormat.Value(Level(h => view.Summary(h.Arm, null, h.Scope!)))}, averaged over "
             + $"{ReportFormat.Count(mean.Sites ?? 0, "hospital")} and {ReportFormat.Count(mean.PerSeed.Length, "seed")}. "
-            + $"The difference is {ReportFormat.Difference(mean.Mean)}{interval}.";
+            + $"The difference is {ReportFormat.Difference(mean.Mean)}{DescribeInterval(mean)}.";
     }
+
+    /// <summary>Gets the interval of a difference in brackets; empty if it has none.</summary>
+    public static string DescribeInterval(ArmComparison mean) =>
+        mean.Low is null ? "" : $" ({100 * (mean.Level ?? 0.95):0} % interval {ReportFormat.Range(mean.Low, mean.High, signed: true)})";
 
     private static string Reason(ReportView view, ArmComparison mean, VerdictKind kind) => kind switch
     {
@@ -73,8 +75,7 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
         _ when mean.IsUnfinished is true && view.Model.Curves.All(p => p.Loss is null) =>
             "No hospital reported its training loss, so nobody can tell whether training had come to its end. "
                 + "Allow the metric training-loss in the hospitals\u2019 policies.",
-        _ when mean.IsUnfinished is true => "Training had not come to its end, so the difference may be due to the learning rate. "
-            + "Repeat the study with more rounds or another learning rate, or let the hospitals choose (\u201Ctune\u201D in the protocol).",
+        _ when mean.IsUnfinished is true => TrainingAdvice.ForUnfinished(view.Protocol, mean),
         _ when mean.PerSeed.Length < MeanDifference.MinSeeds =>
             $"An answer needs at least {MeanDifference.MinSeeds} seeds; this study has {mean.PerSeed.Length}.",
         VerdictKind.NotShown when mean.IsAtChance is true =>
@@ -165,7 +166,8 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
     {
         var reached = ReportFormat.Value(view.Summary(comparison.Arm, null, view.MainScope)?.Mean);
         if (comparison.IsUnfinished is true)
-            return $"reached {reached}; training had not come to its end, so the difference says nothing.";
+            return $"reached {reached}; {(comparison.IsOverfitted is true ? "the model overfits" : "training had not come to its end")}, so "
+                + "the difference says nothing.";
         if (comparison.Low is null)
             return $"reached {reached}; federated minus that is {ReportFormat.Difference(comparison.Mean)}.";
         var clear = comparison.Low > 0 || comparison.High < 0;

@@ -13,6 +13,7 @@ internal static class SummarySection
             El("h2", "Summary"),
             El("h3", "Question"),
             El("p", Question(view)),
+            ModelsSection.Subject(view),
             El("h3", view.Protocol.IsEvaluation ? "How well does the model work here?" : "Does training together help here?"),
             El(
                 "div",
@@ -20,12 +21,19 @@ internal static class SummarySection
                 El("p", Class("headline"), verdict.Headline),
                 verdict.Sentences.Take(2).Select(s => El("p", s))),
             ShortcutWarning.Of(view.Model.Comparisons) is { } warning ? El("p", Class("notice"), warning) : null,
+            Overfitting(view),
+            ModelsSection.Summary(view),
             Tiles(view),
             DifferencePlot.Build(view),
             verdict.Sentences.Skip(2).Select(s => El("p", s)),
             El("h3", "What cannot be concluded"),
             El("ul", (view.Deployment is null ? StudyLimits.Of(view) : DeployedLimits.Of(view)).Select(l => El("li", l))));
     }
+
+    /// <summary>Warns of overfitting, unless the answer already gives it as its reason.</summary>
+    private static XElement? Overfitting(ReportView view) =>
+        view.Main is not null && view.OwnModels is not [{ IsUnfinished: true }, ..] && TrainingAdvice.IsOverfitted(view.Model, view.Main)
+            ? El("p", Class("notice"), TrainingAdvice.ForOverfitted(view.Protocol)) : null;
 
     private static string Question(ReportView view) => view.Protocol.Question.Length > 0
         ? view.Protocol.Question

@@ -72,20 +72,26 @@ public sealed class ArmComparer
         {
             if (arms.FirstOrDefault(a => a[0].Arm == ArmNames.Local(site.Site)) is not { } own)
                 continue;
-            var scope = ScopeNames.Site(site.Site);
-            var tests = federated.Join(own, f => f.Seed, o => o.Seed, (f, o) => (f.Seed, Scores: Pair(f, o, scope)))
-                .ToDictionary(t => t.Seed, t => t.Scores);
-            if (tests.Count == 0 || tests.Values.Any(
-                t => MinimumCell.GetSuppressionReason(protocol.Task, t.First, protocol.Reporting.MinimumCell) is not null))
-                continue;
-            hospitals.Add(new OwnModelDifference(site.Site, tests.Values.SelectMany(t => t.Patients).Distinct().Count(),
-                [.. tests.Select(t => new SeedDifference(t.Key, metric.Compute(t.Value.First) - metric.Compute(t.Value.Second)))],
-                SiteDifference.Of(protocol, tests, site.TestShare) is { } difference
-                    ? difference with { OwnIsUnfinished = unfinished.Contains((own[0].Arm, null)) ? true : null } : null));
+            if (CompareAt(site, federated, own) is { } found)
+                hospitals.Add(found.Difference is null || !unfinished.Contains((own[0].Arm, null)) ? found
+                    : found with { Difference = found.Difference with { OwnIsUnfinished = true } });
         }
 
         return OwnModelComparer.Compare(protocol, federated[0].Strategy ?? "", hospitals, counted,
             unfinished.Contains((federated[0].Arm, federated[0].Strategy)));
+    }
+
+    /// <summary>Compares two models on a hospital's test patients; null if its results are withheld.</summary>
+    internal OwnModelDifference? CompareAt(SiteSummary site, PredictionTable[] first, PredictionTable[] second)
+    {
+        var tests = first.Join(second, f => f.Seed, o => o.Seed, (f, o) => (f.Seed, Scores: Pair(f, o, ScopeNames.Site(site.Site))))
+            .ToDictionary(t => t.Seed, t => t.Scores);
+        if (tests.Count == 0
+            || tests.Values.Any(t => MinimumCell.GetSuppressionReason(protocol.Task, t.First, protocol.Reporting.MinimumCell) is not null))
+            return null;
+        return new OwnModelDifference(site.Site, tests.Values.SelectMany(t => t.Patients).Distinct().Count(),
+            [.. tests.Select(t => new SeedDifference(t.Key, metric.Compute(t.Value.First) - metric.Compute(t.Value.Second)))],
+            SiteDifference.Of(protocol, tests, site.TestShare));
     }
 
     private ArmSummary Summarise(PredictionTable[] arm, string scope)

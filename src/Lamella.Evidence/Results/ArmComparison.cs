@@ -52,6 +52,10 @@ public sealed record ArmComparison
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? IsUnfinished { get; init; }
 
+    /// <summary>Whether the federated model has learned its training patients by heart; null (and not written) if not.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? IsOverfitted { get; init; }
+
     /// <summary>
     /// Whether the federated model may tell the outcomes apart no better than chance (<see cref="ChanceCheck"/>), so that the difference
     /// says little; null (and not written) if not.

@@ -21,6 +21,17 @@ public sealed record StudyComparisons(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<ArmSummary>? Shortcuts { get; init; }
 
+    /// <summary>Gets the model that summaries and comparisons are about; null (and not written) in a study with one.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Model { get; init; }
+
+    /// <summary>Gets all models of a study with several; null (and not written) in a study with one.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<ModelResult>? Models { get; init; }
+
+    /// <summary>Compares with the federated model on clinical variables alone.</summary>
+    public const string ClinicalModel = "clinical-model";
+
     /// <summary>Compares with sites' own models, each on its own test patients.</summary>
     public const string OwnModel = "own-model";
 }

@@ -37,6 +37,10 @@ public sealed record ColumnSums(ImmutableArray<long> Count, ImmutableArray<doubl
     public ColumnSums Append(ColumnSums other) =>
         new([.. Count, .. other.Count], [.. Sum, .. other.Sum], [.. SumOfSquares, .. other.SumOfSquares]);
 
+    /// <summary>Empties the columns that too few patients have a value in, as if the site had never measured them.</summary>
+    public ColumnSums WithoutFewerThan(int patients) => new([.. Count.Select(n => n < patients ? 0 : n)],
+        [.. Sum.Select((x, c) => Count[c] < patients ? 0 : x)], [.. SumOfSquares.Select((x, c) => Count[c] < patients ? 0 : x)]);
+
     /// <summary>Gets some of the columns.</summary>
     public ColumnSums Slice(Range columns) =>
         new([.. Count.AsSpan()[columns]], [.. Sum.AsSpan()[columns]], [.. SumOfSquares.AsSpan()[columns]]);

@@ -65,6 +65,7 @@ public static class EventValidator
                 ?? Hash(x.Model) ?? Number(x.Patients)
             ?? Whole(x.Withheld) ?? (x.Withheld.Length <= MaxReasonLength ? null : Wrong(nameof(x.Withheld), "is too long"))
                 ?? Each(x.Metrics, Metric) ?? (x.Difference is null ? null : Difference(x.Difference))
+                ?? (x.OverClinical is null ? null : Difference(x.OverClinical))
                 ?? (x.Calibration is null ? null : Calibrated(x.Calibration)),
         TilesReviewed x => Run(x.Run) ?? Present(x.Counts) ?? Tiles(x.Counts),
         _ => Unknown(e),

@@ -12,6 +12,22 @@ public static class Convergence
     /// <summary>Minimum decrease, as a share of the first loss; with less a model has hardly started to learn.</summary>
     private const double LeastDecrease = 0.02;
 
+    /// <summary>Rounds at the end of a regression's fit, and the share of its loss by which they may still change it.</summary>
+    private const int LastFitRounds = 3;
+    private const double FitTolerance = 0.0025;
+
+    /// <summary>Gets whether a federated run had converged; null if no hospital reported a loss.</summary>
+    public static bool? IsReached(StrategySpec strategy, IReadOnlyList<RoundOutcome> rounds)
+    {
+        if (strategy is not LbfgsSpec)
+            return IsReached([.. rounds.Select(r => r.Loss)], [.. rounds.Select(r => r.HoldoutLoss)]);
+
+        // A fit's loss is exact, so that it stops changing at the optimum, however little there was to learn.
+        var losses = rounds.Select(r => r.Loss).OfType<double>().ToList();
+        return losses.Count == 0 ? null : losses.Count > 2 * LastFitRounds
+            && Math.Max(losses[^1], losses.SkipLast(LastFitRounds).Min()) - losses.Min() <= FitTolerance * losses.Min();
+    }
+
     /// <summary>Gets whether training had converged; null if there is no curve.</summary>
     /// <param name="losses">Mean training loss of each round or pass; empty if it is not known.</param>
     /// <param name="validation">The loss on validation patients; nulls without early stopping, which ends training by itself.</param>
@@ -19,10 +35,13 @@ public static class Convergence
     {
         var judged = validation.OfType<double>().ToList();
         if (judged.Count > 1)
-            return judged.IndexOf(judged.Min()) < judged.Count - 1;
+            return judged.IndexOf(judged.Min()) < judged.Count - 1 || HasLevelled(judged);
         var known = losses.OfType<double>().Where(double.IsFinite).ToList();
-        if (known.Count == 0)
-            return null;
+        return known.Count == 0 ? null : HasLevelled(known);
+    }
+
+    private static bool HasLevelled(List<double> known)
+    {
         var quarter = Math.Max(1, known.Count / 4);
         if (known.Count < 3)
             return false;

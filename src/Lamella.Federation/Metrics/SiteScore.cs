@@ -13,11 +13,14 @@ namespace Lamella.Federation;
 public sealed record SiteScore(string Arm, string Model, int Patients, string Withheld, ImmutableArray<ScoredMetric> Metrics,
     SiteDifference? Difference = null, SiteCalibration? Calibration = null)
 {
+    /// <summary>Gets the federated model minus the one on clinical variables alone; only with the last seed that is scored.</summary>
+    public SiteDifference? OverClinical { get; init; }
+
     /// <summary>
     /// Gets the scores as they may leave the site: withheld ones without metrics, and without a count of patients below the smallest cell.
     /// </summary>
     /// <param name="minimumCell">The protocol's smallest cell.</param>
     public SiteScore ToReleasable(int minimumCell) =>
         Withheld.Length == 0 ? this
-            : this with { Patients = Patients < minimumCell ? 0 : Patients, Metrics = [], Difference = null, Calibration = null };
+            : new SiteScore(Arm, Model, Patients < minimumCell ? 0 : Patients, Withheld, []);
 }

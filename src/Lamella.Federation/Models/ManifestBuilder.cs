@@ -35,13 +35,22 @@ internal sealed class ManifestBuilder(ModelSpec model, InputSpec inputs, TaskSpe
             return null;
         var parameters = blocks.SelectMany(b => b.Parameters).ToList();
         if (fusion == Fusion.Late)
-            parameters.Add(
-                new ParameterSpec(ModelShape.LateFusionWeight, [task.Outputs, covariates], InitLaw.Uniform, 1.0 / Math.Sqrt(covariates)));
+            parameters.Add(new ParameterSpec(ModelShape.LateFusionWeight, [task.Outputs, covariates],
+                model.ClinicalSpeed is null ? InitLaw.Uniform : InitLaw.Zeros, 1.0 / Math.Sqrt(covariates)));
+        if (model.OutcomeScale is { } outcome)
+        {
+            if (task is not RegressionTask)
+                Faults.Add("outcomeScale is only for a task of kind regression.");
+            var bias = $"{ModelShape.OutputLayerOf(blocks)}.bias";
+            parameters = parameters.ConvertAll(p => p.Name == bias ? new(bias, p.Shape, InitLaw.Constant, outcome.Typical) : p);
+        }
+
         CheckSize(blocks, parameters);
         if (IsTooLarge)
             return null;
         return new ModelShape
         {
+            Spec = model,
             Input = input,
             Blocks = blocks,
             Covariates = covariates,

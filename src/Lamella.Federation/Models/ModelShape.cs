@@ -37,6 +37,14 @@ public sealed record ModelShape
     /// <summary>Gets the names, shapes and initial distributions of all parameters.</summary>
     public required ParameterManifest Manifest { get; init; }
 
+    /// <summary>Gets the head as the protocol describes it.</summary>
+    public required ModelSpec Spec { get; init; }
+
+    /// <summary>Gets the name of the last linear layer, which gives the outputs their size; null if there is no such layer.</summary>
+    public string? OutputLayer => OutputLayerOf(Blocks);
+
+    internal static string? OutputLayerOf(ImmutableArray<BlockPlan> blocks) => blocks.LastOrDefault(b => b.Block is LinearBlock)?.Name;
+
     /// <summary>Creates the shape of a head.</summary>
     /// <param name="model">The head.</param>
     /// <param name="covariates">Number of covariate columns after encoding; 0 without a table.</param>

@@ -12,6 +12,9 @@ public enum InitLaw
 
     /// <summary>Normal with mean 0 and standard deviation scale.</summary>
     Normal,
+
+    /// <summary>Every value is the scale.</summary>
+    Constant,
 }
 
 /// <summary>A parameter tensor.</summary>
@@ -85,6 +88,7 @@ public sealed class ParameterManifest
                 value = p.Law switch
                 {
                     InitLaw.Ones => 1f,
+                    InitLaw.Constant => (float)p.Scale,
                     InitLaw.Uniform => (float)((2.0 * stream.NextDouble() - 1.0) * p.Scale),
                     InitLaw.Normal => (float)(stream.NextGaussian() * p.Scale),
                     _ => 0f,

@@ -22,7 +22,7 @@ public static class UpdateLayout
     /// <param name="file">The file, seekable.</param>
     public static string? GetFormatError(Stream file, StudyProtocol protocol, string strategy)
     {
-        if (file.Length != LengthOf(ShapeOf(protocol).Manifest.Shared(), PartsOf(protocol, strategy), out var due))
+        if (file.Length != LengthOf(ShapeOf(protocol.ForModel(strategy)).Manifest.Shared(), PartsOf(protocol, strategy), out var due))
             return "its length does not match the study's model";
         var header = new byte[due.Length];
         file.Position = 0;
@@ -30,21 +30,23 @@ public static class UpdateLayout
         return header.AsSpan().SequenceEqual(due) ? null : "its header does not match the study's model";
     }
 
-    /// <summary>Gets the number of shared parameters.</summary>
-    public static long Parameters(StudyProtocol protocol) => ShapeOf(protocol).Manifest.Shared().TotalCount;
+    /// <summary>Gets the number of shared parameters of all models together.</summary>
+    public static long Parameters(StudyProtocol protocol) => protocol.EachModel().Sum(m => (long)ShapeOf(m).Manifest.Shared().TotalCount);
 
     /// <summary>Gets the exact size of a strategy's update files, in bytes.</summary>
     public static long Length(StudyProtocol protocol, string strategy) =>
-        LengthOf(ShapeOf(protocol).Manifest.Shared(), PartsOf(protocol, strategy), out _);
+        LengthOf(ShapeOf(protocol.ForModel(strategy)).Manifest.Shared(), PartsOf(protocol, strategy), out _);
 
     /// <summary>Gets the maximum size of a strategy's updates, in bytes, header included.</summary>
     public static long GetMaxUpdateBytes(StudyProtocol protocol, string strategy) =>
-        HeaderBytes + (Parameters(protocol) * sizeof(float) * PartsOf(protocol, strategy).Count);
+        HeaderBytes + Math.Max(RunLength.SumsBytes(protocol),
+            Parameters(protocol.ForModel(strategy)) * sizeof(float) * PartsOf(protocol, strategy).Count);
 
     /// <summary>
     /// Gets the maximum size of a file that a site receives in a round (model, control or totals), in bytes, header included.
     /// </summary>
-    public static long GetMaxModelBytes(StudyProtocol protocol) => HeaderBytes + (Parameters(protocol) * sizeof(float));
+    public static long GetMaxModelBytes(StudyProtocol protocol) =>
+        HeaderBytes + Math.Max(RunLength.SumsBytes(protocol), Parameters(protocol) * sizeof(float));
 
     private static long LengthOf(ParameterManifest manifest, IReadOnlyList<string> parts, out byte[] header)
     {
@@ -56,7 +58,8 @@ public static class UpdateLayout
         Parts(FederatedStrategies.Create(protocol.Strategies.First(s => s.Name == strategy)));
 
     /// <summary>Gets the model that a study trains.</summary>
-    public static ModelShape ShapeOf(StudyProtocol protocol) =>
-        ModelShape.Create(protocol.Model, protocol.Inputs, protocol.Task, CovariateLayout.Columns(protocol).Length,
+    public static ModelShape ShapeOf(StudyProtocol protocol) => protocol.Models is not null
+        ? throw new ArgumentException($"The study has several models; choose one with {nameof(StudyModels.ForModel)}.", nameof(protocol))
+        : ModelShape.Create(protocol.Model, protocol.Inputs, protocol.Task, CovariateLayout.Columns(protocol).Length,
             protocol.Training.KeepLocal);
 }

@@ -250,6 +250,8 @@ public sealed record FederationState
             || protocol.Strategies.Select(s => s.Name).Distinct(StringComparer.Ordinal).Count() < protocol.Strategies.Length)
             throw Broken("The proposed protocol has no strategy, seed, site, round or batch, or a strategy twice.");
 
+        if (!StudyModels.AreValid(protocol))
+            throw Broken("The proposed protocol's models do not match its strategies, or it names no primary model.");
         if (protocol.Start?.Files.All(EventValidator.IsHash) is false)
             throw Broken("The proposed protocol does not name its model by a hash.");
 

@@ -6,9 +6,6 @@ public sealed class RoundRules : IRoundRules
     /// <summary>Default for the maximum norm of an update, as a multiple of the median norm.</summary>
     public const double DefaultNormFactor = 10;
 
-    /// <summary>Minimum number of updates to compare norms.</summary>
-    private const int MinUpdatesToCompare = 3;
-
     /// <summary>Maximum age of a late update, in rounds.</summary>
     private const int MaxRoundsLate = 1;
 
@@ -58,7 +55,7 @@ public sealed class RoundRules : IRoundRules
             return new KeepCollecting();
         if (round.Sites.Values.Any(s => s.Stage is SiteStage.Invited or SiteStage.Started && state.Sites[s.Site].SuspicionReason is null))
             return new KeepCollecting();
-        if (Outliers(study.Protocol, run, round) is { } outliers)
+        if (NormLimits.FindOutliers(study.Protocol.ForModel(run.Run.Strategy), run, round) is { } outliers)
             return outliers;
 
         var contributing = round.Accepted.ToDictionary(s => s.Site, s => s.Update!.Samples);
@@ -121,26 +118,11 @@ public sealed class RoundRules : IRoundRules
             return null;
         if (run.Round < totalRounds && !RunLength.IsStopped(study.Protocol, run))
             return null;
-        var model = study.Protocol.Training.EarlyStopping is null || run.BestModel is null ? run.Model : run.BestModel.Model;
+        var stopping = study.Protocol.ForModel(run.Run.Strategy).Training.EarlyStopping;
+        var model = stopping is null || run.BestModel is null ? run.Model : run.BestModel.Model;
         return run.DegradedRoundCount == 0
             ? new RunEnded(run.Run, RunStatus.Completed, model, "")
             : new RunEnded(run.Run, RunStatus.CompletedDegraded, model, $"{run.DegradedRoundCount} rounds lacked a site");
-    }
-
-    /// <summary>Gets the updates, late ones included, whose norm is far above the round's median.</summary>
-    private static RejectOutliers? Outliers(StudyProtocol protocol, RunState run, RoundState round)
-    {
-        var accepted = round.Accepted.ToList();
-        if (round.Kind == RoundKind.Preparation || accepted.Count + run.LateUpdatesToCount.Length < MinUpdatesToCompare)
-            return null;
-        var norms = accepted.Select(s => s.Norm).Concat(run.LateUpdatesToCount.Select(l => l.Norm)).Order().ToList();
-        var median = (norms[(norms.Count - 1) / 2] + norms[norms.Count / 2]) / 2;
-        var factor = protocol.NormFactor ?? DefaultNormFactor;
-        string Reason(double norm) => $"its norm is {norm:G3}, more than {factor:G3} times the round's median {median:G3}";
-        var outliers = new RejectOutliers(
-            [.. accepted.Where(s => s.Norm > factor * median).Select(s => (s.Site, Reason(s.Norm)))],
-            [.. run.LateUpdatesToCount.Where(l => l.Norm > factor * median).Select(l => (l, Reason(l.Norm)))]);
-        return outliers.Outliers.IsEmpty && outliers.Late.IsEmpty ? null : outliers;
     }
 
     private static string Words(IEnumerable<(SiteId Site, string Reason)> sites) =>

@@ -7,12 +7,24 @@ public static class RunLength
     /// Gets the number of training rounds. With early stopping, a round judges the model of the previous one, so that there is one more.
     /// </summary>
     public static int Rounds(StudyProtocol protocol, StrategySpec spec) =>
-        FederatedStrategies.Create(spec).RoundsOnRecord(spec.Rounds ?? protocol.Training.Rounds,
-            protocol.Sites.Count(s => s.Role == SiteRole.Train)) + (protocol.Training.EarlyStopping is null ? 0 : 1);
+        FederatedStrategies.Create(spec).RoundsOnRecord(Visits(protocol, spec), protocol.Sites.Count(s => s.Role == SiteRole.Train))
+        + JudgingRounds(protocol, spec);
+
+    /// <summary>Gets the number of rounds that the protocol gives a strategy.</summary>
+    public static int Visits(StudyProtocol protocol, StrategySpec spec) => spec.Rounds ?? protocol.ForModel(spec.Name).Training.Rounds;
 
     /// <summary>Gets the maximum number of training rounds that include a site; where sites train in turn, only its own.</summary>
     public static long RoundsOfSite(StudyProtocol protocol, StrategySpec spec) =>
-        (spec.Rounds ?? protocol.Training.Rounds) + (protocol.Training.EarlyStopping is null ? 0L : 1L);
+        (long)Visits(protocol, spec) + JudgingRounds(protocol, spec);
+
+    /// <summary>
+    /// Gets the number of exact gradients that all regressions of a study send over one training set. Other seeds have other training
+    /// sets, which nobody else knows; on the same one they repeat the fit, but for its first gradient.
+    /// </summary>
+    public static long GradientsOfSite(StudyProtocol protocol) =>
+        protocol.Strategies.OfType<LbfgsSpec>().Sum(s => RoundsOfSite(protocol, s))
+        + (!protocol.Split.IsSameForAllSeeds ? 0
+            : (protocol.Seeds.Length - 1) * protocol.EachModel().Count(m => m.Strategies.Any(s => s is LbfgsSpec)));
 
     /// <summary>
     /// Gets the maximum size of all updates and sums that a site sends in a study, in bytes, over all strategies, seeds and rounds; never
@@ -22,16 +34,19 @@ public static class RunLength
     {
         Int128 all = 0;
         foreach (var strategy in protocol.Strategies)
-            all += (((Int128)UpdateLayout.Length(protocol, strategy.Name) * RoundsOfSite(protocol, strategy)) + SumsBytes(protocol))
-                * protocol.Seeds.Length;
+            all += (((Int128)UpdateLayout.Length(protocol, strategy.Name) * RoundsOfSite(protocol, strategy))
+                + SumsBytes(protocol.ForModel(strategy.Name))) * protocol.Seeds.Length;
         return (long)Int128.Min(long.MaxValue, all);
     }
 
     /// <summary>Gets the maximum size of the sums that a site sends before the first round, in bytes; 0 if it sends none.</summary>
     public static long SumsBytes(StudyProtocol protocol) =>
-        protocol.NeedsSums ? ColumnSums.GetMaxBytes(CovariateLayout.Summed(protocol).Length) : 0;
+        protocol.EachModel().Max(m => m.NeedsSums ? ColumnSums.GetMaxBytes(CovariateLayout.Summed(m).Length) : 0);
 
     /// <summary>Gets whether early stopping ends the run now.</summary>
     public static bool IsStopped(StudyProtocol protocol, RunState run) =>
-        protocol.Training.EarlyStopping is { } stopping && run.BestModel is { } best && run.Round - best.Round > stopping.Patience;
+        run.BestModel is { } best && protocol.ForModel(run.Run.Strategy).Training.EarlyStopping?.StopsAfter(run.Round, best.Round) is true;
+
+    private static int JudgingRounds(StudyProtocol protocol, StrategySpec spec) =>
+        protocol.ForModel(spec.Name).Training.EarlyStopping is null ? 0 : 1;
 }

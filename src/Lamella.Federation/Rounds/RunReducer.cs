@@ -14,7 +14,7 @@ internal static class RunReducer
             Model = e.Model,
             ServerState = e.ServerState,
             Aggregates = start?.Scaling,
-            Round = -PreparationRounds(study.Protocol),
+            Round = -PreparationRounds(study.Protocol.ForModel(e.Run.Strategy)),
             Status = RunStatus.Running,
         };
     }
@@ -139,6 +139,8 @@ internal static class RunReducer
                 round with { Result = e.Result, Contributions = e.Contributions, Population = PopulationOf(run, round, state, time) },
             LateUpdatesToCount = run.LateUpdatesToCount.RemoveAll(
                 l => e.Contributions.Any(c => c.Site == l.Update.Site && c.Round == l.Update.Round && c.Update == l.Update.Update)),
+            FirstNorms = round.Kind == RoundKind.Preparation ? run.FirstNorms : run.FirstNorms.AddRange(
+                round.Accepted.Where(s => !run.FirstNorms.ContainsKey(s.Site)).Select(s => KeyValuePair.Create(s.Site, s.Norm))),
             Samples = round.Kind == RoundKind.Preparation ? run.Samples
                 : run.Samples.SetItems(round.Accepted.Select(s => KeyValuePair.Create(s.Site, s.Update!.Samples))),
         };

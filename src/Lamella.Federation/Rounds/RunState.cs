@@ -38,6 +38,9 @@ public sealed record RunState(RunId Run)
     /// <summary>Gets the number of rounds with missing sites so far.</summary>
     public int DegradedRoundCount { get; init; }
 
+    /// <summary>Gets the norm of each site's first accepted update, with which later ones are compared.</summary>
+    internal ImmutableSortedDictionary<SiteId, double> FirstNorms { get; init; } = ImmutableSortedDictionary<SiteId, double>.Empty;
+
     /// <summary>Gets the round with the lowest validation loss of its base model; null without early stopping.</summary>
     public BestModel? BestModel { get; init; }
 

@@ -22,6 +22,9 @@ internal static class ScoreRules
             return "the study does not ask for it";
         if (e.Arm == ArmNames.Federated && e.Model != run.Model)
             return "it is not the run's model";
+        if (e.OverClinical is { } gain && (e.Arm != ArmNames.Federated || e.Withheld.Length > 0 || !gain.Fits(study.Protocol)
+            || study.Protocol.ClinicalBaselineOf(e.Run.Strategy) is null))
+            return "its difference from the clinical model does not fit the study";
         return ValidatePatientCount(study.Protocol.Reporting.MinimumCell, e) ?? ValidateMetrics(study.Protocol.Task, e)
             ?? (e.Difference is not { } difference
                 || (e.Arm == ArmNames.Federated && e.Withheld.Length == 0 && difference.Fits(study.Protocol))

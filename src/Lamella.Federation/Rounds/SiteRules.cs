@@ -32,7 +32,7 @@ public static class SiteRules
         .. from study in view.Studies.Values
            where study.GetScoringBlockingReason(view.Sites.GetValueOrDefault(me), time) is null
            from run in study.Runs.Select(view.RunOf)
-           where run.IsScorable
+           where run.IsScorable && !AwaitsBaseline(view, study, run.Run, me)
            let arms = ArmsToScore(view, study, run, me)
            where !arms.IsEmpty
            select new ScoreOrder(run.Run, run.Model, run.Aggregates, arms),
@@ -55,15 +55,21 @@ public static class SiteRules
     ];
 
     /// <summary>
-    /// Gets the models to score. A site's own model depends only on the seed, so it is scored with the first run of its seed.
+    /// Gets the models to score. A site's own model depends only on head and seed, so it is scored with the first run of these.
     /// </summary>
     private static ImmutableArray<string> ArmsToScore(FederationState view, StudyState study, RunState run, SiteId me)
     {
-        bool IsScored(string arm) => arm == ArmNames.OwnModels
+        bool IsScored(string arm) => arm == ArmNames.OwnModels && study.Protocol.Models is null
             ? study.Runs.Any(r => r.Seed == run.Run.Seed && view.RunOf(r).ScoreOf(me, arm) is not null)
             : run.ScoreOf(me, arm) is not null;
         return [.. ArmNames.ScoredBySites(study.Protocol, study.TrainingSites.Contains(me)).Where(arm => !IsScored(arm))];
     }
+
+    /// <summary>Gets whether a model is compared with one on clinical variables that the site has yet to score under the same seed.</summary>
+    private static bool AwaitsBaseline(FederationState view, StudyState study, RunId run, SiteId me) =>
+        study.Protocol.ClinicalBaselineOf(run.Strategy) is { } clinical
+        && view.Runs.GetValueOrDefault(run with { Strategy = clinical }) is { } baseline
+        && (baseline.Phase != RunPhase.Ended || (baseline.IsScorable && baseline.ScoreOf(me, ArmNames.Federated) is null));
 
     private static int LastRound(RunState run) => run.CurrentRound?.Round ?? run.Round;
 
@@ -81,7 +87,7 @@ public static class SiteRules
             ? run.CurrentRound.ServerState[0] : null;
         return new RoundOrder(
             run.Run, run.CurrentRound.Round, run.CurrentRound.Kind, run.CurrentRound.Base, control, run.Aggregates,
-            spec.Rounds ?? study.Protocol.Training.Rounds,
-            [.. SiteMetrics.AskedInRounds(study.Protocol).Where(approval.Metrics.Contains)]);
+            RunLength.Visits(study.Protocol, spec),
+            [.. SiteMetrics.AskedInRounds(study.Protocol.ForModel(spec.Name)).Where(approval.Metrics.Contains)]);
     }
 }

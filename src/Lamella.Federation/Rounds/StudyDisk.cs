@@ -10,7 +10,9 @@ public static class StudyDisk
     private const long ReceivedCopies = 2, LocalCopies = 3;
 
     /// <summary>Gets the maximum number of bytes.</summary>
-    public static long GetMaxBytes(StudyProtocol protocol)
+    public static long GetMaxBytes(StudyProtocol protocol) => protocol.EachModel().Sum(OfModel);
+
+    private static long OfModel(StudyProtocol protocol)
     {
         var model = Math.Max(UpdateLayout.ShapeOf(protocol).Manifest.TotalCount * (long)sizeof(float),
             protocol.Strategies.Max(s => UpdateLayout.Length(protocol, s.Name)));

@@ -21,7 +21,8 @@ public sealed record StudyTraffic(long ParameterCount, long MaxUpdateBytes, long
         return new StudyTraffic(
             UpdateLayout.Parameters(protocol),
             Math.Max(lengths.Max(), RunLength.SumsBytes(protocol)),
-            protocol.Seeds.Length * protocol.Strategies.Sum(s => RunLength.RoundsOfSite(protocol, s) + (protocol.NeedsSums ? 1 : 0)),
+            protocol.Seeds.Length
+                * protocol.Strategies.Sum(s => RunLength.RoundsOfSite(protocol, s) + (protocol.ForModel(s.Name).NeedsSums ? 1 : 0)),
             up,
             up + (protocol.Seeds.Length * lengths.Sum()));
     }

@@ -32,7 +32,7 @@ public static class CovariateLayout
     /// </summary>
     public static ImmutableArray<string> Summed(StudyProtocol protocol)
     {
-        if (protocol.Inputs.Bags is not { Standardise: Standardisation.Federated } bags)
+        if (protocol.Inputs.Bags?.AsSummed() is not { UsesSums: true } bags)
             return Numbers(protocol);
         var numbers = protocol.Inputs.Standardise == Standardisation.Federated ? Numbers(protocol) : [];
         var statistics = (bags.SummedPool ?? []).SelectMany(s => Enumerable.Range(1, BagInput.RowsOf(s)).Select(row => $", {s} {row}"));

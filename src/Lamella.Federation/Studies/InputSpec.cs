@@ -23,6 +23,12 @@ public enum Standardisation
     /// needs sums by outcome.
     /// </summary>
     Harmonised,
+
+    /// <summary>
+    /// Only for bags: like <see cref="Federated"/>, from one set of sums that scales every model and every later study on the same slides
+    /// (<see cref="ReusableSums"/>).
+    /// </summary>
+    Reusable,
 }
 
 /// <summary>How clinical covariates and bag are combined.</summary>
@@ -108,6 +114,17 @@ public sealed record BagInput
     [JsonIgnore]
     public bool HasShares => Pool?.Contains(TileStatistic.Share) is true;
 
+    /// <summary>Gets whether the bags are scaled by sums that sites release.</summary>
+    [JsonIgnore]
+    public bool UsesSums => Standardise is Standardisation.Federated or Standardisation.Reusable;
+
+    /// <summary>Gets the bags as they are summed.</summary>
+    public BagInput AsSummed() => Standardise == Standardisation.Reusable ? this with { Pool = ReusableSums.Pool } : this;
+
+    /// <summary>Gets the scale of the model's columns from the bags' sums over all sites.</summary>
+    public Standardiser GetScale(ColumnSums totals) =>
+        Standardiser.FromSums([Standardise == Standardisation.Reusable ? ReusableSums.Select(totals, this) : totals]);
+
     /// <summary>Gets the value of each feature above which tiles are counted for shares: its mean over training patients.</summary>
     /// <param name="scale">The scale from sums.</param>
     public ImmutableArray<double> GetShareCuts(Standardiser scale)
@@ -138,6 +155,9 @@ public sealed record BagInput
 /// <summary>The inputs of the prediction: clinical variables, bags, or both.</summary>
 public sealed record InputSpec
 {
+    /// <summary>The <see cref="SmallestGroup"/> of drafts.</summary>
+    public const int UsualSmallestGroup = 10;
+
     /// <summary>Gets the names of dictionary variables, in column order; each known at diagnosis.</summary>
     public ImmutableArray<string> Clinical { get; init; } = [];
 
@@ -156,7 +176,7 @@ public sealed record InputSpec
 
     /// <summary>Gets whether a run starts with a round of sums over all sites, which scale the inputs.</summary>
     [JsonIgnore]
-    public bool UsesSums => Standardise == Standardisation.Federated || Bags?.Standardise == Standardisation.Federated;
+    public bool UsesSums => Standardise == Standardisation.Federated || Bags is { UsesSums: true };
 
     /// <summary>Gets whether inputs are harmonised between sites.</summary>
     [JsonIgnore]

@@ -20,6 +20,15 @@ public sealed record ModelSpec
     /// </summary>
     public bool EndsInBlocks { get; init; }
 
+    /// <summary>
+    /// Gets how many times faster than the others the clinical weights of late fusion and the last bias learn; those weights then start at
+    /// 0. They are few and must become large, which a network's rate does not reach. Null: they are drawn and learn like the others.
+    /// </summary>
+    public double? ClinicalSpeed { get; init; }
+
+    /// <summary>Gets the scale in which the head learns a numeric outcome; null: in the outcome's own unit.</summary>
+    public OutcomeScale? OutcomeScale { get; init; }
+
     /// <summary>Gets the maximum number of parameters.</summary>
     public long MaxParameters { get; init; } = 50_000_000;
 

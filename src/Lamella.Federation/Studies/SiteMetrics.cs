@@ -36,7 +36,7 @@ public static class SiteMetrics
         var asked = ImmutableArray.CreateBuilder<string>();
         if (protocol.NeedsSums)
             asked.Add(ColumnSums);
-        if (protocol.Training.EarlyStopping is not null)
+        if (protocol.Split.ValidationShare is not null || protocol.EachModel().Any(m => m.Training.EarlyStopping is not null))
             asked.Add(HoldoutLoss);
         asked.Add(TrainingLoss);
         return asked.ToImmutable();

@@ -13,6 +13,16 @@ public abstract record SplitSpec
     {
     }
 
+    /// <summary>
+    /// Gets the share of each training hospital's patients who are its validation set under every seed and for every model. They are never
+    /// tested, so that a choice by them depends on no test patient. Null: only early stopping sets patients aside, for each seed.
+    /// </summary>
+    public double? ValidationShare { get; init; }
+
+    /// <summary>Gets the size of a hospital's validation set. Its loss is a reported figure, so it has at least the smallest cell.</summary>
+    public int CountValidation(int patients, int minimumCell) =>
+        ValidationShare is { } share ? Math.Max(Math.Max(1, minimumCell), (int)Math.Round(share * patients)) : 0;
+
     /// <summary>Gets whether the same patients are tested under every seed.</summary>
     [JsonIgnore]
     public bool IsSameForAllSeeds => this is ColumnSplit or SeededSplit { Seed: not null };

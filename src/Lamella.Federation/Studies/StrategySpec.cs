@@ -115,6 +115,9 @@ public sealed record CyclicSpec : StrategySpec;
 /// </summary>
 public sealed record LbfgsSpec : StrategySpec
 {
+    /// <summary>Maximum number of rounds: each is one more equation about the same patients.</summary>
+    public const int MaxRounds = 40;
+
     private const double ColumnRidge = 0.1;
 
     /// <summary>

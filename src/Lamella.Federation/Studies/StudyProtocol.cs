@@ -47,6 +47,15 @@ public sealed record StudyProtocol
     /// <summary>Gets the federated strategies.</summary>
     public required ImmutableArray<StrategySpec> Strategies { get; init; }
 
+    /// <summary>
+    /// Gets the models of a study with several, one for each strategy; null: all strategies train <see cref="Model"/>. With several,
+    /// <see cref="Inputs"/> are those of all together, and <see cref="StudyModels.ForModel"/> gets the settings of one.
+    /// </summary>
+    public ImmutableArray<StudyModel>? Models { get; init; }
+
+    /// <summary>Gets the model that answers a study with several: its name, or <see cref="StudyModels.ByValidation"/>.</summary>
+    public string? Primary { get; init; }
+
     /// <summary>Gets the models to compare the federated ones with; null fields fall back to <see cref="Training"/>.</summary>
     public required BaselineSpec Baselines { get; init; }
 

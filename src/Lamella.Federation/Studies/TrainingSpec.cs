@@ -66,7 +66,20 @@ public enum StoppingData
 /// <param name="On">The data that decide.</param>
 /// <param name="Share">Share of training patients in the validation set, above 0 and below .5.</param>
 /// <param name="Patience">Rounds without a better loss before training stops; the best round's model is used.</param>
-public sealed record EarlyStopping(StoppingData On, double Share, int Patience);
+public sealed record EarlyStopping(StoppingData On, double Share, int Patience)
+{
+    /// <summary>
+    /// Gets the rounds that are trained whatever the loss does, since attention may find what matters only after the loss has risen. The
+    /// untrained model is then never kept. Null: patience counts from the start.
+    /// </summary>
+    public int? MinRounds { get; init; }
+
+    /// <summary>Gets whether a round, counted from 1, judges the model that it starts from.</summary>
+    public bool Judges(int round) => round > 1 || MinRounds is null;
+
+    /// <summary>Gets whether training ends after a round, given the round that judged the best model.</summary>
+    public bool StopsAfter(int round, int bestRound) => round > (MinRounds ?? 0) && round - bestRound > Patience;
+}
 
 /// <summary>The training settings.</summary>
 public sealed record TrainingSpec

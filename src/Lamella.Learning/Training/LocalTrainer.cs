@@ -54,7 +54,7 @@ public sealed class LocalTrainer : IDisposable
         var accumulate = Math.Max(1, training.Accumulate);
         var total = job.TotalSteps > 0 ? job.TotalSteps : job.FirstStep + job.Steps;
         var plan = new BatchPlan(job.Schedule, job.FirstStep * accumulate, job.Steps * accumulate);
-        var optimiser = OptimiserFactory.Create(optimiserSpec, shape.Manifest.TotalCount, job.State);
+        var optimiser = OutputOptimiser.Around(OptimiserFactory.Create(optimiserSpec, shape.Manifest.TotalCount, job.State), shape);
         var masks = new DropoutMasks(job.Draws.KeyOf(job.Seed, Purposes.Dropout));
         var tiles = training.TilesPerStep is { } most ? new TileDraws(job.Draws.KeyOf(job.Seed, Purposes.StepTiles), most) : null;
         using var inputs = new ExampleTensors(job.Examples, plan.Rows, plan.LargestBatch, shape, bags, options.ReadAhead);

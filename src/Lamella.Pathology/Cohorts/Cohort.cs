@@ -15,6 +15,9 @@ public sealed record Cohort(SiteId Site, ImmutableArray<CohortPatient> Train, Im
     /// <summary>Gets the ids of all original training patients, including those excluded since; random draws use them.</summary>
     public required ImmutableArray<string> Drawn { get; init; }
 
+    /// <summary>Gets those of <see cref="Drawn"/> who only validate (<see cref="SplitSpec.ValidationShare"/>).</summary>
+    public ImmutableHashSet<string> Validation { get; init; } = [];
+
     /// <summary>Gets the ids of all original test patients, including those excluded since.</summary>
     public required ImmutableArray<string> DrawnTests { get; init; }
 

@@ -25,6 +25,9 @@ public static class CohortReader
         var external = protocol.Sites.First(s => s.Id == site).Role == SiteRole.External;
         var outer = (protocol.Split as FoldSplit)?.Within ?? new OuterSplit(protocol.Split, seed);
         var (train, test) = Split(outer, protocol.Task, draws, map, external, patients, joined, problems, notes); // (3)
+        var validation = PatientSplit.DrawValidation(protocol, site, draws, patients, train);
+        if (!validation.IsEmpty && outer.Split is not ColumnSplit)
+            (train, test) = Divide(patients, PatientSplit.DrawBeside(validation, patients, outer, protocol.Task, draws));
         problems.ThrowIfAny();
         if (isTrained is not null && test.RemoveAll(p => isTrained(p.Id)) is var others && others.Length < test.Length)
         {
@@ -56,6 +59,7 @@ public static class CohortReader
         {
             Drawn = drawn,
             DrawnTests = drawnTests,
+            Validation = validation.Intersect(drawn),
             Summed = summed,
             TestShare = (double)drawnTests.Length / split,
             Gaps = [.. gaps],
@@ -148,9 +152,7 @@ public static class CohortReader
             return ([.. patients.Where(p => !external && train.Contains(p.Id))], [.. patients.Where(p => test.Contains(p.Id))]);
         }
 
-        return Divide(patients, split.Split is SeededSplit seeded
-            ? PatientSplit.Draw(patients, seeded, task, draws, split.Seed)
-            : PatientSplit.Fold(patients, (FoldSplit)split.Split, task, draws, split.Seed));
+        return Divide(patients, PatientSplit.DrawBeside([], patients, split, task, draws));
     }
 
     private static (ImmutableArray<CohortPatient> Train, ImmutableArray<CohortPatient> Test) Divide(

@@ -33,7 +33,8 @@ public sealed class CovariateEncoder
     public static CovariateEncoder Fit(StudyProtocol protocol, Cohort cohort)
     {
         var variables = protocol.Inputs.Clinical.Select(name => protocol.Dictionary.First(v => v.Name == name)).ToImmutableArray();
-        return new CovariateEncoder(protocol, variables, cohort.Train.IsEmpty ? cohort.Test : cohort.Train);
+        return new CovariateEncoder(protocol, variables,
+            cohort.Train.IsEmpty ? cohort.Test : cohort.Train.RemoveAll(p => cohort.Validation.Contains(p.Id)));
     }
 
     /// <summary>Creates an encoder for patients of no study. Nothing is learned from them: what is missing counts as average.</summary>

@@ -3,6 +3,26 @@ namespace Lamella.Pathology;
 /// <summary>Splits patients into training and test sets; no patient is in both.</summary>
 internal static class PatientSplit
 {
+    /// <summary>Draws the patients who validate under every seed, stratified like a test set, and at most half.</summary>
+    public static ImmutableHashSet<string> DrawValidation(StudyProtocol protocol, SiteId site, DrawSource draws,
+        IReadOnlyList<CohortPatient> patients, IReadOnlyList<CohortPatient> train)
+    {
+        var candidates = protocol.Split is ColumnSplit ? train : patients;
+        var count = Math.Min(protocol.Split.CountValidation(patients.Count, protocol.Reporting.MinimumCell), candidates.Count / 2);
+        return count == 0 || train.Count == 0 ? []
+            : [.. Draw(candidates, new((double)count / candidates.Count), protocol.Task, draws.Named($"{Purposes.Validation}:{site}"), 0)];
+    }
+
+    /// <summary>Draws a test set from the patients who do not validate.</summary>
+    public static HashSet<string> DrawBeside(ImmutableHashSet<string> validation, IReadOnlyList<CohortPatient> patients, OuterSplit split,
+        TaskSpec task, DrawSource draws)
+    {
+        var others = patients.Where(p => !validation.Contains(p.Id)).ToList();
+        return split.Split is SeededSplit seeded
+            ? Draw(others, seeded with { TestShare = seeded.TestShare * ((double)patients.Count / others.Count) }, task, draws, split.Seed)
+            : Fold(others, (FoldSplit)split.Split, task, draws, split.Seed);
+    }
+
     /// <summary>Draws a test set, stratified by class or event.</summary>
     public static HashSet<string> Draw(IReadOnlyList<CohortPatient> patients, SeededSplit split, TaskSpec task,
         DrawSource draws, ulong seed)

@@ -26,7 +26,7 @@ internal sealed class GroupShape(params Field[] fields) : Shape
                     $"Allowed: {string.Join(", ", fields.Select(f => f.Name))}.");
         }
 
-        foreach (var field in fields.Where(f => f.Required && !node.Entries.Exists(e => e.Key == f.Name)))
+        foreach (var field in fields.Where(f => f.Required && !node.Entries.Exists(e => e.Key == f.Name) && node[f.Unless ?? ""] is null))
             faults.Add(node, DocumentPath.Join(path, field.Name), $"'{field.Name}' is missing.", $"Allowed: {field.Shape.Allowed}.");
     }
 
@@ -48,9 +48,12 @@ internal sealed class GroupShape(params Field[] fields) : Shape
         }
 
         var group = new JsonObject { ["type"] = "object", ["additionalProperties"] = false, ["properties"] = properties };
-        var required = fields.Where(f => f.Required).Select(f => (JsonNode)f.Name).ToArray();
+        var required = fields.Where(f => f is { Required: true, Unless: null }).Select(f => (JsonNode)f.Name).ToArray();
         if (required.Length > 0)
             group["required"] = new JsonArray(required);
+        if (fields.Where(f => f.Unless is not null).GroupBy(f => f.Unless!, f => (JsonNode)f.Name).SingleOrDefault() is { } replaced)
+            group["oneOf"] = new JsonArray(new JsonObject { ["required"] = new JsonArray([.. replaced]) },
+                new JsonObject { ["required"] = new JsonArray((JsonNode)replaced.Key) });
         return group;
     }
 

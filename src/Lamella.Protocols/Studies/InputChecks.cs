@@ -47,6 +47,9 @@ internal static class InputChecks
         }
 
         Harmonised(root, inputs, faults);
+        if (inputs["bags"]?["standardise"]?.Text == "reusable" && inputs["bags"]!["pool"] is { } summed && summed.Texts.Contains("max"))
+            faults.Add(summed, "inputs.bags.pool", "Reusable sums give no scale for 'max'.",
+                "Allowed: without max, or inputs.bags.standardise: site.");
         if (inputs["bags"]?["pool"] is { } pool && pool.Texts.Contains("share")
             && (inputs["bags"]!["standardise"] is null || !pool.Texts.Contains("mean")))
             faults.Add(pool, "inputs.bags.pool", "'share' counts tiles above the mean of training patients, which scaling finds.",
@@ -69,7 +72,7 @@ internal static class InputChecks
             if (root["task"]?["kind"]?.Text is "survival" or "regression")
                 faults.Add(harmonised, path, "The outcome's effect is set aside class by class, and this task has none.",
                     "Allowed: site, or a binary or multiclass task.");
-            if (other?["standardise"]?.Text == "federated")
+            if (other?["standardise"]?.Text is "federated" or "reusable")
                 faults.Add(harmonised, path, "Clinical variables and bags cannot be scaled one harmonised, the other federated.",
                     "Allowed: harmonised for both, or site beside it.");
         }

@@ -11,24 +11,38 @@ internal static class StudyShape
         new("title", Text, "One line for people.", true),
         new("question", Text, "The question in plain language; the report opens with it."),
         new("caution", Text, "A caution the report prints next to the results."),
+        new("runs", new ChoiceShape("deployed", "simulated"), "deployed: 'study check' fails where hospitals would refuse the study; "
+            + "simulated: it does not look at their policy; left out: it warns."),
         new("seeds", new ListShape(Seed, 1, 10_000), "Seeds of the runs; every random draw of a run follows from its seed.", true),
         new("sites", new ListShape(SiteShape(), 1, 1000), "The hospitals.", true),
         new("dictionary", new ListShape(VariableShape(), 1, 100_000), "Every variable the study reads.", true),
         new("task", TaskShape(), "What is predicted.", true),
         new("inputs", InputShape(), "What it is predicted from.", true),
         new("split", SplitShape(), "How patients are split into training and test sets; always by patient.", true),
-        new("model", ModelShapes.Model, "The head: a preset by name, or composed from blocks.", true),
+        new("model", ModelShapes.Model, "The head: a preset by name, or composed from blocks.", true) { Unless = "models" },
         new("start", StartShape(), "A finished model whose weights the study starts from; left out: they are drawn."),
-        new("training", TrainingShapes.Training, "Rounds, batches and optimiser of the federated arms.", true),
-        new("strategies", new ListShape(StrategyShapes.Strategy, 1, 100), "The federated arms.", true),
+        new("training", TrainingShapes.Training, "Rounds, batches and optimiser of the federated arms.", true) { Unless = "models" },
+        new("strategies", new ListShape(StrategyShapes.Strategy, 1, 100), "The federated arms.", true) { Unless = "models" },
+        new("models", new ListShape(StudyModelShape(), 1, 10),
+            "Several models that are compared on the same patients, from simple to complex; instead of model, training and strategies."),
+        new("primary", Id, "With models: the one that answers the study, or validation: validation patients choose it."),
         new("baselines", TrainingShapes.Baselines, "The arms they are compared with."),
         new("tune", TrainingShapes.Tune, "Settings among which every arm chooses on its training patients; left out: no choice."),
         new("quorum", RoundShapes.Quorum, "What it takes to close a round; all of it must hold."),
         new("aggregation", RoundShapes.Aggregation, "How the sites' updates become one; left out: the strategy's weighted mean."),
         new("late", RoundShapes.Late, "Updates that come after their round count in the next one; left out: they are set aside."),
         new("normFactor", RoundShapes.NormFactor,
-            "An update whose norm is more than this many times the median of its round is rejected; left out: 10."),
+            "An update whose norm is more than this many times the expected one is rejected; left out: 10."),
         new("reporting", ReportingShape(), "What is reported and what is withheld."));
+
+    private static GroupShape StudyModelShape() => new(
+        new("name", Id, "The model's name in results.", true),
+        new("reads", ChoiceShape.Of<ModelInputs>(), "Which of the study's inputs it gets: all (default), clinical or bags."),
+        PoolField(),
+        FusionField(),
+        new("model", ModelShapes.Model, "Its head.", true),
+        new("training", TrainingShapes.Training, "Its rounds, batches and optimiser.", true),
+        new("strategy", StrategyShapes.Strategy, "How hospitals train it together.", true));
 
     private static GroupShape StartShape() => new(
         new("model", Sha256, "Hash of its file of weights, model.safetensors in the folder with the study's name.", true),
@@ -78,12 +92,16 @@ internal static class StudyShape
         new("clinical", new EitherShape(new ChoiceShape("all"), Texts),
             "Names of variables, or all: every number and code known at diagnosis that is not the outcome."),
         new("bags", BagShape(), "Feature bags, one per patient."),
-        new("standardise", ChoiceShape.Of<Standardisation>(), "none (default), declared (typical value and spread of the dictionary), site "
+        new("standardise", new ChoiceShape("none", "site", "federated", "declared", "harmonised"),
+            "none (default), declared (typical value and spread of the dictionary), site "
             + "(own training rows), federated (one exact sum of each site's patients, given once) or harmonised (common mean and spread "
             + "beside the outcome's effect; in simulation only)."),
         new("smallestGroup", Count(1000), "A code, or a 0 or 1, that fewer training patients of a hospital have is hidden there; left out: "
             + "none is."),
-        new("fusion", ChoiceShape.Of<Fusion>(), "How clinical variables meet the bag when both are given: early or late."));
+        FusionField());
+
+    private static Field FusionField() =>
+        new("fusion", ChoiceShape.Of<Fusion>(), "How clinical variables meet the bag when both are given: early or late.");
 
     private static GroupShape BagShape() => new(
         new("kind", ChoiceShape.Of<BagKind>(), "tiles (default) or slide: one embedding per slide."),
@@ -91,23 +109,33 @@ internal static class StudyShape
         new("contractSha256", Sha256,
             "Feature contract all bags must carry; left out: the first site's is asked of all."),
         new("maxTiles", CountOrZero(1_000_000), "At most this many tiles of a patient, by a seeded draw; 0: all."),
-        new("standardise", new ChoiceShape("site", "federated", "harmonised"), "Scales each column that the model gets: site (own "
-            + "training patients), federated (one exact sum of each site's patients, given once) or harmonised (common mean and spread "
-            + "beside the outcome's effect; in simulation only); left out: as they are."),
+        new("standardise", new ChoiceShape("site", "federated", "harmonised", "reusable"), "Scales each column that the model gets: "
+            + "reusable (one set of sums of each site's patients, for all models and later studies), site (own training patients), "
+            + "federated (one exact sum of each site's patients, given once) or harmonised (common mean and spread beside the outcome's "
+            + "effect; in simulation only); left out: as they are."),
+        PoolField());
+
+    private static Field PoolField() =>
         new("pool", new ListShape(ChoiceShape.Of<TileStatistic>(), 1, 5), "Describes all tiles of a patient in one row, for heads that "
-            + "take no tiles: mean, spread, quartiles, max, share (of tiles above the mean); left out: the head gets the tiles."));
+            + "take no tiles: mean, spread, quartiles, max, share (of tiles above the mean); left out: the head gets the tiles.");
+
+    private static Field ValidationField() =>
+        new("validationShare", new NumberShape(0, 0.5, isMinExclusive: true, isMaxExclusive: true),
+            "Share of patients who validate under every seed, and are neither trained nor tested on; left out: none.");
 
     private static KindShape SplitShape() => new(
-        ("column", "A column of the site's table says it; the site's map names column and values.", []),
+        ("column", "A column of the site's table says it; the site's map names column and values.", [ValidationField()]),
         ("seeded", "Each site draws its test patients, stratified by class or event.",
         [
             new("testShare", new NumberShape(0, 1, isMinExclusive: true, isMaxExclusive: true), "Share of patients tested on.", true),
             new("seed", Seed, "Fixed seed of the draw; left out: the run's seed, so every seed has its own split."),
+            ValidationField(),
         ]),
         ("folds", "Cross-validation: each seed deals the patients into folds, and tests each with a model of the others.",
         [
             new("folds", new IntegerShape(2, 1000), "Number of folds.", true),
             new("seed", Seed, "Fixed seed of one deal; then the run of seed s tests only fold s mod folds."),
+            ValidationField(),
         ]));
 
     private static GroupShape ReportingShape() => new(

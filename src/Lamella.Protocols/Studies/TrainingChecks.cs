@@ -36,6 +36,8 @@ internal static class TrainingChecks
 
         var strategies = root["strategies"]?.Elements ?? [];
         EarlyStopping(root, strategies, faults);
+        if (root["tune"] is { } tune && root["split"]?["validationShare"] is not null)
+            faults.Add(tune, "tune", "Settings are chosen in folds of their own.", "Allowed: tune, or split.validationShare, not both.");
         if (root["task"]?["kind"]?.Text == "survival" && root["training"]?["batch"] is { Integer: 1 } one)
             faults.Add(one, "training.batch", "With one patient in a batch the partial likelihood has nobody to compare with: nothing "
                 + "would be learnt.", "Allowed for survival: 2 or more.");
@@ -51,6 +53,9 @@ internal static class TrainingChecks
     {
         if (root["training"]?["earlyStopping"] is not { } stopping)
             return;
+        if (stopping.Kind == NodeKind.Map && (stopping["share"] is null) == (root["split"]?["validationShare"] is null))
+            faults.Add(stopping, "training.earlyStopping.share", stopping["share"] is null ? "'share' is missing."
+                : "The split has validation patients already.", "Allowed: either earlyStopping.share or split.validationShare.");
         if (root["training"]!["keepLocal"] is { Elements.Count: > 0 })
             faults.Add(stopping, "training.earlyStopping", "The best round's model cannot be returned to: parameters that are kept local "
                 + "stand where the last round left them.", "Allowed: earlyStopping, or keepLocal, not both.");
@@ -78,7 +83,7 @@ internal static class TrainingChecks
     /// </summary>
     private static void Regression(DocumentNode root, DocumentNode strategy, string path, FaultList faults)
     {
-        const int MaxRounds = 40;
+        const int MaxRounds = LbfgsSpec.MaxRounds;
         if (strategy["kind"]?.Text == "lbfgs" && (strategy["rounds"] ?? root["training"]?["rounds"]) is { Integer: > MaxRounds } rounds)
             faults.Add(rounds, path + ".rounds", "Each round sends one more gradient over the same patients.",
                 $"Allowed with lbfgs: up to {MaxRounds} rounds; 24 are enough for most studies.");

@@ -44,7 +44,9 @@ internal static class TrainingShapes
     private static GroupShape StoppingShape() => new(
         new("on", ChoiceShape.Of<StoppingData>(),
             "Whose data decide: siteHoldout (default), a share of each site's own training patients."),
-        new("share", new NumberShape(0, 0.5, isMinExclusive: true, isMaxExclusive: true), "Share of training patients held out.", true),
+        new("share", new NumberShape(0, 0.5, isMinExclusive: true, isMaxExclusive: true), "Share of training patients held out; "
+            + "give either this or split.validationShare."),
+        new("minRounds", Count(100_000), "Rounds that are trained whatever the loss does; left out: patience counts from the start."),
         new("patience", Count(100_000), "Rounds without a better loss before training stops.", true));
 
     private static GroupShape Optimiser(bool whole) => new(

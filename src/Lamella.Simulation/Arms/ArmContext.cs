@@ -24,14 +24,14 @@ internal sealed record ArmContext(
 
     /// <summary>Gets the patients of all sites with their scores [n, outputs].</summary>
     /// <param name="withTraining">Whether to include training patients; survival reports need them for risk groups.</param>
-    public ImmutableArray<PredictionRow> Rows(Func<SiteId, IReadOnlyList<Example>, float[]> scores, bool withTraining)
+    public ImmutableArray<PredictionRow> Rows(ArmKey arm, Func<SiteId, IReadOnlyList<Example>, float[]> scores, bool withTraining)
     {
         var rows = ImmutableArray.CreateBuilder<PredictionRow>();
         foreach (var site in Data.Sites)
         {
             if (withTraining)
-                Add(site.Site.Id, PredictionTable.Train, site.Train);
-            Add(site.Site.Id, PredictionTable.Test, site.Test);
+                Add(site.Site.Id, PredictionTable.Train, site.PatientsOf(arm).Train);
+            Add(site.Site.Id, PredictionTable.Test, site.PatientsOf(arm).Test);
         }
 
         return rows.ToImmutable();

@@ -124,7 +124,7 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
     {
         var sites = context.Data.Training.Where(s => key.Arm == ArmNames.Pooled || key.Arm == ArmNames.Local(s.Site.Id)).ToList();
         var draws = key.Arm == ArmNames.Pooled ? key.Arm : sites[0].Data.Draws.Named(key.Arm);
-        return new CentralArm(context, key, draws, [.. sites.Select(s => s.Patients)]);
+        return new CentralArm(context, key, draws, [.. sites.Select(s => s.PatientsOf(key))]);
     }
 
     private async Task<T> RunGatedAsync<T>(Func<T> run, CancellationToken cancellation)
@@ -143,7 +143,7 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
     private void SavePredictions(ArmKey key, Func<SiteId, IReadOnlyList<Example>, float[]> scores) => PredictionsCsv.Write(
         Path.Combine(context.Folder.FullName, PredictionsCsv.FolderName), new PredictionTable(key.Arm, key.Strategy, key.Seed,
             // Training patients set the risk groups of survival reports, and the scale of an ensemble's members.
-            context.Rows(scores, withTraining: protocol.Task is SurvivalTask)), protocol.Task);
+            context.Rows(key, scores, withTraining: protocol.Task is SurvivalTask)), protocol.Task);
 
     private string SaveModel(ArmKey key, ParameterManifest manifest, float[] weights)
     {

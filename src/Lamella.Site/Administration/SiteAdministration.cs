@@ -43,10 +43,14 @@ public sealed class SiteAdministration(
     public async Task<StudyCheck> CheckAsync(CheckRequest request, CancellationToken cancellation)
     {
         var study = await site.RunAsync(agent => approvals.Find(agent, request.Study));
-        var found = await cohorts.CheckAsync(study.Protocol, id, new CohortStore(folder).Require(request.Cohort), cancellation);
+        var cohort = new CohortStore(folder).Require(request.Cohort);
+        var found = await cohorts.CheckAsync(study.Protocol, id, cohort, cancellation);
+        if (found.Faults.IsEmpty && await approvals.FindReleaseConflictAsync(study, cohort, cancellation) is { } conflict)
+            found = found with { Faults = [conflict] };
         var (code, patients) = (found.Faults.Select(f => f.Code).FirstOrDefault(""),
             found.Splits.Select(s => s.Drawn).DefaultIfEmpty(0).Min());
-        var against = policies.GetBlockingReason(study) ?? PolicyRules.OfPatients(policies.Read(), study.Protocol, patients);
+        var against = policies.GetBlockingReason(study) ?? PolicyLimits
+            .OfHospital(policies.Read(), study.Protocol, id, found.MinTrained ?? patients, found.Leak?.Rebuilt).FirstOrDefault()?.Reason;
         long? told = code.Length == 0 && policies.Read().SharesPatientCounts && policies.GetBlockingReason(study) is null ? patients : null;
         if (request.ReportsResult)
         {

@@ -46,6 +46,8 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
             Patients = [.. use.Splits.Select(s => new SplitSize(s.Seed, s.Train, s.Test))],
             Withdrawn = own.Exclusions.Length,
             Leak = use.Leak,
+            MinTrained = use.Splits.Min(s => s.Trained),
+            ReleaseConflict = await FindReleaseConflictAsync(study, own, cancellation),
             Policy = policies.ReadText(),
             Program = ProtocolVersion.Current.Program,
             LastAnswer = study.Answers.GetValueOrDefault(site)?.Number,
@@ -74,7 +76,9 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
                 }
 
                 // A3 apply the policy
-                policies.Require(study, answer.By, account, answer.Metrics, review.MinPatients, review.Leak?.Rebuilt);
+                policies.Require(study, answer.By, account, answer.Metrics, review.MinTrained ?? review.MinPatients, review.Leak?.Rebuilt);
+                if (review.ReleaseConflict is { } conflict)
+                    throw new LamellaException(conflict.Code, conflict.Fault, conflict.Remedy);
                 if (!HasEnough(answer, account, out var first))
                 {
                     Note(answer, account, "approves, first of two");
@@ -100,6 +104,25 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
         Forget(answer.Study);
         Note(answer, account, answer.Kind.ToString());
         return true;
+    }
+
+    /// <summary>Gets the reason why earlier releases forbid the sums that a study needs; null if they do not.</summary>
+    internal async Task<JobRefusal?> FindReleaseConflictAsync(StudyState study, SiteCohort cohort, CancellationToken cancellation)
+    {
+        var releases = new ReleaseRegister(folder);
+        if (!study.Protocol.NeedsSums || !study.TrainingSites.Contains(site) || !releases.HasSums)
+            return null;
+        var found = await cohortService.DescribeAsync(cohort, releases.NameKey, cohortService.UseOf(study, site), cancellation);
+        try
+        {
+            foreach (var model in study.Protocol.EachModel().Where(m => m.NeedsSums))
+                releases.Find(model, cohort.ToMap(), found.Splits[0].Summed.Select(p => found.Patients[p]));
+            return null;
+        }
+        catch (LamellaException fault) when (fault.Code == ErrorCodes.SumsReleased)
+        {
+            return new JobRefusal(fault.Code, fault.Fault, fault.Remedy);
+        }
     }
 
     /// <summary>Validates the texts for the ledger.</summary>

@@ -41,6 +41,12 @@ public sealed record StudyReview
     /// </summary>
     public long? LastAnswer { get; init; }
 
+    /// <summary>Gets the fewest patients behind an update: training patients without the validation set.</summary>
+    public long? MinTrained { get; init; }
+
+    /// <summary>Gets the reason why the hospital's earlier releases forbid the study; null if they do not.</summary>
+    public JobRefusal? ReleaseConflict { get; init; }
+
     /// <summary>Gets the number of training patients for the seed with the fewest.</summary>
     [JsonIgnore]
     public long MinPatients => Patients.Min(s => s.Train);

@@ -15,6 +15,9 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
     /// <summary>The last review: whoever approves it does not wait for the same work again.</summary>
     private Review? reviewed;
 
+    /// <summary>The last other description for a study: each of its runs asks for the same.</summary>
+    private Review? described;
+
     private WorkerQuestions Questions => new(executor, folder.RequirePrivateJobs());
 
     /// <summary>
@@ -128,13 +131,15 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
             Study = use
         };
         var question = stamp + Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(asked)));
-        if (reviewed is { } before && before.Question == question)
+        if ((use is { TriesLeak: true } ? reviewed : described) is { } before && before.Question == question)
             return before.Description;
         var found = await Questions.AskAsync(asked, result => result.Cohort is { } c
             && WorkerResultValidator.IsValid(c, use?.ReadProtocol()) ? c : null, null, cancellation);
         fingerprints[cohort.Name] = (stamp, found.Fingerprint);
         if (use is { TriesLeak: true })
             reviewed = new Review(question, found);
+        else if (use is not null)
+            described = new Review(question, found);
         return found;
     }
 
@@ -151,7 +156,9 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
     {
         var cohort = store.Require(request.Cohort);
         var hasPart = study is not null && bindings.Find(study.Study)?.Cohort == cohort.Name;
-        var own = study is null ? "" : Path.Combine(new JobFolder(folder.JobsOf(study.Study)).LocalOf(model.Seed), JobFolder.LocalModel);
+        var own = study is null ? "" : Path.Combine(
+            new JobFolder(folder.JobsOf(study.Study)).LocalOf(study.Protocol, new RunId(study.Study, model.Strategy, model.Seed)),
+            JobFolder.LocalModel);
         DurableFile.CreatePrivateFolder(request.Output);
         return Questions.AskAsync(
             new ModelJob
@@ -165,11 +172,7 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
                 Cases = request.Cases,
                 Choices = request.Choices,
                 OwnModel = hasPart && File.Exists(own) ? own : null,
-                Study = hasPart
-                    ? new StudyUse(JsonOf(study!.Protocol), site, new StudySecrets(folder).Of(study.Study), TriesLeak: false)
-                    {
-                        Trained = GetTrained(study),
-                    } : null,
+                Study = hasPart ? UseOf(study!, site) : null,
             },
             result => result.Applied, null, cancellation);
     }
@@ -218,6 +221,10 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
             "Approve the study again with the data as they are now, or restore the earlier files. To exclude a patient: ./lamella site "
                 + "cohort exclude FOLDER NAME PATIENT --by NAME");
     }
+
+    /// <summary>Gets a study with the site's own draws, for a job.</summary>
+    internal StudyUse UseOf(StudyState study, SiteId site) =>
+        new(JsonOf(study.Protocol), site, new StudySecrets(folder).Of(study.Study), TriesLeak: false) { Trained = GetTrained(study) };
 
     /// <summary>Gets a study's protocol as JSON for a job.</summary>
     internal static JsonElement JsonOf(StudyProtocol protocol) => JsonDocument.Parse(ProtocolEncoding.Encode(protocol)).RootElement.Clone();

@@ -132,7 +132,7 @@ public sealed class EgressGate : ICoordinatorConnection, IDisposable
         using var file = File.OpenRead(path);
         if (file.Length != update.Bytes)
             return $"the file has {file.Length} bytes instead of {update.Bytes}";
-        var protocol = Volatile.Read(ref allowed).StudyOf(update.Run).Protocol;
+        var protocol = Volatile.Read(ref allowed).StudyOf(update.Run).Protocol.ForModel(update.Run.Strategy);
         if (update.Round > 0)
             return UpdateLayout.GetFormatError(file, protocol, update.Run.Strategy);
         if (ColumnSums.GetFormatError(file, protocol) is { } whyNot)

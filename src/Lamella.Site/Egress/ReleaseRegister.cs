@@ -14,6 +14,9 @@ public sealed class ReleaseRegister(SiteFolder folder)
     private readonly Lock writing = new();
     private readonly byte[] newSalt = RandomNumberGenerator.GetBytes(32);
 
+    /// <summary>Gets whether the hospital has released any sums.</summary>
+    internal bool HasSums => !Read().Sums.IsEmpty;
+
     /// <summary>Gets the key for patients' pseudonyms in the register.</summary>
     public byte[] NameKey
     {
@@ -124,20 +127,40 @@ public sealed class ReleaseRegister(SiteFolder folder)
     {
         var asked = patients.ToImmutableHashSet(StringComparer.Ordinal);
         var withdrawn = map.Without.Select(id => PatientPseudonym.Of(register.Salt, id)).ToHashSet(StringComparer.Ordinal);
-        var numbers = CovariateLayout.Summed(protocol)
-            .Select(name => name.StartsWith(CovariateLayout.TilePrefix, StringComparison.Ordinal) ? $"{map.Bags}: {name}"
-                : map.Columns.GetValueOrDefault(name, name)).ToList();
+        var numbers = ColumnsOf(protocol, map);
         var before = register.Sums.Where(r => r.Patients.Overlaps(asked)).ToList();
         if (before.Count == 0)
             return (asked, numbers, null);
-        if (before is [var same] && asked.IsSubsetOf(same.Patients) && same.Patients.Except(asked).IsSubsetOf(withdrawn)
-            && numbers.TrueForAll(same.Columns.ContainsKey))
-            return (asked, numbers, Join(numbers.ConvertAll(n => same.Columns[n])));
+        // A scale need not be that of exactly these patients, and repeating an answer reveals nothing new.
+        var serving = protocol.Inputs.Bags?.Standardise == Standardisation.Reusable ? before
+            : before is [var same] && asked.IsSubsetOf(same.Patients) && same.Patients.Except(asked).IsSubsetOf(withdrawn) ? before
+            : [];
+        if (serving.Where(r => numbers.TrueForAll(r.Columns.ContainsKey)).MaxBy(r => r.Patients.Count) is { } answer)
+            return (asked, numbers, Join(numbers.ConvertAll(n => answer.Columns[n])));
         throw new LamellaException(
-            ErrorCodes.SumsReleased, "This hospital has already released sums over some of these patients, for another set of patients or "
-                + "variables. Together with new sums, others could compute single patients' values.",
-            "Ask the researcher to propose the study with 'standardise: declared', which needs no sums.");
+            ErrorCodes.SumsReleased,
+            "This hospital has already released sums over some of these patients, for another set of patients or "
+            + "variables. Together with new sums, others could compute single patients' values.",
+            $"Ask the researcher to propose the study with {string.Join(" and ", SettingsWithoutSums(protocol, map, before))}, which needs "
+            + "no new sums.");
     }
+
+    /// <summary>Gets the settings with which a study runs after earlier releases.</summary>
+    private static IEnumerable<string> SettingsWithoutSums(StudyProtocol protocol, SiteMap map, List<ReleasedSums> before)
+    {
+        if (protocol.Inputs.Standardise == Standardisation.Federated)
+            yield return "'standardise: declared' in inputs (each number needs typical and spread)";
+        if (protocol.Inputs.Bags is not { UsesSums: true } bags)
+            yield break;
+        var reusable = ColumnsOf(protocol with { Inputs = new() { Bags = bags with { Standardise = Standardisation.Reusable } } }, map);
+        var canReuse = bags.Pool?.Contains(TileStatistic.Max) is not true && before.Exists(r => reusable.TrueForAll(r.Columns.ContainsKey));
+        yield return $"'standardise: {(canReuse ? "reusable" : "site")}' in inputs.bags";
+    }
+
+    /// <summary>Gets the summed columns of a study by the hospital's own names.</summary>
+    private static List<string> ColumnsOf(StudyProtocol protocol, SiteMap map) =>
+        [.. CovariateLayout.Summed(protocol).Select(name => name.StartsWith(CovariateLayout.TilePrefix, StringComparison.Ordinal)
+            ? $"{map.Bags}: {name}" : map.Columns.GetValueOrDefault(name, name))];
 
     private static ColumnSums Join(List<ReleasedSum> columns) =>
         new([.. columns.Select(c => c.Count)], [.. columns.Select(c => c.Sum)], [.. columns.Select(c => c.SumOfSquares)]);

@@ -22,7 +22,8 @@ internal static class WorkerResultValidator
         return scores.Length > 0 && scores[0].Model == model
             && scores.Select(s => s.Arm).SequenceEqual(ArmNames.ScoredBySites(protocol, trains: scores.Length > 1))
             && scores[0].Difference?.Fits(protocol) is not false && scores[0].Calibration?.Fits(protocol, seed) is not false
-            && scores.Skip(1).All(s => s is { Difference: null, Calibration: null })
+            && scores[0].OverClinical?.Fits(protocol) is not false
+            && scores.Skip(1).All(s => s is { Difference: null, OverClinical: null, Calibration: null })
             && scores.All(s => s.Patients >= 0 && IsHash(s.Model)
                 && !s.Metrics.IsDefault && s.Metrics.Select(m => m.Name).SequenceEqual(metrics)
                 && (s.Withheld.Length == 0 || (s.Withheld == reason && s.Metrics.All(m => m is { Value: null, Low: null, High: null }))));

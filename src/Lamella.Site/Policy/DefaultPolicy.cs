@@ -3,6 +3,9 @@ namespace Lamella.Site;
 /// <summary>Creates a new site's policy: one coordinator, strict limits, all metrics. The hospital can restrict it further.</summary>
 public static class DefaultPolicy
 {
+    /// <summary>Gets the policy with which every site starts, for any coordinator.</summary>
+    public static SitePolicy Starting { get; } = PolicyReader.ParseOrThrow(CreateText("*"), SiteFolder.PolicyName);
+
     /// <summary>Writes the policy if the file is missing.</summary>
     /// <param name="coordinator">The coordinator's address, host:port.</param>
     public static void WriteIfMissing(string path, string coordinator)

@@ -8,9 +8,6 @@ namespace Lamella.Site;
 /// </summary>
 public static class PolicyRules
 {
-    /// <summary>Maximum ratio of two class weights.</summary>
-    private const double MaxWeightRatio = 20;
-
     /// <summary>Maximum share of earlier steps that a step may undo; usual training stays below a thousandth.</summary>
     private const double MaxForgottenShare = .05;
 
@@ -24,48 +21,7 @@ public static class PolicyRules
         Against(!Fits(policy.Studies, protocol.Study) && !Fits(policy.Studies, study.Study),
             $"studies: '{protocol.Study}' is not in the list");
         Against(!Fits(policy.Purposes, study.Proposal.Purpose), $"purposes: '{study.Proposal.Purpose}' is not in the list");
-        foreach (var metric in SiteMetrics.NeededBy(protocol).Where(m => !policy.Metrics.Contains(m)))
-            Against(true, $"metrics: the study requires {metric}");
-        Against(protocol.Reporting.MinimumCell < policy.MinCellSize,
-            CheckMin("smallestCell", "the study may report on groups of", protocol.Reporting.MinimumCell, policy.MinCellSize, "patients"));
-
-        // The rest is about updates.
-        if (protocol.IsEvaluation)
-            return against;
-        var parameters = UpdateLayout.Parameters(protocol);
-        Against(parameters > policy.MaxParameters,
-            CheckMax("updates.maximumParameters", "the shared model has", parameters, policy.MaxParameters, "numbers"));
-        var volume = StudyTraffic.Of(protocol);
-        Against(volume.MaxUpdateBytes > policy.MaxUpdateBytes,
-            CheckMax("updates.roundBytes", "an update has up to", volume.MaxUpdateBytes, policy.MaxUpdateBytes, "bytes"));
-        Against(volume.BytesUp > policy.MaxStudyBytes,
-            CheckMax("updates.studyBytes", "all updates of the study have up to", volume.BytesUp, policy.MaxStudyBytes, "bytes"));
-        if (protocol.Training.RoundSteps > 0)
-            Against(MiniBatches(protocol, protocol.Training.RoundSteps) * (Int128)protocol.Training.Batch is var seen
-                && seen < policy.MinPatients, CheckMin("updates.minimumPatients", "an update can be based on at most",
-                    (long)Int128.Min(seen, long.MaxValue), policy.MinPatients, "patients"));
-        var batch = (long)protocol.Training.Batch * protocol.Training.Accumulate;
-        Against(batch < policy.MinBatchSize,
-            CheckMin("updates.minBatch", "a training step uses", batch, policy.MinBatchSize ?? 0, "patients"));
-        var weights = protocol.Training.ClassWeights;
-        Against(!weights.IsDefaultOrEmpty && weights.Max() > MaxWeightRatio * weights.Min(), "updates.minimumPatients: one class has more "
-            + $"than {MaxWeightRatio} times the weight of another, so an update depends on its few patients");
-        var layers = PatientLayer.Of(UpdateLayout.ShapeOf(protocol)).Where(l => l.IsHidden && !l.SeesTiles).ToList();
-        if (layers.Count > 0)
-        {
-            var width = layers.Max(l => l.Units);
-            Against(width > policy.MaxWidth,
-                CheckMax("updates.maxWidth", "a hidden layer with clinical values as input has", width, policy.MaxWidth ?? 0, "units"));
-            var dropout = protocol.Model.Blocks.OfType<DropoutBlock>().Select(b => b.Rate).DefaultIfEmpty(0).Max();
-            Against(dropout > policy.MaxDropout,
-                $"updates.maxDropout: the model drops {dropout:0.##} of its units; the maximum is {policy.MaxDropout:0.##}");
-        }
-
-        Against(protocol.Seeds.Length > policy.MaxSeeds,
-            CheckMax("updates.maxSeeds", "the study has", protocol.Seeds.Length, policy.MaxSeeds ?? 0, "seeds"));
-        Against(policy.MinSites > 1, "updates.minimumSites: the coordinator sees this hospital's model updates individually; the policy "
-            + $"requires sums over {Number(policy.MinSites)} sites");
-        return against;
+        return [.. against, .. PolicyLimits.OfProtocol(policy, protocol).Select(o => o.Reason).Distinct()];
 
         void Against(bool isAgainst, string words)
         {
@@ -89,11 +45,7 @@ public static class PolicyRules
         if (!Fits(policy.Accounts, account))
             against.Add($"approval.accounts: '{account}' is not in the list");
         against.AddRange(metrics.Where(m => !policy.Metrics.Contains(m)).Select(m => $"metrics: {m} is not in the list"));
-        if (rebuiltPatients > policy.MaxRebuiltPatients)
-            against.Add(CheckMax("updates.maxRebuilt", "an attacker can reconstruct the rows of", rebuiltPatients.Value,
-                policy.MaxRebuiltPatients.Value, "patients"));
-        if (OfPatients(policy, protocol, minPatients) is { } tooFew)
-            against.Add(tooFew);
+        against.AddRange(PolicyLimits.OfHospital(policy, protocol, default, minPatients, rebuiltPatients).Select(o => o.Reason));
         return against;
     }
 
@@ -101,8 +53,8 @@ public static class PolicyRules
     /// Gets the reason why the policy forbids this number of training patients; null for none. Zero is allowed: the site only tests.
     /// </summary>
     public static string? OfPatients(SitePolicy policy, StudyProtocol protocol, long patients) =>
-        patients > 0 && PatientsOf(protocol, protocol.Training.RoundSteps, patients) is var seen && seen < policy.MinPatients
-            ? Patients(policy, seen) : null;
+        patients > 0 && protocol.EachModel().Min(m => PatientsOf(m, m.Training.RoundSteps, patients)) is var seen
+        && seen < policy.MinPatients ? Patients(policy, seen) : null;
 
     /// <summary>
     /// Gets the range of training patients that an approval reports: the largest number, or only its order of magnitude if the policy hides
@@ -159,10 +111,10 @@ public static class PolicyRules
     private static string Patients(SitePolicy policy, long found) =>
         CheckMin("updates.minimumPatients", "an update is based on", found, policy.MinPatients, "patients");
 
-    private static string CheckMin(string field, string what, long found, long min, string unit) =>
+    internal static string CheckMin(string field, string what, long found, long min, string unit) =>
         $"{field}: {what} {Number(found)} {unit}; the minimum is {Number(min)}";
 
-    private static string CheckMax(string field, string what, long found, long max, string unit) =>
+    internal static string CheckMax(string field, string what, long found, long max, string unit) =>
         $"{field}: {what} {Number(found)} {unit}; the maximum is {Number(max)}";
 
     private static string Number(long number) => number.ToString("N0");

@@ -89,7 +89,8 @@ public sealed class SitePolicies(string path, string coordinator, TimeProvider t
     public string? GetBlockingReason(StudyState study, SiteStatement statement) => statement switch
     {
         UpdateSubmitted or ModelScored or TilesReviewed or DataChecked when HasEnded(study) => "the study's data were purged here",
-        UpdateSubmitted u => PolicyRules.OfRun(study, u.Run) ?? GetBlockingReason(study) ?? PolicyRules.OfUpdate(Read(), study, u.Round,
+        UpdateSubmitted u => PolicyRules.OfRun(study, u.Run) ?? GetBlockingReason(study) ?? PolicyRules.OfUpdate(Read(),
+            study with { Protocol = study.Protocol.ForModel(u.Run.Strategy) }, u.Round,
             new UpdateMade(u.Update, u.Bytes, u.Samples, u.FirstStep, u.Steps, u.Loss, u.HoldoutLoss, u.HoldoutSamples, u.BytesReceived)),
         ModelScored m => PolicyRules.OfRun(study, m.Run) ?? GetBlockingReason(study)
             ?? GetBlockingReason(SiteMetrics.TestMetrics)

@@ -22,7 +22,10 @@ internal sealed class WorkResults(SiteAgentDependencies setup, SiteStatements st
                 statements.Append((number, seen) =>
                 {
                     var all = new ModelScored(setup.Site, number, seen, order.Run, score.Arm, score.Model, score.Patients, score.Withheld,
-                        score.Metrics, score.Difference, score.Calibration);
+                        score.Metrics, score.Difference, score.Calibration)
+                    {
+                        OverClinical = score.OverClinical,
+                    };
 
                     // A hospital may allow metrics without the calibration.
                     return rules.GetBlockingReason(statements.View, all) is null ? all : all with { Calibration = null };

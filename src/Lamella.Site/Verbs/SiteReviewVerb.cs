@@ -39,17 +39,38 @@ internal static class SiteReviewVerb
             said.WriteLine(review.Hash);
             said.WriteLine();
             said.WriteLine($"Read {page} (as data: {document}).");
-            said.WriteLine(asked.Against is { } against
-                ? $"This hospital's policy forbids the study, so an approval will be refused: {EventDescriber.Plain(against)}"
-                : $"To approve exactly this: ./lamella site approve {ShellWord.Quote(place)} {asked.Name} --cohort {review.Cohort} "
-                    + $"--by NAME --role ROLE --yes --dossier {review.Hash}");
+            var obstacles = Obstacles(new SiteId(status.Site), asked, review).ToList();
+            foreach (var line in obstacles)
+                said.WriteLine(EventDescriber.Plain(line));
+            if (obstacles.Count == 0)
+                said.WriteLine($"To approve exactly this: ./lamella site approve {ShellWord.Quote(place)} {asked.Name} --cohort "
+                    + $"{review.Cohort} --by NAME --role ROLE --yes --dossier {review.Hash}{Without(asked, review)}");
         });
         return command;
     }
 
+    /// <summary>Says why an approval will be refused, and what helps.</summary>
+    private static IEnumerable<string> Obstacles(SiteId site, SiteStudy asked, StudyReview review)
+    {
+        var (protocol, policy) = (ProtocolEncoding.Decode(Encoding.UTF8.GetBytes(asked.Protocol)), PolicyOf(review));
+        var own = PolicyLimits.OfHospital(policy, protocol, site, review.MinTrained ?? review.MinPatients, review.Leak?.Rebuilt).ToList();
+        if (string.Join("; ", own.Select(o => o.Reason).Prepend(asked.Against).OfType<string>()) is { Length: > 0 } against)
+            yield return $"This hospital's policy forbids the study, so an approval will be refused: {against}";
+        foreach (var remedy in PolicyLimits.OfProtocol(policy, protocol).Concat(own).Select(o => o.Remedy).Distinct())
+            yield return $"For the researcher: {remedy}";
+        if (review.ReleaseConflict is { } conflict)
+            yield return $"An approval will be refused ({conflict.Code}). {conflict.Fault} {conflict.Remedy}";
+    }
+
+    /// <summary>Gets the option that leaves out the figures which the policy does not allow; empty if it allows all.</summary>
+    private static string Without(SiteStudy asked, StudyReview review) =>
+        string.Concat(asked.Metrics.Except(PolicyOf(review).Metrics).Select(metric => $" --without {metric}"));
+
+    private static SitePolicy PolicyOf(StudyReview review) => PolicyReader.ParseOrThrow(review.Policy, SiteFolder.PolicyName);
+
     private static DossierSubject SubjectOf(SiteStatus status, SiteStudy asked, StudyReview review)
     {
-        var (confinement, policy) = (WorkerSandbox.Detect(), PolicyReader.ParseOrThrow(review.Policy, SiteFolder.PolicyName));
+        var (confinement, policy) = (WorkerSandbox.Detect(), PolicyOf(review));
         return new DossierSubject
         {
             Protocol = ProtocolEncoding.Decode(Encoding.UTF8.GetBytes(asked.Protocol)),

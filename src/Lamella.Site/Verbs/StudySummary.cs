@@ -34,8 +34,13 @@ internal static class StudySummary
         else
         {
             Line("leaves", (protocol.NeedsSums ? "before the first round, sums over all patients, by which inputs are scaled; " : "")
-                + $"after each round, an update of {Counted(UpdateLayout.Parameters(protocol), "number")} and its number of patients; "
-                + $"{Counted(runs, "run")} of {Counted(rounds, "round")}, {Readable.Bytes(RunLength.BytesOfSite(protocol))} in total");
+                + (protocol.Models is null
+                    ? $"after each round, an update of {Counted(UpdateLayout.Parameters(protocol), "number")} and its number of patients; "
+                        + $"{Counted(runs, "run")} of {Counted(rounds, "round")}, "
+                    : "after each round, an update of one of these models and its number of patients; ")
+                + $"{Readable.Bytes(RunLength.BytesOfSite(protocol))} in total");
+            foreach (var model in protocol.Models ?? [])
+                Line("", EventDescriber.Plain(ModelWords.DescribeRelease(protocol.ForModel(model.Name))));
         }
 
         Line("", answer.Metrics.IsEmpty ? "no metrics about patients" : $"metrics: {string.Join(", ", answer.Metrics)}, each based on at "

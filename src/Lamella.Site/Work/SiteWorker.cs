@@ -72,16 +72,16 @@ public sealed class SiteWorker(SiteFolder folder, SiteId site, IExecutor executo
         // Send the registered sums: they are registered before they can leave, and only once for the same patients, even after exclusions.
         async Task<UpdateMade> SumAsync(SiteCohort cohort, string fingerprint)
         {
-            var map = cohort.ToMap();
-            var description = await cohorts.DescribeAsync(cohort, releases.NameKey, UseOf(study), cancellation);
+            var (map, model) = (cohort.ToMap(), protocol.ForModel(order.Run.Strategy));
+            var description = await cohorts.DescribeAsync(cohort, releases.NameKey, cohorts.UseOf(study, site), cancellation);
             var split = description.Splits.Single(s => s.Seed == order.Run.Seed);
             var patients = split.Summed.Select(p => description.Patients[p]).ToList();
-            if (releases.Find(protocol, map, patients) is { } stored)
+            if (releases.Find(model, map, patients) is { } stored)
                 return UpdatesOf(order.Run).Save(stored, new UpdateMade("", 0, split.Trained, 0, 0, null, null, 0, files.Length));
             var (says, path) = await RunRoundAsync(cohort, fingerprint);
             using var content = File.OpenRead(path);
-            var sums = ColumnSums.Read(content, protocol, "The worker's file");
-            return UpdatesOf(order.Run).Save(releases.Release(protocol, map, patients, sums), says);
+            var sums = ColumnSums.Read(content, model, "The worker's file");
+            return UpdatesOf(order.Run).Save(releases.Release(model, map, patients, sums), says);
         }
     }
 
@@ -146,16 +146,13 @@ public sealed class SiteWorker(SiteFolder folder, SiteId site, IExecutor executo
     private Task<(SiteCohort Cohort, string Fingerprint)> RequireApprovedAsync(StudyState study, CancellationToken cancellation) =>
         cohorts.ApprovedAsync(study, (study.Answers.GetValueOrDefault(site) as StudyApproved)?.Cohort, cancellation);
 
-    private StudyUse UseOf(StudyState study) =>
-        new(CohortService.JsonOf(study.Protocol), site, secrets.Of(study.Study), TriesLeak: false) { Trained = cohorts.GetTrained(study) };
-
     /// <summary>Records which patients an update or score is based on, before it can leave.</summary>
     private async Task NoteAsync(RunId run, StudyState study, SiteCohort cohort, string fingerprint, IEnumerable<string> made,
         CancellationToken cancellation)
     {
         if (!origins.HasDrawnPatients(run, fingerprint))
         {
-            var description = await cohorts.DescribeAsync(cohort, cohort.NameKey, UseOf(study), cancellation);
+            var description = await cohorts.DescribeAsync(cohort, cohort.NameKey, cohorts.UseOf(study, site), cancellation);
             if (description.Fingerprint != fingerprint)
                 throw new LamellaException(ErrorCodes.CohortChanged, $"Cohort '{cohort.Name}' changed while the worker read it.",
                     "Restore the earlier files, or approve the study again.");

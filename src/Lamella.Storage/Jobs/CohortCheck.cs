@@ -14,7 +14,11 @@ namespace Lamella.Storage;
 /// <param name="Faults">Faults, in the order map and tables, bags, training.</param>
 public sealed record CohortCheck(
     ImmutableArray<SplitCount> Splits, int? Dimension, string? Contract, double? StepSeconds, double? StudySeconds, UpdateLeak? Leak,
-    long Bytes, ImmutableArray<JobRefusal> Faults);
+    long Bytes, ImmutableArray<JobRefusal> Faults)
+{
+    /// <summary>Gets the fewest patients behind an update: training patients without the validation set; null if unknown.</summary>
+    public long? MinTrained { get; init; }
+}
 
 /// <summary>Number of patients in a split, by class.</summary>
 /// <param name="Train">Training patients of each class.</param>

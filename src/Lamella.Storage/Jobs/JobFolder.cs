@@ -86,6 +86,10 @@ public sealed partial class JobFolder(string folder)
     /// <summary>Gets the folder of the site's own model of a seed, which never leaves the site.</summary>
     public string LocalOf(ulong seed) => Path.Combine(LocalFolder, seed.ToString());
 
+    /// <summary>Gets the folder of the site's own model that a run is compared with; each model of a study has its own.</summary>
+    public string LocalOf(StudyProtocol study, RunId run) =>
+        study.Models is null ? LocalOf(run.Seed) : Path.Combine(LocalFolder, NameOf(run));
+
     /// <summary>Gets the path of an input.</summary>
     public string GetInputFile(string name) => Path.Combine(InFolder, name);
 
@@ -215,7 +219,8 @@ public sealed partial class JobFolder(string folder)
         [ResultName or ResultName + DurableFile.TemporaryExtension] => !isFolder,
         [StateName or LocalName] => isFolder,
         [StateName, var run] => isFolder && RunName().IsMatch(run),
-        [LocalName, var seed] => isFolder && ulong.TryParse(seed, NumberStyles.None, CultureInfo.InvariantCulture, out _),
+        [LocalName, var seed] => isFolder
+            && (RunName().IsMatch(seed) || ulong.TryParse(seed, NumberStyles.None, CultureInfo.InvariantCulture, out _)),
         [StateName, _, Tested or Tested + DurableFile.TemporaryExtension] => !isFolder,
         [StateName, _, var round] => isFolder && (round == "committing" || round.StartsWith("round-", StringComparison.Ordinal)),
         [StateName, _, _, Update or "state.bin" or "report.json"] => !isFolder,

@@ -121,6 +121,12 @@ public sealed record DescribeJob : JobSpec
 /// <param name="TriesLeak">Whether updates are attacked, as an approval wants to know.</param>
 public sealed record StudyUse(JsonElement Protocol, SiteId Site, byte[]? Secret, bool TriesLeak)
 {
+    /// <summary>Gets the model that the job is about, in a study with several; null otherwise.</summary>
+    public string? Model { get; init; }
+
+    /// <summary>Reads the protocol of that model.</summary>
+    public StudyProtocol ReadModelProtocol() => Model is null ? ReadProtocol() : ReadProtocol().ForModel(Model);
+
     /// <summary>Gets the patients on whom the model was trained from which the study starts; null for none.</summary>
     public TrainedPatients? Trained { get; init; }
 

@@ -72,7 +72,7 @@ public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] We
     {
         if (patient.Bag is not { } bag)
             return false;
-        if (protocol.Inputs.Bags!.Standardise != Standardisation.Federated)
+        if (!protocol.Inputs.Bags!.UsesSums)
             return null;
         var rows = new float[bag.Count * bag.Dimension];
         bag.Read(rows);

@@ -13,6 +13,9 @@ internal sealed class AttackFindings
     /// <summary>Gets the result; it is 0 if shuffled tables give as many matches.</summary>
     public UpdateLeak Leak => new(found[0].Count > found.Skip(1).Max(f => f.Count) ? found[0].Count : 0, everybody.Count);
 
+    /// <summary>Gets the patients whose rows were matched.</summary>
+    public IReadOnlySet<string> Patients => found[0];
+
     /// <summary>Starts with the training patients of another seed.</summary>
     public void Begin(IReadOnlyList<Example> patients, ModelShape shape)
     {

@@ -13,12 +13,7 @@ internal static class GradientExposure
     /// <param name="seeds">The hospital's training patients under some seeds.</param>
     public static int Count(StudyProtocol protocol, IReadOnlyList<IReadOnlyList<Example>> seeds)
     {
-        if (!protocol.Strategies.Any(s => s is LbfgsSpec))
-            return 0;
-
-        // Other seeds have other training sets, which nobody else knows; on the same one they repeat the fit, but for its first gradient.
-        var gradients = protocol.Strategies.OfType<LbfgsSpec>().Sum(s => RunLength.RoundsOfSite(protocol, s))
-            + (protocol.Split.IsSameForAllSeeds ? protocol.Seeds.Length - 1 : 0);
+        var gradients = RunLength.GradientsOfSite(protocol);
         return seeds.SelectMany(patients => gradients >= patients.Count ? patients.Select(p => p.PatientId) : InSmallGroups(patients))
             .Distinct().Count();
     }

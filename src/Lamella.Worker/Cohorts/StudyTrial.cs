@@ -14,16 +14,17 @@ internal static class StudyTrial
         var spec = protocol.Sites.First(s => s.Id == job.Site);
         var splits = ImmutableArray.CreateBuilder<SplitCount>();
         var faults = ImmutableArray.CreateBuilder<JobRefusal>();
-        var shape = UpdateLayout.ShapeOf(protocol);
-        var source = new SiteSource(job.Map, job.MapFile, "/");
+        var source = new SiteSource(job.Map, job.MapFile, "/").Shared();
+        var (steps, trained) = (new List<(TimeSpan Time, double Count)>(), new List<long?>());
         var loader = new SiteDataLoader(protocol, spec, source);
-        var (patients, step, leak) = ((Cohort?)null, (TimeSpan?)null, (UpdateLeak?)null);
+        var (patients, leak) = ((Cohort?)null, (UpdateLeak?)null);
         Try(() =>
         {
             foreach (var seed in protocol.Seeds)
             {
                 var read = loader.ReadCohort(seed);
                 patients ??= read;
+                trained.Add(loader.GetReportedCounts(read).Train);
                 splits.Add(
                     new SplitCount(seed, Count(protocol.Task, read.Train), Count(protocol.Task, read.Test), read.Drawn.Length, read.Notes));
             }
@@ -35,13 +36,17 @@ internal static class StudyTrial
         });
         if (faults.Count == 0 && spec.Role == SiteRole.Train)
         {
-            Try(() => step = TimeStep(protocol, loader.Load(patients!, protocol.Seeds[0]), shape));
+            Try(() => steps.AddRange(protocol.EachModel().Select(model =>
+                (TimeStep(model, new SiteDataLoader(model, spec, source).Load(model.Seeds[0])), StepsOf(model, splits.Max(s => s.Drawn))))));
             Try(() => leak = UpdateAttack.TryMeasure(protocol, spec, source));
         }
 
-        var duration = step is { } one ? (one * StepsOf(protocol, splits.Max(s => s.Drawn))).TotalSeconds : (double?)null;
-        return new CohortCheck(splits.ToImmutable(), loader.Contract?.Dimension, loader.Contract?.Hash(), step?.TotalSeconds, duration,
-            leak, StudyDisk.GetMaxBytes(protocol), faults.ToImmutable());
+        double? duration = steps.Count == 0 ? null : steps.Sum(s => s.Time.TotalSeconds * s.Count);
+        return new CohortCheck(splits.ToImmutable(), loader.Contract?.Dimension, loader.Contract?.Hash(),
+            steps.Max(s => (double?)s.Time.TotalSeconds), duration, leak, StudyDisk.GetMaxBytes(protocol), faults.ToImmutable())
+        {
+            MinTrained = trained.Min(),
+        };
 
         void Try(Action look)
         {
@@ -78,9 +83,9 @@ internal static class StudyTrial
         return (double)steps * protocol.Strategies.Sum(s => RunLength.RoundsOfSite(protocol, s)) * protocol.Seeds.Length;
     }
 
-    private static TimeSpan TimeStep(StudyProtocol protocol, SiteData data, ModelShape shape)
+    private static TimeSpan TimeStep(StudyProtocol protocol, SiteData data)
     {
-        var training = protocol.Training;
+        var (training, shape) = (protocol.Training, UpdateLayout.ShapeOf(protocol));
         var patients = data.WithTotals(data.Sums);
         using var trainer = new LocalTrainer(shape, protocol.Task, training, training.Optimiser, LearningOptions.Default);
         var start = 0L;

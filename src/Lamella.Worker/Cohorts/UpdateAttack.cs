@@ -15,19 +15,22 @@ public static class UpdateAttack
     /// <summary>Maximum number of seeds to attack; each trains on different patients.</summary>
     private const int MaxSeeds = 5;
 
+    /// <summary>How often a finding is tried again with moved values, and by how many standard deviations they move.</summary>
+    private const int Confirmations = 3;
+    private const double Movement = 0.1;
+
     /// <summary>Attacks a site's own updates; returns null if the site only tests, or if training diverges.</summary>
     /// <exception cref="LamellaException">The data are missing or invalid.</exception>
     public static UpdateLeak? TryMeasure(StudyProtocol protocol, SiteSpec site, SiteSource source)
     {
         if (site.Role != SiteRole.Train)
             return null;
-        var loader = new SiteDataLoader(protocol, site, source);
         try
         {
-            var seeds = protocol.Seeds.Take(protocol.Inputs.Bags is null ? MaxSeeds : 1).Select(loader.Load).ToList();
-            var leak = Measure(protocol, seeds);
-            var exposed = GradientExposure.Count(protocol, seeds.ConvertAll(s => s.WithTotals(s.Sums).Train));
-            return leak with { Rebuilt = Math.Max(leak.Rebuilt, exposed) };
+            var shared = source.OpenBags is null ? source.Shared() : source;
+            var leaks = protocol.EachModel().Select(model => Measure(protocol, model, new SiteDataLoader(model, site, shared))).ToList();
+            var patients = leaks.Max(leak => leak.Patients);
+            return new UpdateLeak(Math.Min(patients, leaks.Sum(leak => leak.Rebuilt)), patients);
         }
         catch (LamellaException fault) when (fault.Code == ErrorCodes.TrainingDiverged)
         {
@@ -38,6 +41,42 @@ public static class UpdateAttack
     /// <summary>Trains with each strategy under the first seeds, and attacks the update of each round.</summary>
     /// <param name="seeds">The hospital's patients under each seed, in the protocol's order.</param>
     public static UpdateLeak Measure(StudyProtocol protocol, IReadOnlyList<SiteData> seeds)
+    {
+        var findings = Find(protocol, seeds);
+        if (findings.Leak.Rebuilt == 0 || PatientLayer.Of(UpdateLayout.ShapeOf(protocol)).Any(l => l.IsHidden && !l.SeesTiles))
+            return findings.Leak;
+
+        // Without a hidden layer a recovered row is a mixture of patients, which in a table of few columns lies near some patient by
+        // chance. A row that leaks follows its patient when everybody's values are moved a little.
+        var followed = findings.Patients.ToHashSet();
+        for (var turn = 0; turn < Confirmations && followed.Count > 0; turn++)
+            followed.IntersectWith(Find(protocol, [.. seeds.Select(data => Move(data, turn))]).Patients);
+        return followed.Count > 0 ? findings.Leak : findings.Leak with { Rebuilt = 0 };
+    }
+
+    /// <summary>Attacks one model of a study. The gradients of all its regressions are about the same patients, and count together.</summary>
+    private static UpdateLeak Measure(StudyProtocol study, StudyProtocol model, SiteDataLoader loader)
+    {
+        var seeds = model.Seeds.Take(model.Inputs.Bags is null ? MaxSeeds : 1).Select(loader.Load).ToList();
+        var leak = Measure(model, seeds);
+        return !model.Strategies.Any(s => s is LbfgsSpec) ? leak
+            : leak with { Rebuilt = Math.Max(leak.Rebuilt, GradientExposure.Count(study, seeds.ConvertAll(s => s.WithTotals(s.Sums).Train))) };
+    }
+
+    /// <summary>Moves each clinical value of the training patients at random.</summary>
+    private static SiteData Move(SiteData data, int turn)
+    {
+        var (patients, stream) = (data.WithTotals(data.Sums), new RandomStream((ulong)turn, data.Site.Id, Purposes.Synthetic, 0));
+        var spreads = Enumerable.Range(0, patients.Train[0].Covariates.Length)
+            .Select(c => Spread.Of(patients.Train.Select(p => (double?)p.Covariates.Span[c])).Deviation ?? 0).ToArray();
+        Example[] moved = [.. patients.Train.Select(p => p with
+        {
+            Covariates = spreads.Select((spread, c) => (float)(p.Covariates.Span[c] + (Movement * spread * stream.NextGaussian()))).ToArray(),
+        })];
+        return data with { WithTotals = _ => patients with { Train = moved } };
+    }
+
+    private static AttackFindings Find(StudyProtocol protocol, IReadOnlyList<SiteData> seeds)
     {
         var shape = UpdateLayout.ShapeOf(protocol);
         var strategies = protocol.Strategies.DistinctBy(s => (s.Optimiser, (s as FedProxSpec)?.Mu)).ToList();
@@ -51,7 +90,7 @@ public static class UpdateAttack
                 Attack(protocol, shape, strategy, protocol.Seeds[index], data, patients, most, findings);
         }
 
-        return findings.Leak;
+        return findings;
     }
 
     private static void Attack(
@@ -66,9 +105,11 @@ public static class UpdateAttack
         if (strategy is LbfgsSpec regression)
         {
             // A gradient over all patients is attacked like an update; so is the change from one to the next.
-            var last = new float[control.Length];
+            var (last, sent) = (new float[control.Length], 0);
             RegressionFit.Run(protocol, regression, shape, [patients], seed, CancellationToken.None, gradient =>
             {
+                if (sent++ >= RunLength.Visits(protocol, regression))
+                    return;
                 foreach (var row in PatientLayer.Of(shape).SelectMany(l => Candidates(shape.Manifest, l, control, gradient)
                     .Concat(Candidates(shape.Manifest, l, last, gradient))))
                     findings.Match(isTile: false, row);

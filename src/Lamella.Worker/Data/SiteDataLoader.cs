@@ -5,7 +5,7 @@ namespace Lamella.Worker;
 public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSource source)
 {
     private readonly DrawSource draws = new(site.Id.Value, source.Secret);
-    private SiteBags? bags;
+    private SiteBags? bags, summedBags;
     private ColumnSums? tileSums;
 
     public SiteSpec Site => site;
@@ -33,15 +33,19 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
 
     /// <summary>Gets the numbers of patients that the site reports.</summary>
     public PatientCounts GetReportedCounts(Cohort cohort) =>
-        new(cohort.Drawn.Length - Aside(cohort.Drawn.Length), Aside(cohort.Drawn.Length), cohort.DrawnTests.Length);
+        new(cohort.Drawn.Length - Aside(cohort), Aside(cohort), cohort.DrawnTests.Length);
 
     /// <summary>Opens the bags on the first call, if the study uses any. All seeds share them.</summary>
     /// <param name="cohort">The patients whose bags to open; null for all bags.</param>
     public void OpenBags(Cohort? cohort)
     {
-        if (protocol.Inputs.Bags is { } input)
-            bags ??= SiteBags.Open(site.Id, source, input, protocol.Seeds[0],
-                cohort is null ? null : [.. cohort.Train.Concat(cohort.Test).Select(p => p.Id)]);
+        if (protocol.Inputs.Bags is not { } input || bags is not null)
+            return;
+        var open = source.OpenBags ?? [];
+        (bags, summedBags) = (Open(input), Open(input.AsSummed()));
+
+        SiteBags Open(BagInput pooled) => open.GetOrAdd(string.Join(',', pooled.Pool ?? []), _ => SiteBags.Open(site.Id, source, pooled,
+            protocol.Seeds[0], cohort is null ? null : [.. cohort.Train.Concat(cohort.Test).Select(p => p.Id)]));
     }
 
     /// <summary>Checks that the bags match the protocol.</summary>
@@ -60,6 +64,7 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
     {
         // A finished model is tested as others will use it: nothing is learned from these patients.
         var encoder = protocol.IsEvaluation ? CovariateEncoder.ForOthers(protocol) : CovariateEncoder.Fit(protocol, cohort);
+        var validation = DrawValidation(cohort, seed);
         var (clinical, tiles) = (protocol.Inputs.Standardise, protocol.Inputs.Bags?.Standardise);
         var numbers = clinical is Standardisation.Federated or Standardisation.Harmonised ? encoder.Numbers : 0;
         SiteExamples Scaled(ColumnSums? totals)
@@ -67,17 +72,28 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
             var scale = encoder.Standardise(clinical, PatientsOf(cohort), totals is null ? [] : [totals.Slice(..numbers)]);
             var tileScale = tiles switch
             {
-                Standardisation.Federated or Standardisation.Harmonised => Standardiser.FromSums([totals!.Slice(numbers..)]),
+                Standardisation.Federated or Standardisation.Reusable or Standardisation.Harmonised =>
+                    protocol.Inputs.Bags!.GetScale(totals!.Slice(numbers..)),
                 Standardisation.Site => Standardiser.FromSums([bags!.Sum(PatientsOf(cohort).Select(p => p.Id))]),
                 _ => null,
             };
             Example ToExample(CohortPatient p, bool isTested) =>
                 new(p.Id, encoder.Encode(p, scale, isTested), bags?.Of(p.Id, tileScale), new Outcome(p.OutcomeValue, p.OutcomeTime));
 
-            // A regression's weight of a column that is hidden in training stays 0; a network's stays as drawn, and must not see it later.
-            var showsAll = protocol.IsEvaluation || protocol.Strategies.All(s => s is LbfgsSpec);
-            var (train, holdout) = SetAside([.. cohort.Train.Select(p => ToExample(p, isTested: false))], cohort.Drawn, seed);
-            return new SiteExamples(train, holdout) { Test = [.. cohort.Test.Select(p => ToExample(p, isTested: showsAll))] };
+            SiteExamples Encode(bool showsTraining, bool showsOthers) => new(
+                [.. cohort.Train.Where(p => !validation.Contains(p.Id)).Select(p => ToExample(p, showsTraining))],
+                [.. cohort.Train.Where(p => validation.Contains(p.Id)).Select(p => ToExample(p, showsOthers))])
+            {
+                Test = [.. cohort.Test.Select(p => ToExample(p, showsOthers))],
+            };
+
+            // The weight of a column that is hidden in training stays as it starts; one that was drawn must not see the column later.
+            var startsAtZero = protocol.Strategies.All(s => s is LbfgsSpec)
+                || protocol is { Inputs.Fusion: Fusion.Late, Model.ClinicalSpeed: not null };
+            return Encode(showsTraining: false, protocol.IsEvaluation || startsAtZero) with
+            {
+                Unhidden = protocol.Inputs.SmallestGroup is null ? null : Encode(showsTraining: true, showsOthers: true),
+            };
         }
 
         // The totals are the same in every round, so the rows are encoded once. Several runs may ask at a time.
@@ -106,9 +122,10 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
     /// <summary>Gets the sums that leave the site; they are the same for every seed, so the tiles are read once.</summary>
     private ColumnSums SumsOf(Cohort cohort, CovariateEncoder encoder)
     {
-        var sums = protocol.Inputs.Standardise == Standardisation.Federated ? encoder.KnownSums(cohort) : new ColumnSums([], [], []);
-        return protocol.Inputs.Bags?.Standardise != Standardisation.Federated ? sums
-            : sums.Append(tileSums ??= bags!.Sum(cohort.Summed.Select(p => p.Id)));
+        var sums = protocol.Inputs.Standardise == Standardisation.Federated
+            ? encoder.KnownSums(cohort).WithoutFewerThan(protocol.Reporting.MinimumCell) : new ColumnSums([], [], []);
+        return protocol.Inputs.Bags is not { UsesSums: true } ? sums
+            : sums.Append(tileSums ??= summedBags!.Sum(cohort.Summed.Select(p => p.Id)));
     }
 
     /// <summary>Gets the sums of the training patients of each outcome; at a site that only tests, of all patients together.</summary>
@@ -130,20 +147,20 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
             + "and tile size are the same.");
 
     /// <summary>Draws the validation set from all original patients, so that excluding some does not move the others.</summary>
-    private (IReadOnlyList<Example> Train, IReadOnlyList<Example> Holdout) SetAside(List<Example> train,
-        ImmutableArray<string> drawn, ulong seed)
+    private ImmutableHashSet<string> DrawValidation(Cohort cohort, ulong seed)
     {
-        if (Aside(drawn.Length) is not (> 0 and var count))
-            return (train, []);
-        var order = Enumerable.Range(0, drawn.Length).ToArray();
+        if (protocol.Split.ValidationShare is not null)
+            return cohort.Validation;
+        var order = cohort.Drawn.ToArray();
         draws.Open(seed, Purposes.Validation).Shuffle(order.AsSpan());
-        var aside = order.Take(count).Select(i => drawn[i]).ToHashSet();
-        return ([.. train.Where(e => !aside.Contains(e.PatientId))], [.. train.Where(e => aside.Contains(e.PatientId))]);
+        return [.. order.Take(Aside(cohort))];
     }
 
-    /// <summary>Gets the size of the validation set for a number of training patients.</summary>
-    private int Aside(int drawn) => protocol.Training.EarlyStopping is { } stopping && drawn >= 2
-        ? Math.Clamp((int)Math.Round(stopping.Share * drawn), 1, drawn - 1) : 0;
+    /// <summary>Gets the size of the validation set; of several models, the largest.</summary>
+    private int Aside(Cohort cohort) => protocol.Split.ValidationShare is not null ? cohort.Validation.Count
+        : protocol.EachModel().Max(m => m.Training.EarlyStopping?.Share) is { } share && cohort.Drawn.Length is >= 2 and var drawn
+            ? Math.Clamp((int)Math.Round(share * drawn), 1, drawn - 1)
+        : 0;
 
     private LamellaException NoTotals() => new(
         ErrorCodes.UpdateRefused, $"Site {site.Id}: the study scales its numbers by totals over all "

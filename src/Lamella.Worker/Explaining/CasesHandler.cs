@@ -8,7 +8,7 @@ internal static class CasesHandler
     public static ModelApplied Run(ArmsJob job, Action<JobProgress> progress, CancellationToken cancellation)
     {
         CaseBook.RequireFolder(job.Output);
-        var protocol = job.Study.ReadProtocol();
+        var protocol = job.Study.ReadModelProtocol();
         var (shape, accuracies) = (UpdateLayout.ShapeOf(protocol), new StudyAccuracies(protocol, job.Results, job.Seed));
         var models = job.Models.Select(m => new ExplainedModel(
             ArmNames.SiteOf(m.Arm) is { } site ? $"{NameOf(protocol, new SiteId(site))} alone" : "Federated",

@@ -42,8 +42,10 @@ public sealed class CentralTraining(StudyProtocol protocol, ModelShape shape, Dr
         while (state.Units < units && !Stopped(state, stopping))
         {
             cancellation.ThrowIfCancellationRequested();
-            double? holdoutLoss = stopping is null || holdout.Count == 0 ? null : trainer.Loss(state.Weights, holdout, cancellation);
-            var best = holdoutLoss is { } loss && state.Curve.All(p => loss < p.HoldoutLoss) ? state.Weights : state.Best;
+            double? holdoutLoss = stopping?.Judges(state.Units + 1) is not true || holdout.Count == 0 ? null
+                : trainer.Loss(state.Weights, holdout, cancellation);
+            var isBest = holdoutLoss is { } loss && state.Curve.All(p => p.HoldoutLoss is null || loss < p.HoldoutLoss);
+            var best = isBest ? state.Weights : state.Best;
             var before = state.Units * stepsPerUnit;
             var result = trainer.Train(
                 new TrainingJob
@@ -83,6 +85,6 @@ public sealed class CentralTraining(StudyProtocol protocol, ModelShape shape, Dr
         if (stopping is null || state.Curve.Count == 0)
             return false;
         var best = state.Curve.MinBy(p => p.HoldoutLoss ?? double.PositiveInfinity)!;
-        return best.HoldoutLoss is not null && state.Units - best.Unit > stopping.Patience;
+        return best.HoldoutLoss is not null && stopping.StopsAfter(state.Units, best.Unit);
     }
 }

@@ -10,6 +10,9 @@ namespace Lamella.Worker;
 public sealed class TileReview(StudyProtocol protocol, ExplainedModel model, SlideStore store, TileReviewFolder folder,
     byte[] nameKey)
 {
+    /// <summary>Gets the hash of the study, which may have more models than this one.</summary>
+    public string Study { get; init; } = ProtocolEncoding.Hash(protocol);
+
     /// <summary>Pixels on each side of a picture.</summary>
     private const int Pixels = 512;
 
@@ -53,7 +56,7 @@ public sealed class TileReview(StudyProtocol protocol, ExplainedModel model, Sli
         new RandomStream(seed, site, "tile-review-order", 0).Shuffle(tiles.AsSpan());
 
         var marks = WritePictures(tiles, cancellation);
-        var key = new TileKey(ProtocolEncoding.Hash(protocol), modelSha256, site, categories,
+        var key = new TileKey(Study, modelSha256, site, categories,
             [.. tiles.Select(t => new KeyedTile(t.Patient, t.Kind))])
         {
             Patients = [.. drawn.Take(maxPatients).Select(p => PatientPseudonym.Of(nameKey, p.PatientId))],

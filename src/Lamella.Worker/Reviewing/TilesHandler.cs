@@ -9,7 +9,7 @@ internal static class TilesHandler
     /// <exception cref="LamellaException">The model or the patients' data are invalid, or a slide is missing.</exception>
     public static TilesRead Run(TilesJob job, Action<JobProgress> progress, CancellationToken cancellation)
     {
-        var (protocol, folder) = (job.Study.ReadProtocol(), new TileReviewFolder(job.Output));
+        var (protocol, folder) = (job.Study.ReadModelProtocol(), new TileReviewFolder(job.Output));
         var patients = StudyPatients.Read(job, job.Study, protocol, job.Seed, job.Totals).Test;
         var weights = ModelFile.Read(UpdateLayout.ShapeOf(protocol), job.Model, isShared: true, job.Seed);
         var count = Math.Min(job.HasAnswers ? MaxTested : job.Patients, patients.Count);
@@ -21,7 +21,11 @@ internal static class TilesHandler
         }
 
         using var store = SlideStore.OpenForReading(job.Store!);
-        new TileReview(protocol, new ExplainedModel("Federated", weights), store, folder, job.NameKey).Write(job.Study.Site,
+        var review = new TileReview(protocol, new ExplainedModel("Federated", weights), store, folder, job.NameKey)
+        {
+            Study = ProtocolEncoding.Hash(job.Study.ReadProtocol()),
+        };
+        review.Write(job.Study.Site,
             Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(job.Model))), patients, job.Patients, job.TilesPerPatient,
             BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))), Report, cancellation);
         return new TilesRead(count);

@@ -103,13 +103,17 @@ public sealed class SiteRoundHandler(SiteRunPlan plan, LocalTrainer trainer, Sit
             ? new BatchSchedule(plan.Run.Seed, draws, told.Train, plan.Training.Batch) : schedule;
         var steps = plan.Training.RoundSteps > 0 ? plan.Training.RoundSteps : plan.Training.StepsOf(plan.Training.RoundEpochs, whole);
         var before = store.StateBefore(order.Round) ?? FirstState();
+        double? holdoutLoss = patients.Validation.Count > 0 && IsJudged(order)
+            ? trainer.Loss([.. published, .. before.LocalWeights], patients.Validation, cancellation) : null;
+        var judged = holdoutLoss is null ? 0 : patients.Validation.Count;
         if (plan.Strategy.SendsGradient)
         {
             var (mean, gradient) = trainer.Gradient(published, patients.Train, plan.Ridge / patients.Train.Count);
             return (before with { Step = before.Step + 1 }, new CreatedUpdate(
                 stream => Safetensors.Write(stream, shared, Parts(Array.ConvertAll(gradient, g => (float)-g), [])),
                 new UpdateMade("", 0, patients.Train.Count, before.Step, 1,
-                    order.Metrics.Contains(SiteMetrics.TrainingLoss) ? mean : null, null, 0, 0)));
+                    order.Metrics.Contains(SiteMetrics.TrainingLoss) ? mean : null,
+                    holdoutLoss, judged, 0)));
         }
 
         var result = trainer.Train(
@@ -139,13 +143,15 @@ public sealed class SiteRoundHandler(SiteRunPlan plan, LocalTrainer trainer, Sit
 
         var state = new SiteTrainingState(before.Step + result.Steps, result.Weights[published.Length..], control,
             plan.Optimiser.KeepState ? result.State : null);
-        var asksHoldout = patients.Validation.Count > 0 && order.Metrics.Contains(SiteMetrics.HoldoutLoss);
-        double? holdoutLoss = asksHoldout ? trainer.Loss([.. published, .. before.LocalWeights], patients.Validation, cancellation) : null;
         double? loss = order.Metrics.Contains(SiteMetrics.TrainingLoss) ? result.MeanLoss : null;
-        var says = new UpdateMade("", 0, patients.Train.Count, before.Step, result.Steps, loss, holdoutLoss,
-            asksHoldout ? patients.Validation.Count : 0, 0);
+        var says = new UpdateMade("", 0, patients.Train.Count, before.Step, result.Steps, loss, holdoutLoss, judged, 0);
         return (state, new CreatedUpdate(stream => Safetensors.Write(stream, shared, Parts(delta, change)), says));
     }
+
+    /// <summary>Gets whether a round reports the validation loss: each one for early stopping, else only the last, to choose a model.</summary>
+    private bool IsJudged(RoundOrder order) => order.Metrics.Contains(SiteMetrics.HoldoutLoss)
+        && (plan.Training.EarlyStopping is { } stopping ? !plan.Strategy.SendsGradient && stopping.Judges(order.Round)
+            : order.Round == order.VisitsPerSite);
 
     private SiteTrainingState FirstState()
     {

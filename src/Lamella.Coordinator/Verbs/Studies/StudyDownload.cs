@@ -28,17 +28,26 @@ public static class StudyDownload
             await CopyAsync(client, $"models/{run.Model}", file, cancellation);
             RequireHash(file, run.Model);
             models.Add((file, run.Model));
+            if (view.Models.Contains(run.Strategy))
+            {
+                var own = Directory.CreateDirectory(Path.Combine(folder, StudyFiles.ByModelName, run.Strategy, "models"));
+                File.Copy(file, Path.Combine(own.FullName, Path.GetFileName(file)), overwrite: true);
+            }
         }
 
-        await FetchPassportAsync(client, view, Path.Combine(folder, Passport), cancellation);
+        var passport = $"studies/{view.Study}/passport";
+        await FetchPassportAsync(client, passport, folder, cancellation);
+        foreach (var model in view.Models)
+            await FetchPassportAsync(client, $"{passport}?model={model}", Path.Combine(folder, StudyFiles.ByModelName, model), cancellation);
         using var ledger = LedgerSource.Open(Path.Combine(folder, Ledger));
         return (DeployedStudy.Write(ledger, view.Study, folder, $"./lamella ledger report {Ledger} --study {view.Study} --out ."), models);
     }
 
-    private static async Task FetchPassportAsync(LocalClient client, StudyView view, string folder, CancellationToken cancellation)
+    private static async Task FetchPassportAsync(LocalClient client, string route, string results, CancellationToken cancellation)
     {
+        var folder = Path.Combine(Directory.CreateDirectory(results).FullName, Passport);
         var archive = folder + ".zip";
-        await CopyAsync(client, $"studies/{view.Study}/passport", archive, cancellation);
+        await CopyAsync(client, route, archive, cancellation);
         if (new FileInfo(archive).Length > 0)
         {
             ZipFile.ExtractToDirectory(archive, folder, overwriteFiles: true);

@@ -23,7 +23,7 @@ public sealed record InputScales(Standardiser? Numbers, Standardiser? Bags)
                     [.. declared.Select(v => v.Spread!.Value)]),
                 _ => null,
             },
-            protocol.Inputs.Bags?.Standardise == Standardisation.Federated ? Standardiser.FromSums([totals!.Slice(numbers..)]) : null);
+            protocol.Inputs.Bags is { UsesSums: true } bags ? bags.GetScale(totals!.Slice(numbers..)) : null);
     }
 
     /// <summary>Gets whether each hospital scaled some inputs by its own patients.</summary>

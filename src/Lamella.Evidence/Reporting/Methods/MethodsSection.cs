@@ -17,6 +17,7 @@ internal static class MethodsSection
         El("p", ModelText.Describe(view.Protocol)),
         El("p", string.Join(' ', TrainingText.Federated(view))),
         El("p", string.Join(' ', TrainingText.Baselines(view))),
+        ModelsSection.Methods(view),
         El("h3", "Statistical analysis"),
         El("p", Verdict(view)),
         El("p", view.Deployment is null ? Simulated(view.Protocol) : Deployed(view.Protocol)),
@@ -33,6 +34,8 @@ internal static class MethodsSection
             + (p.Split is FoldSplit ? ". " : $": {train:#,0} for training and {test:#,0} for testing"
                 + (view.Deployment is null ? ". " : " under one seed, as signed by the hospitals. "))
             + (external > 0 && !p.IsEvaluation ? $"{ReportFormat.Count(external, "hospital")} only tested the models. " : "") + Split(p)
+            + (p.Split.ValidationShare is not { } share || p.IsEvaluation ? "" : $" Beforehand it set aside {100 * share:0.#} % of its "
+                + "patients for validation, the same under every seed; no model was trained or tested on them.")
             + $" Seeds: {string.Join(", ", ProtocolYaml.SeedsAsWritten(p.Split, p.Seeds))}.";
     }
 

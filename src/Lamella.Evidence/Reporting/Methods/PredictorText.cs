@@ -42,7 +42,7 @@ internal static class PredictorText
                 yield return "Codes were one-hot encoded.";
             if (p.Inputs.SmallestGroup is > 1 and var smallest)
                 yield return $"In training, a code (or a 0 or 1) that fewer than {smallest} training patients of a hospital had was hidden "
-                    + "there, in all models, since a model would describe these patients.";
+                    + "there, since a model would describe these patients. Hospitals\u2019 own models never leave, and saw all values.";
             if (variables.Exists(v => v.Type == VariableType.Number))
                 yield return Scaling(p, p.Inputs.Standardise, "Numbers");
         }
@@ -65,7 +65,10 @@ internal static class PredictorText
             yield return "Clinical predictors were appended to the slide\u2019s vector.";
         if (p.Inputs.Fusion == Fusion.Late)
             yield return "A linear model of the clinical predictors was added to the output of the slide model; both were trained "
-                + "together.";
+                + "together." + (p.Model.ClinicalSpeed is { } speed ? $" Its weights started at 0; they and the last bias took steps "
+                    + $"{speed} times as long as the others." : "");
+        if (p.Model.OutcomeScale is { } outcome)
+            yield return $"The outcome was learned as (value \u2212 {outcome.Typical}) / {outcome.Spread}.";
     }
 
     private static IEnumerable<Variable> Variables(StudyProtocol p) =>
@@ -76,6 +79,8 @@ internal static class PredictorText
         Standardisation.None => $"{what} were used as recorded.",
         Standardisation.Declared => $"{what} were scaled by typical values and spreads that the protocol declares.",
         Standardisation.Site => $"{what} were scaled with the mean and standard deviation of {OwnPatients(p)}.",
+        Standardisation.Reusable => Scaling(p, Standardisation.Federated, what)
+            + " A hospital that had released such sums for an earlier study on these slides sent those again.",
         Standardisation.Harmonised => $"{what} were harmonised between hospitals as in ComBat (Johnson et al. 2007): each hospital\u2019s "
             + "values were shifted and scaled to a common mean and spread, estimated on training patients after the effect of the outcome "
             + "had been set aside." + (p.Sites.Any(s => s.Role == SiteRole.External)

@@ -20,9 +20,10 @@ internal static class TrainingText
                 + $"Optimiser: {Optimiser(t.Optimiser)}; its state is {(t.Optimiser.KeepState ? "kept" : "reset")} between rounds."
                 + (t.ClipGradient > 0 ? $" Gradients were clipped to norm {t.ClipGradient}." : "");
             if (t.EarlyStopping is { } stopping)
-                yield return $"Each hospital set aside {100 * stopping.Share:0.#} % of its training patients; training stopped when "
-                    + $"the mean loss on them had not improved for {ReportFormat.Count(stopping.Patience, "round")}, and the model of "
-                    + "the best round was used.";
+                yield return (stopping.Share > 0 ? $"Each hospital set aside {100 * stopping.Share:0.#} % of its training patients. " : "")
+                    + $"Training stopped when the mean loss on the validation patients had not improved for "
+                    + ReportFormat.Count(stopping.Patience, "round") + (stopping.MinRounds is { } first ? $", but not before round {first}" : "")
+                    + ", and the model of the best round was used.";
         }
 
         foreach (var strategy in p.Strategies)

@@ -1,0 +1,64 @@
+namespace Lamella.Evidence;
+
+/// <summary>Shows the models of a study with several side by side, and whether the slides add to the clinical data.</summary>
+internal static class ModelsSection
+{
+    /// <summary>Says which model the page is about; null in a study with one.</summary>
+    public static XElement? Subject(ReportView view) => Shown(view) is not { } shown ? null
+        : shown.IsPrimary ? El("p", "The answers are about the primary model, the ", El("b", shown.Description), $". {Choice(view)}")
+        : El("p", Class("notice"), $"This page is about the {shown.Description}. The study is answered by its primary model, ",
+            Link(view, view.Model.Comparisons.Models!.Value.Single(m => m.IsPrimary)), ".");
+
+    /// <summary>Gets the summary's second answer and the table of all models; empty in a study with one.</summary>
+    public static IEnumerable<XElement> Summary(ReportView view)
+    {
+        if (Shown(view) is not { } shown)
+            yield break;
+        if (view.Model.DeclaredProtocol!.ClinicalBaselineOf(shown.Name) is not null)
+        {
+            yield return El("h3", "Do the slides add to the clinical data?");
+            yield return El("div", Class($"verdict {shown.OverClinical?.Verdict}".ToLowerInvariant()),
+                El("p", Class("headline"), SlidesVerdict.GetHeadline(shown.OverClinical)),
+                El("p", SlidesVerdict.GetEvidence(shown.OverClinical, view.MetricName)));
+        }
+
+        var models = view.Model.Comparisons.Models!.Value;
+        var columns = models.Any(m => m.OverClinical is not null) ? 4 : 3;
+        yield return Table(
+            $"All models, on the same test patients ({view.MetricName}). Each name leads to that model\u2019s report. Choosing the best one "
+                + "after seeing this table would overstate its performance.",
+            new[] { "Model", "Federated", "Minus own models", "Minus clinical data alone" }[..columns],
+            models.Select(m => new object?[]
+            {
+                new object?[] { Link(view, m), m.IsPrimary ? " (primary)" : null, El("br"), El("span", Class("small"), m.Description) },
+                Figure(ReportFormat.Value(m.Federated?.Mean), m.Federated?.Low, m.Federated?.High, isSigned: false),
+                Difference(m.OverOwn),
+                Difference(m.OverClinical),
+            }[..columns]));
+    }
+
+    /// <summary>Describes the comparison of models for a paper; null in a study with one.</summary>
+    public static XElement? Methods(ReportView view) => view.Model.Comparisons.Models is not { } models ? null : El("p",
+        $"The study trained {ReportFormat.Count(models.Length, "model")} and tested them on the same patients: "
+        + $"{string.Join("; ", models.Select(m => m.Description))}. The primary model is the {models.Single(m => m.IsPrimary).Description}. "
+        + Choice(view)
+        + (models.All(m => m.OverClinical is null) ? "" : " Models with slides were compared with the federated model on clinical data "
+            + "alone, by the same paired analysis as with the hospitals\u2019 own models."));
+
+    private static ModelResult? Shown(ReportView view) => view.Model.Comparisons.Models?.Single(m => m.Name == view.Model.Comparisons.Model);
+
+    private static string Choice(ReportView view) => view.Model.DeclaredProtocol!.Primary != StudyModels.ByValidation
+        ? "The protocol named it beforehand."
+        : "It was chosen by the protocol\u2019s rule on validation patients, who were never tested: among the models that read slides, a "
+            + $"more complex one had to lower their loss by {100 * StudyModels.MinGain:0} % ("
+            + string.Join(", ", view.Model.Comparisons.Models!.Value.Select(m => $"{m.Name} {ReportFormat.Value(m.ValidationLoss)}")) + ").";
+
+    private static XElement Link(ReportView view, ModelResult model) =>
+        El("a", At("href", $"{view.Model.ModelsLink}/{model.Name}/{ReportWriter.FileName}"), model.Name);
+
+    private static object[] Difference(ArmComparison? difference) => difference is null ? ["\u2013"]
+        : Figure(ReportFormat.Difference(difference.Mean), difference.Low, difference.High, isSigned: true);
+
+    private static object[] Figure(string value, double? low, double? high, bool isSigned) =>
+        low is null ? [value] : [value, El("br"), El("span", Class("small"), ReportFormat.Range(low, high, isSigned))];
+}

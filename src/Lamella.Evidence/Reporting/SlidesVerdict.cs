@@ -1,0 +1,27 @@
+namespace Lamella.Evidence;
+
+/// <summary>The answer in plain language: do the slides add to the clinical data?</summary>
+internal static class SlidesVerdict
+{
+    /// <summary>Gets the answer in one line.</summary>
+    /// <param name="gain">The model on slides minus the one on clinical variables alone; null if unknown.</param>
+    public static string GetHeadline(ArmComparison? gain) => gain?.Verdict switch
+    {
+        VerdictKind.Better => "Yes: the slides add to the clinical data.",
+        VerdictKind.Worse => "No: with the slides this model predicts worse than the clinical data alone.",
+        null => "This study cannot say whether the slides add to the clinical data.",
+        _ => "This study does not show that the slides add to the clinical data.",
+    };
+
+    /// <summary>Gets the figures behind the answer.</summary>
+    public static string GetEvidence(ArmComparison? gain, string metric) => gain is null
+        ? "No hospital has results for both models under every seed: they are pending, or withheld because it tested too few patients."
+        : $"On the same test patients, the {metric} of the federated model with slides minus that on clinical data alone is "
+            + $"{ReportFormat.Difference(gain.Mean)}{StudyVerdict.DescribeInterval(gain)}, averaged over "
+            + $"{ReportFormat.Count(gain.Sites ?? 0, "hospital")} and {ReportFormat.Count(gain.PerSeed.Length, "seed")}."
+            + (gain.Verdict != VerdictKind.NotShown ? ""
+                : gain.PerSeed.Length < MeanDifference.MinSeeds ? $" An answer needs at least {MeanDifference.MinSeeds} seeds."
+                : gain.IsAtChance is true ? " The model with slides may be no better than chance."
+                : gain.IsUnfinished is true ? " The training of one of the two had not come to its end; its report says what helps."
+                : $" A study of this size shows a true difference of {ReportFormat.Value(gain.Detectable)} in 4 of 5 cases.");
+}

@@ -1,0 +1,84 @@
+namespace Lamella.Evidence;
+
+/// <summary>
+/// Puts the models of a study side by side: finds the primary one, and compares those that read slides with the one on clinical variables
+/// alone. Simulated and deployed studies use the same numbers, and so get the same answer.
+/// </summary>
+public static class ModelComparer
+{
+    /// <summary>Adds the overview of all models to the report of each; a study with one model stays as it is.</summary>
+    public static IReadOnlyList<ModelReport> Compare(StudyProtocol study, IReadOnlyList<ModelReport> models)
+    {
+        if (study.Models is null)
+            return models;
+        var named = models.ToDictionary(m => m.Name);
+        var primary = study.ChoosePrimary(name => named[name].ValidationLoss);
+        ImmutableArray<ModelResult> overview =
+        [
+            .. from model in models
+               let view = new ReportView(model.Report)
+               select new ModelResult(model.Name, ModelWords.Describe(view.Protocol), model.Name == primary, model.ValidationLoss,
+                   view.Summary(ArmNames.Federated, model.Name, view.MainScope),
+                   view.OwnModels.FirstOrDefault(c => c.Scope == ScopeNames.MeanOfSites),
+                   study.ClinicalBaselineOf(model.Name) is { } clinical ? OverClinical(model, named[clinical], view.IsAtChance) : null),
+        ];
+        var hash = ProtocolEncoding.Hash(study);
+        return [.. models.Select(m => m with
+        {
+            Report = m.Report with
+            {
+                DeclaredProtocol = study,
+                Results = m.Report.Results with { ProtocolSha256 = hash },
+                Comparisons = m.Report.Comparisons with { ProtocolSha256 = hash, Model = m.Name, Models = overview },
+            },
+        })];
+    }
+
+    private static ArmComparison? OverClinical(ModelReport model, ModelReport clinical, bool isAtChance)
+    {
+        var protocol = model.Report.Protocol;
+        var hospitals = model.Report.Deployment is null ? [.. Measure(model.Report, clinical.Report)] : model.SignedOverClinical;
+        if (hospitals.Count == 0)
+            return null;
+        var mean = MeanDifference.Of([.. hospitals.Select(h => h.Difference)]);
+        var verdict = mean.Decide(margin: null);
+
+        // More training could only help the model that is behind.
+        var isUnfinished = !(verdict == VerdictKind.Better ? clinical : model).HasConverged;
+        ImmutableArray<SeedDifference> perSeed = [.. protocol.Seeds.Select(protocol.Split.RepetitionOf).Distinct().Order()
+            .Select((seed, i) => new SeedDifference(seed, hospitals.Average(h => h.Difference.PerSeed[i])))];
+        Interval? interval = mean.Error > 0 ? mean.Interval : null;
+        return new ArmComparison
+        {
+            Strategy = model.Name,
+            Against = StudyComparisons.ClinicalModel,
+            Arm = ArmNames.Federated,
+            Scope = ScopeNames.MeanOfSites,
+            Sites = mean.Sites,
+            Mean = mean.Mean,
+            Sd = Spread.Of(perSeed.Select(d => d.Difference)).Deviation,
+            Low = interval?.Low,
+            High = interval?.High,
+            Level = mean.Level is 0.95 ? null : mean.Level,
+            Verdict = isUnfinished || (isAtChance && verdict == VerdictKind.Better) ? VerdictKind.NotShown : verdict,
+            IsUnfinished = isUnfinished ? true : null,
+            IsAtChance = isAtChance ? true : null,
+            Detectable = mean.Detectable,
+            N = hospitals.Sum(h => h.Patients),
+            PerSeed = perSeed,
+        };
+    }
+
+    /// <summary>Computes from a simulation's predictions what each hospital would sign.</summary>
+    private static IEnumerable<(int Patients, SiteDifference Difference)> Measure(ReportModel model, ReportModel clinical)
+    {
+        var comparer = new ArmComparer(model.Protocol, model.Predictions);
+        foreach (var site in model.Sites.Where(s => model.Protocol.MainSites.Contains(s.Site)))
+        {
+            if (comparer.CompareAt(site, Federated(model), Federated(clinical)) is { Difference: { } difference } found)
+                yield return (found.Patients, difference);
+        }
+
+        static PredictionTable[] Federated(ReportModel report) => [.. report.Predictions.Where(p => p.Arm == ArmNames.Federated)];
+    }
+}

@@ -1,0 +1,23 @@
+namespace Lamella.Evidence;
+
+/// <summary>The evidence about one model of a study.</summary>
+/// <param name="Report">What its report shows.</param>
+/// <param name="Runs">Its federated runs.</param>
+public sealed record ModelReport(ReportModel Report, IReadOnlyCollection<FederatedRun> Runs)
+{
+    /// <summary>Gets the name of the model, which is that of its strategy.</summary>
+    public string Name => Report.Protocol.Strategies[0].Name;
+
+    /// <summary>Gets whether it answers the study.</summary>
+    public bool IsPrimary => Report.Comparisons.Models?.Single(m => m.IsPrimary).Name is not { } primary || primary == Name;
+
+    /// <summary>Gets the differences from the model on clinical variables that hospitals signed; empty in a simulation.</summary>
+    internal IReadOnlyList<(int Patients, SiteDifference Difference)> SignedOverClinical { get; init; } = [];
+
+    /// <summary>Gets whether every federated run had converged.</summary>
+    internal bool HasConverged => Runs.All(r => Convergence.IsReached(Report.Protocol.Strategies[0], r.Rounds) is true);
+
+    /// <summary>Gets the loss of the models that were kept on validation patients; null unless every run ended with one.</summary>
+    internal double? ValidationLoss => OwnModelComparer.Mean(Runs.Select(
+        r => r.Status is RunStatus.Completed or RunStatus.CompletedDegraded ? r.Rounds.Min(o => o.HoldoutLoss) : null));
+}

@@ -1,0 +1,39 @@
+namespace Lamella.Federation;
+
+/// <summary>
+/// A setting that only a simulation can carry out. Checks, proposals and reports all read the one table here.
+/// </summary>
+/// <param name="Key">The setting in the protocol.</param>
+/// <param name="What">What it does, as a noun.</param>
+/// <param name="Remedy">What to change so that hospitals can run the study; null if they run it without this part.</param>
+public sealed record Capability(string Key, string What, string? Remedy)
+{
+    private static readonly (Func<StudyProtocol, bool> IsUsed, Capability Capability)[] SimulatedOnly =
+    [
+        (p => p.Tune is not null, new("tune", "settings to choose from",
+            "Choose in a simulation, for example on public data: ./lamella simulate STUDY --data FOLDER --out RESULTS. Write the chosen "
+            + "settings into the protocol, and remove 'tune'.")),
+        (p => p.Inputs.IsHarmonised, new("standardise: harmonised", "inputs that are harmonised by sums of each outcome's patients",
+            "Scale inputs with 'standardise: site' instead.")),
+        (HasSeveralSums, new("standardise: federated", "models that need different sums over the same patients",
+            "Scale bags with 'standardise: reusable', and clinical variables with 'standardise: declared'.")),
+        (p => p.Baselines.Ensemble, new("baselines.ensemble", "an ensemble of the hospitals' own models", null)),
+        (p => p.Baselines.Pooled, new("baselines.pooled", "a model trained on pooled data", null)),
+        (p => p.Baselines.LeftOut is true, new("baselines.leftOut", "models trained without each hospital", null)),
+    ];
+
+    /// <summary>Gets the reason why hospitals cannot run a study with this setting.</summary>
+    public string Reason => $"The protocol has {What} ({Key}), which only simulated studies can do.";
+
+    /// <summary>Gets the settings of a study for which a coordinator refuses it.</summary>
+    public static IEnumerable<Capability> Refused(StudyProtocol protocol) => UsedBy(protocol).Where(c => c.Remedy is not null);
+
+    /// <summary>Gets the comparisons of a study that are left out between hospitals.</summary>
+    public static IEnumerable<Capability> Skipped(StudyProtocol protocol) => UsedBy(protocol).Where(c => c.Remedy is null);
+
+    private static IEnumerable<Capability> UsedBy(StudyProtocol protocol) =>
+        SimulatedOnly.Where(row => row.IsUsed(protocol)).Select(row => row.Capability);
+
+    private static bool HasSeveralSums(StudyProtocol protocol) =>
+        protocol.EachModel().Where(m => m.NeedsSums).DistinctBy(m => string.Join('\n', CovariateLayout.Summed(m))).Count() > 1;
+}

@@ -1,0 +1,58 @@
+namespace Lamella.Federation;
+
+/// <summary>
+/// Takes a study with several models apart. Each model is a plain protocol, so that engine and reports need to know only those.
+/// </summary>
+public static class StudyModels
+{
+    /// <summary>The value of <see cref="StudyProtocol.Primary"/> that lets validation patients choose.</summary>
+    public const string ByValidation = "validation";
+
+    /// <summary>Share by which a model must lower the validation loss to replace one that is listed before it.</summary>
+    public const double MinGain = 0.02;
+
+    /// <summary>Gets the protocol of the model that a strategy trains; a study with one model stays as it is.</summary>
+    public static StudyProtocol ForModel(this StudyProtocol study, string strategy) =>
+        study.Models?.First(m => m.Name == strategy) is not { } model ? study : study with
+        {
+            Inputs = model.Select(study.Inputs),
+            Model = model.Model,
+            Training = model.Training,
+            Strategies = [study.Strategies.First(s => s.Name == strategy)],
+            Models = null,
+            Primary = null,
+        };
+
+    /// <summary>Gets the protocol of each model, in the study's order.</summary>
+    public static IEnumerable<StudyProtocol> EachModel(this StudyProtocol study) =>
+        study.Models?.Select(m => study.ForModel(m.Name)) ?? [study];
+
+    /// <summary>
+    /// Gets the model on clinical variables alone with which a model that reads slides is compared; null if there is no such comparison.
+    /// </summary>
+    public static string? ClinicalBaselineOf(this StudyProtocol study, string strategy) =>
+        study.Reporting.Verdict is null || study.ForModel(strategy).Inputs.Bags is null ? null
+        : study.Models?.FirstOrDefault(m => m.Reads == ModelInputs.Clinical)?.Name;
+
+    /// <summary>
+    /// Gets the primary model of a study with several: the one that the protocol names, or the one that validation patients choose among
+    /// those that read slides. Models are listed from simple to complex, so that a complex one must earn its place.
+    /// </summary>
+    /// <param name="study">The study.</param>
+    /// <param name="validationLoss">Gets a model's mean loss on validation patients; null if it is unknown.</param>
+    public static string ChoosePrimary(this StudyProtocol study, Func<string, double?> validationLoss)
+    {
+        if (study.Primary != ByValidation)
+            return study.Primary!;
+        var models = study.Models!.Value;
+        var candidates = models.RemoveAll(m => m.Reads == ModelInputs.Clinical) is { IsEmpty: false } onSlides ? onSlides : models;
+        return candidates.Select(m => (m.Name, Loss: validationLoss(m.Name) ?? double.PositiveInfinity))
+            .Aggregate((best, next) => next.Loss < (1 - MinGain) * best.Loss ? next : best).Name;
+    }
+
+    /// <summary>Gets whether the models of a proposed study match its strategies, and can be trained.</summary>
+    internal static bool AreValid(StudyProtocol study) => study.Models is not { } models ? study.Primary is null
+        : models.All(m => m is { Model: not null, Training: { Rounds: > 0, Batch: > 0, Accumulate: > 0 } } && SiteId.IsValid(m.Name))
+            && models.Select(m => m.Name).SequenceEqual(study.Strategies.Select(s => s.Name))
+            && study.Start is null && (study.Primary == ByValidation || models.Any(m => m.Name == study.Primary));
+}
