@@ -9,9 +9,6 @@ internal sealed class ForwardPass
     /// <summary>Gets the dropout masks while training; null at prediction.</summary>
     public DropoutMasks? Masks { get; init; }
 
-    /// <summary>Gets the draws of tiles while training; null: all tiles.</summary>
-    public TileDraws? Tiles { get; init; }
-
     /// <summary>Gets whether to compute tile scores; the last layer that has some sets <see cref="TileScores"/>.</summary>
     public bool Explains { get; init; }
 

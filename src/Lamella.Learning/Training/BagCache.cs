@@ -10,6 +10,7 @@ public sealed class BagCache(int megabytes) : IDisposable
 {
     private readonly Lock gate = new();
     private readonly Dictionary<IBagSource, BagRequest> held = new(ReferenceEqualityComparer.Instance);
+    private readonly HashSet<IBagSource> seen = new(ReferenceEqualityComparer.Instance);
     private long left = (long)megabytes << 20;
 
     /// <summary>Gets the number of cached bags.</summary>
@@ -29,19 +30,24 @@ public sealed class BagCache(int megabytes) : IDisposable
             foreach (var request in held.Values)
                 request.Dispose();
             held.Clear();
+            seen.Clear();
         }
     }
 
-    /// <summary>Gets the request for a bag; null if the cache is full. The caller must read a new one (<paramref name="isNew"/>).</summary>
+    /// <summary>
+    /// Gets the request for a bag; the caller must read a new one (<paramref name="isNew"/>). Returns null if the cache is full, and at the
+    /// first use of a bag that can seek: reading it again costs less than memory for a bag that is used once.
+    /// </summary>
     internal BagRequest? Find(IBagSource bag, out bool isNew)
     {
+        var canSeek = bag.CanSeek;
         lock (gate)
         {
             isNew = false;
             if (held.TryGetValue(bag, out var found) && !found.HasFailed)
                 return found;
             var bytes = (long)bag.Count * bag.Dimension * sizeof(float);
-            if (found is null && bytes > left)
+            if (found is null && (bytes > left || (canSeek && seen.Add(bag))))
                 return null;
             if (found is null)
                 left -= bytes;

@@ -48,7 +48,7 @@ internal sealed class BatchGradient : IDisposable
         for (var i = 0; i < rows.Length; i++)
         {
             using var scope = NewDisposeScope();
-            var output = network.Forward(NextBag(cancellation), inputs.Covariates(rows.Slice(i, 1)), pass);
+            var output = network.Forward(inputs.NextBag(cancellation), inputs.Covariates(rows.Slice(i, 1)), pass);
             sum += Backward(output, observed.Slice(i, 1), normaliser, share);
             inputs.Release();
         }
@@ -64,16 +64,10 @@ internal sealed class BatchGradient : IDisposable
         var covariates = inputs.Covariates(rows);
         var scores = new Tensor[rows.Length];
         for (var i = 0; i < rows.Length; i++)
-            scores[i] = network.Forward(NextBag(cancellation), covariates?.narrow(0, i, 1), pass);
+            scores[i] = network.Forward(inputs.NextBag(cancellation), covariates?.narrow(0, i, 1), pass);
         var sum = Backward(cat(scores, 0), observed, normaliser, share);
         inputs.Release();
         return sum;
-    }
-
-    private Tensor NextBag(CancellationToken cancellation)
-    {
-        var bag = inputs.NextBag(cancellation);
-        return pass.Tiles?.Draw(bag) ?? bag;
     }
 
     private double Backward(Tensor output, ReadOnlySpan<Outcome> observed, double normaliser, double share)

@@ -7,14 +7,17 @@ internal sealed class ExampleTensors : IDisposable
     private readonly VectorRows? covariates;
     private readonly VectorRows? slides;
     private readonly BagFeed? feed;
+    private readonly TileDraws? tiles;
+    private readonly Queue<IBagSource> bags = [];
 
     /// <summary>Prepares <paramref name="examples"/> for visits in <paramref name="order"/>.</summary>
     /// <param name="order">Row numbers of all batches in order; <see cref="NextBag"/> follows it.</param>
     /// <param name="largestBatch">Rows of the largest batch.</param>
+    /// <param name="tiles">Draws the tiles of each visit; null: all tiles.</param>
     public ExampleTensors(IReadOnlyList<Example> examples, IReadOnlyList<int> order, int largestBatch, ModelShape shape, BagCache cache,
-        int readAhead)
+        int readAhead, TileDraws? tiles = null)
     {
-        this.examples = examples;
+        (this.examples, this.tiles) = (examples, tiles);
         foreach (var example in examples)
             Check(example, shape);
         if (shape.Covariates > 0)
@@ -22,7 +25,10 @@ internal sealed class ExampleTensors : IDisposable
         if (shape.UsesBags && shape.Input.Stage == Stage.Vector)
             slides = new VectorRows(SlideVectors(examples, shape.Input.Width), shape.Input.Width, largestBatch);
         else if (shape.UsesBags)
-            feed = new BagFeed([.. order.Select(row => examples[row].Bag!)], cache, readAhead);
+        {
+            bags = new(order.Select(row => examples[row].Bag!));
+            feed = new BagFeed([.. bags.Where(bag => tiles?.CanRead(bag) is not true)], cache, readAhead);
+        }
     }
 
     /// <summary>Gets whether the network processes one bag at a time.</summary>
@@ -34,8 +40,16 @@ internal sealed class ExampleTensors : IDisposable
     /// <summary>Gets the input of a head that uses vectors [n, width]: slide embeddings, else the covariates.</summary>
     public Tensor Vectors(ReadOnlySpan<int> rows) => (slides ?? covariates!).Gather(rows);
 
-    /// <summary>Gets the next bag of the order.</summary>
-    public Tensor NextBag(CancellationToken cancellation) => feed!.Next(cancellation);
+    /// <summary>Gets the next bag of the order, or the tiles drawn from it.</summary>
+    public Tensor NextBag(CancellationToken cancellation)
+    {
+        cancellation.ThrowIfCancellationRequested();
+        var source = bags.Dequeue();
+        if (tiles?.CanRead(source) is true)
+            return tiles.Read(source);
+        var bag = feed!.Next(cancellation);
+        return tiles?.Draw(bag) ?? bag;
+    }
 
     /// <summary>Releases the bags taken.</summary>
     public void Release() => feed?.Release();

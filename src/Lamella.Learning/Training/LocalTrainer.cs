@@ -57,9 +57,8 @@ public sealed class LocalTrainer : IDisposable
         var optimiser = OptimiserFactory.Create(optimiserSpec, shape.Manifest.TotalCount, job.State);
         var masks = new DropoutMasks(job.Draws.KeyOf(job.Seed, Purposes.Dropout));
         var tiles = training.TilesPerStep is { } most ? new TileDraws(job.Draws.KeyOf(job.Seed, Purposes.StepTiles), most) : null;
-        using var inputs = new ExampleTensors(job.Examples, plan.Rows, plan.LargestBatch, shape, bags, options.ReadAhead);
-        using var gradient = new BatchGradient(network, loss, inputs, new ForwardPass { Masks = masks, Tiles = tiles }, shape.Outputs,
-            plan.LargestBatch);
+        using var inputs = new ExampleTensors(job.Examples, plan.Rows, plan.LargestBatch, shape, bags, options.ReadAhead, tiles);
+        using var gradient = new BatchGradient(network, loss, inputs, new ForwardPass { Masks = masks }, shape.Outputs, plan.LargestBatch);
         var lossSum = 0.0;
         for (var done = 0; done < job.Steps; done++)
         {

@@ -15,15 +15,34 @@ internal sealed class TileDraws(DrawKey key, int max)
     {
         if (bag.shape[0] <= max)
             return bag;
-        var tiles = Enumerable.Range(0, (int)bag.shape[0]).Select(i => (long)i).ToArray();
+        using var drawn = tensor(Array.ConvertAll(Choose((int)bag.shape[0]), tile => (long)tile));
+        return bag.index_select(0, drawn);
+    }
+
+    /// <summary>Returns true if a step needs only some tiles of a bag, and these can be read without the others.</summary>
+    public bool CanRead(IBagSource bag) => bag.Count > max && bag.CanSeek;
+
+    /// <summary>Reads the tiles that <see cref="Draw"/> would select.</summary>
+    public Tensor Read(IBagSource bag)
+    {
+        var drawn = empty(max, bag.Dimension);
+        bag.ReadRows(Choose(bag.Count), TensorMemory.Floats(drawn));
+        return drawn;
+    }
+
+    private int[] Choose(int count)
+    {
+        using var memory = new Scratch<int>(count);
+        var tiles = memory.Span;
+        for (var i = 0; i < tiles.Length; i++)
+            tiles[i] = i;
         for (var i = 0; i < max; i++)
         {
-            var j = i + stream.NextInt(tiles.Length - i);
+            var j = i + stream.NextInt(count - i);
             (tiles[i], tiles[j]) = (tiles[j], tiles[i]);
         }
 
-        Array.Sort(tiles, 0, max);
-        using var drawn = tensor(tiles[..max]);
-        return bag.index_select(0, drawn);
+        tiles[..max].Sort();
+        return tiles[..max].ToArray();
     }
 }

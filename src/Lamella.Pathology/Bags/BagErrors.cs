@@ -41,7 +41,7 @@ internal static class BagErrors
         }
     }
 
-    private static bool AllFinite(ReadOnlySpan<float> values)
+    public static bool AllFinite(ReadOnlySpan<float> values)
     {
         // A float is NaN or infinite exactly when all bits of its exponent are set.
         var exponent = new Vector<int>(0x7F800000);

@@ -75,6 +75,9 @@ public static class BagFile
     /// <exception cref="LamellaException">The file is missing or corrupt.</exception>
     public static IReadOnlyList<ScoredTile> ReadScores(string path) => Open(path, options: null, source => source.ReadScores());
 
+    /// <inheritdoc cref="BagSource.TryIndex"/>
+    internal static RowIndex? TryIndex(string path, BagReadOptions options) => Open(path, options, source => source.TryIndex());
+
     private static T Open<T>(string path, BagReadOptions? options, Func<BagSource, T> use)
     {
         if (!File.Exists(path))
@@ -82,8 +85,9 @@ public static class BagFile
         try
         {
             RequireWhole(path);
-            using var file = H5File.Open(new FiniteStream(new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.Read)));
-            return use(new BagSource(file, path, options ?? new BagReadOptions()));
+            using var stream = new FiniteStream(new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.Read));
+            using var file = H5File.Open(stream);
+            return use(new BagSource(file, stream, path, options ?? new BagReadOptions()));
         }
         catch (Exception fault) when (fault is not (LamellaException or UnauthorizedAccessException))
         {

@@ -1,3 +1,4 @@
+using System.Numerics.Tensors;
 using PureHDF;
 using PureHDF.VOL.Native;
 
@@ -7,13 +8,14 @@ namespace Lamella.Pathology;
 internal sealed class BagSource
 {
     private readonly NativeFile file;
+    private readonly FiniteStream stream;
     private readonly BagReadOptions options;
     private readonly string path;
     private readonly NativeDataset features;
 
-    public BagSource(NativeFile file, string path, BagReadOptions options)
+    public BagSource(NativeFile file, FiniteStream stream, string path, BagReadOptions options)
     {
-        (this.file, this.path, this.options) = (file, path, options);
+        (this.file, this.stream, this.path, this.options) = (file, stream, path, options);
         var layout = LayoutOf();
         features = Dataset(layout is BagLayout.Stamp ? "feats" : "features");
         var (count, dimension) = FeatureShape();
@@ -49,10 +51,12 @@ internal sealed class BagSource
                 features.Read(into);
                 break;
             case 2:
-                var halves = new Half[into.Length];
-                features.Read(halves.AsSpan());
-                for (var i = 0; i < halves.Length; i++)
-                    into[i] = (float)halves[i];
+                using (var halves = new Scratch<Half>(into.Length))
+                {
+                    features.Read(halves.Span);
+                    TensorPrimitives.ConvertToSingle(halves.Span, into);
+                }
+
                 break;
             default:
                 var doubles = new double[into.Length];
@@ -61,6 +65,13 @@ internal sealed class BagSource
                     into[i] = (float)doubles[i];
                 break;
         }
+    }
+
+    /// <summary>Validates the whole bag and finds its rows; null if only the HDF5 library can read them.</summary>
+    public RowIndex? TryIndex()
+    {
+        _ = (ReadCoordinates(), ReadTileLabels(), ReadSlideIndex(), ReadSlides());
+        return Header.Contract is null ? null : RowIndexer.TryCreate(features, Header, stream);
     }
 
     public int[]? ReadCoordinates()

@@ -95,6 +95,20 @@ public sealed class BagStore
         return [.. filesOf[patientId].Select(file => BagFile.ReadHeader(file, options.Reading))];
     }
 
+    /// <summary>
+    /// Reads a patient's files once, so that single tiles can be read later. Returns null for compressed or float64 features, and for
+    /// values or contracts that <see cref="Load"/> rejects.
+    /// </summary>
+    /// <exception cref="LamellaException">The bag is missing or corrupt.</exception>
+    public IndexedBag? TryIndex(string patientId)
+    {
+        Require([patientId]);
+        RowIndex[] slides = [.. filesOf[patientId].Select(file => BagFile.TryIndex(file, options.Reading)).OfType<RowIndex>()];
+        return slides.Length == filesOf[patientId].Length
+            && slides.All(slide => slides[0].Header.Contract!.FirstDifference(slide.Header.Contract!) is null)
+            ? new IndexedBag(patientId, slides, options) : null;
+    }
+
     /// <summary>Gets a patient's bag from memory or disk.</summary>
     /// <exception cref="LamellaException">The bag is missing or corrupt, or has no contract or values that are not finite.</exception>
     public FeatureBag Load(string patientId)

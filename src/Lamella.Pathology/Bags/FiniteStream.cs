@@ -4,6 +4,10 @@ namespace Lamella.Pathology;
 internal sealed class FiniteStream(FileStream inner) : Stream
 {
     private long left = (16 * inner.Length) + (1 << 20);
+    private (long Length, List<long> Positions)? recorded;
+
+    /// <summary>Gets the time of the file's last change.</summary>
+    public DateTime LastWriteTime => File.GetLastWriteTimeUtc(inner.SafeFileHandle);
 
     public override bool CanRead => true;
 
@@ -15,8 +19,21 @@ internal sealed class FiniteStream(FileStream inner) : Stream
 
     public override long Position { get => inner.Position; set => inner.Position = value; }
 
+    /// <summary>Runs an action and returns the positions of its reads that have a given length.</summary>
+    public long[] RecordReads(long length, Action action)
+    {
+        var positions = new List<long>();
+        recorded = (length, positions);
+        action();
+        recorded = null;
+        return [.. positions];
+    }
+
     public override int Read(Span<byte> buffer)
     {
+        if (recorded?.Length == buffer.Length)
+            recorded.Value.Positions.Add(Position);
+
         // Empty reads also count, or they could repeat forever.
         left -= Math.Max(1, buffer.Length);
         var got = left < 0 ? 0 : inner.Read(buffer);

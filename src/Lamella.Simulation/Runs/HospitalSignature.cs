@@ -10,6 +10,7 @@ internal static class HospitalSignature
     public static PredictionTable Predict(ulong seed, StudyData data, List<SiteId> hospitals)
     {
         var training = data.Training.Select(s => s.Train.Select(VectorOf).ToArray()).ToArray();
+        var count = training.Sum(t => t.Length);
         var means = Array.ConvertAll(training, MeanOf);
         var variance = new double[means[0].Length];
         foreach (var (patients, mean) in training.Zip(means))
@@ -17,7 +18,7 @@ internal static class HospitalSignature
             foreach (var patient in patients)
             {
                 for (var c = 0; c < variance.Length; c++)
-                    variance[c] += Math.Pow(patient[c] - mean[c], 2) / training.Sum(t => t.Length);
+                    variance[c] += Square(patient[c] - mean[c]) / count;
             }
         }
 
@@ -27,24 +28,17 @@ internal static class HospitalSignature
         ImmutableArray<float> Fit(double[] patient)
         {
             var fits = Array.ConvertAll(means, mean => Math.Exp(-0.5 * Enumerable.Range(0, variance.Length)
-                .Where(c => variance[c] > 0).Select(c => Math.Pow(patient[c] - mean[c], 2) / variance[c]).DefaultIfEmpty(0).Average()));
+                .Where(c => variance[c] > 0).Select(c => Square(patient[c] - mean[c]) / variance[c]).DefaultIfEmpty(0).Average()));
             return [.. fits.Select(f => (float)(f / fits.Sum()))];
         }
     }
+
+    private static double Square(double x) => x * x;
 
     private static double[] MeanOf(double[][] patients) =>
         [.. Enumerable.Range(0, patients[0].Length).Select(c => patients.Average(p => p[c]))];
 
     /// <summary>Gets the mean of a patient's tile features; without tiles, the clinical columns.</summary>
-    private static double[] VectorOf(Example example)
-    {
-        if (example.Bag is not { } bag)
-            return [.. example.Covariates.ToArray().Select(x => (double)x)];
-        var rows = new float[bag.Count * bag.Dimension];
-        bag.Read(rows);
-        var mean = new double[bag.Dimension];
-        for (var i = 0; i < rows.Length; i++)
-            mean[i % mean.Length] += rows[i] / (double)bag.Count;
-        return mean;
-    }
+    private static double[] VectorOf(Example example) =>
+        example.Bag is PatientBag bag ? bag.GetMean() : [.. example.Covariates.ToArray().Select(x => (double)x)];
 }

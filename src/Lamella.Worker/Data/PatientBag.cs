@@ -9,17 +9,25 @@ public sealed class PatientBag(IBagSource rows, Standardiser? scale) : IBagSourc
 
     public int Dimension => rows.Dimension;
 
+    public bool CanSeek => rows.CanSeek;
+
     public void Read(Span<float> destination)
     {
         rows.Read(destination);
-        if (scale is null)
-            return;
-        for (; !destination.IsEmpty; destination = destination[Dimension..])
-        {
-            for (var c = 0; c < scale.Mean.Length; c++)
-                destination[c] = (float)((destination[c] - scale.Mean[c]) / scale.Deviation[c]);
-        }
+        if (scale is not null)
+            ColumnArithmetic.Scale(destination, Dimension, scale);
     }
+
+    void IBagSource.ReadRows(ReadOnlySpan<int> numbers, Span<float> destination)
+    {
+        rows.ReadRows(numbers, destination);
+        if (scale is not null)
+            ColumnArithmetic.Scale(destination, Dimension, scale);
+    }
+
+    /// <summary>Gets the mean of each scaled column. Stored tiles are read for it at most once, whatever the scale.</summary>
+    public double[] GetMean() => rows is not StoredBag stored ? this.ComputeMean()
+        : [.. (stored.Mean ??= stored.ComputeMean()).Select((x, c) => scale is null ? x : (x - scale.Mean[c]) / scale.Deviation[c])];
 
     /// <summary>Gets the tiles as they are, also where one row describes them.</summary>
     public IBagSource Tiles => Pooled?.Tiles ?? rows;

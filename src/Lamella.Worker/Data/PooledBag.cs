@@ -8,10 +8,11 @@ internal sealed class PooledBag(IBagSource tiles, ImmutableArray<TileStatistic> 
     /// <summary>The shares of tiles below each quartile.</summary>
     internal static readonly double[] Quartiles = [0.25, 0.5, 0.75];
 
-    /// <summary>Neighbouring columns that are read together, because memory comes in lines.</summary>
-    private const int ColumnsAtOnce = 16;
-
     private float[]? pooled;
+    private object? pooling;
+
+    /// <summary>The same row without its shares, which rows with other cuts also use; null if this row sorts the tiles itself.</summary>
+    private PooledBag? withoutShares;
 
     public int Count => 1;
 
@@ -20,7 +21,13 @@ internal sealed class PooledBag(IBagSource tiles, ImmutableArray<TileStatistic> 
 
     public int Dimension => tiles.Dimension * pool.Sum(BagInput.RowsOf);
 
-    public void Read(Span<float> destination) => (pooled ??= Pool(Columns().Sorted)).CopyTo(destination);
+    public void Read(Span<float> destination) => GetRow().Span.CopyTo(destination);
+
+    /// <summary>Gets the row; the first call computes it.</summary>
+    public ReadOnlyMemory<float> GetRow() => LazyInitializer.EnsureInitialized(ref pooled, ref pooling, Pool);
+
+    /// <summary>Appends the share of tiles above a cut to this row, without sorting the tiles again.</summary>
+    public PooledBag WithShares(double[] cuts) => new(tiles, pool.Add(TileStatistic.Share), cuts) { withoutShares = this };
 
     /// <summary>Describes other tiles by the same statistics.</summary>
     public PooledBag Of(IBagSource others) => new(others, pool, cut);
@@ -28,9 +35,14 @@ internal sealed class PooledBag(IBagSource tiles, ImmutableArray<TileStatistic> 
     /// <summary>Describes the patient without each tile, one after the other, some at a time.</summary>
     public IEnumerable<float[][]> WithoutEach(int atOnce)
     {
-        var (rows, sorted) = Columns();
-        pooled ??= Pool(sorted);
-        var columns = sorted.Select((column, c) => new ShrunkColumn(column, cut?[c] ?? 0)).ToArray();
+        var rows = new float[tiles.Count * tiles.Dimension];
+        tiles.Read(rows);
+        var columns = new ShrunkColumn[tiles.Dimension];
+        Sort(rows, (sorted, start, lanes) =>
+        {
+            for (var lane = 0; lane < lanes; lane++)
+                columns[start + lane] = new ShrunkColumn(sorted.GetColumn(lane), cut?[start + lane] ?? 0);
+        });
         for (var first = 0; first < tiles.Count; first += atOnce)
         {
             var described = new float[Math.Min(atOnce, tiles.Count - first)][];
@@ -49,58 +61,50 @@ internal sealed class PooledBag(IBagSource tiles, ImmutableArray<TileStatistic> 
         return row;
     }
 
-    /// <summary>Gets the tiles, and each feature sorted.</summary>
-    private (float[] Rows, float[][] Sorted) Columns()
+    /// <summary>Visits groups of sorted features, each with the number of its first feature and its size.</summary>
+    private void Sort(ReadOnlySpan<float> rows, Action<SortedColumns, int, int> visit)
     {
-        var (count, width) = (tiles.Count, tiles.Dimension);
-        var rows = new float[count * width];
-        tiles.Read(rows);
-        var columns = new float[width][];
-        Parallel.For(0, (width + ColumnsAtOnce - 1) / ColumnsAtOnce, block =>
+        using var sorted = new SortedColumns(tiles.Count);
+        for (var first = 0; first < tiles.Dimension;)
         {
-            var (first, last) = (block * ColumnsAtOnce, Math.Min(width, (block + 1) * ColumnsAtOnce));
-            for (var c = first; c < last; c++)
-                columns[c] = new float[count];
-            for (var r = 0; r < count; r++)
+            var lanes = sorted.Load(rows, tiles.Dimension, first);
+            visit(sorted, first, lanes);
+            first += lanes;
+        }
+    }
+
+    private float[] Pool()
+    {
+        var row = new float[Dimension];
+        if (withoutShares is null)
+            Describe(row);
+        else
+            withoutShares.Read(row);
+        if (pool.IndexOf(TileStatistic.Share) is >= 0 and var place)
+            ComputeShares().CopyTo(row, tiles.Dimension * pool.Take(place).Sum(BagInput.RowsOf));
+        return row;
+    }
+
+    private void Describe(float[] row)
+    {
+        using var rows = new Scratch<float>(tiles.Count * tiles.Dimension);
+        tiles.Read(rows.Span);
+        Sort(rows.Span, (sorted, first, lanes) =>
+        {
+            foreach (var (place, values) in pool.SelectMany(sorted.Describe).Index())
             {
-                for (var c = first; c < last; c++)
-                    columns[c][r] = rows[(r * width) + c];
+                for (var lane = 0; lane < lanes; lane++)
+                    row[(place * tiles.Dimension) + first + lane] = values[lane];
             }
-
-            for (var c = first; c < last; c++)
-                Array.Sort(columns[c]);
         });
-        return (rows, columns);
     }
 
-    private float[] Pool(float[][] columns)
+    private float[] ComputeShares()
     {
-        var described = new float[columns.Length][];
-        Parallel.For(0, columns.Length, c =>
-            described[c] = [.. pool.SelectMany(statistic => Describe(columns[c], statistic, cut?[c] ?? 0))]);
-        return [.. Enumerable.Range(0, pool.Sum(BagInput.RowsOf)).SelectMany(row => described.Select(values => values[row]))];
-    }
-
-    private static IEnumerable<float> Describe(float[] column, TileStatistic statistic, double cut) => statistic switch
-    {
-        TileStatistic.Mean => [(float)column.Average(x => (double)x)],
-        TileStatistic.Spread => [Spread(column)],
-        TileStatistic.Quartiles => Quartiles.Select(share => Quantile(column, share)),
-        TileStatistic.Share => [(float)column.Count(x => x > cut) / column.Length],
-        _ => [column[^1]],
-    };
-
-    private static float Spread(float[] column)
-    {
-        var mean = column.Average(x => (double)x);
-        return (float)Math.Sqrt(column.Average(x => (x - mean) * (x - mean)));
-    }
-
-    /// <summary>Interpolates linearly (type 7 of Hyndman and Fan 1996).</summary>
-    private static float Quantile(float[] sorted, double share)
-    {
-        var place = share * (sorted.Length - 1);
-        var below = (int)place;
-        return below + 1 >= sorted.Length ? sorted[^1] : (float)(sorted[below] + ((place - below) * (sorted[below + 1] - sorted[below])));
+        // A float is above a cut exactly if it is above that cut rounded down to a float.
+        var cuts = Array.ConvertAll(cut ?? new double[tiles.Dimension], x => (float)x > x ? MathF.BitDecrement((float)x) : (float)x);
+        var counts = new int[tiles.Dimension];
+        tiles.ForEachBlock(block => ColumnArithmetic.CountAbove(block, cuts, counts));
+        return Array.ConvertAll(counts, count => (float)count / tiles.Count);
     }
 }

@@ -8,9 +8,8 @@ public sealed class SiteBags
     private readonly ConcurrentDictionary<string, IBagSource> bags = new(StringComparer.Ordinal);
     private readonly BagInput input;
     private readonly BagStore store;
-    private readonly Dictionary<string, PatientBag> scaled = new(StringComparer.Ordinal);
-    private readonly Lock scaling = new();
-    private Standardiser? scale;
+    private readonly List<Scaling> scalings = [];
+    private readonly Lock gate = new();
 
     private SiteBags(BagStore store, BagInput input, FeatureContract contract) =>
         (this.store, this.input, Contract) = (store, input, contract);
@@ -47,20 +46,16 @@ public sealed class SiteBags
 
     private static string Name(SiteId? site) => site is null ? "" : $"Site {site}: ";
 
-    /// <summary>Gets a patient's tiles as the model receives them. All seeds of a study share them, because they share the sums.</summary>
+    /// <summary>Gets a patient's tiles as the model receives them. Seeds with equal scales get the same instance.</summary>
     /// <param name="with">Scales the features; null: as they are.</param>
     public PatientBag Of(string patient, Standardiser? with)
     {
-        lock (scaling)
+        var rows = RowsOf(patient);
+        lock (gate)
         {
-            if (with?.Mean.SequenceEqual(scale?.Mean ?? []) is false)
-                scaled.Clear();
-            if (scaled.Count == 0)
-                scale = with;
-            if (!scaled.TryGetValue(patient, out var bag))
-                scaled.Add(patient, bag = input.HasShares ? PatientBag.Create(TilesOf(patient), input, scale)
-                    : new PatientBag(RowsOf(patient), scale));
-            return bag;
+            if (scalings.FindLast(s => s.Matches(with)) is not { } scaling)
+                scalings.Add(scaling = new Scaling(input, with));
+            return scaling.Apply(rows);
         }
     }
 
@@ -68,20 +63,21 @@ public sealed class SiteBags
     public ColumnSums Sum(IEnumerable<string> patients)
     {
         var width = input.SummedWidth;
-        var (count, sum, squares) = (0L, new double[width], new double[width]);
-        foreach (var bag in patients.Select(RowsOf))
+        var (sum, squares) = (new double[width], new double[width]);
+        var summed = patients.Select(RowsOf).ToList();
+        AllCores.Select([.. summed.OfType<PooledBag>()], bag => bag.GetRow());
+
+        // One running sum covers all tiles of all patients. Adding patients' own sums would round differently, and change the models.
+        foreach (var bag in summed)
         {
-            var rows = new float[bag.Count * width];
-            bag.Read(rows);
-            count++;
-            for (var i = 0; i < rows.Length; i++)
-            {
-                sum[i % width] += (double)rows[i] / bag.Count;
-                squares[i % width] += (double)rows[i] * rows[i] / bag.Count;
-            }
+            void Add(ReadOnlySpan<float> rows) => ColumnArithmetic.AddMoments(rows, bag.Count, sum, squares);
+            if (bag is StoredBag { Mean: null } stored)
+                stored.Mean = stored.ComputeMean(Add);
+            else
+                bag.ForEachBlock(Add);
         }
 
-        return new ColumnSums([.. Enumerable.Repeat(count, width)], [.. sum], [.. squares]);
+        return new ColumnSums([.. Enumerable.Repeat((long)summed.Count, width)], [.. sum], [.. squares]);
     }
 
     /// <summary>Gets a patient's tiles, or the row that describes them, as they are.</summary>
@@ -95,5 +91,23 @@ public sealed class SiteBags
     {
         var count = store.Headers(patient).Sum(h => h.Count);
         return new StoredBag(store, patient, input.MaxTiles > 0 ? Math.Min(input.MaxTiles, count) : count, Contract.Dimension);
+    }
+
+    /// <summary>The bags under one scale. Tiles and pooled rows belong to all scales.</summary>
+    private sealed class Scaling(BagInput input, Standardiser? scale)
+    {
+        private readonly Dictionary<IBagSource, PatientBag> scaled = [];
+        private readonly Standardiser? withShares = scale is null ? null : input.AddShares(scale);
+        private readonly double[]? cuts = input.HasShares ? [.. input.GetShareCuts(scale!)] : null;
+
+        public bool Matches(Standardiser? other) => scale is null || other is null ? scale == other
+            : scale.Mean.SequenceEqual(other.Mean) && scale.Deviation.SequenceEqual(other.Deviation);
+
+        public PatientBag Apply(IBagSource rows)
+        {
+            if (!scaled.TryGetValue(rows, out var bag))
+                scaled.Add(rows, bag = new PatientBag(cuts is null ? rows : ((PooledBag)rows).WithShares(cuts), withShares));
+            return bag;
+        }
     }
 }

@@ -3,11 +3,28 @@ namespace Lamella.Worker;
 /// <summary>A patient's bag in the site's store, read on demand.</summary>
 public sealed class StoredBag(BagStore store, string patient, int count, int dimension) : IBagSource
 {
+    private readonly Lazy<IndexedBag?> index = new(() => store.TryIndex(patient), LazyThreadSafetyMode.PublicationOnly);
+
     public int Count => count;
 
     public int Dimension => dimension;
 
-    public void Read(Span<float> destination) => store.CopyFeatures(patient, destination);
+    public bool CanSeek => index.Value is not null;
+
+    /// <summary>Gets or sets the mean of each feature, so that all seeds and scales share it; null until it is computed.</summary>
+    internal double[]? Mean { get; set; }
+
+    public void Read(Span<float> destination)
+    {
+        if (index.Value?.TryRead([.. Enumerable.Range(0, count)], destination) is not true)
+            store.CopyFeatures(patient, destination);
+    }
+
+    public void ReadRows(ReadOnlySpan<int> rows, Span<float> destination)
+    {
+        if (index.Value?.TryRead(rows, destination) is not true)
+            IBagSource.SelectRows(this, rows, destination);
+    }
 
     /// <summary>Reads the bag with the tiles' positions and labels.</summary>
     public FeatureBag Load() => store.Load(patient);

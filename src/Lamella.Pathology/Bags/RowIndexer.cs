@@ -1,0 +1,42 @@
+using System.Runtime.InteropServices;
+using PureHDF;
+using PureHDF.VOL.Native;
+
+namespace Lamella.Pathology;
+
+/// <summary>
+/// Finds the rows of a bag in its file. The HDF5 library does not expose addresses, so this records where the library reads, and accepts
+/// the positions only if the bytes there equal the values that the library returned.
+/// </summary>
+internal static class RowIndexer
+{
+    /// <summary>Bytes that show the byte order, which is all that can differ in a contiguous dataset.</summary>
+    private const int SampleBytes = 64 << 10;
+
+    /// <summary>Reads and validates all features; returns null unless they are finite, plain float16 or float32 rows.</summary>
+    public static RowIndex? TryCreate(NativeDataset features, BagHeader header, FiniteStream stream) => features.Type.Size switch
+    {
+        2 => TryCreate<Half>(features, header, stream, HalfFloats.AreFinite),
+        4 => TryCreate<float>(features, header, stream, BagErrors.AllFinite),
+        _ => null,
+    };
+
+    private static RowIndex? TryCreate<T>(NativeDataset features, BagHeader header, FiniteStream stream,
+        Func<ReadOnlySpan<T>, bool> areFinite) where T : unmanaged
+    {
+        var isChunked = features.Layout.Class is H5DataLayoutClass.Chunked;
+        var rowBytes = (long)header.Dimension * features.Type.Size;
+        var blockRows = isChunked && features.Layout.Chunks is [.., var rows, _] ? (int)rows : header.Count;
+        if (blockRows < 1 || header.Count * rowBytes > int.MaxValue)
+            return null;
+        var written = stream.LastWriteTime;
+        using var values = new Scratch<T>(header.Count * header.Dimension);
+        var blocks = stream.RecordReads(blockRows * rowBytes, () => features.Read(values.Span));
+        if (blocks.Length != ((header.Count - 1) / blockRows) + 1 || !areFinite(values.Span))
+            return null;
+        var bytes = MemoryMarshal.AsBytes(values.Span);
+        var sample = bytes[..Math.Min(bytes.Length, SampleBytes)];
+        var index = new RowIndex(header, features.Type.Size, blockRows, blocks, written);
+        return index.StartsWith(isChunked || !sample.ContainsAnyExcept(sample[0]) ? bytes : sample) ? index : null;
+    }
+}

@@ -1,0 +1,30 @@
+using System.Collections.Concurrent;
+using System.Runtime.ExceptionServices;
+
+namespace Lamella.Worker;
+
+/// <summary>Processes independent items in parallel, with the results and the first error of a plain loop.</summary>
+public static class AllCores
+{
+    /// <summary>Converts each item.</summary>
+    /// <param name="maxThreads">Maximum number of items at once; null: one for each core.</param>
+    public static List<TResult> Select<T, TResult>(IReadOnlyList<T> items, Func<T, TResult> convert, int? maxThreads = null)
+    {
+        var (results, faults) = (new TResult[items.Count], new ExceptionDispatchInfo?[items.Count]);
+        var options = new ParallelOptions { MaxDegreeOfParallelism = maxThreads ?? Environment.ProcessorCount };
+        Parallel.ForEach(Partitioner.Create(items, EnumerablePartitionerOptions.NoBuffering), options, (item, loop, i) =>
+        {
+            try
+            {
+                results[i] = convert(item);
+            }
+            catch (Exception fault)
+            {
+                faults[i] = ExceptionDispatchInfo.Capture(fault);
+                loop.Break();
+            }
+        });
+        Array.Find(faults, fault => fault is not null)?.Throw();
+        return [.. results];
+    }
+}
