@@ -6,24 +6,45 @@ internal sealed class AttackFindings
     /// <summary>Number of tables with shuffled columns, to count matches that occur by chance.</summary>
     private const int Placebos = 10;
 
+    /// <summary>Number of candidates that are compared in one pass over the patients' rows.</summary>
+    private const int MaxPending = 4096;
+
+    private readonly List<(bool IsTile, float[] Row)> pending = [];
     private readonly HashSet<string> everybody = new();
     private readonly HashSet<string>[] found = [.. Enumerable.Range(0, Placebos + 1).Select(_ => new HashSet<string>())];
     private Dictionary<bool, PatientRows> rows = [];
 
     /// <summary>Gets the result; it is 0 if shuffled tables give as many matches.</summary>
-    public UpdateLeak Leak => new(found[0].Count > found.Skip(1).Max(f => f.Count) ? found[0].Count : 0, everybody.Count);
+    public UpdateLeak Leak
+    {
+        get
+        {
+            MatchPending();
+            return new(found[0].Count > found.Skip(1).Max(f => f.Count) ? found[0].Count : 0, everybody.Count);
+        }
+    }
 
     /// <summary>Starts with the training patients of another seed.</summary>
     public void Begin(IReadOnlyList<Example> patients, ModelShape shape)
     {
+        MatchPending();
         everybody.UnionWith(patients.Select(p => p.PatientId));
-        rows = PatientLayer.Of(shape).Select(l => l.SeesTiles).Distinct()
-            .ToDictionary(tiles => tiles, tiles => new PatientRows(patients, shape, tiles));
+        rows = PatientLayer.Of(shape).Select(l => l.SeesTiles).Distinct().ToDictionary(tiles => tiles, tiles => new PatientRows(
+            [.. patients.Select(p =>
+                (p.PatientId, tiles || shape.Covariates == 0 ? p.Bag! : new MemoryBag(p.Covariates, shape.Covariates)))]));
     }
 
     public void Match(bool isTile, float[] row)
     {
-        for (var shuffle = 0; shuffle <= Placebos; shuffle++)
-            rows[isTile].Match(row, shuffle, found[shuffle]);
+        pending.Add((isTile, row));
+        if (pending.Count == MaxPending)
+            MatchPending();
+    }
+
+    private void MatchPending()
+    {
+        foreach (var candidates in pending.GroupBy(c => c.IsTile, c => c.Row))
+            rows[candidates.Key].Match(candidates, found);
+        pending.Clear();
     }
 }
