@@ -8,8 +8,24 @@ public interface ISimulationProgress
     {
     }
 
-    /// <summary>Reports the total number of units (rounds or epochs), including finished ones.</summary>
+    /// <summary>Reports how much of the data is loaded; comes before <see cref="OnPlanned"/>.</summary>
+    /// <param name="stage">What is being counted, for people.</param>
+    void OnLoading(string stage, int done, int total)
+    {
+    }
+
+    /// <summary>Reports a model's total number of units (rounds or epochs), including finished ones. Each call starts a phase.</summary>
     void OnPlanned(int units)
+    {
+    }
+
+    /// <summary>Reports the expected work of an arm, before it starts.</summary>
+    void OnArmPlanned(PlannedArm arm)
+    {
+    }
+
+    /// <summary>Reports that an arm needs no more units: it is complete, has stopped early, or was finished by an earlier run.</summary>
+    void OnArmFinished(string arm)
     {
     }
 

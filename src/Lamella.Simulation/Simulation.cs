@@ -22,7 +22,7 @@ public static class Simulation
         var asked = options.Seeds.Count == 0 ? protocol.Seeds
             : protocol.Split is FoldSplit { Seed: null } folds ? folds.RunsOf(options.Seeds) : options.Seeds;
         var seeds = OutputFolder.SeedsIn(options.Output).Concat(asked);
-        var loader = new StudyDataLoader(study);
+        var loader = new StudyDataLoader(study, options.Progress);
         var data = seeds.Distinct().Order().ToDictionary(seed => seed, loader.Load);
         foreach (var note in data.Values.SelectMany(d => d.Sites).SelectMany(s => s.Notes.Select(n => $"{s.Site.Id}: {n}")).Distinct())
             options.Progress.WriteNote(note);
@@ -42,6 +42,7 @@ public static class Simulation
             return finished;
         }
 
+        loader.PrepareBags(data.Values, cancellation);
         using var bags = new BagCache(options.BagCacheMegabytes);
         using var gate = new SemaphoreSlim(options.Parallel);
         if (protocol.Tune is { } choice)

@@ -7,25 +7,50 @@ internal sealed class BarProgress(ProgressContext context) : ISimulationProgress
 {
     private readonly Lock gate = new();
     private readonly Dictionary<string, ProgressTask> arms = [];
+    private TrainingForecast forecast = new(0, TimeProvider.System);
     private ProgressTask? study;
 
     public void WriteNote(string text) => AnsiConsole.MarkupLineInterpolated($"[grey]{text}[/]");
 
+    public void OnLoading(string stage, int done, int total)
+    {
+        lock (gate)
+            Bar(stage, total).Value = done;
+    }
+
     public void OnPlanned(int units)
     {
         lock (gate)
-            study = context.AddTask("Study", maxValue: units);
+        {
+            arms.Clear();
+            (study, forecast) = (context.AddTask("Training", maxValue: units), new TrainingForecast(units, TimeProvider.System));
+        }
+    }
+
+    public void OnArmPlanned(PlannedArm arm)
+    {
+        lock (gate)
+            forecast.Plan(arm);
     }
 
     public void OnUnitFinished(string arm, int done, int total)
     {
         lock (gate)
         {
-            study?.Increment(1);
-            var bar = Bar(arm, total);
-            bar.Value = done;
-            if (done >= total)
-                bar.StopTask();
+            forecast.FinishUnit(arm, done, total);
+            Bar(arm, total).Value = done;
+            ShowForecast();
+        }
+    }
+
+    public void OnArmFinished(string arm)
+    {
+        lock (gate)
+        {
+            forecast.FinishArm(arm);
+            if (arms.Remove(arm, out var bar))
+                bar.Value = bar.MaxValue;
+            ShowForecast();
         }
     }
 
@@ -34,6 +59,8 @@ internal sealed class BarProgress(ProgressContext context) : ISimulationProgress
         lock (gate)
             Bar(arm, 1).Description = Markup.Escape($"{arm}: {site}, step {done} of {total}");
     }
+
+    private void ShowForecast() => study?.Value(forecast.FinishedUnits).Description("Training" + forecast.DescribeTimeLeft());
 
     private ProgressTask Bar(string arm, int total)
     {

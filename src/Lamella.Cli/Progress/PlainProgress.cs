@@ -6,10 +6,10 @@ internal sealed class PlainProgress(TextWriter output, TimeProvider time) : ISim
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
     private readonly Lock gate = new();
-    private readonly long started = time.GetTimestamp();
-    private long said;
-    private int units;
-    private int finished;
+    private TrainingForecast forecast = new(0, time);
+    private long? written;
+
+    private bool IsDue => written is not { } last || time.GetElapsedTime(last) >= Interval;
 
     public void WriteNote(string text)
     {
@@ -17,21 +17,46 @@ internal sealed class PlainProgress(TextWriter output, TimeProvider time) : ISim
             output.WriteLine(text);
     }
 
-    public void OnPlanned(int units) => this.units = units;
+    public void OnLoading(string stage, int done, int total)
+    {
+        lock (gate)
+        {
+            if (IsDue)
+                WriteLine($"{stage}: {done} of {total}");
+        }
+    }
+
+    public void OnPlanned(int units)
+    {
+        lock (gate)
+            (forecast, written) = (new TrainingForecast(units, time), null);
+    }
+
+    public void OnArmPlanned(PlannedArm arm)
+    {
+        lock (gate)
+            forecast.Plan(arm);
+    }
 
     public void OnUnitFinished(string arm, int done, int total)
     {
         lock (gate)
         {
-            finished++;
-            if (said != 0 && finished < units && time.GetElapsedTime(said) < Interval)
-                return;
-            said = time.GetTimestamp();
-            var elapsed = time.GetElapsedTime(started);
-            var left = finished == 0 ? TimeSpan.Zero : elapsed * ((double)(units - finished) / finished);
-            output.WriteLine($"{finished} of {units} ({arm}: {done} of {total}), about {Round(left)} left");
+            forecast.FinishUnit(arm, done, total);
+            if (IsDue || forecast.FinishedUnits == forecast.Units)
+                WriteLine($"{forecast.FinishedUnits} of {forecast.Units} ({arm}: {done} of {total}){forecast.DescribeTimeLeft()}");
         }
     }
 
-    private static string Round(TimeSpan time) => time.TotalSeconds < 90 ? $"{time.TotalSeconds:F0} s" : $"{time.TotalMinutes:F0} min";
+    public void OnArmFinished(string arm)
+    {
+        lock (gate)
+            forecast.FinishArm(arm);
+    }
+
+    private void WriteLine(string line)
+    {
+        written = time.GetTimestamp();
+        output.WriteLine(line);
+    }
 }

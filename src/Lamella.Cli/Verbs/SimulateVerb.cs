@@ -89,8 +89,7 @@ internal static class SimulateVerb
             : work(new PlainProgress(System.Console.Out, TimeProvider.System));
 
     private static Task<T> ShowBarsAsync<T>(Func<ISimulationProgress, Task<T>> work) => AnsiConsole.Progress()
-        .AutoClear(false)
-        .Columns(new TaskDescriptionColumn { Alignment = Justify.Left }, new ProgressBarColumn(), new PercentageColumn(),
-            new RemainingTimeColumn())
+        .AutoClear(false).HideCompleted(true)
+        .Columns(new TaskDescriptionColumn { Alignment = Justify.Left }, new ProgressBarColumn(), new PercentageColumn())
         .StartAsync(context => work(new BarProgress(context)));
 }

@@ -26,6 +26,17 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
     /// <summary>Gets the path of an arm's model.</summary>
     public static string ModelFile(ArmKey key) => Path.Combine("models", key.FileName + ".safetensors");
 
+    /// <summary>Reports the expected work of the arms.</summary>
+    public void ReportPlan()
+    {
+        foreach (var (key, strategy) in TrainedArms(protocol, seed).Where(a => context.Selection.Contains(a.Key)))
+        {
+            context.Progress.OnArmPlanned(ArmPlanner.Plan(protocol, context.Data, key, strategy));
+            if (Finished(key))
+                context.Progress.OnArmFinished(key.Label);
+        }
+    }
+
     /// <summary>Runs the arms, as many at once as the options allow.</summary>
     public async Task RunAsync(CancellationToken cancellation)
     {
@@ -53,6 +64,8 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
         {
             throw new LamellaException(fault.Code, $"{key.Label}: {fault.Fault}", fault.Remedy, fault);
         }
+
+        context.Progress.OnArmFinished(key.Label);
     }
 
     private async Task TrainAsync(ArmKey key, StrategySpec? strategy, CancellationToken cancellation)

@@ -18,9 +18,10 @@ internal sealed class ArmTrainer(SimulationOptions options, SemaphoreSlim gate, 
             options.Time);
         foreach (var file in study.ModelFiles)
             federation.Import(file);
-        foreach (var (seed, seedData) in data)
-            await new ArmRunner(new ArmContext(study, shape, seedData, folder, gate, bags, options, federation, handlers, selection),
-                seed).RunAsync(cancellation);
+        List<ArmRunner> seeds = [.. data.Select(seed => new ArmRunner(
+            new ArmContext(study, shape, seed.Value, folder, gate, bags, options, federation, handlers, selection), seed.Key))];
+        seeds.ForEach(seed => seed.ReportPlan());
+        await RunSeedsAsync(seeds, cancellation);
     }
 
     /// <summary>Counts the rounds and passes of a protocol's arms under one seed, for the progress bar.</summary>
@@ -28,12 +29,34 @@ internal sealed class ArmTrainer(SimulationOptions options, SemaphoreSlim gate, 
     public static int Units(StudyProtocol protocol, bool isPart = false)
     {
         var sites = protocol.Sites.Count(s => s.Role == SiteRole.Train);
-        var central = protocol.Strategies.Any(s => s is LbfgsSpec) ? 1
-            : protocol.Baselines.Epochs > 0 ? protocol.Baselines.Epochs : protocol.Training.Rounds;
         var arms = (protocol.Baselines.Local || protocol.Baselines.Ensemble ? sites : 0) + (protocol.Baselines.Pooled ? 1 : 0);
-        return (arms * central)
+        return (arms * ArmPlanner.CountCentralUnits(protocol))
             + protocol.Strategies.Where(s => !isPart || s is not LbfgsSpec)
                 .Sum(s => RunLength.Rounds(protocol, s));
+    }
+
+    /// <summary>Overlaps seeds, so that no core waits for a seed's last arm. Throws the error of the first seed that has one.</summary>
+    private async Task RunSeedsAsync(List<ArmRunner> seeds, CancellationToken cancellation)
+    {
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        var running = new Queue<Task>();
+        try
+        {
+            foreach (var seed in seeds)
+            {
+                if (running.Count == options.Parallel)
+                    await running.Dequeue();
+                running.Enqueue(seed.RunAsync(stop.Token));
+            }
+
+            while (running.TryDequeue(out var seed))
+                await seed;
+        }
+        finally
+        {
+            await stop.CancelAsync();
+            await Task.WhenAll(running).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
     }
 
     /// <summary>Gets the minimum and maximum number of patients of a site's update.</summary>

@@ -1,7 +1,8 @@
 namespace Lamella.Simulation;
 
 /// <summary>Loads tables and bags as training examples, separately for each site.</summary>
-internal sealed class StudyDataLoader(Study study)
+/// <param name="progress">Receives the progress of reading bags; may be null.</param>
+internal sealed class StudyDataLoader(Study study, ISimulationProgress? progress = null)
 {
     private const int EndBytes = 16384;
 
@@ -25,7 +26,7 @@ internal sealed class StudyDataLoader(Study study)
             loader.OpenBags(cohort);
         RequireOneContract();
 
-        var sites = cohorts.ConvertAll(c => c.Loader.Load(c.Cohort, seed));
+        var sites = LoadEach($"Loading hospitals, seed {seed}", cohorts, c => c.Loader.Load(c.Cohort, seed));
         List<ColumnSums>? harmonised = protocol.Inputs.IsHarmonised ? [.. TotalsOf(sites)] : null;
         if (harmonised is not null)
             sites = [.. sites.Zip(harmonised, (site, own) =>
@@ -35,13 +36,43 @@ internal sealed class StudyDataLoader(Study study)
             })];
         var sums = sites.Select(s => s.Sums).OfType<ColumnSums>().ToList();
         var totals = study.ReadScaling() ?? (sums.Count == 0 ? null : ColumnSums.Add(sums, sums[0].Count.Length));
+        var scaled = AllCores.Select(sites, s => s.WithTotals(totals));
         return new StudyData([.. sites.Select((s, i) =>
-                new StudySite(cohorts[i].Cohort, s, s.WithTotals(totals)) { Totals = harmonised?[i] ?? totals })],
+                new StudySite(cohorts[i].Cohort, s, scaled[i]) { Totals = harmonised?[i] ?? totals })],
             protocol.Inputs.Standardise != Standardisation.Federated ? null
                 : Standardiser.FromSums([totals!.Slice(..CovariateLayout.Numbers(protocol).Length)]), loaders[0].Contract)
         {
             Totals = totals,
         };
+    }
+
+    /// <summary>Validates, pools and averages every bag on all cores, so that training and the report need not wait for it.</summary>
+    public void PrepareBags(IEnumerable<StudyData> seeds, CancellationToken cancellation)
+    {
+        var patients = seeds.SelectMany(d => d.Sites).SelectMany(s => s.Train.Concat(s.Validation).Concat(s.Test));
+        LoadEach("Reading bags", [.. patients.Select(p => p.Bag).OfType<PatientBag>().GroupBy(bag => bag.Tiles)], scalings =>
+        {
+            cancellation.ThrowIfCancellationRequested();
+            foreach (var bag in scalings.Distinct())
+                bag.GetMean();
+            return scalings;
+        });
+    }
+
+    /// <summary>Loads items on all cores, with progress. Tables alone need neither.</summary>
+    private List<TResult> LoadEach<T, TResult>(string stage, List<T> items, Func<T, TResult> load)
+    {
+        if (protocol.Inputs.Bags is null)
+            return [.. items.Select(load)];
+        var (gate, done) = (new Lock(), 0);
+        progress?.OnLoading(stage, 0, items.Count);
+        return AllCores.Select(items, item =>
+        {
+            var loaded = load(item);
+            lock (gate)
+                progress?.OnLoading(stage, ++done, items.Count);
+            return loaded;
+        });
     }
 
     /// <summary>Gets the sums that harmonise each site's inputs: clinical numbers and features of tiles are two sets of columns.</summary>

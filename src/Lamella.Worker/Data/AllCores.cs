@@ -7,11 +7,10 @@ namespace Lamella.Worker;
 public static class AllCores
 {
     /// <summary>Converts each item.</summary>
-    /// <param name="maxThreads">Maximum number of items at once; null: one for each core.</param>
-    public static List<TResult> Select<T, TResult>(IReadOnlyList<T> items, Func<T, TResult> convert, int? maxThreads = null)
+    public static List<TResult> Select<T, TResult>(IReadOnlyList<T> items, Func<T, TResult> convert)
     {
         var (results, faults) = (new TResult[items.Count], new ExceptionDispatchInfo?[items.Count]);
-        var options = new ParallelOptions { MaxDegreeOfParallelism = maxThreads ?? Environment.ProcessorCount };
+        var options = new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount };
         Parallel.ForEach(Partitioner.Create(items, EnumerablePartitionerOptions.NoBuffering), options, (item, loop, i) =>
         {
             try

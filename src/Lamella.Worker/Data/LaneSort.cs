@@ -26,6 +26,7 @@ internal static class LaneSort
     }
 
     /// <summary>Merges sorted runs of half the <paramref name="size"/> until one is left. Skips blocks that contain only padding.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static void Merge(Span<Vector<float>> values, int count, int size)
     {
         for (; size <= values.Length; size *= 2)
