@@ -21,51 +21,39 @@ public static class Simulation
         // Seeds that the folder already contains stay in the results.
         var asked = options.Seeds.Count == 0 ? protocol.Seeds
             : protocol.Split is FoldSplit { Seed: null } folds ? folds.RunsOf(options.Seeds) : options.Seeds;
-        var seeds = OutputFolder.SeedsIn(options.Output).Concat(asked);
-        var loader = new StudyDataLoader(study, options.Progress);
-        var data = seeds.Distinct().Order().ToDictionary(seed => seed, loader.Load);
-        foreach (var note in data.Values.SelectMany(d => d.Sites).SelectMany(s => s.Notes.Select(n => $"{s.Site.Id}: {n}")).Distinct())
-            options.Progress.WriteNote(note);
-        foreach (var note in CohortOverlap.Describe([.. data.Values.First().Sites.Select(s => s.Cohort)]))
+        var seeds = OutputFolder.SeedsIn(Path.Combine(options.Output, PlaceOf(protocol))).Concat(asked).Distinct().Order().ToList();
+        var models = study.EachModel().Select(model => new SimulatedModel(model, seeds, options)).ToList();
+        foreach (var note in models.SelectMany(m => m.Notes).Distinct())
             options.Progress.WriteNote(note);
 
-        if (data.Values.Any(d => d.Sites.All(s => s.Test.Count == 0)))
-            throw new LamellaException(ErrorCodes.CohortEmpty, "No site has test patients.",
-                "Raise split.testShare, or correct the test values in the sites' maps.");
-        using var folder = OutputFolder.Open(options.Output,
-            new OutputFolder.Identity(protocol.Study, study.ProtocolSha256, loader.Fingerprint()));
-        var writer = new StudyWriter(study, options, folder, data);
-        if (writer.ReadFinished() is { } finished)
+        // Every model reads the tables, so one that reads bags covers all data.
+        var data = (models.Find(m => m.Protocol.Inputs.Bags is not null) ?? models[0]).Fingerprint();
+        using var folder = OutputFolder.Open(options.Output, new OutputFolder.Identity(protocol.Study, study.ProtocolSha256, data));
+        var writers = models.ConvertAll(m => m.CreateWriter(folder.Enter(PlaceOf(m.Protocol))));
+        if (writers.TrueForAll(w => w.ReadFinished() is not null) && models.Select(m => m.CreateWriter(folder).ReadFinished())
+            .FirstOrDefault(outcome => outcome is not null) is { } finished)
         {
             options.Progress.WriteNote(
-                $"The study in this folder is already finished, with the seeds {string.Join(", ", data.Keys)}. Nothing was changed.");
+                $"The study in this folder is already finished, with the seeds {string.Join(", ", seeds)}. Nothing was changed.");
             return finished;
         }
 
-        loader.PrepareBags(data.Values, cancellation);
         using var bags = new BagCache(options.BagCacheMegabytes);
         using var gate = new SemaphoreSlim(options.Parallel);
-        if (protocol.Tune is { } choice)
-            options.Progress.WriteNote($"Each model chooses among {choice.Settings.Length + 1} settings on its training patients: "
-                + $"{(choice.Settings.Length + 1) * choice.Folds * data.Count:N0} trainings of each before the {data.Count:N0} that "
-                + "count.");
-        options.Progress.OnPlanned(data.Count * UnitsOfSeed(protocol));
-        var trainer = new ArmTrainer(options, gate, bags);
-        if (protocol.Tune is null)
-            await trainer.TrainAsync(study, data, folder, ArmSelection.All, cancellation);
-        foreach (var (seed, seedData) in data)
+        foreach (var (i, model) in models.Index())
         {
-            if (protocol.Tune is { } tune)
-                await new SettingTuner(study, tune, folder, trainer).TrainAsync(seed, cancellation);
-            if (protocol.Baselines.Ensemble)
-                EnsembleArm.Score(protocol, seed, folder);
-            await new LeftOutArm(study, folder, trainer).TrainAsync(seed, seedData, cancellation);
+            if (protocol.Models is not null)
+                options.Progress.WriteNote($"Model {i + 1} of {models.Count}: {ModelWords.Describe(model.Protocol)}");
+            await model.TrainAsync(folder.Enter(PlaceOf(model.Protocol)), new ArmTrainer(options, gate, bags), cancellation);
         }
 
-        return writer.Write();
-    }
+        var reports = ModelComparer.Compare(protocol, writers.ConvertAll(w => w.Describe(data)));
+        foreach (var (writer, report) in writers.Zip(reports))
+            writer.WriteModel(report.Report);
+        if (protocol.Models is not null)
+            folder.CopyFolders(from: PlaceOf(reports.Single(r => r.IsPrimary).Report.Protocol));
+        return StudyFiles.Write(folder.FullName, reports);
 
-    /// <summary>Counts the rounds and passes of a seed, for the progress bar.</summary>
-    private static int UnitsOfSeed(StudyProtocol protocol) => ArmTrainer.Units(protocol) + LeftOutArm.Units(protocol)
-        + (SettingTuner.SettingsOf(protocol).Sum(s => ArmTrainer.Units(s.ApplyTo(protocol), isPart: true)) * protocol.Tune?.Folds ?? 0);
+        string PlaceOf(StudyProtocol model) => protocol.Models is null ? "" : Path.Combine(StudyFiles.ByModelName, model.Strategies[0].Name);
+    }
 }

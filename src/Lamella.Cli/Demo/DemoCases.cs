@@ -28,14 +28,21 @@ internal static class DemoCases
     private static void KeepOwnModels(DemoFolder folder)
     {
         var study = Study.Load(folder.Protocol, folder.Data);
-        var seed = study.Protocol.Seeds[0];
+        var (seed, primary) = (study.Protocol.Seeds[0], StudyFiles.ModelOf(folder.FullName, study.Protocol)!);
+        KeepOwnModels(folder, study, new RunId(study.ProtocolSha256, primary, seed), folder.FullName);
+        foreach (var name in study.Protocol.Strategies.Select(s => s.Name))
+            KeepOwnModels(folder, study, new RunId(study.ProtocolSha256, name, seed), folder.ResultsOf(name));
+    }
+
+    private static void KeepOwnModels(DemoFolder folder, Study study, RunId run, string results)
+    {
         foreach (var site in study.TrainingSites)
         {
             var own = new SiteFolder(Path.Combine(folder.Hosts, site.Value));
-            var model = Path.ChangeExtension(PredictionsCsv.FileName(ArmNames.Local(site), null, seed), ".safetensors");
-            File.Copy(Path.Combine(new JobFolder(own.JobsOf(study.ProtocolSha256)).LocalOf(seed), JobFolder.LocalModel),
-                Path.Combine(folder.FullName, "models", model), overwrite: true);
-            var draws = Path.Combine(folder.FullName, Study.DrawsName, site.Value, SiteFolder.StudiesName);
+            var model = Path.ChangeExtension(PredictionsCsv.FileName(ArmNames.Local(site), null, run.Seed), ".safetensors");
+            File.Copy(Path.Combine(new JobFolder(own.JobsOf(study.ProtocolSha256)).LocalOf(study.Protocol, run), JobFolder.LocalModel),
+                Path.Combine(results, "models", model), overwrite: true);
+            var draws = Path.Combine(results, Study.DrawsName, site.Value, SiteFolder.StudiesName);
             Directory.CreateDirectory(draws);
             File.Copy(StudySecrets.FileOf(own.Studies, study.ProtocolSha256), StudySecrets.FileOf(draws, study.ProtocolSha256),
                 overwrite: true);

@@ -14,17 +14,23 @@ internal sealed class DemoFederation : IAsyncDisposable
 
     private readonly DemoFolder folder;
     private readonly StudyProtocol protocol;
+    private readonly DemoTerminal terminal;
     private readonly Dictionary<SiteId, HostProcess> sites = [];
     private HostProcess? coordinator;
 
-    private DemoFederation(DemoFolder folder, StudyProtocol protocol) => (this.folder, this.protocol) = (folder, protocol);
+    private DemoFederation(DemoFolder folder, StudyProtocol protocol, DemoTerminal terminal) =>
+        (this.folder, this.protocol, this.terminal) = (folder, protocol, terminal);
+
+    /// <summary>Gets whether this machine has the sandbox that the starting policy requires.</summary>
+    public bool IsConfined { get; } = WorkerSandbox.Detect().IsActive;
 
     private string CoordinatorPlace => Path.Combine(folder.Hosts, "coordinator");
 
     /// <summary>Creates missing folders, starts all processes, and joins the sites.</summary>
-    public static async Task<DemoFederation> StartAsync(DemoFolder folder, StudyProtocol protocol, CancellationToken cancellation)
+    public static async Task<DemoFederation> StartAsync(DemoFolder folder, StudyProtocol protocol, DemoTerminal terminal,
+        CancellationToken cancellation)
     {
-        var federation = new DemoFederation(folder, protocol);
+        var federation = new DemoFederation(folder, protocol, terminal);
         try
         {
             await federation.StartCoordinatorAsync(cancellation);
@@ -45,7 +51,7 @@ internal sealed class DemoFederation : IAsyncDisposable
 
     /// <summary>Proposes the study, unless it is already proposed.</summary>
     public Task ProposeAsync(string purpose, string by, CancellationToken cancellation) =>
-        DemoTerminal.ShowAsync(cancellation, "study", "propose", folder.Protocol, "--at", CoordinatorPlace, "--purpose", purpose,
+        terminal.ShowAsync(cancellation, "study", "propose", folder.Protocol, "--at", CoordinatorPlace, "--purpose", purpose,
             "--by", by);
 
     /// <summary>Does what a site's staff do for a proposed study: adds the cohort, checks the study, reviews it, and approves it.</summary>
@@ -61,7 +67,7 @@ internal sealed class DemoFederation : IAsyncDisposable
             await Task.Delay(TimeSpan.FromMilliseconds(100), cancellation);
         if (asked.WhyNot is null)
             return;
-        Func<CancellationToken, string[], Task<string>> type = IsFirst(site) ? DemoTerminal.ShowAsync : DemoTerminal.DoAsync;
+        Func<CancellationToken, string[], Task<string>> type = IsFirst(site) ? terminal.ShowAsync : DemoTerminal.DoAsync;
         await type(cancellation, ["site", "cohort", "add", place, Cohort, "--map", Path.Combine(data, "map.yaml")]);
         await type(cancellation, ["site", "check", place, protocol.Study, "--cohort", Cohort]);
         var read = (await type(cancellation, ["site", "review", place, protocol.Study, "--cohort", Cohort, "--out",
@@ -69,12 +75,12 @@ internal sealed class DemoFederation : IAsyncDisposable
         await type(cancellation,
             ["site", "approve", place, protocol.Study, "--cohort", Cohort, "--by", by, "--role", role, "--yes", "--dossier", read]);
         if (!IsFirst(site))
-            Console.WriteLine($"     {site}: same steps: cohort added, study checked, dossier written, study approved");
+            terminal.Show($"{site}: same steps: cohort added, study checked, dossier written, study approved");
     }
 
     /// <summary>Shows the study's progress until its runs are finished and tested.</summary>
     public Task FollowAsync(CancellationToken cancellation) =>
-        DemoTerminal.ShowAsync(cancellation, "study", "watch", protocol.Study, "--at", CoordinatorPlace);
+        terminal.ShowAsync(cancellation, "study", "watch", protocol.Study, "--at", CoordinatorPlace);
 
     /// <summary>Stops the sites, fetches the study's results into the demo's folder, and stops the coordinator.</summary>
     public async Task EndAsync(CancellationToken cancellation)
@@ -118,7 +124,7 @@ internal sealed class DemoFederation : IAsyncDisposable
         if (!Directory.Exists(CoordinatorPlace))
         {
             var address = $"127.0.0.1:{FreePort()}";
-            await DemoTerminal.ShowAsync(cancellation, "coordinator", "init", CoordinatorPlace, "--federation", "demo", "--address",
+            await terminal.ShowAsync(cancellation, "coordinator", "init", CoordinatorPlace, "--federation", "demo", "--address",
                 address, "--listen", address);
         }
 
@@ -140,8 +146,9 @@ internal sealed class DemoFederation : IAsyncDisposable
             await DemoTerminal.DoAsync(cancellation, "site", "join", place.FullName, "--code-file", code);
             File.Delete(code);
 
-            // Replaces the policy that 'join' wrote.
-            File.Copy(folder.Policy, place.Policy, overwrite: true);
+            if (!IsConfined)
+                DurableFile.ReplaceText(place.Policy,
+                    (await File.ReadAllTextAsync(place.Policy, cancellation)).Replace("confinement: required", "confinement: optional"));
         }
 
         using var client = CoordinatorVerb.CreateClient(CoordinatorPlace);
@@ -149,7 +156,7 @@ internal sealed class DemoFederation : IAsyncDisposable
             return;
         using var identity = SiteIdentity.Open(place.Identity);
         await DemoTerminal.DoAsync(cancellation, ["coordinator", "admit", CoordinatorPlace, site.Value, .. identity.Words.Split(' ')]);
-        Console.WriteLine($"     {site}: invited, joined, and admitted by its six words: \"{identity.Words}\"");
+        terminal.Show($"{site}: invited, joined, and admitted by its six words: \"{identity.Words}\"");
     }
 
     private static int FreePort()

@@ -5,7 +5,7 @@ namespace Lamella.Cli;
 /// </summary>
 internal sealed class DemoFolder
 {
-    private const string ProtocolResource = "demo.yaml", PolicyResource = "demo-policy.yaml";
+    private const string ProtocolResource = "demo.yaml";
 
     private DemoFolder(string folder) => FullName = folder;
 
@@ -15,7 +15,7 @@ internal sealed class DemoFolder
     /// <summary>Gets the path of the study protocol.</summary>
     public string Protocol => Path.Combine(FullName, "study.yaml");
 
-    /// <summary>Gets the path of the hospitals' policy.</summary>
+    /// <summary>Gets the path of a copy of the hospitals' policy.</summary>
     public string Policy => Path.Combine(FullName, "policy.yaml");
 
     /// <summary>Gets the folder with one data folder for each hospital.</summary>
@@ -40,12 +40,12 @@ internal sealed class DemoFolder
 
     /// <summary>Opens an empty folder or that of an earlier demo, which it recognises by an unchanged protocol.</summary>
     /// <exception cref="LamellaException">The folder contains other files.</exception>
-    public static DemoFolder Open(string path)
+    public static DemoFolder Open(string path, string? protocol = null)
     {
         var folder = new DemoFolder(Path.GetFullPath(path));
         if (File.Exists(path))
             throw new LamellaException(ErrorCodes.OutputNotEmpty, $"{path} is a file.", "Choose a folder with --out.");
-        var text = TextOf(ProtocolResource);
+        var text = protocol ?? ReadDraft();
         var isBegun = File.Exists(folder.Protocol) && File.ReadAllText(folder.Protocol) == text;
         if (!isBegun && Directory.Exists(path) && Directory.EnumerateFileSystemEntries(path).Any())
             throw new LamellaException(ErrorCodes.OutputNotEmpty, $"{path} contains other files; nothing was changed.",
@@ -54,15 +54,19 @@ internal sealed class DemoFolder
         if (!isBegun)
             DurableFile.ReplaceText(folder.Protocol, text);
         Directory.CreateDirectory(folder.Logs);
-        DurableFile.ReplaceText(folder.Policy, TextOf(PolicyResource));
+        DurableFile.ReplaceText(folder.Policy, DefaultPolicy.CreateText("127.0.0.1:*"));
         return folder;
     }
 
+    /// <summary>Gets the folder with the results of one of the study's models.</summary>
+    public string ResultsOf(string model) => Path.Combine(FullName, StudyFiles.ByModelName, model);
+
     public StudyProtocol ReadProtocol() => ProtocolReader.ReadOrThrow(Protocol, []);
 
-    private static string TextOf(string resource)
+    /// <summary>Reads the demo's protocol: what <c>study new</c> drafts for its hospitals.</summary>
+    public static string ReadDraft()
     {
-        using var stream = typeof(DemoFolder).Assembly.GetManifestResourceStream(resource)!;
+        using var stream = typeof(DemoFolder).Assembly.GetManifestResourceStream(ProtocolResource)!;
         return new StreamReader(stream).ReadToEnd();
     }
 }

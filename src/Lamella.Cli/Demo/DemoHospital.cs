@@ -11,7 +11,8 @@ internal static class DemoHospital
         new() { MicronsPerPixel = SyntheticConsortium.MicronsPerPixel, TileSize = TileSize };
 
     /// <summary>Extracts feature bags from the slides; keeps existing ones.</summary>
-    public static void Extract(SyntheticSite site, CancellationToken cancellation)
+    /// <returns>A line about the result.</returns>
+    public static string Extract(SyntheticSite site, CancellationToken cancellation)
     {
         using var encoder = new BuiltInEncoder(Contract.TileSize, Contract.MicronsPerPixel);
         using var store = SlideStore.OpenForWriting(site.StoreFolder, Contract);
@@ -29,8 +30,7 @@ internal static class DemoHospital
             cancellation);
         SlideReport.Write(PageOf(site), store);
         var slides = store.Catalogue.Slides();
-        Console.WriteLine(
-            $"     {site.Name}: {slides.Count} slides, {summary.Refused} refused, {slides.Sum(slide => slide.TilesInBag)} tiles");
+        return $"{site.Name}: {slides.Count} slides, {summary.Refused} refused, {slides.Sum(slide => slide.TilesInBag)} tiles";
     }
 
     /// <summary>Gets the path of the hospital's slide report.</summary>

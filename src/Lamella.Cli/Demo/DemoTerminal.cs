@@ -1,19 +1,23 @@
 namespace Lamella.Cli;
 
 /// <summary>Runs the program's own commands for the demo and prints them as typed in a terminal.</summary>
-internal static class DemoTerminal
+/// <param name="details">Where commands and their output are shown.</param>
+internal sealed class DemoTerminal(TextWriter details)
 {
     private const string Indent = "     ";
+
+    /// <summary>Prints a line of detail.</summary>
+    public void Show(string line) => details.WriteLine(Indent + line);
 
     /// <summary>Prints a command, runs it, and prints its output.</summary>
     /// <returns>The output.</returns>
     /// <exception cref="LamellaException">The command failed.</exception>
-    public static async Task<string> ShowAsync(CancellationToken cancellation, params string[] words)
+    public async Task<string> ShowAsync(CancellationToken cancellation, params string[] words)
     {
-        Console.WriteLine($"{Indent}$ ./lamella {string.Join(' ', words.Select(Quoted))}");
+        Show($"$ ./lamella {string.Join(' ', words.Select(Quoted))}");
         var said = await DoAsync(cancellation, words);
         foreach (var line in said.TrimEnd('\n').Split('\n'))
-            Console.WriteLine($"{Indent}  {line}");
+            Show($"  {line}");
         return said;
     }
 

@@ -11,6 +11,7 @@ namespace Lamella.Federation;
 /// <item><c>chowder</c>: tile score from 128 sigmoid units, 10 highest and 10 lowest, sigmoid layers 128 and 64 (Courtiol et al.
 /// 2018).</item>
 /// <item><c>deepmil</c>: linear embedding 128, gated attention 128, ReLU layers 128 and 64 (Ilse et al. 2018).</item>
+/// <item><c>attention</c>: embedding of 32 ReLU units, gated attention 32, one linear layer; small enough for a few hundred patients.</item>
 /// <item><c>transmil</c>: embedding 512, two Nystrom attention layers of 8 heads and 256 landmarks with position convolutions between (Shao
 /// et al. 2021).</item>
 /// <item><c>transformer</c>: embedding 512, class token, two layers of 8 heads, feed-forward 512 (sizes of Wagner et al. 2023, Cancer Cell
@@ -35,7 +36,8 @@ public static class HeadPresets
                 nameof(HeadOptions.Bottom), nameof(HeadOptions.Dropout)]),
             ["deepmil"] = (DeepMil, [nameof(HeadOptions.Width), nameof(HeadOptions.Hidden), nameof(HeadOptions.Attention),
                 nameof(HeadOptions.Gated), nameof(HeadOptions.Dropout)]),
-            ["transmil"] = (TransMil,
+            ["attention"] = (Attention, [nameof(HeadOptions.Width), nameof(HeadOptions.Attention), nameof(HeadOptions.Dropout)]),
+        ["transmil"] = (TransMil,
                 [nameof(HeadOptions.Width), nameof(HeadOptions.Layers), nameof(HeadOptions.Heads), nameof(HeadOptions.Landmarks)]),
             ["transformer"] = (Transformer, [nameof(HeadOptions.Width), nameof(HeadOptions.Layers), nameof(HeadOptions.Heads),
                 nameof(HeadOptions.FeedForward), nameof(HeadOptions.Dropout)]),
@@ -96,6 +98,14 @@ public static class HeadPresets
         new LinearBlock(o.Width ?? 128) { Name = "embed" },
         new GatedAttentionBlock(o.Attention ?? 128, o.Gated ?? true) { Name = "attention" },
         .. Hidden("classifier", o, ActivationKind.Relu),
+    ]);
+
+    private static ModelSpec Attention(HeadOptions o) => Chain("attention",
+    [
+        new LinearBlock(o.Width ?? 32) { Name = "embed" },
+        new ActivationBlock(ActivationKind.Relu) { Name = "embed-relu" },
+        new GatedAttentionBlock(o.Attention ?? 32) { Name = "attention" },
+        .. o.Dropout > 0 ? [new DropoutBlock(o.Dropout.Value) { Name = "dropout" }] : Array.Empty<Block>(),
     ]);
 
     private static ModelSpec TransMil(HeadOptions o)

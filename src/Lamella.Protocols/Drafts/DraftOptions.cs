@@ -26,6 +26,12 @@ public sealed record DraftOptions
     /// <summary>Features per tile of the bags; 0: a study without slides.</summary>
     public int BagDimension { get; init; }
 
+    /// <summary>Gets whether bags have several tiles; one embedding a slide leaves a network nothing to weigh.</summary>
+    public bool HasTiles { get; init; } = true;
+
+    /// <summary>Gets the head of the network, or a linear one for the regression alone; empty: an attention network.</summary>
+    public string Head { get; init; } = "";
+
     /// <summary>Gets the hash of the bags' feature contract; null if they do not state one.</summary>
     public string? BagContract { get; init; }
 }

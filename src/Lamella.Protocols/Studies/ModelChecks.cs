@@ -3,8 +3,6 @@ namespace Lamella.Protocols;
 /// <summary>The head: preset or blocks, options that the preset has, and whether the chain fits inputs and task.</summary>
 internal static class ModelChecks
 {
-    private static readonly string[] NeedTiles = ["meanpool", "weldon", "chowder", "deepmil", "transmil", "transformer"];
-
     /// <summary>Checks the section <c>model</c>.</summary>
     public static void Check(DocumentNode root, FaultList faults)
     {
@@ -19,7 +17,7 @@ internal static class ModelChecks
         Options(model, head?.Text ?? "", faults);
         if (head is not { Text: { } name } || root["inputs"] is not { Kind: NodeKind.Map } inputs || faults.Touches("inputs"))
             return;
-        if (NeedTiles.Contains(name) && inputs["bags"] is null)
+        if (NetworkRecipe.Heads.Contains(name) && inputs["bags"] is null)
             faults.Add(head, "model.head", $"'{name}' pools over tiles, but the study has no bags.",
                 "Allowed: linear, logistic, cox, mlp, or inputs with bags.");
     }

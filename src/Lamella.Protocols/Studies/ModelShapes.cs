@@ -48,9 +48,9 @@ internal static class ModelShapes
     /// <summary>Options of the presets, in the spelling of files; which preset has which is <see cref="HeadPresets.OptionsOf"/>.</summary>
     public static readonly Field[] Options =
     [
-        new("width", Width, "Width of the tile embedding (chowder, deepmil 128; transmil, transformer 512)."),
+        new("width", Width, "Width of the tile embedding (attention 32; chowder, deepmil 128; transmil, transformer 512)."),
         new("hidden", new ListShape(Width, 0, 16), "Hidden layers before the output (mlp, chowder, deepmil: [128, 64])."),
-        new("attention", Count(4096), "Width of the attention (deepmil 128)."),
+        new("attention", Count(4096), "Width of the attention (attention 32, deepmil 128)."),
         new("gated", Flag, "Whether the attention is gated (deepmil true)."),
         new("top", Count(1000), "Highest tile scores taken (weldon, chowder 10)."),
         new("bottom", CountOrZero(1000), "Lowest tile scores taken (weldon, chowder 10)."),
@@ -58,7 +58,8 @@ internal static class ModelShapes
         new("heads", Heads, "Attention heads (transmil, transformer 8)."),
         new("feedForward", Width, "Width of the feed-forward layers (transformer 512)."),
         new("landmarks", Count(1024), "Landmarks of the attention (transmil 256)."),
-        new("dropout", Decay, "Dropout (mlp, chowder, deepmil: after each hidden layer; transformer: in each layer; default 0)."),
+        new("dropout", Decay, "Dropout (attention: after pooling; "
+            + "mlp, chowder, deepmil: after each hidden layer; transformer: in each layer; default 0)."),
     ];
 
     /// <summary>The section.</summary>

@@ -66,9 +66,6 @@ internal sealed class OutputFolder : IDisposable
             .Select(s => ulong.TryParse(s, out var seed) ? seed : (ulong?)null).OfType<ulong>();
     }
 
-    /// <summary>Gets the fingerprint of the study's data.</summary>
-    public string DataSha256 => Read(PathOf(IdentityFile)).DataSha256;
-
     /// <summary>Gets a folder inside, for a part of the study; this folder's lock holds for it.</summary>
     public OutputFolder Enter(params string[] parts) => new(Path.Combine([FullName, .. parts]), null);
 
@@ -96,6 +93,19 @@ internal sealed class OutputFolder : IDisposable
                 using var source = File.OpenRead(PathOf(file));
                 source.CopyTo(stream);
             });
+    }
+
+    /// <summary>Replaces models, predictions, maps and passport with those of a part of the study; its training state stays there.</summary>
+    public void CopyFolders(string from)
+    {
+        var part = Path.Combine(FullName, from);
+        foreach (var name in new DirectoryInfo(part).EnumerateDirectories().Select(d => d.Name).Except(["state", StudyFiles.ByModelName]))
+        {
+            if (Directory.Exists(PathOf(name)))
+                Directory.Delete(PathOf(name), recursive: true);
+            foreach (var file in Directory.EnumerateFiles(Path.Combine(part, name), "*", SearchOption.AllDirectories))
+                File.Copy(file, PathOf(Path.GetRelativePath(part, file)));
+        }
     }
 
     /// <summary>Writes a file completely or not at all.</summary>

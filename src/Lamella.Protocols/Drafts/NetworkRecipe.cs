@@ -1,0 +1,44 @@
+namespace Lamella.Protocols;
+
+/// <summary>The settings with which drafts train a network on tiles. How they were chosen: docs/results.md.</summary>
+internal static class NetworkRecipe
+{
+    /// <summary>Learning rate of the clinical weights and the last bias, and the share of each weight that a step takes away.</summary>
+    private const double ClinicalRate = 0.03, Decay = 0.009;
+
+    private static readonly (string Head, string Options, double Rate)[] Recipes =
+    [
+        ("attention", "", 0.003),
+        ("deepmil", "", 0.001),
+        ("chowder", ", width: 32, hidden: []", 0.003),
+        ("weldon", "", 0.001),
+        ("meanpool", "", 0.001),
+        ("transformer", ", width: 64, heads: 4, layers: 1, feedForward: 64", 0.001),
+        ("transmil", ", width: 64, heads: 4, landmarks: 64", 0.001),
+    ];
+
+    /// <summary>Gets the heads that can be drafted; the first is the default.</summary>
+    public static ImmutableArray<string> Heads { get; } = [.. Recipes.Select(r => r.Head)];
+
+    /// <summary>Gets the keys of the model.</summary>
+    /// <param name="name">The head; empty for the default.</param>
+    /// <param name="outcome">The scale of a numeric outcome; null for other tasks.</param>
+    /// <param name="hasValidation">Whether the split has validation patients.</param>
+    public static string[] Lines(string name, OutcomeScale? outcome, bool hasValidation)
+    {
+        var (head, options, rate) = Recipes.First(r => name.Length == 0 || r.Head == name);
+        var scale = outcome is null ? "" : $", outcomeScale: {{typical: {outcome.Typical}, spread: {outcome.Spread}}}";
+        return
+        [
+            $"model: {{head: {head}{options}, clinicalSpeed: {ClinicalRate / rate:0.#}{scale}}}",
+            "training:",
+            "  rounds: 24",
+            "  roundSteps: 8",
+            "  batch: 16",
+            "  tilesPerStep: 256",
+            $"  optimiser: {{kind: adamW, learningRate: {rate}, weightDecay: 3, schedule: cosine, keepState: true}}",
+            $"  earlyStopping: {{{(hasValidation ? "" : "share: 0.2, ")}minRounds: 14, patience: 5}}",
+            "strategy: {kind: fedavg}",
+        ];
+    }
+}

@@ -1,0 +1,57 @@
+namespace Lamella.Simulation;
+
+/// <summary>One model of a simulated study with its data under every seed; a study with one model has just this.</summary>
+internal sealed class SimulatedModel
+{
+    private readonly Study study;
+    private readonly SimulationOptions options;
+    private readonly StudyDataLoader loader;
+    private readonly Dictionary<ulong, StudyData> data;
+
+    /// <summary>Loads the data.</summary>
+    public SimulatedModel(Study study, IEnumerable<ulong> seeds, SimulationOptions options)
+    {
+        (this.study, this.options, loader) = (study, options, new StudyDataLoader(study, options.Progress));
+        data = seeds.ToDictionary(seed => seed, loader.Load);
+        if (data.Values.Any(d => d.Sites.All(s => s.Test.Count == 0)))
+            throw new LamellaException(ErrorCodes.CohortEmpty, "No site has test patients.",
+                "Raise split.testShare, or correct the test values in the sites' maps.");
+    }
+
+    public StudyProtocol Protocol => study.Protocol;
+
+    /// <summary>Gets what the user should know about the patients.</summary>
+    public IEnumerable<string> Notes => data.Values.SelectMany(d => d.Sites).SelectMany(s => s.Notes.Select(n => $"{s.Site.Id}: {n}"))
+        .Concat(CohortOverlap.Describe([.. data.Values.First().Sites.Select(s => s.Cohort)]));
+
+    /// <summary>Gets the hash of the data that the model reads.</summary>
+    public string Fingerprint() => loader.Fingerprint();
+
+    /// <summary>Creates what reads and writes the model's results in a folder.</summary>
+    public StudyWriter CreateWriter(OutputFolder folder) => new(study, options, folder, data);
+
+    /// <summary>Trains and tests the arms that are not finished.</summary>
+    public async Task TrainAsync(OutputFolder folder, ArmTrainer trainer, CancellationToken cancellation)
+    {
+        loader.PrepareBags(data.Values, cancellation);
+        if (Protocol.Tune is { } choice)
+            options.Progress.WriteNote($"Each model chooses among {choice.Settings.Length + 1} settings on its training patients: "
+                + $"{(choice.Settings.Length + 1) * choice.Folds * data.Count:N0} trainings of each before the {data.Count:N0} that "
+                + "count.");
+        options.Progress.OnPlanned(data.Count * UnitsOfSeed(Protocol));
+        if (Protocol.Tune is null)
+            await trainer.TrainAsync(study, data, folder, ArmSelection.All, cancellation);
+        foreach (var (seed, seedData) in data)
+        {
+            if (Protocol.Tune is { } tune)
+                await new SettingTuner(study, tune, folder, trainer).TrainAsync(seed, cancellation);
+            if (Protocol.Baselines.Ensemble)
+                EnsembleArm.Score(Protocol, seed, folder);
+            await new LeftOutArm(study, folder, trainer).TrainAsync(seed, seedData, cancellation);
+        }
+    }
+
+    /// <summary>Counts the rounds and passes of a seed, for the progress bar.</summary>
+    private static int UnitsOfSeed(StudyProtocol protocol) => ArmTrainer.Units(protocol) + LeftOutArm.Units(protocol)
+        + (SettingTuner.SettingsOf(protocol).Sum(s => ArmTrainer.Units(s.ApplyTo(protocol), isPart: true)) * protocol.Tune?.Folds ?? 0);
+}
