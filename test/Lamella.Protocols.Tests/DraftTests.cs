@@ -5,7 +5,7 @@ public sealed class DraftTests
     private static readonly DraftTable Table = TableOf(
         ("patient_id", i => $"00{i}"),
         ("age", i => (40 + (i * 0.5)).ToString("R")),
-        ("grade: \"Elston\", 1-3", i => i % 7 == 0 ? "NA" : $"{1 + (i % 3)}"),
+        ("grade: \"Elston\", 1-3", i => i % 7 == 0 ? "NA" : $"{1 + (i / 2 % 3)}"),
         ("receptor", i => i % 2 == 0 ? "yes" : "no"),
         ("comment", i => $"free text {i}"),
         ("nothing", _ => ""),
@@ -24,11 +24,11 @@ public sealed class DraftTests
         Assert.Equal(
             [VariableType.Number, VariableType.Code, VariableType.Code, VariableType.Text, VariableType.Number, VariableType.Code,
                 VariableType.Code],
-            protocol.Dictionary.Where(v => v.Name != "hospital").Select(v => v.Type));
+            protocol.Dictionary.Select(v => v.Type));
         var grade = protocol.Dictionary[1];
         Assert.Equal(["1", "2", "3"], grade.Codes);
         Assert.Equal(["NA"], grade.Missing);
-        Assert.Equal(["age", "grade: \"Elston\", 1-3", "receptor", "months", "hospital"], protocol.Inputs.Clinical);
+        Assert.Equal(["age", "grade: \"Elston\", 1-3", "receptor", "months"], protocol.Inputs.Clinical);
         Assert.Contains("column nothing holds no value", draft.Protocol);
         Assert.Contains("CHECK", draft.Protocol);
     }

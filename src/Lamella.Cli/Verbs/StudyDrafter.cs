@@ -86,6 +86,8 @@ internal static class StudyDrafter
         foreach (var (path, text) in files)
             DurableFile.ReplaceText(path, text);
         output.WriteLine($"Drafted {protocol}, with {draft.Maps.Count} site map{(draft.Maps.Count == 1 ? "" : "s")} in {maps}.");
+        foreach (var note in draft.ColumnNotes)
+            output.WriteLine(note);
         if (draft.Maps.Count == 1)
             output.WriteLine("The study has one hospital only. If a column names the hospital, add: --site COLUMN --force");
         foreach (var doubt in draft.Doubts)

@@ -32,8 +32,9 @@ internal static partial class DraftGuess
         return ("code", [.. codes]);
     }
 
-    /// <summary>True for a column that by its name is known only after diagnosis.</summary>
-    public static bool IsLater(string name) => Later().IsMatch(name);
+    /// <summary>Gets each cell as the index of its code, or without codes as a number; NaN if it is missing.</summary>
+    public static double[] ValuesOf(DraftColumn column, string[] codes) => [.. column.Cells.Select(CodeNormaliser.Of).Select(cell =>
+        codes.Length == 0 ? NumberOf(cell) : Array.IndexOf(codes, cell) is >= 0 and var index ? index : double.NaN)];
 
     /// <summary>Gets whether a column describes the bags and no patient: those that making and importing bags adds to its table.</summary>
     public static bool IsOfBags(string name) => name is "tiles" or "positive_share";
@@ -48,13 +49,19 @@ internal static partial class DraftGuess
     public static DraftColumn? Patient(DraftTable table)
     {
         int CountLinked(DraftColumn? column) => column?.Cells.Distinct().Count(table.LinkedPatients.Contains) ?? 0;
-        var named = table.Columns.FirstOrDefault(c => PatientColumnName.IsUsual(c.Name));
+        var named = table.Columns.FirstOrDefault(c => PatientColumnName.IsUsual(c.Name))
+            ?? table.Columns.Where(c => ParticipantName().IsMatch(ColumnName.ToWords(c.Name)) && !HasFewPatients(c))
+                .MinBy(c => c.Cells.Distinct().Count());
         return table.Columns.MaxBy(CountLinked) is var linked && CountLinked(linked) > CountLinked(named) ? linked : named;
     }
 
-    /// <summary>The outcome column by name, or null.</summary>
-    public static DraftColumn? Outcome(IEnumerable<DraftColumn> columns) =>
-        columns.FirstOrDefault(c => OutcomeName().IsMatch(c.Name) && TypeOf(c).Type != "text");
+    /// <summary>Gets whether a column of ids repeats them so often that it may name something else, such as the ward.</summary>
+    public static bool HasFewPatients(DraftColumn ids) => ids.Cells.Distinct().Count() * 3 < ids.Cells.Length;
+
+    /// <summary>Gets the columns that are named like an outcome, the most likely first.</summary>
+    public static IEnumerable<DraftColumn> Outcomes(IReadOnlyList<DraftColumn> columns) =>
+        new[] { OutcomeName(), ResponseName(), FindingName() }
+            .SelectMany(name => columns.Where(c => name.IsMatch(ColumnName.ToWords(c.Name)) && TypeOf(c).Type != "text"));
 
     /// <summary>Time and event columns by name, or nulls.</summary>
     public static (DraftColumn? Time, DraftColumn? Event) Survival(IReadOnlyList<DraftColumn> columns) => (
@@ -86,9 +93,11 @@ internal static partial class DraftGuess
                 .FirstOrDefault(cells => cells.Count > 0 && cells.TrueForAll(Thousands().IsMatch))?[0];
     }
 
-    private static bool IsNumber(string cell) =>
+    private static bool IsNumber(string cell) => !double.IsNaN(NumberOf(cell)) && !LeadingZero().IsMatch(cell);
+
+    private static double NumberOf(string cell) =>
         double.TryParse(cell.Replace(',', '.'), NumberStyles.Float, CultureInfo.InvariantCulture, out var value) && double.IsFinite(value)
-            && !LeadingZero().IsMatch(cell);
+            ? value : double.NaN;
 
     [GeneratedRegex("^[+-]?[0-9]{1,9}\\z")]
     private static partial Regex Digits();
@@ -99,10 +108,17 @@ internal static partial class DraftGuess
     [GeneratedRegex("^0[0-9]")]
     private static partial Regex LeadingZero();
 
-    // The status of a receptor is known at diagnosis, that of a patient is not. Also in German.
-    [GeneratedRegex("death|dead|died|censor|event|surviv|follow|recur|relapse|progress|vital|response|outcome|(^|_)(os|pfs|dfs)(\\z|_)|(^|"
-        + "_)time(\\z|_)|^status\\z|verstorben|(^|_)tod|gestorben|(\u00fc|ue)berleb|rezidiv|verlauf|ansprechen", RegexOptions.IgnoreCase)]
-    private static partial Regex Later();
+    [GeneratedRegex(@"^((bcr )?patient|pat|pt|case|u?subj(ect)?|participant|donor|person|trial|study|record|(case )?submitter)"
+        + @" ?(id|identifier|nr|no|number|code|barcode)\z|^(participant|donor|pseudonym)\z")]
+    private static partial Regex ParticipantName();
+
+    [GeneratedRegex(@"^((resp |is |t)?pcr( rd)?|responder|((pathologic(al)? )?complete|pathologic(al)?|treatment|therapy) response)"
+        + @"( (status|label|flag))?\z")]
+    private static partial Regex ResponseName();
+
+    [GeneratedRegex(@"^(has |is )?((heart )?diseased?|cancer|malignan(t|cy)|progression|remission|relapsed|recurred|endpoint|ground truth)"
+        + @"( (status|label|flag))?\z")]
+    private static partial Regex FindingName();
 
     [GeneratedRegex("^(outcome|label|target|class|response|relapse|recurrence|diagnosis|rezidiv|ansprechen|y)\\z", RegexOptions.IgnoreCase)]
     private static partial Regex OutcomeName();
@@ -117,9 +133,10 @@ internal static partial class DraftGuess
     [GeneratedRegex("censor", RegexOptions.IgnoreCase)]
     private static partial Regex CensoringName();
 
-    [GeneratedRegex("^(0|no|n|nein|non|nao|n\u00e3o|false|negative|neg|-|normal|benign)\\z", RegexOptions.IgnoreCase)]
+    [GeneratedRegex("^(0|no|n|nein|non|nao|n\u00e3o|false|negative|neg|-|normal|benign|rd|absent|healthy)\\z", RegexOptions.IgnoreCase)]
     private static partial Regex NegativeName();
 
-    [GeneratedRegex("^(1|yes|y|ja|j|oui|si|s\u00ed|sim|true|positive|pos|\\+|tumou?r|malignant)\\z", RegexOptions.IgnoreCase)]
+    [GeneratedRegex("^(1|yes|y|ja|j|oui|si|s\u00ed|sim|true|positive|pos|\\+|tumou?r|malignant|pcr|responder|present|diseased?)\\z",
+        RegexOptions.IgnoreCase)]
     private static partial Regex PositiveName();
 }

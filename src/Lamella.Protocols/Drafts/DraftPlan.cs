@@ -32,7 +32,8 @@ internal sealed class DraftPlan
         if (Outcome is null && Time is null && Event is null)
         {
             (Time, Event) = DraftGuess.Survival(rest);
-            Outcome = Time is null || Event is null ? DraftGuess.Outcome(rest) : null;
+            Outcome = Time is null || Event is null ? DraftGuess.Outcomes(rest).FirstOrDefault() : null;
+            OtherOutcomes = [.. DraftGuess.Outcomes(rest).Where(c => c != Outcome)];
         }
 
         if (Outcome is not null)
@@ -49,10 +50,14 @@ internal sealed class DraftPlan
             throw new LamellaException(ErrorCodes.UsageWrong, $"Column '{Outcome.Name}' is neither a number nor a short list of codes, so "
                 + "it cannot be an outcome.", "Choose another --outcome, or recode the column.");
         Identifiers = [.. rest.Where(c => c != Split && !IsOutcome(c) && common.IsIdentifier(c))];
-        Variables = [.. rest.Except(Identifiers).Where(c => c != Split && !DraftGuess.IsOfBags(c.Name) && c.Cells.Any(x => x.Length > 0))];
+        Uses = new ColumnJudge(this, tables).Judge(
+            rest.Except(Identifiers).Where(c => c != Split && !DraftGuess.IsOfBags(c.Name) && c.Cells.Any(x => x.Length > 0)),
+            options.BagDimension > 0);
+        Variables = [.. Uses.Keys.Where(c => Uses[c].Role != ColumnRole.LeftOut)];
         if (options.BagDimension == 0 && !Variables.Any(IsPredictor))
             throw new LamellaException(ErrorCodes.UsageWrong, $"'{File}' has no column to predict from: besides the outcome it holds "
-                + "neither numbers nor short lists of codes known at diagnosis.", "Name a folder of bags with --bags, or add columns.");
+                + "neither numbers nor short lists of codes known at diagnosis that differ between a hospital's patients.",
+                "Name a folder of bags with --bags, or add columns.");
         Empty = [.. rest.Where(c => c.Cells.All(x => x.Length == 0))];
         Sites = Site is not null ? SitesOf(Site, tables[0]) : tables.Count > 1 ? WithIds(tables.Select(t => (t.Site, "", t)))
             : [("site-1", "", tables[0])];
@@ -70,6 +75,12 @@ internal sealed class DraftPlan
     public DraftColumn? Time { get; }
 
     public DraftColumn? Event { get; }
+
+    /// <summary>Gets further columns that are named like an outcome, if the outcome was guessed.</summary>
+    public IReadOnlyList<DraftColumn> OtherOutcomes { get; } = [];
+
+    /// <summary>Gets the role of each column that has a line in the dictionary, in the order of the table.</summary>
+    public IReadOnlyDictionary<DraftColumn, ColumnUse> Uses { get; }
 
     /// <summary>Columns that become variables.</summary>
     public IReadOnlyList<DraftColumn> Variables { get; }
@@ -92,9 +103,8 @@ internal sealed class DraftPlan
     /// <summary>True for the columns that carry the outcome.</summary>
     public bool IsOutcome(DraftColumn column) => column == Outcome || column == Time || column == Event;
 
-    /// <summary>True for a column that may predict: no outcome, not known later by its name, and not text.</summary>
-    public bool IsPredictor(DraftColumn column) =>
-        !IsOutcome(column) && !DraftGuess.IsLater(column.Name) && DraftGuess.TypeOf(column).Type != "text";
+    /// <summary>Gets whether one of the <see cref="Variables"/> predicts.</summary>
+    public bool IsPredictor(DraftColumn column) => Uses[column].Role == ColumnRole.Predictor;
 
     private static LamellaException NoPatient(DraftTable table) => new(
         ErrorCodes.ColumnUnknown, $"No column of '{table.File}' is named like a patient's id.",
@@ -103,7 +113,7 @@ internal sealed class DraftPlan
 
     private static List<(string Id, string Cell, DraftTable Table)> SitesOf(DraftColumn column, DraftTable table)
     {
-        var cells = column.Cells.Where(c => c.Length > 0).Distinct().Order(StringComparer.Ordinal).ToList();
+        var cells = column.Cells.Where(c => c.Length > 0).Except(DraftGuess.Missing(column)).Order(StringComparer.Ordinal).ToList();
         return cells.Count <= 200
             ? WithIds(cells.Select(cell => (cell, cell, table)))
             : throw new LamellaException(ErrorCodes.UsageWrong, $"Column '{column.Name}' has {cells.Count} different values: too many to "

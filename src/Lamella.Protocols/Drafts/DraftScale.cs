@@ -3,12 +3,17 @@ using System.Text.RegularExpressions;
 namespace Lamella.Protocols;
 
 /// <summary>
-/// Proposes the typical value and spread of a number. Common variables have theirs from textbooks. Any other gets a guess so coarse (a
-/// spread of 1, 2 or 5 times a power of ten, a typical value of whole spreads) that it says next to nothing of the patients in the table;
-/// the author puts general knowledge in its place.
+/// Proposes the typical value and spread of a number. Common variables have theirs from textbooks. Any other gets the rounded mean
+/// and standard deviation of its column. The extreme values are first moved to the next ones, so that no single patient shows in them.
 /// </summary>
 internal static partial class DraftScale
 {
+    /// <summary>Of fewer values, only the order of magnitude is written.</summary>
+    private const int MinValues = 10;
+
+    /// <summary>Share of the values at each end that count as extreme.</summary>
+    private const double ExtremeShare = 0.01;
+
     private static readonly (Regex Name, double Typical, double Spread)[] Known =
     [
         (Age(), 60, 12), (Bmi(), 27, 5), (Ki67(), 25, 20), (Receptor(), 50, 40), (Lymphocytes(), 20, 20), (TumourSize(), 25, 15),
@@ -22,36 +27,34 @@ internal static partial class DraftScale
     /// <summary>Typical value and spread of a column, and whether they are general knowledge.</summary>
     public static (double Typical, double Spread, bool IsKnown) Of(DraftColumn column)
     {
-        var missing = DraftGuess.Missing(column);
-        double[] values =
-        [
-            .. column.Cells.Where(c => c.Length > 0 && !missing.Contains(c))
-                .Select(c => double.TryParse(c.Replace(',', '.'), NumberStyles.Float, CultureInfo.InvariantCulture, out var value) ? value
-                    : double.NaN).Where(double.IsFinite).Order(),
-        ];
+        double[] values = [.. DraftGuess.ValuesOf(column, []).Where(double.IsFinite).Order()];
         if (values.Length == 0)
             return (0, 1, false);
-        var median = values[values.Length / 2];
+        var (mean, deviation) = Summarise(values);
 
-        // In another unit than usual a known value would scale badly.
+        // In another unit than usual, such as a share for a percentage, a known value would scale badly.
         foreach (var (name, typical, spread) in Known)
         {
-            if (name.IsMatch(column.Name) && Math.Abs(median - typical) <= 3 * spread)
+            if (name.IsMatch(column.Name) && Math.Abs(values[values.Length / 2] - typical) <= 3 * spread && deviation > spread / 10)
                 return (typical, spread, true);
         }
 
-        var range = values[(int)(.9 * (values.Length - 1))] - values[(int)(.1 * (values.Length - 1))];
-        var coarse = Coarse(range > 0 ? range / 2.5 : Math.Max(Math.Abs(median), 1));
-        return (Math.Round(median / coarse) * coarse, coarse, false);
+        return (Round(mean, PowerOf(deviation)), Round(deviation, PowerOf(deviation) - 1), false);
     }
 
-    /// <summary>The nearest of 1, 2 and 5 times a power of ten.</summary>
-    private static double Coarse(double value)
+    private static (double Mean, double Deviation) Summarise(double[] sorted)
     {
-        var power = Math.Floor(Math.Log10(value));
-        var digits = value / Math.Pow(10, power);
-        return double.Parse($"{(digits < 1.5 ? 1 : digits < 3.5 ? 2 : digits < 7.5 ? 5 : 10)}E{power}");
+        var extreme = (int)Math.Ceiling(ExtremeShare * sorted.Length);
+        if (sorted.Length < MinValues || (float)sorted[extreme] == (float)sorted[^(extreme + 1)])
+            return (0, sorted.Max(Math.Abs) is > 0 and var size ? Math.Pow(10, PowerOf(size)) : 1);
+        var spread = Spread.Of(sorted.Select(v => (double?)Math.Clamp(v, sorted[extreme], sorted[^(extreme + 1)])));
+        return (spread.Mean!.Value, spread.Deviation!.Value);
     }
+
+    private static int PowerOf(double value) => (int)Math.Floor(Math.Log10(value));
+
+    /// <summary>Rounds to a multiple of a power of ten, so that the number prints without further digits.</summary>
+    private static double Round(double value, int power) => double.Parse($"{(long)Math.Round(value / Math.Pow(10, power))}E{power}");
 
     [GeneratedRegex("(^|[^a-z])age([^a-z]|\\z)", RegexOptions.IgnoreCase)]
     private static partial Regex Age();

@@ -26,13 +26,13 @@ public static class DraftWriter
         var rows = tables.Sum(t => t.Columns.Max(c => c.Cells.Length));
         return new ProtocolDraft(Protocol(plan, options, rows),
             plan.Sites.ToImmutableSortedDictionary(s => s.Id, s => Map(s.Table, plan, options, s.Cell), StringComparer.Ordinal),
-            [.. tables.Select(t => (Table: t, Ids: plan.PatientOf(t))).Where(t => HasFewPatients(t.Ids))
+            [.. tables.Select(t => (Table: t, Ids: plan.PatientOf(t))).Where(t => DraftGuess.HasFewPatients(t.Ids))
                 .Select(t => $"By column '{OneLine(t.Ids.Name)}', the {t.Ids.Cells.Length} rows of {OneLine(t.Table.File)} are of only "
-                    + $"{t.Ids.Cells.Distinct().Count()} patients.")]);
+                    + $"{t.Ids.Cells.Distinct().Count()} patients.")])
+        {
+            ColumnNotes = [.. ColumnNotes.Of(plan)],
+        };
     }
-
-    /// <summary>Gets whether a column of ids repeats them so often that it may name something else, such as the ward.</summary>
-    private static bool HasFewPatients(DraftColumn ids) => ids.Cells.Distinct().Count() * 3 < ids.Cells.Length;
 
     private static string Protocol(DraftPlan plan, DraftOptions options, int rows)
     {
@@ -49,10 +49,10 @@ public static class DraftWriter
         foreach (var (id, cell, _) in plan.Sites)
             Line($"  - {{id: {id}, role: train{(cell.Length > 0 ? ", name: " + YamlText.Of(cell) : "")}}}");
         Line("dictionary:   # knownAt is a guess: only what is known at diagnosis may predict");
-        Line("  # typical and spread scale a number. Those marked rough were computed from your table and rounded: replace them by general "
-            + "knowledge (a textbook, a published study), because the protocol goes to everybody.");
-        foreach (var column in plan.Variables)
-            Line("  - " + Variable(column, plan));
+        Line("  # typical and spread scale a number. A scale from the table is a rounded mean and deviation without the extreme values. "
+            + "The protocol goes to everybody: prefer general knowledge where you have it.");
+        foreach (var column in plan.Uses.Keys)
+            Line(DictionaryLine.Of(column, plan));
         if (plan.Identifiers.Count > 0)
             Line($"  # left out, because they may identify patients or only count rows: "
                 + $"{OneLine(string.Join(", ", plan.Identifiers.Select(c => YamlText.Of(c.Name))))}. If one is a measurement, add it here: "
@@ -62,6 +62,8 @@ public static class DraftWriter
         foreach (var (name, files) in plan.Partial)
             Line($"  # column {OneLine(name)} is only in {OneLine(files)} and is left out. Where other tables name it differently, add it "
                 + "here and write columns: {variable: own column} into their maps");
+        if (plan.OtherOutcomes.Count > 0)
+            Line($"# CHECK the outcome. Also named like one: {string.Join(", ", plan.OtherOutcomes.Select(c => YamlText.Of(c.Name)))}");
         Line(Task(plan));
         Line(Inputs(plan, options));
         Line(plan.Split is null ? "split: {kind: seeded, testShare: 0.3}" : "split: {kind: column}");
@@ -81,26 +83,6 @@ public static class DraftWriter
         return text.ToString();
     }
 
-    private static string Variable(DraftColumn column, DraftPlan plan)
-    {
-        var (type, codes) = column == plan.Time ? ("number", []) : column == plan.Event ? ("number", []) : DraftGuess.TypeOf(column);
-        var later = plan.IsOutcome(column) || DraftGuess.IsLater(column.Name);
-        var missing = DraftGuess.Missing(column);
-        var scale = type == "number" && !later ? DraftScale.Of(column) : ((double Typical, double Spread, bool IsKnown)?)null;
-        var line = new StringBuilder($"{{name: {YamlText.Of(column.Name)}, type: {type}");
-        if (type == "code")
-            line.Append($", codes: {YamlText.ListOf(codes)}");
-        if (scale is { } proposed)
-            line.Append($", typical: {proposed.Typical}, spread: {proposed.Spread}");
-        if (missing.Length > 0)
-            line.Append($", missing: {YamlText.ListOf(missing)}");
-        line.Append($", knownAt: {(later ? "later" : "diagnosis")}}}");
-        var gaps = column.Cells.Count(c => c.Length == 0 || missing.Contains(c));
-        line.Append($"   # {(plan.IsOutcome(column) ? "outcome" : "CHECK")}{(gaps > 0 ? $"; {gaps} missing" : "")}"
-            + $"{(type == "text" ? "; never a predictor" : "")}{(scale is { IsKnown: false } ? "; typical and spread are rough" : "")}");
-        return line.ToString();
-    }
-
     private static string Task(DraftPlan plan)
     {
         if (plan.Outcome is null)
@@ -109,10 +91,10 @@ public static class DraftWriter
         var (type, codes) = DraftGuess.TypeOf(plan.Outcome);
         var outcome = YamlText.Of(plan.Outcome.Name);
         return type == "number"
-            ? $"task: {{kind: regression, outcome: {outcome}}}   # CHECK"
+            ? $"task: {{kind: regression, outcome: {outcome}}}"
             : DraftGuess.Positives(codes) is { Length: > 0 } positive
                 ? $"task: {{kind: binary, outcome: {outcome}, positive: "
-                    + $"{(positive.Length == 1 ? YamlText.Of(positive[0]) : YamlText.ListOf(positive))}}}   # CHECK: the positive class"
+                    + $"{(positive.Length == 1 ? YamlText.Of(positive[0]) : YamlText.ListOf(positive))}}}"
                 : codes.Length > 2
                     ? $"task: {{kind: multiclass, outcome: {outcome}, classes: {YamlText.ListOf(codes)}}}   # CHECK; for two classes: "
                         + $"{{kind: binary, outcome: {outcome}, positive: [the codes that mean yes]}}"

@@ -1,0 +1,21 @@
+namespace Lamella.Federation;
+
+/// <summary>A sign that a variable is not known at diagnosis. Drafts, checks and reports all judge variables here.</summary>
+/// <param name="Reason">The sign, as a clause about the variable. It contains no patient's value.</param>
+/// <param name="IsLikely">False where an honest, strong predictor gives the same sign.</param>
+public sealed record OutcomeLeak(string Reason, bool IsLikely)
+{
+    /// <summary>Judges a variable by its values and its name; null without any sign.</summary>
+    /// <param name="task">What is predicted.</param>
+    /// <param name="variable">The variable.</param>
+    /// <param name="patients">
+    /// Each patient's number or index of a code (NaN if missing), outcome and survival time. Without patients, only the name counts.
+    /// </param>
+    public static OutcomeLeak? Find(TaskSpec task, Variable variable, IEnumerable<(double Value, float Outcome, float Time)> patients)
+    {
+        var signs = new LeakSigns(variable.Type == VariableType.Number, [.. patients]).Find(task).ToList();
+        if (ColumnName.IsLater(variable.Name))
+            signs.Add(new OutcomeLeak("its name suggests that it is recorded after treatment", IsLikely: true));
+        return signs.Find(s => s.IsLikely) ?? signs.FirstOrDefault();
+    }
+}
