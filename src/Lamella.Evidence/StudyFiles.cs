@@ -16,6 +16,7 @@ public static class StudyFiles
     {
         model = model with
         {
+            Comparisons = model.Comparisons with { Warning = LeakWarning.Of(model) },
             Participation = [.. runs.SelectMany(Participation)],
             Endings = [.. runs.Select(r => new RunConclusion(r.Strategy, r.Seed, StatusText.ToCode(r.Status), r.Detail))],
             Traffic = [.. runs.Where(r => r.Rounds.Count > 0).GroupBy(r => r.Strategy).Select(Traffic)],

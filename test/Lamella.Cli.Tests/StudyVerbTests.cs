@@ -9,7 +9,8 @@ public sealed class StudyVerbTests : FolderTests
     public void A_drafted_study_is_accepted_by_check_with_its_data()
     {
         WriteTable("id,age,grade,relapse,hospital", 40, i =>
-            $"0{i},{40 + i},{(i % 5 == 0 ? "NA" : $"G{1 + (i % 3)}")},{(i % 3 == 0 ? "yes" : "no")},{(i % 2 == 0 ? "North" : "South")}");
+            $"0{i},{40 + i},{(i % 5 == 0 ? "NA" : $"G{1 + (i / 2 % 3)}")},"
+                + $"{(i % 3 == 0 ? "yes" : "no")},{(i % 2 == 0 ? "North" : "South")}");
 
         var (made, text) = Run("new", "--table", PathOf("data", "patients.csv"), "--out", PathOf("mine.yaml"), "--site",
             "hospital");
@@ -129,6 +130,42 @@ public sealed class StudyVerbTests : FolderTests
         Assert.Equal(1, code);
         Assert.Contains(ErrorCodes.MapInvalid, report);
         Assert.Contains("20 of 40", report);
+    }
+
+    [Fact]
+    public void Check_warns_first_and_keeps_a_long_table_for_verbose()
+    {
+        WriteTable("id,age,ypT,drug,pcr,hospital", 600, i => $"{i},{40 + (i % 37)},{i % 3},d{i / 300}{i % 7},{i % 2},h{i / 20}");
+        var (_, drafted) = Run("new", "--table", PathOf("data", "patients.csv"), "--out", PathOf("mine.yaml"), "--site", "hospital");
+        WriteTitle();
+        string[] check = ["check", PathOf("mine.yaml"), "--data", PathOf("data"), "--set", "dictionary.ypT.knownAt=diagnosis"];
+
+        var (_, report) = Run(check);
+
+        Assert.Contains("ypT: its name", drafted);
+        Assert.Contains("give away the outcome: ypT", report.Split("outcome (train)")[0]);
+        Assert.Contains("drug: sites share no code", report);
+        Assert.DoesNotMatch(@"d\d\d: d\d\d|median", report);
+        Assert.Contains("median", Run([.. check, "--verbose"]).Output);
+    }
+
+    [Theory]
+    [InlineData(4, "All results of this site will be withheld")]
+    [InlineData(19, "A simulation joins the folds")]
+    [InlineData(20, null)]
+    public void Check_says_what_a_cross_validation_withholds(int positives, string? note)
+    {
+        WriteTable("id,age,outcome", 60, i => $"{i},{40 + (i * 7 % 31)},{(i < positives ? 1 : 0)}");
+        Run("new", "--table", PathOf("data", "patients.csv"), "--out", PathOf("mine.yaml"));
+        WriteTitle();
+
+        var (_, report) = Run("check", PathOf("mine.yaml"), "--data", PathOf("data"), "--set", "split={kind: folds, folds: 4}");
+
+        var notes = report.Split('\n').Where(line => line.Contains("withh"));
+        if (note is null)
+            Assert.Empty(notes);
+        else
+            Assert.Contains(note, Assert.Single(notes));
     }
 
     [Fact]

@@ -13,22 +13,22 @@ internal static class ExplainVerb
             Description = "Folder of a model with its passport, or the output folder of a finished 'simulate'."
         };
         var arguments = new ModelArguments();
-        var data = new Option<string?>("--data") { Description = "After 'simulate': the folder with the sites' data." };
         var site = new Option<string?>("--site") { Description = "After 'simulate': the hospital whose test patients are shown." };
         var seed = new Option<ulong?>("--seed") { Description = "Seed of the models. Default: the first that was trained." };
         var page = new PageArguments();
         var command = new Command("explain", "Show on slides what a study's models look at, and whether that "
-            + "stands the test.") { results, data, site, seed };
+            + "stands the test.") { results, site, seed };
         page.AddTo(command);
         arguments.AddTo(command);
         command.SetAction((parsed, cancellation) => Task.Run(async () =>
         {
             var folder = parsed.GetRequiredValue(results);
-            if ((parsed.GetValue(data) is null) != (parsed.GetValue(site) is null))
+            var (data, hospital) = (parsed.GetValue(arguments.Data), parsed.GetValue(site));
+            if (hospital is null ? data is not null && !arguments.HasMap(parsed) : data is null)
                 throw new LamellaException(ErrorCodes.UsageWrong, "--data and --site belong together.",
-                    "After 'simulate' give both; for a model with its passport, none.");
-            CasesJob job = parsed.GetValue(data) is { } hospitals && Study.LoadResults(folder, hospitals) is var study
-                ? StudyExplainer.CreateJob(study, folder, study.FindSite(parsed.GetValue(site)!), parsed.GetValue(seed),
+                    "For the test patients of a simulation give both; for other patients, --map FILE or --bags FOLDER.");
+            CasesJob job = hospital is not null && Study.LoadResults(folder, data!) is var study
+                ? StudyExplainer.CreateJob(study, folder, study.FindSite(hospital), parsed.GetValue(seed),
                     parsed.GetRequiredValue(arguments.Output))
                 : arguments.CreateJob(parsed, folder);
             var (cases, regions, choices) = page.Read(parsed);

@@ -9,6 +9,11 @@ internal sealed class ModelArguments
         Description = "Slide store or folder of bags, instead of --map, for a model that reads only slides.",
     };
 
+    public Option<string?> Data { get; } = new("--data")
+    {
+        Description = "Folder with the sites' data, as for 'simulate'. Paths in the map start there. Default: the map's folder.",
+    };
+
     public Option<bool> Unconfined { get; } = CreateUnconfined();
 
     public Option<string> Output { get; } = new("--out")
@@ -24,9 +29,11 @@ internal sealed class ModelArguments
 
     public void AddTo(Command command)
     {
-        foreach (var option in new Option[] { map, bags, Output, Unconfined })
+        foreach (var option in new Option[] { map, Data, bags, Output, Unconfined })
             command.Add(option);
     }
+
+    public bool HasMap(ParseResult parsed) => parsed.GetValue(map) is not null;
 
     /// <summary>Creates the job that applies a model.</summary>
     /// <exception cref="LamellaException">The map is missing or invalid.</exception>
@@ -35,7 +42,7 @@ internal sealed class ModelArguments
         var (patients, file) = ReadMap(parsed);
         return new ModelJob
         {
-            Passport = Path.GetFullPath(passport),
+            Passport = Path.GetFullPath(ResultsPassport.Find(passport)),
             Map = patients,
             MapFile = file,
             Output = Path.GetFullPath(parsed.GetRequiredValue(Output)),
@@ -43,8 +50,8 @@ internal sealed class ModelArguments
     }
 
     /// <summary>Reads a map, with paths in full.</summary>
-    public static SiteMap ReadMap(string file) =>
-        MapReader.WithFullPaths(MapReader.ReadOrThrow(file), Path.GetDirectoryName(Path.GetFullPath(file))!);
+    public static SiteMap ReadMap(string file, string? data = null) => MapReader.WithFullPaths(MapReader.ReadOrThrow(file),
+        data is null ? Path.GetDirectoryName(Path.GetFullPath(file))! : Path.GetFullPath(data));
 
     /// <summary>Reads where the patients are.</summary>
     /// <exception cref="LamellaException">It is not said, or the map is invalid.</exception>
@@ -55,7 +62,7 @@ internal sealed class ModelArguments
             throw new LamellaException(ErrorCodes.UsageWrong, "Exactly one of --map and --bags is needed.",
                 "Add --map FILE, or --bags FOLDER for a model that reads only slides.");
         if (file is not null)
-            return (ReadMap(file), Path.GetFullPath(file));
+            return (ReadMap(file, parsed.GetValue(Data)), Path.GetFullPath(file));
         var place = Path.GetFullPath(folder!);
         var none = new SiteMap { Tables = [], Bags = place };
         return (SlideStoreFolder.IsStore(place) ? SlideStoreFolder.In(none, place) : none, place);

@@ -5,7 +5,7 @@ internal static class PassportVerb
 {
     public static Command Create()
     {
-        var model = new Argument<string>("model") { Description = "Folder of a model with its passport." };
+        var model = new Argument<string>("model") { Description = "Folder of a model with its passport, or of a study's results." };
         var map = new Option<string?>("--map") { Description = "Map of patients on whom to compare the ONNX file. Default: made-up ones." };
         var check = new Command("check", "Check that a model is as it was signed, and that its ONNX file gives the same results.")
         {
@@ -13,14 +13,15 @@ internal static class PassportVerb
         };
         check.SetAction(parsed =>
         {
-            var passport = PassportFolder.Open(parsed.GetRequiredValue(model));
+            var folder = ResultsPassport.Find(parsed.GetRequiredValue(model));
+            var passport = PassportFolder.Open(folder);
             var facts = passport.Passport;
             Console.WriteLine(EventDescriber.Plain($"{facts.Title} ({facts.Study}, strategy {facts.Strategy}, seed {facts.Seed})"));
             Console.WriteLine($"All {facts.Files.Count} files are unchanged since signing.");
             Console.WriteLine(passport.ProvesIdentity
                 ? EventDescriber.Plain($"Signed with the key {passport.Key}. The model says that it comes from federation "
                     + $"'{facts.Federation}'. Ask its people whether this is their coordinator's key.")
-                : "The signature comes from a simulation. It does not prove who made the model.");
+                : $"{ModelPassport.SimulationNotice} Its signature does not prove who made the model.");
             if (!passport.HasOwnPages())
             {
                 Console.WriteLine($"{PassportFolder.Card} and {PassportFolder.Onnx} are not what this version of the program writes for "
@@ -30,7 +31,7 @@ internal static class PassportVerb
 
             if (passport.ReadOnnx() is { } onnx)
                 Compare(TrainedModel.Open(passport), onnx, parsed.GetValue(map));
-            Console.WriteLine($"Read before use: {Path.Combine(Path.GetFullPath(parsed.GetRequiredValue(model)), PassportFolder.Card)}");
+            Console.WriteLine($"Read before use: {Path.Combine(Path.GetFullPath(folder), PassportFolder.Card)}");
         });
         return new Command("passport", "Check a trained model that came with its passport.") { check };
     }

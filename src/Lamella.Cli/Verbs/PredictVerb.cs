@@ -5,7 +5,7 @@ internal static class PredictVerb
 {
     public static Command Create()
     {
-        var model = new Argument<string>("model") { Description = "Folder of a model with its passport." };
+        var model = new Argument<string>("model") { Description = "Folder of a model with its passport, or of a study's results." };
         var arguments = new ModelArguments();
         var command = new Command("predict", "Apply a trained model to patients. Research only.") { model };
         arguments.AddTo(command);

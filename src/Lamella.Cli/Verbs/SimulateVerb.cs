@@ -70,6 +70,8 @@ internal static class SimulateVerb
             Console.WriteLine();
             Console.WriteLine($"Report: {report.ReportFile}");
             Console.WriteLine($"Results: {report.ResultsFile}");
+            if (!loaded.Protocol.IsEvaluation)
+                Console.WriteLine(ResultsPassport.Describe(report.Folder));
         });
         return command;
     }

@@ -6,7 +6,7 @@ namespace Lamella.Cli;
 /// </summary>
 internal static class StudyChecker
 {
-    public static int Run(string file, string? data, IReadOnlyList<string> settings, TextWriter output)
+    public static int Run(string file, string? data, IReadOnlyList<string> settings, bool isVerbose, TextWriter output)
     {
         var reading = ProtocolReader.ReadFile(file, settings);
         if (reading.Protocol is not { } protocol)
@@ -18,7 +18,9 @@ internal static class StudyChecker
         }
 
         Describe(protocol, output);
-        return data is null ? 0 : CheckSites(file, protocol, data, output);
+        if (data is null)
+            VariableTable.WriteWarning(protocol, [], output);
+        return data is null ? 0 : CheckSites(file, protocol, data, isVerbose, output);
     }
 
     private static void Describe(StudyProtocol protocol, TextWriter output)
@@ -45,22 +47,17 @@ internal static class StudyChecker
         output.WriteLine($"  sha256      {ProtocolEncoding.Hash(protocol)}");
     }
 
-    private static int CheckSites(string file, StudyProtocol protocol, string data, TextWriter output)
+    private static int CheckSites(string file, StudyProtocol protocol, string data, bool isVerbose, TextWriter output)
     {
         if (!Directory.Exists(data))
             throw new LamellaException(ErrorCodes.FileMissing, $"The folder '{data}' does not exist.", "Check the path given with --data.");
         var sites = protocol.Sites.Select(site => SiteCheckResult.Of(file, protocol, site, data)).ToList();
+        var cohorts = sites.Select(s => s.Cohort).OfType<Cohort>().ToList();
+        VariableTable.WriteWarning(protocol, cohorts, output);
+        CohortNotes.Write(cohorts, isVerbose, output);
         SiteTable.Write(protocol, sites, output);
-        VariableTable.Write(protocol, [.. sites.Select(s => s.Cohort).OfType<Cohort>()], output);
-        foreach (var site in sites)
-        {
-            // Gaps are in the table above.
-            foreach (var note in site.Cohort?.Notes.Except(site.Cohort.Gaps) ?? [])
-                output.WriteLine($"{site.Site.Id}: {note}");
-        }
+        VariableTable.Write(protocol, cohorts, isVerbose, output);
 
-        foreach (var note in CohortOverlap.Describe([.. sites.Select(s => s.Cohort).OfType<Cohort>()]))
-            output.WriteLine(note);
         if (sites.Exists(s => s.Leak is not null))
         {
             var rebuilt = sites.Where(s => s.Leak is { Rebuilt: > 0 })

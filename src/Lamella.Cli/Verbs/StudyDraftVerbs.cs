@@ -34,8 +34,8 @@ internal static class StudyDraftVerbs
         };
         var site = new Option<string>("--site") { Description = "Column with the hospital, if a table contains several." };
         var force = new Option<bool>("--force") { Description = "Replace an existing protocol and its maps." };
-        var command = new Command("new", "Draft a commented protocol from a table; guessed "
-            + "values are marked CHECK.") { table, bags, output, outcome, time, seen, patient, site, force };
+        var command = new Command("new", "Draft a commented protocol from a table; doubtful "
+            + "guesses are marked CHECK.") { table, bags, output, outcome, time, seen, patient, site, force };
         command.SetAction(parsed => StudyDrafter.Run(
             new StudyDraftRequest(
                 parsed.GetRequiredValue(table), parsed.GetValue(bags) ?? [], parsed.GetValue(output) ?? "", parsed.GetValue(outcome) ?? "",
@@ -55,10 +55,11 @@ internal static class StudyDraftVerbs
             Description = "key=value: override a protocol setting.",
             AllowMultipleArgumentsPerToken = true
         };
+        var verbose = new Option<bool>("--verbose") { Description = "Print the table of predictors by hospitals, also if it is long." };
         var command = new Command("check", "Check a protocol and, with --data, every site's tables "
-            + "and bags. Lists all errors.") { study, data, set };
+            + "and bags. Lists all errors.") { study, data, set, verbose };
         command.SetAction(parsed => StudyChecker.Run(parsed.GetRequiredValue(study), parsed.GetValue(data), parsed.GetValue(set) ?? [],
-            parsed.InvocationConfiguration.Output));
+            parsed.GetValue(verbose), parsed.InvocationConfiguration.Output));
         return command;
     }
 

@@ -39,20 +39,23 @@ internal static class StudyEvaluateVerb
             if (File.Exists(file) && !parsed.GetValue(force))
                 throw new LamellaException(ErrorCodes.OutputNotEmpty, $"'{file}' exists.",
                     "Add --force to replace it, or choose another file with --out.");
-            Write(Read(parsed.GetRequiredValue(model), parsed.GetValue(protocol)), parsed.GetRequiredValue(sites), file,
-                parsed.InvocationConfiguration.Output);
+            var terminal = parsed.InvocationConfiguration.Output;
+            var given = Read(parsed.GetRequiredValue(model), parsed.GetValue(protocol), terminal);
+            Write(given, parsed.GetRequiredValue(sites), file, terminal);
         });
         return command;
     }
 
     /// <summary>Reads a model and the strategy that trained it.</summary>
-    private static (TrainedModel Model, string Strategy) Read(string path, string? protocolFile)
+    private static (TrainedModel Model, string Strategy) Read(string path, string? protocolFile, TextWriter output)
     {
         if (!Path.Exists(path))
             throw new LamellaException(ErrorCodes.FileMissing, $"'{path}' does not exist.", "Check the path of the model.");
         if (Directory.Exists(path))
         {
-            var passport = PassportFolder.Open(path);
+            var passport = PassportFolder.Open(ResultsPassport.Find(path));
+            if (!passport.ProvesIdentity)
+                output.WriteLine(ModelPassport.SimulationNotice);
             return (TrainedModel.Open(passport), passport.Passport.Strategy);
         }
 

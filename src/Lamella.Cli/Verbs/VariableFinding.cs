@@ -18,7 +18,7 @@ internal enum VariableFault
     /// <summary>The value is missing for most patients of a site, or much more often than elsewhere.</summary>
     MissingValues,
 
-    /// <summary>The variable alone predicts the outcome almost perfectly; it may have been recorded after the outcome.</summary>
+    /// <summary>The variable alone predicts the outcome almost perfectly, or is named like one that is recorded after treatment.</summary>
     PredictsOutcome,
 }
 

@@ -7,8 +7,7 @@ internal sealed class VariableReview(StudyProtocol protocol, IReadOnlyList<Cohor
     /// <summary>Minimum number of patients for a finding.</summary>
     private const int MinPatients = 10;
 
-    /// <summary>AUC from which a variable alone predicts the outcome.</summary>
-    private const double NearlyPerfect = 0.98;
+    private const int MaxCodesShown = 3;
 
     /// <summary>A large difference of two means in standard deviations (Cohen 1988).</summary>
     private const double LargeShift = 0.8;
@@ -59,8 +58,9 @@ internal sealed class VariableReview(StudyProtocol protocol, IReadOnlyList<Cohor
                 yield return shift;
         }
 
-        if (GetOutcomeWarning() is { } words)
-            yield return Found(VariableFault.PredictsOutcome, null, words);
+        var patients = cohorts.SelectMany(PatientsOf).Select(p => (p.Values[input], p.OutcomeValue, p.OutcomeTime));
+        if (OutcomeLeak.Find(protocol.Task, variable, patients) is { } leak)
+            yield return Found(VariableFault.PredictsOutcome, null, $"{leak.Reason}. If it is unknown at diagnosis, set knownAt: later");
     }
 
     /// <summary>Summarises a site's values.</summary>
@@ -71,7 +71,7 @@ internal sealed class VariableReview(StudyProtocol protocol, IReadOnlyList<Cohor
         var range = known.Count == 0 ? "no value"
             : IsNumber ? known[0] == known[^1] ? $"only {Words(known[0])}"
                 : $"{Words(known[0])} to {Words(known[^1])}, median {Words(known[known.Count / 2])}"
-            : string.Join(", ", known.GroupBy(v => v).OrderByDescending(g => g.Count()).Take(3)
+            : string.Join(", ", known.GroupBy(v => v).OrderByDescending(g => g.Count()).Take(MaxCodesShown)
                 .Select(g => $"{Words(g.Key)}: {(double)g.Count() / known.Count:0 %}"));
         return gaps == 0 ? range : $"{range}; {gaps} missing";
     }
@@ -124,10 +124,16 @@ internal sealed class VariableReview(StudyProtocol protocol, IReadOnlyList<Cohor
     {
         var codes = IsNumber ? [] : clean.Select(s => (s.Site, Codes: s.Known.Distinct().ToList())).ToList();
         var apart = codes.FindAll(s => codes.Exists(o => !o.Codes.Intersect(s.Codes).Any()));
-        return apart.Count == 0 ? null
-            : $"sites share no code: {string.Join("; ", apart.Select(s => $"{s.Site} has {string.Join(", ", s.Codes.Select(Words))}"))}. "
-                + $"If they mean the same, translate one site's codes in its map (codes: {{{variable.Name}: "
-                + $"{{{Words(apart[^1].Codes[0])}: {Words(apart[0].Codes[0])}, ...}}}}) and remove them from the study's dictionary";
+        if (apart.Count == 0)
+            return null;
+        var (one, other) = (apart[0], apart.Find(o => !o.Codes.Intersect(apart[0].Codes).Any()));
+        return $"sites share no code: {one.Site} has {Some(one.Codes)}; {other.Site} has {Some(other.Codes)}. "
+            + (Math.Abs(one.Codes.Count - other.Codes.Count) > 1 ? "So the variable tells the hospital"
+                : "If these are other spellings of the same codes, translate them under 'codes' in a site's map, and remove them from "
+                    + "the study's dictionary");
+
+        string Some(List<double> all) => string.Join(", ", all.Take(MaxCodesShown).Select(Words))
+            + (all.Count > MaxCodesShown ? $" and {all.Count - MaxCodesShown} more" : "");
     }
 
     private IEnumerable<VariableFinding> Shifts(List<(SiteId Site, List<double> Known)> clean)
@@ -162,32 +168,5 @@ internal sealed class VariableReview(StudyProtocol protocol, IReadOnlyList<Cohor
         return distance > Math.Max(LargeShareShift, 2 * chance) ? ($"{Words(most)} for {here:0 %}", $"{there:0 %}") : null;
 
         static double ShareIn(List<double> values, double code) => (double)values.Count(v => v == code) / values.Count;
-    }
-
-    /// <summary>Checks whether the variable, or the fact that it is missing, predicts the outcome on its own.</summary>
-    private string? GetOutcomeWarning()
-    {
-        if (protocol.Task is RegressionTask)
-            return null;
-        var patients = cohorts.SelectMany(PatientsOf).Select(p => (Value: p.Values[input], Class: p.OutcomeValue)).ToList();
-        var classes = patients.GroupBy(p => p.Class).Where(g => g.Count() >= MinPatients).Select(g => g.Key).ToList();
-        if (classes.Count < 2)
-            return null;
-        var known = patients.FindAll(p => !double.IsNaN(p.Value));
-        foreach (var one in IsNumber ? classes : [])
-        {
-            if (RocAuc.Of([.. known.Select(p => (float)p.Value)], [.. known.Select(p => p.Class == one ? 1f : 0f)]) is { } auc
-                && Math.Max(auc, 1 - auc) >= NearlyPerfect && known.Count(p => p.Class == one) >= MinPatients)
-                return $"predicts the outcome on its own (AUC "
-                    + $"{Math.Max(auc, 1 - auc):0.000}). If it is recorded after the outcome, set knownAt: later";
-        }
-
-        var groups = patients.GroupBy(p => IsNumber ? (double.IsNaN(p.Value) ? 1 : 0) : double.IsNaN(p.Value) ? -1 : p.Value);
-        var right = (double)groups.Sum(g => g.GroupBy(p => p.Class).Max(c => c.Count())) / patients.Count;
-        var guess = (double)patients.GroupBy(p => p.Class).Max(c => c.Count()) / patients.Count;
-        return right >= NearlyPerfect && 1 - right < (1 - guess) / 10
-            ? $"{(IsNumber ? "whether a value is present" : "the value")} alone predicts the "
-                + $"outcome of {right:0 %} of patients. If it is recorded after the outcome, set knownAt: later"
-            : null;
     }
 }

@@ -7,25 +7,63 @@ internal static class VariableTable
 {
     private const int Width = 160;
 
-    /// <summary>With more variables than this, the table shows only those with findings.</summary>
-    private const int MaxRows = 60;
+    /// <summary>More hospitals do not fit side by side.</summary>
+    private const int MaxHospitals = 5;
 
-    public static void Write(StudyProtocol protocol, IReadOnlyList<Cohort> cohorts, TextWriter output)
+    /// <summary>More lines do not fit a screen.</summary>
+    private const int MaxLines = 40;
+
+    /// <summary>Writes the warning of predictors that give away the outcome; without cohorts, by their names.</summary>
+    public static void WriteWarning(StudyProtocol protocol, IEnumerable<Cohort> cohorts, TextWriter output)
+    {
+        var patients = cohorts.SelectMany(c => c.Train.Concat(c.Test));
+        if (LeakWarning.Of(protocol, [.. patients.Select(p => (p.Values, p.OutcomeValue, p.OutcomeTime))]) is { } warning)
+            output.WriteLine(warning);
+    }
+
+    /// <summary>Writes the table; of a long one only the findings, unless <paramref name="isVerbose"/>.</summary>
+    public static void Write(StudyProtocol protocol, IReadOnlyList<Cohort> cohorts, bool isVerbose, TextWriter output)
     {
         if (cohorts.Count == 0 || protocol.Inputs.Clinical.IsEmpty)
             return;
-        var rows = protocol.Inputs.Clinical.Select((name, i) => (Name: name, Look: new VariableReview(protocol, cohorts, i)))
-            .Select(v => (v.Name, v.Look, Findings: v.Look.Find().ToList())).ToList();
-        var shown = rows.Count <= MaxRows ? rows : rows.FindAll(r => r.Findings.Count > 0);
-        var console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(output) });
-        console.Profile.Width = Math.Max(console.Profile.Width, Width);
-        var table = new Table().AddColumns(["variable", .. cohorts.Select(c => Markup.Escape(c.Site.Value)), "check"]);
-        foreach (var (name, look, findings) in shown)
-            table.AddRow([new Text(name), .. cohorts.Select(c => new Text(look.Summary(c))),
-                new Text(string.Join("\n", findings.Select(f => f.Words)))]);
-        if (shown.Count > 0)
+        var rows = protocol.Inputs.Clinical.Select((name, i) => (Name: name, Review: new VariableReview(protocol, cohorts, i))).ToList();
+        var findings = rows.SelectMany(r => r.Review.Find()).ToList();
+        using var text = new StringWriter();
+        var console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(text), Ansi = AnsiSupport.No });
+        console.Profile.Width = Width;
+        foreach (var some in cohorts.Chunk(MaxHospitals))
+        {
+            // A finding about all hospitals is in the first table.
+            var shown = findings.Where(f => some.Any(c => c.Site == (f.Site ?? cohorts[0].Site))).ToLookup(f => f.Variable, f => f.Words);
+            var table = new Table().AddColumns(["variable", .. some.Select(c => Markup.Escape(c.Site.Value)), "check"]);
+            foreach (var (name, review) in rows)
+                table.AddRow([new Text(name), .. some.Select(c => new Text(review.Summary(c))), new Text(string.Join("\n", shown[name]))]);
             console.Write(table);
-        if (shown.Count < rows.Count)
-            output.WriteLine($"No problems found in the other {rows.Count - shown.Count} of {rows.Count} variables.");
+            if (!isVerbose && text.ToString().Count(c => c == '\n') > MaxLines)
+            {
+                WriteFindings(findings, rows.Count, output);
+                return;
+            }
+        }
+
+        output.Write(text.ToString());
+    }
+
+    /// <summary>Writes in full what may be an error in the data, then names the predictors in which hospitals differ.</summary>
+    private static void WriteFindings(List<VariableFinding> findings, int predictors, TextWriter output)
+    {
+        var kinds = findings.ToLookup(f => f.Fault switch
+        {
+            VariableFault.MissingValues => "Often missing at a hospital",
+            VariableFault.Constant => "The same for all patients of a hospital",
+            VariableFault.Shift => "Very different between hospitals",
+            _ => null,
+        });
+        foreach (var finding in kinds[null].OrderBy(f => f.Fault != VariableFault.PredictsOutcome))
+            output.WriteLine($"{finding.Variable}: {finding.Words}.");
+        foreach (var kind in kinds.Where(k => k.Key is not null))
+            output.WriteLine($"{kind.Key}: {string.Join(", ", kind.Select(f => f.Variable).Distinct())}.");
+        output.WriteLine($"No problems found in {predictors - findings.DistinctBy(f => f.Variable).Count()} of {predictors} predictors. "
+            + "For the table of predictors by hospitals, add: --verbose");
     }
 }

@@ -32,7 +32,7 @@ public static class DeployedStudy
         var history = DeployedHistory.Read(ledger, study);
         var (protocol, runs) = (history.Study.Protocol, RunsOf(history));
         var report = Describe(history, "", scheme.ProvesIdentity);
-        if (ModelPassport.Of(report, report.Deployment!, runs) is not { } passport)
+        if (ModelPassport.Of(report, runs) is not { } passport)
             return null;
         var state = history.Runs.First(r => r.Strategy == passport.Strategy && r.Seed == passport.Seed).State;
         using var weights = open(state.Model!);

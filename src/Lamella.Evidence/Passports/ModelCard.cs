@@ -17,6 +17,7 @@ internal static class ModelCard
                     El("p", Class("kicker"), $"Model card \u00B7 {passport.Study}"),
                     El("h1", passport.Title),
                     El("p", Class("byline"), string.Join(" \u00B7 ", Byline(passport))),
+                    passport.IsSimulated ? El("p", Class("notice"), ModelPassport.SimulationNotice) : null,
                     protocol.Caution.Length > 0 ? El("p", Class("notice"), El("b", "Caution. "), protocol.Caution) : null),
                 El(
                     "main",
@@ -40,9 +41,12 @@ internal static class ModelCard
                 El("footer", El("p", "This page is part of the model's passport. Check it before use: ./lamella passport check FOLDER"))));
     }
 
-    private static IEnumerable<string> Byline(ModelPassport passport) =>
-        new[] { ReportFormat.Count(passport.Hospitals.Length, "hospital"),
-            $"federation {passport.Federation}", passport.Written }.Where(p => p.Length > 0);
+    private static IEnumerable<string> Byline(ModelPassport passport) => new[]
+    {
+        ReportFormat.Count(passport.Hospitals.Length, "hospital"),
+        passport.IsSimulated ? "simulated" : $"federation {passport.Federation}",
+        passport.Written,
+    }.Where(p => p.Length > 0);
 
     private static string Inputs(StudyProtocol protocol)
     {
@@ -62,6 +66,7 @@ internal static class ModelCard
         if (protocol.Inputs.Bags is { ContractSha256: { Length: > 0 } contract })
             yield return $"Feature contract (SHA-256): {contract}";
         yield return $"Strategy {passport.Strategy}, seed {passport.Seed}";
-        yield return $"Ledger of federation {passport.Federation}: entry {passport.Ledger.Index}, {passport.Ledger.Hash}";
+        if (!passport.IsSimulated)
+            yield return $"Ledger of federation {passport.Federation}: entry {passport.Ledger.Index}, {passport.Ledger.Hash}";
     }
 }

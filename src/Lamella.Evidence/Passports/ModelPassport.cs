@@ -7,6 +7,9 @@ namespace Lamella.Evidence;
 /// </summary>
 public sealed record ModelPassport
 {
+    /// <summary>The mark of a model from a simulated study.</summary>
+    public const string SimulationNotice = "This model comes from a simulation and is signed by no federation.";
+
     /// <summary>Gets the study's short name.</summary>
     public required string Study { get; init; }
 
@@ -23,8 +26,12 @@ public sealed record ModelPassport
 
     public required ulong Seed { get; init; }
 
-    /// <summary>Gets the name of the federation.</summary>
+    /// <summary>Gets the name of the federation; empty after a simulation.</summary>
     public required string Federation { get; init; }
+
+    /// <summary>Gets whether the model comes from a simulated study; not written otherwise.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsSimulated { get; init; }
 
     /// <summary>Gets the ledger's last entry when the passport was made.</summary>
     public required Head Ledger { get; init; }
@@ -59,15 +66,24 @@ public sealed record ModelPassport
 
     /// <summary>Describes the main federated model of a study under its first seed; null before one was trained and tested.</summary>
     /// <param name="model">The study's report.</param>
-    /// <param name="deployment">Where the study was run.</param>
     /// <param name="runs">How its models were trained.</param>
-    internal static ModelPassport? Of(ReportModel model, Deployment deployment, IReadOnlyCollection<FederatedRun> runs)
+    internal static ModelPassport? Of(ReportModel model, IReadOnlyCollection<FederatedRun> runs)
     {
-        var (protocol, view) = (model.Protocol, new ReportView(model));
         var result = model.Results.Runs.FirstOrDefault(r => r.Arm == ArmNames.Federated && r.ModelSha256 is not null);
-        if (protocol.IsEvaluation || result is null or { Metrics.IsEmpty: true }
+        if (model.Protocol.IsEvaluation || result is null or { Metrics.IsEmpty: true }
             || runs.FirstOrDefault(r => r.Strategy == result.Strategy && r.Seed == result.Seed) is not { } run)
             return null;
+        return Of(model, run, result.Metrics);
+    }
+
+    /// <summary>Describes one federated model of a simulated or deployed study.</summary>
+    /// <param name="model">The study's report.</param>
+    /// <param name="run">How the model was trained.</param>
+    /// <param name="results">How well it did.</param>
+    public static ModelPassport Of(ReportModel model, FederatedRun run, ImmutableArray<MetricResult> results)
+    {
+        var (protocol, view, deployment) = (model.Protocol, new ReportView(model), model.Deployment);
+        var limits = deployment is null ? StudyLimits.Of(view).Prepend(SimulationNotice) : DeployedLimits.Of(view);
         return new ModelPassport
         {
             Study = protocol.Study,
@@ -82,25 +98,37 @@ public sealed record ModelPassport
             ProtocolSha256 = model.Results.ProtocolSha256,
             Strategy = run.Strategy,
             Seed = run.Seed,
-            Federation = deployment.Federation,
-            Ledger = deployment.Head,
-            Hospitals = [.. protocol.Sites.Select(s => new PassportHospital(s.Id.Value, s.Name,
-                s.Role == SiteRole.External ? "tested only" : "trained and tested"))],
+            Federation = deployment?.Federation ?? "",
+            IsSimulated = deployment is null,
+            Ledger = deployment?.Head ?? Lamella.Federation.Head.Empty,
+            Hospitals = [.. protocol.Sites.Select(s => new PassportHospital(s.Id.Value, s.Name, RoleOf(s.Id, run, results)))],
             Rounds = [.. run.Rounds.Where(r => r.Round > 0).Select(r => new PassportRound(r.Round,
                 r.Sites.Where(s => s.Kind == ParticipationKind.Contributed)
                     .ToImmutableSortedDictionary(s => s.Site.Value, s => s.Samples, StringComparer.Ordinal)))],
-            Results = result.Metrics,
+            Results = results,
             Answer = AnswerOf(view),
             Privacy =
             [
-                "Slides, tables and names stayed at the hospitals. Their updates of the model left, and the coordinator saw each one.",
+                deployment is null ? "One computer read the data of all hospitals. No hospital's approval or policy was checked."
+                    : "Slides, tables and names stayed at the hospitals. Their updates of the model left, and the coordinator saw "
+                        + "each one.",
                 "Differential privacy: none. No noise was added and no budget was spent. The model may reveal information about single "
                     + "patients.",
                 $"Results on fewer than {protocol.Reporting.MinimumCell} patients of an outcome were withheld.",
             ],
-            Limits = [.. DeployedLimits.Of(view)],
+            Limits = LeakWarning.Of(model) is { } leak ? [leak, .. limits] : [.. limits],
             Written = model.Written,
         };
+    }
+
+    /// <summary>Gets what a hospital did for this model, whatever its role in the protocol.</summary>
+    private static string RoleOf(SiteId site, FederatedRun run, ImmutableArray<MetricResult> results)
+    {
+        var hasTrained = run.Rounds.SelectMany(r => r.Sites)
+            .Any(s => s.Site == site && s.Kind is ParticipationKind.Contributed or ParticipationKind.Late);
+        return results.Any(r => r.Scope == ScopeNames.Site(site))
+            ? hasTrained ? "trained and tested" : "tested only"
+            : hasTrained ? "trained only" : "neither trained nor tested";
     }
 
     /// <summary>Gets the study's answer with its figure.</summary>

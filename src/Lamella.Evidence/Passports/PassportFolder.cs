@@ -14,7 +14,10 @@ public sealed class PassportFolder
     /// <summary>Name of the model in the format that most programs run; missing if a part of it stayed at the hospitals.</summary>
     public const string Onnx = "model.onnx";
 
-    private const string Facts = "passport.json", Signature = "signature.json", ProtocolName = "protocol.json",
+    /// <summary>Name of the signed file.</summary>
+    public const string Facts = "passport.json";
+
+    private const string Signature = "signature.json", ProtocolName = "protocol.json",
         Weights = StartSpec.ModelName, Totals = StartSpec.ScalingName;
 
     /// <summary>Maximum size of the files that are read as a whole, in bytes.</summary>
@@ -87,11 +90,7 @@ public sealed class PassportFolder
     {
         if (!File.Exists(Path.Combine(folder, Facts)))
             throw new LamellaException(ErrorCodes.FileMissing, $"'{folder}' has no model: there is no {Facts}.",
-                File.Exists(Path.Combine(folder, ResultsFile.ResultsName)) && !Directory.Exists(Path.Combine(folder, "passport"))
-                    ? "A simulated study has none. To see what its models look at: ./lamella explain "
-                        + $"{ShellWord.Quote(folder)} --data DATA --site SITE --out cases. A model with its passport comes from a study "
-                        + "between hospitals: ./lamella study fetch STUDY --at FOLDER --out RESULTS"
-                    : "Choose the folder 'passport' of a study that was fetched with 'study fetch'.");
+                "Choose the folder 'passport' in the results of 'simulate' or 'study fetch'.");
         var (bytes, signed) = (ReadBytes(folder, Facts), ReadBytes(folder, Signature));
         var signature = Parse<PassportSignature>(Signature, signed);
         if (SignatureSchemes.Find(signature.Scheme) is not { } scheme || !IsSigned(scheme, signature, bytes)

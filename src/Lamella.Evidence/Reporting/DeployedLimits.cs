@@ -6,7 +6,7 @@ internal static class DeployedLimits
     public static IEnumerable<string> Of(ReportView view)
     {
         var protocol = view.Protocol;
-        foreach (var limit in StudyLimits.OfEveryStudy(protocol))
+        foreach (var limit in StudyLimits.OfEveryStudy(view))
             yield return limit;
         yield return "Each hospital calculated and signed the results on its own patients. Nobody outside the hospital can check them "
             + "against the patients\u2019 data.";
@@ -18,17 +18,15 @@ internal static class DeployedLimits
         var pooled = view.Calibrations.Count > 0 ? ""
             : "This report has no result over all patients together, because their predictions stay at the hospitals.";
         var means = protocol.IsEvaluation ? ""
-            : protocol.Reporting.Verdict is null ? "It gives no intervals for means and differences."
+            : view.OwnModels.All(c => c.Low is null) ? "It gives no intervals for means and differences."
             : "Of the means, only differences have intervals.";
         if ($"{pooled} {means}".Trim() is { Length: > 0 } missing)
             yield return missing;
         if (!protocol.IsEvaluation)
             yield return "The study does not compare the federated model with an ensemble of the hospitals\u2019 own models or with a "
                 + "model trained on pooled data.";
-        if (protocol.Strategies.Length > 1 && view.Main is not null)
-            yield return $"{protocol.Strategies.Length} strategies were compared. The answer above is about {view.Main}, the first in the "
-                + "protocol, which was fixed beforehand. Choosing the best strategy after seeing the results would "
-                + "overstate its performance.";
+        if (MeasuredLimits.OfStrategies(view) is { } strategies)
+            yield return strategies + ". Choosing the best strategy after seeing the results would overstate its performance.";
         yield return StudyLimits.Research;
     }
 }

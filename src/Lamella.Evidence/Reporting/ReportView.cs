@@ -36,8 +36,8 @@ internal sealed class ReportView
     public string? Main { get; }
 
     /// <summary>Gets whether all seeds gave the same federated model, because neither split nor fit has chance in it.</summary>
-    public bool IsOneModel => Protocol.Seeds.Length > 1 && Model.Results.Runs.Where(r => r.Arm == ArmNames.Federated && r.Strategy == Main)
-        .Select(r => r.ModelSha256).Distinct().Count() == 1;
+    public bool IsOneModel => Model.Results.Runs.Where(r => r.Arm == ArmNames.Federated && r.Strategy == Main)
+        .Select(r => r.ModelSha256).ToList() is [{ } first, _, ..] models && models.TrueForAll(m => m == first);
 
     /// <summary>Gets whether the main strategy's model may tell the outcomes apart no better than chance.</summary>
     public bool IsAtChance => Main is not null && ChanceCheck.IsAtChance(Protocol, Model.Results, Model.Comparisons, Main);

@@ -11,11 +11,10 @@ public static class StudyLimits
 
     internal static IEnumerable<string> Of(ReportView view)
     {
-        var protocol = view.Protocol;
         if (view.Model.SyntheticData)
             yield return "The patients or tissue are computer-generated. The results say nothing about real patients; they only show "
                 + "that the software works.";
-        foreach (var limit in OfEveryStudy(protocol))
+        foreach (var limit in OfEveryStudy(view))
             yield return limit;
         yield return "All sites were simulated on one computer. The results cover the method and the data, not "
             + "networks, firewalls or staff.";
@@ -24,18 +23,23 @@ public static class StudyLimits
         if (view.IsOneModel)
             yield return "All seeds gave the same federated model: the split is fixed, and the fit has no chance in it. The seeds are one "
                 + "look at the data, not several.";
-        if (Calibration(view) is { } calibration)
+        if (!view.IsAtChance && Calibration(view) is { } calibration)
             yield return calibration;
-        if (protocol.Strategies.Length > 1 && view.Main is not null)
-            yield return Several(view);
+        if (MeasuredLimits.OfStrategies(view) is { } strategies)
+            yield return Several(view, strategies);
         yield return Research;
     }
 
     /// <summary>Lists the limits that simulated and deployed studies share.</summary>
-    internal static IEnumerable<string> OfEveryStudy(StudyProtocol protocol)
+    internal static IEnumerable<string> OfEveryStudy(ReportView view)
     {
+        var protocol = view.Protocol;
         if (protocol.Reporting.PermuteOutcome)
             yield return "This is a negative control: outcomes were shuffled before training, so every value should be near chance.";
+        if (view.IsAtChance)
+            yield return "The model may tell patients apart no better than chance. Its scores say nothing about a patient.";
+        foreach (var limit in MeasuredLimits.OfHospitals(view))
+            yield return limit;
         if (protocol.IsEvaluation)
         {
             yield return "If patients of these hospitals were used to train the model, its results there are too high. A site leaves out "
@@ -43,18 +47,14 @@ public static class StudyLimits
             yield break;
         }
 
-        if (!protocol.Sites.Any(s => s.Role == SiteRole.External) && protocol.Baselines.LeftOut is not true)
-            yield return "All hospitals in this study trained the model. How well it works at other hospitals was not measured.";
-        if (protocol.Seeds.Length == 1)
-            yield return "The study used one seed. It does not show how much the result depends on chance in training.";
+        foreach (var limit in MeasuredLimits.OfRuns(view))
+            yield return limit;
     }
 
     /// <summary>Warns where there are no probabilities, or where they are far too extreme or too cautious to be read as risks.</summary>
     private static string? Calibration(ReportView view)
     {
         const double Most = 2;
-        if (view.IsAtChance)
-            return "The model may tell patients apart no better than chance. Its scores say nothing about a patient.";
         if (view.Protocol.Task is SurvivalTask)
             return "The model ranks patients by risk. It gives no probability of survival, and its calibration was not measured.";
         if (view.Protocol.Task is not BinaryTask || view.Main is null)
@@ -84,10 +84,8 @@ public static class StudyLimits
             + "differences may be due to chance.";
     }
 
-    private static string Several(ReportView view)
+    private static string Several(ReportView view, string text)
     {
-        var text = $"{view.Protocol.Strategies.Length} strategies were compared. The answer above is about {view.Main}, the first in the "
-            + "protocol, which was fixed beforehand";
         var best = view.Arms.Where(a => a.Arm == ArmNames.Federated && a.Mean is not null).MaxBy(a => a.Mean);
         return best is null || best.Strategy == view.Main
             ? text + ". Choosing the best strategy after seeing the results would overstate its performance."

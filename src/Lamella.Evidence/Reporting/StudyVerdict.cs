@@ -212,8 +212,8 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
     {
         if (view.Model.Results.Runs.All(r => r.Arm != ArmNames.Federated))
             return view.Deployment is null ? "No federated model was trained, so there is nothing to compare." : "No run has finished yet.";
-        if (view.Protocol.Sites.Count(s => s.Role == SiteRole.Train) < 2)
-            return "Only one hospital trained, so the study has no federated training to compare.";
+        if (OwnModelComparer.GetBlockingReason(view.Protocol) is { } reason)
+            return reason;
         if (!view.Protocol.Baselines.Local)
             return "The protocol does not include hospitals\u2019 own models, so the federated model has nothing to be compared with.";
         return "No hospital has results for both the federated model and its own model under every seed. Results are pending, withheld, "

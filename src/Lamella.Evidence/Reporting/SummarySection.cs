@@ -11,6 +11,7 @@ internal static class SummarySection
             At("id", "summary"),
             Class("summary"),
             El("h2", "Summary"),
+            LeakWarning.Of(view.Model) is { } leak ? El("p", Class("notice"), leak) : null,
             El("h3", "Question"),
             El("p", Question(view)),
             El("h3", view.Protocol.IsEvaluation ? "How well does the model work here?" : "Does training together help here?"),

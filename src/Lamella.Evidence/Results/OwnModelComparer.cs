@@ -19,6 +19,9 @@ public static class OwnModelComparer
     public static IEnumerable<ArmComparison> Compare(StudyProtocol protocol, string strategy,
         IReadOnlyList<OwnModelDifference> hospitals, IReadOnlyCollection<SiteId> counted, bool isUnfinished)
     {
+        if (GetBlockingReason(protocol) is not null)
+            yield break;
+        var (least, greatest) = MetricNames.Range(MetricSet.For(protocol.Task).Primary.Name);
         var inMean = hospitals.Where(h => counted.Contains(h.Site)).ToList();
         if (inMean.Count > 0)
         {
@@ -63,8 +66,8 @@ public static class OwnModelComparer
                 Mean = mean?.Mean ?? spread.Mean,
                 Sd = spread.Deviation,
                 // Without any spread, as between models that rank few patients alike, nothing is known about chance.
-                Low = mean?.Error > 0 ? mean.Interval.Low : null,
-                High = mean?.Error > 0 ? mean.Interval.High : null,
+                Low = mean?.Error > 0 ? Math.Max(mean.Interval.Low, least - greatest) : null,
+                High = mean?.Error > 0 ? Math.Min(mean.Interval.High, greatest - least) : null,
                 Level = mean?.Level is 0.95 ? null : mean?.Level,
                 Verdict = unfinished && verdict is not null ? VerdictKind.NotShown : verdict,
                 IsUnfinished = unfinished ? true : null,
@@ -81,4 +84,8 @@ public static class OwnModelComparer
         var all = values.ToList();
         return all.Count > 0 && all.All(v => v is not null) ? all.Average() : null;
     }
+
+    /// <summary>Gets the reason why a study has no comparison: a single hospital's two models differ only in their fitting.</summary>
+    internal static string? GetBlockingReason(StudyProtocol protocol) => protocol.Sites.Count(s => s.Role == SiteRole.Train) < 2
+        ? "Only one hospital trained, so the study has no federated training to compare." : null;
 }

@@ -19,6 +19,8 @@ public static class ResultText
                 ? $" An answer needs at least {MeanDifference.MinSeeds} seeds; this study has {seeds}." : "";
         foreach (var line in Wrap(StudyVerdict.GetHeadline(VerdictOf(study), mean, study.Metric) + reason))
             output.WriteLine(Plain(line));
+        if (OwnModelComparer.GetBlockingReason(protocol) is { } alone)
+            output.WriteLine(alone);
     }
 
     /// <summary>Writes studies side by side, three at a time.</summary>
@@ -51,6 +53,11 @@ public static class ResultText
         if (studies.Any(s => MeanOf(s.Study) is not null))
             WriteRow(output, "federated - own models", studies.Select(s => MeanOf(s.Study) is { Mean: not null } mean
                 ? Value(ReportFormat.Difference(mean.Mean), mean.Low, mean.High, isSigned: true) : "-"));
+        foreach (var (name, study) in studies.Where(s => s.Study.Warning is not null))
+        {
+            foreach (var line in Wrap((studies.Length > 1 ? name + " " : "") + study.Warning))
+                output.WriteLine(EventDescriber.Plain(line));
+        }
     }
 
     /// <summary>Gets the arms as means over hospitals; where only one trains, on all test patients.</summary>
@@ -82,9 +89,8 @@ public static class ResultText
 
     private static IEnumerable<string> Wrap(string text)
     {
-        while (text.Length > MaxWidth)
+        while (text.Length > MaxWidth && Math.Max(text.LastIndexOf(' ', MaxWidth), text.IndexOf(' ')) is >= 0 and var end)
         {
-            var end = text.LastIndexOf(' ', MaxWidth);
             yield return text[..end];
             text = text[(end + 1)..];
         }

@@ -21,6 +21,10 @@ public sealed record StudyComparisons(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<ArmSummary>? Shortcuts { get; init; }
 
+    /// <summary>Gets the warning of predictors that may give away the outcome; null (and not written) without any.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Warning { get; init; }
+
     /// <summary>Compares with sites' own models, each on its own test patients.</summary>
     public const string OwnModel = "own-model";
 }

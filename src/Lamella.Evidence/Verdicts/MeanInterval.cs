@@ -17,4 +17,11 @@ public sealed record MeanInterval(double Mean, double? Low, double? High)
             ? StudentT.InvCDF(0, 1, values.Count - 1, 0.975) * deviation / Math.Sqrt(values.Count) : (double?)null;
         return new MeanInterval(mean, mean - half, mean + half);
     }
+
+    /// <summary>Cuts the interval to the values that a metric can have.</summary>
+    public MeanInterval Within(string metric)
+    {
+        var (least, greatest) = MetricNames.Range(metric);
+        return this with { Low = Low < least ? least : Low, High = High > greatest ? greatest : High };
+    }
 }

@@ -35,7 +35,8 @@ public sealed record NextHospital(double Mean, double Low, double High)
         var greatest = parts.Max(p => p.Weight);
         var sum = parts.Sum(p => Math.Exp(p.Weight - greatest));
         parts = Array.ConvertAll(parts, p => (Math.Exp(p.Weight - greatest) / sum, p.Mean, p.Deviation));
-        return new NextHospital(parts.Sum(p => p.Weight * p.Mean), Quantile(parts, 0.025), Math.Min(1, Quantile(parts, 0.975)));
+        return new NextHospital(parts.Sum(p => p.Weight * p.Mean), Math.Max(0, Quantile(parts, 0.025)),
+            Math.Min(1, Quantile(parts, 0.975)));
     }
 
     private static double Quantile((double Weight, double Mean, double Deviation)[] parts, double share)

@@ -32,7 +32,7 @@ public readonly record struct ReaderAgreement(double Kappa, Interval Interval)
         if (patients?.Zip(influence).GroupBy(i => i.First, i => i.Second).Select(own => own.Sum()).ToList() is { Count: > 1 } sums)
             variance = Math.Max(variance, sums.Sum(u => u * u) * sums.Count / (sums.Count - 1));
         var (mean, half) = (kappas.Average(), Interval.Z95 * Math.Sqrt(variance) / kappas.Count);
-        return new ReaderAgreement(mean, new Interval(mean - half, Math.Min(1, mean + half)));
+        return new ReaderAgreement(mean, new Interval(Math.Max(-1, mean - half), Math.Min(1, mean + half)));
     }
 
     private static double? Compare(IReadOnlyList<int?> one, IReadOnlyList<int?> other, double[] influence)

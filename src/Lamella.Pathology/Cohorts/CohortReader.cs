@@ -48,10 +48,8 @@ public static class CohortReader
         RequirePatients(site, external, train, test, notes);
         NoteClasses(protocol.Task, "training", train, notes);
         NoteClasses(protocol.Task, "test", test, notes);
-        if (!test.IsEmpty && MinimumCell.GetSuppressionReason(protocol.Task, new ScoredPatients([.. test.Select(p => p.OutcomeValue)],
-            new float[test.Length * protocol.Task.Outputs], protocol.Task.Outputs), protocol.Reporting.MinimumCell) is { } reason)
-            notes.Add($"All results of this site will be withheld: there are {reason} in the test set. Use "
-                + $"{(external || outer.Split is not SeededSplit ? "" : "a larger split.testShare, or ")}more patients.");
+        if (WithheldNote.Of(protocol, external ? null : outer.Split, test, Without([.. patients], map)) is { } withheld)
+            notes.Add(withheld);
         return new Cohort(site, train, test, [.. notes])
         {
             Drawn = drawn,

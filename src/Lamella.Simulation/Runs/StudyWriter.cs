@@ -79,6 +79,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
             folder.Write(Path.Combine("models", StartSpec.ScalingName), totals.Write);
         foreach (var file in study.ModelFiles)
             folder.Write(Path.Combine(protocol.Study, Path.GetFileName(file)), stream => stream.Write(File.ReadAllBytes(file)));
+        new SimulatedPassport(study, folder, data).Write(model);
         return StudyFiles.Write(
             folder.FullName, model, [.. records.Where(r => r.Key.Strategy is not null)
                 .Select(r => new FederatedRun(r.Key.Strategy!, r.Key.Seed, r.Outcomes, r.Status))]);

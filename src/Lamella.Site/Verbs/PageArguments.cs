@@ -47,6 +47,6 @@ public sealed class PageArguments
         {
             Patients = [.. parsed.GetValue(chosen) ?? []],
             Class = parsed.GetValue(explained),
-            Passports = [.. (parsed.GetValue(beside) ?? []).Select(Path.GetFullPath)],
+            Passports = [.. (parsed.GetValue(beside) ?? []).Select(ResultsPassport.Find).Select(Path.GetFullPath)],
         });
 }

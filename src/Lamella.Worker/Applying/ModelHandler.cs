@@ -7,9 +7,10 @@ internal static class ModelHandler
     public static ModelApplied Run(ModelJob job, Action<JobProgress> progress, CancellationToken cancellation)
     {
         CaseBook.RequireFolder(job.Output);
-        var model = TrainedModel.Open(PassportFolder.Open(job.Passport));
+        var passport = PassportFolder.Open(job.Passport);
+        var model = TrainedModel.Open(passport);
         var protocol = model.Protocol;
-        List<string> without = [], cautions = [];
+        List<string> without = [], cautions = passport.ProvesIdentity ? [] : [ModelPassport.SimulationNotice];
         var archive = job.Study is { } use ? StudyPatients.Read(job, use, protocol, model.Seed, model.Totals)
             : new SiteExamples([], []) { Test = model.Read(job.Map, job.MapFile, without, cautions) };
         var patients = archive.Test;

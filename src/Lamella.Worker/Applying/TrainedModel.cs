@@ -20,6 +20,10 @@ public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] We
         if (manifest.SharedCount != manifest.TotalCount)
             throw new LamellaException(ErrorCodes.ManifestMismatch, "Some layers of this model stayed at the hospitals that trained it.",
                 "Use a model of a study without 'keepLocal'.");
+
+        // The caution reaches the page of cases, and the hospitals that approve a test of the model.
+        if (passport.Passport.IsSimulated)
+            protocol = protocol with { Caution = $"{protocol.Caution} {ModelPassport.SimulationNotice}".Trim() };
         using var file = passport.OpenWeights();
         return new TrainedModel(protocol, passport.Passport.Seed, Safetensors.Read(file, manifest, "The model"),
             passport.ReadTotals(protocol));

@@ -92,7 +92,7 @@ internal sealed class ModelExplanation : IDisposable
     public ModelProof Prove(bool? isMarkedFor) =>
         new(model.Name, MeanInterval.Of(needed.ConvertAll(n => n.Gain)), MeanInterval.Of(enough.ConvertAll(n => n.Gain)),
             new ProofCurves(Average(needed), Average(enough)),
-            MeanInterval.Of(truth.ConvertAll(auc => isMarkedFor is false ? 1 - auc : auc)))
+            MeanInterval.Of(truth.ConvertAll(auc => isMarkedFor is false ? 1 - auc : auc))?.Within(MetricNames.Auc))
         {
             Marked = truth.Count,
             Accuracy = GetAccuracy(),

@@ -61,14 +61,14 @@ public sealed class PassportTests : FolderTests
     }
 
     [Theory]
-    [InlineData(true, "./lamella explain")]
+    [InlineData(true, "repeat 'simulate'")]
     [InlineData(false, "'passport'")]
-    public void A_folder_without_a_model_is_refused_and_a_simulated_study_has_other_uses(bool isSimulated, string remedy)
+    public void A_folder_without_a_model_is_refused_with_a_way_to_get_one(bool isSimulated, string remedy)
     {
         if (isSimulated)
             File.WriteAllText(PathOf(ResultsFile.ResultsName), "{}");
 
-        Assert.Contains(remedy, Assert.ThrowsCode(ErrorCodes.FileMissing, () => PassportFolder.Open(Folder)).Remedy);
+        Assert.Contains(remedy, Assert.ThrowsCode(ErrorCodes.FileMissing, () => PassportFolder.Open(ResultsPassport.Find(Folder))).Remedy);
     }
 
     private (DeployedExample Example, PassportFolder Passport) Write()

@@ -9,7 +9,7 @@ public static class StudyDownload
     public const string Ledger = "ledger.txt";
 
     /// <summary>Name of the folder with the main model and its passport.</summary>
-    public const string Passport = "passport";
+    public const string Passport = ResultsPassport.FolderName;
 
     /// <summary>Downloads ledger, models and results, and writes the report; replaces files of an earlier download.</summary>
     /// <param name="folder">The target folder.</param>

@@ -1,0 +1,49 @@
+namespace Lamella.Evidence;
+
+/// <summary>Lists the limits that follow from the results that a study has, which may be fewer than its protocol plans.</summary>
+internal static class MeasuredLimits
+{
+    public static IEnumerable<string> OfHospitals(ReportView view)
+    {
+        var sites = view.Protocol.Sites;
+        var without = sites.Where(s => !HasResult(ArmNames.Federated, s)).ToList();
+        if (!view.Protocol.IsEvaluation && !sites.Any(s => HasResult(s.Role == SiteRole.Train ? ArmNames.LeftOut : ArmNames.Federated, s)))
+            yield return (sites.All(s => s.Role == SiteRole.Train) ? "All hospitals in this study trained the model."
+                : "No hospital that only tests has a result.") + " How well it works at other hospitals was not measured.";
+        if (without.Count > 0)
+            yield return "The study does not show how well the model works at hospitals whose results are withheld, undefined or "
+                + $"missing: {string.Join(", ", without.Select(s => view.SiteName(s.Id.Value)))}.";
+
+        bool HasResult(string arm, SiteSpec site) =>
+            view.Summary(arm, StrategyOf(view), ScopeNames.Site(site.Id))?.Mean is not null;
+    }
+
+    public static IEnumerable<string> OfRuns(ReportView view)
+    {
+        var protocol = view.Protocol;
+        var runs = TestedRuns(view).Where(r => r.Strategy == StrategyOf(view)).ToList();
+
+        // A simulation joins the folds of a seed into one result; hospitals report each fold.
+        var isJoined = view.Deployment is null;
+        var planned = isJoined ? protocol.Seeds.DistinctBy(protocol.Split.RepetitionOf).Count() : protocol.Seeds.Length;
+        if (runs.Count < planned)
+            yield return $"The federated model has results for {runs.Count} of {ReportFormat.Count(planned, "planned run")}. "
+                + "The others failed or have not been tested yet.";
+        if (runs.DistinctBy(r => isJoined ? r.Seed : protocol.Split.RepetitionOf(r.Seed)).Count() == 1)
+            yield return "The study used one seed. It does not show how much the result depends on chance in training.";
+        if (runs.Count(r => r.Status == StatusText.ToCode(RunStatus.CompletedDegraded)) is > 0 and var degraded)
+            yield return $"In {ReportFormat.Count(degraded, "run")}, a hospital missed rounds of training.";
+    }
+
+    /// <summary>Says which strategy the answer is about, without a full stop; null unless several have results.</summary>
+    public static string? OfStrategies(ReportView view) =>
+        view.Main is not null && TestedRuns(view).DistinctBy(r => r.Strategy).Count() is > 1 and var count
+            ? $"{count} strategies were compared. The answer above is about {view.Main}, the first "
+                + $"{(count < view.Protocol.Strategies.Length ? "of them " : "")}in the protocol, which was fixed beforehand"
+            : null;
+
+    private static string? StrategyOf(ReportView view) => view.Main ?? TestedRuns(view).FirstOrDefault()?.Strategy;
+
+    private static IEnumerable<RunResult> TestedRuns(ReportView view) =>
+        view.Model.Results.Runs.Where(r => r.Arm == ArmNames.Federated && !r.Metrics.IsEmpty);
+}

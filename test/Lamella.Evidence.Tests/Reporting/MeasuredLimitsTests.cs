@@ -1,0 +1,77 @@
+namespace Lamella.Evidence.Tests;
+
+/// <summary>A study claims no more than its results show.</summary>
+public sealed class MeasuredLimitsTests
+{
+    private const string NotMeasured = "at other hospitals was not measured";
+
+    private static readonly BinaryTask Binary = new("y", "yes");
+
+    [Fact]
+    public void A_planned_test_at_other_hospitals_counts_only_with_a_result()
+    {
+        var external = ExampleStudies.Protocol(Binary, sites: 4, minimumCell: 5, seeds: 1);
+        var predictions = ExampleStudies.Predictions(external);
+        var withheld = LimitsOf(ExampleReports.Model(external,
+            [.. predictions.Select(p => p with { Rows = p.Rows.RemoveAll(r => r.Site.Value == "valley" && r.Outcome == 1) })]));
+        var leftOut = ExampleStudies.Protocol(Binary, seeds: 1) with { Baselines = new BaselineSpec { LeftOut = true } };
+
+        Assert.DoesNotContain(NotMeasured, LimitsOf(ExampleReports.Model(external, predictions)));
+        Assert.Contains(NotMeasured, withheld);
+        Assert.Contains("missing: Hospital D.", withheld);
+        Assert.Contains(NotMeasured, LimitsOf(ExampleReports.Model(leftOut)));
+    }
+
+    [Fact]
+    public void Seeds_and_strategies_without_results_do_not_count()
+    {
+        var protocol = ExampleStudies.Protocol(Binary);
+
+        var limits = LimitsOf(ExampleReports.Model(protocol,
+            ExampleStudies.Predictions(protocol).RemoveAll(p => p.Seed != 42 || p.Strategy == "fedprox")));
+
+        Assert.Contains("results for 1 of 3 planned runs", limits);
+        Assert.Contains("used one seed", limits);
+        Assert.DoesNotContain("strategies were compared", limits);
+        Assert.DoesNotContain("All seeds gave the same", limits);
+    }
+
+    [Fact]
+    public void One_training_hospital_gives_no_verdict()
+    {
+        var model = ExampleReports.Model(ExampleStudies.Protocol(Binary, sites: 1, seeds: 5), federatedGain: -1);
+        using var terminal = new StringWriter();
+
+        ResultText.Write(terminal, model.Protocol, model.Comparisons);
+
+        Assert.All(model.Comparisons.Comparisons, c => Assert.Null(c.Verdict));
+        Assert.Equal(VerdictKind.Unknown, StudyVerdict.Of(new ReportView(model)).Kind);
+        Assert.Contains("Only one hospital trained", terminal.ToString());
+    }
+
+    [Fact]
+    public void Intervals_end_where_their_metric_ends()
+    {
+        var site = new SiteId("north");
+        ArmComparison Compare(TaskSpec task) => OwnModelComparer.Compare(ExampleStudies.Protocol(task), "fedavg",
+            [new(site, 12, [new(1, -0.3), new(2, 0.4)], new SiteDifference([-0.3, 0.4], 0, IsSmall: true))], [site], false).First();
+        var mean = MeanInterval.Of([0.6, 1])!.Within(MetricNames.Auc);
+
+        Assert.Equal((-1, 1), (Compare(Binary).Low, Compare(Binary).High));
+        Assert.True(Compare(new RegressionTask("y")).Low < -1);
+        Assert.Equal((0, 1), (mean.Low, mean.High));
+        Assert.Equal(0, NextHospital.Of([(0.1, 0.04), (0.2, 0.04), (0.1, 0.04)]).Low);
+    }
+
+    [Fact]
+    public void Without_patients_a_predictor_is_judged_by_its_name()
+    {
+        var plain = ExampleStudies.Protocol(Binary);
+        var later = plain with { Dictionary = [plain.Dictionary[0] with { Name = "ypT" }], Inputs = new InputSpec { Clinical = ["ypT"] } };
+
+        Assert.Null(LeakWarning.Of(plain, []));
+        Assert.Contains("ypT (its name", LeakWarning.Of(later, []));
+    }
+
+    private static string LimitsOf(ReportModel model) => string.Join('\n', StudyLimits.Of(new ReportView(model)));
+}
