@@ -6,7 +6,7 @@ namespace Lamella.Cli;
 /// </summary>
 internal static class StudyChecker
 {
-    public static int Run(string file, string? data, IReadOnlyList<string> settings, TextWriter output)
+    public static int Run(string file, string? data, IReadOnlyList<string> settings, string? policy, bool isVerbose, TextWriter output)
     {
         var reading = ProtocolReader.ReadFile(file, settings);
         if (reading.Protocol is not { } protocol)
@@ -17,14 +17,20 @@ internal static class StudyChecker
             return 1;
         }
 
+        if (data is not null && !Directory.Exists(data))
+            throw new LamellaException(ErrorCodes.FileMissing, $"The folder '{data}' does not exist.", "Check the path given with --data.");
+        var hospitals = HospitalCheck.For(reading, policy);
         Describe(protocol, output);
-        return data is null ? 0 : CheckSites(file, protocol, data, output);
+        var sites = data is null ? [] : protocol.Sites.Select(site => SiteCheckResult.Of(file, protocol, site, data)).ToList();
+        var cohorts = sites.Select(s => s.Cohort).OfType<Cohort>().ToList();
+        var isAllowed = hospitals?.Write(protocol, sites, output) ?? true;
+        VariableTable.WriteWarning(protocol, cohorts, output);
+        return (data is null || WriteSites(protocol, sites, cohorts, isVerbose, output)) && isAllowed ? 0 : 1;
     }
 
     private static void Describe(StudyProtocol protocol, TextWriter output)
     {
         var columns = CovariateLayout.Columns(protocol).Length;
-        var shape = UpdateLayout.ShapeOf(protocol);
         output.WriteLine($"{protocol.Study}: {protocol.Title}");
         output.WriteLine($"  sites       {protocol.Sites.Count(s => s.Role == SiteRole.Train)} train, "
             + $"{protocol.Sites.Count(s => s.Role == SiteRole.External)} external");
@@ -34,10 +40,7 @@ internal static class StudyChecker
             && !protocol.Task.OutcomeVariables.Contains(v.Name)).Select(v => v.Name).ToList();
         if (later.Count > 0)
             output.WriteLine($"  not used    {string.Join(", ", later)} (known only after diagnosis)");
-        output.WriteLine($"  model       {protocol.Model.Head}, "
-            + $"{shape.Manifest.Parameters.Sum(p => p.Shape.Aggregate(1L, (a, b) => a * b)):N0} parameters");
-        output.WriteLine($"  tensors     {string.Join(", ", PublishedWeights.Describe(shape.Manifest))}");
-        output.WriteLine($"  strategies  {string.Join(", ", protocol.Strategies.Select(s => s.Name))}");
+        DescribeModels(protocol, output);
         output.WriteLine($"  seeds       {string.Join(", ", protocol.Seeds)}");
         var trainings = protocol.IsEvaluation ? 0 : protocol.Strategies.Length * protocol.Seeds.Length;
         output.WriteLine($"  trainings   {trainings:N0} federated" + (protocol.Tune is { } tune
@@ -45,38 +48,45 @@ internal static class StudyChecker
         output.WriteLine($"  sha256      {ProtocolEncoding.Hash(protocol)}");
     }
 
-    private static int CheckSites(string file, StudyProtocol protocol, string data, TextWriter output)
+    private static void DescribeModels(StudyProtocol protocol, TextWriter output)
     {
-        if (!Directory.Exists(data))
-            throw new LamellaException(ErrorCodes.FileMissing, $"The folder '{data}' does not exist.", "Check the path given with --data.");
-        var sites = protocol.Sites.Select(site => SiteCheckResult.Of(file, protocol, site, data)).ToList();
-        SiteTable.Write(protocol, sites, output);
-        VariableTable.Write(protocol, [.. sites.Select(s => s.Cohort).OfType<Cohort>()], output);
-        foreach (var site in sites)
+        if (protocol.Models is { } models)
         {
-            // Gaps are in the table above.
-            foreach (var note in site.Cohort?.Notes.Except(site.Cohort.Gaps) ?? [])
-                output.WriteLine($"{site.Site.Id}: {note}");
+            foreach (var model in models)
+                output.WriteLine($"  model       {model.Name}, {ModelWords.DescribeRelease(protocol.ForModel(model.Name))}");
+            output.WriteLine(
+                $"  primary     {(protocol.Primary == StudyModels.ByValidation ? "chosen on validation patients" : protocol.Primary)}");
+            return;
         }
 
-        foreach (var note in CohortOverlap.Describe([.. sites.Select(s => s.Cohort).OfType<Cohort>()]))
-            output.WriteLine(note);
+        var manifest = UpdateLayout.ShapeOf(protocol).Manifest;
+        output.WriteLine($"  model       {protocol.Model.Head}, {manifest.TotalCount:N0} parameters");
+        output.WriteLine($"  tensors     {string.Join(", ", PublishedWeights.Describe(manifest))}");
+        output.WriteLine($"  strategies  {string.Join(", ", protocol.Strategies.Select(s => s.Name))}");
+    }
+
+    /// <summary>Writes what was found in the sites' data; returns whether they have no error.</summary>
+    private static bool WriteSites(StudyProtocol protocol, List<SiteCheckResult> sites, List<Cohort> cohorts, bool isVerbose,
+        TextWriter output)
+    {
+        CohortNotes.Write(cohorts, isVerbose, output);
+        SiteTable.Write(protocol, sites, output);
+        VariableTable.Write(protocol, cohorts, isVerbose, output);
+
         if (sites.Exists(s => s.Leak is not null))
         {
             var rebuilt = sites.Where(s => s.Leak is { Rebuilt: > 0 })
                 .Select(s => $"{s.Leak!.Value.Rebuilt} of {s.Leak.Value.Patients} patients of {s.Site.Id}").ToList();
             output.WriteLine(rebuilt.Count == 0
                 ? "Trial attack on the updates that hospitals would send: no patient was reconstructed."
-                : $"Trial attack on the updates that hospitals would send: it reconstructed {string.Join(", ", rebuilt)}. Between "
-                    + "hospitals, hide small groups (inputs.smallestGroup: 10), and train fewer rounds than a hospital has training "
-                    + "patients. A simulation sends nothing.");
+                : $"Trial attack on the updates that hospitals would send: it reconstructed {string.Join(", ", rebuilt)}.");
         }
 
         var faults = sites.Where(s => s.Fault is not null).Select(s => (s.Site.Id, Fault: s.Fault!))
             .Concat(ContractFaults(protocol, sites)).ToList();
         foreach (var (site, fault) in faults)
             output.WriteLine($"{site}: {fault.Code}: {fault.Fault}\n  {fault.Remedy}");
-        return faults.Count > 0 ? 1 : 0;
+        return faults.Count == 0;
     }
 
     private static IEnumerable<(SiteId Site, LamellaException Fault)> ContractFaults(StudyProtocol protocol, List<SiteCheckResult> sites)

@@ -33,14 +33,19 @@ internal static class StudyDraftVerbs
             AllowMultipleArgumentsPerToken = true
         };
         var site = new Option<string>("--site") { Description = "Column with the hospital, if a table contains several." };
+        var head = new Option<string>("--head")
+        {
+            Description = "With --bags: the network beside the regressions: attention (the default), deepmil, chowder, weldon, meanpool, "
+                + "transformer or transmil. linear drafts the regression alone."
+        };
         var force = new Option<bool>("--force") { Description = "Replace an existing protocol and its maps." };
-        var command = new Command("new", "Draft a commented protocol from a table; guessed "
-            + "values are marked CHECK.") { table, bags, output, outcome, time, seen, patient, site, force };
+        var command = new Command("new", "Draft a commented protocol from a table; doubtful "
+            + "guesses are marked CHECK.") { table, bags, output, outcome, time, seen, patient, site, head, force };
         command.SetAction(parsed => StudyDrafter.Run(
             new StudyDraftRequest(
                 parsed.GetRequiredValue(table), parsed.GetValue(bags) ?? [], parsed.GetValue(output) ?? "", parsed.GetValue(outcome) ?? "",
                 parsed.GetValue(time) ?? "", parsed.GetValue(seen) ?? "", parsed.GetValue(patient) ?? [], parsed.GetValue(site) ?? "",
-                parsed.GetValue(force)),
+                parsed.GetValue(force), parsed.GetValue(head) ?? ""),
             parsed.InvocationConfiguration.Output,
             parsed.InvocationConfiguration.Error));
         return command;
@@ -55,10 +60,12 @@ internal static class StudyDraftVerbs
             Description = "key=value: override a protocol setting.",
             AllowMultipleArgumentsPerToken = true
         };
+        var policy = new Option<string>("--policy") { Description = "A hospital's policy to check against. Default: the starting policy." };
+        var verbose = new Option<bool>("--verbose") { Description = "Print the table of predictors by hospitals, also if it is long." };
         var command = new Command("check", "Check a protocol and, with --data, every site's tables "
-            + "and bags. Lists all errors.") { study, data, set };
+            + "and bags. Lists all errors.") { study, data, set, policy, verbose };
         command.SetAction(parsed => StudyChecker.Run(parsed.GetRequiredValue(study), parsed.GetValue(data), parsed.GetValue(set) ?? [],
-            parsed.InvocationConfiguration.Output));
+            parsed.GetValue(policy), parsed.GetValue(verbose), parsed.InvocationConfiguration.Output));
         return command;
     }
 

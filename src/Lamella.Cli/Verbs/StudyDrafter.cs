@@ -22,6 +22,8 @@ internal static class StudyDrafter
                 Event = request.Event,
                 Site = request.Site,
                 BagDimension = bag?.Dimension ?? 0,
+                HasTiles = bag is not null && HasTiles(SlideStoreFolder.BagsIn(request.Bags[0])),
+                Head = request.Head,
                 BagContract = bag is { Layout: BagLayout.Lamella } ? bag.Contract?.Hash() : null,
             });
         if (request.Output.Length > 0)
@@ -86,6 +88,8 @@ internal static class StudyDrafter
         foreach (var (path, text) in files)
             DurableFile.ReplaceText(path, text);
         output.WriteLine($"Drafted {protocol}, with {draft.Maps.Count} site map{(draft.Maps.Count == 1 ? "" : "s")} in {maps}.");
+        foreach (var note in draft.ColumnNotes.Concat(draft.SiteNotes))
+            output.WriteLine(note);
         if (draft.Maps.Count == 1)
             output.WriteLine("The study has one hospital only. If a column names the hospital, add: --site COLUMN --force");
         foreach (var doubt in draft.Doubts)
@@ -118,6 +122,9 @@ internal static class StudyDrafter
 
     private static FeatureContract? DeclaredBy(string bags) =>
         FirstOf(bags) is { Layout: not BagLayout.Lamella } bag ? BagFile.ReadProposedContract(bag.Path) : null;
+
+    private static bool HasTiles(string bags) =>
+        BagStore.Open(bags) is var store && store.Patients.Any(patient => store.Headers(patient)[0].Count > 1);
 
     private static BagHeader FirstOf(string bags)
     {

@@ -59,7 +59,7 @@ internal sealed class DeployedResults
         ];
         return new(protocol.Study, history.Study.Study, Primary,
             EvaluationResult.AddInterval(protocol, [.. summaries]),
-            [.. strategies.SelectMany(s => Differences(s.Strategy, s.Runs))]);
+            [.. strategies.Where(s => s.Runs.All(r => r.State.Samples.Count > 1)).SelectMany(s => Differences(s.Strategy, s.Runs))]);
     }
 
     private IEnumerable<RunResult> FederatedRuns() =>

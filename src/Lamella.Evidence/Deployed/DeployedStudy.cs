@@ -35,7 +35,7 @@ public static class DeployedStudy
     {
         var history = DeployedHistory.Read(ledger, study);
         var found = DescribeModels(history, "", scheme.ProvesIdentity).FirstOrDefault(m => model is null ? m.IsPrimary : m.Name == model);
-        if (found is not var (report, runs) || ModelPassport.Of(report, report.Deployment!, runs) is not { } passport)
+        if (found is not var (report, runs) || ModelPassport.Of(report, runs) is not { } passport)
             return null;
         var state = history.Runs.First(r => r.Strategy == passport.Strategy && r.Seed == passport.Seed).State;
         using var weights = open(state.Model!);

@@ -23,5 +23,5 @@ internal static class SlidesVerdict
                 : gain.PerSeed.Length < MeanDifference.MinSeeds ? $" An answer needs at least {MeanDifference.MinSeeds} seeds."
                 : gain.IsAtChance is true ? " The model with slides may be no better than chance."
                 : gain.IsUnfinished is true ? " The training of one of the two had not come to its end; its report says what helps."
-                : $" A study of this size shows a true difference of {ReportFormat.Value(gain.Detectable)} in 4 of 5 cases.");
+                : " " + StudyVerdict.DescribePower(gain));
 }

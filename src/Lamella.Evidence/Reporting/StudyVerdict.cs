@@ -82,9 +82,13 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
             "By the protocol\u2019s rule, a model that may be no better than chance is never called better or not inferior.",
         VerdictKind.NotInferior => "The interval includes 0 and lies above "
             + $"\u2212{view.Protocol.Reporting.Verdict!.Margin:0.###}, the difference that the protocol calls unimportant.",
-        _ => $"The interval includes 0. A study of this size shows a true difference of {ReportFormat.Value(mean.Detectable)} in 4 of 5 "
-            + "cases; a smaller one may exist.",
+        _ => DescribePower(mean),
     };
+
+    /// <summary>Says which differences a study without an answer could have shown.</summary>
+    public static string DescribePower(ArmComparison mean) => "The interval includes 0. " + (mean.Detectable < 1
+        ? $"A study of this size shows a true difference of {ReportFormat.Value(mean.Detectable)} in 4 of 5 cases; a smaller one may exist."
+        : "This study is too small to show a difference.");
 
     /// <summary>Warns where the end of the interval that decides lies close to its limit.</summary>
     private static string Near(ReportView view, ArmComparison mean, VerdictKind kind)
@@ -214,8 +218,8 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
     {
         if (view.Model.Results.Runs.All(r => r.Arm != ArmNames.Federated))
             return view.Deployment is null ? "No federated model was trained, so there is nothing to compare." : "No run has finished yet.";
-        if (view.Protocol.Sites.Count(s => s.Role == SiteRole.Train) < 2)
-            return "Only one hospital trained, so the study has no federated training to compare.";
+        if (OwnModelComparer.GetBlockingReason(view.Protocol) is { } reason)
+            return reason;
         if (!view.Protocol.Baselines.Local)
             return "The protocol does not include hospitals\u2019 own models, so the federated model has nothing to be compared with.";
         return "No hospital has results for both the federated model and its own model under every seed. Results are pending, withheld, "

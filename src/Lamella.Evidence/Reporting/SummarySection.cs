@@ -11,6 +11,7 @@ internal static class SummarySection
             At("id", "summary"),
             Class("summary"),
             El("h2", "Summary"),
+            LeakWarning.Of(view.Model) is { } leak ? El("p", Class("notice"), leak) : null,
             El("h3", "Question"),
             El("p", Question(view)),
             ModelsSection.Subject(view),

@@ -47,7 +47,7 @@ public static class ModelComparer
         var isUnfinished = !(verdict == VerdictKind.Better ? clinical : model).HasConverged;
         ImmutableArray<SeedDifference> perSeed = [.. protocol.Seeds.Select(protocol.Split.RepetitionOf).Distinct().Order()
             .Select((seed, i) => new SeedDifference(seed, hospitals.Average(h => h.Difference.PerSeed[i])))];
-        Interval? interval = mean.Error > 0 ? mean.Interval : null;
+        var interval = mean.IntervalFor(protocol.Task);
         return new ArmComparison
         {
             Strategy = model.Name,

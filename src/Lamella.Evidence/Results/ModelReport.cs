@@ -15,9 +15,12 @@ public sealed record ModelReport(ReportModel Report, IReadOnlyCollection<Federat
     internal IReadOnlyList<(int Patients, SiteDifference Difference)> SignedOverClinical { get; init; } = [];
 
     /// <summary>Gets whether every federated run had converged.</summary>
-    internal bool HasConverged => Runs.All(r => Convergence.IsReached(Report.Protocol.Strategies[0], r.Rounds) is true);
+    internal bool HasConverged => Trained.All(r => Convergence.IsReached(Report.Protocol.Strategies[0], r.Rounds) is true);
 
     /// <summary>Gets the loss of the models that were kept on validation patients; null unless every run ended with one.</summary>
-    internal double? ValidationLoss => OwnModelComparer.Mean(Runs.Select(
+    internal double? ValidationLoss => OwnModelComparer.Mean(Trained.Select(
         r => r.Status is RunStatus.Completed or RunStatus.CompletedDegraded ? r.Rounds.Min(o => o.HoldoutLoss) : null));
+
+    /// <summary>Gets the runs with rounds; a simulation also lists models that were derived from them.</summary>
+    private IEnumerable<FederatedRun> Trained => Runs.Where(r => r.Rounds.Count > 0);
 }

@@ -8,17 +8,26 @@ public static class ResultText
     /// <summary>Writes the result of each arm, then the answer of a study that trains models.</summary>
     public static void Write(TextWriter output, StudyProtocol protocol, StudyComparisons study)
     {
+        if (study.Models is { } models)
+        {
+            protocol = protocol.ForModel(study.Model!);
+            WriteModels(output, study, models);
+        }
+
         WriteTable(output, [("mean (interval)", study)]);
         if (protocol.IsEvaluation)
             return;
         output.WriteLine();
         var mean = MeanOf(study);
-        var reason = mean?.IsUnfinished is true
-            ? " Training had not come to its end: give it more rounds or another learning rate."
+        var reason = mean is { IsUnfinished: true } or { IsOverfitted: true } ? " " + TrainingAdvice.ForUnfinished(protocol, mean)
             : mean is { Verdict: VerdictKind.NotShown, PerSeed.Length: < MeanDifference.MinSeeds and var seeds }
                 ? $" An answer needs at least {MeanDifference.MinSeeds} seeds; this study has {seeds}." : "";
         foreach (var line in Wrap(StudyVerdict.GetHeadline(VerdictOf(study), mean, study.Metric) + reason))
             output.WriteLine(Plain(line));
+        if (OwnModelComparer.GetBlockingReason(protocol) is { } alone)
+            output.WriteLine(alone);
+        if (study.Models?.Single(m => m.Name == study.Model).OverClinical is { } gain)
+            output.WriteLine(SlidesVerdict.GetHeadline(gain));
     }
 
     /// <summary>Writes studies side by side, three at a time.</summary>
@@ -33,6 +42,20 @@ public static class ResultText
             output.WriteLine();
         }
     }
+
+    private static void WriteModels(TextWriter output, StudyComparisons study, ImmutableArray<ModelResult> models)
+    {
+        var cells = models.Any(m => m.OverClinical is not null) ? 3 : 2;
+        WriteRow(output, "model", new[] { "federated", "minus own models", "minus clinical" }[..cells]);
+        foreach (var model in models)
+            WriteRow(output, model.Name + (model.IsPrimary ? " (primary)" : ""),
+                new[] { Value(model.Federated), Difference(model.OverOwn), Difference(model.OverClinical) }[..cells]);
+        output.WriteLine();
+        output.WriteLine($"The {models.Single(m => m.Name == study.Model).Description}:");
+    }
+
+    private static string Difference(ArmComparison? difference) => difference is { Mean: not null }
+        ? Value(ReportFormat.Difference(difference.Mean), difference.Low, difference.High, isSigned: true) : "-";
 
     private static void WriteTable(TextWriter output, (string Name, StudyComparisons Study)[] studies)
     {
@@ -49,8 +72,12 @@ public static class ResultText
             WriteRow(output, "hospitals in the mean", arms.Select(a => $"{a.Select(x => x.Sites).Max()}"));
         WriteRow(output, "test patients", arms.Select(a => $"{a.Select(x => x.N).DefaultIfEmpty().Max()}"));
         if (studies.Any(s => MeanOf(s.Study) is not null))
-            WriteRow(output, "federated - own models", studies.Select(s => MeanOf(s.Study) is { Mean: not null } mean
-                ? Value(ReportFormat.Difference(mean.Mean), mean.Low, mean.High, isSigned: true) : "-"));
+            WriteRow(output, "federated - own models", studies.Select(s => Difference(MeanOf(s.Study))));
+        foreach (var (name, study) in studies.Where(s => s.Study.Warning is not null))
+        {
+            foreach (var line in Wrap((studies.Length > 1 ? name + " " : "") + study.Warning))
+                output.WriteLine(EventDescriber.Plain(line));
+        }
     }
 
     /// <summary>Gets the arms as means over hospitals; where only one trains, on all test patients.</summary>
@@ -82,9 +109,8 @@ public static class ResultText
 
     private static IEnumerable<string> Wrap(string text)
     {
-        while (text.Length > MaxWidth)
+        while (text.Length > MaxWidth && Math.Max(text.LastIndexOf(' ', MaxWidth), text.IndexOf(' ')) is >= 0 and var end)
         {
-            var end = text.LastIndexOf(' ', MaxWidth);
             yield return text[..end];
             text = text[(end + 1)..];
         }

@@ -32,6 +32,10 @@ public sealed record StudyComparisons(
     /// <summary>Compares with the federated model on clinical variables alone.</summary>
     public const string ClinicalModel = "clinical-model";
 
+    /// <summary>Gets the warning of predictors that may give away the outcome; null (and not written) without any.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Warning { get; init; }
+
     /// <summary>Compares with sites' own models, each on its own test patients.</summary>
     public const string OwnModel = "own-model";
 }

@@ -26,6 +26,10 @@ public sealed record MeanDifference(double Mean, double Error, double Freedom, d
         }
     }
 
+    /// <summary>Gets the interval within what two values of a task's metric can differ by; null without any spread.</summary>
+    internal Interval? IntervalFor(TaskSpec task) => Error > 0 && MetricNames.Range(MetricSet.For(task).Primary.Name) is var (least, greatest)
+        ? new Interval(Math.Max(Interval.Low, least - greatest), Math.Min(Interval.High, greatest - least)) : null;
+
     /// <summary>Gets the true difference that 4 of 5 studies of this size would show.</summary>
     public double Detectable => (Quantile((1 + Level) / 2) + Quantile(0.8)) * Error;
 

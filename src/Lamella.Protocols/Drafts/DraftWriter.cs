@@ -24,17 +24,20 @@ public static class DraftWriter
     {
         var plan = new DraftPlan(tables, options);
         var rows = tables.Sum(t => t.Columns.Max(c => c.Cells.Length));
-        return new ProtocolDraft(Protocol(plan, options, rows),
-            plan.Sites.ToImmutableSortedDictionary(s => s.Id, s => Map(s.Table, plan, options, s.Cell), StringComparer.Ordinal),
-            [.. tables.Select(t => (Table: t, Ids: plan.PatientOf(t))).Where(t => HasFewPatients(t.Ids))
+        var models = new DraftModels(plan, options);
+        return new ProtocolDraft(Protocol(plan, models, options, rows),
+            plan.Sites.ExceptBy(models.Sizes.Empty, s => s.Id)
+                .ToImmutableSortedDictionary(s => s.Id, s => Map(s.Table, plan, options, s.Cell), StringComparer.Ordinal),
+            [.. tables.Select(t => (Table: t, Ids: plan.PatientOf(t))).Where(t => DraftGuess.HasFewPatients(t.Ids))
                 .Select(t => $"By column '{OneLine(t.Ids.Name)}', the {t.Ids.Cells.Length} rows of {OneLine(t.Table.File)} are of only "
-                    + $"{t.Ids.Cells.Distinct().Count()} patients.")]);
+                    + $"{t.Ids.Cells.Distinct().Count()} patients.")])
+        {
+            ColumnNotes = [.. ColumnNotes.Of(plan)],
+            SiteNotes = [.. models.Sizes.Describe()],
+        };
     }
 
-    /// <summary>Gets whether a column of ids repeats them so often that it may name something else, such as the ward.</summary>
-    private static bool HasFewPatients(DraftColumn ids) => ids.Cells.Distinct().Count() * 3 < ids.Cells.Length;
-
-    private static string Protocol(DraftPlan plan, DraftOptions options, int rows)
+    private static string Protocol(DraftPlan plan, DraftModels models, DraftOptions options, int rows)
     {
         var text = new StringBuilder();
         void Line(string line) => text.Append(line).Append('\n');
@@ -44,15 +47,20 @@ public static class DraftWriter
         Line($"study: {options.Study}");
         Line($"title: {YamlText.Of(Title)}   # WRITE");
         Line($"question: {YamlText.Of(Question)}   # WRITE: the report opens with it");
-        Line("seeds: [42, 43, 44, 45, 46]   # an answer needs at least five");
+        Line($"runs: {(models.Sizes.CanDeploy ? "deployed" : "simulated")}   # deployed: 'study check' fails where hospitals would refuse "
+            + "the study; simulated: it does not");
+        Line($"seeds: [{string.Join(", ", Enumerable.Range(42, DraftSizes.Seeds))}]   # an answer needs at least five");
         Line("sites:   # role: external is for a hospital that is only tested on");
-        foreach (var (id, cell, _) in plan.Sites)
-            Line($"  - {{id: {id}, role: train{(cell.Length > 0 ? ", name: " + YamlText.Of(cell) : "")}}}");
+        foreach (var (id, cell, _) in plan.Sites.ExceptBy(models.Sizes.Empty, s => s.Id))
+            Line($"  - {{id: {id}, role: {(models.Sizes.IsTestOnly(id) ? "external" : "train")}"
+                + $"{(cell.Length > 0 ? ", name: " + YamlText.Of(cell) : "")}}}");
+        foreach (var note in models.Sizes.Describe())
+            Line($"  # {note}");
         Line("dictionary:   # knownAt is a guess: only what is known at diagnosis may predict");
-        Line("  # typical and spread scale a number. Those marked rough were computed from your table and rounded: replace them by general "
-            + "knowledge (a textbook, a published study), because the protocol goes to everybody.");
-        foreach (var column in plan.Variables)
-            Line("  - " + Variable(column, plan));
+        Line("  # typical and spread scale a number. A scale from the table is a rounded mean and deviation without the extreme values. "
+            + "The protocol goes to everybody: prefer general knowledge where you have it.");
+        foreach (var column in plan.Uses.Keys)
+            Line(DictionaryLine.Of(column, plan));
         if (plan.Identifiers.Count > 0)
             Line($"  # left out, because they may identify patients or only count rows: "
                 + $"{OneLine(string.Join(", ", plan.Identifiers.Select(c => YamlText.Of(c.Name))))}. If one is a measurement, add it here: "
@@ -62,43 +70,12 @@ public static class DraftWriter
         foreach (var (name, files) in plan.Partial)
             Line($"  # column {OneLine(name)} is only in {OneLine(files)} and is left out. Where other tables name it differently, add it "
                 + "here and write columns: {variable: own column} into their maps");
+        if (plan.OtherOutcomes.Count > 0)
+            Line($"# CHECK the outcome. Also named like one: {string.Join(", ", plan.OtherOutcomes.Select(c => YamlText.Of(c.Name)))}");
         Line(Task(plan));
-        Line(Inputs(plan, options));
-        Line(plan.Split is null ? "split: {kind: seeded, testShare: 0.3}" : "split: {kind: column}");
-        Line($"model: {{head: {Head(plan)}}}");
-        Line("training: {rounds: 18, roundEpochs: 1, batch: 16, optimiser: {kind: adam, learningRate: 0.001}}");
-        Line("strategies:");
-        Line("  - {kind: lbfgs}   # fits the regression, so batch and learning rate do not matter; more rounds fit it more exactly");
-        if (options.BagDimension > 0)
-        {
-            Line("# A network that weighs the tiles, as a study of its own: remove 'pool' above, and write");
-            Line("#   model: {head: deepmil}");
-            Line("#   training: {rounds: 20, roundSteps: 20, batch: 16, optimiser: {kind: adam, learningRate: 0.001, keepState: true}}");
-            Line("#   strategies: [{kind: fedavg}]   # also: fedprox, scaffold, fedadagrad, fedadam, fedyogi, fedavgm, cyclic");
-        }
-
-        Line("reporting: {minimumCell: 5, verdict: {margin: 0.05}}   # margin: a difference that does not matter");
+        foreach (var line in models.Lines())
+            Line(line);
         return text.ToString();
-    }
-
-    private static string Variable(DraftColumn column, DraftPlan plan)
-    {
-        var (type, codes) = column == plan.Time ? ("number", []) : column == plan.Event ? ("number", []) : DraftGuess.TypeOf(column);
-        var later = plan.IsOutcome(column) || DraftGuess.IsLater(column.Name);
-        var missing = DraftGuess.Missing(column);
-        var scale = type == "number" && !later ? DraftScale.Of(column) : ((double Typical, double Spread, bool IsKnown)?)null;
-        var line = new StringBuilder($"{{name: {YamlText.Of(column.Name)}, type: {type}");
-        if (type == "code")
-            line.Append($", codes: {YamlText.ListOf(codes)}");
-        if (scale is { } proposed)
-            line.Append($", typical: {proposed.Typical}, spread: {proposed.Spread}");
-        if (missing.Length > 0)
-            line.Append($", missing: {YamlText.ListOf(missing)}");
-        line.Append($", knownAt: {(later ? "later" : "diagnosis")}}}");
-        var gaps = column.Cells.Count(c => c.Length == 0 || missing.Contains(c));
-        line.Append($"   # {(plan.IsOutcome(column) ? "outcome" : "CHECK")}{(gaps > 0 ? $"; {gaps} missing" : "")}"
-            + $"{(type == "text" ? "; never a predictor" : "")}{(scale is { IsKnown: false } ? "; typical and spread are rough" : "")}");
-        return line.ToString();
     }
 
     private static string Task(DraftPlan plan)
@@ -109,30 +86,16 @@ public static class DraftWriter
         var (type, codes) = DraftGuess.TypeOf(plan.Outcome);
         var outcome = YamlText.Of(plan.Outcome.Name);
         return type == "number"
-            ? $"task: {{kind: regression, outcome: {outcome}}}   # CHECK"
+            ? $"task: {{kind: regression, outcome: {outcome}}}"
             : DraftGuess.Positives(codes) is { Length: > 0 } positive
                 ? $"task: {{kind: binary, outcome: {outcome}, positive: "
-                    + $"{(positive.Length == 1 ? YamlText.Of(positive[0]) : YamlText.ListOf(positive))}}}   # CHECK: the positive class"
+                    + $"{(positive.Length == 1 ? YamlText.Of(positive[0]) : YamlText.ListOf(positive))}}}"
                 : codes.Length > 2
                     ? $"task: {{kind: multiclass, outcome: {outcome}, classes: {YamlText.ListOf(codes)}}}   # CHECK; for two classes: "
                         + $"{{kind: binary, outcome: {outcome}, positive: [the codes that mean yes]}}"
                     : $"task: {{kind: binary, outcome: {outcome}, positive: {YamlText.Of(Positive)}}}   # WRITE: the positive class, one "
                         + $"of {OneLine(string.Join(", ", codes))}";
     }
-
-    private static string Inputs(DraftPlan plan, DraftOptions options)
-    {
-        var contract = options.BagContract is { } hash ? $", contractSha256: \"{hash}\"" : "";
-        var bags = options.BagDimension == 0 ? ""
-            : $"bags: {{dimension: {options.BagDimension}, standardise: federated, pool: [mean, spread, quartiles]{contract}}}";
-        var clinical = plan.Variables.Any(plan.IsPredictor) ? "clinical: all, standardise: declared, smallestGroup: 10" : "";
-        var fusion = bags.Length > 0 && clinical.Length > 0 ? "fusion: early" : "";
-        return $"inputs: {{{string.Join(", ", new[] { clinical, bags, fusion }.Where(p => p.Length > 0))}}}   # CHECK: clinical: all, or a "
-            + "list of names";
-    }
-
-    private static string Head(DraftPlan plan) =>
-        plan.Outcome is null ? "cox" : DraftGuess.TypeOf(plan.Outcome).Type == "number" ? "linear" : "logistic";
 
     private static string Map(DraftTable table, DraftPlan plan, DraftOptions options, string cell)
     {

@@ -3,8 +3,8 @@ namespace Lamella.Protocols;
 /// <summary>The settings with which drafts train a network on tiles. How they were chosen: docs/results.md.</summary>
 internal static class NetworkRecipe
 {
-    /// <summary>Learning rate of the clinical weights and the last bias, and the share of each weight that a step takes away.</summary>
-    private const double ClinicalRate = 0.03, Decay = 0.009;
+    /// <summary>Learning rate of the clinical weights and the last bias.</summary>
+    private const double ClinicalRate = 0.03;
 
     private static readonly (string Head, string Options, double Rate)[] Recipes =
     [
@@ -36,7 +36,7 @@ internal static class NetworkRecipe
             "  roundSteps: 8",
             "  batch: 16",
             "  tilesPerStep: 256",
-            $"  optimiser: {{kind: adamW, learningRate: {rate}, weightDecay: 3, schedule: cosine, keepState: true}}",
+            $"  optimiser: {{kind: adamW, learningRate: {rate}, weightDecay: 1, schedule: cosine, keepState: true}}",
             $"  earlyStopping: {{{(hasValidation ? "" : "share: 0.2, ")}minRounds: 14, patience: 5}}",
             "strategy: {kind: fedavg}",
         ];

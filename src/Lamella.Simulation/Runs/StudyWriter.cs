@@ -20,8 +20,8 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
         }
     }
 
-    /// <summary>Writes all files; results.json comes last and shows that they are complete.</summary>
-    public StudyOutcome Write()
+    /// <summary>Scores and compares the finished arms.</summary>
+    public ModelReport Describe(string dataSha256)
     {
         var protocol = study.Protocol with { Seeds = [.. data.Keys] };
         var keys = data.Keys.SelectMany(seed => Keys(protocol, seed)).ToList();
@@ -43,7 +43,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
 
         var results = new StudyResults(protocol.Study, study.ProtocolSha256, [.. runs]);
         ImmutableArray<SiteSummary> sites = [.. data.Values.First().Sites.Select(s => Summary(protocol.Task, s))];
-        var unfinished = records.Where(r => !CurvePoint.IsFinished(r.Curve)).Select(r => (r.Key.Arm, r.Key.Strategy)).ToHashSet();
+        var unfinished = records.Where(r => !IsFinished(r)).Select(r => (r.Key.Arm, r.Key.Strategy)).ToHashSet();
         var comparisons = ChanceCheck.Apply(protocol, results, new ArmComparer(protocol, predictions).Compute(sites, unfinished)) with
         {
             ProtocolSha256 = study.ProtocolSha256,
@@ -68,10 +68,19 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
             RerunCommand = options.Command + (options.Command.Length == 0 || data.Keys.SequenceEqual(study.Protocol.Seeds.Order()) ? ""
                 : $" --seed {string.Join(' ', data.Keys)}"),
             Environment = Machine(),
-            DataSha256 = folder.DataSha256,
+            DataSha256 = dataSha256,
             SyntheticData = options.SyntheticData,
             Written = options.Time.GetUtcNow().ToString("d MMMM yyyy"),
         };
+        return new ModelReport(model,
+            [.. records.Where(r => r.Key.Strategy is not null).Select(r => new FederatedRun(r.Key.Strategy!, r.Key.Seed, r.Outcomes, r.Status))]);
+    }
+
+    /// <summary>Writes what is needed to use the model and to run the study again.</summary>
+    public void WriteModel(ReportModel model)
+    {
+        var protocol = study.Protocol;
+
         // Beside the protocol, where a study that runs again finds them.
         foreach (var (site, source) in study.Sites)
             folder.Write(SiteMapLocator.Beside(protocol.Study, site), stream => stream.Write(File.ReadAllBytes(source.MapFile)));
@@ -79,10 +88,12 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
             folder.Write(Path.Combine("models", StartSpec.ScalingName), totals.Write);
         foreach (var file in study.ModelFiles)
             folder.Write(Path.Combine(protocol.Study, Path.GetFileName(file)), stream => stream.Write(File.ReadAllBytes(file)));
-        return StudyFiles.Write(
-            folder.FullName, model, [.. records.Where(r => r.Key.Strategy is not null)
-                .Select(r => new FederatedRun(r.Key.Strategy!, r.Key.Seed, r.Outcomes, r.Status))]);
+        new SimulatedPassport(study, folder, data).Write(model);
     }
+
+    private bool IsFinished(ArmRecord arm) => arm.Key.Arm != ArmNames.Federated ? CurvePoint.IsFinished(arm.Curve)
+        : Convergence.IsReached(SettingTuner.SettingsOf(study.Protocol).First(s => arm.Setting is null || s.Name == arm.Setting).Strategies
+            .First(s => s.Name == arm.Key.Strategy), arm.Outcomes) is not false;
 
     private static IEnumerable<ArmKey> Keys(StudyProtocol protocol, ulong seed)
     {
