@@ -15,6 +15,6 @@ internal static class Benchmarks
         new PoisoningBenchmark(), new VerdictBenchmark(10_000), new MapsBenchmark(), new EmptyRoundsBenchmark(),
         new LargeRoundsBenchmark(4, rounds: 5), new LargeRoundsBenchmark(32, rounds: 3),
         new SlowLineBenchmark(), new HundredSitesBenchmark(), new HostileFramesBenchmark(), new StrangersBenchmark(),
-        new PageBenchmark(),
+        new PageBenchmark(), new RealSizeBenchmark(new RealSizeOptions()),
     ];
 }

@@ -20,6 +20,8 @@ if (options.ListOnly)
     return 0;
 }
 
+var realSize = new RealSizeBenchmark(options.RealSize);
+known[realSize.Name] = realSize;
 var scratch = Directory.CreateTempSubdirectory("lamella-bench-").FullName;
 try
 {
@@ -37,7 +39,7 @@ try
         Console.WriteLine($"{name}: {known[name].Summary}");
         var part = Path.Combine(scratch, name + ".json");
         using var process = Process.Start(Environment.ProcessPath!,
-            [typeof(Benchmarks).Assembly.Location, name, BenchmarkOptions.AloneOption, "--json", part]);
+            [typeof(Benchmarks).Assembly.Location, name, BenchmarkOptions.AloneOption, "--json", part, .. options.Forwarded]);
         process.WaitForExit();
         if (process.ExitCode != 0)
         {
