@@ -13,7 +13,7 @@ public sealed record SimulationOptions
     public int Parallel { get; init; } = 1;
 
     /// <summary>Gets the memory for cached bags, in MiB; other bags are streamed from disk.</summary>
-    public int BagCacheMegabytes { get; init; } = 2048;
+    public int BagCacheMegabytes { get; init; } = 1024;
 
     /// <summary>Gets the folder of the tensor engine for NVIDIA cards (<see cref="TrainingRuntime"/>); null: the processor.</summary>
     public string? CudaRuntime { get; init; }

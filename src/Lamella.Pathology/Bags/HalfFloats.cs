@@ -25,8 +25,8 @@ internal static class HalfFloats
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static void Widen(ReadOnlySpan<Half> values, Span<float> destination)
     {
-        // The shift puts exponent and fraction in place. The factor 2^(127 - 15) corrects the exponent's bias, also of subnormal values.
-        var (fields, factor) = (new Vector<int>(int.MinValue | (0x7FFF << 13)), new Vector<float>(MathF.ScaleB(1, 127 - 15)));
+        // The shift puts exponent and fraction in place. The factor 2^112 corrects the exponent's bias, also of subnormal values.
+        var (fields, factor) = (new Vector<int>(int.MinValue | (0x7FFF << 13)), Vector.AsVectorSingle(new Vector<int>((127 + 112) << 23)));
         var vectors = MemoryMarshal.Cast<Half, Vector<short>>(values);
         var wide = MemoryMarshal.Cast<float, Vector<float>>(destination);
         for (var i = 0; i < vectors.Length; i++)

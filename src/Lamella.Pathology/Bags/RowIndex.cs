@@ -14,6 +14,9 @@ internal sealed class RowIndex(BagHeader header, int valueBytes, int blockRows, 
     /// <summary>Size of a read that stays in the processor's cache until it is converted.</summary>
     private const int ReadBytes = 128 << 10;
 
+    /// <summary>Largest gap between two rows that costs less to read than another call of the system.</summary>
+    private const int MaxGapBytes = 4096;
+
     private readonly int rowBytes = header.Dimension * valueBytes;
 
     public BagHeader Header => header;
@@ -54,21 +57,27 @@ internal sealed class RowIndex(BagHeader header, int valueBytes, int blockRows, 
 
     private bool TryRead(SafeFileHandle file, ReadOnlySpan<int> rows, Span<float> destination)
     {
-        var maxRows = MaxRows;
-        using var buffer = new Scratch<byte>(maxRows * rowBytes);
+        using var buffer = new Scratch<byte>(MaxRows * rowBytes);
         while (!rows.IsEmpty)
         {
             var (start, count) = (PositionOf(rows[0]), 1);
-            while (count < Math.Min(maxRows, rows.Length) && PositionOf(rows[count]) == start + (count * rowBytes))
-                count++;
-            var target = destination[..(count * header.Dimension)];
-            var stored = valueBytes == sizeof(float) ? MemoryMarshal.AsBytes(target) : buffer.Span[..(count * rowBytes)];
-            if (RandomAccess.Read(file, stored, start) < stored.Length)
+            var end = start + rowBytes;
+            while (count < rows.Length && PositionOf(rows[count]) is var next && next - end is >= 0 and <= MaxGapBytes
+                && next + rowBytes - start <= buffer.Span.Length)
+                (end, count) = (next + rowBytes, count + 1);
+            if (RandomAccess.Read(file, buffer.Span[..(int)(end - start)], start) < end - start)
                 return false;
-            if (valueBytes != sizeof(float))
-                HalfFloats.Widen(MemoryMarshal.Cast<byte, Half>(stored), target);
+            foreach (var row in rows[..count])
+            {
+                var stored = buffer.Span.Slice((int)(PositionOf(row) - start), rowBytes);
+                if (valueBytes == sizeof(float))
+                    MemoryMarshal.Cast<byte, float>(stored).CopyTo(destination);
+                else
+                    HalfFloats.Widen(MemoryMarshal.Cast<byte, Half>(stored), destination);
+                destination = destination[header.Dimension..];
+            }
+
             rows = rows[count..];
-            destination = destination[target.Length..];
         }
 
         return true;

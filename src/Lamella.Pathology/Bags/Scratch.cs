@@ -2,7 +2,7 @@ using System.Buffers;
 
 namespace Lamella.Pathology;
 
-/// <summary>Borrows uninitialised memory for a whole bag. The pool keeps one array of each size for each core, not for each thread.</summary>
+/// <summary>Borrows uninitialised memory for a whole bag. The pool keeps one array of each size for each core.</summary>
 /// <param name="length">Number of values.</param>
 public readonly struct Scratch<T>(int length) : IDisposable
 {
