@@ -25,17 +25,25 @@ public sealed class DemoVerbTests : FolderTests
     }
 
     [Fact]
-    public void What_the_demos_hospitals_allow_is_what_its_study_asks_of_their_fifty_training_patients()
+    public void The_study_has_the_settings_that_are_drafted_for_its_hospitals()
     {
-        var demo = DemoFolder.Open(PathOf("demo"));
-        var (policy, protocol) = (PolicyReader.ReadOrThrow(demo.Policy), demo.ReadProtocol());
-        var hash = ProtocolEncoding.Hash(protocol);
-        var study = new StudyState(hash, protocol,
-            new StudyProposed(hash, "", "to show it", SiteMetrics.AskedBy(protocol), "Demo (nobody)"));
-        Assert.Empty(PolicyRules.OfStudy(policy, "127.0.0.1:7443", study));
-        Assert.Empty(PolicyRules.OfApproval(policy, protocol, "Demo (nobody)", "anybody", SiteMetrics.AskedBy(protocol), 50, 0));
-        var update = new UpdateMade("", Bytes: 10_000, Samples: 50, FirstStep: 0, Steps: 1, null, null, 0, 0);
-        Assert.Null(PolicyRules.OfUpdate(policy, study, round: 1, update));
+        var demo = DemoFolder.Open(PathOf("demo")).ReadProtocol();
+        static DraftColumn Column(string name, Func<int, string> cell) =>
+            new(name, [.. Enumerable.Range(0, new Demo.SyntheticOptions().PatientsPerSite).Select(cell)]);
+        ImmutableArray<DraftColumn> columns =
+        [
+            Column("patient", i => $"p{i}"), Column("age", i => $"{40 + (i % 37)}"), Column("ki67", i => $"{i % 53}"),
+            Column("node", i => i % 3 == 0 ? "positive" : "negative"), Column("response", i => i % 2 == 0 ? "yes" : "no"),
+        ];
+
+        var draft = DraftWriter.Write([.. demo.Sites.Select(s => new DraftTable($"{s.Id}.csv", columns, s.Id.Value))],
+            new DraftOptions { BagDimension = demo.Inputs.Bags!.Dimension, BagContract = demo.Inputs.Bags.ContractSha256 });
+
+        var drafted = ProtocolReader.Read(draft.Protocol, ["study=demo", "title=t", "question=q"]).Protocol!;
+        Assert.Equal(Text(drafted), Text(demo));
+
+        string Text(StudyProtocol protocol) => System.Text.Encoding.UTF8.GetString(ProtocolEncoding.Encode(
+            protocol with { Title = "", Question = "", Caution = "", Seeds = [], Sites = [], Dictionary = [] }));
     }
 
     [Theory]

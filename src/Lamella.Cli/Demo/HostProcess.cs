@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Reflection;
 
 namespace Lamella.Cli;
 
@@ -27,7 +26,7 @@ internal sealed class HostProcess : IAsyncDisposable
     {
         var program = Environment.ProcessPath!;
         var isHosted = Path.GetFileNameWithoutExtension(program) == "dotnet";
-        string[] all = isHosted ? ["exec", Assembly.GetEntryAssembly()!.Location, .. arguments] : [.. arguments];
+        string[] all = isHosted ? ["exec", typeof(HostProcess).Assembly.Location, .. arguments] : [.. arguments];
         var start = new ProcessStartInfo(program,
             all)
         { RedirectStandardOutput = true, RedirectStandardError = true, RedirectStandardInput = true };

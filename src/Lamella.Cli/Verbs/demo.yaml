@@ -1,5 +1,5 @@
 # The study of ./lamella demo: painted slides of four fictional hospitals with 100 patients each, one slide per patient.
-# You can copy this file as a starting point for your own slides.
+# Inputs, split, models and reporting are what 'study new' drafts for hospitals of this size.
 study: demo
 title: Response to treatment from generated tissue, four made-up hospitals
 question: >-
@@ -7,6 +7,7 @@ question: >-
 caution: >-
   Slides, tables and outcomes are generated: painted tissue with planted lesions. The figures show how the product works and say nothing about
   patients.
+runs: deployed
 seeds: [1, 2, 3, 4, 5]        # the verdict needs five; each draws its own test patients
 sites:
   - {id: alder, name: Alder (synthetic)}
@@ -14,8 +15,8 @@ sites:
   - {id: cedar, name: Cedar (synthetic)}
   - {id: elm, name: Elm (synthetic)}
 dictionary:
-  - {name: age, meaning: Age at diagnosis, type: number, unit: years, knownAt: diagnosis}
-  - {name: ki67, meaning: Share of Ki-67 positive tumour nuclei, type: number, unit: percent, knownAt: diagnosis}
+  - {name: age, meaning: Age at diagnosis, type: number, unit: years, typical: 60, spread: 12, knownAt: diagnosis}
+  - {name: ki67, meaning: Share of Ki-67 positive tumour nuclei, type: number, unit: percent, typical: 25, spread: 20, knownAt: diagnosis}
   - {name: node, meaning: Lymph node status, type: code, codes: [negative, positive], knownAt: diagnosis}
   - {name: response, meaning: Response to treatment, type: code, codes: ["no", "yes"], knownAt: later}
 task: {kind: binary, outcome: response, positive: "yes"}
@@ -24,33 +25,34 @@ inputs:
   bags:
     dimension: 64             # the built-in encoder
     contractSha256: 9d131a86f7ee48e4694f4f973267f26c917bffde23625eba3e9ea4ef97728a0f   # tiles of 112 px at 1 um/px
-    standardise: federated    # sites send only sums; no patient data leave
-    pool: [mean, spread, quartiles]   # describes all tiles of a patient in one row
-  standardise: federated
+    standardise: reusable     # sites send one set of sums, which also serves later studies
+  standardise: declared
   smallestGroup: 10           # a code that fewer training patients of a hospital have is hidden there
-  fusion: early
-split: {kind: seeded, testShare: 0.7}   # few train, so that it shows what training together adds
-model: {head: logistic}
-training:                     # logistic regression reads only the rounds; the rest is for networks
-  rounds: 18                  # must be fewer than a hospital has training patients
-  roundSteps: 8
-  batch: 16
-  optimiser: {kind: adam, learningRate: 0.003, weightDecay: 0.0001, keepState: true}
-strategies:
-  - {kind: lbfgs}
+split: {kind: seeded, testShare: 0.3, validationShare: 0.15}
+models:
+  - name: clinical
+    reads: clinical
+    model: {head: logistic}
+    training: {rounds: 16, roundEpochs: 1, batch: 16, optimiser: {kind: adam, learningRate: 0.001}}
+    strategy: {kind: lbfgs}   # reads only the rounds
+  - name: regression
+    pool: [mean, spread, quartiles]   # describes all tiles of a patient in one row
+    fusion: early
+    model: {head: logistic}
+    training: {rounds: 20, roundEpochs: 1, batch: 16, optimiser: {kind: adam, learningRate: 0.001}}
+    strategy: {kind: lbfgs}
+  - name: network
+    fusion: late
+    model: {head: attention, clinicalSpeed: 3.3}
+    training:
+      rounds: 24
+      roundSteps: 8
+      batch: 16
+      tilesPerStep: 256
+      optimiser: {kind: adamW, learningRate: 0.009, weightDecay: 0.7, schedule: cosine, keepState: true}
+      earlyStopping: {minRounds: 14, patience: 5}
+    strategy: {kind: fedavg}
+primary: validation           # validation patients choose the model that answers the study
 reporting:
   minimumCell: 5              # no figures on fewer patients of a class
   verdict: {margin: 0.05}     # a smaller difference in AUC does not matter
-  tileCategories: [lesion, lymphocytes, stroma]   # what pathologists can name in decisive tiles
-# An attention network instead, whose tile scores show where the model looks: remove "pool", and replace "fusion", "model" and
-# "strategies" by
-#   fusion: late
-# model:
-#   blocks:
-#     - layerNorm
-#     - linear: 32
-#     - gatedAttention: {hidden: 32}
-#     - linear: 16
-#     - activation: relu
-# strategies:
-#   - {kind: fedavg}

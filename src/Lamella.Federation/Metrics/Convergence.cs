@@ -14,7 +14,7 @@ public static class Convergence
 
     /// <summary>Rounds at the end of a regression's fit, and the share of its loss by which they may still change it.</summary>
     private const int LastFitRounds = 3;
-    private const double FitTolerance = 0.0025;
+    private const double FitTolerance = 0.005;
 
     /// <summary>Gets whether a federated run had converged; null if no hospital reported a loss.</summary>
     public static bool? IsReached(StrategySpec strategy, IReadOnlyList<RoundOutcome> rounds)
@@ -22,10 +22,11 @@ public static class Convergence
         if (strategy is not LbfgsSpec)
             return IsReached([.. rounds.Select(r => r.Loss)], [.. rounds.Select(r => r.HoldoutLoss)]);
 
-        // A fit's loss is exact, so that it stops changing at the optimum, however little there was to learn.
+        // A fit's loss is exact, so that it stops changing at the optimum, however little there was to learn. A last step that
+        // went too far is taken back.
         var losses = rounds.Select(r => r.Loss).OfType<double>().ToList();
         return losses.Count == 0 ? null : losses.Count > 2 * LastFitRounds
-            && Math.Max(losses[^1], losses.SkipLast(LastFitRounds).Min()) - losses.Min() <= FitTolerance * losses.Min();
+            && Math.Max(losses.TakeLast(2).Min(), losses.SkipLast(LastFitRounds).Min()) <= (1 + FitTolerance) * losses.Min();
     }
 
     /// <summary>Gets whether training had converged; null if there is no curve.</summary>

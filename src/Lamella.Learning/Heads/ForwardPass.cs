@@ -9,6 +9,11 @@ internal sealed class ForwardPass
     /// <summary>Gets the dropout masks while training; null at prediction.</summary>
     public DropoutMasks? Masks { get; init; }
 
+    /// <summary>
+    /// Gets, where the rows are the tiles of several bags, 0 for each bag's own tiles and minus infinity for the others [bags, tiles].
+    /// </summary>
+    public Tensor? Owners { get; init; }
+
     /// <summary>Gets whether to compute tile scores; the last layer that has some sets <see cref="TileScores"/>.</summary>
     public bool Explains { get; init; }
 

@@ -17,6 +17,8 @@ internal sealed class GatedAttentionLayer(ILayer v, ILayer? u, ILayer w, bool ha
         var scores = w.Forward(hidden, pass);
         if (pass.LeavesOneOut)
             return WithoutEach(x, scores);
+        if (pass.Owners is { } owners)
+            return owners.Plus(scores.t()).softmax(-1).matmul(x);
         var attention = scores.softmax(-2);
         if (pass.Explains && rowsAreTiles)
             pass.TileScores = hasToken ? attention.narrow(0, 1, attention.shape[0] - 1) : attention;

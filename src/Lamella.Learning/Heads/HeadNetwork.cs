@@ -26,6 +26,31 @@ internal sealed class HeadNetwork
         layers = [.. shape.Blocks.Select((b, i) => factory.Create(b, explainsByToken: i == shown, onlyToken: i == last))];
         covariatesAt = shape.Blocks.Index().FirstOrDefault(b => b.Item.TakesCovariates, (-1, null!)).Index;
         lateFusion = shape.Fusion == Fusion.Late ? byName[ModelShape.LateFusionWeight] : null;
+
+        // Joined bags round their sums differently, and the models of other heads are fixed to the bit.
+        JoinsBags = device is null && shape.Spec is { Head: "attention", Blocks: [LinearBlock, ActivationBlock, GatedAttentionBlock, ..] };
+    }
+
+    /// <summary>Gets whether <see cref="ForwardJoined"/> may be used.</summary>
+    public bool JoinsBags { get; }
+
+    /// <summary>
+    /// Computes the raw outputs of several bags in one pass. A small head spends most of its time on starting operations, not in them.
+    /// </summary>
+    public Tensor ForwardJoined(IEnumerable<Tensor> bags, Tensor? covariates, ForwardPass pass)
+    {
+        var embedded = bags.Select(bag => layers[0].Forward(bag, pass)).ToList();
+        var (tiles, at) = ((int)embedded.Sum(e => e.shape[0]), 0);
+        var owners = empty(embedded.Count, tiles);
+        var mask = TensorMemory.Floats(owners);
+        mask.Fill(float.NegativeInfinity);
+        foreach (var count in embedded.Select(e => (int)e.shape[0]))
+        {
+            mask.Slice(at, count).Clear();
+            at += tiles + count;
+        }
+
+        return Run(cat(embedded, 0), covariates, new ForwardPass { Masks = pass.Masks, Owners = owners }, first: 1);
     }
 
     /// <summary>Computes the raw outputs [patients, outputs].</summary>

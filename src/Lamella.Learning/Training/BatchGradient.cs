@@ -27,11 +27,13 @@ internal sealed class BatchGradient : IDisposable
         var normaliser = loss.Normaliser(observed);
         if (!inputs.UsesBags)
             return AddVectors(rows, observed, normaliser, share);
-        return loss.IsSeparable ? AddBagByBag(rows, observed, normaliser, share, cancellation)
+        return loss.IsSeparable && !Joins ? AddBagByBag(rows, observed, normaliser, share, cancellation)
             : AddBagsTogether(rows, observed, normaliser, share, cancellation);
     }
 
     public void Dispose() => outputGradient.Dispose();
+
+    private bool Joins => network.JoinsBags && inputs.DrawsTiles;
 
     private double AddVectors(ReadOnlySpan<int> rows, ReadOnlySpan<Outcome> observed, double normaliser, double share)
     {
@@ -56,16 +58,16 @@ internal sealed class BatchGradient : IDisposable
         return sum;
     }
 
-    /// <summary>Processes all bags of the batch together, for losses that need all scores at once.</summary>
+    /// <summary>Processes all bags of the batch together, for small heads and for losses that need all scores at once.</summary>
     private double AddBagsTogether(ReadOnlySpan<int> rows, ReadOnlySpan<Outcome> observed, double normaliser, double share,
         CancellationToken cancellation)
     {
         using var scope = NewDisposeScope();
         var covariates = inputs.Covariates(rows);
-        var scores = new Tensor[rows.Length];
-        for (var i = 0; i < rows.Length; i++)
-            scores[i] = network.Forward(inputs.NextBag(cancellation), covariates?.narrow(0, i, 1), pass);
-        var sum = Backward(cat(scores, 0), observed, normaliser, share);
+        var bags = Enumerable.Range(0, rows.Length).Select(_ => inputs.NextBag(cancellation));
+        var scores = Joins ? network.ForwardJoined(bags, covariates, pass)
+            : cat([.. bags.Select((bag, i) => network.Forward(bag, covariates?.narrow(0, i, 1), pass))], 0);
+        var sum = Backward(scores, observed, normaliser, share);
         inputs.Release();
         return sum;
     }

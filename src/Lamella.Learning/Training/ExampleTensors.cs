@@ -34,6 +34,9 @@ internal sealed class ExampleTensors : IDisposable
     /// <summary>Gets whether the network processes one bag at a time.</summary>
     public bool UsesBags => feed is not null;
 
+    /// <summary>Gets whether tiles are drawn from each bag, which bounds the memory of a whole batch.</summary>
+    public bool DrawsTiles => tiles is not null;
+
     /// <summary>Gets the covariates of rows [n, columns]; null if there are none.</summary>
     public Tensor? Covariates(ReadOnlySpan<int> rows) => covariates?.Gather(rows);
 

@@ -71,12 +71,13 @@ internal sealed class DraftModels
         static string[] Model(string name, string[] keys) => [$"  - name: {name}", .. keys.Select(key => "    " + key)];
 
         var scale = Head == "linear" && DraftScale.Of(plan.Outcome!) is var (typical, spread, _) ? new OutcomeScale(typical, spread) : null;
+        var network = NetworkRecipe.Lines(options.Head, options.BagDimension, scale, Sizes.Chooses);
         return
         [
             $"models:   {RoundsRemark}",
             .. hasClinical ? Model("clinical", ["reads: clinical", .. Regression(Sizes.Rounds[0])]) : [],
             .. Model("regression", [Pool, .. Fusion("early"), .. Regression(Sizes.Rounds[^1])]),
-            .. hasNetwork ? Model("network", [.. Fusion("late"), .. NetworkRecipe.Lines(options.Head, scale, Sizes.Chooses)]) : [],
+            .. hasNetwork ? Model("network", [.. Fusion("late"), .. network]) : [],
             Sizes.Chooses ? "primary: validation   # validation patients choose the model that answers the study; or name one"
                 : hasNetwork ? "primary: regression   # answers the study; there are too few patients to choose on a validation set"
                 : "primary: regression   # answers the study",

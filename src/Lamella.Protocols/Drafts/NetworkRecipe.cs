@@ -6,6 +6,9 @@ internal static class NetworkRecipe
     /// <summary>Learning rate of the clinical weights and the last bias.</summary>
     private const double ClinicalRate = 0.03;
 
+    /// <summary>Weight decay for features of an encoder, and their usual number. Fewer features need larger weights, and longer steps.</summary>
+    private const double Decay = 2, UsualDimension = 768;
+
     private static readonly (string Head, string Options, double Rate)[] Recipes =
     [
         ("attention", "", 0.003),
@@ -22,11 +25,14 @@ internal static class NetworkRecipe
 
     /// <summary>Gets the keys of the model.</summary>
     /// <param name="name">The head; empty for the default.</param>
+    /// <param name="dimension">Features of a tile.</param>
     /// <param name="outcome">The scale of a numeric outcome; null for other tasks.</param>
     /// <param name="hasValidation">Whether the split has validation patients.</param>
-    public static string[] Lines(string name, OutcomeScale? outcome, bool hasValidation)
+    public static string[] Lines(string name, int dimension, OutcomeScale? outcome, bool hasValidation)
     {
-        var (head, options, rate) = Recipes.First(r => name.Length == 0 || r.Head == name);
+        var (head, options, usualRate) = Recipes.First(r => name.Length == 0 || r.Head == name);
+        var factor = Math.Clamp(Math.Round(Math.Sqrt(UsualDimension / dimension)), 1, 3);
+        var rate = Math.Round(usualRate * factor, 4);
         var scale = outcome is null ? "" : $", outcomeScale: {{typical: {outcome.Typical}, spread: {outcome.Spread}}}";
         return
         [
@@ -36,7 +42,7 @@ internal static class NetworkRecipe
             "  roundSteps: 8",
             "  batch: 16",
             "  tilesPerStep: 256",
-            $"  optimiser: {{kind: adamW, learningRate: {rate}, weightDecay: 1, schedule: cosine, keepState: true}}",
+            $"  optimiser: {{kind: adamW, learningRate: {rate}, weightDecay: {Decay / factor:0.#}, schedule: cosine, keepState: true}}",
             $"  earlyStopping: {{{(hasValidation ? "" : "share: 0.2, ")}minRounds: 14, patience: 5}}",
             "strategy: {kind: fedavg}",
         ];

@@ -1,0 +1,72 @@
+namespace Lamella.EndToEnd.Tests;
+
+public sealed class DeployedDraftTests : DraftTests
+{
+    [Fact]
+    public async Task A_draft_runs_between_processes_under_the_starting_policy_and_so_does_another_on_the_same_slides()
+    {
+        var study = Draft(WithSlides(4, 120, 100));
+        await using var consortium = new DeployedConsortium(study.File, Folder)
+        {
+            Hospitals = ["h0", "h1"],
+            Set = ["seeds=[1, 2]", "training.rounds=4", "reporting.bootstrap=20"],
+        };
+        await consortium.ProposeAsync();
+        await ApproveAsync("small");
+
+        var models = await consortium.FetchAsync();
+        var simulated = await consortium.SimulateAsync();
+
+        Assert.Equal(6, models.Count);
+        Assert.All(simulated, model => Assert.Equal(model.Value, models[model.Key]));
+        var (here, there) = (StudyFiles.Read(consortium.PathOf("simulated"))!, StudyFiles.Read(consortium.PathOf("fetched"))!);
+        Assert.Equal(here.Comparisons.Model, there.Comparisons.Model);
+        Assert.Equal(Model(here, "network").OverClinical!.Low!.Value, Model(there, "network").OverClinical!.Low!.Value, 1e-9);
+        Assert.All(here.Comparisons.Models!.Value, m => Assert.Equal(m.OverOwn!.Mean!.Value, Model(there, m.Name).OverOwn!.Mean!.Value, 1e-9));
+        Assert.Equal("network", PassportFolder.Open(consortium.PathOf("fetched", "by-model", "network", "passport")).Passport.Strategy);
+
+        // Fewer patients and another head: new sums are refused at the review, with a remedy that works.
+        var register = new SiteFolder(consortium.PlaceOf("h0")).Releases;
+        var released = File.ReadAllText(register);
+        File.WriteAllLines(PathOf("patients.csv"), File.ReadAllLines(PathOf("patients.csv")).Where((_, line) => line % 9 != 1));
+        var second = Create(name: "second");
+        second.Draft("--table", PathOf("patients.csv"), "--site", "hospital", "--bags", PathOf("bags"), "--head", "linear");
+        string[] propose = ["study", "propose", second.File, "--at", consortium.Coordinator, "--purpose", "more", "--by", "test", "--set",
+            "seeds=[1]", "training.rounds=2", "inputs.bags.pool=~", "inputs.fusion=late", "model.head=deepmil", "strategies=[{kind: fedavg}]"];
+        AssertPasses(second.Run([.. propose, "study=exact", "inputs.bags.standardise=federated"]));
+        var refusal = await Assert.ThrowsAsync<InvalidOperationException>(() => ApproveAsync("exact"));
+        Assert.Contains("'standardise: reusable' in inputs.bags", refusal.Message);
+
+        AssertPasses(second.Run(propose));
+        await ApproveAsync("second");
+        await DeployedConsortium.DoAsync("study", "watch", "second", "--at", consortium.Coordinator);
+        Assert.Equal(released, File.ReadAllText(register));
+
+        async Task ApproveAsync(string name)
+        {
+            foreach (var site in consortium.Hospitals)
+            {
+                await consortium.HearOfStudyAsync(site, name);
+                AssertPasses(study.Run("site", "cohort", "add", consortium.PlaceOf(site), "all", "--map", PathOf("small", $"{site}.map.yaml"),
+                    "--data", Folder));
+                await consortium.ReadAndApproveAsync(site, name, "Dr " + site);
+            }
+        }
+    }
+
+    [Fact]
+    public async Task The_demo_ends_in_both_answers_and_maps_within_two_screens()
+    {
+        var reduced = System.Text.RegularExpressions.Regex.Replace(Cli.DemoFolder.ReadDraft(), @"\brounds: \d+", "rounds: 3")
+            .Replace("[1, 2, 3, 4, 5]", "[1]");
+        using var output = new StringWriter();
+
+        await Cli.DemoVerb.RunAsync(Cli.DemoFolder.Open(Folder, reduced), new SyntheticOptions { PatientsPerSite = 45, SlideWidth = 600 },
+            output, isVerbose: false, TestContext.Current.CancellationToken);
+
+        Assert.InRange(output.ToString().Split('\n').Length, 20, 48);
+        Assert.Contains("the slides add to the clinical data", output.ToString());
+        Assert.NotNull(Model(StudyFiles.Read(Folder)!, "network").OverOwn);
+        Assert.True(File.Exists(PathOf("cases", CasesJob.Page)));
+    }
+}

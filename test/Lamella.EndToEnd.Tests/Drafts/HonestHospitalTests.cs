@@ -1,0 +1,82 @@
+namespace Lamella.EndToEnd.Tests;
+
+public sealed class HonestHospitalTests : DraftTests
+{
+    public static TheoryData<ulong> Seeds => [1001, 1002, 1003, 1004, 1005, 1006, 1007, 1008, 1010];
+
+    [Theory]
+    [MemberData(nameof(Seeds))]
+    public async Task A_random_consortium_passes_the_check_and_every_hospital_counts_in_every_round(ulong seed)
+    {
+        var study = Draft(new RandomConsortium(seed, maxHospitals: 7, maxPatients: 200));
+
+        AssertPasses(study.Check());
+        var outcome = await SimulateAsync(study, "seeds=[42]");
+
+        Assert.Null(Assert.Single(outcome.Results.Runs, r => r.Arm == ArmNames.Federated).Status);
+    }
+
+    [Theory]
+    [InlineData("heart", "heart.csv", "hospital", MetricNames.Accuracy, 0.775)]
+    [InlineData("mama-mia", "clinical_and_imaging_info.csv", "dataset", MetricNames.Auc, 0.68)]
+    [InlineData("mama-mia", "clinical_and_imaging_info.csv", "site", MetricNames.Auc, 0.68)]
+    [InlineData("flamby/fed_tcga_brca", "brca.csv", "", MetricNames.CIndex, 0.68)]
+    public async Task A_real_table_runs_as_drafted(string folder, string table, string site, string metric, double least)
+    {
+        var study = Create(SharedData.Require("tabular", folder));
+        study.Draft("--table", Path.Combine(study.Data, table), "--site", site);
+
+        AssertPasses(study.Check());
+        var outcome = await SimulateAsync(study, "seeds=[42]");
+
+        Assert.InRange(Federated(outcome, metric)!.Value, least, 0.9);
+        Assert.DoesNotContain(outcome.Comparisons.Comparisons, c => c.IsUnfinished is true);
+    }
+
+    [Fact]
+    public void A_hospital_that_is_too_small_is_named_and_only_tests()
+    {
+        var study = Create();
+
+        var said = study.Draft(new RandomConsortium(4) { Sizes = [120, 16, 90] }.Write(Folder));
+
+        Assert.Matches(@"Test-only .*: h1\.", said);
+        Assert.Equal([SiteRole.Train, SiteRole.External, SiteRole.Train], ProtocolReader.ReadOrThrow(study.File).Sites.Select(s => s.Role));
+    }
+
+    [Fact]
+    public async Task A_hospitals_own_model_is_the_same_whatever_is_hidden_from_the_federated_one()
+    {
+        var study = Draft(new RandomConsortium(4) { Sizes = [70, 60], HasOddHospitals = false });
+
+        var (hidden, shown) = (await SimulateAsync(study, "seeds=[1]", "inputs.smallestGroup=45"),
+            await SimulateAsync(study, "seeds=[1]", "inputs.smallestGroup=~"));
+
+        Assert.Equal(Hash(shown, "local:h1"), Hash(hidden, "local:h1"));
+        Assert.NotEqual(Hash(shown, ArmNames.Federated), Hash(hidden, ArmNames.Federated));
+
+        static string? Hash(StudyOutcome outcome, string arm) => outcome.Results.Runs.Single(r => r.Arm == arm).ModelSha256;
+    }
+
+    [Fact]
+    public async Task A_regression_that_has_not_converged_gets_no_verdict_and_advice_that_can_be_followed()
+    {
+        var outcome = await SimulateAsync(Draft(new RandomConsortium(4) { Sizes = [150, 150], HasOddHospitals = false }), "training.rounds=4");
+
+        Assert.Equal((true, VerdictKind.NotShown), (outcome.Comparisons.Comparisons[0].IsUnfinished, outcome.Comparisons.Comparisons[0].Verdict));
+        Assert.Contains("had not converged after 4 rounds. Raise training.rounds", File.ReadAllText(outcome.ReportFile));
+    }
+
+    [Fact]
+    public async Task A_network_that_overfits_is_not_told_to_train_longer()
+    {
+        var study = Draft(WithSlides(4, 60, 60), "--head", "linear");
+
+        var outcome = await SimulateAsync(study, "seeds=[1]", "reporting.permuteOutcome=true", "model={head: mlp}", "strategies=[{kind: fedavg}]",
+            "training={rounds: 6, roundSteps: 20, batch: 16, optimiser: {learningRate: 0.01}}");
+
+        var report = File.ReadAllText(outcome.ReportFile);
+        Assert.Contains("The model overfits", report);
+        Assert.DoesNotContain("Raise training.rounds", report);
+    }
+}

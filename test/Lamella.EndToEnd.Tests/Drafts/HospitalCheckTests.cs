@@ -1,0 +1,49 @@
+using System.Text.RegularExpressions;
+
+namespace Lamella.EndToEnd.Tests;
+
+public sealed class HospitalCheckTests : DraftTests
+{
+    [Theory]
+    [InlineData("smallestCell", "reporting.minimumCell=2")]
+    [InlineData("updates.minBatch", "models.network.training.batch=4")]
+    [InlineData("updates.maxWidth", "models.network.model={head: deepmil}", "models.network.fusion=early")]
+    [InlineData("updates.maxSeeds", "split={kind: folds, folds: 5}")]
+    [InlineData("send 60 gradients", "training.rounds=30")]
+    public void What_the_starting_policy_forbids_fails_the_check_and_the_remedy_passes(string reason, params string[] settings)
+    {
+        var study = Draft(WithSlides(4, 100, 70));
+
+        var refused = study.Check(["--set", .. settings]);
+
+        Assert.Equal(1, refused.Exit);
+        Assert.Contains(reason, refused.Output);
+        AssertPasses(study.Check(["--set", .. settings, Regex.Match(refused.Output, @"[Ss]et (\S+=\S+)").Groups[1].Value]));
+    }
+
+    [Theory]
+    [InlineData("deployed", 1, true)]
+    [InlineData("~", 0, true)]
+    [InlineData("simulated", 0, false)]
+    public void What_only_a_simulation_can_do_fails_only_a_study_for_hospitals(string runs, int exit, bool isNamed)
+    {
+        var check = Draft(WithSlides(4, 60)).Check("--set", "inputs.bags.standardise=federated", $"runs={runs}");
+
+        Assert.Equal((exit, isNamed), (check.Exit, check.Output.Contains("only simulated studies can do")));
+    }
+
+    [Fact]
+    public void A_hospitals_own_policy_counts_what_all_models_send()
+    {
+        var study = Draft(WithSlides(4, 60));
+        var all = ProtocolReader.ReadOrThrow(study.File).EachModel().Sum(RunLength.BytesOfSite);
+
+        Assert.Equal((0, 1), (Check(all), Check(all - 1)));
+
+        int Check(long bytes)
+        {
+            File.WriteAllText(PathOf("policy.yaml"), DefaultPolicy.CreateText("*").Replace("studyBytes: 10000000000", $"studyBytes: {bytes}"));
+            return study.Check("--policy", PathOf("policy.yaml")).Exit;
+        }
+    }
+}
