@@ -5,6 +5,8 @@ namespace Lamella.Protocols;
 /// <param name="Faults">All faults, by line.</param>
 public sealed record ProtocolReading(StudyProtocol? Protocol, ImmutableArray<ProtocolFault> Faults)
 {
-    /// <summary>Gets whether the file says that hospitals are to run the study; null if it does not say. Not part of the study's hash.</summary>
+    /// <summary>
+    /// Gets whether the file says that hospitals are to run the study; null if it does not say. Not part of the study's hash.
+    /// </summary>
     public bool? IsDeployed { get; init; }
 }

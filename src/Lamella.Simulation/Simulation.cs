@@ -54,6 +54,7 @@ public static class Simulation
             folder.CopyFolders(from: PlaceOf(reports.Single(r => r.IsPrimary).Report.Protocol));
         return StudyFiles.Write(folder.FullName, reports);
 
-        string PlaceOf(StudyProtocol model) => protocol.Models is null ? "" : Path.Combine(StudyFiles.ByModelName, model.Strategies[0].Name);
+        string PlaceOf(StudyProtocol model) =>
+            protocol.Models is null ? "" : Path.Combine(StudyFiles.ByModelName, model.Strategies[0].Name);
     }
 }

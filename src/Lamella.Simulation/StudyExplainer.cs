@@ -18,7 +18,8 @@ public static class StudyExplainer
         var (source, drawn) = (study.Sites[site], seed ?? SeedOf(study.Protocol, results));
         return new ArmsJob
         {
-            Study = new StudyUse(JsonElement.Parse(ProtocolEncoding.Encode(whole)), site, source.Secret, TriesLeak: false) { Model = model },
+            Study =
+                new StudyUse(JsonElement.Parse(ProtocolEncoding.Encode(whole)), site, source.Secret, TriesLeak: false) { Model = model },
             Map = MapReader.WithFullPaths(source.Map, Path.GetFullPath(source.Folder)),
             MapFile = Path.GetFullPath(source.MapFile),
             Models = ModelsOf(study, Path.GetFullPath(results), drawn),

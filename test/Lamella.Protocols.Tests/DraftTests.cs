@@ -49,7 +49,9 @@ public sealed class DraftTests
     [Fact]
     public void Bags_with_and_without_predictors_are_drafted()
     {
-        var both = Valid(DraftWriter.Write([Table], new DraftOptions { Outcome = "response", BagDimension = 16 }));
+        var study = Valid(DraftWriter.Write([Table], new DraftOptions { Outcome = "response", BagDimension = 16 }));
+        Assert.Equal(["clinical", "regression", "network"], study.Strategies.Select(s => s.Name));
+        var both = study.ForModel("regression");
         Assert.Equal((16, 80, Fusion.Early, "logistic"),
             (both.Inputs.Bags!.Dimension, both.Inputs.Bags.Width, both.Inputs.Fusion, both.Model.Head));
 

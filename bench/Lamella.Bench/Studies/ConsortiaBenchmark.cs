@@ -41,7 +41,8 @@ internal sealed partial class ConsortiaBenchmark(int count) : IBenchmark
         try
         {
             var study = Study.Load(draft.File, draft.Data, ["reporting.bootstrap=10"]);
-            var options = new SimulationOptions { Output = Path.Combine(draft.Data, "out"), Seeds = [42], Parallel = Environment.ProcessorCount };
+            var options =
+                new SimulationOptions { Output = Path.Combine(draft.Data, "out"), Seeds = [42], Parallel = Environment.ProcessorCount };
             var outcome = Lamella.Simulation.Simulation.RunAsync(study, options).GetAwaiter().GetResult();
             return outcome.Comparisons.Comparisons.Any(c => c.IsUnfinished is true) ? $"{Completed}: not converged" : Completed;
         }

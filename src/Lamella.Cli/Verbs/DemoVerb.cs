@@ -80,7 +80,8 @@ internal static class DemoVerb
         var (results, data) = (ShellWord.Quote(folder.FullName), ShellWord.Quote(folder.Data));
         terminal.Show("Refute a map: draw a region in QuPath, export it as GeoJSON into a folder, and add --without FOLDER to this:");
         terminal.Show($"  ./lamella explain {results} --data {data} --site {shown} --out cases");
-        terminal.Show($"Name the tissue that decides: ./lamella review-tiles make {results} --data {data} --site {hospital.Id} --out tiles");
+        terminal.Show(
+            $"Name the tissue that decides: ./lamella review-tiles make {results} --data {data} --site {hospital.Id} --out tiles");
         terminal.Show(
             $"Ledger: {Path.Combine(folder.FullName, StudyDownload.Ledger)}; egress logs: {folder.Egress}; dossiers: {folder.Dossiers}");
         terminal.Show($"Slides: {DemoHospital.PageOf(hospital)} (each hospital has such a page)");

@@ -30,7 +30,8 @@ internal sealed class HospitalCheck(SitePolicy policy, string name, bool isBindi
         foreach (var refusal in refusals)
             output.WriteLine($"  {refusal.Reason}\n    {refusal.Remedy}");
         if (refusals.Count > 0)
-            output.WriteLine("  Try a setting with --set, or write it into the protocol. To only simulate the study, write: runs: simulated");
+            output.WriteLine(
+                "  Try a setting with --set, or write it into the protocol. To only simulate the study, write: runs: simulated");
         if (Capability.Skipped(protocol).Select(c => c.Key).ToList() is { Count: > 0 } skipped)
             output.WriteLine($"  Only a simulation trains: {string.Join(", ", skipped)}.");
         foreach (var metric in SiteMetrics.AskedBy(protocol).Except(SiteMetrics.NeededBy(protocol)).Except(policy.Metrics))

@@ -64,8 +64,10 @@ internal static class StudyEvaluateVerb
                 "Describe the model in a protocol, and add: --protocol FILE");
         var protocol = ProtocolReader.ReadOrThrow(protocolFile);
         if (protocol.Models is not null)
-            throw new LamellaException(ErrorCodes.UsageWrong, $"'{protocolFile}' has several models, and '{path}' does not say which it is.",
-                $"Give the folder of the results instead of the file: RESULTS for the primary model, or RESULTS/{StudyFiles.ByModelName}/NAME.");
+            throw new LamellaException(ErrorCodes.UsageWrong,
+                $"'{protocolFile}' has several models, and '{path}' does not say which it is.",
+                $"Give the folder of the results instead of the file: RESULTS for the primary model, or "
+                    + $"RESULTS/{StudyFiles.ByModelName}/NAME.");
         using var file = File.OpenRead(path);
         var weights = PublishedWeights.Read(file, UpdateLayout.ShapeOf(protocol).Manifest, $"'{path}'");
         return (new TrainedModel(protocol, protocol.Seeds[0], weights, ReadScaling(path, protocol)), protocol.Strategies[0].Name);

@@ -26,7 +26,8 @@ internal static class DossierBuilder
             StatementTexts.Of(subject),
             new DossierVolume(volume.ParameterCount, volume.MaxUpdateBytes, volume.UpdateCount, volume.BytesUp, volume.BytesDown)
             {
-                Models = protocol.Models?.Select(m => new DossierLine(m.Name, ModelWords.DescribeRelease(protocol.ForModel(m.Name)))).ToList(),
+                Models =
+                    protocol.Models?.Select(m => new DossierLine(m.Name, ModelWords.DescribeRelease(protocol.ForModel(m.Name)))).ToList(),
             },
             [.. protocol.Sites.OrderBy(s => s.Id)
                 .Select(s => new DossierSite(s.Id.Value, s.Name, s.Role == SiteRole.Train ? "trains and tests" : "tests only"))],

@@ -20,8 +20,8 @@ public static partial class ProtocolYaml
 
     /// <summary>Keys that come first, in this order; the others follow by name.</summary>
     private static readonly string[] Order = [
-        "study", "title", "question", "caution", "seeds", "sites", "dictionary", "task", "inputs", "split", "model", "start", "training",
-        "strategies", "models", "primary", "baselines", "tune", "kind", "id", "name", "names", "head"];
+        "kind", "id", "name", "names", "head", "study", "title", "question", "caution", "seeds", "sites", "dictionary", "task", "inputs",
+        "split", "model", "start", "training", "strategies", "models", "primary", "baselines", "tune"];
 
     /// <summary>Gets the text of the file.</summary>
     /// <param name="seeds">The seeds that were run. They may differ from the protocol's.</param>
@@ -176,7 +176,7 @@ public static partial class ProtocolYaml
     /// <summary>Appends a value after its key or dash: on the same line if it fits, else one line for each part.</summary>
     private static void Append(StringBuilder text, string start, JsonNode value, string indent)
     {
-        var inner = indent + "  ";
+        var inner = indent + (start.StartsWith("- ", StringComparison.Ordinal) ? "    " : "  ");
         if (indent.Length + start.Length + 1 + Flow(value).Length <= MaxWidth || value is JsonValue)
         {
             text.Append($"{indent}{start} {Flow(value)}\n");
@@ -217,7 +217,9 @@ public static partial class ProtocolYaml
         _ => node.ToJsonString(),
     };
 
-    /// <summary>Gets the entries that say something, in reading order. Files leave out empty texts and lists, unless a preset fills them.</summary>
+    /// <summary>
+    /// Gets the entries that say something, in reading order. Files leave out empty texts and lists, unless a preset fills them.
+    /// </summary>
     private static IEnumerable<KeyValuePair<string, JsonNode?>> Entries(JsonObject map) => map
         .Where(e => e.Value is not null && (e.Key == "hidden" || e.Value.ToJsonString() is not ("[]" or "\"\"")))
         .OrderBy(e => Array.IndexOf(Order, e.Key) is var at and >= 0 ? at : Order.Length).ThenBy(e => e.Key, StringComparer.Ordinal);

@@ -25,7 +25,8 @@ internal static class ModelsSection
         var models = view.Model.Comparisons.Models!.Value;
         var columns = models.Any(m => m.OverClinical is not null) ? 4 : 3;
         yield return Table(
-            $"All models, on the same test patients ({view.MetricName}). Each name leads to that model\u2019s report. Choosing the best one "
+            $"All models, on the same test patients ({view.MetricName}). Each name leads to that model\u2019s report. Choosing the best "
+                + "one "
                 + "after seeing this table would overstate its performance.",
             new[] { "Model", "Federated", "Minus own models", "Minus clinical data alone" }[..columns],
             models.Select(m => new object?[]
@@ -40,18 +41,21 @@ internal static class ModelsSection
     /// <summary>Describes the comparison of models for a paper; null in a study with one.</summary>
     public static XElement? Methods(ReportView view) => view.Model.Comparisons.Models is not { } models ? null : El("p",
         $"The study trained {ReportFormat.Count(models.Length, "model")} and tested them on the same patients: "
-        + $"{string.Join("; ", models.Select(m => m.Description))}. The primary model is the {models.Single(m => m.IsPrimary).Description}. "
+        + $"{string.Join("; ", models.Select(m => m.Description))}. The primary model is the "
+        + $"{models.Single(m => m.IsPrimary).Description}. "
         + Choice(view)
         + (models.All(m => m.OverClinical is null) ? "" : " Models with slides were compared with the federated model on clinical data "
             + "alone, by the same paired analysis as with the hospitals\u2019 own models."));
 
-    private static ModelResult? Shown(ReportView view) => view.Model.Comparisons.Models?.Single(m => m.Name == view.Model.Comparisons.Model);
+    private static ModelResult? Shown(ReportView view) =>
+        view.Model.Comparisons.Models?.Single(m => m.Name == view.Model.Comparisons.Model);
 
     private static string Choice(ReportView view) => view.Model.DeclaredProtocol!.Primary != StudyModels.ByValidation
         ? "The protocol named it beforehand."
         : "It was chosen by the protocol\u2019s rule on validation patients, who were never tested: among the models that read slides, a "
             + $"more complex one had to lower their loss by {100 * StudyModels.MinGain:0} % ("
-            + string.Join(", ", view.Model.Comparisons.Models!.Value.Select(m => $"{m.Name} {ReportFormat.Value(m.ValidationLoss)}")) + ").";
+            + string.Join(", ", view.Model.Comparisons.Models!.Value.Select(m => $"{m.Name} {ReportFormat.Value(m.ValidationLoss)}"))
+            + ").";
 
     private static XElement Link(ReportView view, ModelResult model) =>
         El("a", At("href", $"{view.Model.ModelsLink}/{model.Name}/{ReportWriter.FileName}"), model.Name);

@@ -170,7 +170,8 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
     {
         var reached = ReportFormat.Value(view.Summary(comparison.Arm, null, view.MainScope)?.Mean);
         if (comparison.IsUnfinished is true)
-            return $"reached {reached}; {(comparison.IsOverfitted is true ? "the model overfits" : "training had not come to its end")}, so "
+            return $"reached {reached}; {(comparison.IsOverfitted is true ? "the model overfits" : "training had not come to its end")}, "
+                + "so "
                 + "the difference says nothing.";
         if (comparison.Low is null)
             return $"reached {reached}; federated minus that is {ReportFormat.Difference(comparison.Mean)}.";

@@ -6,10 +6,13 @@ internal static class TrainingAdvice
     /// <summary>How many times its loss on training patients a model must have on others to count as overfitted.</summary>
     private const double MinGap = 2;
 
-    /// <summary>Gets whether a strategy's models fit their training patients far better than new ones, and those no better than untrained.</summary>
+    /// <summary>
+    /// Gets whether a strategy's models fit their training patients far better than new ones, and those no better than untrained.
+    /// </summary>
     public static bool IsOverfitted(ReportModel model, string strategy)
     {
-        var curves = model.Curves.Where(p => p.Arm == ArmNames.Federated && p.Strategy == strategy && p.Loss is not null).GroupBy(p => p.Seed)
+        var curves =
+            model.Curves.Where(p => p.Arm == ArmNames.Federated && p.Strategy == strategy && p.Loss is not null).GroupBy(p => p.Seed)
             .ToList();
         if (curves.Count == 0 || model.Protocol.Training.EarlyStopping is not null
             || model.Protocol.Strategies.First(s => s.Name == strategy) is LbfgsSpec)

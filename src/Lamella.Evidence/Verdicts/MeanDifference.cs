@@ -27,7 +27,8 @@ public sealed record MeanDifference(double Mean, double Error, double Freedom, d
     }
 
     /// <summary>Gets the interval within what two values of a task's metric can differ by; null without any spread.</summary>
-    internal Interval? IntervalFor(TaskSpec task) => Error > 0 && MetricNames.Range(MetricSet.For(task).Primary.Name) is var (least, greatest)
+    internal Interval? IntervalFor(TaskSpec task) =>
+        Error > 0 && MetricNames.Range(MetricSet.For(task).Primary.Name) is var (least, greatest)
         ? new Interval(Math.Max(Interval.Low, least - greatest), Math.Min(Interval.High, greatest - least)) : null;
 
     /// <summary>Gets the true difference that 4 of 5 studies of this size would show.</summary>

@@ -11,7 +11,8 @@ namespace Lamella.Federation;
 /// <item><c>chowder</c>: tile score from 128 sigmoid units, 10 highest and 10 lowest, sigmoid layers 128 and 64 (Courtiol et al.
 /// 2018).</item>
 /// <item><c>deepmil</c>: linear embedding 128, gated attention 128, ReLU layers 128 and 64 (Ilse et al. 2018).</item>
-/// <item><c>attention</c>: embedding of 32 ReLU units, gated attention 32, one linear layer; small enough for a few hundred patients.</item>
+/// <item><c>attention</c>: embedding of 32 ReLU units, gated attention 32, one linear layer; small enough for a few hundred
+/// patients.</item>
 /// <item><c>transmil</c>: embedding 512, two Nystrom attention layers of 8 heads and 256 landmarks with position convolutions between (Shao
 /// et al. 2021).</item>
 /// <item><c>transformer</c>: embedding 512, class token, two layers of 8 heads, feed-forward 512 (sizes of Wagner et al. 2023, Cancer Cell

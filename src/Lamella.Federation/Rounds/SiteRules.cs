@@ -65,7 +65,9 @@ public static class SiteRules
         return [.. ArmNames.ScoredBySites(study.Protocol, study.TrainingSites.Contains(me)).Where(arm => !IsScored(arm))];
     }
 
-    /// <summary>Gets whether a model is compared with one on clinical variables that the site has yet to score under the same seed.</summary>
+    /// <summary>
+    /// Gets whether a model is compared with one on clinical variables that the site has yet to score under the same seed.
+    /// </summary>
     private static bool AwaitsBaseline(FederationState view, StudyState study, RunId run, SiteId me) =>
         study.Protocol.ClinicalBaselineOf(run.Strategy) is { } clinical
         && view.Runs.GetValueOrDefault(run with { Strategy = clinical }) is { } baseline

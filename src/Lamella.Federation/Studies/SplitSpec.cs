@@ -19,7 +19,9 @@ public abstract record SplitSpec
     /// </summary>
     public double? ValidationShare { get; init; }
 
-    /// <summary>Gets the size of a hospital's validation set. Its loss is a reported figure, so it has at least the smallest cell.</summary>
+    /// <summary>
+    /// Gets the size of a hospital's validation set. Its loss is a reported figure, so it has at least the smallest cell.
+    /// </summary>
     public int CountValidation(int patients, int minimumCell) =>
         ValidationShare is { } share ? Math.Max(Math.Max(1, minimumCell), (int)Math.Round(share * patients)) : 0;
 

@@ -12,7 +12,9 @@ internal sealed class DraftSizes
     /// <summary>With fewer validation patients, chance decides between two models, and training misses these patients.</summary>
     private const int MinToChoose = 30;
 
-    /// <summary>The fewest rounds of a regression: as a rule, and where most patients are in hospitals that are too small for that.</summary>
+    /// <summary>
+    /// The fewest rounds of a regression: as a rule, and where most patients are in hospitals that are too small for that.
+    /// </summary>
     private const int UsualRounds = 18, UsualRoundsOfTwo = 28, MinRounds = 10;
 
     private readonly Dictionary<string, int> allowed;
@@ -69,7 +71,8 @@ internal sealed class DraftSizes
         if (!CanDeploy)
             yield return $"No hospital has the {size} that the starting policy needs for this study, so it can only be simulated.";
         if (allowed.Keys.Where(IsTestOnly).ToList() is { Count: > 0 } small)
-            yield return $"Test-only (role: external), because the starting policy needs {size} for this study: {string.Join(", ", small)}.";
+            yield return $"Test-only (role: external), because the starting policy needs {size} for this study: "
+                + $"{string.Join(", ", small)}.";
     }
 
     /// <summary>Counts a hospital's patients with an outcome, and those of them who are not tested.</summary>

@@ -6,7 +6,9 @@ internal static class NetworkRecipe
     /// <summary>Learning rate of the clinical weights and the last bias.</summary>
     private const double ClinicalRate = 0.03;
 
-    /// <summary>Weight decay for features of an encoder, and their usual number. Fewer features need larger weights, and longer steps.</summary>
+    /// <summary>
+    /// Weight decay for features of an encoder, and their usual number. Fewer features need larger weights, and longer steps.
+    /// </summary>
     private const double Decay = 2, UsualDimension = 768;
 
     private static readonly (string Head, string Options, double Rate)[] Recipes =

@@ -52,7 +52,7 @@ internal sealed class GroupShape(params Field[] fields) : Shape
         if (required.Length > 0)
             group["required"] = new JsonArray(required);
         if (fields.Where(f => f.Unless is not null).GroupBy(f => f.Unless!, f => (JsonNode)f.Name).SingleOrDefault() is { } replaced)
-            group["oneOf"] = new JsonArray(new JsonObject { ["required"] = new JsonArray([.. replaced]) },
+            group["anyOf"] = new JsonArray(new JsonObject { ["required"] = new JsonArray([.. replaced]) },
                 new JsonObject { ["required"] = new JsonArray((JsonNode)replaced.Key) });
         return group;
     }

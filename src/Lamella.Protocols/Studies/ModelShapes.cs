@@ -70,7 +70,8 @@ internal static class ModelShapes
         new("endsInBlocks", Flag, "With blocks: the chain itself ends with the task's outputs; no linear layer is added."),
         new("maxParameters", Count(int.MaxValue), "Refused above this many parameters (default 50,000,000)."),
         new("maxBagMegabytes", Count(1_000_000), "Refused when training on the largest bag needs more memory than this (default 4096)."),
-        new("clinicalSpeed", Rate, "Late fusion: the clinical weights start at 0, and they and the last bias learn this many times faster."),
+        new("clinicalSpeed", Rate,
+            "Late fusion: the clinical weights start at 0, and they and the last bias learn this many times faster."),
         new("outcomeScale", new GroupShape(
             new("typical", new NumberShape(-1e12, 1e12), "Typical value of the outcome.", true),
             new("spread", new NumberShape(0, 1e12, isMinExclusive: true), "How far values usually lie from it.", true)),

@@ -5,7 +5,8 @@ internal static class SeveralModelsReader
 {
     /// <summary>The places in a protocol with one model that belong to an element of <c>models</c>, and their keys there.</summary>
     private static readonly (string Path, string Key)[] OwnKeys =
-        [("model", "model"), ("training", "training"), ("strategies", "strategy"), ("inputs.fusion", "fusion"), ("inputs.bags.pool", "pool")];
+        [("model", "model"), ("training", "training"), ("strategies", "strategy"), ("inputs.fusion", "fusion"),
+            ("inputs.bags.pool", "pool")];
 
     /// <summary>Gets a command-line setting of <c>training</c> once for each model; any other as it is.</summary>
     public static IEnumerable<string> ForEachModel(DocumentNode root, string setting) =>
@@ -63,7 +64,8 @@ internal static class SeveralModelsReader
                     $"Allowed: {named}, or {StudyModels.ByValidation}.");
         }
         else if (root["split"]?["validationShare"] is null)
-            faults.Add(primary, "primary", "There are no validation patients to choose.", $"Allowed: with split.validationShare; or {named}.");
+            faults.Add(primary, "primary", "There are no validation patients to choose.",
+                $"Allowed: with split.validationShare; or {named}.");
         else if (root["reporting"]?["tileCategories"] is not null)
             faults.Add(primary, "primary", "Hospitals approve the counts of one model's tiles.", $"Allowed with tileCategories: {named}.");
     }

@@ -95,7 +95,9 @@ internal sealed class OutputFolder : IDisposable
             });
     }
 
-    /// <summary>Replaces models, predictions, maps and passport with those of a part of the study; its training state stays there.</summary>
+    /// <summary>
+    /// Replaces models, predictions, maps and passport with those of a part of the study; its training state stays there.
+    /// </summary>
     public void CopyFolders(string from)
     {
         var part = Path.Combine(FullName, from);

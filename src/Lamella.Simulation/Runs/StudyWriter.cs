@@ -73,7 +73,8 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
             Written = options.Time.GetUtcNow().ToString("d MMMM yyyy"),
         };
         return new ModelReport(model,
-            [.. records.Where(r => r.Key.Strategy is not null).Select(r => new FederatedRun(r.Key.Strategy!, r.Key.Seed, r.Outcomes, r.Status))]);
+            [.. records.Where(r => r.Key.Strategy is not null)
+                .Select(r => new FederatedRun(r.Key.Strategy!, r.Key.Seed, r.Outcomes, r.Status))]);
     }
 
     /// <summary>Writes what is needed to use the model and to run the study again.</summary>

@@ -90,7 +90,8 @@ public static class PolicyLimits
                 CheckMin("updates.minimumPatients", "an update can be based on at most", (long)seen, policy.MinPatients, "patients"),
                 largerBatch);
         if (batch < policy.MinBatchSize)
-            yield return new(CheckMin("updates.minBatch", "a training step uses", batch, policy.MinBatchSize.Value, "patients"), largerBatch);
+            yield return new(CheckMin("updates.minBatch", "a training step uses", batch, policy.MinBatchSize.Value, "patients"),
+                largerBatch);
         if (training.ClassWeights is { IsDefaultOrEmpty: false } weights && weights.Max() > MaxWeightRatio * weights.Min())
             yield return new($"updates.minimumPatients: one class has more than {MaxWeightRatio} times the weight of another, so an update "
                 + "depends on its few patients", $"Remove {path}training.classWeights.");

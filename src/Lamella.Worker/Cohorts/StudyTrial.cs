@@ -37,7 +37,8 @@ internal static class StudyTrial
         if (faults.Count == 0 && spec.Role == SiteRole.Train)
         {
             Try(() => steps.AddRange(protocol.EachModel().Select(model =>
-                (TimeStep(model, new SiteDataLoader(model, spec, source).Load(model.Seeds[0])), StepsOf(model, splits.Max(s => s.Drawn))))));
+                (TimeStep(model, new SiteDataLoader(model, spec, source).Load(model.Seeds[0])),
+                    StepsOf(model, splits.Max(s => s.Drawn))))));
             Try(() => leak = UpdateAttack.TryMeasure(protocol, spec, source));
         }
 

@@ -54,13 +54,16 @@ public static class UpdateAttack
         return followed.Count > 0 ? findings.Leak : findings.Leak with { Rebuilt = 0 };
     }
 
-    /// <summary>Attacks one model of a study. The gradients of all its regressions are about the same patients, and count together.</summary>
+    /// <summary>
+    /// Attacks one model of a study. The gradients of all its regressions are about the same patients, and count together.
+    /// </summary>
     private static UpdateLeak Measure(StudyProtocol study, StudyProtocol model, SiteDataLoader loader)
     {
         var seeds = model.Seeds.Take(model.Inputs.Bags is null ? MaxSeeds : 1).Select(loader.Load).ToList();
         var leak = Measure(model, seeds);
         return !model.Strategies.Any(s => s is LbfgsSpec) ? leak
-            : leak with { Rebuilt = Math.Max(leak.Rebuilt, GradientExposure.Count(study, seeds.ConvertAll(s => s.WithTotals(s.Sums).Train))) };
+            : leak with { Rebuilt =
+                Math.Max(leak.Rebuilt, GradientExposure.Count(study, seeds.ConvertAll(s => s.WithTotals(s.Sums).Train))) };
     }
 
     /// <summary>Moves each clinical value of the training patients at random.</summary>
@@ -71,7 +74,8 @@ public static class UpdateAttack
             .Select(c => Spread.Of(patients.Train.Select(p => (double?)p.Covariates.Span[c])).Deviation ?? 0).ToArray();
         Example[] moved = [.. patients.Train.Select(p => p with
         {
-            Covariates = spreads.Select((spread, c) => (float)(p.Covariates.Span[c] + (Movement * spread * stream.NextGaussian()))).ToArray(),
+            Covariates =
+                spreads.Select((spread, c) => (float)(p.Covariates.Span[c] + (Movement * spread * stream.NextGaussian()))).ToArray(),
         })];
         return data with { WithTotals = _ => patients with { Train = moved } };
     }

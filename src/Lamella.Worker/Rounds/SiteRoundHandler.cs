@@ -148,7 +148,9 @@ public sealed class SiteRoundHandler(SiteRunPlan plan, LocalTrainer trainer, Sit
         return (state, new CreatedUpdate(stream => Safetensors.Write(stream, shared, Parts(delta, change)), says));
     }
 
-    /// <summary>Gets whether a round reports the validation loss: each one for early stopping, else only the last, to choose a model.</summary>
+    /// <summary>
+    /// Gets whether a round reports the validation loss: each one for early stopping, else only the last, to choose a model.
+    /// </summary>
     private bool IsJudged(RoundOrder order) => order.Metrics.Contains(SiteMetrics.HoldoutLoss)
         && (plan.Training.EarlyStopping is { } stopping ? !plan.Strategy.SendsGradient && stopping.Judges(order.Round)
             : order.Round == order.VisitsPerSite);

@@ -22,7 +22,8 @@ public sealed class DeployedDraftTests : DraftTests
         var (here, there) = (StudyFiles.Read(consortium.PathOf("simulated"))!, StudyFiles.Read(consortium.PathOf("fetched"))!);
         Assert.Equal(here.Comparisons.Model, there.Comparisons.Model);
         Assert.Equal(Model(here, "network").OverClinical!.Low!.Value, Model(there, "network").OverClinical!.Low!.Value, 1e-9);
-        Assert.All(here.Comparisons.Models!.Value, m => Assert.Equal(m.OverOwn!.Mean!.Value, Model(there, m.Name).OverOwn!.Mean!.Value, 1e-9));
+        Assert.All(here.Comparisons.Models!.Value,
+            m => Assert.Equal(m.OverOwn!.Mean!.Value, Model(there, m.Name).OverOwn!.Mean!.Value, 1e-9));
         Assert.Equal("network", PassportFolder.Open(consortium.PathOf("fetched", "by-model", "network", "passport")).Passport.Strategy);
 
         // Fewer patients and another head: new sums are refused at the review, with a remedy that works.
@@ -32,7 +33,8 @@ public sealed class DeployedDraftTests : DraftTests
         var second = Create(name: "second");
         second.Draft("--table", PathOf("patients.csv"), "--site", "hospital", "--bags", PathOf("bags"), "--head", "linear");
         string[] propose = ["study", "propose", second.File, "--at", consortium.Coordinator, "--purpose", "more", "--by", "test", "--set",
-            "seeds=[1]", "training.rounds=2", "inputs.bags.pool=~", "inputs.fusion=late", "model.head=deepmil", "strategies=[{kind: fedavg}]"];
+            "seeds=[1]", "training.rounds=2", "inputs.bags.pool=~", "inputs.fusion=late", "model.head=deepmil",
+                "strategies=[{kind: fedavg}]"];
         AssertPasses(second.Run([.. propose, "study=exact", "inputs.bags.standardise=federated"]));
         var refusal = await Assert.ThrowsAsync<InvalidOperationException>(() => ApproveAsync("exact"));
         Assert.Contains("'standardise: reusable' in inputs.bags", refusal.Message);
@@ -47,7 +49,8 @@ public sealed class DeployedDraftTests : DraftTests
             foreach (var site in consortium.Hospitals)
             {
                 await consortium.HearOfStudyAsync(site, name);
-                AssertPasses(study.Run("site", "cohort", "add", consortium.PlaceOf(site), "all", "--map", PathOf("small", $"{site}.map.yaml"),
+                AssertPasses(study.Run("site", "cohort", "add", consortium.PlaceOf(site), "all", "--map",
+                    PathOf("small", $"{site}.map.yaml"),
                     "--data", Folder));
                 await consortium.ReadAndApproveAsync(site, name, "Dr " + site);
             }

@@ -6,7 +6,8 @@ public abstract class DraftTests : FolderTests
     /// <summary>A network's rounds for bags in which the lesion is easy to find.</summary>
     protected static readonly string[] ShortNetwork = ["models.network.training.rounds=6"];
 
-    protected DraftedStudy Create(string? data = null, string name = "small") => new(Cli.Commands.All, PathOf(name + ".yaml"), data ?? Folder);
+    protected DraftedStudy Create(string? data = null, string name = "small") =>
+        new(Cli.Commands.All, PathOf(name + ".yaml"), data ?? Folder);
 
     protected DraftedStudy Draft(RandomConsortium consortium, params string[] options)
     {

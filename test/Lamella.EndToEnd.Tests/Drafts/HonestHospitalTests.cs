@@ -61,9 +61,11 @@ public sealed class HonestHospitalTests : DraftTests
     [Fact]
     public async Task A_regression_that_has_not_converged_gets_no_verdict_and_advice_that_can_be_followed()
     {
-        var outcome = await SimulateAsync(Draft(new RandomConsortium(4) { Sizes = [150, 150], HasOddHospitals = false }), "training.rounds=4");
+        var outcome =
+            await SimulateAsync(Draft(new RandomConsortium(4) { Sizes = [150, 150], HasOddHospitals = false }), "training.rounds=4");
 
-        Assert.Equal((true, VerdictKind.NotShown), (outcome.Comparisons.Comparisons[0].IsUnfinished, outcome.Comparisons.Comparisons[0].Verdict));
+        Assert.Equal((true, VerdictKind.NotShown),
+            (outcome.Comparisons.Comparisons[0].IsUnfinished, outcome.Comparisons.Comparisons[0].Verdict));
         Assert.Contains("had not converged after 4 rounds. Raise training.rounds", File.ReadAllText(outcome.ReportFile));
     }
 
@@ -72,7 +74,8 @@ public sealed class HonestHospitalTests : DraftTests
     {
         var study = Draft(WithSlides(4, 60, 60), "--head", "linear");
 
-        var outcome = await SimulateAsync(study, "seeds=[1]", "reporting.permuteOutcome=true", "model={head: mlp}", "strategies=[{kind: fedavg}]",
+        var outcome =
+            await SimulateAsync(study, "seeds=[1]", "reporting.permuteOutcome=true", "model={head: mlp}", "strategies=[{kind: fedavg}]",
             "training={rounds: 6, roundSteps: 20, batch: 16, optimiser: {learningRate: 0.01}}");
 
         var report = File.ReadAllText(outcome.ReportFile);

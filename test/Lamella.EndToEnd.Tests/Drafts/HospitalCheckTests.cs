@@ -42,7 +42,8 @@ public sealed class HospitalCheckTests : DraftTests
 
         int Check(long bytes)
         {
-            File.WriteAllText(PathOf("policy.yaml"), DefaultPolicy.CreateText("*").Replace("studyBytes: 10000000000", $"studyBytes: {bytes}"));
+            File.WriteAllText(PathOf("policy.yaml"),
+                DefaultPolicy.CreateText("*").Replace("studyBytes: 10000000000", $"studyBytes: {bytes}"));
             return study.Check("--policy", PathOf("policy.yaml")).Exit;
         }
     }

@@ -13,7 +13,8 @@ public sealed class SeveralModelsTests : DraftTests
         Assert.True(network.IsPrimary);
         Assert.InRange(network.Federated!.Mean!.Value, 0.87, 1);
         Assert.InRange(Federated(outcome, MetricNames.LogLoss)!.Value, 0, 0.5);
-        Assert.Equal(network.Federated.Mean.Value - Model(outcome, "clinical").Federated!.Mean!.Value, network.OverClinical!.Mean!.Value, 1e-9);
+        Assert.Equal(network.Federated.Mean.Value - Model(outcome, "clinical").Federated!.Mean!.Value, network.OverClinical!.Mean!.Value,
+            1e-9);
         Assert.Contains("Yes: the slides add to the clinical data.", File.ReadAllText(outcome.ReportFile));
 
         // Every folder names the one study, and has its own model.
@@ -77,7 +78,8 @@ public sealed class SeveralModelsTests : DraftTests
         AssertPasses(study.Check());
         var protocol = ProtocolReader.ReadOrThrow(study.File);
         Assert.Equal(head, protocol.ForModel("network").Model.Head);
-        Assert.Equal(ProtocolEncoding.Hash(protocol), ProtocolEncoding.Hash(ProtocolReader.Read(ProtocolYaml.Write(protocol, protocol.Seeds)).Protocol!));
+        Assert.Equal(ProtocolEncoding.Hash(protocol),
+            ProtocolEncoding.Hash(ProtocolReader.Read(ProtocolYaml.Write(protocol, protocol.Seeds)).Protocol!));
     }
 
     [Theory]

@@ -28,7 +28,8 @@ public sealed class StudyModelTests
         var tiles = new BagInput { Dimension = 1, Standardise = Standardisation.Reusable };
 
         Assert.Equal((4, Math.Sqrt(5)), (tiles.GetScale(sums).Mean[0], tiles.GetScale(sums).Deviation[0]));
-        Assert.Equal([3.5, 4, 4.5, 1], (tiles with { Pool = [TileStatistic.Quartiles, TileStatistic.Spread] }).GetScale(sums).Mean.ToArray());
+        Assert.Equal([3.5, 4, 4.5, 1],
+            (tiles with { Pool = [TileStatistic.Quartiles, TileStatistic.Spread] }).GetScale(sums).Mean.ToArray());
     }
 
     [Theory]

@@ -44,7 +44,8 @@ public sealed class NormLimitTests
             FirstNorms = Sites.Zip(first ?? []).ToImmutableSortedDictionary(s => s.First, s => s.Second),
         };
         var sites = Sites.Zip(norms, (site, norm) => new SiteInRound(site, SiteStage.Accepted, "",
-            new UpdateSubmitted(site, 1, Head.Empty, run.Run, 9, "", "", 1, site == Sites[^1] ? lastPatients : 20, 0, 1, norm, null, 0, 0), norm));
+            new UpdateSubmitted(site, 1, Head.Empty, run.Run, 9, "", "", 1, site == Sites[^1] ? lastPatients : 20, 0, 1, norm, null, 0, 0),
+                norm));
         var round = new RoundState(9, RoundKind.Training, "", []) { Sites = sites.ToImmutableSortedDictionary(s => s.Site, s => s) };
         return NormLimits.FindOutliers(protocol, run, round) is not null;
     }

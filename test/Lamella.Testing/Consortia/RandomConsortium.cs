@@ -86,7 +86,8 @@ public sealed class RandomConsortium
         float[] features = [.. Enumerable.Range(0, tiles * Features)
             .Select(i => (float)(stain + random.NextGaussian() + (hasLesion && i < 2 * Features ? 2.5 - (5 * (i % 2)) : 0)))];
         BagFile.Write(Path.Combine(folder, patient + ".h5"),
-            new FeatureBag(patient, tiles, features, Contract, [.. Enumerable.Range(0, tiles).SelectMany(t => new[] { t % 6 * 100, t / 6 * 100 })]));
+            new FeatureBag(patient, tiles, features, Contract,
+                [.. Enumerable.Range(0, tiles).SelectMany(t => new[] { t % 6 * 100, t / 6 * 100 })]));
     }
 
     private bool Happens(double chance) => random.NextDouble() < chance;

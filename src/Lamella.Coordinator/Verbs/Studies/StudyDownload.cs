@@ -38,7 +38,8 @@ public static class StudyDownload
         var passport = $"studies/{view.Study}/passport";
         await FetchPassportAsync(client, passport, folder, cancellation);
         foreach (var model in view.Models)
-            await FetchPassportAsync(client, $"{passport}?model={model}", Path.Combine(folder, StudyFiles.ByModelName, model), cancellation);
+            await FetchPassportAsync(client, $"{passport}?model={model}", Path.Combine(folder, StudyFiles.ByModelName, model),
+                cancellation);
         using var ledger = LedgerSource.Open(Path.Combine(folder, Ledger));
         return (DeployedStudy.Write(ledger, view.Study, folder, $"./lamella ledger report {Ledger} --study {view.Study} --out ."), models);
     }

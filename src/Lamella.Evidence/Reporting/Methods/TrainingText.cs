@@ -22,7 +22,8 @@ internal static class TrainingText
             if (t.EarlyStopping is { } stopping)
                 yield return (stopping.Share > 0 ? $"Each hospital set aside {100 * stopping.Share:0.#} % of its training patients. " : "")
                     + $"Training stopped when the mean loss on the validation patients had not improved for "
-                    + ReportFormat.Count(stopping.Patience, "round") + (stopping.MinRounds is { } first ? $", but not before round {first}" : "")
+                    + ReportFormat.Count(stopping.Patience, "round")
+                    + (stopping.MinRounds is { } first ? $", but not before round {first}" : "")
                     + ", and the model of the best round was used.";
         }
 
