@@ -228,7 +228,7 @@ public sealed class FederationCoordinator
     {
         if (!collectDue || !jobs.IsEmpty)
             return;
-        BlobCollector.Collect(setup.Blobs, Reachable());
+        BlobCollector.Collect(setup.Blobs, Reachable);
         collectDue = false;
     }
 

@@ -29,7 +29,7 @@ public sealed class DemoVerbTests : FolderTests
     {
         var demo = DemoFolder.Open(PathOf("demo")).ReadProtocol();
         static DraftColumn Column(string name, Func<int, string> cell) =>
-            new(name, [.. Enumerable.Range(0, new Demo.SyntheticOptions().PatientsPerSite).Select(cell)]);
+            new(name, [.. Enumerable.Range(0, DemoVerb.Hospitals.PatientsPerSite).Select(cell)]);
         ImmutableArray<DraftColumn> columns =
         [
             Column("patient", i => $"p{i}"), Column("age", i => $"{40 + (i % 37)}"), Column("ki67", i => $"{i % 53}"),

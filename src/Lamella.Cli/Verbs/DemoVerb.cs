@@ -5,6 +5,9 @@ internal static class DemoVerb
 {
     private const string Purpose = "To demonstrate a study.", People = "Demo (nobody)";
 
+    /// <summary>Gets the size of the hospitals: small, yet large enough to train all three models.</summary>
+    public static SyntheticOptions Hospitals { get; } = new() { PatientsPerSite = 70 };
+
     public static Command Create()
     {
         var output =
@@ -13,7 +16,7 @@ internal static class DemoVerb
         var command = new Command("demo", "Run a complete study with four fictional hospitals on this "
             + "machine, and write a report.") { output, verbose };
         command.SetAction((parsed, cancellation) => RunAsync(DemoFolder.Open(Path.GetFullPath(parsed.GetRequiredValue(output))),
-            new SyntheticOptions(), parsed.InvocationConfiguration.Output, parsed.GetValue(verbose), cancellation));
+            Hospitals, parsed.InvocationConfiguration.Output, parsed.GetValue(verbose), cancellation));
         return command;
     }
 

@@ -1,4 +1,4 @@
-# The study of ./lamella demo: painted slides of four fictional hospitals with 100 patients each, one slide per patient.
+# The study of ./lamella demo: painted slides of four fictional hospitals with 70 patients each, one slide per patient.
 # Inputs, split, models and reporting are what 'study new' drafts for hospitals of this size.
 study: demo
 title: Response to treatment from generated tissue, four made-up hospitals

@@ -26,7 +26,12 @@ internal sealed class SiteFiles(Func<FederationState> state, FileBlobStore blobs
     public Task<(long Length, bool Whole)> FindAsync(SiteId site, string sha256)
     {
         RequireOrder(site);
-        return Task.FromResult(blobs.Contains(sha256) ? (0L, true) : (incoming.LengthOf(site.Value, sha256), false));
+        if (!blobs.Contains(sha256))
+            return Task.FromResult((incoming.LengthOf(site.Value, sha256), false));
+
+        // Another run had the same update; the site will not send it again.
+        arrived.Add(site, sha256);
+        return Task.FromResult((0L, true));
     }
 
     public Task<IUpdateUpload> ReceiveAsync(SiteId site, string sha256, long length)

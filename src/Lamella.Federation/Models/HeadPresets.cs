@@ -38,7 +38,7 @@ public static class HeadPresets
             ["deepmil"] = (DeepMil, [nameof(HeadOptions.Width), nameof(HeadOptions.Hidden), nameof(HeadOptions.Attention),
                 nameof(HeadOptions.Gated), nameof(HeadOptions.Dropout)]),
             ["attention"] = (Attention, [nameof(HeadOptions.Width), nameof(HeadOptions.Attention), nameof(HeadOptions.Dropout)]),
-        ["transmil"] = (TransMil,
+            ["transmil"] = (TransMil,
                 [nameof(HeadOptions.Width), nameof(HeadOptions.Layers), nameof(HeadOptions.Heads), nameof(HeadOptions.Landmarks)]),
             ["transformer"] = (Transformer, [nameof(HeadOptions.Width), nameof(HeadOptions.Layers), nameof(HeadOptions.Heads),
                 nameof(HeadOptions.FeedForward), nameof(HeadOptions.Dropout)]),

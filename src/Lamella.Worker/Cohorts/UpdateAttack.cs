@@ -61,9 +61,9 @@ public static class UpdateAttack
     {
         var seeds = model.Seeds.Take(model.Inputs.Bags is null ? MaxSeeds : 1).Select(loader.Load).ToList();
         var leak = Measure(model, seeds);
-        return !model.Strategies.Any(s => s is LbfgsSpec) ? leak
-            : leak with { Rebuilt =
-                Math.Max(leak.Rebuilt, GradientExposure.Count(study, seeds.ConvertAll(s => s.WithTotals(s.Sums).Train))) };
+        var exposed = !model.Strategies.Any(s => s is LbfgsSpec) ? 0
+            : GradientExposure.Count(study, seeds.ConvertAll(s => s.WithTotals(s.Sums).Train));
+        return leak with { Rebuilt = Math.Max(leak.Rebuilt, exposed) };
     }
 
     /// <summary>Moves each clinical value of the training patients at random.</summary>

@@ -286,6 +286,18 @@ public abstract class BlobStoreConformance : Conformance<BlobStoreMedium>
         Assert.Equal([kept], store.List());
     }
 
+    [Fact]
+    public void What_arrives_during_a_collection_stays()
+    {
+        var (store, arrived) = (Medium.Open(), "");
+        BlobCollector.Collect(store, () =>
+        {
+            arrived = Keep(store, Bytes(1));
+            return new HashSet<string>();
+        });
+        Assert.Equal([arrived], store.List());
+    }
+
     private static string Keep(IBlobStore store, byte[] content)
     {
         using var writer = store.Create();

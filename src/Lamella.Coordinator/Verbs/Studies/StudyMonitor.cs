@@ -14,10 +14,15 @@ public static partial class StudyMonitor
     /// <summary>Shows a study until its runs have ended and are scored.</summary>
     /// <returns>The study's final state.</returns>
     /// <exception cref="LamellaException">The coordinator does not answer the first request, or the study does not exist.</exception>
-    public static Task<StudyView> FollowAsync(LocalClient client, string study, CancellationToken cancellation)
+    public static Task<StudyView> FollowAsync(LocalClient client, string study, CancellationToken cancellation) =>
+        FollowAsync(client, study, Console.Out, cancellation);
+
+    /// <summary>Shows a study on a writer, which need not be the terminal.</summary>
+    internal static Task<StudyView> FollowAsync(LocalClient client, string study, TextWriter output, CancellationToken cancellation)
     {
         var views = ViewsAsync(client, study, cancellation);
-        return Console.IsOutputRedirected ? WritePlainAsync(views, Console.Out, TimeProvider.System) : ShowLiveAsync(views);
+        return Console.IsOutputRedirected || output != Console.Out ? WritePlainAsync(views, output, TimeProvider.System)
+            : ShowLiveAsync(views);
     }
 
     /// <summary>Writes lines for files and pipes: at once when a run starts, waits or ends, and other changes every few seconds.</summary>

@@ -13,7 +13,8 @@ internal static class StudyWatchVerb
         command.SetAction(async (parsed, cancellation) =>
         {
             using var client = CoordinatorVerb.CreateClient(parsed.GetRequiredValue(at));
-            var last = await StudyMonitor.FollowAsync(client, parsed.GetRequiredValue(study), cancellation);
+            var last = await StudyMonitor.FollowAsync(client, parsed.GetRequiredValue(study), parsed.InvocationConfiguration.Output,
+                cancellation);
             foreach (var site in last.Sites.Where(s => s.ScoresDue > 0))
             {
                 parsed.InvocationConfiguration.Output.WriteLine($"{site.Site} has not scored {site.ScoresDue} models; "
