@@ -17,9 +17,8 @@ internal sealed class SimulatedPassport(Study study, OutputFolder folder, IReadO
         File.Delete(folder.PathOf(ResultsPassport.ReasonName));
 
         var record = ArmRecord.Read(folder.PathOf(ArmRunner.RecordFile(key)))!;
-        var protocol = study.Protocol.Tune is null ? study.Protocol
-            : SettingTuner.SettingsOf(study.Protocol).First(s => s.Name == record.Setting).ApplyTo(study.Protocol)
-                with { Seeds = [key.Seed] };
+        var chosen = SettingTuner.SettingsOf(study.Protocol).FirstOrDefault(s => s.Name == record.Setting);
+        var protocol = chosen is null ? study.Protocol : chosen.ApplyTo(study.Protocol) with { Seeds = [key.Seed] };
         if (GetBlockingReason(protocol) is { } reason)
         {
             DurableFile.ReplaceText(folder.PathOf(ResultsPassport.ReasonName), reason + "\n");

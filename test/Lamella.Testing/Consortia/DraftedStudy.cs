@@ -30,8 +30,13 @@ public sealed class DraftedStudy(Func<Command> program, string file, string data
     {
         using var output = new StringWriter();
         var exit = program().Parse(words).Invoke(
-            new InvocationConfiguration { EnableDefaultExceptionHandler = false, ProcessTerminationTimeout = null, Output = output,
-                Error = output });
+            new InvocationConfiguration
+            {
+                EnableDefaultExceptionHandler = false,
+                ProcessTerminationTimeout = null,
+                Output = output,
+                Error = output
+            });
         return new ProgramRun(exit, output.ToString(), "");
     }
 }
