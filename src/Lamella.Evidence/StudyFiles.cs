@@ -17,7 +17,7 @@ public static class StudyFiles
     /// <param name="model">The report without what follows from its runs.</param>
     public static StudyOutcome Write(string folder, ReportModel model, IReadOnlyCollection<FederatedRun> runs)
     {
-        model = TrainingAdvice.MarkOverfitted(model) with
+        model = model with
         {
             Comparisons = model.Comparisons with { Warning = LeakWarning.Of(model) },
             Participation = [.. runs.SelectMany(Participation)],

@@ -22,7 +22,8 @@ public static class SiteMapLocator
             .FirstOrDefault(d => File.Exists(Path.Combine(d, Path.GetFileName(beside))));
         throw new LamellaException(ErrorCodes.FileMissing, $"Site '{site}' has no map: neither '{own}' nor '{beside}' exists.",
             other is null ? "Write one of the two; docs/tables.md shows how."
-                : $"Maps are in a folder with the study's name. Use those of '{Path.GetFileName(other)}': cp -r {other} {folder}");
+                : $"Maps are in a folder with the study's name. Use those of '{Path.GetFileName(other)}': "
+                    + (Directory.Exists(folder) ? $"cp {other}/*.map.yaml {folder}" : $"cp -r {other} {folder}"));
     }
 
     /// <summary>Where a map beside the study is, relative to the study's folder.</summary>

@@ -51,7 +51,7 @@ public static class Simulation
         foreach (var (writer, report) in writers.Zip(reports))
             writer.WriteModel(report.Report);
         if (protocol.Models is not null)
-            folder.CopyFolders(from: PlaceOf(reports.Single(r => r.IsPrimary).Report.Protocol));
+            folder.CopyModel(PlaceOf(reports.Single(r => r.IsPrimary).Report.Protocol), protocol.Study);
         return StudyFiles.Write(folder.FullName, reports);
 
         string PlaceOf(StudyProtocol model) =>

@@ -43,6 +43,8 @@ internal static class CompareVerb
         var seeds = Array.ConvertAll(finished, f => string.Join(", ", f.Results.Runs.Select(r => r.Seed).Distinct().Order()));
         if (seeds.Distinct().Count() > 1)
             output.WriteLine($"The studies ran with other seeds, and may have tested other patients: {string.Join(" | ", seeds)}");
+        if (studies.Select(s => s.Model).Distinct().Count() > 1)
+            output.WriteLine($"The results are of different models: {string.Join(" | ", studies.Select(s => s.Model ?? "the only one"))}");
         output.WriteLine(differences.Count == 0 ? "The protocols are the same." : "Differences between the protocols:");
         foreach (var (key, values) in differences)
         {

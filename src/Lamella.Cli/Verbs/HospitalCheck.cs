@@ -19,7 +19,7 @@ internal sealed class HospitalCheck(SitePolicy policy, string name, bool isBindi
         [
             .. Capability.Refused(protocol).Select(c => new PolicyObjection(c.Reason, c.Remedy!)),
             .. PolicyLimits.OfProtocol(policy, protocol),
-            .. from site in sites
+            .. from site in sites.OrderByDescending(s => s.MinTrained)
                from objection in PolicyLimits.OfHospital(policy, protocol, site.Site.Id, site.MinTrained, site.Leak?.Rebuilt)
                select objection with { Reason = $"{site.Site.Id}: {objection.Reason}" },
         ];
@@ -32,6 +32,8 @@ internal sealed class HospitalCheck(SitePolicy policy, string name, bool isBindi
         if (refusals.Count > 0)
             output.WriteLine(
                 "  Try a setting with --set, or write it into the protocol. To only simulate the study, write: runs: simulated");
+        if (!protocol.IsEvaluation && protocol.MainSites.Length == 1)
+            output.WriteLine("  Only one hospital trains, so the study cannot say whether training together helps.");
         if (Capability.Skipped(protocol).Select(c => c.Key).ToList() is { Count: > 0 } skipped)
             output.WriteLine($"  Only a simulation trains: {string.Join(", ", skipped)}.");
         foreach (var metric in SiteMetrics.AskedBy(protocol).Except(SiteMetrics.NeededBy(protocol)).Except(policy.Metrics))

@@ -20,7 +20,7 @@ internal static class DataTexts
                 "whole-slide images", "images of tissue", $"the hospital computes features from them: {bags.Dimension} numbers for each "
                     + $"{(bags.Kind == BagKind.Slide ? "slide" : "tile")}",
                 bags.UsesSums && protocol.NeedsSums
-                    ? $"the images: {Home}. Of their features, {SumsLeave}" : Home));
+                    ? $"the images: {Home}. {DescribeSums(bags)}" : Home));
         }
 
         data.Add(new DossierData("patient ids", "ids or pseudonyms from the hospital's own tables", "link tables and slides, and assign "
@@ -41,6 +41,10 @@ internal static class DataTexts
             + "in its copy of the ledger."),
         new("researchers", "names of those who propose or cancel the study. Every site keeps them in its copy of the ledger."),
     ];
+
+    private static string DescribeSums(BagInput bags) => bags.Standardise != Standardisation.Reusable ? $"Of their features, {SumsLeave}"
+        : $"Of each patient's mean, spread and three quartiles of every feature, {SumsLeave}. They are computed once: later studies that "
+            + "the hospital approves get the same sums, also after a patient has withdrawn consent";
 
     private static string MeaningOf(Variable variable)
     {

@@ -37,6 +37,9 @@ public sealed class PassportFolder
     private PassportFolder(string folder, ModelPassport passport, PassportSignature signature, bool provesIdentity) =>
         (this.folder, Passport, Key, ProvesIdentity) = (folder, passport, signature.PublicKey, provesIdentity);
 
+    /// <summary>Gets the names of all files that a passport can have.</summary>
+    public static ImmutableArray<string> FileNames { get; } = [Facts, Signature, ProtocolName, Weights, Totals, Onnx, Card];
+
     public ModelPassport Passport { get; }
 
     /// <summary>Gets the public key that signed it.</summary>

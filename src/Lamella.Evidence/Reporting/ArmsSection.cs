@@ -44,8 +44,15 @@ internal static class ArmsSection
         return others.Length == 0 ? null : Table(caption, ["Trained", .. others.Select(ReportFormat.Metric)],
             view.Arms.Where(arm => view.Model.Results.Runs.Any(r => r.Arm == arm.Arm)).Select(arm => (object?[])[Name(view, arm),
                 .. others.Select(o =>
-                    arm.Withheld is null ? (object)ReportFormat.Value(Values(view, arm, o).Mean) : Withheld(view))]));
+                    arm.Withheld is null ? (object)ReportFormat.Value(CompleteMean(view, arm, o)) : Withheld(view))]));
     }
+
+    /// <summary>
+    /// Gets a metric's mean over seeds; null if a seed or a hospital lacks it. Rates with few errors are withheld and perfect ones are not,
+    /// so that a mean of the rest would mislead.
+    /// </summary>
+    private static double? CompleteMean(ReportView view, ArmSummary arm, string metric) =>
+        OwnModelComparer.Mean(Results(view, arm, metric).Select(m => m?.Sites == arm.Sites ? m?.Value : null));
 
     /// <summary>An arm in its colour.</summary>
     internal static XElement Name(ReportView view, ArmSummary arm) =>
@@ -83,7 +90,10 @@ internal static class ArmsSection
     }
 
     /// <summary>A metric of an arm over its seeds.</summary>
-    internal static Spread Values(ReportView view, ArmSummary arm, string metric) => Spread.Of(
+    internal static Spread Values(ReportView view, ArmSummary arm, string metric) =>
+        Spread.Of(Results(view, arm, metric).Select(m => m?.Value));
+
+    private static IEnumerable<MetricResult?> Results(ReportView view, ArmSummary arm, string metric) =>
         view.Model.Results.Runs.Where(r => r.Arm == arm.Arm && r.Strategy == arm.Strategy)
-            .Select(r => r.Metrics.FirstOrDefault(m => m.Scope == view.MainScope && m.Name == metric)?.Value));
+            .Select(r => r.Metrics.FirstOrDefault(m => m.Scope == view.MainScope && m.Name == metric));
 }

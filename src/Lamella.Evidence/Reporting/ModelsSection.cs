@@ -36,6 +36,7 @@ internal static class ModelsSection
                 Difference(m.OverOwn),
                 Difference(m.OverClinical),
             }[..columns]));
+        yield return El("h3", $"The {shown.Description}");
     }
 
     /// <summary>Describes the comparison of models for a paper; null in a study with one.</summary>
@@ -43,7 +44,7 @@ internal static class ModelsSection
         $"The study trained {ReportFormat.Count(models.Length, "model")} and tested them on the same patients: "
         + $"{string.Join("; ", models.Select(m => m.Description))}. The primary model is the "
         + $"{models.Single(m => m.IsPrimary).Description}. "
-        + Choice(view)
+        + Choice(view) + Rule(view, models)
         + (models.All(m => m.OverClinical is null) ? "" : " Models with slides were compared with the federated model on clinical data "
             + "alone, by the same paired analysis as with the hospitals\u2019 own models."));
 
@@ -52,10 +53,14 @@ internal static class ModelsSection
 
     private static string Choice(ReportView view) => view.Model.DeclaredProtocol!.Primary != StudyModels.ByValidation
         ? "The protocol named it beforehand."
-        : "It was chosen by the protocol\u2019s rule on validation patients, who were never tested: among the models that read slides, a "
-            + $"more complex one had to lower their loss by {100 * StudyModels.MinGain:0} % ("
-            + string.Join(", ", view.Model.Comparisons.Models!.Value.Select(m => $"{m.Name} {ReportFormat.Value(m.ValidationLoss)}"))
-            + ").";
+        : view.Model.Comparisons.Models!.Value.Any(m => m.ValidationLoss is null)
+            ? "This choice is provisional: not every model has finished, so validation patients could not compare them all."
+        : "It was chosen by the protocol\u2019s rule on validation patients, who were never tested.";
+
+    private static string Rule(ReportView view, ImmutableArray<ModelResult> models) =>
+        view.Model.DeclaredProtocol!.Primary != StudyModels.ByValidation ? ""
+        : $" Among the models that read slides, a more complex one had to lower the validation loss by {100 * StudyModels.MinGain:0} % ("
+            + string.Join(", ", models.Select(m => $"{m.Name} {ReportFormat.Value(m.ValidationLoss)}")) + ").";
 
     private static XElement Link(ReportView view, ModelResult model) =>
         El("a", At("href", $"{view.Model.ModelsLink}/{model.Name}/{ReportWriter.FileName}"), model.Name);

@@ -15,8 +15,13 @@ internal static class ProvenanceSection
                 : "The ledger contains every result, signed by the hospital that measured it. This command checks a copy of the ledger "
                     + "and recreates this report:"),
             El("pre", El("code", model.RerunCommand)),
+            view.Deployment is not null && model.ModelsLink != StudyFiles.ByModelName
+                ? El("p", "Run it in the study\u2019s folder, which contains by-model.") : null,
             view.Deployment is { } deployed ? Origin(view, deployed) : El("p", "Beside this report, the folder predictions has each "
-                + "patient\u2019s id, outcome and predictions. Pass the report on alone, or delete that folder first."),
+                + "patient\u2019s id, outcome and predictions. "
+                + (model.Comparisons.Models is null ? "Pass the report on alone, or delete that folder first."
+                    : "The study has one such folder at the top, and one for each model in by-model. Pass on only the files report.html, "
+                        + "or delete all these folders first.")),
             Facts("Hashes (SHA-256)", [new("Protocol", model.Results.ProtocolSha256),
                 .. model.DataSha256 is { } data ? [new EnvironmentFact("Tables, maps and bags", data)] : Array.Empty<EnvironmentFact>()]),
             models.Length == 0 ? null : El(

@@ -75,7 +75,7 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
         _ when mean.IsUnfinished is true && view.Model.Curves.All(p => p.Loss is null) =>
             "No hospital reported its training loss, so nobody can tell whether training had come to its end. "
                 + "Allow the metric training-loss in the hospitals\u2019 policies.",
-        _ when mean.IsUnfinished is true => TrainingAdvice.ForUnfinished(view.Protocol, mean),
+        _ when mean.IsUnfinished is true => TrainingAdvice.ForUnfinished(view.Model.DeclaredProtocol ?? view.Protocol, mean),
         _ when mean.PerSeed.Length < MeanDifference.MinSeeds =>
             $"An answer needs at least {MeanDifference.MinSeeds} seeds; this study has {mean.PerSeed.Length}.",
         VerdictKind.NotShown when mean.IsAtChance is true =>

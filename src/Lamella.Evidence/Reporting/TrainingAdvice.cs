@@ -45,18 +45,19 @@ internal static class TrainingAdvice
             : $"Add earlyStopping: {{{(protocol.Split.ValidationShare is null ? "share: 0.2, " : "")}patience: 5}} to its training.");
 
     /// <summary>Says why a comparison with the hospitals' own models has no answer yet, and what helps.</summary>
-    public static string ForUnfinished(StudyProtocol protocol, ArmComparison mean)
+    public static string ForUnfinished(StudyProtocol study, ArmComparison mean)
     {
         if (mean.IsOverfitted is true)
-            return ForOverfitted(protocol);
-        if (protocol.Strategies.FirstOrDefault(s => s.Name == mean.Strategy) is not LbfgsSpec regression)
-            return "Training had not come to its end, so the difference may be due to the learning rate. Raise training.rounds, or try "
-                + "another training.optimiser.learningRate.";
-        var rounds = RunLength.Visits(protocol, regression);
+            return ForOverfitted(study.ForModel(mean.Strategy));
+        var strategy = study.Strategies.First(s => s.Name == mean.Strategy);
+        var (rounds, setting) = (RunLength.Visits(study, strategy), study.RoundsPathOf(strategy));
+        if (strategy is not LbfgsSpec)
+            return $"Training had not come to its end, so the difference may be due to the learning rate. Raise {setting}, or try another "
+                + "learningRate.";
         return $"Training had not come to its end: the regression had not converged after {rounds} rounds. "
             + (rounds >= LbfgsSpec.MaxRounds ? "Check the scale of its numbers (typical and spread), or raise the strategy\u2019s ridge."
-                : $"Raise training.rounds, up to {LbfgsSpec.MaxRounds}; a hospital with no more training patients than rounds must then "
-                    + "have role: external.");
+                : $"Raise {setting}, up to {LbfgsSpec.MaxRounds}. A hospital needs more training patients than all regressions have "
+                    + "rounds; if that leaves no room, raise the strategy\u2019s ridge, or give the smallest hospital role: external.");
     }
 
     /// <summary>Says what the learning curves show about the main model; null if there is nothing to say.</summary>

@@ -6,9 +6,10 @@ namespace Lamella.Evidence;
 /// </summary>
 public static class ModelComparer
 {
-    /// <summary>Adds the overview of all models to the report of each; a study with one model stays as it is.</summary>
+    /// <summary>Adds the overview of all models to the report of each, and marks those that overfit.</summary>
     public static IReadOnlyList<ModelReport> Compare(StudyProtocol study, IReadOnlyList<ModelReport> models)
     {
+        models = [.. models.Select(m => m with { Report = TrainingAdvice.MarkOverfitted(m.Report) })];
         if (study.Models is null)
             return models;
         var named = models.ToDictionary(m => m.Name);

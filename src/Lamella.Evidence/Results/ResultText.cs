@@ -9,10 +9,7 @@ public static class ResultText
     public static void Write(TextWriter output, StudyProtocol protocol, StudyComparisons study)
     {
         if (study.Models is { } models)
-        {
-            protocol = protocol.ForModel(study.Model!);
             WriteModels(output, study, models);
-        }
 
         WriteTable(output, [("mean (interval)", study)]);
         if (protocol.IsEvaluation)

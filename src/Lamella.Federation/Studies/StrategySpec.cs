@@ -118,6 +118,9 @@ public sealed record LbfgsSpec : StrategySpec
     /// <summary>Maximum number of rounds: each is one more equation about the same patients.</summary>
     public const int MaxRounds = 40;
 
+    /// <summary>With fewer rounds hardly any fit converges.</summary>
+    public const int MinUsefulRounds = 10;
+
     private const double ColumnRidge = 0.1;
 
     /// <summary>

@@ -23,6 +23,14 @@ public static class StudyModels
             Primary = null,
         };
 
+    /// <summary>Gets the start of the path of a model's settings, as <c>--set</c> takes it; empty in a study with one model.</summary>
+    public static string PathOf(this StudyProtocol study, string strategy) => study.Models is null ? "" : $"models.{strategy}.";
+
+    /// <summary>Gets the path of the setting that decides a strategy's rounds.</summary>
+    public static string RoundsPathOf(this StudyProtocol study, StrategySpec strategy) => study.PathOf(strategy.Name)
+        + (strategy.Rounds is null ? "training" : study.Models is null ? $"strategies.{study.Strategies.IndexOf(strategy)}" : "strategy")
+        + ".rounds";
+
     /// <summary>Gets the protocol of each model, in the study's order.</summary>
     public static IEnumerable<StudyProtocol> EachModel(this StudyProtocol study) =>
         study.Models?.Select(m => study.ForModel(m.Name)) ?? [study];

@@ -38,10 +38,10 @@ public sealed record StudyProtocol
     /// <summary>Gets how patients are split into training and test sets.</summary>
     public required SplitSpec Split { get; init; }
 
-    /// <summary>Gets the head, as blocks.</summary>
+    /// <summary>Gets the head, as blocks. With <see cref="Models"/> it repeats the first one's, and is not used.</summary>
     public required ModelSpec Model { get; init; }
 
-    /// <summary>Gets rounds, batches and optimiser; a strategy may override them.</summary>
+    /// <summary>Gets rounds, batches and optimiser; a strategy may override them. With <see cref="Models"/>, see each of those.</summary>
     public required TrainingSpec Training { get; init; }
 
     /// <summary>Gets the federated strategies.</summary>

@@ -74,6 +74,13 @@ public sealed record EarlyStopping(StoppingData On, double Share, int Patience)
     /// </summary>
     public int? MinRounds { get; init; }
 
+    /// <summary>Gets the minimum size of a hospital's validation set, whose loss is a reported figure; null: one patient.</summary>
+    public int? MinPatients { get; init; }
+
+    /// <summary>Gets how many of a hospital's training patients are set aside.</summary>
+    public int CountValidation(int patients) =>
+        patients < 2 ? 0 : Math.Min(patients - 1, Math.Max(MinPatients ?? 1, (int)Math.Round(Share * patients)));
+
     /// <summary>Gets whether a round, counted from 1, judges the model that it starts from.</summary>
     public bool Judges(int round) => round > 1 || MinRounds is null;
 

@@ -15,7 +15,7 @@ internal sealed class DraftSizes
     /// <summary>
     /// The fewest rounds of a regression: as a rule, and where most patients are in hospitals that are too small for that.
     /// </summary>
-    private const int UsualRounds = 18, UsualRoundsOfTwo = 28, MinRounds = 10;
+    private const int UsualRounds = 18, UsualRoundsOfTwo = 28, MinRounds = LbfgsSpec.MinUsefulRounds;
 
     private readonly Dictionary<string, int> allowed;
     private readonly int repeated, needed;
@@ -23,18 +23,20 @@ internal sealed class DraftSizes
     /// <summary>Decides which hospitals train, and for how many rounds.</summary>
     /// <param name="plan">The tables.</param>
     /// <param name="wanted">The rounds in which each regression is sure to converge.</param>
-    /// <param name="hasChoice">Whether there are several models on slides.</param>
-    public DraftSizes(DraftPlan plan, int[] wanted, bool hasChoice)
+    /// <param name="hasNetwork">Whether a network competes with the regression on slides.</param>
+    public DraftSizes(DraftPlan plan, int[] wanted, bool hasNetwork)
     {
         var counts = plan.Sites.ToDictionary(s => s.Id, s => Count(plan, s.Table, s.Cell));
-        Chooses = hasChoice && ValidationShare * counts.Values.Sum(c => c.All) >= MinToChoose;
+        Chooses = hasNetwork && ValidationShare * counts.Values.Sum(c => c.All) >= MinToChoose;
         var split = new ColumnSplit { ValidationShare = Chooses ? ValidationShare : null };
         repeated = plan.Split is null ? 0 : (Seeds - 1) * wanted.Length;
         Empty = [.. counts.Where(c => c.Value.All == 0).Select(c => c.Key)];
         allowed = counts.Where(c => c.Value.All > 0)
             .ToDictionary(c => c.Key, c => c.Value.Train - split.CountValidation(c.Value.All, MinimumCell) - repeated - 1);
 
-        var (usual, fewest) = (Math.Min(wanted.Sum(), wanted.Length > 1 ? UsualRoundsOfTwo : UsualRounds), MinRounds * wanted.Length);
+        // A network's validation patients come out of the training set, which must stay as large as a regression needs it.
+        var usual = Math.Min(wanted.Sum(), wanted.Length > 1 ? UsualRoundsOfTwo : UsualRounds);
+        var fewest = Math.Max(MinRounds * wanted.Length, MinRounds + (hasNetwork && !Chooses ? MinimumCell : 0));
         needed = Enumerable.Range(fewest, usual - fewest + 1).LastOrDefault(
             rounds => allowed.Where(a => a.Value >= rounds).ToList() is var training && training.Count >= Math.Min(2, allowed.Count)
                 && 2 * training.Sum(a => counts[a.Key].All) >= counts.Values.Sum(c => c.All),

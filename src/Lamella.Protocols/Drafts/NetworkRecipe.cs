@@ -35,6 +35,7 @@ internal static class NetworkRecipe
         var (head, options, usualRate) = Recipes.First(r => name.Length == 0 || r.Head == name);
         var factor = Math.Clamp(Math.Round(Math.Sqrt(UsualDimension / dimension)), 1, 3);
         var rate = Math.Round(usualRate * factor, 4);
+        var aside = hasValidation ? "" : $"share: 0.2, minPatients: {DraftSizes.MinimumCell}, ";
         var scale = outcome is null ? "" : $", outcomeScale: {{typical: {outcome.Typical}, spread: {outcome.Spread}}}";
         return
         [
@@ -45,7 +46,7 @@ internal static class NetworkRecipe
             "  batch: 16",
             "  tilesPerStep: 256",
             $"  optimiser: {{kind: adamW, learningRate: {rate}, weightDecay: {Decay / factor:0.#}, schedule: cosine, keepState: true}}",
-            $"  earlyStopping: {{{(hasValidation ? "" : "share: 0.2, ")}minRounds: 14, patience: 5}}",
+            $"  earlyStopping: {{{aside}minRounds: 14, patience: 5}}",
             "strategy: {kind: fedavg}",
         ];
     }

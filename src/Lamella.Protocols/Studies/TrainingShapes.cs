@@ -46,6 +46,7 @@ internal static class TrainingShapes
             "Whose data decide: siteHoldout (default), a share of each site's own training patients."),
         new("share", new NumberShape(0, 0.5, isMinExclusive: true, isMaxExclusive: true), "Share of training patients held out; "
             + "give either this or split.validationShare."),
+        new("minPatients", Count(1_000_000), "With share: the fewest patients that a hospital holds out (default 1)."),
         new("minRounds", Count(100_000), "Rounds that are trained whatever the loss does; left out: patience counts from the start."),
         new("patience", Count(100_000), "Rounds without a better loss before training stops.", true));
 

@@ -16,6 +16,12 @@ internal sealed record ArmRecord(
     ImmutableArray<RoundOutcome> Outcomes,
     IReadOnlyList<MetricResult> TileMetrics, string? Setting = null)
 {
+    /// <summary>From version 2 on, a hospital's own model sees the values of small groups.</summary>
+    public const int CurrentVersion = 2;
+
+    /// <summary>Gets the version of a record that was read; a file without one has version 1.</summary>
+    public int Version { get; init; } = 1;
+
     private static readonly JsonSerializerOptions Options = new()
     {
         PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
@@ -23,7 +29,7 @@ internal sealed record ArmRecord(
         Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
     };
 
-    public void Write(Stream stream) => JsonSerializer.Serialize(stream, this, Options);
+    public void Write(Stream stream) => JsonSerializer.Serialize(stream, this with { Version = CurrentVersion }, Options);
 
     public static ArmRecord? Read(string path) =>
         File.Exists(path) ? JsonSerializer.Deserialize<ArmRecord>(File.ReadAllBytes(path), Options) : null;

@@ -95,18 +95,24 @@ internal sealed class OutputFolder : IDisposable
             });
     }
 
-    /// <summary>
-    /// Replaces models, predictions, maps and passport with those of a part of the study; its training state stays there.
-    /// </summary>
-    public void CopyFolders(string from)
+    /// <summary>Replaces models, predictions, passport and maps with those of one model's folder. The user's own files stay.</summary>
+    public void CopyModel(string from, string study)
     {
-        var part = Path.Combine(FullName, from);
-        foreach (var name in new DirectoryInfo(part).EnumerateDirectories().Select(d => d.Name).Except(["state", StudyFiles.ByModelName]))
+        (string Folder, string Pattern)[] written =
+        [
+            ("models", "*-seed*.safetensors"), ("models", StartSpec.ScalingName), (PredictionsCsv.FolderName, "*-seed*.csv"),
+            (Path.Combine(PredictionsCsv.FolderName, "out-of-fold"), "*-seed*.csv"), (study, "*.map.yaml"),
+                ("", ResultsPassport.ReasonName),
+            .. PassportFolder.FileNames.Select(name => (ResultsPassport.FolderName, name)),
+        ];
+        foreach (var (folder, pattern) in written)
         {
-            if (Directory.Exists(PathOf(name)))
-                Directory.Delete(PathOf(name), recursive: true);
-            foreach (var file in Directory.EnumerateFiles(Path.Combine(part, name), "*", SearchOption.AllDirectories))
-                File.Copy(file, PathOf(Path.GetRelativePath(part, file)));
+            Array.ForEach(Find(""), File.Delete);
+            foreach (var file in Find(from))
+                File.Copy(file, PathOf(folder, Path.GetFileName(file)));
+
+            string[] Find(string part) =>
+                Path.Combine(FullName, part, folder) is var place && Directory.Exists(place) ? Directory.GetFiles(place, pattern) : [];
         }
     }
 

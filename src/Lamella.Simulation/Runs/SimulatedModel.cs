@@ -33,6 +33,8 @@ internal sealed class SimulatedModel
     /// <summary>Trains and tests the arms that are not finished.</summary>
     public async Task TrainAsync(OutputFolder folder, ArmTrainer trainer, CancellationToken cancellation)
     {
+        if (Protocol.Inputs.SmallestGroup is not null)
+            DeleteOutdatedArms(folder);
         loader.PrepareBags(data.Values, cancellation);
         if (Protocol.Tune is { } choice)
             options.Progress.WriteNote($"Each model chooses among {choice.Settings.Length + 1} settings on its training patients: "
@@ -48,6 +50,18 @@ internal sealed class SimulatedModel
             if (Protocol.Baselines.Ensemble)
                 EnsembleArm.Score(Protocol, seed, folder);
             await new LeftOutArm(study, folder, trainer).TrainAsync(seed, seedData, cancellation);
+        }
+    }
+
+    /// <summary>Lets own models that were trained on hidden values train again, since they would overstate the federation's gain.</summary>
+    private static void DeleteOutdatedArms(OutputFolder folder)
+    {
+        var state = Directory.CreateDirectory(folder.PathOf("state"));
+        foreach (var file in state.GetFiles("*-seed*.json", SearchOption.AllDirectories).Where(f => f.Directory!.Name == "arms"))
+        {
+            if (ArmRecord.Read(file.FullName) is { Version: < ArmRecord.CurrentVersion, Key.Arm: var arm }
+                && (arm == ArmNames.Ensemble || ArmNames.SiteOf(arm) is not null))
+                file.Delete();
         }
     }
 

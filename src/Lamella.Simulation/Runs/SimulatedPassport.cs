@@ -11,8 +11,7 @@ internal sealed class SimulatedPassport(Study study, OutputFolder folder, IReadO
         var place = folder.PathOf(ResultsPassport.FolderName);
 
         // Another seed may have written a model with other files.
-        string[] earlier = Directory.Exists(place) ? [PassportFolder.Facts, PassportFolder.Onnx, StartSpec.ScalingName] : [];
-        foreach (var name in earlier)
+        foreach (var name in Directory.Exists(place) ? PassportFolder.FileNames : [])
             File.Delete(Path.Combine(place, name));
         File.Delete(folder.PathOf(ResultsPassport.ReasonName));
 

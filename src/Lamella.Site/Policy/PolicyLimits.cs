@@ -29,7 +29,7 @@ public static class PolicyLimits
         if (protocol.IsEvaluation)
             yield break;
 
-        var ofModels = protocol.EachModel().SelectMany(m => OfModel(policy, m, PathOf(protocol, m)));
+        var ofModels = protocol.EachModel().SelectMany(m => OfModel(policy, m, protocol.PathOf(m.Strategies[0].Name)));
         foreach (var objection in OfVolume(policy, protocol).Concat(ofModels))
             yield return objection;
         if (protocol.Seeds.Length > policy.MaxSeeds)
@@ -49,15 +49,17 @@ public static class PolicyLimits
     public static IEnumerable<PolicyObjection> OfHospital(SitePolicy policy, StudyProtocol protocol, SiteId site, long patients,
         int? rebuilt)
     {
-        var testOnly = $"Let the hospital only test: set sites.{site}.role=external";
+        var testOnly = protocol.MainSites.Length > 1 ? $"Let the hospital only test: set sites.{site}.role=external"
+            : "Add patients, or a larger hospital.";
         if (rebuilt > policy.MaxRebuiltPatients)
         {
             var gradients = RunLength.GradientsOfSite(protocol);
             yield return new(
                 CheckMax("updates.maxRebuilt", "an attacker can reconstruct the rows of", rebuilt.Value, policy.MaxRebuiltPatients.Value,
                     "patients"),
-                gradients >= patients && rebuilt >= patients
-                    ? $"The regressions send {gradients} gradients, one a round; a hospital needs more training patients. {testOnly}"
+                patients > 0 && gradients >= patients && rebuilt >= patients
+                    ? $"The regressions send {gradients} gradients, one a round; a hospital needs more training patients. "
+                        + (FewerRounds(protocol, gradients - patients + 1) ?? testOnly)
                 : gradients > 0 && protocol.Inputs is { Clinical.IsEmpty: false, SmallestGroup: null or < InputSpec.UsualSmallestGroup }
                     ? $"Hide rare codes: set inputs.smallestGroup={InputSpec.UsualSmallestGroup}"
                 : testOnly);
@@ -115,6 +117,12 @@ public static class PolicyLimits
         : max / (protocol.Seeds.Length / folds) is >= 2 and var fewer ? $"Each fold counts as a seed: set split.folds={fewer}"
         : $"Each fold counts as a seed: seeds times split.folds may be at most {max}.";
 
-    private static string PathOf(StudyProtocol study, StudyProtocol model) =>
-        study.Models is null ? "" : $"models.{model.Strategies[0].Name}.";
+    /// <summary>Gets the settings with which the regressions send some gradients fewer; null if too few would be left for a fit.</summary>
+    private static string? FewerRounds(StudyProtocol protocol, long excess)
+    {
+        var regressions = protocol.Strategies.OfType<LbfgsSpec>().ToList();
+        var each = (regressions.Sum(s => RunLength.Visits(protocol, s)) - excess) / regressions.Count;
+        return each < LbfgsSpec.MinUsefulRounds ? null
+            : "Set " + string.Join(' ', regressions.Select(s => $"{protocol.RoundsPathOf(s)}={each}").Distinct());
+    }
 }

@@ -59,6 +59,18 @@ public sealed class HonestHospitalTests : DraftTests
     }
 
     [Fact]
+    public async Task Own_models_that_were_trained_on_hidden_values_are_trained_again_when_a_study_continues()
+    {
+        var study = Draft(new RandomConsortium(4) { Sizes = [70, 60], HasOddHospitals = false });
+        var first = await SimulateAsync(study, "seeds=[1]");
+        var (record, hash) = (Path.Combine(first.Folder, "state", "arms", "local-h0-seed1.json"), first.Results.Runs[0].ModelSha256!);
+        File.WriteAllText(record, File.ReadAllText(record).Replace(",\"version\":2", "").Replace(hash, new string('0', 64)));
+        File.Delete(first.ResultsFile);
+
+        Assert.Equal(hash, (await SimulateAsync(study, "seeds=[1]")).Results.Runs[0].ModelSha256);
+    }
+
+    [Fact]
     public async Task A_regression_that_has_not_converged_gets_no_verdict_and_advice_that_can_be_followed()
     {
         var outcome =
@@ -79,6 +91,7 @@ public sealed class HonestHospitalTests : DraftTests
             "training={rounds: 6, roundSteps: 20, batch: 16, optimiser: {learningRate: 0.01}}");
 
         var report = File.ReadAllText(outcome.ReportFile);
+        Assert.True(outcome.Comparisons.Comparisons[0].IsOverfitted);
         Assert.Contains("The model overfits", report);
         Assert.DoesNotContain("Raise training.rounds", report);
     }

@@ -42,7 +42,11 @@ internal static class PredictorText
                 yield return "Codes were one-hot encoded.";
             if (p.Inputs.SmallestGroup is > 1 and var smallest)
                 yield return $"In training, a code (or a 0 or 1) that fewer than {smallest} training patients of a hospital had was hidden "
-                    + "there, since a model would describe these patients. Hospitals\u2019 own models never leave, and saw all values.";
+                    + "there, since a model would describe these patients." + (!p.Baselines.Local ? ""
+                        : view.Deployment is null || view.Model.Comparisons.Models is not null
+                            ? " Hospitals\u2019 own models never leave, and saw all values."
+                        : " Hospitals\u2019 own models see all values, except at sites whose Lamella is too old for studies with several "
+                            + "models.");
             if (variables.Exists(v => v.Type == VariableType.Number))
                 yield return Scaling(p, p.Inputs.Standardise, "Numbers");
         }
@@ -79,8 +83,8 @@ internal static class PredictorText
         Standardisation.None => $"{what} were used as recorded.",
         Standardisation.Declared => $"{what} were scaled by typical values and spreads that the protocol declares.",
         Standardisation.Site => $"{what} were scaled with the mean and standard deviation of {OwnPatients(p)}.",
-        Standardisation.Reusable => Scaling(p, Standardisation.Federated, what)
-            + " A hospital that had released such sums for an earlier study on these slides sent those again.",
+        Standardisation.Reusable when p.NeedsSums => Scaling(p, Standardisation.Federated, what)
+            + " A hospital that had released such sums for an earlier study sent those instead, which may cover other patients.",
         Standardisation.Harmonised => $"{what} were harmonised between hospitals as in ComBat (Johnson et al. 2007): each hospital\u2019s "
             + "values were shifted and scaled to a common mean and spread, estimated on training patients after the effect of the outcome "
             + "had been set aside." + (p.Sites.Any(s => s.Role == SiteRole.External)
