@@ -16,7 +16,7 @@ simulate() {
   local study=$1 from=$2
   shift 2
   run simulate "samples/$study.yaml" --data "$from" --out "$out/$study" "$@"
-  (cd "$out" && find "$study" -name '*.safetensors' | LC_ALL=C sort | xargs sha256sum)
+  (cd "$out" && find "$study" -name '*.safetensors' -not -path '*/passport/*' | LC_ALL=C sort | xargs sha256sum)
 }
 
 simulate tcga-brca "$data/tabular/flamby/fed_tcga_brca" --seed 42

@@ -73,7 +73,8 @@ internal sealed class DemoFederation : IAsyncDisposable
         var read = (await type(cancellation, ["site", "review", place, protocol.Study, "--cohort", Cohort, "--out",
             Path.Combine(folder.Dossiers, site.Value)])).Split('\n')[0];
         await type(cancellation,
-            ["site", "approve", place, protocol.Study, "--cohort", Cohort, "--by", by, "--role", role, "--yes", "--dossier", read]);
+            ["site", "approve", place, protocol.Study, "--cohort", Cohort, "--by", by, "--role", role, "--yes", "--dossier", read,
+                "--without", SiteMetrics.TileCounts]);
         if (!IsFirst(site))
             terminal.Show($"{site}: same steps: cohort added, study checked, dossier written, study approved");
     }

@@ -29,6 +29,8 @@ internal sealed class HospitalCheck(SitePolicy policy, string name, bool isBindi
             : $"Hospitals under {name} can run this study.");
         foreach (var refusal in refusals)
             output.WriteLine($"  {refusal.Reason}\n    {refusal.Remedy}");
+        if (!protocol.IsEvaluation && protocol.MainSites.All(s => refusals.Exists(r => r.Remedy.Contains($"sites.{s}.role"))))
+            output.WriteLine("  No hospital would be left to train: lower split.testShare, train fewer models, or add patients.");
         if (refusals.Count > 0)
             output.WriteLine(
                 "  Try a setting with --set, or write it into the protocol. To only simulate the study, write: runs: simulated");

@@ -56,3 +56,4 @@ primary: validation           # validation patients choose the model that answer
 reporting:
   minimumCell: 5              # no figures on fewer patients of a class
   verdict: {margin: 0.05}     # a smaller difference in AUC does not matter
+  tileCategories: [lesion, lymphocytes, stroma]   # added to the draft: what pathologists can name in decisive tiles

@@ -34,7 +34,8 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
     /// <param name="metric">The study's first metric.</param>
     public static string GetHeadline(VerdictKind kind, ArmComparison? mean, string metric) =>
         mean?.IsAtChance is not true ? GetHeadline(kind)
-        : $"The federated model does not tell the outcomes apart: its {ReportFormat.Metric(metric)} may be 0.5 or lower. "
+        : $"The federated model does not tell the outcomes apart: its {ReportFormat.Metric(metric)} may be {ReportFormat.Chance(metric)} "
+            + "or lower. "
             + (kind == VerdictKind.Worse ? "" : "So the comparison says little. ") + GetHeadline(kind);
 
     /// <summary>Gets the answer in one line.</summary>

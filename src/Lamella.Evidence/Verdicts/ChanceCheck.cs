@@ -20,13 +20,11 @@ public static class ChanceCheck
     }
 
     /// <summary>
-    /// Gets whether the 95 % interval of a strategy's AUC or C-index, as a mean over hospitals, reaches down to chance. The interval
+    /// Gets whether the 95 % interval of a strategy's first metric, as a mean over hospitals, reaches down to chance. The interval
     /// follows from those of the hospitals (Zou and Donner 2008).
     /// </summary>
     internal static bool IsAtChance(StudyProtocol protocol, StudyResults results, StudyComparisons comparisons, string strategy)
     {
-        if (comparisons.Metric is not (MetricNames.Auc or MetricNames.CIndex))
-            return false;
         var runs = results.Runs.Where(r => r.Arm == ArmNames.Federated && r.Strategy == strategy).ToList();
         var outOfMean = comparisons.Comparisons.Where(c => c.IsOutOfMean is true).Select(c => c.Scope).ToHashSet();
         var hospitals = protocol.MainSites.Select(ScopeNames.Site).Where(scope => !outOfMean.Contains(scope))

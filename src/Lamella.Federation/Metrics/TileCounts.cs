@@ -51,10 +51,11 @@ public sealed record TileCounts(long Patients, int Readers, double? Kappa, Immut
 
     /// <summary>
     /// Gets whether a study asks for the tiles of a run: that of its primary model or first strategy under the first seed, so that all
-    /// hospitals read one model.
+    /// hospitals read one model. Where validation patients choose it, each site finds it in its ledger.
     /// </summary>
     public static bool IsAsked(StudyProtocol protocol, RunId run) => protocol.Reporting.TileCategories is not null
-        && run.Strategy == (protocol.Primary ?? protocol.Strategies[0].Name) && run.Seed == protocol.Seeds[0];
+        && run.Seed == protocol.Seeds[0]
+        && (protocol.Primary == StudyModels.ByValidation || run.Strategy == (protocol.Primary ?? protocol.Strategies[0].Name));
 
     /// <summary>Gets whether the numbers are possible, and no more than a study asks for.</summary>
     public bool Fits(StudyProtocol protocol)

@@ -58,6 +58,12 @@ public static class StudyModels
             .Aggregate((best, next) => next.Loss < (1 - MinGain) * best.Loss ? next : best).Name;
     }
 
+    /// <summary>Gets the primary model of a deployed study by its ledger; null in a study with one model, and while it trains.</summary>
+    public static string? FindPrimary(FederationState state, StudyState study) =>
+        study.Protocol.Models is null || study.Runs.Any(state.OpenRuns.Contains) ? null : study.Protocol.ChoosePrimary(name =>
+            study.Runs.Where(r => r.Strategy == name).Select(state.RunOf).ToList() is var runs && runs.TrueForAll(r => r.IsScorable)
+                ? runs.Average(r => r.BestModel?.Loss) : null);
+
     /// <summary>Gets whether the models of a proposed study match its strategies, and can be trained.</summary>
     internal static bool AreValid(StudyProtocol study) => study.Models is not { } models ? study.Primary is null
         : models.All(m => m is { Model: not null, Training: { Rounds: > 0, Batch: > 0, Accumulate: > 0 } } && SiteId.IsValid(m.Name))

@@ -6,7 +6,7 @@ internal sealed class DraftModels
     /// <summary>Rounds in which a regression converges: on pooled tiles, and on a table for no column and at most.</summary>
     private const int PooledRounds = 20, BaseRounds = 12, MaxTableRounds = 36;
 
-    private const string Unused = "roundEpochs: 1, batch: 16, optimiser: {kind: adam, learningRate: 0.001}";
+    private const string Steps = "roundEpochs: 1, batch: 16, optimiser: {kind: adam, learningRate: 0.001}";
     private const string RoundsRemark =
         "# lbfgs reads only the rounds; a hospital needs more training patients than all regressions have rounds";
 
@@ -63,14 +63,14 @@ internal sealed class DraftModels
     }
 
     private string[] One() =>
-        [$"model: {{head: {Head}}}", $"training: {{rounds: {Sizes.Rounds[0]}, {Unused}}}", "strategies:",
+        [$"model: {{head: {Head}}}", $"training: {{rounds: {Sizes.Rounds[0]}, {Steps}}}", "strategies:",
             $"  - {{kind: lbfgs}}   {RoundsRemark}"];
 
     private IEnumerable<string> Several()
     {
         string[] Fusion(string kind) => hasClinical ? [$"fusion: {kind}"] : [];
         string[] Regression(int rounds) =>
-            [$"model: {{head: {Head}}}", $"training: {{rounds: {rounds}, {Unused}}}", "strategy: {kind: lbfgs}"];
+            [$"model: {{head: {Head}}}", $"training: {{rounds: {rounds}, {Steps}}}", "strategy: {kind: lbfgs}"];
         static string[] Model(string name, string[] keys) => [$"  - name: {name}", .. keys.Select(key => "    " + key)];
 
         var scale = Head == "linear" && DraftScale.Of(plan.Outcome!) is var (typical, spread, _) ? new OutcomeScale(typical, spread) : null;

@@ -17,7 +17,10 @@ internal sealed class DraftSizes
     /// </summary>
     private const int UsualRounds = 18, UsualRoundsOfTwo = 28, MinRounds = LbfgsSpec.MinUsefulRounds;
 
+    /// <summary>The most rounds, over all regressions, that each hospital can take part in.</summary>
     private readonly Dictionary<string, int> allowed;
+
+    /// <summary>The gradients that further seeds add on a fixed split, and the rounds that a hospital must afford to train.</summary>
     private readonly int repeated, needed;
 
     /// <summary>Decides which hospitals train, and for how many rounds.</summary>
@@ -37,16 +40,19 @@ internal sealed class DraftSizes
         // A network's validation patients come out of the training set, which must stay as large as a regression needs it.
         var usual = Math.Min(wanted.Sum(), wanted.Length > 1 ? UsualRoundsOfTwo : UsualRounds);
         var fewest = Math.Max(MinRounds * wanted.Length, MinRounds + (hasNetwork && !Chooses ? MinimumCell : 0));
-        needed = Enumerable.Range(fewest, usual - fewest + 1).LastOrDefault(
-            rounds => allowed.Where(a => a.Value >= rounds).ToList() is var training && training.Count >= Math.Min(2, allowed.Count)
-                && 2 * training.Sum(a => counts[a.Key].All) >= counts.Values.Sum(c => c.All),
-            fewest);
+        needed = Enumerable.Range(fewest, usual - fewest + 1).LastOrDefault(LeavesAFederation, fewest);
         CanDeploy = allowed.Values.Any(rounds => rounds >= needed);
         var total = allowed.Values.Where(rounds => rounds >= needed).Append(wanted.Sum()).Min();
 
         // Both get half, and what one does not need goes to the other.
         var first = wanted.Length == 1 ? total : Math.Min(wanted[0], Math.Max(total / 2, total - wanted[1]));
         Rounds = wanted.Length == 1 ? [total] : [first, total - first];
+
+        bool LeavesAFederation(int rounds)
+        {
+            var training = allowed.Where(a => a.Value >= rounds).Select(a => counts[a.Key].All).ToList();
+            return training.Count >= Math.Min(2, allowed.Count) && 2 * training.Sum() >= counts.Values.Sum(c => c.All);
+        }
     }
 
     /// <summary>Gets whether there are enough patients to choose the primary model on a validation set.</summary>

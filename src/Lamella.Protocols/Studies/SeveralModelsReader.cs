@@ -66,8 +66,6 @@ internal static class SeveralModelsReader
         else if (root["split"]?["validationShare"] is null)
             faults.Add(primary, "primary", "There are no validation patients to choose.",
                 $"Allowed: with split.validationShare; or {named}.");
-        else if (root["reporting"]?["tileCategories"] is not null)
-            faults.Add(primary, "primary", "Hospitals approve the counts of one model's tiles.", $"Allowed with tileCategories: {named}.");
     }
 
     private static StudyProtocol? ReadModel(DocumentNode root, DocumentNode element, string path, FaultList faults)

@@ -66,7 +66,8 @@ public sealed class TileReleases(SiteFolder folder, SiteId site)
 
     /// <summary>Gets the finished run whose tiles a study asks for.</summary>
     private static RunState FindRun(SiteAgent agent, StudyState study) =>
-        study.Runs.Select(r => agent.View.Runs[r]).FirstOrDefault(r => TileCounts.IsAsked(study.Protocol, r.Run) && r.IsScorable)
+        study.Runs.Select(r => agent.View.Runs[r]).FirstOrDefault(r => TileCounts.IsAsked(study.Protocol, r.Run) && r.IsScorable
+            && (study.Protocol.Models is null || r.Run.Strategy == StudyModels.FindPrimary(agent.View, study)))
         ?? throw new LamellaException(ErrorCodes.RequestRefused,
             $"Study {study.Protocol.Study} does not ask for tiles, or its model is not finished.",
             "Check the study's status: ./lamella site status FOLDER");

@@ -77,7 +77,7 @@ public sealed class ExplainTests : FolderTests
     /// <summary>Random weights look anywhere: the mean over 50 models of how well their maps find the lesions is that of chance.</summary>
     private void AssertChanceFindsNoLesion()
     {
-        var study = Study.Load(PathOf("out", ProtocolYaml.FileName), PathOf("data"));
+        var study = Study.Load(PathOf("out", ProtocolYaml.FileName), PathOf("data")).EachModel().First();
         var patients = new StudyDataLoader(study).Load(42).Sites[0].Test;
         Assert.Equal(PatientBag.Load(patients[0]).Contract.Hash(), study.Protocol.Inputs.Bags!.ContractSha256);
         var labels = patients.Select(p => PatientBag.Load(p).TileLabels!.Select(l => l > 0 ? 1f : 0f).ToArray()).ToList();

@@ -82,6 +82,17 @@ public sealed class HonestHospitalTests : DraftTests
     }
 
     [Fact]
+    public async Task A_model_of_a_permuted_number_is_at_chance()
+    {
+        var study = Draft(new RandomConsortium(7) { Sizes = [60, 60], HasOddHospitals = false });
+
+        var outcome = await SimulateAsync(study, "seeds=[1]", "reporting.permuteOutcome=true");
+
+        Assert.True(outcome.Comparisons.Comparisons[0].IsAtChance);
+        Assert.Contains("may be 0 or lower", File.ReadAllText(outcome.ReportFile));
+    }
+
+    [Fact]
     public async Task A_network_that_overfits_is_not_told_to_train_longer()
     {
         var study = Draft(WithSlides(4, 60, 60), "--head", "linear");

@@ -10,7 +10,7 @@ public sealed class HospitalCheckTests : DraftTests
     [InlineData("updates.maxWidth", "models.network.model={head: deepmil}", "models.network.fusion=early")]
     [InlineData("updates.maxSeeds", "split={kind: folds, folds: 5}")]
     [InlineData("send 60 gradients", "training.rounds=30")]
-    [InlineData("sites.h1.role=external", "split.testShare=0.75")]
+    [InlineData("sites.h1.role=external", "split.testShare=0.72")]
     public void What_the_starting_policy_forbids_fails_the_check_and_the_remedy_passes(string reason, params string[] settings)
     {
         var study = Draft(WithSlides(4, 100, 70));
