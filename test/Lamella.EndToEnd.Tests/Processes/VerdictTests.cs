@@ -27,7 +27,7 @@ public class VerdictTests
         var refusal = await Assert.ThrowsAsync<InvalidOperationException>(() => DeployedConsortium.DoAsync("study", "propose",
             hospitals.StudyFile, "--at", consortium.Coordinator, "--purpose", "a test", "--by", "test", "--set",
             "inputs.standardise=harmonised", hasSlides ? "inputs.bags.standardise=harmonised" : "reporting.bootstrap=50"));
-        Assert.Contains("harmonises inputs", refusal.Message);
+        Assert.Contains("(standardise: harmonised), which only simulated studies can do", refusal.Message);
         var models = await consortium.FetchAsync();
         Assert.Equal(await consortium.SimulateAsync(), models);
 
