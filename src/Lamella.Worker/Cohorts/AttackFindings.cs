@@ -14,19 +14,6 @@ internal sealed class AttackFindings
     private readonly HashSet<string>[] found = [.. Enumerable.Range(0, Placebos + 1).Select(_ => new HashSet<string>())];
     private Dictionary<bool, PatientRows> rows = [];
 
-    /// <summary>Gets the result; it is 0 if shuffled tables give as many matches.</summary>
-    public UpdateLeak Leak
-    {
-        get
-        {
-            MatchPending();
-            return new(found[0].Count > found.Skip(1).Max(f => f.Count) ? found[0].Count : 0, everybody.Count);
-        }
-    }
-
-    /// <summary>Gets the patients whose rows were matched.</summary>
-    public IReadOnlySet<string> Patients => found[0];
-
     /// <summary>Starts with the training patients of another seed.</summary>
     public void Begin(IReadOnlyList<Example> patients, ModelShape shape)
     {
@@ -42,6 +29,13 @@ internal sealed class AttackFindings
         pending.Add((isTile, row));
         if (pending.Count == MaxPending)
             MatchPending();
+    }
+
+    /// <summary>Returns the leak, which is 0 if shuffled tables give as many matches, and the patients who were matched.</summary>
+    public (UpdateLeak Leak, IReadOnlySet<string> Patients) Conclude()
+    {
+        MatchPending();
+        return (new(found[0].Count > found.Skip(1).Max(f => f.Count) ? found[0].Count : 0, everybody.Count), found[0]);
     }
 
     private void MatchPending()

@@ -80,7 +80,7 @@ public static class UpdateAttack
         return data with { WithTotals = _ => patients with { Train = moved } };
     }
 
-    private static AttackFindings Find(StudyProtocol protocol, IReadOnlyList<SiteData> seeds)
+    private static (UpdateLeak Leak, IReadOnlySet<string> Patients) Find(StudyProtocol protocol, IReadOnlyList<SiteData> seeds)
     {
         var shape = UpdateLayout.ShapeOf(protocol);
         var strategies = protocol.Strategies.DistinctBy(s => (s.Optimiser, (s as FedProxSpec)?.Mu)).ToList();
@@ -94,7 +94,7 @@ public static class UpdateAttack
                 Attack(protocol, shape, strategy, protocol.Seeds[index], data, patients, most, findings);
         }
 
-        return findings;
+        return findings.Conclude();
     }
 
     private static void Attack(
