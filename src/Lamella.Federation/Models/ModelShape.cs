@@ -37,8 +37,8 @@ public sealed record ModelShape
     /// <summary>Gets the names, shapes and initial distributions of all parameters.</summary>
     public required ParameterManifest Manifest { get; init; }
 
-    /// <summary>Gets the head as the protocol describes it.</summary>
-    public required ModelSpec Spec { get; init; }
+    /// <summary>Gets the head as the protocol describes it; null in a shape that was put together by hand.</summary>
+    public ModelSpec? Spec { get; init; }
 
     /// <summary>Gets the name of the last linear layer, which gives the outputs their size; null if there is no such layer.</summary>
     public string? OutputLayer => OutputLayerOf(Blocks);

@@ -14,9 +14,9 @@ internal sealed class OutputOptimiser : IOptimiser
 
     private OutputOptimiser(IOptimiser inner, ModelShape shape)
     {
-        var (typical, usual) = shape.Spec.OutcomeScale ?? new OutcomeScale(0, 1);
+        var (typical, usual) = shape.Spec?.OutcomeScale ?? new OutcomeScale(0, 1);
         (this.inner, spread) = (inner, (float)usual);
-        var speed = shape.Spec.ClinicalSpeed ?? 1;
+        var speed = shape.Spec?.ClinicalSpeed ?? 1;
         Add($"{shape.OutputLayer}.weight", 0, 1);
         Add($"{shape.OutputLayer}.bias", typical, speed);
         Add(ModelShape.LateFusionWeight, 0, speed);
@@ -31,7 +31,7 @@ internal sealed class OutputOptimiser : IOptimiser
 
     /// <summary>Wraps an optimiser if the head has such settings.</summary>
     public static IOptimiser Around(IOptimiser inner, ModelShape shape) =>
-        shape.Spec is { ClinicalSpeed: null, OutcomeScale: null } ? inner : new OutputOptimiser(inner, shape);
+        shape.Spec is null or { ClinicalSpeed: null, OutcomeScale: null } ? inner : new OutputOptimiser(inner, shape);
 
     public OptimiserState State() => inner.State();
 
