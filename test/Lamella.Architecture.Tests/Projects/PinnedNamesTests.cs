@@ -46,14 +46,7 @@ public sealed class PinnedNamesTests
         foreach (var root in Roots)
             Add(Assembly.Load("Lamella." + root[..root.IndexOf('.')]).GetType("Lamella." + root, throwOnError: true)!);
 
-        var list = Path.Combine(SharedData.RepositoryRoot, "test", "Lamella.Architecture.Tests", "Projects", "pinned-names.txt");
-        var pinned = File.ReadLines(list).Where(line => !line.StartsWith('#')).ToList();
-        var gone = pinned.Except(found.Values).Select(line => "- " + line);
-        var added = found.Values.Except(pinned).Select(line => "+ " + line);
-        var differences = gone.Concat(added).OrderBy(line => line[2..], StringComparer.Ordinal).ToList();
-        Assert.True(differences.Count == 0,
-            "Written names differ from pinned-names.txt. Restore those that are gone; add those that are new:\n"
-                + string.Join('\n', differences));
+        RecordedLines.Compare("test/Lamella.Architecture.Tests/Projects/pinned-names.txt", found.Values);
     }
 
     private void Add(Type type, string? kind = null)
