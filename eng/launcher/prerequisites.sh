@@ -78,6 +78,7 @@ require_test_packages() {
   compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || missing+=(postgresql)
   PATH=$PATH:/sbin:/usr/sbin command -v nft >/dev/null || missing+=(nftables)
   PATH=$PATH:/sbin:/usr/sbin command -v ip >/dev/null || missing+=(iproute2)
+  command -v shellcheck >/dev/null || missing+=(shellcheck)
   command -v chromium >/dev/null || missing+=(chromium)
   [[ -x /usr/sbin/slurmctld ]] || missing+=(slurm-wlm)
   [[ -x /usr/sbin/munged ]] || missing+=(munge)

@@ -1,17 +1,24 @@
-# Runs every test program under test/, two at a time, and sums up. Raw output: artifacts/test-results/NAME.log.
+# Runs every test program under test/, two at a time, and sums up; with --all also the long checks. Raw output: artifacts/test-results/NAME.log.
 
 results=$root/artifacts/test-results
+source "$root/eng/launcher/checks.sh"
 
 run_all_tests() {
   mkdir -p "$results"
   # One test run at a time: they would share the result files and each other's processors.
   exec 8>"$root/artifacts/test.lock"
   flock -n 8 || { echo "Another test run is going on here; waiting for it ..." >&2; flock 8; }
-  rm -f -- "$results"/*.log "$results"/*.exit
+  rm -f -- "$results"/*.log "$results"/*.exit "$results"/*.xml
+
+  local all=false
+  if [[ ${1-} == --all ]]; then
+    all=true
+    set -- "${@:2}" -explicit on
+  fi
 
   local names=() name at_once=2
   # The long ones first, so that none is left running alone at the end.
-  for name in Lamella.EndToEnd.Tests Lamella.Worker.Tests; do
+  for name in Lamella.EndToEnd.Tests Lamella.Coordinator.Tests Lamella.Pathology.Tests Lamella.Pages.Tests Lamella.Faults.Tests; do
     [[ -d $root/test/$name ]] && names+=("$name")
   done
   for name in "$root"/test/*.Tests; do
@@ -19,22 +26,30 @@ run_all_tests() {
     [[ " ${names[*]-} " == *" $name "* ]] || names+=("$name")
   done
 
+  # Tests on the cluster mostly wait for its scheduler, so they run beside the others.
+  run_test_program Lamella.EndToEnd.Tests.Cluster Lamella.EndToEnd.Tests -trait Shard=cluster "$@" 8>&- &
+  local cluster=$!
   for name in "${names[@]}"; do
-    while (($(jobs -rp | wc -l) >= at_once)); do wait -n || true; done
-    run_test_program "$name" "$@" 8>&- &
+    while (($(jobs -rp | grep -cvx "$cluster") >= at_once)); do wait -n || true; done
+    run_test_program "$name" "$name" -trait- Shard=cluster "$@" 8>&- &
   done
   wait
-  sum_up "${names[@]}"
+  print_slowest
+
+  run_check lint "$root/eng/lint/lint.sh"
+  if $all; then run_long_checks; fi
+  sum_up Lamella.EndToEnd.Tests.Cluster "${names[@]}"
 }
 
 run_test_program() {
-  local name=$1 status=0
-  shift
+  local name=$1 program=$2 status=0
+  shift 2
   # A test that hangs ends the program, and the end of its log names it.
-  (cd -- "$root" && timeout --kill-after=1m 70m "$dotnet" exec "artifacts/bin/$name/release/$name.dll" -noColor -noLogo -longRunning 300 "$@") \
+  (cd -- "$root" && timeout --kill-after=1m 70m "$dotnet" exec "artifacts/bin/$program/release/$program.dll" -noColor -noLogo -longRunning 300 \
+    -result-xml "$results/$name.xml" "$@") \
     </dev/null >"$results/$name.log" 2>&1 || status=$?
   echo "$status" >"$results/$name.exit"
-  echo "  $(summary_line "$name" | sed -E 's/^ +//')" >&2
+  echo "  $(summary_line "$name" | sed -E "s/^ +$program/$name/")" >&2
 }
 
 summary_line() {
@@ -65,8 +80,10 @@ sum_up() {
     failed=$((failed + bad))
   done
 
+  failed=$((failed + failed_checks))
+
   local skips refused=0
-  skips=$(list_skips "$@")
+  skips=$(list_skips "$@"; printf '%s' "$skipped_checks")
   if [[ -n $skips ]]; then
     echo; echo "Skipped:"; show_skips <<<"$skips"
     if [[ ${CI-} == true ]]; then

@@ -1,0 +1,31 @@
+#!/usr/bin/env bash
+# Checks every script that is not in unchecked.txt: shell by ShellCheck, JavaScript by ESLint, and its types outside test/ by tsc.
+set -euo pipefail
+here=$(cd -- "$(dirname -- "$(readlink -f -- "${BASH_SOURCE[0]}")")" && pwd)
+cd -- "$here/../.."
+command -v shellcheck >/dev/null || { echo "it takes Debian's package shellcheck"; exit 77; }
+
+scripts() {
+  find .ci bench eng samples src test -name node_modules -prune -o -type f -regextype posix-extended -regex ".*\.($1)" -print |
+    grep -vxFf "$here/unchecked.txt"
+}
+
+mapfile -t shell < <(scripts sh)
+shellcheck -- "${shell[@]}"
+
+# The tools and their settings are installed outside the source folders, where a new file would start a build.
+tools=artifacts/lint
+if ! cmp -s "$here/package-lock.json" "$tools/installed.json"; then
+  mkdir -p "$tools"
+  cp -- "$here"/package*.json "$tools"
+  npm ci --prefix "$tools" --ignore-scripts --no-audit --no-fund --loglevel=error
+  cp -- "$here/package-lock.json" "$tools/installed.json"
+fi
+cp -- "$here/eslint.config.mjs" "$tools"
+
+mapfile -t javascript < <(scripts 'js|mjs|cjs')
+"$tools/node_modules/.bin/eslint" --config "$tools/eslint.config.mjs" --max-warnings 0 -- "${javascript[@]}"
+
+mapfile -t source < <(printf '%s\n' "${javascript[@]}" | grep -v '^test/' | sed "s#^eng/lint/#$tools/#")
+"$tools/node_modules/.bin/tsc" --allowJs --checkJs --noEmit --strict --skipLibCheck --target es2023 --module nodenext \
+  --typeRoots "$tools/node_modules/@types" --types node "${source[@]}"
