@@ -28,6 +28,12 @@ public static partial class CommandRunner
             context.Cancel = !stop.IsCancellationRequested;
             stop.Cancel();
         });
+        return await RunAsync(root, args, Console.Out, Console.Error, stop.Token);
+    }
+
+    /// <summary>Runs a command line that prints to the given writers, and returns the exit code.</summary>
+    internal static async Task<int> RunAsync(RootCommand root, string[] args, TextWriter output, TextWriter error, CancellationToken stop)
+    {
         try
         {
             var parsed = root.Parse(args);
@@ -36,27 +42,28 @@ public static partial class CommandRunner
             {
                 EnableDefaultExceptionHandler = false,
                 ProcessTerminationTimeout = null,
-                Error = parsed.Errors.Count > 0 ? errors : Console.Error,
-            }, stop.Token);
-            await Console.Error.WriteAsync(ExpectedType().Replace(errors.ToString(), type => NameOf(type.Groups[1].Value)));
+                Output = output,
+                Error = parsed.Errors.Count > 0 ? errors : error,
+            }, stop);
+            await error.WriteAsync(ExpectedType().Replace(errors.ToString(), type => NameOf(type.Groups[1].Value)));
             return exitCode;
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            Error().WriteLine("Stopped. Repeat the command to continue.");
+            Styled(error).WriteLine("Stopped. Repeat the command to continue.");
             return 2;
         }
         catch (Exception e) when (ExceptionMapper.ToUserError(e) is { } fault)
         {
-            Error().MarkupLineInterpolated($"[red]{fault.Code}[/] {EventDescriber.PlainLines(fault.Fault)}");
-            Error().WriteLine(EventDescriber.PlainLines(fault.Remedy));
-            Error().WriteLine($"More: docs/errors/{fault.Code}.md");
+            Styled(error).MarkupLineInterpolated($"[red]{fault.Code}[/] {EventDescriber.PlainLines(fault.Fault)}");
+            Styled(error).WriteLine(EventDescriber.PlainLines(fault.Remedy));
+            Styled(error).WriteLine($"More: docs/errors/{fault.Code}.md");
             return 1;
         }
         catch (Exception e)
         {
-            Error().WriteLine("This is a bug in Lamella. Please report the text below; it contains no patient data.");
-            Error().WriteLine(ExceptionMapper.DescribeBug(e));
+            Styled(error).WriteLine("This is a bug in Lamella. Please report the text below; it contains no patient data.");
+            Styled(error).WriteLine(ExceptionMapper.DescribeBug(e));
             return 3;
         }
     }
@@ -68,11 +75,11 @@ public static partial class CommandRunner
     [GeneratedRegex("expected type '([^']+)'")]
     private static partial Regex ExpectedType();
 
-    private static IAnsiConsole Error()
+    private static IAnsiConsole Styled(TextWriter error)
     {
-        var console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(Console.Error) });
+        var console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(error) });
         // In a file, a path that is broken into lines could not be copied.
-        if (Console.IsErrorRedirected)
+        if (!console.Profile.Out.IsTerminal)
             console.Profile.Width = 10_000;
         return console;
     }

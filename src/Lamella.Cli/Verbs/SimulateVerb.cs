@@ -60,18 +60,19 @@ internal static class SimulateVerb
             var loaded = Study.Load(parsed.GetRequiredValue(study), parsed.GetRequiredValue(data), parsed.GetValue(set) ?? []);
             if (parsed.GetValue(sites) is { } drawn)
                 loaded = loaded.WithDrawsOf(drawn);
-            var report = await ShowAsync(
+            var terminal = parsed.InvocationConfiguration.Output;
+            var report = await ShowAsync(terminal,
                 progress => Lamella.Simulation.Simulation.RunAsync(loaded, options with { Progress = progress }, cancellation));
             foreach (var run in report.Results.Runs.Where(r => r.Status is not null))
-                Console.WriteLine($"{run.Status}: {run.Strategy}, seed {run.Seed}: a site missed at least one round. "
+                terminal.WriteLine($"{run.Status}: {run.Strategy}, seed {run.Seed}: a site missed at least one round. "
                     + "See the report for details.");
-            Console.WriteLine();
-            ResultText.Write(Console.Out, loaded.Protocol, report.Comparisons);
-            Console.WriteLine();
-            Console.WriteLine($"Report: {report.ReportFile}");
-            Console.WriteLine($"Results: {report.ResultsFile}");
+            terminal.WriteLine();
+            ResultText.Write(terminal, loaded.Protocol, report.Comparisons);
+            terminal.WriteLine();
+            terminal.WriteLine($"Report: {report.ReportFile}");
+            terminal.WriteLine($"Results: {report.ResultsFile}");
             if (!loaded.Protocol.IsEvaluation)
-                Console.WriteLine(ResultsPassport.Describe(report.Folder));
+                terminal.WriteLine(ResultsPassport.Describe(report.Folder));
         });
         return command;
     }
@@ -86,9 +87,9 @@ internal static class SimulateVerb
     }
 
     /// <summary>Shows a study's progress: bars with the time left in a terminal, otherwise a plain line every few seconds.</summary>
-    private static Task<T> ShowAsync<T>(Func<ISimulationProgress, Task<T>> work) =>
-        AnsiConsole.Profile.Capabilities.Interactive && AnsiConsole.Profile.Capabilities.Ansi ? ShowBarsAsync(work)
-            : work(new PlainProgress(System.Console.Out, TimeProvider.System));
+    private static Task<T> ShowAsync<T>(TextWriter output, Func<ISimulationProgress, Task<T>> work) =>
+        output == Console.Out && AnsiConsole.Profile.Capabilities is { Interactive: true, Ansi: true } ? ShowBarsAsync(work)
+            : work(new PlainProgress(output, TimeProvider.System));
 
     private static Task<T> ShowBarsAsync<T>(Func<ISimulationProgress, Task<T>> work) => AnsiConsole.Progress()
         .AutoClear(false).HideCompleted(true)

@@ -41,7 +41,7 @@ public static class SiteVerb
     /// <summary>Asks for a confirmation at the terminal; without a terminal, returns false.</summary>
     internal static bool Confirms(string question, TextWriter output)
     {
-        if (Console.IsInputRedirected || Console.IsOutputRedirected)
+        if (Console.IsInputRedirected || Console.IsOutputRedirected || output != Console.Out)
             return false;
         output.Write($"{question} (yes/no) ");
         return Console.ReadLine()?.Trim() is "yes" or "y";

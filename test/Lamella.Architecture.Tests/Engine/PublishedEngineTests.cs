@@ -25,14 +25,15 @@ public sealed class PublishedEngineTests : FolderTests
     public void The_thread_count_the_parent_sets_is_in_force_in_the_engine()
     {
         var dll = Path.Combine(SharedData.RepositoryRoot, "artifacts", "bin", Probe, Configuration, Probe + ".dll");
-        foreach (var threads in new[] { "1", "2" })
+        foreach (var threads in new[] { 1, 2 })
         {
             var run = Run(["exec", dll], threads);
             Assert.True(run.Exit == 0, run.Text);
-            Assert.Contains("threads " + threads, run.Text);
+            Assert.Contains($"threads {threads}", run.Text);
+            Assert.Contains(OperatingSystem.IsLinux() ? $"openmp {threads} in force True" : "openmp 0", run.Text);
         }
     }
 
-    private static ProgramRun Run(string[] arguments, string? threads = null) =>
-        ProgramRun.Of("dotnet", arguments, threads is null ? null : new Dictionary<string, string> { ["OMP_NUM_THREADS"] = threads });
+    private static ProgramRun Run(string[] arguments, int? threads = null) =>
+        ProgramRun.Of("dotnet", arguments, threads is null ? null : Storage.ThreadVariables.Create(threads.Value));
 }

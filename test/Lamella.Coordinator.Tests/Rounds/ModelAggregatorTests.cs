@@ -3,7 +3,7 @@ namespace Lamella.Coordinator.Tests;
 public class ModelAggregatorTests : FolderTests
 {
     private const int Size = (2 * ModelAggregator.SliceLength) + 12_345;
-    private const string HashFile = "LAMELLA_TEST_AGGREGATE_HASH_FILE";
+    private const string Intrinsics = "DOTNET_EnableHWIntrinsic";
     private static readonly ParameterManifest Manifest = new([new ParameterSpec("w", [Size], InitLaw.Uniform, 1)]);
 
     public static TheoryData<StrategySpec> Strategies =>
@@ -41,30 +41,20 @@ public class ModelAggregatorTests : FolderTests
     }
 
     [Fact]
-    public void Aggregation_gives_the_same_bytes_with_hardware_intrinsics_off()
+    public void Aggregation_gives_the_same_bytes_on_every_processor()
     {
-        string Hash(bool intrinsics)
-        {
-            var file = PathOf(intrinsics ? "on" : "off");
-            ProgramRun.OfTest(typeof(ModelAggregatorTests), nameof(Probe_for_a_child_process),
-                new Dictionary<string, string> { [HashFile] = file, ["DOTNET_EnableHWIntrinsic"] = intrinsics ? "1" : "0" });
-            return File.ReadAllText(file);
-        }
-
-        var off = Hash(intrinsics: false);
-        Assert.StartsWith("accelerated False", off);
-        Assert.Equal(Hash(intrinsics: true)[^64..], off[^64..]);
+        var hashes = Strategies.Select(s => Aggregate(FederatedStrategies.Create(s.Data), new FileBlobStore(Folder), out _).Model);
+        Assert.Equal("e168ace3d870826135f57a937191b7ee21ac7a3fe12df637465f283d5e0833c3",
+            Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Concat(hashes)))));
+        Assert.Equal(Environment.GetEnvironmentVariable(Intrinsics) != "0", System.Numerics.Vector.IsHardwareAccelerated);
     }
 
     [Fact]
-    public void Probe_for_a_child_process()
+    public void Aggregation_gives_the_same_bytes_with_hardware_intrinsics_off()
     {
-        if (Environment.GetEnvironmentVariable(HashFile) is not { } file)
-            return;
-        var hashes = Strategies.Select(s => Aggregate(FederatedStrategies.Create(s.Data), new FileBlobStore(Folder), out _).Model);
-        var text = string.Concat(hashes);
-        var digest = Convert.ToHexStringLower(System.Security.Cryptography.SHA256.HashData(System.Text.Encoding.UTF8.GetBytes(text)));
-        File.WriteAllText(file, $"accelerated {System.Numerics.Vector.IsHardwareAccelerated} {digest}");
+        var run = ProgramRun.OfTest(typeof(ModelAggregatorTests), nameof(Aggregation_gives_the_same_bytes_on_every_processor),
+            new Dictionary<string, string> { [Intrinsics] = "0" });
+        Assert.Contains("Total: 1, Errors: 0, Failed: 0, Skipped: 0", run.Text);
     }
 
     private static readonly Contribution[] Contributions = [new(new SiteId("a"), 10), new(new SiteId("b"), 20), new(new SiteId("c"), 30)];

@@ -128,7 +128,7 @@ public sealed class BagStudyTests : FolderTests
     }
 
     private Task<(int Exit, string Output, string Errors)> SimulateAsync(string output) =>
-        LamellaProcess.RunAsync("simulate", PathOf("study.yaml"), "--data", PathOf("data"), "--out", PathOf(output));
+        LamellaCommand.RunAsync("simulate", PathOf("study.yaml"), "--data", PathOf("data"), "--out", PathOf(output));
 
     private void WriteBag(string site, int patient, FeatureContract contract, float first = 0)
     {

@@ -9,15 +9,15 @@ public class DiskFullTests
         using var consortium = new TableConsortium(rounds: 20);
         using var disk = new SmallDisk(kilobytes: 96);
         var output = disk.Folder;
-        var (exit, _, errors) = await LamellaProcess.RunAsync(consortium.Simulate(output));
+        var (exit, _, errors) = await LamellaCommand.RunAsync(consortium.Simulate(output));
         Assert.Equal(1, exit);
         Assert.StartsWith("LML5002", errors);
         Assert.False(File.Exists(Path.Combine(output, ResultsFile.ResultsName)));
 
         disk.Resize(kilobytes: 65536);
-        Assert.Equal(0, (await LamellaProcess.RunAsync(consortium.Simulate(output))).Exit);
+        Assert.Equal(0, (await LamellaCommand.RunAsync(consortium.Simulate(output))).Exit);
         var elsewhere = consortium.Output("elsewhere");
-        Assert.Equal(0, (await LamellaProcess.RunAsync(consortium.Simulate(elsewhere))).Exit);
+        Assert.Equal(0, (await LamellaCommand.RunAsync(consortium.Simulate(elsewhere))).Exit);
         Assert.Equal(
             ResultsFile.ReadResults(Path.Combine(elsewhere, ResultsFile.ResultsName)).Runs.Select(r => r.ModelSha256),
             ResultsFile.ReadResults(Path.Combine(output, ResultsFile.ResultsName)).Runs.Select(r => r.ModelSha256));

@@ -47,7 +47,7 @@ public sealed class ExplainTests : FolderTests
         AssertChanceFindsNoLesion();
 
         // A folder with something else in it is left alone.
-        var (exit, _, errors) = await LamellaProcess.RunAsync("explain", PathOf("out"), "--data", PathOf("data"), "--site", "alder",
+        var (exit, _, errors) = await LamellaCommand.RunAsync("explain", PathOf("out"), "--data", PathOf("data"), "--site", "alder",
             "--out", PathOf("data"));
         Assert.Equal(1, exit);
         Assert.StartsWith(ErrorCodes.OutputNotEmpty, errors);
@@ -94,7 +94,7 @@ public sealed class ExplainTests : FolderTests
 
     private static async Task<string> DoAsync(params string[] arguments)
     {
-        var (exit, output, errors) = await LamellaProcess.RunAsync(arguments);
+        var (exit, output, errors) = await LamellaCommand.RunAsync(arguments);
         Assert.True(exit == 0, $"{string.Join(' ', arguments)}: {errors}");
         return output;
     }

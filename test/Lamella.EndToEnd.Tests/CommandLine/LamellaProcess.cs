@@ -5,7 +5,8 @@ namespace Lamella.EndToEnd.Tests;
 /// <summary>The real program in a process of its own.</summary>
 internal sealed class LamellaProcess : IDisposable
 {
-    private static readonly TimeSpan Longest = TimeSpan.FromMinutes(10);
+    public static readonly TimeSpan Longest = TimeSpan.FromMinutes(10);
+
     private readonly Process process;
     private readonly StringBuilder said = new();
     private readonly List<(string Text, TaskCompletionSource Printed)> awaited = [];
@@ -32,12 +33,6 @@ internal sealed class LamellaProcess : IDisposable
         foreach (var (name, value) in ThreadVariables.Create(threads: 1))
             start.Environment[name] = value;
         return new LamellaProcess(Process.Start(start)!);
-    }
-
-    public static async Task<(int Exit, string Output, string Errors)> RunAsync(params string[] arguments)
-    {
-        using var lamella = Start(arguments);
-        return await lamella.WaitAsync();
     }
 
     /// <summary>Runs the program of the simulated federations in which everything breaks.</summary>

@@ -50,7 +50,7 @@ public sealed class ReviewTilesTests : FolderTests
             await ImportAsync(hospital);
 
             // Nobody at a terminal, and nobody has said yes.
-            var (exit, _, _) = await LamellaProcess.RunAsync("site", "review-tiles", "send", site, "study", PathOf(hospital));
+            var (exit, _, _) = await LamellaCommand.RunAsync("site", "review-tiles", "send", site, "study", PathOf(hospital));
             Assert.Equal(1, exit);
             await DoAsync("site", "review-tiles", "send", site, "study", PathOf(hospital), "--yes");
         }
@@ -135,7 +135,7 @@ public sealed class ReviewTilesTests : FolderTests
 
     private static async Task<string> DoAsync(params string[] arguments)
     {
-        var (exit, output, errors) = await LamellaProcess.RunAsync(arguments);
+        var (exit, output, errors) = await LamellaCommand.RunAsync(arguments);
         Assert.True(exit == 0, $"{string.Join(' ', arguments)}: {errors}");
         return output;
     }

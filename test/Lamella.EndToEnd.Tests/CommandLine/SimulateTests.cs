@@ -8,7 +8,7 @@ public class SimulateTests
     {
         using var consortium = new TableConsortium(rounds: 60);
         var undisturbed = consortium.Output("undisturbed");
-        Assert.Equal(0, (await LamellaProcess.RunAsync(consortium.Simulate(undisturbed, "--parallel", "1"))).Exit);
+        Assert.Equal(0, (await LamellaCommand.RunAsync(consortium.Simulate(undisturbed, "--parallel", "1"))).Exit);
 
         // Killed as soon as a federated round is on the disk, twice, then left to finish; two trainings at once.
         var killed = consortium.Output("killed");
@@ -21,12 +21,12 @@ public class SimulateTests
         }
 
         Assert.False(File.Exists(Path.Combine(killed, ResultsFile.ResultsName)));
-        Assert.Equal(0, (await LamellaProcess.RunAsync(consortium.Simulate(killed, "--parallel", "2"))).Exit);
+        Assert.Equal(0, (await LamellaCommand.RunAsync(consortium.Simulate(killed, "--parallel", "2"))).Exit);
         Assert.Equal(Hashes(undisturbed), Hashes(killed));
 
         // A finished study is not trained again.
         var before = File.GetLastWriteTimeUtc(Directory.EnumerateFiles(Path.Combine(killed, "models")).First());
-        Assert.Equal(0, (await LamellaProcess.RunAsync(consortium.Simulate(killed))).Exit);
+        Assert.Equal(0, (await LamellaCommand.RunAsync(consortium.Simulate(killed))).Exit);
         Assert.Equal(before, File.GetLastWriteTimeUtc(Directory.EnumerateFiles(Path.Combine(killed, "models")).First()));
     }
 
@@ -35,7 +35,7 @@ public class SimulateTests
     {
         using var consortium = new TableConsortium(oneClassSite: "west");
         var output = consortium.Output("out");
-        var (exit, text, _) = await LamellaProcess.RunAsync(consortium.Simulate(output));
+        var (exit, text, _) = await LamellaCommand.RunAsync(consortium.Simulate(output));
         Assert.Equal(0, exit);
         Assert.Contains("west: All", text);
         var auc = ResultsFile.ReadResults(Path.Combine(output, ResultsFile.ResultsName)).Runs.SelectMany(r => r.Metrics)
@@ -51,7 +51,7 @@ public class SimulateTests
         var output = consortium.Output("mine");
         Directory.CreateDirectory(output);
         await File.WriteAllTextAsync(Path.Combine(output, "thesis.txt"), "years of work");
-        var (exit, _, errors) = await LamellaProcess.RunAsync(consortium.Simulate(output));
+        var (exit, _, errors) = await LamellaCommand.RunAsync(consortium.Simulate(output));
         Assert.Equal(1, exit);
         Assert.Contains("LML5001", errors);
         Assert.Equal("thesis.txt", Path.GetFileName(Assert.Single(Directory.EnumerateFileSystemEntries(output))));
@@ -62,14 +62,14 @@ public class SimulateTests
     {
         using var consortium = new TableConsortium();
         var output = consortium.Output("out");
-        Assert.Equal(0, (await LamellaProcess.RunAsync(consortium.Simulate(output))).Exit);
+        Assert.Equal(0, (await LamellaCommand.RunAsync(consortium.Simulate(output))).Exit);
         var results = await File.ReadAllBytesAsync(Path.Combine(output, ResultsFile.ResultsName));
 
-        var other = await LamellaProcess.RunAsync(consortium.Simulate(output, "--set", "training.rounds=4"));
+        var other = await LamellaCommand.RunAsync(consortium.Simulate(output, "--set", "training.rounds=4"));
         Assert.Equal(1, other.Exit);
         Assert.Contains(ErrorCodes.OutputNotEmpty, other.Errors);
         await File.AppendAllTextAsync(Path.Combine(consortium.Data, "west", "table.csv"), "west999,0,0,0,1\n");
-        var changed = await LamellaProcess.RunAsync(consortium.Simulate(output));
+        var changed = await LamellaCommand.RunAsync(consortium.Simulate(output));
         Assert.Equal(1, changed.Exit);
         Assert.Contains(ErrorCodes.OutputNotEmpty, changed.Errors);
         Assert.Equal(results,
@@ -81,8 +81,8 @@ public class SimulateTests
     {
         using var consortium = new TableConsortium();
         var output = consortium.Output("out");
-        Assert.Equal(0, (await LamellaProcess.RunAsync(consortium.Simulate(output, "--seed", "1"))).Exit);
-        Assert.Equal(0, (await LamellaProcess.RunAsync(consortium.Simulate(output, "--seed", "2"))).Exit);
+        Assert.Equal(0, (await LamellaCommand.RunAsync(consortium.Simulate(output, "--seed", "1"))).Exit);
+        Assert.Equal(0, (await LamellaCommand.RunAsync(consortium.Simulate(output, "--seed", "2"))).Exit);
         Assert.Equal([1UL, 2UL],
             ResultsFile.ReadResults(Path.Combine(output, ResultsFile.ResultsName)).Runs.Select(r => r.Seed).Distinct().Order());
     }
@@ -92,7 +92,7 @@ public class SimulateTests
     {
         using var consortium = new TableConsortium(rounds: 1);
         var output = consortium.Output("out");
-        Assert.Equal(0, (await LamellaProcess.RunAsync(consortium.Simulate(output, "--set",
+        Assert.Equal(0, (await LamellaCommand.RunAsync(consortium.Simulate(output, "--set",
             "training.earlyStopping={share: .3, patience: 2}", "training.optimiser.learningRate=0.003", "training.roundSteps=30"))).Exit);
         var runs = ResultsFile.ReadResults(Path.Combine(output, ResultsFile.ResultsName)).Runs;
         var pooled = runs.Single(r => r.Arm == ArmNames.Pooled).ModelSha256;
@@ -105,7 +105,7 @@ public class SimulateTests
         using var consortium = new TableConsortium();
         await File.WriteAllTextAsync(Path.Combine(consortium.Data, "west", "map.yaml"),
             "tables:\n  - {file: ../south/table.csv, patient: id}\n");
-        var (exit, _, errors) = await LamellaProcess.RunAsync(consortium.Simulate(consortium.Output("out")));
+        var (exit, _, errors) = await LamellaCommand.RunAsync(consortium.Simulate(consortium.Output("out")));
         Assert.Equal(1, exit);
         Assert.Contains("LML", errors);
     }
@@ -115,7 +115,7 @@ public class SimulateTests
     {
         using var consortium = new TableConsortium();
         var output = consortium.Output("out");
-        var (exit, _, errors) = await LamellaProcess.RunAsync(
+        var (exit, _, errors) = await LamellaCommand.RunAsync(
             consortium.Simulate(output, "--set", "split={kind: seeded, testShare: .001}"));
         Assert.Equal(1, exit);
         Assert.StartsWith("LML2005", errors);
@@ -151,7 +151,7 @@ public class SimulateTests
             case "empty cohort": await File.WriteAllTextAsync(table, "id,a,b,c,y\n"); break;
         }
 
-        var (exit, _, errors) = await LamellaProcess.RunAsync(arguments);
+        var (exit, _, errors) = await LamellaCommand.RunAsync(arguments);
         Assert.Equal(1, exit);
         Assert.StartsWith(code, errors);
         Assert.Contains($"docs/errors/{code}.md", errors);

@@ -36,7 +36,7 @@ public sealed class DatabaseTests(PostgresServer server) : FolderTests, IClassFi
         server.Require();
         var (place, port) = (PathOf("hub"), Ports.FindFree());
         var settings = server.Settings(server.NewDatabase());
-        var (exit, said, errors) = await LamellaProcess.RunAsync(
+        var (exit, said, errors) = await LamellaCommand.RunAsync(
             "coordinator", "init", place, "--federation", "test", "--address", $"127.0.0.1:{port}", "--listen", $"127.0.0.1:{port}",
             "--database", settings.ConnectionString);
         Assert.True(exit == 0, errors);
@@ -48,7 +48,7 @@ public sealed class DatabaseTests(PostgresServer server) : FolderTests, IClassFi
         {
             using var hub = LamellaProcess.Start("coordinator", "run", place);
             await hub.HearAsync("listens on");
-            var status = await LamellaProcess.RunAsync("coordinator", "status", place, "--json");
+            var status = await LamellaCommand.RunAsync("coordinator", "status", place, "--json");
             Assert.Equal(1, JsonDocument.Parse(status.Output).RootElement.GetProperty("entries").GetInt32());
             Assert.Equal(0, await hub.EndAsync());
             var (_, output, told) = await hub.WaitAsync();
@@ -59,7 +59,7 @@ public sealed class DatabaseTests(PostgresServer server) : FolderTests, IClassFi
         var path = Path.Combine(place, "coordinator.json");
         await File.WriteAllTextAsync(path, (await File.ReadAllTextAsync(path)).Replace(
             PostgresServer.Password, "a-wrong;word"));
-        var wrong = await LamellaProcess.RunAsync("coordinator", "run", place);
+        var wrong = await LamellaCommand.RunAsync("coordinator", "run", place);
         Assert.Equal(1, wrong.Exit);
         Assert.StartsWith("LML", wrong.Errors);
         Assert.DoesNotContain("a-wrong;word", wrong.Output + wrong.Errors);

@@ -34,12 +34,12 @@ public class DrainTests : FolderTests
     public async Task A_coordinator_that_is_told_to_end_exits_with_nought_within_its_bound_and_answers_no_more()
     {
         var place = PathOf("hub");
-        var (made, _, errors) = await LamellaProcess.RunAsync("coordinator", "init", place, "--federation", "test", "--address",
+        var (made, _, errors) = await LamellaCommand.RunAsync("coordinator", "init", place, "--federation", "test", "--address",
             "localhost:7443", "--listen", $"127.0.0.1:{Ports.FindFree()}");
         Assert.True(made == 0, errors);
         using var hub = LamellaProcess.Start("coordinator", "run", place);
         await hub.HearAsync("listens on");
-        Assert.Equal(0, (await LamellaProcess.RunAsync("coordinator", "status", place)).Exit);
+        Assert.Equal(0, (await LamellaCommand.RunAsync("coordinator", "status", place)).Exit);
 
         var clock = Stopwatch.StartNew();
         var exit = await hub.EndAsync();
@@ -47,6 +47,6 @@ public class DrainTests : FolderTests
         Assert.InRange(clock.Elapsed, TimeSpan.Zero, Bound);
         Assert.Equal(0, exit);
         Assert.Contains("is stopping", output);
-        Assert.NotEqual(0, (await LamellaProcess.RunAsync("coordinator", "status", place)).Exit);
+        Assert.NotEqual(0, (await LamellaCommand.RunAsync("coordinator", "status", place)).Exit);
     }
 }

@@ -85,12 +85,12 @@ public class ExternalAuthorityTests : FolderTests
         await File.WriteAllTextAsync(PathOf("other.key"), TestAuthorities.Intermediate().Key);
         string[] Init(params string[] more) => ["coordinator", "init", PathOf("hub"), "--federation", "test", "--address",
             "localhost:7443", "--ca-certificate", PathOf("ca.pem"), .. more];
-        var (exit, _, errors) = await LamellaProcess.RunAsync(Init("--ca-key", PathOf("other.key")));
+        var (exit, _, errors) = await LamellaCommand.RunAsync(Init("--ca-key", PathOf("other.key")));
         Assert.Equal(1, exit);
         Assert.StartsWith(ErrorCodes.AuthorityRefused, errors);
         Assert.False(Directory.Exists(PathOf("hub")));
-        Assert.StartsWith(ErrorCodes.UsageWrong, (await LamellaProcess.RunAsync(Init())).Errors);
-        Assert.Equal(0, (await LamellaProcess.RunAsync(Init("--ca-key", PathOf("ca.key")))).Exit);
+        Assert.StartsWith(ErrorCodes.UsageWrong, (await LamellaCommand.RunAsync(Init())).Errors);
+        Assert.Equal(0, (await LamellaCommand.RunAsync(Init("--ca-key", PathOf("ca.key")))).Exit);
         Assert.Equal(certificate.Trim(),
             (await File.ReadAllTextAsync(PathOf("hub", "authority.pem"))).Trim());
     }

@@ -16,7 +16,7 @@ public sealed class JoinInputTests : FolderTests
         await coordinator.HearAsync("listens on");
         var code = (await DeployedConsortium.DoAsync("coordinator", "invite", hub, "alder")).Split('\n')[0];
 
-        var (exit, _, told) = await LamellaProcess.RunAsync("site", "join", site, "--code", code);
+        var (exit, _, told) = await LamellaCommand.RunAsync("site", "join", site, "--code", code);
         Assert.Equal(1, exit);
         Assert.StartsWith(ErrorCodes.UsageWrong, told);
         Assert.False(Directory.Exists(site));
@@ -31,7 +31,7 @@ public sealed class JoinInputTests : FolderTests
         // To join again is the same: the code from a file that is there, and six words that admit the site.
         foreach (var verb in new[] { "join", "rejoin" })
             Assert.StartsWith(ErrorCodes.FileMissing,
-                (await LamellaProcess.RunAsync("site", verb, site, "--code-file", PathOf("none"))).Errors);
+                (await LamellaCommand.RunAsync("site", verb, site, "--code-file", PathOf("none"))).Errors);
         await File.WriteAllTextAsync(input, (await DeployedConsortium.DoAsync("coordinator", "invite", hub, "alder", "--replace")).Split(
             '\n')[0]);
         var again = await DeployedConsortium.DoAsync("site", "rejoin", site, "--code-file", input);

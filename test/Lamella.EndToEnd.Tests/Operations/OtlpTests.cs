@@ -13,7 +13,7 @@ public class OtlpTests : FolderTests
         listener.Prefixes.Add($"http://127.0.0.1:{collector}/");
         listener.Start();
         var heard = HearAsync(listener, "/v1/metrics");
-        Assert.Equal(0, (await LamellaProcess.RunAsync("coordinator", "init", PathOf("hub"), "--federation", "test", "--address",
+        Assert.Equal(0, (await LamellaCommand.RunAsync("coordinator", "init", PathOf("hub"), "--federation", "test", "--address",
             $"127.0.0.1:{port}", "--listen", $"127.0.0.1:{port}")).Exit);
         using var hub = LamellaProcess.StartAs(["env", $"OTEL_EXPORTER_OTLP_ENDPOINT=http://127.0.0.1:{collector}",
             "OTEL_EXPORTER_OTLP_PROTOCOL=http/protobuf"], ["coordinator", "run", PathOf("hub")]);

@@ -19,7 +19,7 @@ public sealed class SiteKeyTests : FolderTests
         Assert.True(exit == 0, errors);
         Assert.Contains("alpha has joined", words);
         var six = words.Split('\n').First(line => line.StartsWith("  ", StringComparison.Ordinal)).Trim();
-        Assert.Equal(0, (await LamellaProcess.RunAsync(["coordinator", "admit", PathOf("hub"), "alpha", .. six.Split(' ')])).Exit);
+        Assert.Equal(0, (await LamellaCommand.RunAsync(["coordinator", "admit", PathOf("hub"), "alpha", .. six.Split(' ')])).Exit);
         Assert.False(File.Exists(PathOf("alpha", "identity", "key.pem")));
         var secret = Convert.ToBase64String(key.ExportECPrivateKey())[..40];
         Assert.DoesNotContain(Directory.EnumerateFiles(PathOf("alpha"), "*", SearchOption.AllDirectories),
@@ -32,11 +32,11 @@ public sealed class SiteKeyTests : FolderTests
         }
 
         // Without it the site does not run; what has left is looked at without a key.
-        var (without, _, told) = await LamellaProcess.RunAsync("site", "run", PathOf("alpha"));
+        var (without, _, told) = await LamellaCommand.RunAsync("site", "run", PathOf("alpha"));
         Assert.Equal(1, without);
         Assert.StartsWith(ErrorCodes.IdentityUnusable, told);
         Assert.Contains(SiteKeyFile.Credential, told);
-        Assert.Equal(0, (await LamellaProcess.RunAsync("site", "egress", "verify", PathOf("alpha"))).Exit);
+        Assert.Equal(0, (await LamellaCommand.RunAsync("site", "egress", "verify", PathOf("alpha"))).Exit);
     }
 
     [Theory]
@@ -46,7 +46,7 @@ public sealed class SiteKeyTests : FolderTests
     public async Task A_key_that_others_may_read_or_change_is_refused(UnixFileMode others)
     {
         using var hub = await StartCoordinatorAsync();
-        var (exit, _, errors) = await LamellaProcess.RunAsync("site", "join", PathOf("alpha"), "--code-file",
+        var (exit, _, errors) = await LamellaCommand.RunAsync("site", "join", PathOf("alpha"), "--code-file",
             await CodeAsync("alpha"));
         Assert.True(exit == 0, errors);
         var key = PathOf("alpha", "identity", "key.pem");
@@ -55,7 +55,7 @@ public sealed class SiteKeyTests : FolderTests
         foreach (var verb in (string[][])[["run", PathOf("alpha")],
             ["join", PathOf("alpha"), "--code-file", await CodeAsync("alpha")]])
         {
-            var (refused, _, told) = await LamellaProcess.RunAsync(["site", .. verb]);
+            var (refused, _, told) = await LamellaCommand.RunAsync(["site", .. verb]);
             Assert.Equal(1, refused);
             Assert.StartsWith(ErrorCodes.KeyExposed, told);
         }
@@ -64,7 +64,7 @@ public sealed class SiteKeyTests : FolderTests
     private async Task<LamellaProcess> StartCoordinatorAsync()
     {
         var port = Ports.FindFree();
-        var (exit, _, errors) = await LamellaProcess.RunAsync("coordinator", "init", PathOf("hub"), "--federation", "test",
+        var (exit, _, errors) = await LamellaCommand.RunAsync("coordinator", "init", PathOf("hub"), "--federation", "test",
             "--address", $"127.0.0.1:{port}", "--listen", $"127.0.0.1:{port}");
         Assert.True(exit == 0, errors);
         var hub = LamellaProcess.Start("coordinator", "run", PathOf("hub"));
@@ -76,7 +76,7 @@ public sealed class SiteKeyTests : FolderTests
     private async Task<string> CodeAsync(string site)
     {
         await File.WriteAllTextAsync(PathOf("code"),
-            (await LamellaProcess.RunAsync("coordinator", "invite", PathOf("hub"), site, "--replace")).Output.Split('\n')[0]);
+            (await LamellaCommand.RunAsync("coordinator", "invite", PathOf("hub"), site, "--replace")).Output.Split('\n')[0]);
         return PathOf("code");
     }
 }

@@ -176,7 +176,8 @@ internal sealed class DeployedConsortium(string study, string data) : IAsyncDisp
 
     private static async Task<string> DoThroughAsync(string[] through, string[] arguments)
     {
-        var (exit, output, errors) = await LamellaProcess.RunAsAsync(through, arguments);
+        var (exit, output, errors) =
+            await (through is [] ? LamellaCommand.RunAsync(arguments) : LamellaProcess.RunAsAsync(through, arguments));
         return exit == 0 ? output : throw new InvalidOperationException($"{string.Join(' ', arguments)}: {exit}\n{output}{errors}");
     }
 

@@ -34,7 +34,7 @@ public class HospitalStepsTests
             consortium.Coordinator)).Contains("its data do not pass its check: LML2"));
 
         // The machine is looked at while the site runs, and the page for the firewall has the study's volume.
-        var (_, looked, _) = await LamellaProcess.RunAsync("site", "doctor", home);
+        var (_, looked, _) = await LamellaCommand.RunAsync("site", "doctor", home);
         Assert.All(["running", "connected", "work", "key", "policy", "coordinator", "clock"],
             check => Assert.Contains($"pass  {check}", looked));
         await DeployedConsortium.DoAsync("site", "doctor", home, "--ticket", consortium.PathOf("ticket.txt"));
@@ -75,7 +75,7 @@ public class HospitalStepsTests
 
     private static async Task<string> FailsAsync(params string[] arguments)
     {
-        var (exit, output, errors) = await LamellaProcess.RunAsAsync([], arguments);
+        var (exit, output, errors) = await LamellaCommand.RunAsync(arguments);
         Assert.NotEqual(0, exit);
         return output + errors;
     }

@@ -49,7 +49,7 @@ public partial class OwnDataTests
 
         await DeployedConsortium.DoAsync("site", "cohort", "add", home, "all", "--map", hospitals.PathOf("broken.yaml"), "--table",
             hospitals.PathOf("broken.csv"));
-        var (exit, output, errors) = await LamellaProcess.RunAsAsync([], "site", "check", home, "small", "--cohort", "all");
+        var (exit, output, errors) = await LamellaCommand.RunAsync("site", "check", home, "small", "--cohort", "all");
         Assert.Equal(1, exit);
         Assert.Empty(errors);
         var found = Problem().Matches(output).Select(m => m.Value.Trim()).ToList();

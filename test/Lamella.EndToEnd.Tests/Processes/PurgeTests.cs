@@ -32,7 +32,7 @@ public class PurgeTests
         // It is killed and comes back, and the coordinator with it: nothing is fetched or made again, and nobody approves it again.
         await consortium.KillSiteAsync("north");
         await consortium.StartSiteAsync("north");
-        var (exit, _, told) = await LamellaProcess.RunAsync("site", "review", home, "small", "--cohort", "all", "--out",
+        var (exit, _, told) = await LamellaCommand.RunAsync("site", "review", home, "small", "--cohort", "all", "--out",
             consortium.PathOf("dossier"));
         Assert.True(exit == 1 && told.Contains(ErrorCodes.RequestRefused), told);
         After(north, study);

@@ -18,8 +18,8 @@ public class StewardTests
 
         // The text is piped, as by 'tee' or 'less': nobody was asked.
         string[] approve = ["site", "approve", home.FullName, "small", "--cohort", "all", "--by", "Dr North", "--role", "data steward"];
-        Assert.Equal(1, (await LamellaProcess.RunAsync(approve)).Exit);
-        Assert.Equal(1, (await LamellaProcess.RunAsync([.. approve, "--yes"])).Exit);
+        Assert.Equal(1, (await LamellaCommand.RunAsync(approve)).Exit);
+        Assert.Equal(1, (await LamellaCommand.RunAsync([.. approve, "--yes"])).Exit);
         Assert.False(File.Exists(home.Answers));
 
         // A row has come since it was read.
@@ -27,7 +27,7 @@ public class StewardTests
             consortium.PathOf("dossier"))).Split('\n')[0];
         var before = await File.ReadAllTextAsync(table);
         await File.AppendAllTextAsync(table, "north999,1,1,1,1\n");
-        var (exit, _, told) = await LamellaProcess.RunAsync([.. approve, "--yes", "--dossier", read]);
+        var (exit, _, told) = await LamellaCommand.RunAsync([.. approve, "--yes", "--dossier", read]);
         Assert.True(exit == 1 && told.Contains(ErrorCodes.ReviewOutdated), told);
         Assert.False(File.Exists(home.Answers));
         await File.WriteAllTextAsync(table, before);
@@ -68,7 +68,7 @@ public class StewardTests
         await DeployedConsortium.DoAsync("site", "refuse", home, "small", "--by", "Dr North", "--reason", "not now");
         await DeployedConsortium.DoAsync("site", "purge", home, "small");
 
-        var (exit, _, told) = await LamellaProcess.RunAsync("site", "run", home);
+        var (exit, _, told) = await LamellaCommand.RunAsync("site", "run", home);
         Assert.True(exit == 1 && told.Contains(ErrorCodes.AlreadyRunning)
             && told.Contains(await File.ReadAllTextAsync(new SiteFolder(home).ProcessIdFile)), told);
         await DeployedConsortium.DoAsync("site", "status", home);
@@ -81,8 +81,8 @@ public class StewardTests
             Path.Combine(hospitals.Data, "south", "map.yaml"));
         await consortium.ReadAndApproveAsync("south", "small", "Dr South");
         await consortium.KillSiteAsync("south");
-        Assert.Equal(1, (await LamellaProcess.RunAsync("site", "status", stopped)).Exit);
-        var looked = await LamellaProcess.RunAsync("site", "doctor", stopped, "--json");
+        Assert.Equal(1, (await LamellaCommand.RunAsync("site", "status", stopped)).Exit);
+        var looked = await LamellaCommand.RunAsync("site", "doctor", stopped, "--json");
         Assert.Equal((1, "running", "fail"), (looked.Exit, First(looked.Output, "check"), First(looked.Output, "verdict")));
         await DeployedConsortium.DoAsync("site", "pause", stopped);
         await DeployedConsortium.DoAsync("site", "revoke", stopped, "small", "--by", "Dr South", "--reason", "moved");

@@ -15,7 +15,7 @@ public sealed class SharedSlidesTests(SlurmCluster cluster) : FolderTests
 
         // A list of files stands for its folder.
         File.WriteAllText(PathOf("built", "slides", "dicomdir"), "");
-        Assert.Equal(0, (await LamellaProcess.RunAsync(Extract("alone", "dicomdir"))).Exit);
+        Assert.Equal(0, (await LamellaCommand.RunAsync(Extract("alone", "dicomdir"))).Exit);
 
         // The same key, or slides would have other names.
         Directory.CreateDirectory(PathOf("shared", "private"));
@@ -33,7 +33,7 @@ public sealed class SharedSlidesTests(SlurmCluster cluster) : FolderTests
         Assert.NotEqual(0, CountFinished() + Rows("shared").Count);
         late.ForEach(file => File.Move(file + ".part", file));
         var known = cluster.JobNames();
-        var (exit, _, errors) = await LamellaProcess.RunAsync([.. Extract("shared"), "--workers", "2", "--cluster", PathOf("site.json")]);
+        var (exit, _, errors) = await LamellaCommand.RunAsync([.. Extract("shared"), "--workers", "2", "--cluster", PathOf("site.json")]);
 
         Assert.True(exit == 0, errors);
         var states = cluster.JobNames().Except(known).Select(cluster.GetState).ToList();

@@ -11,12 +11,12 @@ public sealed class SlideDiskTests : FolderTests
             Good(slides, quality);
         using var disk = new SmallDisk(kilobytes: 160);
 
-        var (exit, _, errors) = await LamellaProcess.RunAsync("slides", "extract", "--unconfined", slides, "--out", disk.Folder);
+        var (exit, _, errors) = await LamellaCommand.RunAsync("slides", "extract", "--unconfined", slides, "--out", disk.Folder);
         Assert.Equal(1, exit);
         Assert.StartsWith("LML5002", errors);
 
         disk.Resize(kilobytes: 65_536);
-        Assert.Equal(0, (await LamellaProcess.RunAsync("slides", "extract", "--unconfined", slides, "--out", disk.Folder)).Exit);
+        Assert.Equal(0, (await LamellaCommand.RunAsync("slides", "extract", "--unconfined", slides, "--out", disk.Folder)).Exit);
         using var opened = SlideStore.OpenForReading(disk.Folder);
         Assert.Equal(4, opened.Catalogue.Slides().Count(slide => slide.BagSha256.Length > 0));
     }
@@ -29,10 +29,10 @@ public sealed class SlideDiskTests : FolderTests
         Good(share, "slide");
         disk.MakeReadOnly();
 
-        Assert.Equal(0, (await LamellaProcess.RunAsync("slides", "extract", "--unconfined", share, "--out", PathOf("store"))).Exit);
+        Assert.Equal(0, (await LamellaCommand.RunAsync("slides", "extract", "--unconfined", share, "--out", PathOf("store"))).Exit);
 
         Assert.Equal(["slide.tif"], Directory.GetFileSystemEntries(share).Select(Path.GetFileName));
-        var (exit, _, errors) = await LamellaProcess.RunAsync("slides", "extract", "--unconfined",
+        var (exit, _, errors) = await LamellaCommand.RunAsync("slides", "extract", "--unconfined",
             share, "--out", Path.Combine(share, "store"));
         Assert.Equal(1, exit);
         Assert.StartsWith("LML5002", errors);
@@ -44,7 +44,7 @@ public sealed class SlideDiskTests : FolderTests
         var tables = Directory.CreateDirectory(PathOf("tables")).FullName;
         File.WriteAllText(Path.Combine(tables, "clinical.csv"), "patient\nA001\n");
 
-        var (exit, _, errors) = await LamellaProcess.RunAsync("slides", "extract", "--unconfined", tables, "--out", PathOf("store"));
+        var (exit, _, errors) = await LamellaCommand.RunAsync("slides", "extract", "--unconfined", tables, "--out", PathOf("store"));
 
         Assert.Equal(1, exit);
         Assert.Contains(ErrorCodes.FileMissing, errors);

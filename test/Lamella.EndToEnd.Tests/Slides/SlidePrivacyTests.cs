@@ -67,7 +67,7 @@ public sealed class SlidePrivacyTests : FolderTests
     [Fact]
     public async Task Inspect_names_kinds_and_no_values()
     {
-        var (_, output, _) = await LamellaProcess.RunAsync("slides", "inspect", PathOf("slides", Name + ".svs"));
+        var (_, output, _) = await LamellaCommand.RunAsync("slides", "inspect", PathOf("slides", Name + ".svs"));
 
         foreach (var expected in new[] { "label", "macro", "aperio.Date", "aperio.ImageID", "file name" })
             Assert.Contains(expected, output);
@@ -78,7 +78,7 @@ public sealed class SlidePrivacyTests : FolderTests
     private async Task Run(StringBuilder? said, params string[] arguments)
     {
         Environment.SetEnvironmentVariable("LAMELLA_HOME", PathOf("home"));
-        var (exit, output, errors) = await LamellaProcess.RunAsync(arguments);
+        var (exit, output, errors) = await LamellaCommand.RunAsync(arguments);
         Assert.True(exit == 0, errors);
         said?.Append(output);
     }

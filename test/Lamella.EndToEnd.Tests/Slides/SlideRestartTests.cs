@@ -16,7 +16,7 @@ public sealed class SlideRestartTests : FolderTests
     [Fact]
     public async Task Killed_again_and_again_it_ends_in_the_same_bags_and_repeats_at_most_one_slide()
     {
-        Assert.Equal(0, (await LamellaProcess.RunAsync(Extract("undisturbed"))).Exit);
+        Assert.Equal(0, (await LamellaCommand.RunAsync(Extract("undisturbed"))).Exit);
         // The same key, or slides would have other names.
         Directory.CreateDirectory(PathOf("killed", "private"));
         File.Copy(PathOf("undisturbed", "private", "pseudonym.key"), PathOf("killed", "private", "pseudonym.key"));
@@ -40,7 +40,7 @@ public sealed class SlideRestartTests : FolderTests
             Assert.All(before, bag => Assert.Equal(bag.Value, Bags("killed")[bag.Key]));
         }
 
-        Assert.Equal(0, (await LamellaProcess.RunAsync(Extract("killed"))).Exit);
+        Assert.Equal(0, (await LamellaCommand.RunAsync(Extract("killed"))).Exit);
         Assert.Equal(Slides, Rows("killed").Count(row => row.BagSha256.Length > 0));
         Assert.Equal(Rows("undisturbed").Select(row => (row.File, row.Slide, row.BagSha256, row.TilesInBag)),
             Rows("killed").Select(row => (row.File, row.Slide, row.BagSha256, row.TilesInBag)));

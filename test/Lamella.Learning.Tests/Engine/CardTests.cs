@@ -44,7 +44,7 @@ public sealed class CardTests : FolderTests
     public void A_library_in_place_of_another_is_what_later_loads_get()
     {
         if (!OperatingSystem.IsLinux())
-            return;
+            throw new SkipTestException("it takes Linux");
         TorchEngine.Load();
         var replaced = Path.Combine(AppContext.BaseDirectory, "runtimes", "linux-x64", "native", "libtorch_global_deps.so");
         File.Copy(replaced, PathOf("other.so"));

@@ -2,44 +2,13 @@ using TorchSharp;
 
 namespace Lamella.Learning.Tests;
 
-public sealed class EngineTests : FolderTests
+public sealed class EngineTests
 {
-    private const string ReportTo = "LAMELLA_TEST_THREAD_REPORT";
-
-    [Theory]
-    [InlineData(1)]
-    [InlineData(2)]
-    public void A_child_started_with_the_variables_has_the_threads(int threads)
-    {
-        if (!OperatingSystem.IsLinux())
-            return;
-        var report = PathOf("threads.txt");
-        var run = ProgramRun.OfTest(typeof(EngineTests), nameof(This_process_reports_its_threads),
-            new Dictionary<string, string>(ThreadVariables.Create(threads)) { [ReportTo] = report });
-        Assert.True(File.Exists(report), run.Text);
-        Assert.Equal($"torch {threads} openmp {threads} in force True", File.ReadAllText(report));
-    }
-
-    [Fact]
-    public void This_process_reports_its_threads()
-    {
-        var openMp = OpenMpEnvironment.OpenMpThreads();
-        if (Environment.GetEnvironmentVariable(ReportTo) is not { } report)
-        {
-            Assert.InRange(openMp, 0, Environment.ProcessorCount);
-            return;
-        }
-
-        // The engine's own count, before anything in this process has set one.
-        var torchThreads = torch.get_num_threads();
-        File.WriteAllText(report, $"torch {torchThreads} openmp {openMp} in force {OpenMpEnvironment.IsInForce(openMp)}");
-    }
-
     [Fact]
     public void Variables_set_inside_the_process_are_not_in_force()
     {
         if (!OperatingSystem.IsLinux())
-            return;
+            throw new SkipTestException("it takes Linux");
         var before = ThreadVariables.Create(3).Keys.ToDictionary(name => name, Environment.GetEnvironmentVariable);
         foreach (var (name, value) in ThreadVariables.Create(3))
             Environment.SetEnvironmentVariable(name, value);

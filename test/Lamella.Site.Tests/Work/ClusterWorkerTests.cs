@@ -42,7 +42,7 @@ public sealed class ClusterWorkerTests : FolderTests
     public async Task All_that_a_job_leaves_on_the_shared_disk_is_for_the_sites_account_alone()
     {
         if (OperatingSystem.IsWindows())
-            return;
+            throw new SkipTestException("it takes Unix permissions");
         var job = new JobFolder(PathOf("jobs", "job"));
         job.WriteJob(new SelfTestJob(), ImmutableDictionary<string, string>.Empty);
         var scheduler = SchedulerOf("{script} # {name}");

@@ -147,7 +147,7 @@ public sealed class DoctorLineTests : IAsyncDisposable
         var home = federation.PathOf("beta");
         File.SetUnixFileMode(Path.Combine(home, "identity", "key.pem"),
             UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead);
-        var (exit, output, errors) = await LamellaProcess.RunAsync("site", "doctor", home, "--json");
+        var (exit, output, errors) = await LamellaCommand.RunAsync("site", "doctor", home, "--json");
         Assert.True(exit == 1, output + errors);
         var lines = JsonDocument.Parse(output).RootElement.EnumerateArray().ToDictionary(l => l.GetProperty("check").GetString()!);
         Assert.Equal((ErrorCodes.KeyExposed, "fail"),
