@@ -2,8 +2,7 @@ namespace Lamella.Coordinator;
 
 /// <summary>
 /// Coordinates a federation: appends requests and sites' statements to the ledger, and advances every run. Not thread-safe; the host calls
-/// it on one thread. Everything that a restart needs is in the ledger. Long because it is the one list of
-/// what may be asked of a coordinator; the rules are elsewhere.
+/// it on one thread. Everything that a restart needs is in the ledger.
 /// </summary>
 public sealed class FederationCoordinator
 {

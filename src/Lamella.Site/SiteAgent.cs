@@ -2,8 +2,7 @@ namespace Lamella.Site;
 
 /// <summary>
 /// Makes a site's decisions: maintains its copy of the ledger, signs its statements, and executes approved orders, one at a time. Not
-/// thread-safe; the host calls it on one thread. Long because it is the one place where a site decides; what it says, scores and repeats
-/// is in classes of their own.
+/// thread-safe; the host calls it on one thread.
 /// </summary>
 public sealed class SiteAgent
 {

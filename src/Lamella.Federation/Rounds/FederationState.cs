@@ -2,8 +2,7 @@ namespace Lamella.Federation;
 
 /// <summary>
 /// The state of a federation: the fold of all events in its ledger. Coordinator, sites and verifiers all use this function, so that an
-/// entry that breaks the rules is found wherever the ledger is read. Immutable. Long because every
-/// kind of event has its line here.
+/// entry that breaks the rules is found wherever the ledger is read. Immutable.
 /// </summary>
 public sealed record FederationState
 {

@@ -6,7 +6,6 @@ namespace Lamella.Site;
 /// <summary>
 /// Runs a site: keeps it connected to the coordinator, and runs the agent on one thread. The <see cref="OrderRunner"/> executes the agent's
 /// orders, the <see cref="StatementDispatcher"/> sends its statements. The site opens all connections itself and listens on no port.
-/// It has many fields because it is the one place where the parts of a site are put together.
 /// </summary>
 public sealed class SiteHost : BackgroundService, ISiteAccess, ISiteConnectionEvents, IAsyncDisposable
 {

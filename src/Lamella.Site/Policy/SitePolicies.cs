@@ -145,7 +145,7 @@ public sealed class SitePolicies(string path, string coordinator, TimeProvider t
         var text = ReadFile();
         if (last is { } known && known.Text == text)
         {
-            // The same policy as before a mistake is news for work that the mistake stopped.
+            // An invalid file was changed back. Count that as a new edition, so that work that it blocked resumes.
             if (wasBroken)
                 Interlocked.Increment(ref edition);
             wasBroken = false;

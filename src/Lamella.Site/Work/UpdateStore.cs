@@ -1,7 +1,7 @@
 namespace Lamella.Site;
 
 /// <summary>
-/// Stores the updates that the site sends. They are copied out of the worker's folder and hashed during the copy, so that the worker cannot
+/// Stores the updates that the site sends. They are copied out of the worker's folder and the copy is hashed, so that the worker cannot
 /// change them after the check.
 /// </summary>
 /// <param name="folder">A folder that workers cannot see.</param>
