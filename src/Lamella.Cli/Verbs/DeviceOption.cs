@@ -6,6 +6,6 @@ internal static class DeviceOption
     public static Option<EncoderDevice> Create() => new("--device")
     {
         Description = "Where an ONNX encoder runs: cpu, cuda (an NVIDIA card), webgpu (a card of any maker), or auto: the NVIDIA card if "
-            + "its runtime is installed. See docs/encoders.md."
+            + "its runtime is installed. See docs/gpu.md."
     };
 }

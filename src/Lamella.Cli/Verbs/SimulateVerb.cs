@@ -43,7 +43,7 @@ internal static class SimulateVerb
         var device = new Option<TrainingDevice>("--device")
         {
             Description = "Where models are trained: cpu (the default), cuda (an NVIDIA card), or auto: the card if its engine is "
-                + "installed. See docs/training-on-a-card.md."
+                + "installed. See docs/gpu.md."
         };
         var command = new Command("simulate", "Simulate a study on this machine, and compare federated, "
             + "local and pooled training.") { study, data, output, seeds, set, sites, parallel, device };
