@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Lamella.Architecture.Tests;
 
-/// <summary>The bundles' service units are what docs/operations.md says of them.</summary>
+/// <summary>The bundles' service units are what docs/operations.md and docs/results.md say of them.</summary>
 public sealed partial class ServiceUnitTests
 {
     private const string Program = "/opt/lamella/current/bin/lamella";
@@ -50,7 +50,7 @@ public sealed partial class ServiceUnitTests
     }
 
     private static decimal ToldOf(string unit) => decimal.Parse(
-        Regex.Match(File.ReadAllText(Path.Combine(Root, "docs", "operations.md")), $@"^\| {Regex.Escape(unit)} \| ([\d.]+) \|",
+        Regex.Match(File.ReadAllText(Path.Combine(Root, "docs", "results.md")), $@"^\| {Regex.Escape(unit)} \| ([\d.]+) \|",
             RegexOptions.Multiline).Groups[1].Value);
 
     /// <summary>Runs systemd-analyze; skips where there is none, or not of the version that the figures are of.</summary>
