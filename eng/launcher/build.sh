@@ -13,6 +13,7 @@ declare -A projects=(
   [cli]=src/Lamella.Cli/Lamella.Cli.csproj
   [bench]=bench/Lamella.Bench/Lamella.Bench.csproj
   [faults]=test/Lamella.Faults/Lamella.Faults.csproj
+  [fuzz]=test/Lamella.Fuzz/Lamella.Fuzz.csproj
   [bundle]=eng/Lamella.Bundles/Lamella.Bundles.csproj
 )
 
@@ -26,7 +27,7 @@ is_current() {
   local part=$1 stamp=$stamps/$1 folders=("$root/src" "$root/eng")
   [[ -f $stamp && $(<"$stamp") == "$(build_identity)" ]] || return 1
   case $part in
-    all | bench | faults) folders+=("$root/test" "$root/bench") ;;
+    all | bench | faults | fuzz) folders+=("$root/test" "$root/bench") ;;
   esac
   [[ $part == all || -f $(program_of "$part") ]] || return 1
   local files=("$root"/Directory.* "$root"/*.slnx "$root/global.json" "$root/nuget.config" "$root/.editorconfig")

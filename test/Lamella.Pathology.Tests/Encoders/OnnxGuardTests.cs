@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Diagnostics;
-using static Lamella.Pathology.Tests.OnnxExamples;
-using static Lamella.Pathology.Tests.Wire;
+using static Lamella.Testing.OnnxExamples;
+using static Lamella.Testing.OnnxWire;
 
 namespace Lamella.Pathology.Tests;
 

@@ -99,7 +99,7 @@ public sealed class CraftedSlideTests : ExtractionTests
         const int copies = 300, changes = 4;
         new DicomWriter { Syntax = Jpeg2000, HasTable = true, Places = [(0, 0), (1, 0)] }.Write(PathOf("whole.dcm"),
             DicomWriter.Gradient(), DicomWriter.Gradient());
-        RgbJpegTiffTests.WriteStrip(PathOf("whole.tif"), [220, 120, 180]);
+        TiffExamples.WriteStrip(PathOf("whole.tif"), [220, 120, 180]);
         var random = new RandomStream(1, "slides", "bytes", 0);
         foreach (var (whole, head) in new[] { ("whole.dcm", 132), ("whole.tif", 4) })
         {

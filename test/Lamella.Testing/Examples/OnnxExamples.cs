@@ -1,10 +1,10 @@
 using System.Runtime.InteropServices;
-using static Lamella.Pathology.Tests.Wire;
+using static Lamella.Testing.OnnxWire;
 
-namespace Lamella.Pathology.Tests;
+namespace Lamella.Testing;
 
 /// <summary>The smallest ONNX models (onnx.proto3 names the numbers of the fields).</summary>
-internal static class OnnxExamples
+public static class OnnxExamples
 {
     /// <summary>Any n, 3 channels, any height and width.</summary>
     public static readonly int[] Tiles = [-1, 3, -1, -1];

@@ -1,9 +1,9 @@
 using System.Buffers.Binary;
 
-namespace Lamella.Pathology.Tests;
+namespace Lamella.Testing;
 
 /// <summary>Writes a DICOM slide of small tiles, for what real scanners write and no public file has.</summary>
-internal sealed class DicomWriter
+public sealed class DicomWriter
 {
     private readonly List<byte> bytes = [];
 
