@@ -13,8 +13,8 @@ internal static class Seeded
     /// <summary>Generates copies of a file in which bytes are replaced, inserted or removed, some of them by the ends of a range.</summary>
     public static Gen<byte[]> Damage(byte[] file)
     {
-        var bytes = Gen.OneOf(Gen.Byte.Array[0, 4], Gen.OneOfConst<byte[]>([0, 0, 0, 0], [255, 255, 255, 255], [255, 255, 255, 127]),
-            Gen.OneOfConst("-1", "0", "null", "[]", "{}", "1e999", "9223372036854775807").Select(Encoding.ASCII.GetBytes));
+        var bytes = Gen.OneOf<byte[]>(Gen.Byte.Array[0, 4], Gen.OneOf(0, -1, int.MaxValue).Select(BitConverter.GetBytes),
+            Gen.OneOf("-1", "0", "null", "[]", "{}", "1e999", "9223372036854775807").Select(Encoding.ASCII.GetBytes));
         return Gen.Select(Gen.Int[0, file.Length], Gen.Int[-1, 4], bytes).Array[1, 3].Select(edits => edits.Aggregate(file, Apply));
     }
 

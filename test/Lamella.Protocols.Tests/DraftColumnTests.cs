@@ -12,7 +12,7 @@ public sealed class DraftColumnTests
         string[] later =
         [
             "RCB.score", "resp.Chemosensitive", "mastectomy_post_nac", "days_to_metastasis", "ypT", "ypN0", "pCR.RD", "sizeAfterChemo",
-            "Miller-Payne", "OS.time", "postoperative stage", "TRG",
+            "Miller-Payne", "OS.time", "postoperative stage", "TRG", "Sataloff", "cycles_completed",
         ];
         string[] earlier =
         [

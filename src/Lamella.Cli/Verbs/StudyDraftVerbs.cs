@@ -38,14 +38,18 @@ internal static class StudyDraftVerbs
             Description = "With --bags: the network beside the regressions: attention (the default), deepmil, chowder, weldon, meanpool, "
                 + "transformer or transmil. linear drafts the regression alone."
         };
+        var encoder = new Option<string>("--encoder")
+        {
+            Description = "With bags that do not name their encoder: its name and version, for every hospital's map."
+        };
         var force = new Option<bool>("--force") { Description = "Replace an existing protocol and its maps." };
         var command = new Command("new", "Draft a commented protocol from a table; doubtful "
-            + "guesses are marked CHECK.") { table, bags, output, outcome, time, seen, patient, site, head, force };
+            + "guesses are marked CHECK.") { table, bags, output, outcome, time, seen, patient, site, head, encoder, force };
         command.SetAction(parsed => StudyDrafter.Run(
             new StudyDraftRequest(
                 parsed.GetRequiredValue(table), parsed.GetValue(bags) ?? [], parsed.GetValue(output) ?? "", parsed.GetValue(outcome) ?? "",
                 parsed.GetValue(time) ?? "", parsed.GetValue(seen) ?? "", parsed.GetValue(patient) ?? [], parsed.GetValue(site) ?? "",
-                parsed.GetValue(force), parsed.GetValue(head) ?? ""),
+                parsed.GetValue(force), parsed.GetValue(head) ?? "", parsed.GetValue(encoder) ?? ""),
             parsed.InvocationConfiguration.Output,
             parsed.InvocationConfiguration.Error));
         return command;

@@ -3,6 +3,9 @@ namespace Lamella.Cli;
 /// <summary><c>study new</c>: drafts a protocol and the sites' maps from tables and, optionally, bags.</summary>
 internal static class StudyDrafter
 {
+    /// <summary>What maps say of an encoder that neither the bags nor the command name.</summary>
+    private const string Unnamed = "unnamed";
+
     public static int Run(StudyDraftRequest request, TextWriter output, TextWriter notes)
     {
         if (request.Bags.Count > 1 && request.Bags.Count != request.Tables.Count)
@@ -11,8 +14,9 @@ internal static class StudyDrafter
         var data = DataFolder(request);
         var sites = SitesOf(request.Tables).ToList();
         var bag = request.Bags.Count > 0 ? FirstOf(SlideStoreFolder.BagsIn(request.Bags[0])) : null;
-        var draft = DraftWriter.Write(
-            [.. request.Tables.Select((table, i) => WithBags(Read(data, Relative(data, table), sites[i]), FolderOf(request, i), data))],
+        List<DraftTable> tables = [.. request.Tables.Select((table, i) =>
+            WithBags(Read(data, Relative(data, table), sites[i]), FolderOf(request, i), data, request.Encoder))];
+        var draft = DraftWriter.Write(tables,
             new DraftOptions
             {
                 Study = StudyName(request),
@@ -28,7 +32,7 @@ internal static class StudyDrafter
             });
         if (request.Output.Length > 0)
         {
-            WriteFiles(request, data, draft, output);
+            WriteFiles(request, data, draft, tables.Exists(t => t.Declared?.EncoderSha256 == Unnamed), output);
             return 0;
         }
 
@@ -40,7 +44,7 @@ internal static class StudyDrafter
     private static string? FolderOf(StudyDraftRequest request, int table) =>
         request.Bags.Count == 0 ? null : request.Bags[Math.Min(table, request.Bags.Count - 1)];
 
-    private static DraftTable WithBags(DraftTable table, string? folder, string data)
+    private static DraftTable WithBags(DraftTable table, string? folder, string data, string encoder)
     {
         if (folder is null)
             return table;
@@ -51,7 +55,7 @@ internal static class StudyDrafter
             Slides = SlideStoreFolder.IsStore(folder) ? Relative(data, Path.Combine(folder, SlideStoreFolder.SlidesName)) : "",
             LinkedPatients = SlideStoreFolder.IsStore(folder) ? LinkedIn(folder) : table.LinkedPatients,
             BagNames = BagStore.Open(bags).Patients.ToHashSet(StringComparer.Ordinal),
-            Declared = DeclaredBy(bags),
+            Declared = DeclaredBy(bags, encoder),
         };
     }
 
@@ -76,7 +80,7 @@ internal static class StudyDrafter
             : tables.Select(t => Path.GetFileName(Path.GetDirectoryName(Path.GetFullPath(t))) ?? "");
     }
 
-    private static void WriteFiles(StudyDraftRequest request, string data, ProtocolDraft draft, TextWriter output)
+    private static void WriteFiles(StudyDraftRequest request, string data, ProtocolDraft draft, bool isEncoderUnnamed, TextWriter output)
     {
         var protocol = request.Output;
         var maps = Path.Combine(Path.GetDirectoryName(Path.GetFullPath(protocol))!, StudyName(request));
@@ -90,6 +94,9 @@ internal static class StudyDrafter
         output.WriteLine($"Drafted {protocol}, with {draft.Maps.Count} site map{(draft.Maps.Count == 1 ? "" : "s")} in {maps}.");
         foreach (var note in draft.ColumnNotes.Concat(draft.SiteNotes))
             output.WriteLine(note);
+        if (isEncoderUnnamed)
+            output.WriteLine("The bags do not name their encoder, so Lamella cannot check that all hospitals used the same one. If they "
+                + "did, name it in every map: add --encoder NAME --force");
         if (draft.Maps.Count == 1)
             output.WriteLine("The study has one hospital only. If a column names the hospital, add: --site COLUMN --force");
         foreach (var doubt in draft.Doubts)
@@ -120,8 +127,10 @@ internal static class StudyDrafter
         return SiteId.IsValid(name) ? name : "my-study";
     }
 
-    private static FeatureContract? DeclaredBy(string bags) =>
-        FirstOf(bags) is { Layout: not BagLayout.Lamella } bag ? BagFile.ReadProposedContract(bag.Path) : null;
+    private static FeatureContract? DeclaredBy(string bags, string encoder) =>
+        FirstOf(bags) is not { Layout: not BagLayout.Lamella } bag || BagFile.ReadProposedContract(bag.Path) is not { } stated ? null
+        : stated.EncoderSha256 != FeatureContract.EncoderToName ? stated
+        : stated with { EncoderSha256 = encoder.Length > 0 ? encoder : Unnamed };
 
     private static bool HasTiles(string bags) =>
         BagStore.Open(bags) is var store && store.Patients.Any(patient => store.Headers(patient)[0].Count > 1);

@@ -84,7 +84,8 @@ internal sealed class VariableReview(StudyProtocol protocol, IReadOnlyList<Cohor
 
     private VariableFinding Found(VariableFault fault, SiteId? site, string words) => new(variable.Name, fault, site, words);
 
-    private string Words(double value) => IsNumber ? value.ToString("G4") : variable.Codes[(int)value];
+    private string Words(double value) =>
+        IsNumber ? value.ToString(Math.Abs(value) is >= 1e3 and < 1e9 ? "F0" : "G4") : variable.Codes[(int)value];
 
     /// <summary>Suggests how to declare a value as missing; with full digits, because cells are compared as text.</summary>
     private string IfNotKnown(double value) => IsNumber

@@ -110,10 +110,11 @@ internal static class DossierPage
 
     private static XElement Volume(DossierVolume volume) => Part(
         "volume",
-        Facts("The most that one training hospital sends and receives.", [
+        Facts("The most that one training hospital sends and receives in weights and sums. The signed statements and the requests "
+            + "come on top; with a small model they are larger than the updates.", [
             ("Model weights exchanged", Number(volume.Parameters)), ("Largest update (weights or sums)", Bytes(volume.LongestUpdate)),
             ("Updates", Number(volume.Updates)),
-            ("Sent in total", Bytes(volume.BytesUp)), ("Received in total", Bytes(volume.BytesDown)),
+            ("Weights and sums sent", Bytes(volume.BytesUp)), ("Weights and sums received", Bytes(volume.BytesDown)),
             .. (volume.Models ?? []).Select(m => ($"Of this, model \u201C{m.Name}\u201D", m.Words))]));
 
     private static XElement Hospital(DossierTerms hospital) => Part(

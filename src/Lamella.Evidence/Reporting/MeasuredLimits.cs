@@ -13,6 +13,11 @@ internal static class MeasuredLimits
         if (without.Count > 0)
             yield return "The study does not show how well the model works at hospitals whose results are withheld, undefined or "
                 + $"missing: {string.Join(", ", without.Select(s => view.SiteName(s.Id.Value)))}.";
+        if (view.Protocol.Task is BinaryTask or MulticlassTask
+            && view.Model.Sites.Where(s => s.Outcomes.Count(o => o.Train > 0) == 1).ToList() is { Count: > 0 } oneClass)
+            yield return "All training patients of a hospital have the same outcome: "
+                + $"{string.Join(", ", oneClass.Select(s => view.SiteName(s.Site.Value)))}. This shifts the probabilities that the model "
+                + "gives at the other hospitals. Check their calibration, or give such a hospital role: external.";
 
         bool HasResult(string arm, SiteSpec site) =>
             view.Summary(arm, StrategyOf(view), ScopeNames.Site(site.Id))?.Mean is not null;

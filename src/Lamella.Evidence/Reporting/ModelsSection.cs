@@ -26,8 +26,7 @@ internal static class ModelsSection
         var columns = models.Any(m => m.OverClinical is not null) ? 4 : 3;
         yield return Table(
             $"All models, on the same test patients ({view.MetricName}). Each name leads to that model\u2019s report. Choosing the best "
-                + "one "
-                + "after seeing this table would overstate its performance.",
+                + "one after seeing this table would overstate its performance.",
             new[] { "Model", "Federated", "Minus own models", "Minus clinical data alone" }[..columns],
             models.Select(m => new object?[]
             {

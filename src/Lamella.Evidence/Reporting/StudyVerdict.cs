@@ -127,7 +127,8 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
         var judged = view.OwnModels.Where(c => c.IsOutOfMean is null).Select(c => c.Scope).ToList();
         if (string.Join(", ", view.Protocol.Sites.Where(s => s.Role == SiteRole.Train && !judged.Contains(ScopeNames.Site(s.Id)))
             .Select(s => view.SiteName(s.Id.Value))) is { Length: > 0 } absent)
-            yield return $"Not in the mean, since fewer than two patients of an outcome were tested, or results are missing: {absent}.";
+            yield return "Not in the mean, since results are missing, or withheld because fewer than "
+                + $"{Math.Max(2, view.Protocol.Reporting.MinimumCell)} patients of an outcome were tested: {absent}.";
     }
 
     /// <summary>Says what to expect in a hospital that did not take part.</summary>
@@ -157,10 +158,11 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
 
     private static IEnumerable<string> Others(ReportView view)
     {
-        if (view.Comparison(ArmNames.Ensemble) is { Mean: not null } ensemble)
+        var isFederated = OwnModelComparer.GetBlockingReason(view.Protocol) is null;
+        if (isFederated && view.Comparison(ArmNames.Ensemble) is { Mean: not null } ensemble)
             yield return "Simply averaging the predictions of the hospitals\u2019 own models, which needs no federated training, "
                 + $"{Versus(view, ensemble)}";
-        if (view.Comparison(ArmNames.Pooled) is { Mean: not null } pooled)
+        if (isFederated && view.Comparison(ArmNames.Pooled) is { Mean: not null } pooled)
             yield return $"Pooling all data in one place, which only a simulation can do, {Versus(view, pooled)}";
         if (view.Main is not null && view.Summary(ArmNames.Federated, view.Main, view.MainScope)?.Mean is { } value
             && view.Metric != MetricNames.R2)
@@ -172,8 +174,7 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
         var reached = ReportFormat.Value(view.Summary(comparison.Arm, null, view.MainScope)?.Mean);
         if (comparison.IsUnfinished is true)
             return $"reached {reached}; {(comparison.IsOverfitted is true ? "the model overfits" : "training had not come to its end")}, "
-                + "so "
-                + "the difference says nothing.";
+                + "so the difference says nothing.";
         if (comparison.Low is null)
             return $"reached {reached}; federated minus that is {ReportFormat.Difference(comparison.Mean)}.";
         var clear = comparison.Low > 0 || comparison.High < 0;

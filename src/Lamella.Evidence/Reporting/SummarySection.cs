@@ -21,7 +21,7 @@ internal static class SummarySection
                 Class("verdict " + verdict.Kind.ToString().ToLowerInvariant()),
                 El("p", Class("headline"), verdict.Headline),
                 verdict.Sentences.Take(2).Select(s => El("p", s))),
-            ShortcutWarning.Of(view.Model.Comparisons) is { } warning ? El("p", Class("notice"), warning) : null,
+            ShortcutWarning.Of(view.Model.Comparisons, view.Protocol.Inputs) is { } warning ? El("p", Class("notice"), warning) : null,
             Overfitting(view),
             ModelsSection.Summary(view),
             Tiles(view),

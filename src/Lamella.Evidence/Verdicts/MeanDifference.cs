@@ -14,7 +14,7 @@ namespace Lamella.Evidence;
 public sealed record MeanDifference(double Mean, double Error, double Freedom, double Level, int Sites, int Seeds)
 {
     /// <summary>With fewer seeds, their spread is too uncertain for an answer.</summary>
-    public const int MinSeeds = 5;
+    public const int MinSeeds = SiteDifference.MinSeeds;
 
     /// <summary>Gets the interval that decides.</summary>
     public Interval Interval

@@ -10,7 +10,7 @@ internal static class ShortcutWarning
     private const double Unknown = 0.5;
 
     /// <summary>Gets the warning; null if there is no reason for one.</summary>
-    public static string? Of(StudyComparisons comparisons)
+    public static string? Of(StudyComparisons comparisons, InputSpec inputs)
     {
         var signature = Find(comparisons, ShortcutNames.Signature);
         var hospital = Find(comparisons, ShortcutNames.Hospital);
@@ -22,9 +22,17 @@ internal static class ShortcutWarning
             ? "The model may recognise hospitals instead of disease. Its inputs tell the hospital "
                 + $"(AUC {ReportFormat.Value(signature.Mean)}), and the hospital alone predicts the outcome "
                 + $"({ReportFormat.Metric(comparisons.Metric)} {ReportFormat.Value(hospital.Mean)}). Look at the results within hospitals "
-                + "and at a hospital that was left out, and repeat the study with inputs that are scaled at each site (standardise: site)."
+                + "and at a hospital that was left out (baselines.leftOut)." + Advice(inputs)
             : null;
     }
+
+    /// <summary>Gets what can still make the inputs tell less: the signature rests on tiles or, without any, on the predictors.</summary>
+    private static string Advice(InputSpec inputs) => inputs.Bags switch
+    {
+        null => " Repeat the study without the predictors in which \u201Cstudy check\u201D finds that hospitals differ.",
+        { Standardise: Standardisation.Site or Standardisation.Harmonised } => "",
+        _ => " Repeat the study with bags that are scaled at each site (standardise: site).",
+    };
 
     /// <summary>Gets a shortcut's result; null if it was not measured.</summary>
     public static ArmSummary? Find(StudyComparisons comparisons, string name) => comparisons.Shortcuts?.FirstOrDefault(s => s.Arm == name);

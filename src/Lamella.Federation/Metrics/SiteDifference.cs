@@ -25,6 +25,9 @@ public sealed record SiteDifference(ImmutableArray<double> PerSeed, double Patie
     /// </summary>
     public bool? IsTiny { get; init; }
 
+    /// <summary>With fewer seeds, their spread and the covariance between them are too uncertain for an answer.</summary>
+    public const int MinSeeds = 5;
+
     /// <summary>With fewer patients of an outcome, the variance of a single hospital's difference is too uncertain.</summary>
     public const int TinyGroup = 5;
 
@@ -92,17 +95,19 @@ public sealed record SiteDifference(ImmutableArray<double> PerSeed, double Patie
     }
 
     /// <summary>
-    /// Gets the mean covariance between two seeds: what they share is the patients. With a single seed, its variance.
+    /// Gets the mean covariance between two seeds: what they share is the patients. With a single seed, its variance. With few seeds the
+    /// estimate is often near 0 by chance, so its upper bound takes its place.
     /// </summary>
     private static double Covariance(List<Dictionary<string, double>> seeds)
     {
         if (seeds.Count == 1)
             return seeds[0].Values.Sum(u => u * u);
         var sum = 0.0;
+        double Product(double u, double v) => seeds.Count < MinSeeds ? ((u * u) + (v * v)) / 2 : u * v;
         for (var second = 1; second < seeds.Count; second++)
         {
             for (var first = 0; first < second; first++)
-                sum += seeds[first].Sum(u => u.Value * seeds[second].GetValueOrDefault(u.Key));
+                sum += seeds[first].Sum(u => seeds[second].TryGetValue(u.Key, out var v) ? Product(u.Value, v) : 0);
         }
 
         return sum / (seeds.Count * (seeds.Count - 1) / 2);

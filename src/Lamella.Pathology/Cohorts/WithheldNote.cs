@@ -14,8 +14,9 @@ internal static class WithheldNote
         const string Withheld = "All results of this site will be withheld";
         if (split is not FoldSplit folds)
             return test.IsEmpty || GetReason(protocol, test) is not { } reason ? null
-                : $"{Withheld}: there are {reason} in the test set. Use "
-                    + $"{(split is SeededSplit ? "a larger split.testShare, or " : "")}more patients.";
+                : $"{Withheld}: there are {reason} in the test set. " + (GetReason(protocol, all) is null
+                    ? "It trains all the same. For results instead of training, let it test all its patients: role: external."
+                    : "Only more patients help.");
         if (GetReason(protocol, all) is { } together)
             return $"{Withheld}: there are {together} in all folds together. Use more patients.";
 

@@ -86,7 +86,8 @@ public static class PolicyLimits
     {
         var training = model.Training;
         var batch = (long)training.Batch * training.Accumulate;
-        var largerBatch = $"Set {path}training.batch={Math.Max(policy.MinPatients, policy.MinBatchSize ?? 0)}";
+        var perStep = training.RoundSteps > 0 ? ((policy.MinPatients - 1) / training.RoundSteps) + 1 : 0;
+        var largerBatch = $"Set {path}training.batch={Math.Max(perStep, policy.MinBatchSize ?? 0)}";
         if (training.RoundSteps > 0 && (Int128)batch * training.RoundSteps is var seen && seen < policy.MinPatients)
             yield return new(
                 CheckMin("updates.minimumPatients", "an update can be based on at most", (long)seen, policy.MinPatients, "patients"),

@@ -38,7 +38,7 @@ internal static class StudySummary
                     ? $"after each round, an update of {Counted(UpdateLayout.Parameters(protocol), "number")} and its number of patients; "
                         + $"{Counted(runs, "run")} of {Counted(rounds, "round")}, "
                     : "after each round, an update of one of these models and its number of patients; ")
-                + $"{Readable.Bytes(RunLength.BytesOfSite(protocol))} in total");
+                + $"{Readable.Bytes(RunLength.BytesOfSite(protocol))} of updates in total");
             foreach (var model in protocol.Models ?? [])
                 Line("", EventDescriber.Plain(ModelWords.DescribeRelease(protocol.ForModel(model.Name))));
         }
@@ -68,6 +68,9 @@ internal static class StudySummary
         var training = review.MaxPatients == 0 ? "" : $"{Counted(review.Patients.Max(s => s.Train + s.Test), "patient")}: "
             + $"{Range(review.MinPatients, review.MaxPatients)} for training and ";
         return $"{training}{Range(least, most)} for testing{(review.Patients.Length > 1 ? ", depending on the seed" : "")}"
+            + (review.MinTrained < review.MinPatients
+                ? $"; updates rest on at least {Number(review.MinTrained.Value)} of the training patients, the others are for validation"
+                    + (review.Withdrawn > 0 ? " or excluded" : "") : "")
             + $"{(review.Withdrawn > 0
                 ? $"; {Number(review.Withdrawn)} of them {(review.Withdrawn == 1 ? "is" : "are")} excluded because consent was withdrawn"
                 : "")}";

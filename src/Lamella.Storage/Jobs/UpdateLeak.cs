@@ -11,5 +11,6 @@ public readonly record struct UpdateLeak(int Rebuilt, int Patients)
 {
     /// <summary>Gets the result as a sentence.</summary>
     [JsonIgnore]
-    public string Description => $"A trial attack on this hospital's updates reconstructed the data of {Rebuilt} of {Patients} patients.";
+    public string Description => $"A trial attack on this hospital's updates reconstructed the data of {Rebuilt} of {Patients} patients, "
+        + "counted over the training sets that it tried.";
 }

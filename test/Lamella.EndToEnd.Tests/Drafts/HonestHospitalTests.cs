@@ -34,6 +34,47 @@ public sealed class HonestHospitalTests : DraftTests
     }
 
     [Fact]
+    public void Bags_that_do_not_name_their_encoder_pass_the_check_as_drafted()
+    {
+        var options = WithSlides(4, 60, 60).Write(Folder);
+        foreach (var (index, bag) in Directory.GetFiles(PathOf("bags")).Order().Index())
+        {
+            var features = new float[3, 4];
+            features[index % 3, index % 4] = index;
+            new PureHDF.H5File { ["features"] = features, ["coords"] = new long[,] { { 0, 0 }, { 224, 0 }, { 448, 0 } } }.Write(bag);
+        }
+
+        var study = Create();
+        Assert.Contains("add --encoder NAME --force", study.Draft(options));
+        AssertPasses(study.Check());
+        Assert.DoesNotContain("--encoder", study.Draft([.. options, "--encoder", "uni 1", "--force"]));
+        Assert.Equal("uni 1", MapReader.ReadOrThrow(PathOf("small", "h1.map.yaml")).DeclaredContract!.EncoderSha256);
+    }
+
+    [Fact]
+    public async Task Hospitals_with_few_or_no_responders_get_advice_that_helps()
+    {
+        File.WriteAllLines(PathOf("table.csv"),
+        [
+            "id,hospital,age,outcome",
+            .. from hospital in new[] { (Name: "many", Responders: 30), (Name: "few", Responders: 8), (Name: "none", Responders: 0) }
+               from i in Enumerable.Range(0, 60)
+               select $"{hospital.Name}{i},{hospital.Name},{40 + (i * 7 % 31)},{(i < hospital.Responders ? 1 : 0)}",
+        ]);
+        var study = Create();
+        study.Draft("--table", PathOf("table.csv"), "--site", "hospital");
+
+        var (drafted, followed) = (study.Check().Output, study.Check("--set", "sites.few.role=external"));
+        var report = File.ReadAllText((await SimulateAsync(study, "seeds=[1]")).ReportFile);
+
+        Assert.Matches("few: All results .* role: external", drafted);
+        Assert.Matches("none: All results .* Only more patients help", drafted);
+        AssertPasses(followed);
+        Assert.DoesNotContain("few: All results", followed.Output);
+        Assert.Contains("have the same outcome: none.", report);
+    }
+
+    [Fact]
     public void A_hospital_that_is_too_small_is_named_and_only_tests()
     {
         var study = Create();

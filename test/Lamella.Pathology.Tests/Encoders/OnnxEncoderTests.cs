@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using static Lamella.Testing.OnnxWire;
 
 namespace Lamella.Pathology.Tests;
 
@@ -103,8 +104,8 @@ public sealed class OnnxEncoderTests : FolderTests
     public void A_batch_axis_in_name_only_is_refused()
     {
         // The mean over the tiles: [1, 3, 1, 1] whatever n is.
-        byte[] axis = OnnxWire.Field(5,
-            [.. OnnxWire.Text(1, "axes"), .. OnnxWire.Varint(8, 0), .. OnnxWire.Varint(8, 2), .. OnnxWire.Varint(8, 3), .. OnnxWire.Varint(20, 7)]);
+        byte[] axis = Field(5,
+            [.. Text(1, "axes"), .. Varint(8, 0), .. Varint(8, 2), .. Varint(8, 3), .. Varint(20, 7)]);
         var model = OnnxExamples.Model(OnnxExamples.Graph(OnnxExamples.Tiles, [[.. OnnxExamples.Node("ReduceMean", "x", "y"), .. axis]]));
         var fault = Assert.Throws<LamellaException>(() => new OnnxEncoder(model, "m", Options()));
         Assert.Contains("[1, 3, 1, 1]", fault.Fault);
@@ -174,7 +175,7 @@ public sealed class OnnxEncoderTests : FolderTests
         {
             var window = new OnnxWindow();
             foreach (var (name, value) in attributes)
-                window.Read([.. OnnxWire.Text(1, name), .. Enumerable.Range(0, name == "pads" ? 4 : 2).SelectMany(_ => OnnxWire.Varint(8, value))]);
+                window.Read([.. Text(1, name), .. Enumerable.Range(0, name == "pads" ? 4 : 2).SelectMany(_ => Varint(8, value))]);
             return window.Fits(0, 10, null, out _);
         }
     }

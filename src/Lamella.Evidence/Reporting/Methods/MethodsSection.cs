@@ -68,7 +68,8 @@ internal static class MethodsSection
         return question + "Its interval covers chance in training (variance over seeds) and in the choice of patients (DeLong or "
             + "infinitesimal jackknife, enlarged for overlapping training sets after Nadeau and Bengio), combined as in reader studies "
             + "(Obuchowski and Rockette). It is a 95 % interval, or a 99 % interval if a hospital tested fewer than 20 patients of the "
-            + "rarer outcome. By a rule fixed beforehand, the federated model is called better or worse if the interval excludes 0 and the "
+            + "rarer outcome, counting every patient who was tested under any seed. "
+            + "By a rule fixed beforehand, the federated model is called better or worse if the interval excludes 0 and the "
             + $"study has at least {MeanDifference.MinSeeds} seeds, all of whose models had been trained until their loss hardly fell"
             + (p.Reporting.Verdict?.Margin is { } margin ? $", and not inferior if the interval lies above \u2212{margin}" : "")
             + ". Results of single hospitals are corrected for their number (Holm).";

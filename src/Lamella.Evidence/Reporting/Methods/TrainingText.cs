@@ -14,7 +14,8 @@ internal static class TrainingText
             yield break;
         if (p.Strategies.Any(s => s is not LbfgsSpec))
         {
-            yield return $"Federated training took {ReportFormat.Count(t.Rounds, "round")} of {Length(t)} at each hospital, with batches "
+            yield return $"Federated training took {(t.EarlyStopping is null ? "" : "at most ")}{ReportFormat.Count(t.Rounds, "round")} "
+                + $"of {Length(t)} at each hospital, with batches "
                 + $"of {ReportFormat.Count(t.Batch, "patient")}{(t.Accumulate > 1 ? $", {t.Accumulate} batches a step" : "")}. "
                 + (t.TilesPerStep is { } tiles ? $"A step saw at most {tiles:#,0} tiles of a patient, drawn at random. " : "")
                 + $"Optimiser: {Optimiser(t.Optimiser)}; its state is {(t.Optimiser.KeepState ? "kept" : "reset")} between rounds."
