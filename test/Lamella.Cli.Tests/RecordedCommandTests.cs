@@ -9,6 +9,10 @@ public sealed class RecordedCommandTests
     public void Verbs_arguments_and_flags_are_the_recorded_ones() =>
         RecordedLines.Compare("test/Lamella.Cli.Tests/commands.txt", Commands.All().Subcommands.SelectMany(verb => Describe("", verb)));
 
+    [Fact]
+    public void Slides_that_were_unreachable_end_a_command_with_4() =>
+        Assert.Equal(4, SlideExitCode.Of([new Finding(FindingCodes.Unreachable, SlideVerdict.Refused, "")]));
+
     private static IEnumerable<string> Describe(string parent, Command verb) =>
         from name in verb.Aliases.Prepend(verb.Name)
         let path = parent + name

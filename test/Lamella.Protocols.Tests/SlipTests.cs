@@ -15,10 +15,6 @@ public sealed class SlipTests
     [MemberData(nameof(Names))]
     public void A_slip_is_no_fault_or_one_on_the_right_line(string file) => Sweep(file, every: 23);
 
-    /// <summary>
-    /// Every character, in a minute: <c>dotnet exec artifacts/bin/Lamella.Protocols.Tests/release/Lamella.Protocols.Tests.dll -explicit
-    /// only</c>.
-    /// </summary>
     [Theory(Explicit = true)]
     [MemberData(nameof(Names))]
     public void Every_slip_is_no_fault_or_one_on_the_right_line(string file) => Sweep(file, every: 1);

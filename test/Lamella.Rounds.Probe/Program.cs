@@ -1,18 +1,20 @@
 using Lamella.Rounds.Probe;
 
 // train COORDINATOR SITES FOLDER ...   runs what is left of a small study in each folder; dies after so many durable writes of the
-// coordinator, or of the sites; 0: never empty ROUNDS FOLDER                  runs rounds in which nothing is trained, and says what memory
-// it holds
+//                                      coordinator, or of the sites; 0: never
+// draw COORDINATOR SITES FOLDER ...    the same with drawn updates
+// empty ROUNDS FOLDER                  runs rounds in which nothing is trained, and says what memory it holds
 const int Samples = RealTrainer.Patients;
 var number = (int at) => int.Parse(args[at]);
-if (args[0] == "train")
+if (args[0] is "train" or "draw")
 {
     var protocol = Study(sites: 3, new FedAdamSpec { Name = "FedAdam", ServerLearningRate = 0.1 }, rounds: 2);
     foreach (var folder in args[3..])
     {
         var (ours, theirs) = (new DurableWrites(number(1)), new DurableWrites(number(2)));
-        using var federation = new DirectFederation(folder, protocol, Samples, (site, place) => new RealTrainer(protocol, site, place),
-            ours, theirs);
+        using var federation = new DirectFederation(folder, protocol, Samples, (site, place) => args[0] == "train"
+            ? new RealTrainer(protocol, site, place)
+            : new DrawingTrainer(UpdateLayout.ShapeOf(protocol).Manifest, site, place, Samples), ours, theirs);
         var end = federation.Run();
         Console.WriteLine($"{end.Status} {end.Model} {federation.Coordinator.State.Head.Index + 1} {ours.Count}");
     }
@@ -28,9 +30,9 @@ using (var federation = new DirectFederation(args[2], empty, Samples, (_, place)
     Console.WriteLine(federation.Run().Status);
 return 0;
 
-static void Tell(LedgerEvent e)
+void Tell(LedgerEvent e)
 {
-    if (e is RoundRecorded { Round: var round } && round % 1000 == 0)
+    if (e is RoundRecorded { Round: var round } && round % (number(1) / 10) == 0)
         Console.WriteLine($"{round} {GC.GetTotalMemory(forceFullCollection: true)} {Environment.WorkingSet}");
 }
 

@@ -37,7 +37,7 @@ internal static class SlidesExtractVerb
             using var store = SlideStore.OpenForReading(folder);
             var slides = store.Catalogue.Slides();
             if (parsed.GetValue(json))
-                VerbJson.Write(new { report.Summary, store = store.Folder, report.ContractSha256, slides });
+                VerbJson.Write(new Output(report.Summary, store.Folder, report.ContractSha256, slides));
             else
                 PrintReport(report, slides, store);
             return report.Summary.Unreachable > 0 ? SlideExitCode.TryAgain : 0;
@@ -74,4 +74,7 @@ internal static class SlidesExtractVerb
                 + "then repeat the command.");
         Console.WriteLine($"Store: {store.Folder}. To view it: ./lamella slides report {ShellWord.Quote(store.Folder)}");
     }
+
+    /// <summary>What <c>--json</c> prints.</summary>
+    private sealed record Output(ExtractionSummary Summary, string Store, string ContractSha256, IReadOnlyList<SlideRecord> Slides);
 }

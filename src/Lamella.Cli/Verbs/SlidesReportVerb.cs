@@ -26,15 +26,13 @@ internal static class SlidesReportVerb
                     "Choose another file with --out.");
             SlideReport.Write(path, store, new SlideReportOptions { IncludesNames = named });
             if (parsed.GetValue(json))
-                VerbJson.Write(new
-                {
-                    report = path,
-                    slides = store.Catalogue.Slides().CountBy(slide => slide.Verdict)
-                        .ToDictionary(count => count.Key.ToString(), count => count.Value)
-                });
+                VerbJson.Write(new Output(path, store.Catalogue.Slides().CountBy(slide => slide.Verdict.ToString()).ToDictionary()));
             else
                 Console.WriteLine($"Report: {path}");
         });
         return command;
     }
+
+    /// <summary>What <c>--json</c> prints.</summary>
+    private sealed record Output(string Report, Dictionary<string, int> Slides);
 }

@@ -60,21 +60,12 @@ internal sealed record LedgerReport(string File, LedgerAuditResult Verdict, Lame
     }
 
     /// <summary>Gets the report for programs.</summary>
-    public object ToJson() => new
-    {
-        File,
-        Holds = Own is null,
-        Verdict.Entries,
-        Verdict.Head,
-        Verdict.Scheme,
-        Verdict.ProvesIdentity,
-        Coordinator = Verdict.State.CoordinatorKey,
-        Sites = Verdict.Sites.Select(
-            s => new { Site = s.Key, Enrolled = s.Value.PublicKey.Length > 0, s.Value.Statements, s.Value.Seen, s.Value.KeyChanges }),
-        Flaw = Own is { } fault ? new { Entry = Verdict.Flaw?.Index, Kind = Verdict.Flaw?.Flaw, fault.Code, Text = fault.Fault } : null,
-        Against = Other?.ToJson(),
-        Comparison,
-    };
+    public VerifyOutput ToJson() => new(File, Own is null, Verdict.Entries, Verdict.Head, Verdict.Scheme, Verdict.ProvesIdentity,
+        Verdict.State.CoordinatorKey,
+        [.. Verdict.Sites.Select(
+            s => new VerifyOutput.Member(s.Key, s.Value.PublicKey.Length > 0, s.Value.Statements, s.Value.Seen, s.Value.KeyChanges))],
+        Own is { } fault ? new VerifyOutput.Problem(Verdict.Flaw?.Index, Verdict.Flaw?.Flaw, fault.Code, fault.Fault) : null,
+        Other?.ToJson(), Comparison);
 
     private static string Words(LedgerComparison found) => found.Kind switch
     {

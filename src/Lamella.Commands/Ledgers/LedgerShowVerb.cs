@@ -54,16 +54,8 @@ internal static class LedgerShowVerb
         return command;
     }
 
-    private static object ToJson(LedgerEntry entry, JsonElement? body) =>
-        new
-        {
-            entry.Index,
-            Time = EventDescriber.Time(entry.Time),
-            Signer = entry.Signer.ToString(),
-            entry.Hash,
-            Words = Words(entry),
-            Event = body
-        };
+    private static Output ToJson(LedgerEntry entry, JsonElement? body) =>
+        new(entry.Index, EventDescriber.Time(entry.Time), entry.Signer.ToString(), entry.Hash, Words(entry), body);
 
     private static string Words(LedgerEntry entry)
     {
@@ -89,4 +81,7 @@ internal static class LedgerShowVerb
             return null;
         }
     }
+
+    /// <summary>What <c>--json</c> prints for an entry.</summary>
+    private sealed record Output(long Index, string Time, string Signer, string Hash, string Words, JsonElement? Event);
 }

@@ -31,7 +31,7 @@ public sealed class PinnedNamesTests
         // Output of --json.
         "Pathology.SlideScan", "Worker.ExtractionReport", "Pathology.SlideRecord", "Pathology.CohortSnapshot", "Pathology.SlideInspection",
         "Commands.HealthReport", "Site.SiteStatus", "Site.EgressAuditResult", "Coordinator.FederationView", "Coordinator.StudyView",
-        "Federation.LedgerComparison", "Federation.LedgerFlaw",
+        "Commands.VerifyOutput", "Commands.LedgerShowVerb+Output", "Cli.SlidesReportVerb+Output", "Cli.SlidesExtractVerb+Output",
 
         // Words of study files, and a class of the report's style sheet.
         "Federation.HeadOptions", "Evidence.VerdictKind",

@@ -1,21 +1,21 @@
 namespace Lamella.Coordinator.Tests;
 
 /// <summary>
-/// kill -9 of a real process that runs rounds on SQLite and files, trains with the production trainer, and is started again.
+/// kill -9 of a real process that runs rounds on SQLite and files, and is started again.
 /// </summary>
 public class KilledProcessTests : FolderTests
 {
     [Fact]
     public void Killed_after_any_durable_write_of_the_coordinator_the_run_ends_with_the_same_model()
     {
-        var undisturbed = RoundsProbe.Train(PathOf("undisturbed"))[0];
+        var undisturbed = RoundsProbe.Drawing.Train(PathOf("undisturbed"))[0];
         // Entries of the ledger, those that follow from one another in one write, and models, server state and updates beside it.
         Assert.InRange(undisturbed.Writes, (undisturbed.Entries / 2) + 10, undisturbed.Entries + 10);
 
         string[] places = [.. Enumerable.Range(1, undisturbed.Writes).Select(write => PathOf($"killed-{write}"))];
         Parallel.For(0, places.Length, new ParallelOptions { MaxDegreeOfParallelism = 2 },
-            i => Assert.True(RoundsProbe.TrainUntilKilled(places[i], coordinator: i + 1, sites: 0)));
-        var ended = RoundsProbe.Train(places);
+            i => Assert.True(RoundsProbe.Drawing.TrainUntilKilled(places[i], coordinator: i + 1, sites: 0)));
+        var ended = RoundsProbe.Drawing.Train(places);
         Assert.Equal(places.Length, ended.Count);
         Assert.All(ended, run => Assert.Equal(("Completed", undisturbed.Model), (run.Status, run.Model)));
         Assert.All(places, RequireWhole);
@@ -27,10 +27,10 @@ public class KilledProcessTests : FolderTests
         var place = PathOf("killed");
         var deaths = 0;
         // 3, 4 or 5 writes a life: enough to get on, and not the same place each time.
-        while (RoundsProbe.TrainUntilKilled(place, coordinator: 0, sites: 3 + (deaths % 3)))
+        while (RoundsProbe.Real.TrainUntilKilled(place, coordinator: 0, sites: 3 + (deaths % 3)))
             Assert.True(++deaths < 60, "It does not get on.");
         Assert.InRange(deaths, 10, 60);
-        var ended = RoundsProbe.Train(place, PathOf("undisturbed"));
+        var ended = RoundsProbe.Real.Train(place, PathOf("undisturbed"));
         Assert.Equal(("Completed", ended[1].Model), (ended[0].Status, ended[0].Model));
         RequireWhole(place);
     }

@@ -1,7 +1,7 @@
 namespace Lamella.Coordinator.Tests;
 
 /// <summary>A coordinator and its sites on real stores in a process of their own (test/Lamella.Rounds.Probe).</summary>
-internal static class RoundsProbe
+internal sealed class RoundsProbe(string mode)
 {
     /// <summary>128 and the number of the signal.</summary>
     private const int Killed = 128 + 9;
@@ -11,10 +11,16 @@ internal static class RoundsProbe
     private static readonly string Program = Path.Combine(SharedData.RepositoryRoot, "artifacts", "bin", Name, Configuration,
         Name + ".dll");
 
+    /// <summary>Gets sites that train with the production trainer.</summary>
+    public static RoundsProbe Real { get; } = new("train");
+
+    /// <summary>Gets sites that draw their updates, and start much sooner.</summary>
+    public static RoundsProbe Drawing { get; } = new("draw");
+
     /// <summary>Runs what is left of the small study in each folder, and says how it ended.</summary>
-    public static IReadOnlyList<EndedRun> Train(params string[] folders)
+    public IReadOnlyList<EndedRun> Train(params string[] folders)
     {
-        var (exit, output, errors) = Run(["train", "0", "0", .. folders]);
+        var (exit, output, errors) = Run([mode, "0", "0", .. folders]);
         Assert.True(exit == 0, errors);
         return [
             .. output.Trim().Split('\n').Select(l => l.Split(' ')).Select(w => new EndedRun(w[0], w[1], int.Parse(w[2]), int.Parse(w[3])))];
@@ -23,14 +29,14 @@ internal static class RoundsProbe
     /// <summary>Runs the small study in a folder until the process is killed or the run ends.</summary>
     /// <param name="coordinator">It is killed after so many durable writes of the coordinator; 0: it is not.</param>
     /// <param name="sites">The same of the sites.</param>
-    public static bool TrainUntilKilled(string folder, int coordinator, int sites)
+    public bool TrainUntilKilled(string folder, int coordinator, int sites)
     {
-        var (exit, _, errors) = Run("train", coordinator.ToString(), sites.ToString(), folder);
+        var (exit, _, errors) = Run(mode, coordinator.ToString(), sites.ToString(), folder);
         Assert.True(exit is 0 or Killed, errors);
         return exit == Killed;
     }
 
-    /// <summary>Runs rounds in which nothing is trained; a line for each thousand.</summary>
+    /// <summary>Runs rounds in which nothing is trained; a line for each tenth of them.</summary>
     public static string[] Empty(string folder, int rounds)
     {
         var (exit, output, errors) = Run("empty", rounds.ToString(), folder);

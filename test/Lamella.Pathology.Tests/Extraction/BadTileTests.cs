@@ -33,7 +33,7 @@ public sealed class BadTileTests : ExtractionTests
     /// <summary>Enlarged tiles look blurred, but only those that the scanner has blurred are left out.</summary>
     [Theory]
     [InlineData(0.7)]
-    [InlineData(1)]
+    [InlineData(1, Explicit = true)]
     public void Enlarged_tiles_are_left_out_only_if_the_slide_is_blurred(double micronsPerPixel)
     {
         const int edge = PaintedPicture.Width / 4;

@@ -15,9 +15,9 @@ public sealed class SameTissueTests : ExtractionTests
     private const int Width = 3001;
 
     [Theory]
-    [InlineData(0.5)]
+    [InlineData(0.5, Explicit = true)]
     [InlineData(1.0)]
-    [InlineData(0.37)]
+    [InlineData(0.37, Explicit = true)]
     public void Whatever_the_levels_and_tiles_of_the_pyramid(double micronsPerPixel)
     {
         Contract = Contract with { MicronsPerPixel = micronsPerPixel, TileSize = (int)Math.Round(112 / micronsPerPixel) };

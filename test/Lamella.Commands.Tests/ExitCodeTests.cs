@@ -1,0 +1,37 @@
+using System.CommandLine;
+
+namespace Lamella.Commands.Tests;
+
+/// <summary>Scripts and monitoring rely on these numbers.</summary>
+public sealed class ExitCodeTests
+{
+    [Fact]
+    public async Task A_command_ends_with_0_when_done_1_for_an_error_2_when_stopped_and_3_for_a_bug()
+    {
+        using var stop = new CancellationTokenSource();
+
+        Assert.Equal(0, await RunAsync(() => { }));
+        Assert.Equal(1, await RunAsync(() => { }, "--unknown"));
+        Assert.Equal(1, await RunAsync(() => throw new LamellaException(ErrorCodes.FileMissing, "It is missing.", "Create it.")));
+        Assert.Equal(3, await RunAsync(() => throw new InvalidOperationException()));
+        Assert.Equal(2, await RunAsync(() =>
+        {
+            stop.Cancel();
+            stop.Token.ThrowIfCancellationRequested();
+        }));
+
+        Task<int> RunAsync(Action action, params string[] arguments)
+        {
+            var root = new RootCommand();
+            root.SetAction(_ => action());
+            return CommandRunner.RunAsync(root, arguments, TextWriter.Null, TextWriter.Null, stop.Token);
+        }
+    }
+
+    [Theory]
+    [InlineData(HealthVerdict.Pass, 0)]
+    [InlineData(HealthVerdict.Warn, 1)]
+    [InlineData(HealthVerdict.Fail, 2)]
+    public void Health_ends_as_monitoring_expects(HealthVerdict verdict, int code) =>
+        Assert.Equal(code, new HealthReport("site", [new HealthFinding("disk", verdict, "")]).ExitCode);
+}
