@@ -87,13 +87,21 @@ public sealed class StudyVerbTests : FolderTests
         Assert.False(File.Exists(PathOf("mine.yaml")));
     }
 
+    [Theory]
+    [InlineData("import a.csv", 0)]
+    [InlineData("import --table a.csv", 0)]
+    [InlineData("import", 1)]
+    [InlineData("import a.csv --table b.csv", 1)]
+    public void Importing_bags_takes_one_table_with_or_without_its_flag(string command, int errors) =>
+        Assert.Equal(errors, BagsVerb.Create().Parse(command + " --out bags").Errors.Count);
+
     [Fact]
     public void What_importing_bags_writes_about_them_is_no_predictor()
     {
         File.WriteAllText(PathOf("instances.csv"),
             string.Join('\n', Enumerable.Range(0, 60).Select(i => $"{i / 3 % 2},bag{i / 3},{i},{i * 2}")));
         Assert.Equal(0,
-            BagsVerb.Create().Parse(["import", "--table", PathOf("instances.csv"), "--out", PathOf("data")]).Invoke());
+            BagsVerb.Create().Parse(["import", PathOf("instances.csv"), "--out", PathOf("data")]).Invoke());
 
         Run("new", "--table", PathOf("data", "patients.csv"), "--bags", PathOf("data"), "--out", PathOf("mine.yaml"));
         WriteTitle();

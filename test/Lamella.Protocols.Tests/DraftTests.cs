@@ -198,6 +198,14 @@ public sealed class DraftTests
     }
 
     [Fact]
+    public void A_study_with_its_own_title_may_keep_the_drafted_question()
+    {
+        var draft = DraftWriter.Write([Table], new DraftOptions { Outcome = "response" }).Protocol;
+        var reading = ProtocolReader.Read(draft, ["title=Study drafted from patients.csv"]);
+        Assert.Equal("What is asked, in plain language?", reading.Protocol?.Question);
+    }
+
+    [Fact]
     public void A_comma_that_may_separate_thousands_is_a_guess_to_confirm()
     {
         var uncertain = TableOf(("patient", i => $"p{i}"), ("marker", i => $"{i + 1},{i + 100}"), ("outcome", i => $"{i % 2}"));

@@ -1,14 +1,14 @@
 namespace Lamella.Cli;
 
-/// <summary><c>bags import --table FILE --out DIR</c>: imports bags from a table with one instance per row.</summary>
+/// <summary><c>bags import FILE --out DIR</c>: imports bags from a table with one instance per row.</summary>
 internal static class BagsImportVerb
 {
     public static Command Create()
     {
-        var table = new Option<string>("--table")
+        var file = new Argument<string?>("file") { Description = "The table, instead of --table.", Arity = ArgumentArity.ZeroOrOne };
+        var table = new Option<string?>("--table")
         {
             Description = "Table (CSV) with one instance per row: a column with the bag's id, one with its outcome, and the features.",
-            Required = true
         };
         var output = new Option<string>("--out") { Description = "Folder for the bags and patients.csv.", Required = true };
         var bag = new Option<int>("--bag-column")
@@ -25,13 +25,18 @@ internal static class BagsImportVerb
         var divide =
             new Option<double>("--divide-by") { Description = "Divide every feature by this number.", DefaultValueFactory = _ => 1 };
         var command = new Command("import",
-            "Import feature bags from a table of instances.") { table, output, bag, outcome, header, divide };
+            "Import feature bags from a table of instances.") { file, table, output, bag, outcome, header, divide };
+        command.Validators.Add(result =>
+        {
+            if (result.GetValue(file) is null == result.GetValue(table) is null)
+                result.AddError("Give the table once: as FILE, or with --table FILE.");
+        });
         command.SetAction((parsed, cancellation) =>
         {
             var (bags, instances) = InstanceImport.Run(
                 new InstanceImportOptions
                 {
-                    File = parsed.GetRequiredValue(table),
+                    File = parsed.GetValue(file) ?? parsed.GetValue(table)!,
                     OutputFolder = parsed.GetRequiredValue(output),
                     BagColumn = parsed.GetValue(bag),
                     OutcomeColumn = parsed.GetValue(outcome) is >= 0 and var column ? column : null,

@@ -50,6 +50,15 @@ public sealed class ResultsFileTests : FolderTests
     }
 
     [Fact]
+    public void A_comparison_with_the_best_local_model_fits_the_schema()
+    {
+        var path = PathOf(ResultsFile.ComparisonsName);
+        ResultsFile.Write(path, new StudyComparisons("s", new string('0', 64), MetricNames.Auc, [],
+            [new ArmComparison { Strategy = "FedAvg", Against = "best-local", Arm = "local:a", N = 20, PerSeed = [new(1, 0.1)] }]));
+        Assert.Empty(Faults("comparisons.schema.json", path));
+    }
+
+    [Fact]
     public void Comparisons_fit_the_schema_and_are_read_back()
     {
         var protocol = ExampleStudies.Protocol(new SurvivalTask("t", "e"), seeds: 2);
