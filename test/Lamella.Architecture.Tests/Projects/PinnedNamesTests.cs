@@ -21,12 +21,14 @@ public sealed class PinnedNamesTests
         "Site.UpdateOrigin", "Site.DrawnPatients", "Site.PurgeProof", "Site.ReleaseRegister+Register",
         "Site.ReleaseRegister+ReleasedScores", "Site.SiteSettings", "Site.WorkerIncident", "Site.StudyApprovals+FirstApproval",
         "Site.StudyApprovals+AnswerLogEntry", "Coordinator.CoordinatorSettings", "Coordinator.Invitations+Entry",
-        "Pathology.RegisteredEncoder", "Pathology.Finding", "Pathology.SlideMeasures",
+        "Pathology.RegisteredEncoder", "Pathology.Finding", "Pathology.SlideMeasures", "Site.ClusterWorker+Asked",
+        "Worker.TestedPatients",
 
         // Results.
         "Simulation.ArmRecord", "Simulation.OutputFolder+Identity", "Evidence.StudyResults", "Evidence.StudyComparisons",
         "Evidence.StudyDossier", "Evidence.ArmChoice",
         "Evidence.TileKey", "Evidence.TileAnswers", "Evidence.ModelPassport", "Evidence.PassportSignature",
+        "Evidence.TestedTissue", "Simulation.StudyTiles",
 
         // Output of --json.
         "Pathology.SlideScan", "Worker.ExtractionReport", "Pathology.SlideRecord", "Pathology.CohortSnapshot", "Pathology.SlideInspection",
@@ -35,6 +37,9 @@ public sealed class PinnedNamesTests
 
         // Words of study files, and a class of the report's style sheet.
         "Federation.HeadOptions", "Evidence.VerdictKind",
+
+        // Words of a manifest's digest, and of the contract that is proposed for other tools' bags.
+        "Federation.InitLaw", "Pathology.BagLayout",
     ];
 
     private readonly JsonSerializerOptions options = new() { TypeInfoResolver = new DefaultJsonTypeInfoResolver() };
