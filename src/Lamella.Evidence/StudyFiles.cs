@@ -8,12 +8,11 @@ public static class StudyFiles
     /// <summary>Name of the folder with the complete output of each model, in a study with several.</summary>
     public const string ByModelName = "by-model";
 
-    /// <summary>Files that a finished study has; <c>results.json</c> is written last.</summary>
-    private static readonly string[] Names = [
-        ResultsFile.ComparisonsName, ReportWriter.FileName, ProtocolYaml.FileName, TripodChecklist.FileName, ResultsFile.ResultsName];
+    /// <summary>Files that a finished study of any release has; <c>results.json</c> is written last.</summary>
+    private static readonly string[] Names = [ResultsFile.ComparisonsName, ReportWriter.FileName, ResultsFile.ResultsName];
 
     /// <summary>Writes all files.</summary>
-    /// <param name="folder">The output folder; created if missing. Older files with these names are replaced.</param>
+    /// <param name="folder">The output folder; created if missing. A report that it has goes to <see cref="EarlierReports"/>.</param>
     /// <param name="model">The report without what follows from its runs.</param>
     public static StudyOutcome Write(string folder, ReportModel model, IReadOnlyCollection<FederatedRun> runs)
     {
@@ -24,6 +23,12 @@ public static class StudyFiles
             Endings = [.. runs.Select(r => new RunConclusion(r.Strategy, r.Seed, StatusText.ToCode(r.Status), r.Detail))],
             Traffic = [.. runs.Where(r => r.Rounds.Count > 0).GroupBy(r => r.Strategy).Select(Traffic)],
         };
+        EarlierReports.KeepIfChanged(folder, () => WriteFiles(folder, model));
+        return new StudyOutcome(folder, model.Results, model.Comparisons);
+    }
+
+    private static void WriteFiles(string folder, ReportModel model)
+    {
         Directory.CreateDirectory(Path.Combine(folder, FigureFiles.FolderName));
         ResultsFile.Write(Path.Combine(folder, ResultsFile.ComparisonsName), model.Comparisons);
         StudyTables.WriteSummary(folder, model);
@@ -42,7 +47,6 @@ public static class StudyFiles
         var page = ReportWriter.Write(Path.Combine(folder, ReportWriter.FileName), model);
         FigureFiles.Write(Path.Combine(folder, FigureFiles.FolderName), page);
         ResultsFile.Write(Path.Combine(folder, ResultsFile.ResultsName), model.Results);
-        return new StudyOutcome(folder, model.Results, model.Comparisons);
     }
 
     /// <summary>Writes the files of the primary model and, in a study with several, those of each in a folder of its own.</summary>
@@ -65,6 +69,14 @@ public static class StudyFiles
     public static StudyOutcome? Read(string folder) => !Names.All(name => File.Exists(Path.Combine(folder, name))) ? null
         : new StudyOutcome(folder, ResultsFile.ReadResults(Path.Combine(folder, ResultsFile.ResultsName)),
             ResultsFile.ReadComparisons(Path.Combine(folder, ResultsFile.ComparisonsName)));
+
+    /// <summary>Returns true if a finished simulation also has the files that earlier releases did not write.</summary>
+    public static bool HasLaterFiles(string folder)
+    {
+        bool Has(params string[] parts) => File.Exists(Path.Combine([folder, .. parts]));
+        return Has(ProtocolYaml.FileName) && Has(TripodChecklist.FileName)
+            && (Has(ResultsPassport.FolderName, PassportFolder.Facts) || Has(ResultsPassport.ReasonName));
+    }
 
     private static void WriteText(string path, string text) =>
         DurableFile.Replace(path, stream => stream.Write(Encoding.UTF8.GetBytes(text)));

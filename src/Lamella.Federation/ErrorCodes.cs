@@ -96,6 +96,9 @@ public static class ErrorCodes
     /// <summary>Making a bundle failed.</summary>
     public const string BundleFailed = "LML5021";
 
+    /// <summary>A newer Lamella wrote a file or database.</summary>
+    public const string FormatTooNew = "LML5090";
+
     /// <summary>The tensor engine does not load.</summary>
     public const string EngineUnavailable = "LML6001";
 

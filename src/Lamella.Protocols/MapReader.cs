@@ -3,10 +3,12 @@ namespace Lamella.Protocols;
 /// <summary>Reads a site's map from YAML or JSON, with every fault at once.</summary>
 public static class MapReader
 {
-    public static MapReading Read(string text)
+    public static MapReading Read(string text) => Read(text, "the map");
+
+    private static MapReading Read(string text, string source)
     {
         var faults = new FaultList();
-        if (DocumentReader.Read(text, faults) is not { } root)
+        if (DocumentReader.Read(text, source, faults) is not { } root)
             return new MapReading(null, faults.Sorted());
         MapShape.Root.Check(root, "", faults);
         Check(root, faults);
@@ -25,7 +27,7 @@ public static class MapReader
     /// <exception cref="LamellaException"><see cref="ErrorCodes.MapInvalid"/>.</exception>
     public static SiteMap ParseOrThrow(string text, string path)
     {
-        var reading = Read(text);
+        var reading = Read(text, path);
         return reading.Map ?? throw SourceFile.Invalid(ErrorCodes.MapInvalid, path, reading.Faults);
     }
 

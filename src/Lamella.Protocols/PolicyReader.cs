@@ -8,7 +8,7 @@ public static class PolicyReader
     public static SitePolicy ParseOrThrow(string text, string path)
     {
         var faults = new FaultList();
-        if (DocumentReader.Read(text, faults) is { } root)
+        if (DocumentReader.Read(text, path, faults) is { } root)
         {
             PolicyShape.Root.Check(root, "", faults);
             if (faults.Count == 0)

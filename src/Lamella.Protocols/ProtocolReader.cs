@@ -11,10 +11,12 @@ public static class ProtocolReader
     /// Settings <c>path=value</c> applied before judging, in order: keys with dots, list elements by index or by name, id or strategy, e.g.
     /// <c>training.rounds=3</c>, <c>strategies.FedAvg.optimiser.learningRate=.1</c>.
     /// </param>
-    public static ProtocolReading Read(string text, IEnumerable<string>? overrides = null)
+    public static ProtocolReading Read(string text, IEnumerable<string>? overrides = null) => Read(text, "the protocol", overrides);
+
+    private static ProtocolReading Read(string text, string source, IEnumerable<string>? overrides)
     {
         var faults = new FaultList();
-        if (DocumentReader.Read(text, faults) is not { } root)
+        if (DocumentReader.Read(text, source, faults) is not { } root)
             return new ProtocolReading(null, faults.Sorted());
         Overrides.Apply(root, (overrides ?? []).SelectMany(setting => SeveralModelsReader.ForEachModel(root, setting)), NameOf, faults);
         StudyShape.Root.Check(root, "", faults);
@@ -29,7 +31,7 @@ public static class ProtocolReader
 
     /// <exception cref="LamellaException"><see cref="ErrorCodes.FileMissing"/>.</exception>
     public static ProtocolReading ReadFile(string path, IEnumerable<string>? overrides = null) =>
-        Read(SourceFile.ReadText(path, "study protocol"), overrides);
+        Read(SourceFile.ReadText(path, "study protocol"), path, overrides);
 
     /// <summary>Reads a protocol from a file, or throws with all its faults.</summary>
     /// <exception cref="LamellaException"><see cref="ErrorCodes.FileMissing"/>, <see cref="ErrorCodes.ProtocolInvalid"/>.</exception>

@@ -8,7 +8,7 @@ public static class Simulation
 {
     /// <summary>
     /// Runs a study, or continues it: keeps finished arms, and resumes others after their last finished round or pass. A finished study
-    /// does not change at all.
+    /// does not change at all, unless seeds or files are added; then its report goes to <see cref="EarlierReports"/> first.
     /// </summary>
     /// <param name="options">Output folder, seeds and parallelism.</param>
     /// <exception cref="LamellaException">An error that the user can fix; no file is incomplete.</exception>
@@ -38,6 +38,8 @@ public static class Simulation
             return finished;
         }
 
+        if (EarlierReports.Keep(folder.FullName) is { } earlier)
+            options.Progress.WriteNote($"The folder gets a new report. The earlier one is kept in {earlier}.");
         using var bags = new BagCache(options.BagCacheMegabytes);
         using var gate = new SemaphoreSlim(options.Parallel);
         foreach (var (i, model) in models.Index())

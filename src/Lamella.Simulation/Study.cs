@@ -41,11 +41,13 @@ public sealed class Study
     /// <summary>Reads protocol and maps; <see cref="SiteMapLocator"/> finds the maps.</summary>
     /// <param name="protocolFile">The protocol, YAML or JSON.</param>
     /// <param name="overrides"><c>key=value</c> pairs that replace parts of the protocol.</param>
-    public static Study Load(string protocolFile, string dataFolder, IReadOnlyList<string>? overrides = null)
+    public static Study Load(string protocolFile, string dataFolder, IReadOnlyList<string>? overrides = null) =>
+        Locate(ProtocolReader.ReadOrThrow(protocolFile, overrides ?? []), protocolFile, dataFolder);
+
+    private static Study Locate(StudyProtocol protocol, string protocolFile, string dataFolder)
     {
         if (!Directory.Exists(dataFolder))
             throw new LamellaException(ErrorCodes.FileMissing, $"The data folder {dataFolder} does not exist.", "Choose it with --data.");
-        var protocol = ProtocolReader.ReadOrThrow(protocolFile, overrides ?? []);
         var sites = ImmutableSortedDictionary.CreateBuilder<SiteId, SiteSource>();
         foreach (var site in protocol.Sites)
         {
@@ -61,9 +63,19 @@ public sealed class Study
     /// <exception cref="LamellaException">As for <see cref="Load"/>.</exception>
     public static Study LoadResults(string results, string dataFolder)
     {
-        var study = Load(Path.Combine(results, ProtocolYaml.FileName), dataFolder);
-        var draws = Path.Combine(results, DrawsName);
-        return Directory.Exists(draws) ? study.WithDrawsOf(draws) : study;
+        var (protocol, file) = (ResultsProtocol.Read(results), Path.Combine(results, ProtocolYaml.FileName));
+        try
+        {
+            var study = Locate(protocol, file, dataFolder);
+            var draws = Path.Combine(results, DrawsName);
+            return Directory.Exists(draws) ? study.WithDrawsOf(draws) : study;
+        }
+        catch (LamellaException fault) when (fault.Code == ErrorCodes.FileMissing && Directory.Exists(dataFolder)
+            && !System.IO.File.Exists(file))
+        {
+            throw new LamellaException(fault.Code, fault.Fault, "The first release did not copy maps to the results. Repeat 'simulate': "
+                + "it adds them, and keeps the present report in the folder 'earlier'.", fault);
+        }
     }
 
     /// <summary>Finds a site by the name that a person gives.</summary>

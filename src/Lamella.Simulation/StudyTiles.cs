@@ -59,7 +59,7 @@ public sealed record StudyTiles(string Results, string? Data, string? Site, stri
     /// <summary>Uses the patients of a real hospital as its site's last job for the study did, without those excluded since.</summary>
     private TilesJob OfSite(string siteFolder, string output)
     {
-        var protocol = ProtocolReader.ReadOrThrow(Path.Combine(Results, ProtocolYaml.FileName), []);
+        var protocol = ResultsProtocol.Read(Results);
         var folder = new SiteFolder(siteFolder).JobsOf(ProtocolEncoding.Hash(protocol));
         if (!Directory.Exists(folder))
             throw new LamellaException(ErrorCodes.FileMissing, $"The site in '{siteFolder}' has no data of study {protocol.Study}.",

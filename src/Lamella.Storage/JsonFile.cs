@@ -5,13 +5,13 @@ public static class JsonFile
 {
     /// <summary>Reads a file; null when it does not exist.</summary>
     /// <param name="remedy">What to do when the file is damaged.</param>
-    /// <exception cref="LamellaException">The file is damaged (<see cref="ErrorCodes.UsageWrong"/>).</exception>
+    /// <exception cref="LamellaException">The file is damaged (<see cref="ErrorCodes.UsageWrong"/>), or has a newer format.</exception>
     public static T? Read<T>(string path, JsonSerializerOptions? options = null, string remedy = "Restore the file from a backup.")
         where T : class
     {
         try
         {
-            return JsonSerializer.Deserialize<T>(File.ReadAllBytes(path), options) ?? throw new JsonException("It contains null.");
+            return FormatVersion.Deserialize<T>(path, File.ReadAllBytes(path), options);
         }
         catch (Exception fault) when (fault is FileNotFoundException or DirectoryNotFoundException)
         {
@@ -25,6 +25,11 @@ public static class JsonFile
     }
 
     /// <summary>Replaces a file durably.</summary>
-    public static void Replace<T>(string path, T value, JsonSerializerOptions? options = null) =>
+    /// <exception cref="LamellaException">The file has a newer format (<see cref="ErrorCodes.FormatTooNew"/>).</exception>
+    public static void Replace<T>(string path, T value, JsonSerializerOptions? options = null)
+    {
+        if (File.Exists(path))
+            FormatVersion.RequireJson(path, File.ReadAllBytes(path));
         DurableFile.Replace(path, stream => JsonSerializer.Serialize(stream, value, options));
+    }
 }

@@ -159,7 +159,7 @@ public sealed class LedgerVerbTests : FolderTests
 
     [Theory]
     [InlineData("")]
-    [InlineData("lamella-ledger 2\n")]
+    [InlineData("lamella-ledger x\n")]
     [InlineData("lamella-ledger 1")]
     [InlineData("lamella-ledger 1\n")]
     [InlineData("lamella-ledger 1\n0\t0\tnobody!\t\t\t\t{}\n")]

@@ -13,7 +13,7 @@ internal static class SchemaCheck
     public static List<string> Faults(string path)
     {
         var faults = new List<string>();
-        Check(DocumentReader.Read(File.ReadAllText(path), new FaultList())!, JsonNode.Parse(ProtocolSchema.Generate())!.AsObject(),
+        Check(DocumentReader.Read(File.ReadAllText(path), path, new FaultList())!, JsonNode.Parse(ProtocolSchema.Generate())!.AsObject(),
             "", faults);
         return faults;
     }

@@ -25,7 +25,7 @@ internal static class CompareVerb
             throw new LamellaException(ErrorCodes.UsageWrong, "There is one folder, and nothing to compare it with.",
                 "Give two folders or more.");
         var finished = Array.ConvertAll(folders, folder => StudyFiles.Read(folder) ?? throw (Directory.Exists(folder)
-            ? new LamellaException(ErrorCodes.FileMissing, $"'{folder}' has no finished study of this version.",
+            ? new LamellaException(ErrorCodes.FileMissing, $"'{folder}' has no finished study.",
                 "Repeat the command that wrote the folder; it finishes the study, or adds what is missing.")
             : new LamellaException(ErrorCodes.FileMissing, $"The folder '{folder}' does not exist.", "Check the path.")));
         var studies = Array.ConvertAll(finished, f => f.Comparisons);
@@ -38,8 +38,8 @@ internal static class CompareVerb
             output.WriteLine($"[{i + 1}] {folders[i]}");
         output.WriteLine();
         ResultText.Write(output, [.. studies.Select((s, i) => ($"[{i + 1}]", s))]);
-        var differences = Differences("", [.. folders.Select(f => (JsonNode?)JsonNode.Parse(ProtocolEncoding.Encode(
-            ProtocolReader.ReadOrThrow(Path.Combine(f, ProtocolYaml.FileName)))))]).ToList();
+        var differences = Differences("",
+            [.. folders.Select(f => (JsonNode?)JsonNode.Parse(ProtocolEncoding.Encode(ResultsProtocol.Read(f))))]).ToList();
         var seeds = Array.ConvertAll(finished, f => string.Join(", ", f.Results.Runs.Select(r => r.Seed).Distinct().Order()));
         if (seeds.Distinct().Count() > 1)
             output.WriteLine($"The studies ran with other seeds, and may have tested other patients: {string.Join(" | ", seeds)}");
@@ -67,12 +67,14 @@ internal static class CompareVerb
                 Differences(path.Length == 0 ? key : $"{path}.{key}", Array.ConvertAll(maps, m => m![key])));
     }
 
-    /// <summary>Gets a group, or a list whose elements have names, as a map.</summary>
+    /// <summary>Gets a group, or a list whose elements have distinct names, as a map.</summary>
     private static JsonObject? ToMap(JsonNode? node) => node switch
     {
         JsonObject map => map,
-        JsonArray { Count: > 0 } list when list.All(e => e is JsonObject o && (o["name"] ?? o["id"]) is not null) =>
-            new JsonObject(list.Select(e => KeyValuePair.Create((string)(e!["id"] ?? e["name"])!, (JsonNode?)e.DeepClone()))),
+        JsonArray { Count: > 0 } list when list.Select(NameOf).OfType<string>().Distinct().Count() == list.Count =>
+            new JsonObject(list.Select(e => KeyValuePair.Create(NameOf(e)!, e?.DeepClone()))),
         _ => null,
     };
+
+    private static string? NameOf(JsonNode? element) => element is JsonObject group ? (string?)(group["id"] ?? group["name"]) : null;
 }

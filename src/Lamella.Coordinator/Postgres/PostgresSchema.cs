@@ -17,6 +17,7 @@ internal static class PostgresSchema
         if (Scalar(connection, $"SELECT to_regclass('{place.Schema}.ledger_version')::text") is not string)
             throw PostgresErrors.Unreadable(place, "the schema contains other tables", "Use another schema.");
         var version = (int)Scalar(connection, $"SELECT coalesce(max(version), 0) FROM {place.Schema}.ledger_version")!;
+        FormatVersion.Require(place.Name, version, Version);
         if (version != Version)
             throw PostgresErrors.Unreadable(place, $"it has version {version}; this program supports {Version}",
                 "Open it with the program version that wrote it.");

@@ -96,6 +96,7 @@ public sealed class PassportFolder
             throw new LamellaException(ErrorCodes.FileMissing, $"'{folder}' has no model: there is no {Facts}.",
                 "Choose the folder 'passport' in the results of 'simulate' or 'study fetch'.");
         var (bytes, signed) = (ReadBytes(folder, Facts), ReadBytes(folder, Signature));
+        FormatVersion.RequireJson(Path.Combine(folder, Facts), bytes);
         var signature = Parse<PassportSignature>(Signature, signed);
         if (SignatureSchemes.Find(signature.Scheme) is not { } scheme || !IsSigned(scheme, signature, bytes)
             || !signed.SequenceEqual(JsonSerializer.SerializeToUtf8Bytes(signature, Json)))

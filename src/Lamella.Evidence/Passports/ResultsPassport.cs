@@ -27,8 +27,8 @@ public static class ResultsPassport
             return null;
         using var file = JobFolder.OpenRegularFile(Path.Combine(results, ReasonName));
         if (file is null)
-            return $"After a simulation, delete {ResultsFile.ResultsName} and repeat 'simulate': it writes the model without training "
-                + "again. After a study between hospitals: ./lamella study fetch STUDY --at FOLDER --out RESULTS";
+            return "After a simulation, repeat 'simulate': it adds the model, and keeps the present report in the folder 'earlier'. "
+                + "After a study between hospitals: ./lamella study fetch STUDY --at FOLDER --out RESULTS";
         using var reader = new StreamReader(file);
         return EventDescriber.Plain(reader.ReadLine() ?? "");
     }

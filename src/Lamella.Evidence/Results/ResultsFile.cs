@@ -23,12 +23,10 @@ public static class ResultsFile
     };
 
     /// <summary>Writes results atomically.</summary>
-    public static void Write(string path, StudyResults results) =>
-        DurableFile.Replace(path, stream => JsonSerializer.Serialize(stream, results, Options));
+    public static void Write(string path, StudyResults results) => JsonFile.Replace(path, results, Options);
 
     /// <summary>Writes comparisons atomically.</summary>
-    public static void Write(string path, StudyComparisons comparisons) =>
-        DurableFile.Replace(path, stream => JsonSerializer.Serialize(stream, comparisons, Options));
+    public static void Write(string path, StudyComparisons comparisons) => JsonFile.Replace(path, comparisons, Options);
 
     /// <summary>Reads results. Faults: <see cref="ErrorCodes.FileMissing"/>, <see cref="ErrorCodes.ResultsUnreadable"/>.</summary>
     public static StudyResults ReadResults(string path) => Read<StudyResults>(path);
@@ -42,8 +40,7 @@ public static class ResultsFile
             throw new LamellaException(ErrorCodes.FileMissing, $"{path} does not exist.", "Use the output folder of a finished study.");
         try
         {
-            using var stream = File.OpenRead(path);
-            return JsonSerializer.Deserialize<T>(stream, Options) ?? throw new JsonException("The file contains null.");
+            return FormatVersion.Deserialize<T>(path, File.ReadAllBytes(path), Options);
         }
         catch (JsonException e)
         {

@@ -130,10 +130,13 @@ internal sealed class BagSource
     private BagLayout LayoutOf()
     {
         if (file.AttributeExists(BagAttributes.Format))
-            return BagAttributes.Text(file, BagAttributes.Format) == BagAttributes.FormatValue
-                ? BagLayout.Lamella
-                : throw BagErrors.Corrupt(path, $"has the format '{BagAttributes.Text(file, BagAttributes.Format)}'; this version "
-                    + $"supports '{BagAttributes.FormatValue}'.");
+        {
+            var format = BagAttributes.Text(file, BagAttributes.Format);
+            FormatVersion.RequireTag(path, format, BagAttributes.FormatValue);
+            return format == BagAttributes.FormatValue ? BagLayout.Lamella
+                : throw BagErrors.Corrupt(path, $"has the format '{format}'; this version supports '{BagAttributes.FormatValue}'.");
+        }
+
         if (file.LinkExists("feats"))
             return BagLayout.Stamp;
         if (!file.LinkExists("features"))

@@ -37,9 +37,7 @@ public sealed class SlideCatalogue : IDisposable
             connection.Open();
             var catalogue = new SlideCatalogue(connection);
             var version = Convert.ToInt64(catalogue.Scalar("pragma user_version"), CultureInfo.InvariantCulture);
-            if (version > Version)
-                throw new LamellaException(ErrorCodes.StoreUnusable, $"'{path}' was written by a newer version of Lamella.",
-                    "Update Lamella.");
+            FormatVersion.Require(path, version, Version);
             if (version == 0)
             {
                 // With full synchronisation, a committed row is on the disk.

@@ -73,8 +73,10 @@ public sealed record ExtractionContract
                 + "contract: ./lamella encoder contract ENCODER --out FILE");
         try
         {
-            using var stream = File.OpenRead(path);
-            var contract = JsonSerializer.Deserialize<ExtractionContract>(stream, Json) ?? throw new JsonException("the file is empty");
+            var bytes = File.ReadAllBytes(path);
+            if (FormatVersion.Deserialize<Dictionary<string, JsonElement>>(path, bytes).TryGetValue("format", out var format))
+                FormatVersion.RequireTag(path, format.ToString(), Version);
+            var contract = FormatVersion.Deserialize<ExtractionContract>(path, bytes, Json);
             contract.Check(path);
             return contract;
         }
@@ -122,7 +124,7 @@ public sealed record ExtractionContract
         MicronsPerPixel = MicronsPerPixel,
         TileSize = TileSize,
         Preprocessing = $"slide, rgb {PixelScale.Of(Scaling).Name}, resampled exactly, "
-            + $"tissue {Tissue.ToString().ToLowerInvariant()} {MinimumTissue:R}, "
+            + $"tissue {WordOf(Tissue)} {MinimumTissue:R}, "
             + $"at most {MaxTiles} seed {Seed}, {StainWords()}{DefectWords()}",
         Dimension = dimension,
     };
@@ -132,7 +134,23 @@ public sealed record ExtractionContract
             stain.Haematoxylin.Concat(stain.Eosin).Append(stain.MaxHaematoxylin).Append(stain.MaxEosin).Select(v => v.ToString("R")))}";
 
     private string DefectWords() => LeaveOut is not { Count: > 0 } defects ? ""
-        : $", without {string.Join(' ', defects.Distinct().Order()).ToLowerInvariant()}";
+        : $", without {string.Join(' ', defects.Distinct().Order().Select(WordOf))}";
+
+    // These words are part of the contract's hash.
+    private static string WordOf(TissueMethod method) => method switch
+    {
+        TissueMethod.Otsu => "otsu",
+        TissueMethod.Saturation => "saturation",
+        _ => throw new ArgumentOutOfRangeException(nameof(method)),
+    };
+
+    private static string WordOf(TileDefect defect) => defect switch
+    {
+        TileDefect.Blur => "blur",
+        TileDefect.Ink => "ink",
+        TileDefect.Fold => "fold",
+        _ => throw new ArgumentOutOfRangeException(nameof(defect)),
+    };
 
     private static bool IsUsable(StainMatrix stain)
     {

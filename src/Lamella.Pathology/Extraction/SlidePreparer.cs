@@ -9,6 +9,7 @@ internal sealed class SlidePreparer
     private readonly SlideStore store;
     private readonly CancellationToken cancellationToken;
     private readonly Dictionary<string, SlideRecord> known;
+    private readonly HashSet<string> knownInputs;
     private readonly HashSet<string> present;
     private readonly Dictionary<string, (string File, string Patient)> used = [];
     private readonly Lazy<HashSet<long>> goneSizes;
@@ -22,6 +23,7 @@ internal sealed class SlidePreparer
         (this.job, this.store, this.cancellationToken) = (job, store, cancellationToken);
         present = files.Select(FullName).ToHashSet();
         known = store.Catalogue.Slides().ToDictionary(slide => slide.File);
+        knownInputs = [.. known.Values.Select(slide => slide.Inputs)];
         goneSizes = new(() => [.. known.Values.Where(old => old.BagSha256.Length > 0 && !File.Exists(old.File)).Select(old => old.Bytes)]);
         examiner = new SlideExaminer(job);
         contract = job.Contract.ToFeatureContract(job.Encoder.Dimension).Hash();
@@ -50,7 +52,7 @@ internal sealed class SlidePreparer
             return false;
         if (before.Digest.Length == 0 || before.Bytes != bytes || before.Changed != changed)
             return true;
-        var record = Record(file, bytes, changed, before.Digest, Inputs(file));
+        var record = Record(file, bytes, changed, before.Digest);
         return Current(before, record) is null && !IsStillRefused(before, record)
             && before.Findings.All(finding => finding.Code != FindingCodes.Duplicate);
     }
@@ -106,11 +108,11 @@ internal sealed class SlidePreparer
             // The slide was unreachable, so keep its existing bag.
             return before is { BagSha256.Length: > 0 }
                 ? new SlideWork(before, examined: null, kept: true, job.Encoder.Dimension) { IsUnreachable = true }
-                : new SlideWork(WithFault(Record(file, bytes, changed, "", ""), fault), examined: null, kept: false,
+                : new SlideWork(WithFault(Record(file, bytes, changed, ""), fault), examined: null, kept: false,
                     job.Encoder.Dimension);
         }
 
-        var record = Record(file, bytes, changed, digest, Inputs(file));
+        var record = Record(file, bytes, changed, digest);
         if (job.Overrides.Find(file) is not { Exclude: true } && Twin(record) is { } twin)
             return new SlideWork(record with { Verdict = SlideVerdict.Refused, Findings = [twin] }, examined: null, kept: false,
                 job.Encoder.Dimension);
@@ -164,7 +166,7 @@ internal sealed class SlidePreparer
         return record with { Findings = findings, Verdict = SlideJudge.Overall(findings) };
     }
 
-    private SlideRecord Record(string file, long bytes, DateTimeOffset changed, string digest, string inputs)
+    private SlideRecord Record(string file, long bytes, DateTimeOffset changed, string digest)
     {
         var patient = PatientOf(file);
         var slide = store.Pseudonyms.OfSlide(digest.Length > 0 ? digest : "path:" + FullName(file));
@@ -177,7 +179,7 @@ internal sealed class SlidePreparer
             Slide = slide,
             Patient = patient,
             PatientPseudonym = patient.Length > 0 ? store.Pseudonyms.OfPatient(patient) : "",
-            Inputs = inputs.Length > 0 ? Hash($"{slide}\n{inputs}") : "",
+            Inputs = digest.Length > 0 ? HashInputs(slide, file) : "",
             Examined = job.Time.GetUtcNow(),
         };
     }
@@ -186,12 +188,12 @@ internal sealed class SlidePreparer
     private string PatientOf(string file) =>
         job.Patients is null ? known.GetValueOrDefault(FullName(file))?.Patient ?? "" : job.FindPatient(file);
 
-    /// <summary>Gets everything besides the slide itself that affects the result.</summary>
-    private string Inputs(string file)
+    /// <summary>Gets the hash of a slide's inputs, in the form that its row or bag has.</summary>
+    private string HashInputs(string slide, string file)
     {
-        var said = job.Overrides.Find(file);
-        var regions = RegionFiles.Find(job.RegionFolder, file) is { } path ? FileDigest.Sha256(path) : "";
-        return $"{contract}\n{job.MicronsPerPixel:R}\n{said}\n{regions}\n{job.TruthClass}\n{job.Quality}";
+        var (hash, firstHash) = SlideInputs.Of(job, contract, slide, file);
+        return knownInputs.Contains(hash) ? hash
+            : knownInputs.Contains(firstHash) || ReadHeader(slide)?.SourceSha256 == firstHash ? firstHash : hash;
     }
 
     /// <summary>Gets the header of the existing bag if it is up to date; otherwise null.</summary>
@@ -211,15 +213,19 @@ internal sealed class SlidePreparer
         && (before.Changed == now.Changed || before.Findings.All(
             finding => finding.Code is not (FindingCodes.Damaged or FindingCodes.Unreadable or FindingCodes.NotFinite)));
 
-    private BagHeader? Whole(SlideRecord record)
+    private BagHeader? Whole(SlideRecord record) =>
+        ReadHeader(record.Slide) is { } header && header.SourceSha256 == record.Inputs ? header : null;
+
+    /// <summary>Reads the header of a slide's bag; null if the bag is missing or damaged.</summary>
+    private BagHeader? ReadHeader(string slide)
     {
-        if (!File.Exists(store.BagOf(record.Slide)))
+        if (!File.Exists(store.BagOf(slide)))
             return null;
         try
         {
-            return BagFile.ReadHeader(store.BagOf(record.Slide)) is { } header && header.SourceSha256 == record.Inputs ? header : null;
+            return BagFile.ReadHeader(store.BagOf(slide));
         }
-        catch (LamellaException)
+        catch (LamellaException fault) when (fault.Code != ErrorCodes.FormatTooNew)
         {
             return null;
         }
@@ -248,6 +254,4 @@ internal sealed class SlidePreparer
     private string FullName(string file) => Path.GetFullPath(Path.Combine(job.SlideFolder, file));
 
     private (long Bytes, DateTimeOffset Changed) Facts(string file) => index.Measure(FullName(file));
-
-    private static string Hash(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 }

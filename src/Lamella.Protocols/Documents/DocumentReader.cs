@@ -12,7 +12,7 @@ internal static class DocumentReader
     /// <summary>
     /// The document's root map, or null when the text is not a document of keys and values (said in <paramref name="faults"/>).
     /// </summary>
-    public static DocumentNode? Read(string text, FaultList faults)
+    public static DocumentNode? Read(string text, string source, FaultList faults)
     {
         if (text.Length > MaxCharacters)
         {
@@ -25,9 +25,20 @@ internal static class DocumentReader
         if (root is null)
             return null;
         if (root.Kind == NodeKind.Map)
-            return root;
+            return WithoutVersion(root, source);
         if (faults.Count == 0)
             faults.Add(root, "", "The file holds no keys and values.", "Write 'key: value' lines.");
         return null;
+    }
+
+    private static DocumentNode WithoutVersion(DocumentNode root, string source)
+    {
+        if (root[FormatVersion.Key]?.Integer is { } version)
+        {
+            FormatVersion.Require(source, version);
+            root.Entries.RemoveAll(entry => entry.Key == FormatVersion.Key);
+        }
+
+        return root;
     }
 }

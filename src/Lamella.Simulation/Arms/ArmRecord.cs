@@ -31,6 +31,10 @@ internal sealed record ArmRecord(
 
     public void Write(Stream stream) => JsonSerializer.Serialize(stream, this with { Version = CurrentVersion }, Options);
 
-    public static ArmRecord? Read(string path) =>
-        File.Exists(path) ? JsonSerializer.Deserialize<ArmRecord>(File.ReadAllBytes(path), Options) : null;
+    public static ArmRecord? Read(string path)
+    {
+        var record = JsonFile.Read<ArmRecord>(path, Options);
+        FormatVersion.Require(path, record?.Version ?? CurrentVersion, CurrentVersion);
+        return record;
+    }
 }

@@ -125,7 +125,7 @@ internal sealed class OutputFolder : IDisposable
     {
         try
         {
-            return JsonSerializer.Deserialize<Identity>(File.ReadAllBytes(file)) ?? throw new JsonException();
+            return FormatVersion.Deserialize<Identity>(file, File.ReadAllBytes(file));
         }
         catch (JsonException e)
         {

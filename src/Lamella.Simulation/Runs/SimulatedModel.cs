@@ -33,8 +33,9 @@ internal sealed class SimulatedModel
     /// <summary>Trains and tests the arms that are not finished.</summary>
     public async Task TrainAsync(OutputFolder folder, ArmTrainer trainer, CancellationToken cancellation)
     {
+        var earlier = EarlierReports.Keep(folder.FullName);
         if (Protocol.Inputs.SmallestGroup is not null)
-            DeleteOutdatedArms(folder);
+            DeleteOutdatedArms(folder, earlier);
         loader.PrepareBags(data.Values, cancellation);
         if (Protocol.Tune is { } choice)
             options.Progress.WriteNote($"Each model chooses among {choice.Settings.Length + 1} settings on its training patients: "
@@ -54,14 +55,18 @@ internal sealed class SimulatedModel
     }
 
     /// <summary>Lets own models that were trained on hidden values train again, since they would overstate the federation's gain.</summary>
-    private static void DeleteOutdatedArms(OutputFolder folder)
+    /// <param name="earlier">The folder of the report that was made from them, which keeps them; null if there is none.</param>
+    private static void DeleteOutdatedArms(OutputFolder folder, string? earlier)
     {
         var state = Directory.CreateDirectory(folder.PathOf("state"));
         foreach (var file in state.GetFiles("*-seed*.json", SearchOption.AllDirectories).Where(f => f.Directory!.Name == "arms"))
         {
-            if (ArmRecord.Read(file.FullName) is { Version: < ArmRecord.CurrentVersion, Key.Arm: var arm }
-                && (arm == ArmNames.Ensemble || ArmNames.SiteOf(arm) is not null))
-                file.Delete();
+            if (ArmRecord.Read(file.FullName) is not { Version: < ArmRecord.CurrentVersion, Key: var key }
+                || (key.Arm != ArmNames.Ensemble && ArmNames.SiteOf(key.Arm) is null))
+                continue;
+            if (earlier is not null && file.FullName == folder.PathOf(ArmRunner.RecordFile(key)))
+                folder.CopyArm(key, folder.Enter(earlier));
+            file.Delete();
         }
     }
 

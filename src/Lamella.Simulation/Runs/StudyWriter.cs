@@ -10,7 +10,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
     {
         try
         {
-            return StudyFiles.Read(folder.FullName) is { } finished
+            return StudyFiles.Read(folder.FullName) is { } finished && StudyFiles.HasLaterFiles(folder.FullName)
                 && finished.Results.Runs.Select(r => new ArmKey(r.Arm, r.Strategy, r.Seed)).ToHashSet()
                     .SetEquals(data.Keys.SelectMany(seed => Keys(study.Protocol, seed)).Select(InResults)) ? finished : null;
         }

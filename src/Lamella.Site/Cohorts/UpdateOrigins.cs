@@ -58,18 +58,17 @@ public sealed class UpdateOrigins(SiteFolder folder)
     {
         foreach (var line in File.Exists(path) ? File.ReadLines(path) : [])
         {
-            T? read;
+            T read;
             try
             {
-                read = JsonSerializer.Deserialize<T>(line, Json);
+                read = FormatVersion.Deserialize<T>(path, Encoding.UTF8.GetBytes(line), Json);
             }
             catch (JsonException)
             {
                 continue;
             }
 
-            if (read is not null)
-                yield return read;
+            yield return read;
         }
     }
 

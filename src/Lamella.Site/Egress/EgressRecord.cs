@@ -40,7 +40,7 @@ public sealed record EgressRecord(long Index, long Time, string Kind, string Abo
     {
         try
         {
-            return JsonSerializer.Deserialize<EgressRecord>(line, Json);
+            return FormatVersion.Deserialize<EgressRecord>("egress.log", Encoding.UTF8.GetBytes(line), Json);
         }
         catch (JsonException)
         {

@@ -6,7 +6,7 @@ namespace Lamella.Site;
 /// </summary>
 public sealed class FileOutbox(string path) : IOutbox
 {
-    private const string Kind = "lamella-outbox ", Version = "1";
+    private const string FirstLine = "lamella-outbox 1";
     private const byte Tab = (byte)'\t', LineFeed = (byte)'\n';
 
     /// <exception cref="LamellaException">The file is unreadable or damaged (<see cref="ErrorCodes.LedgerUnreadable"/>).</exception>
@@ -28,10 +28,8 @@ public sealed class FileOutbox(string path) : IOutbox
 
         ReadOnlySpan<byte> rest = file;
         var first = Encoding.UTF8.GetString(NextLine(ref rest));
-        if (first.StartsWith(Kind, StringComparison.Ordinal) && first != Kind + Version && !rest.IsEmpty)
-            throw new LamellaException(ErrorCodes.LedgerUnreadable, $"The outbox '{path}' has version {first[Kind.Length..]}; this program "
-                + $"supports version {Version}.", "Use the version of Lamella that wrote it.");
-        if (first != Kind + Version || Encoding.UTF8.GetString(NextLine(ref rest)) != HashOf(rest))
+        FormatVersion.RequireTag(path, first, FirstLine);
+        if (first != FirstLine || Encoding.UTF8.GetString(NextLine(ref rest)) != HashOf(rest))
             throw Unreadable("it is damaged");
         var statements = new List<SignedStatement>();
         while (!rest.IsEmpty)
@@ -56,7 +54,7 @@ public sealed class FileOutbox(string path) : IOutbox
         var content = lines.ToArray();
         DurableFile.Replace(path, file =>
         {
-            file.Write(Encoding.UTF8.GetBytes($"{Kind}{Version}\n{HashOf(content)}\n"));
+            file.Write(Encoding.UTF8.GetBytes($"{FirstLine}\n{HashOf(content)}\n"));
             file.Write(content);
         });
     }

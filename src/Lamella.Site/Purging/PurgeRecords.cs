@@ -32,5 +32,10 @@ public sealed class PurgeRecords(SiteFolder folder)
     /// <summary>Gets the path of a study's proof.</summary>
     public string FileOf(string study) => Path.Combine(folder.Purges, study + ".json");
 
-    private static PurgeProof? Read(string path) => JsonFile.Read<PurgeProof>(path, Json);
+    private static PurgeProof? Read(string path)
+    {
+        var proof = JsonFile.Read<PurgeProof>(path, Json);
+        FormatVersion.Require(path, proof?.Schema ?? PurgeProof.CurrentSchema, PurgeProof.CurrentSchema);
+        return proof;
+    }
 }

@@ -21,7 +21,9 @@ public sealed class LedgerSource : IEnumerable<LedgerEntry>, IDisposable
             read = file.ReadAtLeast(first, first.Length, throwOnEndOfStream: false);
         if (read == first.Length && SqliteStart.SequenceEqual(first))
             return new LedgerSource(path, new SqliteEventStore(path, readOnly: true));
-        if (read == first.Length && System.Text.Encoding.ASCII.GetString(first) == LedgerText.FirstLine)
+        var start = Encoding.ASCII.GetString(first, 0, read);
+        FormatVersion.RequireTag(path, start, LedgerText.FirstLine);
+        if (start == LedgerText.FirstLine)
             return new LedgerSource(path, null);
         throw CreateUnreadableException(path, read == 0 ? "it is empty" : "it is neither a ledger store nor an exported ledger");
     }

@@ -67,7 +67,9 @@ public static class LedgerText
     public static IEnumerable<LedgerEntry> Read(string path)
     {
         using var lines = new LineReader(path);
-        if (!lines.Next() || !lines.Ended || !lines.Line.SequenceEqual(Encoding.UTF8.GetBytes(FirstLine)))
+        var first = lines.Next() && lines.Ended ? Encoding.UTF8.GetString(lines.Line) : "";
+        FormatVersion.RequireTag(path, first, FirstLine);
+        if (first != FirstLine)
             throw LedgerSource.CreateUnreadableException(path, $"its first line is not '{FirstLine}'");
         for (var index = 0L; lines.Next(); index++)
         {

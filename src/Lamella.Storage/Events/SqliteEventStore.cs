@@ -43,7 +43,8 @@ public sealed class SqliteEventStore : IEventStore
             if (!readOnly)
                 Execute("PRAGMA locking_mode=EXCLUSIVE; PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL;");
             var version = Convert.ToInt32(Scalar("PRAGMA user_version"), CultureInfo.InvariantCulture);
-            if (version is < 0 or > SchemaVersion)
+            FormatVersion.Require(path, version, SchemaVersion);
+            if (version < 0)
                 throw Unreadable($"it has version {version}; this program supports {SchemaVersion}");
             if (version == 0 && Convert.ToInt64(Scalar("SELECT count(*) FROM sqlite_master"), CultureInfo.InvariantCulture) > 0)
                 throw Unreadable("it is another program's database");

@@ -122,8 +122,7 @@ public sealed partial class JobFolder(string folder)
     public string GetJobId() => Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(SpecFile)));
 
     /// <summary>Reads the current job.</summary>
-    public JobSpec ReadJob() =>
-        JsonSerializer.Deserialize<JobSpec>(File.ReadAllBytes(SpecFile), Json) ?? throw new JsonException($"{SpecFile} contains no job.");
+    public JobSpec ReadJob() => FormatVersion.Deserialize<JobSpec>(SpecFile, File.ReadAllBytes(SpecFile), Json);
 
     /// <summary>Writes the worker's result of a job.</summary>
     public void WriteResult(JobResult result) => DurableFile.Replace(ResultFile, stream => JsonSerializer.Serialize(stream, result, Json));

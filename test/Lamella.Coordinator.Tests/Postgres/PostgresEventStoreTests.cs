@@ -44,7 +44,7 @@ public sealed class PostgresEventStoreTests(PostgresServer server) : IDisposable
     {
         Open().Dispose();
         Do("UPDATE lamella.ledger_version SET version = 2");
-        Refused(ErrorCodes.LedgerUnreadable);
+        Refused(ErrorCodes.FormatTooNew);
         Assert.Equal(2, server.Scalar(Medium.Database, "SELECT version FROM lamella.ledger_version"));
     }
 

@@ -38,7 +38,7 @@ public class FileOutboxConformance : OutboxConformance
         using var medium = new FileOutboxMedium();
         medium.Open().Save([]);
         File.WriteAllText(medium.Path, File.ReadAllText(medium.Path).Replace("outbox 1", "outbox 2"));
-        Assert.ThrowsCode(ErrorCodes.LedgerUnreadable, medium.Open().Load, "version 2");
+        Assert.ThrowsCode(ErrorCodes.FormatTooNew, medium.Open().Load, "version 2");
     }
 
     protected override OutboxMedium NewMedium() => new FileOutboxMedium();

@@ -135,13 +135,13 @@ public class SqliteEventStoreTests : FolderTests
     }
 
     [Theory]
-    [InlineData("CREATE TABLE cats(name TEXT)")]
-    [InlineData("PRAGMA user_version=2")]
-    public void A_database_of_something_else_or_of_a_newer_version_is_refused(string text)
+    [InlineData("CREATE TABLE cats(name TEXT)", ErrorCodes.LedgerUnreadable)]
+    [InlineData("PRAGMA user_version=2", ErrorCodes.FormatTooNew)]
+    public void A_database_of_something_else_or_of_a_newer_version_is_refused(string text, string code)
     {
         var path = PathOf("ledger.db");
         Execute(path, text);
-        AssertRefused(path);
+        AssertRefused(path, code);
     }
 
     /// <summary>A copy may come from anyone, and a view can be an endless program.</summary>
@@ -229,9 +229,9 @@ public class SqliteEventStoreTests : FolderTests
         command.ExecuteNonQuery();
     }
 
-    private static void AssertRefused(string path)
+    private static void AssertRefused(string path, string code = ErrorCodes.LedgerUnreadable)
     {
-        Assert.ThrowsCode(ErrorCodes.LedgerUnreadable, () => new SqliteEventStore(path));
-        Assert.ThrowsCode(ErrorCodes.LedgerUnreadable, () => new SqliteEventStore(path, readOnly: true));
+        Assert.ThrowsCode(code, () => new SqliteEventStore(path));
+        Assert.ThrowsCode(code, () => new SqliteEventStore(path, readOnly: true));
     }
 }

@@ -148,7 +148,7 @@ public static class BagBuilder
             {
                 header = BagFile.ReadHeader(path);
             }
-            catch (LamellaException)
+            catch (LamellaException fault) when (fault.Code != ErrorCodes.FormatTooNew)
             {
                 // A damaged bag is replaced.
                 return null;

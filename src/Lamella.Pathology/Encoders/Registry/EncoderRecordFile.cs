@@ -23,9 +23,9 @@ internal static class EncoderRecordFile
     {
         try
         {
-            var read = JsonSerializer.Deserialize<RegisteredEncoder>(File.ReadAllBytes(path), Options);
+            var read = FormatVersion.Deserialize<RegisteredEncoder>(path, File.ReadAllBytes(path), Options);
             var sha256 = Path.GetFileNameWithoutExtension(path);
-            if (read?.Sha256 == sha256 && read is { Name: not null, Licence: not null, Dimension: > 0 })
+            if (read.Sha256 == sha256 && read is { Name: not null, Licence: not null, Dimension: > 0 })
                 return read with { File = EncoderRegistry.GetFile(Path.GetDirectoryName(path)!, sha256, read.WeightFiles) };
         }
         catch (JsonException fault)
