@@ -1,0 +1,88 @@
+namespace Lamella.EndToEnd.Tests;
+
+/// <summary>The finished studies of every release are read as they are, and a new report keeps theirs.</summary>
+public sealed class ReleasedResultsTests
+{
+    private static readonly string[] Report = ["report.html", "results.json", "comparisons.json"];
+
+    [Theory]
+    [MemberData(nameof(ReleaseFolders.All), MemberType = typeof(ReleaseFolders))]
+    public async Task Compare_reads_results_and_protocols_and_changes_nothing(string release)
+    {
+        using var folders = new ReleaseFolders(release);
+        var before = folders.HashFiles();
+
+        var output = await DeployedConsortium.DoAsync("compare", folders.PathOf("simulated"), folders.PathOf("fetched"));
+
+        Assert.Contains("training.rounds: 2 | 16", output);
+        Assert.Empty(before.Except(folders.HashFiles()));
+    }
+
+    [Theory]
+    [MemberData(nameof(ReleaseFolders.All), MemberType = typeof(ReleaseFolders))]
+    public async Task Explain_shows_the_models_of_a_simulation_and_changes_nothing(string release)
+    {
+        using var folders = new ReleaseFolders(release);
+        var before = folders.HashFiles("simulated");
+        foreach (var site in ReleaseFolders.Sites)
+        {
+            foreach (var file in folders.HashFiles("store").Keys.Select(name => Path.Combine("store", name)).Append(site + ".csv"))
+                Copy(folders.PathOf(file), folders.PathOf("data", site, file));
+            Copy(folders.PathOf("tiles", site + ".map.yaml"), folders.PathOf("data", site, "map.yaml"));
+        }
+
+        await DeployedConsortium.DoAsync("explain", folders.PathOf("simulated"), "--data", folders.PathOf("data"), "--site", "north",
+            "--out", folders.PathOf("page"), "--unconfined");
+
+        Assert.True(File.Exists(folders.PathOf("page", "index.html")));
+        Assert.Empty(before.Except(folders.HashFiles("simulated")));
+    }
+
+    [Theory]
+    [MemberData(nameof(ReleaseFolders.All), MemberType = typeof(ReleaseFolders))]
+    public async Task Repeating_a_simulation_adds_the_model_and_loses_no_file(string release)
+    {
+        using var folders = new ReleaseFolders(release);
+        var before = folders.HashFiles("simulated").Where(file => !file.Key.StartsWith("state", StringComparison.Ordinal)).ToList();
+
+        await DeployedConsortium.DoAsync(folders.Simulation);
+
+        var after = folders.HashFiles("simulated");
+        Assert.All(before, file => Assert.Contains(after, now => now.Value == file.Value && now.Key.EndsWith(file.Key)));
+        PassportFolder.Open(ResultsPassport.Find(folders.PathOf("simulated")));
+        Assert.Contains("Nothing was changed", await DeployedConsortium.DoAsync(folders.Simulation));
+        Assert.Equal(after, folders.HashFiles("simulated"));
+    }
+
+    [Fact]
+    public async Task Results_without_maps_name_the_command_that_adds_them()
+    {
+        using var folders = new ReleaseFolders("dfc39075");
+        Study Load() => Study.LoadResults(folders.PathOf("simulated"), folders.PathOf());
+
+        Assert.Contains("Repeat 'simulate'", Assert.ThrowsCode(ErrorCodes.FileMissing, Load).Remedy);
+        await DeployedConsortium.DoAsync(folders.Simulation);
+
+        Assert.Equal(2, Load().Sites.Count);
+    }
+
+    [Fact]
+    public async Task A_corrected_report_of_hospitals_keeps_the_earlier_one()
+    {
+        using var folders = new ReleaseFolders("dfc39075");
+        var before = folders.HashFiles("fetched");
+
+        await DeployedConsortium.DoAsync("ledger", "report", folders.PathOf("fetched", "ledger.txt"), "--study", "tables",
+            "--out", folders.PathOf("fetched"));
+
+        var kept = folders.HashFiles(Assert.Single(Directory.GetDirectories(folders.PathOf("fetched", "earlier"))));
+        Assert.All(Report, name => Assert.Equal(before[name], kept[name]));
+        Assert.NotEqual(before["report.html"], folders.HashFiles("fetched")["report.html"]);
+    }
+
+    private static void Copy(string file, string to)
+    {
+        Directory.CreateDirectory(Path.GetDirectoryName(to)!);
+        File.Copy(file, to);
+    }
+}
