@@ -55,6 +55,28 @@ public sealed class ReleasedResultsTests
     }
 
     [Fact]
+    public async Task Own_models_that_are_trained_again_stay_with_the_earlier_report()
+    {
+        using var folders = new ReleaseFolders("a509da34");
+        string[] simulate = ["simulate", folders.PathOf("tables.yaml"), "--data", folders.PathOf(), "--out", folders.PathOf("out"),
+            "--set", "inputs.smallestGroup=10", "training.rounds=1"];
+        foreach (var map in ReleaseFolders.Sites.Select(site => site + ".map.yaml"))
+            Copy(folders.PathOf(map), folders.PathOf("tables", map));
+        await DeployedConsortium.DoAsync(simulate);
+        var record = folders.PathOf("out", "state", "arms", "local-north-seed1.json");
+        File.WriteAllText(record, File.ReadAllText(record).Replace("\"version\":2", "\"version\":1"));
+        Directory.Delete(folders.PathOf("out", "passport"), recursive: true);
+        var before = folders.HashFiles("out");
+
+        await DeployedConsortium.DoAsync(simulate);
+
+        var kept = folders.HashFiles(Assert.Single(Directory.GetDirectories(folders.PathOf("out", "earlier"))));
+        Assert.Contains(Path.Combine("models", "local-north-seed1.safetensors"), kept.Keys);
+        Assert.Contains(Path.Combine("predictions", "local-north-seed1.csv"), kept.Keys);
+        Assert.Empty(kept.Except(before));
+    }
+
+    [Fact]
     public async Task Results_without_maps_name_the_command_that_adds_them()
     {
         using var folders = new ReleaseFolders("dfc39075");
