@@ -7,7 +7,7 @@ namespace Lamella.Architecture.Tests;
 public sealed partial class PackageTests : FolderTests
 {
     /// <summary>Not that of the page: nobody has packages of this version from before.</summary>
-    private const string Version = "0.1.0-test";
+    private const string Version = "0.0.0-test";
 
     [Fact]
     public void The_program_of_the_page_runs_a_study()
@@ -17,7 +17,8 @@ public sealed partial class PackageTests : FolderTests
             $"-p:PackageVersion={Version}", "--output", PathOf("lamella-packages"));
         Directory.CreateDirectory(PathOf("trial"));
         foreach (Match file in NamedBlock().Matches(File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, "docs", "csharp.md"))))
-            File.WriteAllText(PathOf("trial", file.Groups[1].Value), file.Groups[2].Value.Replace("\"0.1.0\"", $"\"{Version}\""));
+            File.WriteAllText(PathOf("trial", file.Groups[1].Value),
+                file.Groups[2].Value.Replace($"\"{typeof(PackageTests).Assembly.GetName().Version!.ToString(3)}\"", $"\"{Version}\""));
 
         var printed = Run("run", "--project", PathOf("trial"));
         Assert.Equal(2, printed.Split("federated ").Length - 1);
