@@ -1,10 +1,12 @@
 namespace Lamella.Site;
 
-/// <summary>Checks that the hospital's policy exists and is valid.</summary>
+/// <summary>Checks that the hospital's policy exists, is valid, and has the limits of the starting policy.</summary>
 /// <param name="coordinator">The coordinator's address, host:port; null before joining.</param>
 public sealed class PolicyCheck(string path, string? coordinator) : IDoctorCheck
 {
-    public string Name => "policy";
+    internal const string CheckName = "policy";
+
+    public string Name => CheckName;
 
     public string? Prerequisite => null;
 
@@ -18,14 +20,20 @@ public sealed class PolicyCheck(string path, string? coordinator) : IDoctorCheck
                     "Create one (docs/policy.md)."));
         }
 
-        return Task.FromResult(Judge(PolicyReader.ReadOrThrow(path)));
+        var policy = PolicyReader.ReadOrThrow(path);
+        var (finding, missing) = (Judge(policy), MissingLimits.Of(policy));
+        return Task.FromResult(finding.Verdict != HealthVerdict.Pass || missing.Count == 0 ? finding : new HealthFinding(
+            Name, HealthVerdict.Warn,
+            $"The policy lacks privacy limits that new sites have: {string.Join(", ", missing.Select(m => m.Key))}.",
+            $"Add these lines below 'updates:' in {path}; they apply at once, also to approved studies:"
+                + string.Concat(missing.Select(m => $"\n  {m.Key}: {m.Value}"))));
     }
 
     /// <summary>Judges a valid policy.</summary>
     internal static HealthFinding Judge(SitePolicy policy) =>
         policy.Studies.IsEmpty || policy.Purposes.IsEmpty || policy.Approvers.IsEmpty || policy.Accounts.IsEmpty
             || policy.Coordinators.IsEmpty
-            ? new("policy", HealthVerdict.Warn, "The policy forbids all studies, because one of its lists is empty.",
+            ? new(CheckName, HealthVerdict.Warn, "The policy forbids all studies, because one of its lists is empty.",
                 "Show the policy: ./lamella site policy FOLDER")
-            : new("policy", HealthVerdict.Pass, "The policy is valid.");
+            : new(CheckName, HealthVerdict.Pass, "The policy is valid.");
 }

@@ -107,8 +107,13 @@ internal static class SiteDoctorVerb
         var code = finding.Code.Length > 0 ? $"{finding.Code} " : "";
         var line = $"{Mark(finding.Verdict)}  {finding.Check,-11}  {code}{EventDescriber.Plain(finding.Found)}";
         output.WriteLine(finding.Verdict == HealthVerdict.Fail ? TerminalAlert.In(output, line) : line);
-        if (finding.Remedy.Length > 0)
-            output.WriteLine($"                   {EventDescriber.Plain(finding.Remedy)}");
+        if (finding.Remedy.Length == 0)
+            return;
+
+        // Further lines of the policy's remedy are meant for pasting, so they keep their own indentation.
+        var isPolicy = finding.Check == PolicyCheck.CheckName;
+        output.WriteLine(
+            $"                   {(isPolicy ? EventDescriber.PlainLines(finding.Remedy) : EventDescriber.Plain(finding.Remedy))}");
     }
 
     private static string Mark(HealthVerdict verdict) => verdict switch

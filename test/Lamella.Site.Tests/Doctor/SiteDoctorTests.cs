@@ -80,6 +80,29 @@ public sealed class SiteDoctorTests : FolderTests
     }
 
     [Fact]
+    public async Task An_older_policy_gets_the_lines_that_give_it_every_limit_of_the_starting_policy()
+    {
+        const string Older = """
+            coordinators: ["*"]
+            studies: ["*"]
+            purposes: ["*"]
+            approval: {names: ["*"], accounts: ["*"]}
+            metrics: [training-loss, holdout-loss, column-sums, test-metrics]
+            updates:
+              minimumPatients: 10
+            """;
+        var path = PathOf("policy.yaml");
+        await File.WriteAllTextAsync(path, Older);
+
+        var found = await LookAsync(new PolicyCheck(path, "hub:1"));
+        Assert.Equal(HealthVerdict.Warn, found.Verdict);
+        await File.AppendAllTextAsync(path, found.Remedy[found.Remedy.IndexOf('\n')..]);
+
+        Assert.Equal(JsonSerializer.Serialize(DefaultPolicy.Starting), JsonSerializer.Serialize(Protocols.PolicyReader.ReadOrThrow(path)));
+        Assert.Equal(HealthVerdict.Pass, (await LookAsync(new PolicyCheck(path, "hub:1"))).Verdict);
+    }
+
+    [Fact]
     public async Task Wrong_settings_are_one_fault_and_the_other_checks_run()
     {
         await File.WriteAllTextAsync(PathOf(SiteFolder.SettingsName), "{ \"clusters\": {} }");
