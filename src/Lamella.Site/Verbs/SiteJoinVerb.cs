@@ -12,7 +12,10 @@ internal static class SiteJoinVerb
         {
             Description = "File with the join code; if missing, the command asks for the code or reads it from standard input."
         };
-        var code = new Option<string?>("--code") { Hidden = true };
+        var code = new Option<string?>("--code")
+        {
+            Description = "The join code. Other users of this machine can read it, so prefer --code-file."
+        };
         var proxy = new Option<string?>("--proxy")
         {
             Description = "The hospital's proxy, http://host:port; saved in site.json, where you can add a user and password."
@@ -21,17 +24,12 @@ internal static class SiteJoinVerb
             + "lamella-site-key; the key never leaves this machine.") { folder, file, code, proxy };
         command.SetAction(async (parsed, cancellation) =>
         {
-            if (parsed.GetResult(code) is not null)
-            {
-                throw new LamellaException(
-                    ErrorCodes.UsageWrong,
-                    "--code is no longer supported, because other users of this machine can read a command's arguments.",
-                    $"Repeat the command without it, and paste the code when asked: ./lamella site join "
-                        + $"{ShellWord.Quote(parsed.GetRequiredValue(folder))}");
-            }
-
             FolderOwner.RequireOwner(parsed.GetRequiredValue(folder));
-            var joining = ReadCode(parsed.GetValue(file));
+            var typed = parsed.GetValue(code);
+            if (typed is not null)
+                parsed.InvocationConfiguration.Error.WriteLine("Warning: other users of this machine can read a command's arguments, and "
+                    + "so the join code. Use --code-file, or paste the code when asked.");
+            var joining = typed is null ? ReadCode(parsed.GetValue(file)) : JoinCode.Parse(typed);
             var place = new SiteFolder(parsed.GetRequiredValue(folder));
             RequireSame(place, joining);
             if (parsed.GetValue(proxy) is { } through)

@@ -1,12 +1,12 @@
 namespace Lamella.EndToEnd.Tests;
 
 /// <summary>
-/// Secrets of joining come from standard input or a file, and never from a command's words, which others on the machine can read.
+/// Secrets of joining come from standard input or a file, and only with a warning from a command's words, which others can read.
 /// </summary>
 public sealed class JoinInputTests : FolderTests
 {
     [Fact]
-    public async Task Code_and_words_are_read_from_standard_input_and_a_code_in_the_command_is_refused()
+    public async Task Code_and_words_are_read_from_standard_input_and_a_code_in_the_command_gets_a_warning()
     {
         var (hub, site, input) = (PathOf("hub"), PathOf("alder"), PathOf("input"));
         string[] fed = ["sh", "-c", $"exec \"$@\" < '{input}'", "sh"];
@@ -16,10 +16,11 @@ public sealed class JoinInputTests : FolderTests
         await coordinator.HearAsync("listens on");
         var code = (await DeployedConsortium.DoAsync("coordinator", "invite", hub, "alder")).Split('\n')[0];
 
-        var (exit, _, told) = await LamellaCommand.RunAsync("site", "join", site, "--code", code);
-        Assert.Equal(1, exit);
-        Assert.StartsWith(ErrorCodes.UsageWrong, told);
-        Assert.False(Directory.Exists(site));
+        var other = (await DeployedConsortium.DoAsync("coordinator", "invite", hub, "birch")).Split('\n')[0];
+        var (exit, output, told) = await LamellaCommand.RunAsync("site", "join", PathOf("birch"), "--code", other);
+        Assert.Equal(0, exit);
+        Assert.StartsWith("birch has joined.", output);
+        Assert.StartsWith("Warning: other users of this machine can read", told);
 
         await File.WriteAllTextAsync(input, code + "\n");
         var joined = await LamellaProcess.RunAsAsync(fed, "site", "join", site);
