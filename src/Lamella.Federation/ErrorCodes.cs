@@ -232,4 +232,10 @@ public static class ErrorCodes
 
     /// <summary>Another process runs this site.</summary>
     public const string AlreadyRunning = "LML9043";
+
+    /// <summary>A site's program is too old for a study, or older than the coordinator's.</summary>
+    public const string SiteOutdated = "LML9090";
+
+    /// <summary>A connected site accepts no further entries of the ledger.</summary>
+    public const string SiteStopped = "LML9091";
 }

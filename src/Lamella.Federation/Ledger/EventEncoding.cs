@@ -48,6 +48,28 @@ public static class EventEncoding
         return Encode(e).AsSpan().SequenceEqual(body) ? e : throw Unreadable("it is not in canonical form.");
     }
 
+    /// <summary>Reads an event of a verified ledger; null if this program cannot read it, as in a study that a site skips.</summary>
+    public static LedgerEvent? DecodeIfKnown(ReadOnlySpan<byte> body)
+    {
+        try
+        {
+            return Decode(body);
+        }
+        catch (LamellaException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Reads an event. A protocol that has the proposed hash must be readable too; the fold rejects any other.</summary>
+    internal static LedgerEvent DecodeWithProtocol(ReadOnlySpan<byte> body)
+    {
+        var e = Decode(body);
+        return e is StudyProposed proposed && ProtocolEncoding.HashText(proposed.Protocol) == proposed.Study
+            && ProtocolEncoding.GetReadError(proposed.Protocol) is not null
+                ? throw Unreadable($"this version cannot read the protocol of study {Readable.Hash(proposed.Study)}.") : e;
+    }
+
     private static LamellaException Unreadable(string reason, Exception? inner = null) => new(
         ErrorCodes.LedgerUnreadable, $"Unknown or invalid ledger event: {reason}",
         "If a newer version wrote the ledger, read it with that version.", inner);

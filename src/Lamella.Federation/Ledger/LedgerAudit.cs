@@ -70,7 +70,7 @@ public static class LedgerAudit
             return new DecodedEntry(entry, content, null, changed);
         try
         {
-            return new DecodedEntry(entry, content, EventEncoding.Decode(entry.Body.AsSpan()), null);
+            return new DecodedEntry(entry, content, EventEncoding.DecodeWithProtocol(entry.Body.AsSpan()), null);
         }
         catch (LamellaException fault)
         {

@@ -6,7 +6,8 @@ public sealed class LedgerFlawException(long index, LedgerFlaw flaw, string what
     flaw == LedgerFlaw.Rewritten ? ErrorCodes.LedgerForked : flaw is LedgerFlaw.NotALedger or LedgerFlaw.Unreadable
         ? ErrorCodes.LedgerUnreadable : ErrorCodes.LedgerBroken,
     string.Create(CultureInfo.InvariantCulture, $"Entry {index} of the ledger is invalid: {what}."),
-    "Do not use this copy. Compare it with another site's: ./lamella ledger verify FILE --against OTHER")
+    (flaw == LedgerFlaw.Unreadable ? "If a newer version wrote the ledger, upgrade Lamella. Otherwise do not use this copy."
+        : "Do not use this copy.") + " Compare it with another site's: ./lamella ledger verify FILE --against OTHER")
 {
     /// <summary>Gets the index of the entry.</summary>
     public long Index => index;

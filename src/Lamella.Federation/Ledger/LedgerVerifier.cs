@@ -39,7 +39,8 @@ public sealed class LedgerVerifier
         var content = entry.ContentHash;
         VerifyHash(entry, content);
         VerifyOrder(entry, e);
-        VerifyCanonicalForm(entry, e);
+        if (e is not (SkippedEvent or SkippedStatement))
+            VerifyCanonicalForm(entry, e);
         VerifySignature(entry, content, KeyOf(entry, e));
     }
 

@@ -38,6 +38,9 @@ public sealed record FederationState
     /// <summary>Gets the runs that have not ended, in the order of their requests.</summary>
     public ImmutableArray<RunId> OpenRuns { get; init; } = [];
 
+    /// <summary>Gets the hashes of the studies whose rules this reader does not check; see <see cref="Read"/>.</summary>
+    public ImmutableSortedSet<string> SkippedStudies { get; private init; } = ImmutableSortedSet.Create<string>(StringComparer.Ordinal);
+
     /// <summary>Gets the transition table of runs and rounds.</summary>
     public RoundStateMachine StateMachine { get; init; } = RoundStateMachine.Default;
 
@@ -49,6 +52,13 @@ public sealed record FederationState
     /// <param name="time">Its time, milliseconds since 1970 UTC.</param>
     /// <param name="head">The head after it.</param>
     public FederationState Apply(LedgerEvent e, long time, Head head) => Fold(e, time) with { Head = head, Time = time };
+
+    /// <summary>
+    /// Reads the next entry for a site. If this program cannot read a study that does not name the site, the study's events are replaced:
+    /// chain, signatures, statement numbers and heads are still verified, the study's rules are not.
+    /// </summary>
+    /// <exception cref="LamellaException">The site cannot skip an unreadable entry (<see cref="ErrorCodes.LedgerUnreadable"/>).</exception>
+    public LedgerEvent Read(LedgerEntry entry, SiteId site) => SkippedEntries.Read(this, entry, site);
 
     /// <summary>Gets a run, which must exist.</summary>
     public RunState RunOf(RunId run) => Runs.GetValueOrDefault(run) ?? throw Broken($"Unknown run: {run.ToText()}.");
@@ -93,6 +103,7 @@ public sealed record FederationState
             SiteSuspected suspected => WithSite(SiteOf(suspected.Site) with { SuspicionReason = suspected.Reason }),
             SiteReturned returned => WithSite(SiteOf(returned.Site) with { SuspicionReason = null }),
             StatementRefused or StorageRecovered => this,
+            SkippedEvent skipped => Skip(skipped.Study),
             StudyProposed proposed => Propose(proposed),
             StudyCancelled cancelled => WithStudy(StudyNamed(cancelled.Study) is { Cancellation: null } study
                 ? study with { Cancellation = cancelled } : throw Broken("The study is already cancelled.")),
@@ -141,6 +152,8 @@ public sealed record FederationState
         {
             case HeadSeen:
                 return this;
+            case SkippedStatement skipped:
+                return Skip(skipped.Study);
             case StudyApproved approved:
                 if (StudyNamed(approved.Study).Proposal.Purpose != approved.Purpose)
                     throw Invalid($"{approved.Site} approves a purpose that was not proposed.");
@@ -221,22 +234,9 @@ public sealed record FederationState
 
     private FederationState Propose(StudyProposed proposed)
     {
-        var canonical = Encoding.UTF8.GetBytes(proposed.Protocol);
-        StudyProtocol protocol;
-        byte[] again;
-        try
-        {
-            protocol = ProtocolEncoding.Decode(canonical);
-            again = ProtocolEncoding.Encode(protocol);
-        }
-        catch (Exception e) when (e is JsonException or NotSupportedException or ArgumentException or InvalidOperationException)
-        {
-            throw Broken($"The proposal contains no valid protocol: {e.Message}");
-        }
-
-        // Requires the canonical text, so that nothing that sites sign is left out when it is read.
-        if (!again.AsSpan().SequenceEqual(canonical))
-            throw Broken("The proposed protocol is not in canonical form.");
+        if (ProtocolEncoding.GetReadError(proposed.Protocol) is { } unreadable)
+            throw Broken(unreadable);
+        var protocol = ProtocolEncoding.Decode(Encoding.UTF8.GetBytes(proposed.Protocol));
         if (ProtocolEncoding.Hash(protocol) != proposed.Study)
             throw Broken($"The hash of the proposed protocol is not {proposed.Study}.");
 
@@ -266,6 +266,9 @@ public sealed record FederationState
     private ImmutableArray<RunId> FindRuns(StartSpec? start) => start is null ? []
         : [.. Runs.Values.Where(r => r.IsScorable && r.Model == start.Model).SelectMany(r => StudyOf(r.Run).ModelRuns.Prepend(r.Run))
             .Distinct()];
+
+    private FederationState Skip(string study) =>
+        this with { SkippedStudies = SkippedStudies.Add(study), OpenRuns = OpenRuns.RemoveAll(run => run.ProtocolSha256 == study) };
 
     private FederationState Queue(RunQueued queued)
     {

@@ -32,6 +32,23 @@ public static class ProtocolEncoding
     /// </summary>
     public static T Decode<T>(JsonNode node) => node.Deserialize<T>(Options) ?? throw new JsonException("The JSON holds no record.");
 
+    /// <summary>Gets the hash of a protocol's canonical text, without reading it.</summary>
+    internal static string HashText(string canonical) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(canonical)));
+
+    /// <summary>Gets why a proposed text is unreadable; null if nothing that sites sign is left out when it is read.</summary>
+    internal static string? GetReadError(string text)
+    {
+        var bytes = Encoding.UTF8.GetBytes(text);
+        try
+        {
+            return Encode(Decode(bytes)).AsSpan().SequenceEqual(bytes) ? null : "The proposed protocol is not in canonical form.";
+        }
+        catch (Exception e) when (e is JsonException or NotSupportedException or ArgumentException or InvalidOperationException)
+        {
+            return $"The proposal contains no valid protocol: {e.Message}";
+        }
+    }
+
     private static byte[] EncodeNode(JsonNode? node)
     {
         using var stream = new MemoryStream();

@@ -24,20 +24,9 @@ public sealed class PatientTrace(SiteFolder folder, SiteId site, string patient)
     public IReadOnlyCollection<string> PurgedStudies => purged;
 
     /// <summary>Gets whether an entry is based on the patient.</summary>
-    public bool IsAffected(LedgerEntry entry)
-    {
-        try
-        {
-            return Rests(EventEncoding.Decode(entry.Body.AsSpan()));
-        }
-        catch (LamellaException fault) when (fault.Code == ErrorCodes.LedgerUnreadable)
-        {
-            // The event comes from a newer version.
-            return false;
-        }
-    }
+    public bool IsAffected(LedgerEntry entry) => Rests(EventEncoding.DecodeIfKnown(entry.Body.AsSpan()));
 
-    private bool Rests(LedgerEvent e)
+    private bool Rests(LedgerEvent? e)
     {
         switch (e)
         {

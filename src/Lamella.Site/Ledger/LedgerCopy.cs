@@ -3,7 +3,7 @@ namespace Lamella.Site;
 /// <summary>
 /// Manages a site's full copy of the ledger. Each entry is verified, including signatures and rules, and compared with the heads that other
 /// sites have signed, so a rewritten or forked history is detected. Entries are stored durably before the site signs anything that names
-/// them; the coordinator sends lost ones again.
+/// them; the coordinator sends lost ones again. <see cref="FederationState.Read"/> says which studies' rules are skipped.
 /// </summary>
 public sealed class LedgerCopy
 {
@@ -23,10 +23,7 @@ public sealed class LedgerCopy
     {
         (this.store, this.owner, this.site, this.publicKey) = (store, owner, site, publicKey);
         foreach (var entry in store.Read(0))
-        {
-            var e = EventEncoding.Decode(entry.Body.AsSpan());
-            State = Next(State, entry, e);
-        }
+            State = Next(State, entry, State.Read(entry, site));
     }
 
     /// <summary>
@@ -60,7 +57,7 @@ public sealed class LedgerCopy
 
                 if (entry.Index > state.Head.Index + 1)
                     continue;
-                var e = EventEncoding.Decode(entry.Body.AsSpan());
+                var e = state.Read(entry, site);
                 // A8 verify the copy
                 state = Next(state, entry, e);
                 kept.Add(entry);

@@ -28,7 +28,8 @@ internal static class KnownStudies
         if (!File.Exists(place.Ledger))
             return [];
         using var ledger = LedgerSource.Open(place.Ledger);
-        var (state, me) = (ledger.Aggregate(FederationState.Empty, (s, entry) => s.Apply(entry)), SiteIdentity.SiteOf(place.Identity));
+        var me = SiteIdentity.SiteOf(place.Identity);
+        var state = ledger.Aggregate(FederationState.Empty, (s, entry) => s.Apply(s.Read(entry, me), entry.Time, entry.ToHead()));
         return isApproved ? [.. GetApproved(state, me, TimeProvider.System.GetUtcNow())]
             : [.. state.Studies.Values.Where(s => s.Protocol.Sites.Any(x => x.Id == me) && IsOpen(state.StatusOf(s)))
                 .Select(s => s.Protocol)];
