@@ -130,7 +130,7 @@ section() {
 
 # What a reader puts in the place of the page's examples.
 fill_in() {
-  sed -e "s/HASH$/${reviewed-}/; s/STUDY/$study/; s/NEWER/$version.1/; s/PATIENT/$1-003/; s/ charite/ ${invited-}/; s/lamella-0\.1\.0-/lamella-$version-/g"
+  sed -e "s/HASH$/${reviewed-}/; s/STUDY/$study/; s/NEWER/$version.1/; s/PATIENT/$1-003/; s/ charite/ ${invited-}/; s/lamella-0\.2\.0-/lamella-$version-/g"
 }
 
 # --- before

@@ -20,7 +20,11 @@ public sealed class FederationCoordinator
     public FederationCoordinator(CoordinatorDependencies setup)
     {
         this.setup = setup;
-        ledger = new CoordinatorLedger(setup.Store, setup.Signer, setup.Time, setup.InitialState) { EventAppended = OnEventAppended };
+        ledger = new CoordinatorLedger(setup.Store, setup.Signer, setup.Time, setup.InitialState)
+        {
+            EventAppended = OnEventAppended,
+            RequireReadable = setup.RequireReadable,
+        };
         jobs = new JobTracker(setup.Jobs);
         runner = new RoundRunner(ledger, setup.Rules, setup.Blobs, jobs);
         progress = new SiteProgress(ledger, setup.Time);
@@ -39,7 +43,7 @@ public sealed class FederationCoordinator
     /// <summary>Gets when the pause began, milliseconds since 1970 UTC.</summary>
     private long PausedSince { get; set; }
 
-    /// <summary>Gets the runs that are blocked by a missing or damaged file, with the error. Each tick tries them again.</summary>
+    /// <summary>Gets the runs that are blocked by a file or by an outdated site, with the error. Each tick tries them again.</summary>
     public IReadOnlyDictionary<RunId, LamellaException> StuckRuns => stuck;
 
     /// <summary>Gets the work that each site last reported.</summary>
@@ -111,7 +115,7 @@ public sealed class FederationCoordinator
         }
 
         // If the result cannot be stored, the job is repeated and has the same result.
-        Do(() => JobResultHandler.Apply(ledger, job, result, setup.Rules, ledger.Now));
+        Do(() => OrHoldBack(job.Run, () => JobResultHandler.Apply(ledger, job, result, setup.Rules, ledger.Now)));
     }
 
     /// <summary>Checks which sites are silent, and retries what was blocked. Hosts call it about every 30 seconds.</summary>
@@ -199,6 +203,19 @@ public sealed class FederationCoordinator
         }
     }
 
+    /// <summary>Blocks only one run when its next event would stop a site.</summary>
+    private void OrHoldBack(RunId run, Action action)
+    {
+        try
+        {
+            action();
+        }
+        catch (LamellaException fault) when (fault.Code is ErrorCodes.SiteOutdated)
+        {
+            stuck[run] = fault;
+        }
+    }
+
     private void OnEventAppended(LedgerEvent e, FederationState state)
     {
         // Only these events make files unnecessary.
@@ -213,10 +230,10 @@ public sealed class FederationCoordinator
         {
             before = ledger.State.Head.Index;
             foreach (var run in ledger.State.OpenRuns.Where(r => !stuck.ContainsKey(r)))
-                runner.Advance(run, ledger.Now);
+                OrHoldBack(run, () => runner.Advance(run, ledger.Now));
             foreach (var run in ledger.State.Runs.Values.Where(
                 r => r.Phase == RunPhase.Ended && !r.LateUpdatesToJudge.IsEmpty && !stuck.ContainsKey(r.Run)))
-                runner.ResolveLateUpdates(run.Run, ledger.Now);
+                OrHoldBack(run.Run, () => runner.ResolveLateUpdates(run.Run, ledger.Now));
         }
         while (ledger.State.Head.Index != before);
 

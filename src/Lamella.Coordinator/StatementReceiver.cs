@@ -83,6 +83,10 @@ internal sealed partial class StatementReceiver
         {
             return Refuse(site, next, ErrorCodes.StatementInvalid, RuleViolation, fault.Fault);
         }
+        catch (LamellaException fault) when (fault.Code is ErrorCodes.SiteOutdated)
+        {
+            return new StatementReply(StatementReplyKind.RetryLater, next, fault.Code, fault.Fault);
+        }
         catch (OverflowException)
         {
             return Refuse(site, next, ErrorCodes.StatementInvalid, RuleViolation);

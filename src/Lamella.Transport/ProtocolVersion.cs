@@ -10,7 +10,13 @@ public sealed record ProtocolVersion(uint Lowest, uint Highest, string Program)
 {
     /// <summary>Gets the versions that this program supports.</summary>
     public static ProtocolVersion Current { get; } =
-        new(1, 1, typeof(ProtocolVersion).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion ?? "");
+        new(1, 1, typeof(ProtocolVersion).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion ?? "")
+        {
+            LedgerFormat = (uint)Federation.LedgerFormat.Current,
+        };
+
+    /// <summary>Gets the newest ledger format that the program reads; 0 if it does not report one, as release 0.1.0.</summary>
+    public uint LedgerFormat { get; init; }
 
     /// <summary>Gets the newest version that both sides support; called at the coordinator.</summary>
     /// <param name="lowest">The site's oldest version.</param>

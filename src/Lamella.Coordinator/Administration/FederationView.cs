@@ -10,4 +10,8 @@ namespace Lamella.Coordinator;
 public sealed record FederationView(
     string Federation, string Address, string LedgerKey, long Entries, IReadOnlyList<HealthFinding> Health, IReadOnlyList<SiteView> Sites,
     IReadOnlyList<string> Invited, IReadOnlyList<string> Waiting,
-    IReadOnlyList<StudyView> Studies);
+    IReadOnlyList<StudyView> Studies)
+{
+    /// <summary>Gets why everything is paused, with the error code; null when nothing is.</summary>
+    public string? Paused { get; init; }
+}

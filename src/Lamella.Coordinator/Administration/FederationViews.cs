@@ -6,8 +6,7 @@ namespace Lamella.Coordinator;
 /// <param name="enrolment">Knows which sites are invited, and which wait for admission.</param>
 /// <param name="health">Checks the coordinator's health.</param>
 internal sealed class FederationViews(CoordinatorHost host, EnrolmentHandler enrolment, SiteConnections connections,
-    CoordinatorHealth health,
-    CoordinatorSettings settings, TimeProvider time)
+    CoordinatorHealth health, KnownPrograms programs, CoordinatorSettings settings, TimeProvider time)
 {
     /// <summary>Time between two checks whether a watched study has changed.</summary>
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
@@ -25,7 +24,8 @@ internal sealed class FederationViews(CoordinatorHost host, EnrolmentHandler enr
 
     public async Task<FederationView> ShowAsync()
     {
-        var studies = await host.AskAsync(c => ViewsOf(c, c.State.Studies.Values.OrderBy(s => s.Study, StringComparer.Ordinal)));
+        var (paused, studies) = await host.AskAsync(
+            c => (c.Paused, ViewsOf(c, c.State.Studies.Values.OrderBy(s => s.Study, StringComparer.Ordinal))));
         var (state, connected) = (host.State, connections.Connected);
         return new FederationView(
             settings.Federation,
@@ -34,10 +34,17 @@ internal sealed class FederationViews(CoordinatorHost host, EnrolmentHandler enr
             state.Head.Index + 1,
             await health.CheckAsync(),
             [.. state.Sites.Values.Select(s => new SiteView(s.Site.Value, enrolment.WordsOf(s.PublicKey), connected.Contains(s.Site),
-                s.SuspicionReason, s.RemovalReason, connections.GetRefusal(s.Site)))],
+                s.SuspicionReason, s.RemovalReason, connections.GetRefusal(s.Site))
+            {
+                Program = programs.Of(s.PublicKey).Version,
+                LedgerFormat = programs.Of(s.PublicKey).Format,
+            })],
             [.. enrolment.Invited()],
             [.. enrolment.Waiting().Select(w => w.Site.Value)],
-            studies);
+            studies)
+        {
+            Paused = paused is null ? null : $"{paused.Code}: {paused.Fault}",
+        };
     }
 
     /// <exception cref="LamellaException">There is no such study.</exception>

@@ -45,6 +45,8 @@ public static class CoordinatorExtensions
             people.AdmitAsync(request, LocalCaller.AccountOf(call)));
         routes.MapPost("/removals", (RemovalRequest request, CoordinatorAdministration people, HttpContext call) =>
             people.RevokeAsync(request, LocalCaller.AccountOf(call)));
+        routes.MapPost("/formats", (FormatRequest request, CoordinatorAdministration people, HttpContext call) =>
+            people.AssumeFormat(request, LocalCaller.AccountOf(call)));
         routes.MapPost("/studies", (ProposalRequest request, CoordinatorAdministration people, HttpContext call) =>
             people.ProposeAsync(request, LocalCaller.AccountOf(call)));
         routes.MapPost("/studies/{study}/cancellation",
@@ -72,7 +74,7 @@ public static class CoordinatorExtensions
             s.GetRequiredService<CoordinatorMetrics>(), s.GetRequiredService<TimeProvider>()));
         services.AddSingleton<CoordinatorKeys>().AddSingleton<CoordinatorFaults>().AddSingleton<BackgroundJobRunner>();
         services.AddListener<CoordinatorMetrics>().AddListener<RoundSpans>().AddListener<LedgerLog>().AddListener<SiteConnections>()
-            .AddListener<ArrivedUpdates>();
+            .AddListener<ArrivedUpdates>().AddListener<FormatGuard>();
         return services.AddSingleton(s => new CoordinatorDependencies
         {
             Federation = s.GetRequiredService<CoordinatorSettings>().Federation,
@@ -84,6 +86,7 @@ public static class CoordinatorExtensions
             Connections = s.GetRequiredService<SiteConnections>(),
             Time = s.GetRequiredService<TimeProvider>(),
             GetPendingBlobs = s.GetRequiredService<ArrivedUpdates>().List,
+            RequireReadable = s.GetRequiredService<FormatGuard>().RequireReadable,
         });
     }
 
@@ -93,6 +96,7 @@ public static class CoordinatorExtensions
             s => new Invitations(s.GetRequiredService<CoordinatorFolder>().Invitations, s.GetRequiredService<TimeProvider>()));
         services.AddSingleton(new ConnectionLimits(TimeProvider.System)).AddSingleton<EnrolmentHandler>()
             .AddSingleton<ISiteInbox, SiteInbox>();
+        services.AddSingleton<KnownPrograms>().AddSingleton<StoppedSites>().AddSingleton<VersionHealth>();
         services.AddSingleton<ISiteFiles>(s =>
         {
             var (host, blobs) = (s.GetRequiredService<CoordinatorHost>(), s.GetRequiredService<FileBlobStore>());

@@ -20,6 +20,9 @@ public sealed class CoordinatorFolder
 
     public string Invitations => PathOf("invitations.json");
 
+    /// <summary>Gets the file with what is known about the sites' programs.</summary>
+    internal string KnownPrograms => PathOf("site-programs.json");
+
     /// <summary>Gets the administrators' socket.</summary>
     public string Socket => PathOf("admin.sock");
 

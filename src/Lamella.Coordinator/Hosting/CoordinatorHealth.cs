@@ -5,7 +5,7 @@ namespace Lamella.Coordinator;
 /// </summary>
 /// <param name="enrolment">Provides the authority.</param>
 internal sealed class CoordinatorHealth(CoordinatorHost host, SitePort port, SiteConnections connections, CoordinatorFolder folder,
-    EnrolmentHandler enrolment, TimeProvider time)
+    EnrolmentHandler enrolment, VersionHealth versions, TimeProvider time)
 {
     /// <summary>How long the coordinator's thread may take to answer.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
@@ -24,6 +24,7 @@ internal sealed class CoordinatorHealth(CoordinatorHost host, SitePort port, Sit
         .. await CheckCoordinatorAsync(),
         CheckDisk(),
         CheckSites(),
+        .. versions.Check(host.State),
         CheckAuthority(),
     ];
 

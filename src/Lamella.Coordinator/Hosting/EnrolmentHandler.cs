@@ -10,7 +10,7 @@ namespace Lamella.Coordinator;
 /// <param name="invitations">The join codes.</param>
 internal sealed class EnrolmentHandler(
     CoordinatorSettings settings, CoordinatorKeys keys, Invitations invitations, CoordinatorHost host, TimeProvider time,
-    ILogger<EnrolmentHandler> log) : IEnrolmentHandler
+    KnownPrograms programs, FormatGuard guard, ILogger<EnrolmentHandler> log) : IEnrolmentHandler
 {
     private readonly ConcurrentDictionary<SiteId, DateTimeOffset> expiries = [];
     private readonly ConcurrentDictionary<string, bool> issued = new(StringComparer.Ordinal);
@@ -76,9 +76,16 @@ internal sealed class EnrolmentHandler(
         });
     }
 
-    public Task<X509Certificate2> JoinAsync(string site, ReadOnlyMemory<byte> secret, ReadOnlyMemory<byte> request)
+    public Task<X509Certificate2> JoinAsync(string site, ReadOnlyMemory<byte> secret, ReadOnlyMemory<byte> request) =>
+        JoinAsync(site, secret, request, new ProtocolVersion(1, 1, ""));
+
+    public Task<X509Certificate2> JoinAsync(string site, ReadOnlyMemory<byte> secret, ReadOnlyMemory<byte> request,
+        ProtocolVersion versions)
     {
-        invitations.Use(site, secret.Span, Convert.ToBase64String(SigningRequest.KeyOf(request.Span).ExportSubjectPublicKeyInfo()));
+        var key = Convert.ToBase64String(SigningRequest.KeyOf(request.Span).ExportSubjectPublicKeyInfo());
+        invitations.Use(site, secret.Span, key);
+        // A refused site keeps its key, with which it can use the code again after its upgrade.
+        guard.RequireReader(new SiteId(site), programs.Record(key, versions), host.State);
         log.SiteJoined(new SiteId(site));
         return Task.FromResult(Issue(new SiteId(site), request.Span));
     }

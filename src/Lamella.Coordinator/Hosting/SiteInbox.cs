@@ -1,9 +1,13 @@
 namespace Lamella.Coordinator;
 
 /// <summary>Passes what sites send to the coordinator.</summary>
-internal sealed class SiteInbox(CoordinatorHost host, SiteConnections connections) : ISiteInbox
+internal sealed class SiteInbox(CoordinatorHost host, SiteConnections connections, KnownPrograms programs, FormatGuard guard,
+    StoppedSites stopped) : ISiteInbox
 {
     private readonly Dictionary<SiteId, SiteReport> reported = [];
+
+    public void AcceptVersions(SiteId site, ProtocolVersion versions) =>
+        guard.RequireReader(site, programs.Record(host.State.Sites[site].PublicKey, versions), host.State);
 
     public void OnConnected(ISiteStream stream, Head head)
     {
@@ -11,13 +15,18 @@ internal sealed class SiteInbox(CoordinatorHost host, SiteConnections connection
             host.Post(c => c.OnSiteConnected(stream.Site, head));
     }
 
-    public void OnDisconnected(ISiteStream stream) => connections.Remove(stream);
+    public void OnDisconnected(ISiteStream stream)
+    {
+        connections.Remove(stream);
+        stopped.Forget(stream.Site);
+    }
 
     public void OnRejected(SiteId site, LamellaException why) => connections.Refuse(site, why);
 
     /// <summary>Receives a report. Only the newest report of a site is queued, so frequent reports cannot fill the mailbox.</summary>
     public void Receive(SiteReport report)
     {
+        stopped.Record(report, host.State.Head);
         lock (reported)
         {
             var waits = reported.ContainsKey(report.Site);

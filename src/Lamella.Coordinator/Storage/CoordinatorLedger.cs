@@ -19,6 +19,12 @@ public sealed class CoordinatorLedger(IEventStore store, ISigner signer, TimePro
     /// <summary>Gets or sets the action that receives every event after it is stored, including events of earlier starts.</summary>
     public Action<LedgerEvent, FederationState>? EventAppended { get; set; }
 
+    /// <summary>
+    /// Gets the check of every new event, with the state after it. It throws <see cref="ErrorCodes.SiteOutdated"/> to hold back an event
+    /// that would stop a site. Null: all sites run this program.
+    /// </summary>
+    internal Action<LedgerEvent, FederationState>? RequireReadable { get; init; }
+
     /// <summary>Replays the stored entries.</summary>
     /// <exception cref="LamellaException">An entry is invalid.</exception>
     public void Replay()
@@ -97,8 +103,9 @@ public sealed class CoordinatorLedger(IEventStore store, ISigner signer, TimePro
 
     private void AppendEntry(LedgerEntry entry, LedgerEvent e)
     {
-        var before = State;
-        State = State.Apply(e, entry.Time, entry.ToHead());
+        var (before, after) = (State, State.Apply(e, entry.Time, entry.ToHead()));
+        RequireReadable?.Invoke(e, after);
+        State = after;
         batch.Add((entry, e, State));
         if (!isTogether)
             CommitBatch(before);

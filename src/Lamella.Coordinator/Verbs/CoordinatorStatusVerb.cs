@@ -35,8 +35,8 @@ internal static class CoordinatorStatusVerb
         {
             var state = site.Removal is { } removal ? $"revoked: {removal}"
                 : site.Suspicion ?? (site.IsConnected ? "connected" : "not connected");
-            output.WriteLine($"  {site.Site.PadRight(width)}  "
-                + $"{state}{(site.LastRefusal is { } refusal ? TerminalAlert.In(output, $"; REFUSED {refusal}") : "")}");
+            output.WriteLine($"  {site.Site.PadRight(width)}  {state}{(site.Program is null ? "" : $"; Lamella {site.Program}")}"
+                + (site.LastRefusal is { } refusal ? TerminalAlert.In(output, $"; REFUSED {refusal}") : ""));
             output.WriteLine($"  {"".PadRight(width)}  {site.Words}");
         }
 

@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace Lamella.Coordinator;
 
-/// <summary><c>coordinator init|run|invite|admit|revoke|status|health</c>: manages a federation's coordinator.</summary>
+/// <summary><c>coordinator init|run|invite|admit|revoke|assume-format|status|health</c>: manages a federation's coordinator.</summary>
 public static class CoordinatorVerb
 {
     public static Command Create() => new("coordinator", "Set up and run a federation's coordinator; admit and revoke sites.")
@@ -12,6 +12,7 @@ public static class CoordinatorVerb
         CoordinatorInviteVerb.Create(),
         CoordinatorAdmitVerb.Create(),
         CoordinatorRevokeVerb.Create(),
+        CoordinatorAssumeFormatVerb.Create(),
         CoordinatorStatusVerb.Create(),
         CoordinatorHealthVerb.Create(),
     };

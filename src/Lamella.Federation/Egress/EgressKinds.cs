@@ -4,7 +4,10 @@ namespace Lamella.Federation;
 public static class EgressKinds
 {
     private static readonly ImmutableArray<EgressField> Versions =
-        [new("lowest", "lowest supported protocol version"), new("highest", "highest supported protocol version")];
+    [
+        new("lowest", "lowest supported protocol version"), new("highest", "highest supported protocol version"),
+        new("program", "version of the program"), new("ledger_format", "newest ledger format that the program reads"),
+    ];
 
     private static readonly ImmutableArray<EgressField> Head = [new("head.index", "last entry of the site's copy of the ledger"),
         new("head.hash", "hash of that entry")];
@@ -19,7 +22,7 @@ public static class EgressKinds
     public static EgressKind Renew { get; } = new("renew", [CertificateRequest], 4 << 10, false);
 
     /// <summary>Opens a connection.</summary>
-    public static EgressKind Hello { get; } = new("hello", [.. Versions, new("program", "version of the program"), .. Head], 512, true);
+    public static EgressKind Hello { get; } = new("hello", [.. Versions, .. Head], 512, true);
 
     /// <summary>Reports the site's status.</summary>
     public static EgressKind Report { get; } = new(

@@ -41,6 +41,9 @@ public sealed class EgressGate : ICoordinatorConnection, IDisposable
     /// <summary>Gets how far this machine's clock was ahead of the coordinator's at the last connection; null when unknown.</summary>
     public TimeSpan? ClockAhead => line.ClockAhead;
 
+    /// <summary>Gets the versions that the coordinator reported last; null before the first connection.</summary>
+    internal ProtocolVersion? CoordinatorVersions => line.CoordinatorVersions;
+
     /// <summary>Joins a federation, and logs it.</summary>
     public static Task<SiteIdentity> JoinAsync(JoinCode code, string folder, EgressLog log, IWebProxy? proxy,
         CancellationToken cancellation) =>

@@ -10,6 +10,7 @@ internal static class SiteHealth
         Connection(site, host),
         agent.StopReason is { } stopped ? HealthFinding.Of("ledger", stopped)
             : new("ledger", HealthVerdict.Pass, $"The site's copy is valid up to entry {agent.Head.Index + 1}."),
+        Version(site.ProtocolVersions ?? ProtocolVersion.Current, host.CoordinatorVersions, agent.View.SkippedStudies.Count),
         Work(agent, site.Worker),
         agent.LastBlockedUpdate is { } held ? HealthFinding.Of("approval", held)
             : new("approval", HealthVerdict.Pass, "No update is blocked."),
@@ -32,6 +33,18 @@ internal static class SiteHealth
         host.IsConnected ? new("connected", HealthVerdict.Pass, $"Connected to {site.Identity.Address}.")
         : host.Disconnection is { } why ? HealthFinding.Of("connected", why)
         : new("connected", HealthVerdict.Warn, $"Connecting to {site.Identity.Address}.");
+
+    private static HealthFinding Version(ProtocolVersion own, ProtocolVersion? coordinator, int skipped)
+    {
+        var found = $"This site runs Lamella {own.Program} and reads ledger format {own.LedgerFormat}."
+            + (skipped == 0 ? "" : $" Studies of other sites that it cannot read and skips: {skipped}.");
+        return coordinator?.LedgerFormat > own.LedgerFormat
+            ? new("version", HealthVerdict.Warn,
+                $"{found} The coordinator writes format {coordinator.LedgerFormat}; this site cannot take part in studies that need it.",
+                $"Upgrade the site to Lamella {new LogText(coordinator.Program)} (docs/upgrade.md#mixed-versions).",
+                ErrorCodes.SiteOutdated)
+            : new("version", HealthVerdict.Pass, found);
+    }
 
     private static HealthFinding Work(SiteAgent agent, SiteWorker worker) => new(
         "work", agent.IsPaused ? HealthVerdict.Warn : HealthVerdict.Pass,

@@ -68,6 +68,9 @@ public sealed class SiteHost : BackgroundService, ISiteAccess, ISiteConnectionEv
     /// <summary>Gets why the site is not connected; null while it is, or before the first attempt.</summary>
     public LamellaException? Disconnection { get; private set; }
 
+    /// <summary>Gets the versions that the coordinator reported last; null before the first connection.</summary>
+    internal ProtocolVersion? CoordinatorVersions => gate.CoordinatorVersions;
+
     /// <summary>Gets the site's errors.</summary>
     public SiteFaults Faults { get; }
 

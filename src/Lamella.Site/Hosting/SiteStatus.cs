@@ -19,6 +19,15 @@ public sealed record SiteStatus
 
     public required bool IsConnected { get; init; }
 
+    /// <summary>Gets why the site is not connected; null while it is.</summary>
+    public string? WhyDown { get; init; }
+
+    /// <summary>Gets why the site accepts no more entries of the ledger; null while it does.</summary>
+    public string? Stopped { get; init; }
+
+    /// <summary>Gets an error of the site's work that is not solved yet, or else the last rejected statement; null for none.</summary>
+    public string? LastFault { get; init; }
+
     /// <summary>Gets the results of the health checks; see <see cref="SiteHealth"/>.</summary>
     public required IReadOnlyList<HealthFinding> Health { get; init; }
 
@@ -51,6 +60,10 @@ public sealed record SiteStatus
             Words = identity.Words,
             CertificateUntil = identity.Certificate.NotAfter.ToUniversalTime(),
             IsConnected = host.IsConnected,
+            WhyDown = host.IsConnected ? null : Describe(host.Disconnection) ?? "The site is connecting.",
+            Stopped = Describe(agent.StopReason),
+            LastFault = Describe(SiteFaults.Kinds.Select(kind => host.Faults.Open.GetValueOrDefault(kind)).Append(agent.LastRejection)
+                .FirstOrDefault(fault => fault is not null)),
             Health = SiteHealth.Of(site, host, agent, clockAhead),
             IsPaused = agent.IsPaused,
             Worker = site.Worker.Description,
@@ -66,4 +79,8 @@ public sealed record SiteStatus
         ? $"{agent.View.StudyOf(c.Order.Run).Protocol.Study}: {Readable.Run(c.Order.Run)}, round {c.Order.Round}, step "
             + $"{c.Step} of {c.Steps}{(worker.QueueState is { } state ? $"; its job on the cluster: {state}" : "")}"
         : null;
+
+    /// <summary>Describes an error. The text of an unexpected exception is left out, because it might contain data.</summary>
+    private static string? Describe(Exception? fault) =>
+        fault is LamellaException known ? $"{known.Code}: {known.Fault} {known.Remedy}" : fault?.GetType().Name;
 }

@@ -24,6 +24,9 @@ public sealed class SiteConnection(SiteIdentity identity, TimeProvider time, IWe
     /// <summary>Gets the protocol versions that this site supports.</summary>
     public ProtocolVersion Versions { get; init; } = ProtocolVersion.Current;
 
+    /// <summary>Gets the versions that the coordinator reported last; null before the first connection.</summary>
+    public ProtocolVersion? CoordinatorVersions { get; private set; }
+
     /// <summary>Receives the size of each hello before it is sent.</summary>
     public Action<long>? OnHello { get; init; }
 
@@ -107,6 +110,7 @@ public sealed class SiteConnection(SiteIdentity identity, TimeProvider time, IWe
                 return new LamellaException(ErrorCodes.VersionRefused, "The coordinator sent an invalid first answer.",
                     "Install the same version of Lamella on both sides.");
             Versions.Require(welcome.Protocol, welcome.Program);
+            CoordinatorVersions = new(welcome.Protocol, welcome.Protocol, welcome.Program) { LedgerFormat = welcome.LedgerFormat };
             writing = WriteAsync(queue.Reader, call.RequestStream, end);
             coordinatorTime = await CoordinatorTimeAsync(call.ResponseHeadersAsync);
             outgoing = queue.Writer;
@@ -159,6 +163,7 @@ public sealed class SiteConnection(SiteIdentity identity, TimeProvider time, IWe
             Lowest = Versions.Lowest,
             Highest = Versions.Highest,
             Program = Versions.Program,
+            LedgerFormat = Versions.LedgerFormat,
             Head = WireMapping.ToWire(await events.GetHeadAsync()),
         },
     };

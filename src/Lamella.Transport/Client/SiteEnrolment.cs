@@ -25,6 +25,8 @@ public static class SiteEnrolment
             {
                 Lowest = ProtocolVersion.Current.Lowest,
                 Highest = ProtocolVersion.Current.Highest,
+                Program = ProtocolVersion.Current.Program,
+                LedgerFormat = ProtocolVersion.Current.LedgerFormat,
                 Site = code.Site.Value,
                 Secret = ByteString.CopyFrom(code.Secret),
                 Request = ByteString.CopyFrom(SigningRequest.Make(key, code.Site.Value)),

@@ -7,6 +7,8 @@ namespace Lamella.Transport;
 /// <summary>Sends requests to a running coordinator or site on its local socket.</summary>
 public sealed class LocalClient : IDisposable
 {
+    private const string Restart = "Restart it, so that it has the same version as this command.";
+
     private readonly string path;
     private readonly string start;
     private readonly HttpClient http;
@@ -95,7 +97,14 @@ public sealed class LocalClient : IDisposable
     private async Task<T> ReadAsync<T>(HttpRequestMessage request, CancellationToken cancellation)
     {
         using var response = await SendAsync(request, cancellation);
-        return (await response.Content.ReadFromJsonAsync<T>(LocalJson.Options, cancellation))!;
+        try
+        {
+            return (await response.Content.ReadFromJsonAsync<T>(LocalJson.Options, cancellation))!;
+        }
+        catch (JsonException e)
+        {
+            throw new LamellaException(ErrorCodes.RequestRefused, "The running program sent an unreadable answer.", Restart, e);
+        }
     }
 
     private async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellation)
@@ -120,7 +129,7 @@ public sealed class LocalClient : IDisposable
             throw fault is null
                 ? new LamellaException(ErrorCodes.RequestRefused,
                     $"The running program does not know the request '{request.RequestUri?.OriginalString}' ({(int)response.StatusCode}).",
-                    "Restart it, so that it has the same version as this command.")
+                    Restart)
                 : new LamellaException(fault.Code, fault.Fault, fault.Remedy);
         }
     }

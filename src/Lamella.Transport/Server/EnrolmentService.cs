@@ -11,8 +11,9 @@ internal sealed class EnrolmentService(IEnrolmentHandler enrolment, CallerAuthen
     {
         try
         {
-            versions.Negotiate(request.Lowest, request.Highest, "");
-            return Reply(await enrolment.JoinAsync(request.Site, request.Secret.Memory, request.Request.Memory));
+            versions.Negotiate(request.Lowest, request.Highest, request.Program);
+            var reported = new ProtocolVersion(request.Lowest, request.Highest, request.Program) { LedgerFormat = request.LedgerFormat };
+            return Reply(await enrolment.JoinAsync(request.Site, request.Secret.Memory, request.Request.Memory, reported));
         }
         catch (LamellaException fault)
         {

@@ -20,7 +20,9 @@ internal sealed class FederationService(ISiteInbox lines, CallerAuthentication c
             var hello = await HelloAsync(stream, requestStream);
             var version = versions.Negotiate(hello.Lowest, hello.Highest, hello.Program);
             var head = WireMapping.FromWire(hello.Head);
-            stream.Write(new Wire.HubFrame { Welcome = new Wire.Welcome { Protocol = version, Program = versions.Program } });
+            lines.AcceptVersions(site, new(hello.Lowest, hello.Highest, hello.Program) { LedgerFormat = hello.LedgerFormat });
+            var welcome = new Wire.Welcome { Protocol = version, Program = versions.Program, LedgerFormat = versions.LedgerFormat };
+            stream.Write(new Wire.HubFrame { Welcome = welcome });
             lines.OnConnected(stream, head);
             while (await requestStream.ReadNextAsync(stream.Cancellation))
                 await AcceptAsync(stream, requestStream.Current);

@@ -21,7 +21,7 @@ public sealed class PinnedNamesTests
         "Site.UpdateOrigin", "Site.DrawnPatients", "Site.PurgeProof", "Site.ReleaseRegister+Register",
         "Site.ReleaseRegister+ReleasedScores", "Site.SiteSettings", "Site.WorkerIncident", "Site.StudyApprovals+FirstApproval",
         "Site.StudyApprovals+AnswerLogEntry", "Coordinator.CoordinatorSettings", "Coordinator.Invitations+Entry",
-        "Pathology.RegisteredEncoder", "Pathology.Finding", "Pathology.SlideMeasures",
+        "Pathology.RegisteredEncoder", "Pathology.Finding", "Pathology.SlideMeasures", "Coordinator.KnownProgram",
 
         // Results.
         "Simulation.ArmRecord", "Simulation.OutputFolder+Identity", "Evidence.StudyResults", "Evidence.StudyComparisons",

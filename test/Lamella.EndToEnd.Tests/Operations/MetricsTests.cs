@@ -101,6 +101,7 @@ public class MetricsTests : FolderTests
         // An append that finds no room pauses the coordinator; that counts even where the probe would fit in.
         await UntilPausedAsync(host);
         Assert.Equal(1, (await scrape.MetricsAsync())["lamella_paused"]);
+        Assert.StartsWith($"{ErrorCodes.DiskFull}: ", (await host.ShowAsync()).Paused);
         Assert.Contains($"paused: {ErrorCodes.DiskFull}", (await scrape.GetAsync("ready")).Text);
 
         disk.MakeRoom();

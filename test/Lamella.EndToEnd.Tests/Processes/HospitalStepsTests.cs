@@ -35,8 +35,9 @@ public class HospitalStepsTests
 
         // The machine is looked at while the site runs, and the page for the firewall has the study's volume.
         var (_, looked, _) = await LamellaCommand.RunAsync("site", "doctor", home);
-        Assert.All(["running", "connected", "work", "key", "policy", "coordinator", "clock"],
+        Assert.All(["running", "connected", "work", "key", "coordinator", "clock"],
             check => Assert.Contains($"pass  {check}", looked));
+        Assert.Contains("\n  minBatch: 16\n", looked);
         await DeployedConsortium.DoAsync("site", "doctor", home, "--ticket", consortium.PathOf("ticket.txt"));
         Assert.Contains("small   ", await File.ReadAllTextAsync(consortium.PathOf("ticket.txt")));
 

@@ -47,6 +47,8 @@ internal sealed class RawLine : IDisposable
         throw new InvalidOperationException("The line ended.");
     }
 
+    public Task ReportAsync(SiteReport report) => line.RequestStream.WriteAsync(new SiteFrame { Report = WireMapping.ToWire(report) });
+
     public void Dispose()
     {
         line.Dispose();

@@ -99,6 +99,7 @@ public class FutureTests
         var status = await federation.HostOf("beta").GetStatusAsync();
         Assert.Equal("LML8001", status.Of("ledger").Code);
         Assert.EndsWith("If a newer version wrote the ledger, read it with that version.", status.Of("ledger").Remedy);
+        Assert.StartsWith("LML8001: ", status.Stopped);
         Assert.Equal(head.Index + 1, status.Entries);
     }
 
