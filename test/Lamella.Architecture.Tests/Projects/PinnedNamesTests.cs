@@ -22,7 +22,7 @@ public sealed class PinnedNamesTests
         "Site.ReleaseRegister+ReleasedScores", "Site.SiteSettings", "Site.WorkerIncident", "Site.StudyApprovals+FirstApproval",
         "Site.StudyApprovals+AnswerLogEntry", "Coordinator.CoordinatorSettings", "Coordinator.Invitations+Entry",
         "Pathology.RegisteredEncoder", "Pathology.Finding", "Pathology.SlideMeasures", "Site.ClusterWorker+Asked",
-        "Worker.TestedPatients",
+        "Worker.TestedPatients", "Coordinator.KnownProgram",
 
         // Results.
         "Simulation.ArmRecord", "Simulation.OutputFolder+Identity", "Evidence.StudyResults", "Evidence.StudyComparisons",
