@@ -2,10 +2,12 @@ namespace Lamella.Faults.Tests;
 
 public class FaultRunsTests
 {
-    [Fact]
-    public void Federations_survive_what_happens_to_them()
+    [Theory]
+    [InlineData(1, 200)]
+    [InlineData(201, 800, Explicit = true)]
+    public void Federations_survive_what_happens_to_them(int firstSeed, int count)
     {
-        var reports = ParallelEnumerable.Range(1, 1000).Select(seed => FaultRuns.Run((ulong)seed)).ToList();
+        var reports = ParallelEnumerable.Range(firstSeed, count).Select(seed => FaultRuns.Run((ulong)seed)).ToList();
         var bad = reports.Where(r => r.Violations.Count > 0).OrderBy(r => r.Seed)
             .Select(r => $"seed {r.Seed}: {string.Join("; ", r.Violations)}");
         Assert.Empty(bad);

@@ -198,11 +198,11 @@ public sealed class DraftTests
     }
 
     [Fact]
-    public void A_study_with_its_own_title_may_keep_the_drafted_question()
+    public void The_question_must_be_written_but_that_of_the_first_release_stays_valid()
     {
         var draft = DraftWriter.Write([Table], new DraftOptions { Outcome = "response" }).Protocol;
-        var reading = ProtocolReader.Read(draft, ["title=Study drafted from patients.csv"]);
-        Assert.Equal("What is asked, in plain language?", reading.Protocol?.Question);
+        Assert.Equal("question", Assert.Single(ProtocolReader.Read(draft, ["title=Mine"]).Faults).Path);
+        Assert.Empty(ProtocolReader.Read(draft, ["title=Mine", "question=What is asked, in plain language?"]).Faults);
     }
 
     [Fact]

@@ -7,7 +7,7 @@ public static class DraftWriter
     internal const string Title = "Title of the study, in one line";
 
     /// <summary>The question of every draft, until the author has written one.</summary>
-    internal const string Question = "What is asked, in plain language?";
+    internal const string Question = "Question of the study, in plain language";
 
     /// <summary>
     /// The positive class of a draft where no code is named like one. It is no code, so the protocol is refused until the author has

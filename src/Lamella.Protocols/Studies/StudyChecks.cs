@@ -10,14 +10,8 @@ internal static class StudyChecks
     public static void Check(DocumentNode root, FaultList faults)
     {
         var dictionary = new DictionaryView(root, faults);
-
-        // Drafts of the first release had a title of their own, and studies ran with their question: it is an error only in a new draft.
-        if (root["title"]?.Text == DraftWriter.Title)
-        {
-            Written(root, "title", DraftWriter.Title, faults);
-            Written(root, "question", DraftWriter.Question, faults);
-        }
-
+        Written(root, "title", DraftWriter.Title, faults);
+        Written(root, "question", DraftWriter.Question, faults);
         DictionaryChecks.Check(root, faults);
         TaskChecks.Check(root, dictionary, faults);
         InputChecks.Check(root, dictionary, faults);
