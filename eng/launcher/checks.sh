@@ -4,6 +4,12 @@
 
 export failed_checks=0 skipped_checks=
 
+# Tests flush thousands of small files, and none depends on a loss of power. In memory, studies take half the time.
+keep_temporary_files_in_memory() {
+  [[ -z ${TMPDIR-} && -w /dev/shm && $(findmnt -no OPTIONS /dev/shm 2>&1) != *noexec* ]] || return 0
+  (($(df -Pk /dev/shm | awk 'NR == 2 { print $4 }') < 8 << 20)) || export TMPDIR=/dev/shm
+}
+
 # Runs a command as one check. Exit code 77 means that it cannot run here, for the reason in its last line.
 run_check() {
   local name=$1 status=0 log=$results/$1.log
@@ -22,6 +28,8 @@ run_check() {
 
 run_long_checks() {
   local scratch
+  # The bundle checks replace /dev.
+  [[ ${TMPDIR-} != /dev/shm ]] || unset TMPDIR
   scratch=$(mktemp -d)
   mkdir "$scratch/guides"
   run_check guides "$root/eng/guides.sh" "$scratch/guides"

@@ -10,6 +10,7 @@ run_all_tests() {
   flock -n 8 || { echo "Another test run is going on here; waiting for it ..." >&2; flock 8; }
   rm -f -- "$results"/*.log "$results"/*.exit "$results"/*.xml
 
+  keep_temporary_files_in_memory
   local all=false
   if [[ ${1-} == --all ]]; then
     all=true

@@ -16,8 +16,7 @@ public class EmptyRoundsTests
     [InlineData(10_000, Explicit = true)]
     public void Ten_times_the_rounds_take_no_more_memory_but_for_the_hashes_of_the_entries(int rounds)
     {
-        // Nothing is killed here, so the disk need not be one.
-        using var folder = new TemporaryFolder(Directory.Exists("/dev/shm") ? "/dev/shm" : null);
+        using var folder = new TemporaryFolder();
         var lines = RoundsProbe.Empty(folder.File("federation"), rounds);
         Assert.Equal("Completed", lines[^1]);
         var told = lines[..^1].Select(l => l.Split(' ').Select(w => long.Parse(w)).ToArray()).ToList();

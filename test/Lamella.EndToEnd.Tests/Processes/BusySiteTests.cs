@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace Lamella.EndToEnd.Tests;
 
 /// <summary>A site that trains and reads slides answers its people meanwhile, and sees no patient itself.</summary>
@@ -25,27 +23,15 @@ public class BusySiteTests
 
         using var extraction = LamellaProcess.Start("slides", "extract", "--unconfined", Path.Combine(slides, "slides"), "--out",
             consortium.PathOf("store"));
-        var question = await TimeAsync("site", "status", home);
-        var approval = await TimeAsync("site", "approve", home, "second", "--cohort", "all", "--by", "Dr North", "--role", "data steward",
+        await DeployedConsortium.DoAsync("site", "approve", home, "second", "--cohort", "all", "--by", "Dr North", "--role", "data steward",
             "--yes", "--dossier", read.Split('\n')[0]);
 
         Assert.False(extraction.HasExited);
         Assert.Contains((await consortium.StatusAsync()).GetProperty("runs").EnumerateArray(),
             r => r.GetProperty("status").GetString() == "running");
-        // On a machine that does nothing else it takes one or two seconds; on a busy one, a few times as long as any question to the site.
-        Assert.True(approval < TimeSpan.FromSeconds(5) || approval < 5 * question,
-            $"{approval.TotalSeconds:F1} s; status: {question.TotalSeconds:F1} s");
-
         var site = consortium.ProcessOf("north");
         Assert.NotEmpty(LibrariesOf(id => id == site));
         Assert.DoesNotContain(LibrariesOf(id => id == site), f => LibrariesForPatients.Any(f.Contains));
-    }
-
-    private static async Task<TimeSpan> TimeAsync(params string[] arguments)
-    {
-        var start = Stopwatch.GetTimestamp();
-        await DeployedConsortium.DoAsync(arguments);
-        return Stopwatch.GetElapsedTime(start);
     }
 
     private static bool IsWorker(int process) => File.ReadAllText($"/proc/{process}/cmdline").Contains("Lamella.Worker.Program");

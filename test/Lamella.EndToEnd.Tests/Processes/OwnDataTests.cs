@@ -28,7 +28,7 @@ public partial class OwnDataTests
     public async Task Ten_common_faults_of_a_table_and_its_map_are_ten_messages_of_one_check()
     {
         using var hospitals = new GermanTable();
-        await using var consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data);
+        await using var consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data) { Hospitals = ["north"] };
         await consortium.ProposeAsync();
         var home = consortium.PlaceOf("north");
         await consortium.HearOfStudyAsync("north");

@@ -3,13 +3,14 @@ namespace Lamella.EndToEnd.Tests;
 /// <summary>
 /// Slides with planted tumour, from slides to study: labels of slides alone teach where the tumour lies. samples/pcam-slides.yaml on
 /// smaller slides and with fewer seeds than docs/results.md; no source tile is in two hospitals, or in train and test.
+/// <see cref="RealTissueDraftTests"/> has the small version, which always runs.
 /// </summary>
 public class PlantedLesionTests : FolderTests
 {
     private const double MicronsPerPixel = 0.97;
     private const int Train = 32, Test = 24;
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task Federated_training_on_slide_labels_finds_planted_tumour()
     {
         var encoderFile = SharedData.Require("backbone", "squeezenet1_1_features.onnx");
