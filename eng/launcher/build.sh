@@ -54,7 +54,7 @@ build() {
   require_sdk
   build_identity >"$started"
   local what="Building what changed"
-  [[ -d $root/artifacts/bin ]] || what="Building for the first time; packages that are missing are fetched, about 300 MB"
+  [[ -d $root/artifacts/bin ]] || what="Building for the first time; packages that are missing are fetched, about 450 MB"
   echo "$what (log: $log) ..." >&2
   # Build servers outlive this call: they get the log, never the caller's pipe.
   if ! MSBUILDDISABLENODEREUSE=1 "$dotnet" build "$root/${projects[$part]}" -c Release -nologo -v:minimal </dev/null >"$log" 2>&1; then

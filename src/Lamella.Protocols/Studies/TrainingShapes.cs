@@ -33,7 +33,7 @@ internal static class TrainingShapes
     /// <summary>The section <c>baselines</c>.</summary>
     public static readonly GroupShape Baselines = new(
         new("local", Flag, "Train each site alone (default true)."),
-        new("ensemble", Flag, "Mean of the local models (default true)."),
+        new("ensemble", Flag, "Mean of the local models, in simulations only (default true)."),
         new("pooled", Flag, "Train on all sites' rows together; in simulation only (default true)."),
         new("leftOut", Flag, "Train federated models also without each hospital, and test them there; in simulation only (default false)."),
         new("fineTuned", Flag, "Each site also trains the federated model further on its own patients, and tests that (default false)."),
