@@ -42,7 +42,7 @@ internal static class SimulateVerb
         });
         var device = new Option<TrainingDevice>("--device")
         {
-            Description = "Where models are trained: cpu (the default), cuda (an NVIDIA card), or auto: the card if its engine is "
+            Description = "Where models are trained: cpu (the default), cuda (an NVIDIA GPU), or auto: the GPU if its engine is "
                 + "installed. See docs/gpu.md."
         };
         var command = new Command("simulate", "Simulate a study on this machine, and compare federated, "

@@ -32,7 +32,7 @@ public static unsafe class TorchEngine
             CudaLibraries.Load(runtime);
             Load();
             if (!torch.TryInitializeDeviceType(DeviceType.CUDA))
-                throw cardFault = CardUnavailable(runtime, "it finds no card");
+                throw cardFault = CardUnavailable(runtime, "it finds no GPU");
             // Rounding to ten bits would make models worse than those of the processor.
             backends.cudnn.allow_tf32 = false;
             Card = CUDA;
@@ -75,7 +75,7 @@ public static unsafe class TorchEngine
         cause);
 
     private static LamellaException CardUnavailable(string runtime, string cause, Exception? inner = null) => new(
-        ErrorCodes.EngineUnavailable, $"The tensor engine for NVIDIA cards in '{runtime}' does not work: {cause}.",
+        ErrorCodes.EngineUnavailable, $"The tensor engine for NVIDIA GPUs in '{runtime}' does not work: {cause}.",
         "Compare its version with docs/gpu.md, and check the driver: nvidia-smi. Or use the processor: device cpu.", inner);
 
     private static bool LoadOnce()

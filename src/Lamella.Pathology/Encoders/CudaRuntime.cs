@@ -71,6 +71,6 @@ internal static class CudaRuntime
     }
 
     public static LamellaException Unavailable(string folder, string cause, Exception? inner) => new(ErrorCodes.EngineUnavailable,
-        $"The runtime for NVIDIA cards in '{folder}' does not work: {cause}.",
+        $"The runtime for NVIDIA GPUs in '{folder}' does not work: {cause}.",
         "Compare its versions with docs/gpu.md, and check the driver with nvidia-smi. Or use --device cpu.", inner);
 }

@@ -3,7 +3,7 @@ namespace Lamella.Pathology;
 /// <summary>Finds the runtime of ONNX encoders for a device.</summary>
 public static class EncoderRuntime
 {
-    private static readonly CardLibraries Cuda = new("The runtime for NVIDIA cards", "cuda", CudaRuntime.Library,
+    private static readonly CardLibraries Cuda = new("The runtime for NVIDIA GPUs", "cuda", CudaRuntime.Library,
         _ => " as docs/gpu.md describes.");
 
     private static readonly CardLibraries WebGpu = new("The runtime for WebGPU", "webgpu", WebGpuRuntime.Library,

@@ -37,7 +37,7 @@ public sealed class OnnxEncoder : ITileEncoder
         ArgumentOutOfRangeException.ThrowIfGreaterThan(options.Threads, 64);
         ArgumentOutOfRangeException.ThrowIfLessThan(options.TileSize, 8);
         this.path = path;
-        Device = options.CardRuntime is not null ? "a graphics card" : options.Threads == 1 ? "1 thread" : $"{options.Threads} threads";
+        Device = options.CardRuntime is not null ? "a GPU" : options.Threads == 1 ? "1 thread" : $"{options.Threads} threads";
         Facts = OnnxGuard.Inspect(model, path, options.Limits);
         session = OnnxSession.Open(model, path, options);
         run = new RunOptions();

@@ -32,7 +32,7 @@ internal static class OnnxSession
         {
             // If the processor accepts the model, the card is at fault.
             Open(model, path, options with { CardRuntime = null }).Dispose();
-            throw WebGpuRuntime.IsIn(folder) ? WebGpuRuntime.Unavailable(folder, "the card's driver is too old or refuses the model", fault)
+            throw WebGpuRuntime.IsIn(folder) ? WebGpuRuntime.Unavailable(folder, "the GPU's driver is too old or refuses the model", fault)
                 : CudaRuntime.Unavailable(folder, PrintableText.Of(fault.Message), fault);
         }
         catch (Exception fault) when (fault is not (OutOfMemoryException or LamellaException))

@@ -30,7 +30,7 @@ internal static class WebGpuRuntime
             }
 
             var card = runtime.GetEpDevices().FirstOrDefault(device => device.EpName == Provider)
-                ?? throw Unavailable(folder, "this machine has no graphics card that it can use", null);
+                ?? throw Unavailable(folder, "this machine has no GPU that it can use", null);
             session.AppendExecutionProvider(runtime, [card], new Dictionary<string, string>());
         }
         catch (OnnxRuntimeException fault)
@@ -41,5 +41,5 @@ internal static class WebGpuRuntime
 
     public static LamellaException Unavailable(string folder, string cause, Exception? inner) => new(ErrorCodes.EngineUnavailable,
         $"The runtime for WebGPU in '{folder}' does not work: {cause}.",
-        "Check the card's Vulkan driver: vulkaninfo --summary. Or use --device cpu.", inner);
+        "Check the GPU's Vulkan driver: vulkaninfo --summary. Or use --device cpu.", inner);
 }

@@ -6,7 +6,7 @@ public static class TrainingRuntime
     /// <summary>Name of the library that the engine for processors does not have.</summary>
     public const string Library = "libtorch_cuda.so";
 
-    private static readonly CardLibraries Cuda = new("The tensor engine for NVIDIA cards", "torch-cuda", Library,
+    private static readonly CardLibraries Cuda = new("The tensor engine for NVIDIA GPUs", "torch-cuda", Library,
         _ => " as docs/gpu.md describes.");
 
     /// <summary>Gets the engine's folder if a device needs it; null for the processor.</summary>
@@ -20,7 +20,7 @@ public static class TrainingRuntime
         TrainingDevice.Cpu => null,
         TrainingDevice.Auto => hasCard ? Cuda.Find(home) : null,
         _ => hasCard ? Cuda.Require(home) : throw new LamellaException(ErrorCodes.EngineUnavailable,
-            "Models are to be trained on an NVIDIA card, but none is visible here.",
+            "Models are to be trained on an NVIDIA GPU, but none is visible here.",
             "Check its driver: nvidia-smi. A service needs the settings in docs/gpu.md. Or use the processor: device cpu."),
     };
 }
