@@ -55,7 +55,7 @@ internal sealed class SimulatedModel
     }
 
     /// <summary>Lets own models that were trained on hidden values train again, since they would overstate the federation's gain.</summary>
-    /// <param name="earlier">The folder of the report that was made from them, which keeps them; null if there is none.</param>
+    /// <param name="earlier">The earlier report's folder, which gets a copy of these models; null without a report.</param>
     private static void DeleteOutdatedArms(OutputFolder folder, string? earlier)
     {
         var state = Directory.CreateDirectory(folder.PathOf("state"));
