@@ -100,6 +100,12 @@ public sealed partial class JobFolder(string folder)
         DurableFile.CreatePrivateFolder(InFolder);
         DurableFile.CreatePrivateFolder(OutFolder);
 
+        // A worker on a cluster outlives its site, and may be reading this very job.
+        var json = JsonSerializer.SerializeToUtf8Bytes(spec, Json);
+        if (HasHash(SpecFile, Convert.ToHexStringLower(SHA256.HashData(json)))
+            && spec.Inputs.All(input => HasHash(GetInputFile(input.Name), input.Sha256)))
+            return;
+
         // The site's own model was trained on the previous patients. With another cohort, nothing learned from them is kept.
         if (spec is RunJob now && File.Exists(SpecFile) && ReadJob() is RunJob before)
         {
@@ -115,7 +121,7 @@ public sealed partial class JobFolder(string folder)
             File.Copy(files[input.Name], GetInputFile(input.Name));
 
         // It contains the site's secret for the study.
-        DurableFile.ReplacePrivate(SpecFile, stream => JsonSerializer.Serialize(stream, spec, Json));
+        DurableFile.ReplacePrivate(SpecFile, stream => stream.Write(json));
     }
 
     /// <summary>Gets the current job's id: SHA-256 of its <c>job.json</c>.</summary>
@@ -210,6 +216,12 @@ public sealed partial class JobFolder(string folder)
                     yield return stray;
             }
         }
+    }
+
+    private static bool HasHash(string path, string sha256)
+    {
+        using var file = OpenRegularFile(path);
+        return file is not null && Convert.ToHexStringLower(SHA256.HashData(file)) == sha256;
     }
 
     /// <summary>Gets whether a name belongs to a job's files, including temporary ones that a crash leaves.</summary>
