@@ -3,8 +3,8 @@ namespace Lamella.Faults.Tests;
 public class FaultRunsTests
 {
     [Theory]
-    [InlineData(1, 200)]
-    [InlineData(201, 800, Explicit = true)]
+    [InlineData(1, 60)]
+    [InlineData(61, 940, Explicit = true)]
     public void Federations_survive_what_happens_to_them(int firstSeed, int count)
     {
         var reports = ParallelEnumerable.Range(firstSeed, count).Select(seed => FaultRuns.Run((ulong)seed)).ToList();

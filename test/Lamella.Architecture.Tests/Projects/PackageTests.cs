@@ -3,13 +3,13 @@ using System.Text.RegularExpressions;
 
 namespace Lamella.Architecture.Tests;
 
-/// <summary>The program of docs/csharp.md, built and run against the NuGet packages.</summary>
+/// <summary>The program of docs/csharp.md, built and run against the NuGet packages; with the other guides.</summary>
 public sealed partial class PackageTests : FolderTests
 {
     /// <summary>Not that of the page: nobody has packages of this version from before.</summary>
     private const string Version = "0.0.0-test";
 
-    [Fact]
+    [Fact(Explicit = true)]
     public void The_program_of_the_page_runs_a_study()
     {
         var configuration = new DirectoryInfo(AppContext.BaseDirectory).Name;

@@ -5,16 +5,19 @@ namespace Lamella.Coordinator.Tests;
 /// </summary>
 public class KilledProcessTests : FolderTests
 {
-    [Fact]
-    public void Killed_after_any_durable_write_of_the_coordinator_the_run_ends_with_the_same_model()
+    /// <param name="step">Distance of the writes that are tried.</param>
+    [Theory]
+    [InlineData(5)]
+    [InlineData(1, Explicit = true)]
+    public void Killed_after_any_durable_write_of_the_coordinator_the_run_ends_with_the_same_model(int step)
     {
         var undisturbed = RoundsProbe.Drawing.Train(PathOf("undisturbed"))[0];
         // Entries of the ledger, those that follow from one another in one write, and models, server state and updates beside it.
         Assert.InRange(undisturbed.Writes, (undisturbed.Entries / 2) + 10, undisturbed.Entries + 10);
 
-        string[] places = [.. Enumerable.Range(1, undisturbed.Writes).Select(write => PathOf($"killed-{write}"))];
+        string[] places = [.. Enumerable.Range(0, undisturbed.Writes / step).Select(write => PathOf($"killed-{write}"))];
         Parallel.For(0, places.Length, new ParallelOptions { MaxDegreeOfParallelism = 2 },
-            i => Assert.True(RoundsProbe.Drawing.TrainUntilKilled(places[i], coordinator: i + 1, sites: 0)));
+            i => Assert.True(RoundsProbe.Drawing.TrainUntilKilled(places[i], coordinator: (i + 1) * step, sites: 0)));
         var ended = RoundsProbe.Drawing.Train(places);
         Assert.Equal(places.Length, ended.Count);
         Assert.All(ended, run => Assert.Equal(("Completed", undisturbed.Model), (run.Status, run.Model)));

@@ -25,7 +25,7 @@ public class RebuiltTablesTests
             .Replace("split: {kind: seeded, testShare: 0.3}", $"split: {{kind: folds, folds: {Folds}, seed: 9}}")
             .Replace($"seeds: [{string.Join(", ", Enumerable.Range(1, Seeds))}]",
                 $"seeds: [{string.Join(", ", Enumerable.Range(1, Folds))}]"));
-        await using var consortium = new DeployedConsortium(studies.File("first.yaml"), hospitals.Data);
+        await using var consortium = new DeployedConsortium(studies.File("first.yaml"), hospitals.Data) { Processes = [] };
         await consortium.BeginAsync();
         await consortium.FetchAsync();
 

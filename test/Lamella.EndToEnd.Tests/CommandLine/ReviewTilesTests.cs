@@ -34,6 +34,7 @@ public sealed class ReviewTilesTests : FolderTests
         await BuildStudyAsync();
         await using var consortium = new DeployedConsortium(PathOf("study.yaml"), PathOf("data"))
         {
+            Processes = [],
             Name = "study",
             Hospitals = Hospitals,
             Set = Settings,

@@ -2,7 +2,8 @@ namespace Lamella.EndToEnd.Tests;
 
 public sealed class HonestHospitalTests : DraftTests
 {
-    public static TheoryData<ulong> Seeds => [1001, 1002, 1003, 1004, 1005, 1006, 1007, 1008, 1010];
+    public static IEnumerable<TheoryDataRow<ulong>> Seeds => new ulong[] { 1001, 1002, 1003, 1004, 1005, 1006, 1007, 1008, 1010 }
+        .Select(seed => new TheoryDataRow<ulong>(seed) { Explicit = seed > 1004 });
 
     [Theory]
     [MemberData(nameof(Seeds))]

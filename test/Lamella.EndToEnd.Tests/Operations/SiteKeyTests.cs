@@ -9,7 +9,7 @@ public sealed class SiteKeyTests : FolderTests
     [Fact]
     public async Task A_key_that_comes_as_a_credential_joins_and_runs_and_is_never_written()
     {
-        using var hub = await StartCoordinatorAsync();
+        await using var hub = await StartCoordinatorAsync();
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         Directory.CreateDirectory(PathOf("credentials"));
         await File.WriteAllTextAsync(PathOf("credentials", SiteKeyFile.Credential), key.ExportECPrivateKeyPem());
@@ -45,7 +45,7 @@ public sealed class SiteKeyTests : FolderTests
     [InlineData(UnixFileMode.GroupWrite)]
     public async Task A_key_that_others_may_read_or_change_is_refused(UnixFileMode others)
     {
-        using var hub = await StartCoordinatorAsync();
+        await using var hub = await StartCoordinatorAsync();
         var (exit, _, errors) = await LamellaCommand.RunAsync("site", "join", PathOf("alpha"), "--code-file",
             await CodeAsync("alpha"));
         Assert.True(exit == 0, errors);
@@ -61,15 +61,13 @@ public sealed class SiteKeyTests : FolderTests
         }
     }
 
-    private async Task<LamellaProcess> StartCoordinatorAsync()
+    private async Task<RunningCoordinator> StartCoordinatorAsync()
     {
         var port = Ports.FindFree();
         var (exit, _, errors) = await LamellaCommand.RunAsync("coordinator", "init", PathOf("hub"), "--federation", "test",
             "--address", $"127.0.0.1:{port}", "--listen", $"127.0.0.1:{port}");
         Assert.True(exit == 0, errors);
-        var hub = LamellaProcess.Start("coordinator", "run", PathOf("hub"));
-        await hub.HearAsync("listens on");
-        return hub;
+        return await RunningCoordinator.StartAsync(CoordinatorFolder.Open(PathOf("hub")));
     }
 
     /// <summary>A file with a join code.</summary>

@@ -9,7 +9,7 @@ public class BusySiteTests
     public async Task An_approval_waits_neither_for_a_round_nor_for_an_extraction()
     {
         using var hospitals = new TableConsortium(rounds: 5000);
-        await using var consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data);
+        await using var consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data) { Processes = ["north"] };
         var slides = consortium.PathOf("slides");
         await DeployedConsortium.DoAsync("slides", "build", "--out", slides, "--hospital", "alder", "--slides", "24", "--size", "1536");
         await consortium.BeginAsync();

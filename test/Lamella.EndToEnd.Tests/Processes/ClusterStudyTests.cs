@@ -13,6 +13,7 @@ public sealed class ClusterStudyTests(SlurmCluster cluster) : FolderTests
         await using var own = consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data)
         {
             Hospitals = ["north", "south", "west", "east"],
+            Processes = [.. settings.Keys],
             Joined = site =>
             {
                 if (settings.TryGetValue(site, out var held))

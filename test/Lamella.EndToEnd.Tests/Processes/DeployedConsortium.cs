@@ -1,7 +1,7 @@
 namespace Lamella.EndToEnd.Tests;
 
 /// <summary>
-/// A study as a consortium sets itself up: a coordinator and the sites, each a process of the real program, by its verbs.
+/// A study as a consortium sets itself up: a coordinator and the sites, by the verbs of the real program.
 /// </summary>
 /// <param name="study">Protocol of the study.</param>
 /// <param name="data">A folder per site with its map.</param>
@@ -11,7 +11,14 @@ internal sealed class DeployedConsortium(string study, string data) : IAsyncDisp
 
     private readonly TemporaryFolder folder = new();
     private readonly SortedDictionary<string, LamellaProcess> sites = new(StringComparer.Ordinal);
+    private readonly Stack<IAsyncDisposable> hosts = [];
     private LamellaProcess? coordinator;
+
+    /// <summary>
+    /// The places that are processes of their own, each a site or <c>hub</c>; null: all. The others run in the test's process with their
+    /// workers, on the same verbs, sockets and TLS, since a new process spends most of its time compiling.
+    /// </summary>
+    public string[]? Processes { get; init; }
 
     /// <summary>Where the coordinator listens.</summary>
     public string Listen { get; init; } = $"127.0.0.1:{Ports.FindFree()}";
@@ -86,6 +93,12 @@ internal sealed class DeployedConsortium(string study, string data) : IAsyncDisp
 
     public async Task StartCoordinatorAsync()
     {
+        if (Processes?.Contains("hub") is false)
+        {
+            hosts.Push(await RunningCoordinator.StartAsync(CoordinatorFolder.Open(Coordinator)));
+            return;
+        }
+
         coordinator?.Dispose();
         coordinator = LamellaProcess.StartAs(Through("hub"), ["coordinator", "run", Coordinator]);
         await coordinator.HearAsync("listens on");
@@ -93,6 +106,14 @@ internal sealed class DeployedConsortium(string study, string data) : IAsyncDisp
 
     public async Task StartSiteAsync(string site)
     {
+        if (Processes?.Contains(site) is false)
+        {
+            var program = await SiteProgram.StartAsync(new SiteFolder(PlaceOf(site)), TimeProvider.System, new InProcessExecutor());
+            hosts.Push(program);
+            await Eventually.HoldsAsync(() => program.Host.IsConnected);
+            return;
+        }
+
         if (sites.Remove(site, out var before))
             before.Dispose();
         sites[site] = LamellaProcess.StartAs(Through(site), ["site", "run", PlaceOf(site)]);
@@ -110,6 +131,8 @@ internal sealed class DeployedConsortium(string study, string data) : IAsyncDisp
     {
         foreach (var site in sites.Values)
             Assert.Equal(0, await site.EndAsync());
+        while (hosts.TryPeek(out var host) && host is SiteProgram)
+            await hosts.Pop().DisposeAsync();
     }
 
     /// <summary>The study as <c>study status --json</c> tells it.</summary>
@@ -139,13 +162,14 @@ internal sealed class DeployedConsortium(string study, string data) : IAsyncDisp
     /// <summary>Does something in a site's own place.</summary>
     public Task<string> DoAtAsync(string site, params string[] arguments) => DoThroughAsync(Through(site), arguments);
 
-    public ValueTask DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
+        foreach (var host in hosts)
+            await host.DisposeAsync();
         foreach (var site in sites.Values)
             site.Dispose();
         coordinator?.Dispose();
         folder.Dispose();
-        return ValueTask.CompletedTask;
     }
 
     /// <summary>Bytes that a site's egress log says have left.</summary>

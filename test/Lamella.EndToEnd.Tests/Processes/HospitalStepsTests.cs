@@ -7,7 +7,7 @@ public class HospitalStepsTests
     public async Task A_site_checks_its_data_is_held_by_its_policy_and_approves_with_two_people()
     {
         using var hospitals = new TableConsortium(rounds: 1);
-        await using var consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data) { Hospitals = ["north"] };
+        await using var consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data) { Hospitals = ["north"], Processes = [] };
         await consortium.ProposeAsync();
         var home = consortium.PlaceOf("north");
         await consortium.HearOfStudyAsync("north");

@@ -2,14 +2,14 @@ using System.Text.RegularExpressions;
 
 namespace Lamella.EndToEnd.Tests;
 
-/// <summary>A hospital's table as its system exports it, by the real programs.</summary>
+/// <summary>A hospital's table as its system exports it.</summary>
 public partial class OwnDataTests
 {
     [Fact]
     public async Task A_table_with_its_own_columns_codes_and_commas_reaches_finished_rounds_with_the_bytes_of_the_plain_one()
     {
         using var hospitals = new GermanTable();
-        await using var consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data);
+        await using var consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data) { Processes = [] };
         await consortium.BeginAsync();
         var models = await consortium.FetchAsync();
         Assert.Single(models);
@@ -28,7 +28,7 @@ public partial class OwnDataTests
     public async Task Ten_common_faults_of_a_table_and_its_map_are_ten_messages_of_one_check()
     {
         using var hospitals = new GermanTable();
-        await using var consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data) { Hospitals = ["north"] };
+        await using var consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data) { Hospitals = ["north"], Processes = [] };
         await consortium.ProposeAsync();
         var home = consortium.PlaceOf("north");
         await consortium.HearOfStudyAsync("north");

@@ -10,7 +10,7 @@ public class PurgeTests
     public async Task A_running_and_a_stopped_site_purge_a_study_and_nothing_of_it_is_found_or_comes_back()
     {
         using var hospitals = new TableConsortium();
-        await using var consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data);
+        await using var consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data) { Processes = ["north", "south"] };
         await consortium.BeginAsync();
         var models = await consortium.FetchAsync();
         var study = (await consortium.StatusAsync()).GetProperty("study").GetString()!;

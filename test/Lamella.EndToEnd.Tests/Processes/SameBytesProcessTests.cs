@@ -13,7 +13,7 @@ public class SameBytesProcessTests
     public async Task Simulated_and_deployed_and_what_left_agrees_with_the_ledger()
     {
         using var hospitals = new TableConsortium();
-        await using var consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data);
+        await using var consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data) { Processes = ["north"] };
         await consortium.BeginAsync();
         var models = await consortium.FetchAsync();
         Assert.Equal(2, models.Count);

@@ -7,7 +7,7 @@ public class StewardTests
     public async Task Nothing_is_signed_but_what_was_read_whoever_asks()
     {
         using var hospitals = new TableConsortium(rounds: 1);
-        await using var consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data) { Hospitals = ["north"] };
+        await using var consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data) { Hospitals = ["north"], Processes = [] };
         await consortium.ProposeAsync();
         await consortium.HearOfStudyAsync("north");
         var home = new SiteFolder(consortium.PlaceOf("north"));
@@ -60,7 +60,11 @@ public class StewardTests
     public async Task A_site_keeps_its_grip_through_a_purge_and_its_people_can_stop_it_whether_or_not_it_runs()
     {
         using var hospitals = new TableConsortium(rounds: 1);
-        await using var consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data) { Hospitals = ["north", "south"] };
+        await using var consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data)
+        {
+            Hospitals = ["north", "south"],
+            Processes = ["north", "south"],
+        };
         await consortium.ProposeAsync();
         await consortium.HearOfStudyAsync("north");
         await consortium.HearOfStudyAsync("south");

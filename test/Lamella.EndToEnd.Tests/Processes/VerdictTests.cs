@@ -22,7 +22,7 @@ public class VerdictTests
             .Replace("{bootstrap: 50}", "{bootstrap: 50, verdict: {margin: 0.1}, probabilityBins: 10}"));
         if (hasSlides)
             AddSlides(hospitals);
-        await using var consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data);
+        await using var consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data) { Processes = [] };
         await consortium.BeginAsync();
         var refusal = await Assert.ThrowsAsync<InvalidOperationException>(() => DeployedConsortium.DoAsync("study", "propose",
             hospitals.StudyFile, "--at", consortium.Coordinator, "--purpose", "a test", "--by", "test", "--set",
@@ -72,6 +72,7 @@ public class VerdictTests
 
         await using var consortium = new DeployedConsortium(Path.Combine(samples, "tcga-brca-regression.yaml"), data.FullName)
         {
+            Processes = [],
             Name = "tcga-brca",
             Hospitals = regions,
             Set = ["training.rounds=8", "seeds=[42, 43]"]

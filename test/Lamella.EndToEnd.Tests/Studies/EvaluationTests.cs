@@ -12,7 +12,11 @@ public class EvaluationTests
     public async Task Hospitals_test_a_model_on_patients_it_was_not_trained_on_as_a_simulation_and_predict_do()
     {
         using var hospitals = new TableConsortium();
-        await using var consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data) { Set = ["sites.west.role=external"] };
+        await using var consortium = new DeployedConsortium(hospitals.StudyFile, hospitals.Data)
+        {
+            Processes = [],
+            Set = ["sites.west.role=external"],
+        };
         await consortium.BeginAsync();
         await consortium.FetchAsync();
         var (passport, file) = (consortium.PathOf("fetched", StudyDownload.Passport), hospitals.Output(Name + ".yaml"));

@@ -121,6 +121,7 @@ public class SqliteEventStoreTests : FolderTests
 
         Assert.InRange(stored, 3, 60);
         SampleEntries.AssertSame(entries.Take(stored), store.Read(0));
+        medium.MakeRoom();
         SampleEntries.AssertSame(entries.Take(stored), medium.Open().Read(0));
     }
 

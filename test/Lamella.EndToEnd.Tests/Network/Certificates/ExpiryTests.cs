@@ -76,7 +76,9 @@ public class ExpiryTests
         }
 
         Assert.All(study.Hospitals, h => Assert.Null(federation.HostOf(h.Site).Disconnection));
-        Assert.All(study.Hospitals, h => Assert.Empty(federation.HostOf(h.Site).Faults.Open));
+
+        // These sites' workers cannot score, which they are asked to do as soon as the run has ended.
+        Assert.All(study.Hospitals, h => Assert.DoesNotContain(federation.HostOf(h.Site).Faults.Open, f => f.Key != "worker"));
     }
 
     private static string ThumbprintOf(NetworkFederation federation)
