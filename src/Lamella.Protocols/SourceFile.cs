@@ -3,10 +3,10 @@ namespace Lamella.Protocols;
 /// <summary>Files that people write: reading them, and saying all that is wrong with one.</summary>
 internal static class SourceFile
 {
-    /// <summary>Text of a UTF-8 file.</summary>
+    /// <summary>Text of a file, in any usual encoding.</summary>
     /// <exception cref="LamellaException"><see cref="ErrorCodes.FileMissing"/>.</exception>
     public static string ReadText(string path, string what) => File.Exists(path)
-        ? File.ReadAllText(path, Encoding.UTF8)
+        ? TextBytes.Decode(File.ReadAllBytes(path))
         : throw new LamellaException(ErrorCodes.FileMissing, $"There is no {what} at '{path}'.",
             "Check the path; relative paths start at the current folder.");
 

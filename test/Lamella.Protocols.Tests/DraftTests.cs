@@ -40,8 +40,8 @@ public sealed class DraftTests
 
         var protocol = Valid(draft);
         Assert.Equal(new SurvivalTask("months", "death"), protocol.Task);
-        Assert.Equal(["north---co", "s-d"], protocol.Sites.Select(s => s.Id.Value));
-        var map = MapReader.Read(draft.Maps["s-d"]).Map!;
+        Assert.Equal(["north-co", "sud"], protocol.Sites.Select(s => s.Id.Value));
+        var map = MapReader.Read(draft.Maps["sud"]).Map!;
         Assert.Equal(["Süd"], map.Where["hospital"]);
         Assert.Equal("patient_id", map.Tables[0].Patient);
     }

@@ -36,6 +36,8 @@ internal static class StudyChecker
             + $"{protocol.Sites.Count(s => s.Role == SiteRole.External)} external");
         output.WriteLine($"  inputs      {protocol.Inputs.Clinical.Length} variables ({columns} "
             + $"columns){(protocol.Inputs.Bags is { } bags ? $", bags of {bags.Dimension} features" : "")}");
+        if (protocol.Include is { } criteria)
+            output.WriteLine($"  includes    {string.Join("; ", criteria.Select(c => c.Describe()))}");
         var later = protocol.Dictionary.Where(v => v.KnownAt == KnownAt.Later && v.Type != VariableType.Text
             && !protocol.Task.OutcomeVariables.Contains(v.Name)).Select(v => v.Name).ToList();
         if (later.Count > 0)
@@ -69,8 +71,8 @@ internal static class StudyChecker
     private static bool WriteSites(StudyProtocol protocol, List<SiteCheckResult> sites, List<Cohort> cohorts, bool isVerbose,
         TextWriter output)
     {
-        CohortNotes.Write(cohorts, isVerbose, output);
         SiteTable.Write(protocol, sites, output);
+        CohortNotes.Write(cohorts, isVerbose, output);
         VariableTable.Write(protocol, cohorts, isVerbose, output);
 
         if (sites.Exists(s => s.Leak is not null))

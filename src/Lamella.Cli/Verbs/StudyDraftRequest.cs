@@ -3,4 +3,13 @@ namespace Lamella.Cli;
 /// <summary>The options of <c>study new</c>; empty if omitted.</summary>
 internal sealed record StudyDraftRequest(
     IReadOnlyList<string> Tables, IReadOnlyList<string> Bags, string Output, string Outcome, string Time, string Event,
-    IReadOnlyList<string> Patients, string Site, bool Force, string Head = "", string Encoder = "");
+    IReadOnlyList<string> Patients, string Site, bool Force, string Head = "", string Encoder = "")
+{
+    public IReadOnlyList<string> FurtherTimes { get; init; } = [];
+
+    public string Start { get; init; } = "";
+
+    public string Sheet { get; init; } = "";
+
+    public int? HeaderRow { get; init; }
+}

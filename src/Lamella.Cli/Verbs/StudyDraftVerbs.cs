@@ -9,7 +9,8 @@ internal static class StudyDraftVerbs
     {
         var table = new Option<string[]>("--table")
         {
-            Description = "The patients' table: CSV with comma, semicolon or tab. You can give one table for each hospital.",
+            Description = "The patients' table: CSV with comma, semicolon or tab, or an Excel workbook. You can give "
+                + "one table for each hospital.",
             Required = true,
             AllowMultipleArgumentsPerToken = true
         };
@@ -24,7 +25,15 @@ internal static class StudyDraftVerbs
             Description = "File for the protocol; the sites' maps are written to the same folder. Default: print the protocol only."
         };
         var outcome = new Option<string>("--outcome") { Description = "Column to predict. Default: guessed." };
-        var time = new Option<string>("--time") { Description = "Time column of a survival study." };
+        var time = new Option<string[]>("--time")
+        {
+            Description = "Time column of a survival study, with numbers or dates. Of several, such as death and last contact, the first "
+                + "known one counts.",
+            AllowMultipleArgumentsPerToken = true
+        };
+        var start = new Option<string>("--start") { Description = "If --time has dates: the column with the first date. Default: guessed." };
+        var sheet = new Option<string>("--sheet") { Description = "Sheet of a workbook. Default: the largest." };
+        var header = new Option<int?>("--header-row") { Description = "Line with the column names. Default: detected." };
         var seen = new Option<string>("--event") { Description = "Event column of a survival study." };
         var patient = new Option<string[]>("--id", "--patient", "--patient-column")
         {
@@ -43,13 +52,21 @@ internal static class StudyDraftVerbs
             Description = "With bags that do not name their encoder: its name and version, for every hospital's map."
         };
         var force = new Option<bool>("--force") { Description = "Replace an existing protocol and its maps." };
-        var command = new Command("new", "Draft a commented protocol from a table; doubtful "
-            + "guesses are marked CHECK.") { table, bags, output, outcome, time, seen, patient, site, head, encoder, force };
+        var command = new Command("new", "Draft a commented protocol from a table; doubtful guesses are marked CHECK.")
+        {
+            table, sheet, header, bags, output, outcome, time, start, seen, patient, site, head, encoder, force,
+        };
         command.SetAction(parsed => StudyDrafter.Run(
             new StudyDraftRequest(
                 parsed.GetRequiredValue(table), parsed.GetValue(bags) ?? [], parsed.GetValue(output) ?? "", parsed.GetValue(outcome) ?? "",
-                parsed.GetValue(time) ?? "", parsed.GetValue(seen) ?? "", parsed.GetValue(patient) ?? [], parsed.GetValue(site) ?? "",
-                parsed.GetValue(force), parsed.GetValue(head) ?? "", parsed.GetValue(encoder) ?? ""),
+                parsed.GetValue(time)?.FirstOrDefault() ?? "", parsed.GetValue(seen) ?? "", parsed.GetValue(patient) ?? [],
+                parsed.GetValue(site) ?? "", parsed.GetValue(force), parsed.GetValue(head) ?? "", parsed.GetValue(encoder) ?? "")
+            {
+                FurtherTimes = [.. parsed.GetValue(time)?.Skip(1) ?? []],
+                Start = parsed.GetValue(start) ?? "",
+                Sheet = parsed.GetValue(sheet) ?? "",
+                HeaderRow = parsed.GetValue(header),
+            },
             parsed.InvocationConfiguration.Output,
             parsed.InvocationConfiguration.Error));
         return command;

@@ -14,8 +14,14 @@ internal static class StudyDrafter
         var data = DataFolder(request);
         var sites = SitesOf(request.Tables).ToList();
         var bag = request.Bags.Count > 0 ? FirstOf(SlideStoreFolder.BagsIn(request.Bags[0])) : null;
-        List<DraftTable> tables = [.. request.Tables.Select((table, i) =>
-            WithBags(Read(data, Relative(data, table), sites[i]), FolderOf(request, i), data, request.Encoder))];
+        List<DraftTable> tables = [];
+        foreach (var (i, table) in request.Tables.Select((_, i) => Read(request, data, i)).Index())
+        {
+            foreach (var note in table.Notes)
+                (request.Output.Length > 0 ? output : notes).WriteLine(note);
+            tables.Add(WithBags(ColumnsOf(table, sites[i]), FolderOf(request, i), data, request.Encoder));
+        }
+
         var draft = DraftWriter.Write(tables,
             new DraftOptions
             {
@@ -23,6 +29,8 @@ internal static class StudyDrafter
                 Patients = request.Patients,
                 Outcome = request.Outcome,
                 Time = request.Time,
+                FurtherTimes = request.FurtherTimes,
+                Start = request.Start,
                 Event = request.Event,
                 Site = request.Site,
                 BagDimension = bag?.Dimension ?? 0,
@@ -65,12 +73,19 @@ internal static class StudyDrafter
         return [.. slides.Rows.Select(row => slides.Cell(row, slides.Map.Patient))];
     }
 
-    private static DraftTable Read(string data, string file, string site)
-    {
-        var table = DelimitedTable.Read(data, new TableMap(file, ""));
-        return new DraftTable(file,
-            [.. table.Columns.Select(c => new DraftColumn(c, [.. table.Rows.Select(row => table.Cell(row, c))]))], site);
-    }
+    private static DelimitedTable Read(StudyDraftRequest request, string data, int table) => DelimitedTable.Read(data,
+        new TableMap(Relative(data, request.Tables[table]), request.Patients.ElementAtOrDefault(table) ?? "")
+        {
+            Sheet = request.Sheet,
+            HeaderRow = request.HeaderRow,
+        });
+
+    private static DraftTable ColumnsOf(DelimitedTable table, string site) =>
+        new(table.Map.File, [.. table.Columns.Select(c => new DraftColumn(c, [.. table.Rows.Select(row => table.Cell(row, c))]))], site)
+        {
+            Sheet = table.Sheet,
+            HeaderRow = table.HeaderRow,
+        };
 
     /// <summary>Derives hospital names from the tables' file names, or from their folders if the file names are the same.</summary>
     private static IEnumerable<string> SitesOf(IReadOnlyList<string> tables)

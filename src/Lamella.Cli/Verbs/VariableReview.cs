@@ -39,7 +39,8 @@ internal sealed class VariableReview(StudyProtocol protocol, IReadOnlyList<Cohor
         {
             var counts = sites.Select(s => (s.Site, Count: s.Known.Count(v => v == value), All: s.Known.Count)).Where(s => s.Count > 0);
             yield return Found(VariableFault.Outlier, null, $"{Words(value)} is far from all other "
-                + $"values: {string.Join(", ", counts.Select(c => $"{(c.Count == c.All ? "all " : "")}{c.Count} patients of {c.Site}"))}. "
+                + $"values: {string.Join(", ", counts.Select(c => $"{(c.Count == c.All ? "all " : "")}"
+                    + $"{Readable.Counted(c.Count, "patient")} of {c.Site}"))}. "
                 + $"{IfNotKnown(value)}");
         }
 
@@ -93,8 +94,8 @@ internal sealed class VariableReview(StudyProtocol protocol, IReadOnlyList<Cohor
         : $"If it means 'unknown', move it from codes to missing in the line of {variable.Name} in the study's dictionary";
 
     /// <summary>
-    /// Gets the extreme values that several patients share and that are farther from the next value than the interquartile range of the
-    /// others.
+    /// Gets the extreme values that are usual for an unknown one, and those that several patients share and that are farther from the next
+    /// value than the interquartile range of the others.
     /// </summary>
     private static IEnumerable<double> FarOff(List<double> sorted)
     {
@@ -103,7 +104,8 @@ internal sealed class VariableReview(StudyProtocol protocol, IReadOnlyList<Cohor
             var others = sorted.FindAll(v => v != edge);
             var width = others[3 * others.Count / 4] - others[others.Count / 4];
             var next = edge == sorted[0] ? others[0] : others[^1];
-            if (others.Count >= MinPatients && sorted.Count - others.Count > 1 && width > 0 && Math.Abs(next - edge) > width)
+            if (others.Count >= MinPatients && (MissingValue.IsUsualNumber(edge, others[0], others[^1])
+                || (sorted.Count - others.Count > 1 && width > 0 && Math.Abs(next - edge) > width)))
                 yield return edge;
         }
     }

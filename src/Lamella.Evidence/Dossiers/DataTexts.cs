@@ -65,7 +65,11 @@ internal static class DataTexts
             : protocol.Inputs.Clinical.Contains(variable.Name) || protocol.Task.OutcomeVariables.Contains(variable.Name) ? Trained
             : Home;
 
-    private static string UseOf(StudyProtocol protocol, Variable variable) =>
+    private static string UseOf(StudyProtocol protocol, Variable variable) => RoleOf(protocol, variable)
+        + string.Concat((protocol.Include ?? []).Where(c => c.Variable == variable.Name)
+            .Select(c => $"; only patients with {c.Describe()} are included, so every count and result tells about them"));
+
+    private static string RoleOf(StudyProtocol protocol, Variable variable) =>
         protocol.Task.OutcomeVariables.Contains(variable.Name) ? "the outcome to predict"
         : protocol.Inputs.Clinical.Contains(variable.Name) ? "a predictor of the outcome"
         : "read, but not used as a predictor";

@@ -1,3 +1,5 @@
+using AnyAscii;
+
 namespace Lamella.Evidence;
 
 /// <summary>
@@ -120,8 +122,10 @@ internal static class PdfDrawing
 
     private static string Text(XElement shape)
     {
-        // Helvetica has no minus and no arrows.
-        var bytes = Western.GetBytes(shape.Value.Replace('\u2212', '\u2013').Replace('\u2190', '\u2039').Replace('\u2192', '\u203A'));
+        // Helvetica has no minus and no arrows, and only western letters: others are written in Latin ones.
+        var text = shape.Value.Replace('\u2212', '\u2013').Replace('\u2190', '\u2039').Replace('\u2192', '\u203A');
+        var bytes = Western.GetBytes(string.Concat(text.EnumerateRunes().Select(letter => letter.ToString())
+            .Select(letter => Western.GetString(Western.GetBytes(letter)) == letter ? letter : letter.Transliterate())));
         var (size, isBold) = (Get(shape, "font-size"), Get(shape, "font-weight") >= 600);
         var width = bytes.Sum(b => b is >= 32 and <= 126 ? (isBold ? Bold : Regular)[b - 32] : Regular['n' - 32]) * size / 1000;
         var x = Get(shape, "x") - (shape.Attribute("text-anchor")?.Value switch { "middle" => width / 2, "end" => width, _ => 0 });

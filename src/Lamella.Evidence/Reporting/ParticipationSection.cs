@@ -6,8 +6,8 @@ namespace Lamella.Evidence;
 internal static partial class ParticipationSection
 {
     public static XElement Build(ReportView view) => Section("participation", "Who took part",
-        view.Deployment is null ? Sites(view) : DeployedSites.Build(view), Notes(view), Characteristics(view), Endings(view), Rounds(view),
-        Reasons(view));
+        view.Deployment is null ? Sites(view) : DeployedSites.Build(view), PatientFlow.Build(view), Notes(view), Characteristics(view),
+        Endings(view), Rounds(view), Reasons(view));
 
     /// <summary>Shows the table of patients. With many predictors it is closed at first.</summary>
     private static XElement Characteristics(ReportView view)

@@ -12,6 +12,23 @@ public static partial class CodeNormaliser
         return plain.EndsWith('0') && WholeNumber().Match(plain) is { Success: true } number ? number.Groups[1].Value : plain;
     }
 
+    /// <summary>
+    /// Gets the form in which spellings of one code are equal: in lower case, with single plain spaces, plain dashes and narrow letters.
+    /// </summary>
+    public static string KeyOf(string code)
+    {
+        var key = new StringBuilder(code.Length);
+        foreach (var c in code)
+        {
+            if (char.IsWhiteSpace(c))
+                key.Append(key.Length > 0 && key[^1] == ' ' ? "" : " ");
+            else if (c is not ('\u200B' or '\uFEFF'))
+                key.Append(c is >= '\u2010' and <= '\u2015' or '\u2212' ? '-' : c is >= '\uFF01' and <= '\uFF5E' ? (char)(c - 0xFEE0) : c);
+        }
+
+        return Of(key.ToString()).ToLowerInvariant();
+    }
+
     [GeneratedRegex(@"^([+-]?(?:0|[1-9][0-9]*))[.,]0{1,2}\z")]
     private static partial Regex WholeNumber();
 }

@@ -23,6 +23,13 @@ public sealed record SiteMap
     /// <summary>Gets the values that mean "unknown" in every column, besides empty cells.</summary>
     public ImmutableArray<string> Missing { get; init; } = [];
 
+    /// <summary>Gets, for each variable, further cells that mean "unknown".</summary>
+    public ImmutableDictionary<string, ImmutableArray<string>> MissingIn { get; init; } =
+        ImmutableDictionary<string, ImmutableArray<string>>.Empty;
+
+    /// <summary>Gets the variables that are calculated from several columns, such as survival from two dates.</summary>
+    public ImmutableDictionary<string, TimeColumns> Times { get; init; } = ImmutableDictionary<string, TimeColumns>.Empty;
+
     /// <summary>Gets the column that separates training and test patients; null if the protocol draws the split.</summary>
     public SplitColumn? Split { get; init; }
 
@@ -44,7 +51,7 @@ public sealed record SiteMap
     public ImmutableArray<string> Without { get; init; } = [];
 }
 
-/// <summary>A delimited text table. Separator, decimal mark and encoding are detected unless given.</summary>
+/// <summary>A table in delimited text or a workbook. What is not given is detected.</summary>
 /// <param name="File">Path relative to the site's data folder.</param>
 /// <param name="Patient">Column with the patient's id, kept as text.</param>
 public sealed record TableMap(string File, string Patient)
@@ -57,7 +64,27 @@ public sealed record TableMap(string File, string Patient)
 
     /// <summary>Gets the encoding: <c>utf-8</c> or <c>windows-1252</c>; empty: detected.</summary>
     public string Encoding { get; init; } = "";
+
+    /// <summary>Gets the sheet of a workbook; empty: the largest.</summary>
+    public string Sheet { get; init; } = "";
+
+    /// <summary>Gets the line with the column names, from 1; null: detected.</summary>
+    public int? HeaderRow { get; init; }
+
+    /// <summary>Gets how <c>03/04/2020</c> is read: <c>dmy</c> or <c>mdy</c>; empty: detected.</summary>
+    public string Dates { get; init; } = "";
+
+    /// <summary>
+    /// Gets whether every line below the first is a row, ids and filters match letter by letter, and a point is decimal. The site's cohort
+    /// sets it, not the map's file, so that an approved cohort keeps its patients and values.
+    /// </summary>
+    public bool IsLiteral { get; init; }
 }
+
+/// <summary>The columns from which a time is calculated.</summary>
+/// <param name="To">Columns of which the first known one counts, such as death and last contact.</param>
+/// <param name="From">The column with the first date: the time is in days since. Empty: <paramref name="To"/> hold the time itself.</param>
+public sealed record TimeColumns(ImmutableArray<string> To, string From = "");
 
 /// <summary>A column that separates training and test patients.</summary>
 /// <param name="Train">Its values for training rows.</param>
@@ -65,7 +92,7 @@ public sealed record TableMap(string File, string Patient)
 public sealed record SplitColumn(string Column, ImmutableArray<string> Train, ImmutableArray<string> Test);
 
 /// <summary>A table of slides and their patients.</summary>
-/// <param name="File">Delimited text, relative to the site's data folder.</param>
+/// <param name="File">A table, relative to the site's data folder.</param>
 /// <param name="Slide">Column with the slide's name: its bag is <c>{slide}.h5</c>.</param>
 /// <param name="Patient">Column with the patient's id.</param>
 public sealed record SlideTableMap(string File, string Slide, string Patient);

@@ -29,6 +29,9 @@ public sealed record StudyProtocol
     /// <summary>Gets every variable the study reads.</summary>
     public required ImmutableArray<Variable> Dictionary { get; init; }
 
+    /// <summary>Gets the criteria that every patient must meet, in the order of the flow diagram; null: none.</summary>
+    public ImmutableArray<Criterion>? Include { get; init; }
+
     /// <summary>Gets what is predicted.</summary>
     public required TaskSpec Task { get; init; }
 

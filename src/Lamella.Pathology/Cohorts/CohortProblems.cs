@@ -7,7 +7,11 @@ internal sealed class CohortProblems(SiteId? site)
     private readonly List<(string Code, string Text, string Remedy)> problems = [];
 
     /// <summary>Adds an error. It may contain columns, lines and values, but never a patient.</summary>
-    public void Add(string code, string text, string remedy) => problems.Add((code, text, remedy));
+    public void Add(string code, string text, string remedy)
+    {
+        if (!problems.Contains((code, text, remedy)))
+            problems.Add((code, text, remedy));
+    }
 
     public void Add(LamellaException fault) => Add(fault.Code, fault.Fault, fault.Remedy);
 

@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>
-/// Reads a site's tables into a cohort: (1) join and filter the tables, (2) read variables and outcome through the site's map, (3) split
+/// Reads a site's tables into a cohort: (1) join and filter the tables, (2) read variables and outcome of eligible patients, (3) split
 /// patients into training and test sets, (4) apply the map's limit and the protocol's negative control, and divide the training patients
 /// once more where settings are chosen, (5) remove excluded patients. Step 5 comes last, so that an exclusion does not move other patients
 /// between the sets.
@@ -21,7 +21,8 @@ public static class CohortReader
         var (problems, notes, gaps) = (new CohortProblems(site), new List<string>(), new List<string>());
         MapValidator.Check(protocol, map, problems);
         var joined = new JoinedTables(folder, map, problems, notes);                                   // (1)
-        var patients = ReadPatients(protocol, map, joined, problems, notes, gaps);                     // (2)
+        var eligible = new EligiblePatients(protocol, map, joined, problems, notes);
+        var patients = ReadPatients(protocol, map, joined, eligible.Ids, problems, notes, gaps);       // (2)
         var external = protocol.Sites.First(s => s.Id == site).Role == SiteRole.External;
         var outer = (protocol.Split as FoldSplit)?.Within ?? new OuterSplit(protocol.Split, seed);
         var (train, test) = Split(outer, protocol.Task, draws, map, external, patients, joined, problems, notes); // (3)
@@ -35,11 +36,11 @@ public static class CohortReader
             test = others;
         }
 
-        var (found, split) = (joined.Patients.Count, train.Length + test.Length);
+        var (found, split) = (eligible.Ids.Count, train.Length + test.Length);
         ImmutableArray<CohortPatient> summed = outer.Split.IsSameForAllSeeds ? train : [.. patients];
         train = Limit(train, map.Limit, site, draws, outer.Seed, notes);                                            // (4)
         (string Reason, int Patients)[] excluded = [
-            ("no outcome", found - patients.Count), ("in neither set of the split", patients.Count - split),
+            .. eligible.Excluded, ("no outcome", found - patients.Count), ("in neither set of the split", patients.Count - split),
             ("beyond the map's limit", split - train.Length - test.Length)];
         if (protocol.Reporting.PermuteOutcome)
             train = Permute(train, draws, outer.Seed);
@@ -53,7 +54,7 @@ public static class CohortReader
         NoteClasses(protocol.Task, "test", test, notes);
         if (WithheldNote.Of(protocol, external ? null : outer.Split, test, Without([.. patients], map)) is { } withheld)
             notes.Add(withheld);
-        return new Cohort(site, train, test, [.. notes])
+        return new Cohort(site, train, test, [.. notes.Distinct()])
         {
             Drawn = drawn,
             DrawnTests = drawnTests,
@@ -73,22 +74,19 @@ public static class CohortReader
         var problems = new CohortProblems(null);
         MapValidator.Check(protocol, map, problems);
         var joined = new JoinedTables(folder, map, problems, []);
-        var inputs = protocol.Inputs.Clinical.Select(name => ColumnOf(protocol, map, joined, name)).ToList();
-        var outcome = protocol.Task.OutcomeVariables.All(name => joined.Has(map.Columns.GetValueOrDefault(name, name)))
+        var inputs = protocol.Inputs.Clinical.Select(name => new VariableReader(protocol, map, joined, name)).ToList();
+        var outcome = protocol.Task.OutcomeVariables.All(name => joined.Has(VariableReader.SourceOf(map, name).To[0]))
             ? new OutcomeReader(protocol, map, joined) : null;
         var patients = joined.Patients.Where(id => !map.Without.Contains(id)).Select(id =>
         {
             var (value, time) = outcome?.Read(id) ?? (float.NaN, float.NaN);
             return new CohortPatient(id, [.. inputs.Select(v => v.Read(id))], value, time);
         }).ToImmutableArray();
-        outcome?.Report(problems);
-        inputs.ForEach(v => v.Report(problems));
+        outcome?.Report(problems, []);
+        inputs.ForEach(v => v.Report(problems, []));
         problems.ThrowIfAny();
         return patients;
     }
-
-    private static VariableColumn ColumnOf(StudyProtocol protocol, SiteMap map, JoinedTables joined, string name) =>
-        new(joined, map, protocol.Dictionary.First(v => v.Name == name));
 
     private static ImmutableArray<CohortPatient> Without(ImmutableArray<CohortPatient> patients, SiteMap map) =>
         [.. patients.Where(p => !map.Without.Contains(p.Id))];
@@ -102,23 +100,23 @@ public static class CohortReader
         return all.ToImmutable();
     }
 
-    private static List<CohortPatient> ReadPatients(StudyProtocol protocol, SiteMap map, JoinedTables joined, CohortProblems problems,
-        List<string> notes, List<string> gaps)
+    private static List<CohortPatient> ReadPatients(StudyProtocol protocol, SiteMap map, JoinedTables joined, List<string> ids,
+        CohortProblems problems, List<string> notes, List<string> gaps)
     {
         var outcome = new OutcomeReader(protocol, map, joined);
-        var inputs = protocol.Inputs.Clinical.Select(name => ColumnOf(protocol, map, joined, name)).ToList();
+        var inputs = protocol.Inputs.Clinical.Select(name => new VariableReader(protocol, map, joined, name)).ToList();
         var patients = new List<CohortPatient>();
-        foreach (var id in joined.Patients)
+        foreach (var id in ids)
         {
             var (values, result) = (inputs.Select(v => v.Read(id)).ToImmutableArray(), outcome.Read(id));
             if (result is { } known)
                 patients.Add(new CohortPatient(id, values, known.Value, known.Time));
         }
 
-        outcome.Report(problems);
-        inputs.ForEach(v => v.Report(problems));
-        if (joined.Patients.Count > patients.Count)
-            notes.Add($"{joined.Patients.Count - patients.Count} patients have no outcome and are excluded.");
+        outcome.Report(problems, notes);
+        inputs.ForEach(v => v.Report(problems, notes));
+        if (ids.Count > patients.Count)
+            notes.Add($"{ids.Count - patients.Count} patients have no outcome and are excluded.");
         for (var i = 0; i < inputs.Count; i++)
         {
             if (patients.Count(p => double.IsNaN(p.Values[i])) is var missing and > 0)

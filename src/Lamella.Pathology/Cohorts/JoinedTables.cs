@@ -31,6 +31,9 @@ internal sealed class JoinedTables
             problems.ThrowIfAny();
         foreach (var column in map.Where.Keys.Order(StringComparer.Ordinal))
             Require(column, "the map's filter");
+        if (tables[0].Map.IsLiteral)
+            notes.Add("An earlier version added this cohort, so it is read as then: filters and ids match letter by letter, and a point is "
+                + "always decimal. To change that, add it again under a new name.");
         foreach (var table in tables)
             rowsOf.Add(Group(table, notes));
         Patients = [.. rowsOf[0].Keys.Where(p => PassesFilter(p)).Order(StringComparer.Ordinal)];
@@ -60,22 +63,8 @@ internal sealed class JoinedTables
         return null;
     }
 
-    /// <summary>Gets a patient's distinct values in a column, without missing ones, with their lines.</summary>
-    public IReadOnlyList<(string Cell, int Line)> Cells(DelimitedTable table, string patient, string column, Func<string, bool> isMissing)
-    {
-        var found = new List<(string Cell, int Line)>();
-        foreach (var row in rowsOf[tables.IndexOf(table)].GetValueOrDefault(patient) ?? [])
-        {
-            var cell = table.Cell(row, column);
-            if (!isMissing(cell) && !found.Exists(f => f.Cell == cell))
-                found.Add((cell, row.Line));
-        }
-
-        return found;
-    }
-
-    /// <summary>Returns true if a cell is empty or the map lists it as missing.</summary>
-    public bool IsMissing(string cell) => cell.Length == 0 || map.Missing.Contains(cell);
+    /// <summary>Gets a patient's rows in one of the tables.</summary>
+    public List<TableRow> RowsOf(DelimitedTable table, string patient) => rowsOf[tables.IndexOf(table)].GetValueOrDefault(patient) ?? [];
 
     private DelimitedTable? Open(string folder, TableMap entry)
     {
@@ -92,26 +81,51 @@ internal sealed class JoinedTables
 
     private Dictionary<string, List<TableRow>> Group(DelimitedTable table, List<string> notes)
     {
-        var grouped = new Dictionary<string, List<TableRow>>();
-        var nameless = 0;
-        foreach (var row in table.Rows)
-        {
-            var patient = table.Cell(row, table.Map.Patient);
-            if (patient.Length == 0)
-                nameless++;
-            else if (Passes(table, row))
-                (grouped.TryGetValue(patient, out var rows) ? rows : grouped[patient] = []).Add(row);
-            else
-                grouped.TryAdd(patient, []);
-        }
-
-        if (nameless > 0)
-            notes.Add($"{nameless} rows of {table.Map.File} have no patient id and are excluded.");
+        notes.AddRange(table.Notes);
+        var grouped = table.Rows.GroupBy(row => table.Cell(row, table.Map.Patient)).ToDictionary(g => g.Key, g => g.ToList());
+        if (grouped.Remove("", out var nameless))
+            notes.Add($"{nameless.Count} rows of {table.Map.File} have no patient id and are excluded.");
+        foreach (var (column, values) in map.Where.Where(filter => tables.Find(t => t.Has(filter.Key)) == table)
+            .OrderBy(filter => filter.Key, StringComparer.Ordinal))
+            Filter(table, grouped, column, values);
+        if (rowsOf.Count > 0 && !table.Map.IsLiteral && MatchIds(grouped, rowsOf[0].Keys) is > 0 and var matched)
+            notes.Add($"{matched} ids of {table.Map.File} are matched without leading zeros and letter case.");
         return grouped;
     }
 
-    private bool Passes(DelimitedTable table, TableRow row) =>
-        map.Where.All(filter => tables.Find(t => t.Has(filter.Key)) != table || filter.Value.Contains(table.Cell(row, filter.Key)));
+    /// <summary>
+    /// Keeps the rows with one of the values, however it is spelt. Exports of visits give such a value once for a patient, so rows without
+    /// any are kept if all the patient's others are.
+    /// </summary>
+    private static void Filter(DelimitedTable table, Dictionary<string, List<TableRow>> grouped, string column,
+        ImmutableArray<string> values)
+    {
+        var keys = values.Select(CodeNormaliser.KeyOf).ToHashSet();
+        HashSet<string> passing = [.. values, .. table.DistinctCells(column)
+            .Where(cell => !table.Map.IsLiteral && keys.Contains(CodeNormaliser.KeyOf(cell)))];
+        foreach (var rows in grouped.Values)
+        {
+            var stated = rows.Select(row => table.Cell(row, column)).Where(cell => cell.Length > 0).ToList();
+            if (table.Map.IsLiteral || stated.Count == 0 || !stated.TrueForAll(passing.Contains))
+                rows.RemoveAll(row => !passing.Contains(table.Cell(row, column)));
+        }
+    }
+
+    /// <summary>Gives patients the ids of the first table, where a spreadsheet changed them and only one id fits.</summary>
+    /// <returns>Their number.</returns>
+    private static int MatchIds(Dictionary<string, List<TableRow>> grouped, IEnumerable<string> first)
+    {
+        static Dictionary<string, string> Unique(IEnumerable<string> ids) => ids.GroupBy(id => CodeNormaliser.KeyOf(id).TrimStart('0'))
+            .Where(g => g.Count() == 1).ToDictionary(g => g.Key, g => g.First());
+        var (known, matched) = (Unique(first), 0);
+        foreach (var (key, id) in Unique(grouped.Keys))
+        {
+            if (known.TryGetValue(key, out var same) && same != id && grouped.Remove(id, out var rows))
+                (grouped[same], matched) = (rows, matched + 1);
+        }
+
+        return matched;
+    }
 
     /// <summary>Returns true if a patient has a matching row in the first table and in every table with a filtered column.</summary>
     private bool PassesFilter(string patient) => tables

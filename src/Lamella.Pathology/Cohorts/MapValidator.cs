@@ -9,15 +9,18 @@ internal static class MapValidator
     public static void Check(StudyProtocol protocol, SiteMap map, CohortProblems problems)
     {
         var variables = protocol.Dictionary.ToDictionary(v => v.Name);
-        foreach (var name in map.Columns.Keys.Union(map.Codes.Keys).Where(n => !variables.ContainsKey(n)).Order(StringComparer.Ordinal))
+        foreach (var name in map.Columns.Keys.Union(map.Codes.Keys).Union(map.MissingIn.Keys).Union(map.Times.Keys)
+            .Where(n => !variables.ContainsKey(n)).Order(StringComparer.Ordinal))
             problems.Add(ErrorCodes.MapInvalid, $"The map contains the variable '{name}', which is not in the "
                 + $"study.{Spelling.Suggest(name, variables.Keys)}", Remedy);
         foreach (var (name, codes) in map.Codes.Where(c => variables.ContainsKey(c.Key)).OrderBy(c => c.Key, StringComparer.Ordinal))
         {
-            foreach (var (own, code) in codes.Where(c => !variables[name].Codes.Contains(c.Value))
+            var isNumber = variables[name].Type == VariableType.Number;
+            foreach (var (own, code) in codes
+                .Where(c => isNumber ? double.IsNaN(NumberCell.Parse(c.Value, '.')) : !variables[name].Codes.Contains(c.Value))
                 .OrderBy(c => c.Key, StringComparer.Ordinal))
                 problems.Add(ErrorCodes.MapInvalid, $"The map translates '{own}' of variable '{name}' to '{code}'. Allowed: "
-                    + $"{string.Join(", ", variables[name].Codes)}.", Remedy);
+                    + $"{(isNumber ? "a number" : string.Join(", ", variables[name].Codes))}.", Remedy);
         }
 
         foreach (var name in protocol.Task.OutcomeVariables.Where(variables.ContainsKey))
@@ -26,7 +29,7 @@ internal static class MapValidator
                 .Where(c => map.Missing.Any(m => CodeNormaliser.Of(m) == CodeNormaliser.Of(c))))
                 problems.Add(ErrorCodes.MapInvalid, $"The map lists '{cell}' as missing, but it is a code of the outcome '{name}'. All "
                     + "patients with this outcome would be excluded.", $"Remove it from 'missing' in the map. If '{cell}' means 'unknown' "
-                    + "for another variable, add it to 'missing' of that variable in the study's dictionary.");
+                    + $"for another variable, list it in the map's missingIn: {{VARIABLE: [{cell}]}}");
         }
     }
 

@@ -4,7 +4,7 @@ namespace Lamella.Pathology;
 internal sealed class OutcomeReader
 {
     private readonly TaskSpec task;
-    private readonly List<(Variable Variable, VariableColumn Column)> columns;
+    private readonly List<VariableReader> columns;
     private int wrongEvents;
     private int negativeTimes;
 
@@ -12,16 +12,15 @@ internal sealed class OutcomeReader
     public OutcomeReader(StudyProtocol protocol, SiteMap map, JoinedTables joined)
     {
         task = protocol.Task;
-        columns = [.. task.OutcomeVariables.Select(name => protocol.Dictionary.First(v => v.Name == name))
-            .Select(v => (v, new VariableColumn(joined, map, v)))];
+        columns = [.. task.OutcomeVariables.Select(name => new VariableReader(protocol, map, joined, name))];
     }
 
     /// <summary>Reads value and time; null if the outcome is missing or not a class of the task.</summary>
     public (float Value, float Time)? Read(string patient)
     {
-        var first = columns[0].Column.Read(patient);
+        var first = columns[0].Read(patient);
         if (task is SurvivalTask)
-            return Survival(first, columns[1].Column.Read(patient));
+            return Survival(first, columns[1].Read(patient));
         if (double.IsNaN(first))
             return null;
         return task switch
@@ -33,13 +32,13 @@ internal sealed class OutcomeReader
     }
 
     /// <summary>Reports invalid values.</summary>
-    public void Report(CohortProblems problems)
+    public void Report(CohortProblems problems, List<string> notes)
     {
-        foreach (var (_, column) in columns)
-            column.Report(problems);
+        columns.ForEach(column => column.Report(problems, notes));
         if (wrongEvents > 0)
             problems.Add(ErrorCodes.CodeUnknown, $"Variable '{columns[1].Variable.Name}' is not 0 or 1 "
-                + $"for {wrongEvents} patients.", "Use 1 for an event and 0 for a censored patient.");
+                + $"for {wrongEvents} patients.", $"In the site's map, translate events to 1 and censored patients to 0, for example: "
+                + $"codes: {{{columns[1].Variable.Name}: {{2: 1, 1: 0}}}}");
         if (negativeTimes > 0)
             problems.Add(ErrorCodes.CodeUnknown, $"Variable '{columns[0].Variable.Name}' is negative for "
                 + $"{negativeTimes} patients.", "Times must be 0 or more. Correct the dates from which they are calculated.");

@@ -58,8 +58,8 @@ internal static class PatientSplit
         var (both, outside) = (new List<int>(), new Dictionary<string, int>());
         foreach (var patient in patients)
         {
-            var cells = joined.Cells(table, patient.Id, split.Column, _ => false);
-            var (inTrain, inTest) = (cells.Any(c => split.Train.Contains(c.Cell)), cells.Any(c => split.Test.Contains(c.Cell)));
+            var cells = joined.RowsOf(table, patient.Id).ConvertAll(row => (Cell: table.Cell(row, split.Column), row.Line));
+            var (inTrain, inTest) = (cells.Exists(c => IsIn(split.Train, c.Cell)), cells.Exists(c => IsIn(split.Test, c.Cell)));
             if (inTrain && inTest)
                 both.Add(cells[^1].Line);
             else if (inTrain || inTest)
@@ -77,6 +77,9 @@ internal static class PatientSplit
                 + $"({string.Join(", ", outside.OrderBy(o => o.Key, StringComparer.Ordinal).Take(5).Select(o => $"'{o.Key}': {o.Value}"))}"
                 + ").");
         return (train, test);
+
+        bool IsIn(ImmutableArray<string> set, string cell) =>
+            set.Any(value => table.Map.IsLiteral ? value == cell : CodeNormaliser.KeyOf(value) == CodeNormaliser.KeyOf(cell));
     }
 
     /// <summary>Groups ids by stratum and shuffles each group; regression has one stratum.</summary>

@@ -11,7 +11,9 @@ public static class SlideOwnerTable
     {
         if (map.Slides is not { } slides)
             return [];
-        var table = DelimitedTable.Read(folder, new TableMap(slides.File, slides.Patient));
+        var entry = map.Tables.FirstOrDefault(t => t.File == slides.File)
+            ?? new TableMap(slides.File, slides.Patient) { IsLiteral = map.Tables.Any(t => t.IsLiteral) };
+        var table = DelimitedTable.Read(folder, entry);
         if (new[] { slides.Slide, slides.Patient }.Where(c => !table.Has(c)).ToList() is { Count: > 0 } absent)
             throw new LamellaException(ErrorCodes.ColumnUnknown, $"The slide table '{slides.File}' "
                 + $"has no column {string.Join(", ", absent.Select(c => $"'{c}'.{Spelling.Suggest(c, table.Columns)}"))}",
@@ -21,6 +23,11 @@ public static class SlideOwnerTable
         foreach (var row in table.Rows)
         {
             var (slide, patient) = (table.Cell(row, slides.Slide), table.Cell(row, slides.Patient));
+
+            // A path of Windows names a slide on another computer, and rows of further visits name none.
+            slide = slide[(slide.LastIndexOf('\\') + 1)..];
+            if (slide.Length == 0)
+                continue;
             if (owner.TryAdd(slide, patient))
                 all.Add(new SlideOfPatient(slide, patient));
             else if (owner[slide] != patient)

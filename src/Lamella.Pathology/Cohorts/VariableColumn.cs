@@ -1,105 +1,109 @@
 namespace Lamella.Pathology;
 
-/// <summary>Reads a variable from a site's tables and translates the site's codes into the study's.</summary>
+/// <summary>Reads a variable's column patient by patient, and reports what is wrong with it or had to be decided.</summary>
 internal sealed class VariableColumn
 {
-    private const int MaxShownLength = 40;
+    private const int MaxShownLength = 40, MaxShownCells = 10, MaxShownLines = 5;
 
     private readonly JoinedTables joined;
     private readonly Variable variable;
-    private readonly DelimitedTable? table;
-    private readonly string column;
-    private readonly Dictionary<string, int> codes = new();
-    private readonly HashSet<string> missing;
-    private readonly char mark;
-    private readonly Dictionary<string, int> refused = new();
+    private readonly bool holdsDates;
+    private readonly CellReader? reader;
+    private readonly Dictionary<string, (CellKind Kind, int Count, int Line)> unusual = [];
     private readonly List<int> contradictions = [];
 
     /// <summary>Finds the column, and adds an error if it is missing.</summary>
-    public VariableColumn(JoinedTables joined, SiteMap map, Variable variable)
+    public VariableColumn(JoinedTables joined, SiteMap map, Variable variable, string column, bool holdsDates = false)
     {
-        (this.joined, this.variable) = (joined, variable);
-        column = map.Columns.GetValueOrDefault(variable.Name, variable.Name);
-        missing = [.. variable.Missing, .. variable.Missing.Select(CodeNormaliser.Of)];
-        ReadCodes(map);
-        table = joined.Require(column, $"variable '{variable.Name}'");
-        mark = table is not null && variable.Type == VariableType.Number ? table.Map.Decimal ?? DecimalMark.Of(table, column) : '.';
+        (this.joined, this.variable, this.holdsDates) = (joined, variable, holdsDates);
+        reader = joined.Require(column, $"variable '{variable.Name}'") is { } table
+            ? new CellReader(table, column, variable, map, holdsDates) : null;
     }
 
-    /// <summary>Reads a patient's number or the index of the code; NaN if missing.</summary>
+    private string Place => $"Variable '{variable.Name}' (column '{reader!.Column}' of {reader.Table.Map.File})";
+
+    /// <summary>Reads a patient's number, day, or index of the code; NaN if missing.</summary>
     public double Read(string patient)
     {
-        if (table is null)
-            return double.NaN;
-        var cells = joined.Cells(table, patient, column, IsMissing);
-        if (cells.Count == 0)
-            return double.NaN;
-        var values = cells.Select(c => Parse(c.Cell)).Distinct().ToList();
-        if (values.Count > 1)
-            contradictions.Add(cells[1].Line);
-        return values[0];
+        var (result, contradicts) = (double.NaN, false);
+        foreach (var row in reader is null ? [] : joined.RowsOf(reader.Table, patient))
+        {
+            var cell = reader!.Table.Cell(row, reader.Column);
+            var (kind, value) = reader.Read(cell);
+            if (kind is not (CellKind.Plain or CellKind.Missing))
+                unusual[cell] = unusual.TryGetValue(cell, out var seen) ? seen with { Count = seen.Count + 1 } : (kind, 1, row.Line);
+            if (double.IsNaN(result))
+            {
+                result = value;
+            }
+            else if (!double.IsNaN(value) && value != result && !contradicts)
+            {
+                contradicts = true;
+                contradictions.Add(row.Line);
+            }
+        }
+
+        return result;
     }
 
-    /// <summary>Reports invalid values and contradictions, once for the whole column.</summary>
-    public void Report(CohortProblems problems)
+    /// <summary>Reports invalid values and contradictions, once for the whole column, and notes what was decided.</summary>
+    public void Report(CohortProblems problems, List<string> notes)
     {
-        var place = table is null ? "" : $"Variable '{variable.Name}' (column '{column}' of {table.Map.File})";
-        if (refused.Count > 0)
-        {
-            var values = refused.OrderByDescending(r => r.Value).ThenBy(r => r.Key, StringComparer.Ordinal).Take(10)
-                .Select(r => $"'{Shown(r.Key)}' {(r.Value == 1 ? "once" : $"{r.Value} times")}");
-            var more = refused.Count > 10 ? $" and {refused.Count - 10} more values" : "";
-            var allowed = variable.Type == VariableType.Code ? string.Join(", ", variable.Codes) : $"numbers with decimal '{mark}'";
-            problems.Add(
-                ErrorCodes.CodeUnknown,
-                $"{place} contains invalid values: {string.Join(", ", values)}{more}. Allowed: {allowed}, an empty "
-                    + $"cell{(variable.Missing.Length > 0 ? ", " + string.Join(", ", variable.Missing) : "")}.",
-                variable.Type == VariableType.Code
-                    ? "Translate the site's codes in its map (codes: {variable: {site's code: study's code}}), or "
-                        + "list them under 'missing'."
-                    : "Set 'decimal' of this table in the site's map (tables: - {file: ..., decimal: ','}), or list words that "
-                        + "mean 'unknown' under 'missing'.");
-        }
-
+        ReportInvalid(problems);
+        if (CellsOf(CellKind.Ambiguous) is [var doubtful, ..])
+            problems.Add(ErrorCodes.CodeUnknown, $"{Place}, line {unusual[doubtful].Line}: in '{doubtful}', "
+                + (holdsDates ? "either the day or the month may come first." : "the mark may stand before decimals or between thousands."),
+                "In this table's entry of the site's map, write "
+                    + (holdsDates ? "dates: dmy or dates: mdy." : "its decimal mark: decimal: ',' or decimal: '.'"));
         if (contradictions.Count > 0)
-        {
-            problems.Add(
-                ErrorCodes.PatientContradicts,
-                $"{place} has different values for the same patient, "
-                    + $"{(contradictions.Count == 1 ? "once" : $"{contradictions.Count} times")}; first in "
-                    + $"line{(contradictions.Count > 1 ? "s" : "")} {string.Join(", ", contradictions.Take(5))}.",
+            problems.Add(ErrorCodes.PatientContradicts, $"{Place} has different values for the same patient, {Times(contradictions.Count)}; "
+                + $"first in line{(contradictions.Count > 1 ? "s" : "")} {string.Join(", ", contradictions.Take(MaxShownLines))}.",
                 "Keep one row per patient, or correct the rows.");
-        }
+
+        // Notes reach reports, so they quote no patient's value.
+        if (CellsOf(CellKind.UsualMissing) is [_, ..] marks)
+            notes.Add($"{Place}: read as missing: {string.Join(", ", marks.Select(m => $"'{m}'"))}.");
+        if (CellsOf(CellKind.Thousands).Count > 0)
+            notes.Add($"{Place}: a mark before three digits is read as one between thousands. The map's 'decimal' can change that.");
+        if (CellsOf(CellKind.Limit).Count > 0)
+            notes.Add($"{Place}: a cell with < or > is read as the limit itself. The map's 'codes' can give it another number.");
+        if (reader?.Table.DistinctCells(reader.Column) is { } cells && cells.Contains("-") && reader.Read("-").Kind == CellKind.Missing
+            && !MissingValue.IsUsualMark("-", cells))
+            notes.Add($"{Place}: '-' is listed as missing, but beside these codes it probably means negative.");
     }
+
+    private void ReportInvalid(CohortProblems problems)
+    {
+        if (CellsOf(CellKind.Invalid) is not [var first, ..] refused)
+            return;
+        var values = refused.Take(MaxShownCells).Select(cell => $"'{Shown(cell)}' {Times(unusual[cell].Count)}");
+        var more = refused.Count > MaxShownCells ? $" and {refused.Count - MaxShownCells} more values" : "";
+        var allowed = variable.Type == VariableType.Code ? string.Join(", ", variable.Codes) : holdsDates ? "dates" : "numbers";
+        var (name, cell) = (Quoted(variable.Name), Quoted(Shown(first)));
+        problems.Add(
+            ErrorCodes.CodeUnknown,
+            $"{Place} contains invalid values: {string.Join(", ", values)}{more}; first in line {refused.Min(c => unusual[c].Line)}. "
+                + $"Allowed: {allowed}, an empty cell{string.Concat(variable.Missing.Select(m => ", " + m))}.",
+            !holdsDates && DateCell.IsWritten(first)
+                ? $"These are dates. For the days between two dates, write into the site's map: times: {{{name}: {{from: FIRST_DATE, to: "
+                    + $"{Quoted(reader!.Column)}}}}}"
+                : $"In the site's map, list what means 'unknown' (missingIn: {{{name}: [{cell}]}}), or "
+                    + (holdsDates ? "correct the dates." : $"translate it (codes: {{{name}: {{{cell}: "
+                        + $"{(variable.Type == VariableType.Code ? "CODE" : "NUMBER")}}}}})."));
+    }
+
+    /// <summary>Gets the cells of a kind, the most frequent first.</summary>
+    private List<string> CellsOf(CellKind kind) => [.. unusual.Where(u => u.Value.Kind == kind).OrderByDescending(u => u.Value.Count)
+        .ThenBy(u => u.Key, StringComparer.Ordinal).Select(u => u.Key)];
+
+    private static string Times(int count) => count == 1 ? "once" : $"{count} times";
+
+    private static string Quoted(string text) => $"\"{text.Replace("\\", "\\\\").Replace("\"", "\\\"")}\"";
 
     /// <summary>Shortens a cell for a message, and replaces control characters.</summary>
     private static string Shown(string cell)
     {
         var plain = string.Concat(cell.Take(MaxShownLength).Select(c => char.IsControl(c) ? '?' : c));
         return cell.Length > MaxShownLength ? plain + "\u2026" : plain;
-    }
-
-    private bool IsMissing(string cell) => joined.IsMissing(cell) || missing.Contains(cell) || missing.Contains(CodeNormaliser.Of(cell));
-
-    /// <summary>Reads the codes as written and in plain form; the site's own codes take precedence.</summary>
-    private void ReadCodes(SiteMap map)
-    {
-        var own = map.Codes.GetValueOrDefault(variable.Name)?.Select(c => (Cell: c.Key, Code: variable.Codes.IndexOf(c.Value))) ?? [];
-        var all = own.Concat(variable.Codes.Select((code, i) => (Cell: code, Code: i))).ToList();
-        foreach (var (cell, code) in all.Concat(all.Select(c => (CodeNormaliser.Of(c.Cell), c.Code))))
-            codes.TryAdd(cell, code);
-    }
-
-    private int CodeOf(string cell) =>
-        codes.TryGetValue(cell, out var code) || codes.TryGetValue(CodeNormaliser.Of(cell), out code) ? code : -1;
-
-    private double Parse(string cell)
-    {
-        var value = variable.Type == VariableType.Code ? CodeOf(cell) : DecimalMark.Parse(cell, mark);
-        // The engine calculates in float32, so the number must be finite there too.
-        if (variable.Type == VariableType.Code ? value >= 0 : float.IsFinite((float)value))
-            return value;
-        refused[cell] = refused.GetValueOrDefault(cell) + 1;
-        return double.NaN;
     }
 }

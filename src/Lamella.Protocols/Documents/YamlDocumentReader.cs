@@ -13,6 +13,19 @@ internal static partial class YamlDocumentReader
     /// <summary>The root of the one document, or null when it is not YAML.</summary>
     public static DocumentNode? Read(string text, FaultList faults)
     {
+        // Text that was copied from a web page or a letter has no-break spaces. Within a value they stay.
+        var plain = NoBreakSpace().Replace(text, m => m.Value[0] is '"' or '\'' ? m.Value : new string(' ', m.Length));
+        return Parse(plain != text && Parse(plain, new FaultList()) is not null ? plain : text, faults);
+    }
+
+    /// <summary>Matches quoted text, and no-break spaces beside the signs of YAML or other spaces.</summary>
+    [GeneratedRegex("""
+        "(\\.|[^"\\\n])*"|(?<!\w)'[^'\n]*'|(?<=^|[\s:,{\[]|\s-|^-)[\u00A0\u202F]+|[\u00A0\u202F]+(?=[\s,}\]#]|$)
+        """)]
+    private static partial Regex NoBreakSpace();
+
+    private static DocumentNode? Parse(string text, FaultList faults)
+    {
         var parser = new Parser(new StringReader(text));
         try
         {

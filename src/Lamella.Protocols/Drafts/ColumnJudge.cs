@@ -52,10 +52,17 @@ internal sealed partial class ColumnJudge
             Type = type == "code" ? VariableType.Code : VariableType.Number,
             KnownAt = KnownAt.Diagnosis,
         };
+        if (plan.Tables.Any(t => t.Decisions.Times.Values.Any(time => time.To.Contains(CommonColumns.OwnName(t, column)))))
+            return new(ColumnRole.Later, "it is part of the outcome");
         if (OutcomeLeak.Find(task, variable, []) is { } named)
             return new(ColumnRole.Later, named.Reason);
         if (type == "text")
             return new(ColumnRole.Text, "never a predictor");
+        if (plan.Tables.Any(t => t.Decisions.OfVisits.Contains(CommonColumns.OwnName(t, column))))
+            return new(ColumnRole.LeftOut, "it differs between the rows of a patient");
+        if (FormStatus().IsMatch(column.Name) && plan.Tables[0].Columns.Any(c => c.Name == "record_id" || c.Name.StartsWith("redcap_",
+            StringComparison.Ordinal)))
+            return new(ColumnRole.LeftOut, "it describes REDCap's forms");
 
         var values = DraftGuess.ValuesOf(column, codes);
         var leak = OutcomeLeak.Find(task, variable, patients.Select(p => (values[p.Row], p.Outcome, p.Time)));
@@ -98,6 +105,9 @@ internal sealed partial class ColumnJudge
     [GeneratedRegex(@"^((study |treating )?(hospital|clinic|cent(er|re)|institut(e|ion)|cohort)|data ?set|study|trial|lab(oratory)?"
         + @"|(study|trial|(tissue )?source) site|klinik|zentrum|krankenhaus)( (id|name|code))?\z")]
     private static partial Regex Hospital();
+
+    [GeneratedRegex(@"^redcap_|_complete\z")]
+    private static partial Regex FormStatus();
 
     // A hospital, or a place in the body.
     [GeneratedRegex(@"^(site|source)( (id|name|code))?\z")]

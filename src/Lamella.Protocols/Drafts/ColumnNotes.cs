@@ -24,5 +24,38 @@ internal static class ColumnNotes
         if (plan.Site?.Cells.Count(cell => !plan.Sites.Any(s => s.Cell == cell)) is > 0 and var rows)
             yield return $"The study leaves out {Readable.Counted(rows, "row")} without a hospital in column "
                 + $"{YamlText.Of(plan.Site.Name)}.";
+        if (plan.Event is not null && DraftGuess.Censoring([plan.Event]) is not null)
+            yield return $"Column {YamlText.Of(plan.Event.Name)} is named like censoring, but 1 is read as the event. If 1 means censored, "
+                + $"add to each map: codes: {{{YamlText.Of(plan.Event.Name)}: {{0: 1, 1: 0}}}}";
+        var merged = plan.Variables.Where(c => DraftGuess.TypeOf(c) is ("code", var codes)
+            && c.Cells.Except([.. DraftGuess.Missing(c), ""]).Select(CodeNormaliser.Of).Distinct().Count() > codes.Length).ToList();
+        if (merged.Count > 0)
+            yield return $"Spellings that differ in letter case or spaces are one code: {string.Join(", ", merged.Select(c => c.Name))}";
+    }
+
+    /// <summary>Says what was decided about a table's cells.</summary>
+    public static IEnumerable<string> OfCells(DraftTable table, DraftPlan plan)
+    {
+        const int MaxShown = 5, MaxLength = 40;
+        static string List(IEnumerable<string> texts) => string.Join(", ", texts.Take(MaxShown)) + (texts.Count() > MaxShown ? ", ..." : "");
+        static string Shown(string cell) => YamlText.Of(cell.Length > MaxLength ? cell[..MaxLength] + "..." : cell);
+        var decided = table.Decisions;
+        List<string> lines =
+        [
+            .. DraftMap.Of(decided.Marks, table, plan)
+                .Select(m => $"{m.Variable}: {m.Decision.Cell} as {NumberCell.Parse(m.Decision.Cell, m.Decision.Mark)}")
+                .Where((_, i) => i < MaxShown),
+            .. DraftMap.Of(decided.Codes, table, plan)
+                .Select(c => $"{c.Variable}: {List(c.Decision.Select(code => $"{Shown(code.Key)} as {code.Value}"))}"),
+            .. DraftMap.Of(decided.Missing, table, plan).Select(m => $"{m.Variable}: {List(m.Decision.Select(Shown))} as missing"),
+            .. DraftMap.Of(decided.Times, table, plan).Select(t => $"{t.Variable}: "
+                + $"{(t.Decision.From.Length > 0 ? $"days from {t.Decision.From} to " : "")}{string.Join(", else ", t.Decision.To)}"),
+        ];
+        if (decided.Nameless > 0)
+            yield return $"The study leaves out {Readable.Counted(decided.Nameless, "row")} of {table.File} without a patient's id.";
+        if (lines.Count > 0)
+            yield return $"Read in {table.File} (the maps can change this):";
+        foreach (var line in lines)
+            yield return "  " + line;
     }
 }

@@ -13,6 +13,8 @@ internal static class DictionaryLine
             remarks.Add((use.IsDoubtful ? "CHECK: " : use.Role == ColumnRole.LeftOut ? "left out: " : "") + use.Reason);
         if (column.Cells.Count(c => c.Length == 0 || missing.Contains(c)) is > 0 and var gaps)
             remarks.Add($"{gaps} missing");
+        if (column == plan.Time && plan.Tables[0].Decisions.Times.GetValueOrDefault(column.Name) is { From.Length: > 0 })
+            keys.Add("unit: days");
         if (type == "code")
             keys.Add($"codes: {YamlText.ListOf(codes)}");
 

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 
 namespace Lamella.Protocols;
@@ -5,36 +6,53 @@ namespace Lamella.Protocols;
 /// <summary>Guesses what a column is from its header and cells. Guesses are written down as such; the author decides.</summary>
 internal static partial class DraftGuess
 {
+    /// <summary>Up to this many different whole numbers are taken for codes.</summary>
+    public const int MaxNumericCodes = 5;
+
     /// <summary>More different texts than this are no list of codes.</summary>
     private const int MaxCodes = 30;
 
-    /// <summary>Up to this many different whole numbers are taken for codes.</summary>
-    private const int MaxNumericCodes = 5;
+    /// <summary>A longer text is no code.</summary>
+    private const int MaxCodeLength = 200;
 
-    private static readonly string[] MissingWords = ["NA", "N/A", "NAN", "NULL", "UNKNOWN", "NOT REPORTED", "?", "-", "."];
+    /// <summary>A draft asks for a column's type many times.</summary>
+    private static readonly ConditionalWeakTable<DraftColumn, Tuple<string, string[]>> Types = [];
+
+    private static readonly ConditionalWeakTable<DraftColumn, string[]> Marks = [];
 
     /// <summary>Cells of a column that mean "not known", as they are spelled there.</summary>
-    public static string[] Missing(DraftColumn column) =>
-        [.. column.Cells.Where(c => MissingWords.Contains(c.ToUpperInvariant())).Distinct().Order(StringComparer.Ordinal)];
+    public static string[] Missing(DraftColumn column) => Marks.GetValue(column, _ => column.Cells.Distinct().ToList() is var cells
+        ? [.. cells.Where(c => c.Length > 0 && MissingValue.IsUsualMark(c, cells)).Order(StringComparer.Ordinal)] : []);
+
+    /// <summary>Gets the most frequent spelling of each known value, by its <see cref="CodeNormaliser.KeyOf"/>.</summary>
+    public static Dictionary<string, string> Spellings(DraftColumn column) => column.Cells.CountBy(c => c)
+        .Where(c => c.Key.Length > 0 && !Missing(column).Contains(c.Key)).GroupBy(c => CodeNormaliser.KeyOf(c.Key))
+        .ToDictionary(g => g.Key, g => g.OrderByDescending(c => c.Value).ThenBy(c => c.Key, StringComparer.Ordinal).First().Key);
 
     /// <summary>Type of a column, and its codes where it is a code.</summary>
-    public static (string Type, string[] Codes) TypeOf(DraftColumn column)
+    public static (string Type, string[] Codes) TypeOf(DraftColumn column) => Types.GetValue(column, c => Judge(c).ToTuple()).ToValueTuple();
+
+    /// <summary>Gets whether a column holds dates: as such, or by its name as a spreadsheet's serial numbers.</summary>
+    public static bool HoldsDates(DraftColumn column)
     {
-        var missing = Missing(column);
-        var known = column.Cells.Where(c => c.Length > 0 && !missing.Contains(c)).Select(CodeNormaliser.Of).ToList();
-        var values = known.Distinct().ToList();
-        var numbers = known.Count > 0 && known.TrueForAll(c => IsNumber(c));
-        if (numbers && (values.Count > MaxNumericCodes || values.Count < 2 || values.Exists(v => !Digits().IsMatch(v))))
-            return ("number", []);
-        if (values.Count < 2 || (!numbers && (values.Count > MaxCodes || values.Count > known.Count / 2.0)))
-            return ("text", []);
-        var codes = numbers ? values.OrderBy(v => int.Parse(v)) : values.Order(StringComparer.Ordinal);
-        return ("code", [.. codes]);
+        var cells = column.Cells.Where(c => c.Length > 0).Distinct().Except(Missing(column)).Take(100).ToList();
+        var isNamed = DateName().IsMatch(ColumnName.ToWords(column.Name));
+        return 2 * cells.Count(c => DateCell.IsWritten(c) || (isNamed && !double.IsNaN(DateCell.Parse(c, "")))) > cells.Count;
     }
 
     /// <summary>Gets each cell as the index of its code, or without codes as a number; NaN if it is missing.</summary>
-    public static double[] ValuesOf(DraftColumn column, string[] codes) => [.. column.Cells.Select(CodeNormaliser.Of).Select(cell =>
-        codes.Length == 0 ? NumberOf(cell) : Array.IndexOf(codes, cell) is >= 0 and var index ? index : double.NaN)];
+    public static double[] ValuesOf(DraftColumn column, string[] codes)
+    {
+        var keys = Array.ConvertAll(codes, CodeNormaliser.KeyOf);
+        var values = column.Cells.Distinct().ToDictionary(cell => cell, cell => codes.Length == 0 ? NumberOf(cell)
+            : Array.IndexOf(keys, CodeNormaliser.KeyOf(cell)) is >= 0 and var index ? index : double.NaN);
+        return [.. column.Cells.Select(cell => values[cell])];
+    }
+
+    /// <summary>Gets whether a number is written like an id or a code: 007.</summary>
+    public static bool HasLeadingZero(string cell) => cell is ['0', >= '0' and <= '9', ..];
+
+    public static bool IsNamedLikeEvent(string name) => EventName().IsMatch(name);
 
     /// <summary>Gets whether a column describes the bags and no patient: those that making and importing bags adds to its table.</summary>
     public static bool IsOfBags(string name) => name is "tiles" or "positive_share";
@@ -66,7 +84,7 @@ internal static partial class DraftGuess
     /// <summary>Time and event columns by name, or nulls.</summary>
     public static (DraftColumn? Time, DraftColumn? Event) Survival(IReadOnlyList<DraftColumn> columns) => (
         columns.FirstOrDefault(c => TimeName().IsMatch(c.Name) && TypeOf(c).Type == "number"),
-        columns.FirstOrDefault(c => EventName().IsMatch(c.Name) && c.Cells.All(x => x is "" or "0" or "1" or "0.0" or "1.0")));
+        columns.FirstOrDefault(c => EventName().IsMatch(c.Name) && Spellings(c).Keys.All(key => key is "0" or "1")));
 
     /// <summary>The column that by its name is 1 where the event did not happen, or null.</summary>
     public static DraftColumn? Censoring(IEnumerable<DraftColumn> columns) => columns.FirstOrDefault(c => CensoringName().IsMatch(c.Name));
@@ -82,31 +100,31 @@ internal static partial class DraftGuess
             : positive.Length < codes.Length && codes.Except(positive).All(c => NegativeName().IsMatch(c)) ? positive : [];
     }
 
-    /// <summary>
-    /// Gets a number whose comma may stand before decimals or separate thousands, if its column does not tell which; null without any.
-    /// </summary>
-    public static string? UncertainNumber(DraftTable table)
+    private static (string, string[]) Judge(DraftColumn column)
     {
-        var numbers = table.Columns.Where(c => TypeOf(c).Type == "number").Select(c => c.Cells.Where(IsNumber).ToList()).ToList();
-        return numbers.Exists(cells => cells.Exists(c => c.Contains('.'))) ? null
-            : numbers.Select(cells => cells.FindAll(c => c.Contains(',')))
-                .FirstOrDefault(cells => cells.Count > 0 && cells.TrueForAll(Thousands().IsMatch))?[0];
+        var spellings = Spellings(column).OrderBy(s => s.Key, StringComparer.Ordinal).Select(s => CodeNormaliser.Of(s.Value)).ToList();
+        var known = column.Cells.Count(c => c.Length > 0 && !Missing(column).Contains(c));
+        if (HoldsDates(column))
+            return ("text", []);
+
+        // One 07 among ages is a number, and so are its column's others.
+        var numbers = known > 0 && spellings.TrueForAll(c => !double.IsNaN(NumberOf(c)))
+            && spellings.Count(HasLeadingZero) <= (spellings.Count > MaxNumericCodes && column.Cells.Count(HasLeadingZero) == 1 ? 1 : 0);
+        if (numbers && (spellings.Count is > MaxNumericCodes or < 2 || spellings.Exists(v => !Digits().IsMatch(v))))
+            return ("number", []);
+        if (spellings.Count < 2 || spellings.Exists(v => v.Length > MaxCodeLength)
+            || (!numbers && (spellings.Count > MaxCodes || spellings.Count > known / 2.0)))
+            return ("text", []);
+        return ("code", numbers ? [.. spellings.OrderBy(v => int.Parse(v))] : [.. spellings]);
     }
 
-    private static bool IsNumber(string cell) => !double.IsNaN(NumberOf(cell)) && !LeadingZero().IsMatch(cell);
-
-    private static double NumberOf(string cell) =>
-        double.TryParse(cell.Replace(',', '.'), NumberStyles.Float, CultureInfo.InvariantCulture, out var value) && double.IsFinite(value)
-            ? value : double.NaN;
+    private static double NumberOf(string cell) => NumberCell.IsLimit(cell) ? double.NaN : NumberCell.Parse(cell, '.');
 
     [GeneratedRegex("^[+-]?[0-9]{1,9}\\z")]
     private static partial Regex Digits();
 
-    [GeneratedRegex("^[+-]?[1-9][0-9]{0,2},[0-9]{3}\\z")]
-    private static partial Regex Thousands();
-
-    [GeneratedRegex("^0[0-9]")]
-    private static partial Regex LeadingZero();
+    [GeneratedRegex(@"\b(date|dob|dt)\b|datum\b|birthday|last (contact|follow ?up)\z")]
+    private static partial Regex DateName();
 
     [GeneratedRegex(@"^((bcr )?patient|pat|pt|case|u?subj(ect)?|participant|donor|person|trial|study|record|(case )?submitter)"
         + @" ?(id|identifier|nr|no|number|code|barcode)\z|^(participant|donor|pseudonym)\z")]

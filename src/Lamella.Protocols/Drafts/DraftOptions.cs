@@ -17,6 +17,12 @@ public sealed record DraftOptions
     /// <summary>Time column of a survival study; empty: guessed, or none.</summary>
     public string Time { get; init; } = "";
 
+    /// <summary>Gets the columns that give the time where <see cref="Time"/> is missing, such as the last contact.</summary>
+    public IReadOnlyList<string> FurtherTimes { get; init; } = [];
+
+    /// <summary>Gets the column with the date from which a time that is a date counts; empty: guessed.</summary>
+    public string Start { get; init; } = "";
+
     /// <summary>Event column of a survival study; empty: guessed, or none.</summary>
     public string Event { get; init; } = "";
 

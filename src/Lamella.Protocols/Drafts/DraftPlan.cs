@@ -1,23 +1,18 @@
+using AnyAscii;
+
 namespace Lamella.Protocols;
 
 /// <summary>Which column is what, after the author's options and the guesses.</summary>
 internal sealed class DraftPlan
 {
-    private readonly Dictionary<DraftTable, DraftColumn> patients = [];
+    private readonly Dictionary<DraftTable, DraftColumn> patients;
 
     /// <summary>Decides; a column that is named but not there, or a patient's id or an outcome that no name tells, is refused.</summary>
     /// <exception cref="LamellaException"><see cref="ErrorCodes.ColumnUnknown"/>, <see cref="ErrorCodes.UsageWrong"/>.</exception>
     public DraftPlan(IReadOnlyList<DraftTable> tables, DraftOptions options)
     {
-        if (options.Patients.Count > 1 && options.Patients.Count != tables.Count)
-            throw new LamellaException(ErrorCodes.UsageWrong, $"--id names {options.Patients.Count} columns for {tables.Count} tables.",
-                "Name one column for all tables, or one for each, in the order of the tables.");
-        if (options.Site.Length > 0 && tables.Count > 1)
-            throw new LamellaException(ErrorCodes.UsageWrong, "Each of several tables is a hospital of its own, so no column can name the "
-                + "hospital.", "Leave --site out, or give one table.");
-        for (var i = 0; i < tables.Count; i++)
-            patients[tables[i]] = CommonColumns.Named(tables[i], options.Patients.Count > 1 ? options.Patients[i]
-                : options.Patients.FirstOrDefault("")) ?? DraftGuess.Patient(tables[i]) ?? throw NoPatient(tables[i]);
+        patients = tables.Zip(FindPatients(tables, options)).ToDictionary(p => p.First, p => p.Second);
+        Tables = tables;
 
         // What every hospital has becomes a variable.
         var common = new CommonColumns(tables);
@@ -26,7 +21,8 @@ internal sealed class DraftPlan
         Site = common.Named(options.Site);
         var rest = common.All.Where(c => c != Site && !patients.Values.Any(p => p.Name == c.Name)).ToList();
         Split = rest.Find(
-            c => c.Name.ToUpperInvariant() is "SPLIT" or "FOLD" or "SET" && c.Cells.Contains("train") && c.Cells.Contains("test"));
+            c => c.Name.ToUpperInvariant() is "SPLIT" or "FOLD" or "SET" && DraftGuess.Spellings(c) is var sets
+                && sets.ContainsKey("train") && sets.ContainsKey("test"));
         (Time, Event) = (common.Named(options.Time), common.Named(options.Event));
         Outcome = common.Named(options.Outcome);
         if (Outcome is null && Time is null && Event is null)
@@ -36,6 +32,8 @@ internal sealed class DraftPlan
             OtherOutcomes = [.. DraftGuess.Outcomes(rest).Where(c => c != Outcome)];
         }
 
+        if (Outcome is null && Time is not null)
+            Event ??= DraftGuess.Survival(rest).Event;
         if (Outcome is not null)
             (Time, Event) = (null, null);
         else if (Time is not null && Event is null && DraftGuess.Censoring(rest) is { } censoring)
@@ -62,6 +60,8 @@ internal sealed class DraftPlan
         Sites = Site is not null ? SitesOf(Site, tables[0]) : tables.Count > 1 ? WithIds(tables.Select(t => (t.Site, "", t)))
             : [("site-1", "", tables[0])];
     }
+
+    public IReadOnlyList<DraftTable> Tables { get; }
 
     /// <summary>The table, or all of them.</summary>
     public string File { get; }
@@ -96,6 +96,20 @@ internal sealed class DraftPlan
 
     /// <summary>Site ids, the cell that stands for each where a column names the hospital, and its table.</summary>
     public IReadOnlyList<(string Id, string Cell, DraftTable Table)> Sites { get; }
+
+    /// <summary>Finds each table's column with the patient's id.</summary>
+    /// <exception cref="LamellaException"><see cref="ErrorCodes.ColumnUnknown"/>, <see cref="ErrorCodes.UsageWrong"/>.</exception>
+    public static List<DraftColumn> FindPatients(IReadOnlyList<DraftTable> tables, DraftOptions options)
+    {
+        if (options.Patients.Count > 1 && options.Patients.Count != tables.Count)
+            throw new LamellaException(ErrorCodes.UsageWrong, $"--id names {options.Patients.Count} columns for {tables.Count} tables.",
+                "Name one column for all tables, or one for each, in the order of the tables.");
+        if (options.Site.Length > 0 && tables.Count > 1)
+            throw new LamellaException(ErrorCodes.UsageWrong, "Each of several tables is a hospital of its own, so no column can name the "
+                + "hospital.", "Leave --site out, or give one table.");
+        return [.. tables.Select((table, i) => CommonColumns.Named(table, options.Patients.Count > 1 ? options.Patients[i]
+            : options.Patients.FirstOrDefault("")) ?? DraftGuess.Patient(table) ?? throw NoPatient(table))];
+    }
 
     /// <summary>The column with the patient's id.</summary>
     public DraftColumn PatientOf(DraftTable table) => patients[table];
@@ -136,8 +150,8 @@ internal sealed class DraftPlan
     private static string IdOf(string name)
     {
         var id = new StringBuilder();
-        foreach (var c in name.ToLowerInvariant())
-            id.Append(char.IsAsciiLetterOrDigit(c) || c is '_' or '-' ? c : '-');
+        foreach (var c in name.Transliterate().ToLowerInvariant().Where(c => c is not ('\'' or '`')))
+            id.Append(char.IsAsciiLetterOrDigit(c) || c == '_' ? c.ToString() : id.Length > 0 && id[^1] == '-' ? "" : "-");
         var text = id.ToString().Trim('-', '_');
         return text.Length == 0 ? "site" : text[..Math.Min(text.Length, 36)];
     }

@@ -92,7 +92,8 @@ internal sealed class DraftSizes
         var rows = plan.PatientOf(table).Cells.Index().Where(row => (plan.Site is null || plan.Site.Cells[row.Index] == cell)
             && outcomes.TrueForAll(o => o.Cells[row.Index] is { Length: > 0 } value && !o.Missing.Contains(value)))
             .DistinctBy(row => row.Item).ToList();
-        return (rows.Count, plan.Split is { } column && Own(column) is var split ? rows.Count(row => split.Cells[row.Index] == "train")
+        return (rows.Count, plan.Split is { } column && Own(column) is var split
+            ? rows.Count(row => CodeNormaliser.KeyOf(split.Cells[row.Index]) == "train")
             : rows.Count - (int)Math.Ceiling(rows.Count * TestShare));
     }
 }

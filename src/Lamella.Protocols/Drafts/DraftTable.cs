@@ -10,6 +10,15 @@ namespace Lamella.Protocols;
 /// empty.</param>
 public sealed record DraftTable(string File, ImmutableArray<DraftColumn> Columns, string Site = "", string Bags = "", string Slides = "")
 {
+    /// <summary>Gets the sheet of a workbook; empty for text.</summary>
+    public string Sheet { get; init; } = "";
+
+    /// <summary>Gets the line of the column names; null if nothing stands above them.</summary>
+    public int? HeaderRow { get; init; }
+
+    /// <summary>Gets how its cells were read, once <see cref="TableCleaner"/> has made them plain.</summary>
+    internal CellDecisions Decisions { get; init; } = new();
+
     /// <summary>Gets what bags of another program say of how they were made; null for Lamella's own.</summary>
     public FeatureContract? Declared { get; init; }
 

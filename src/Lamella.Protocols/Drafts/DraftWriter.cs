@@ -22,17 +22,18 @@ public static class DraftWriter
     /// </exception>
     public static ProtocolDraft Write(IReadOnlyList<DraftTable> tables, DraftOptions options)
     {
+        tables = TableCleaner.Clean(tables, options);
         var plan = new DraftPlan(tables, options);
         var rows = tables.Sum(t => t.Columns.Max(c => c.Cells.Length));
         var models = new DraftModels(plan, options);
         return new ProtocolDraft(Protocol(plan, models, options, rows),
             plan.Sites.ExceptBy(models.Sizes.Empty, s => s.Id)
-                .ToImmutableSortedDictionary(s => s.Id, s => Map(s.Table, plan, options, s.Cell), StringComparer.Ordinal),
+                .ToImmutableSortedDictionary(s => s.Id, s => DraftMap.Write(s.Table, plan, s.Cell), StringComparer.Ordinal),
             [.. tables.Select(t => (Table: t, Ids: plan.PatientOf(t))).Where(t => DraftGuess.HasFewPatients(t.Ids))
                 .Select(t => $"By column '{OneLine(t.Ids.Name)}', the {t.Ids.Cells.Length} rows of {OneLine(t.Table.File)} are of only "
                     + $"{t.Ids.Cells.Distinct().Count()} patients.")])
         {
-            ColumnNotes = [.. ColumnNotes.Of(plan)],
+            ColumnNotes = [.. ColumnNotes.Of(plan), .. tables.SelectMany(t => ColumnNotes.OfCells(t, plan))],
             SiteNotes = [.. models.Sizes.Describe()],
         };
     }
@@ -95,45 +96,6 @@ public static class DraftWriter
                         + $"{{kind: binary, outcome: {outcome}, positive: [the codes that mean yes]}}"
                     : $"task: {{kind: binary, outcome: {outcome}, positive: {YamlText.Of(Positive)}}}   # WRITE: the positive class, one "
                         + $"of {OneLine(string.Join(", ", codes))}";
-    }
-
-    private static string Map(DraftTable table, DraftPlan plan, DraftOptions options, string cell)
-    {
-        var text = new StringBuilder("# Paths start at the data folder. Add columns: {variable: own column} and codes: {variable: {own: "
-            + "study's}} where they differ.\n");
-        var comma = DraftGuess.UncertainNumber(table);
-        text.Append($"tables:\n  - {{file: {YamlText.Of(table.File)}, patient: {YamlText.Of(plan.PatientOf(table).Name)}"
-            + (comma is null ? "}\n"
-                : $", decimal: ','}}   # CHECK: {comma} means {comma.Replace(',', '.')}, not {comma.Replace(",", "")}\n"));
-        var renamed = plan.Variables.Select(v => (v.Name, Own: CommonColumns.OwnName(table, v))).Where(v => v.Own != v.Name)
-            .Select(v => $"{YamlText.Of(v.Name)}: {YamlText.Of(v.Own)}").ToList();
-        if (renamed.Count > 0)
-            text.Append($"columns: {{{string.Join(", ", renamed)}}}   # CHECK: the names differ in upper and lower case\n");
-        if (plan.Site is not null)
-            text.Append($"where: {{{YamlText.Of(plan.Site.Name)}: {YamlText.ListOf([cell])}}}\n");
-        if (plan.Split is not null)
-            text.Append($"split: {{column: {YamlText.Of(CommonColumns.OwnName(table, plan.Split))}, train: train, test: test}}\n");
-        if (table.Slides.Length > 0)
-            text.Append($"slides: {{file: {YamlText.Of(table.Slides)}, slide: slide, patient: patient}}\n");
-        else if (SlidesOf(table, plan.PatientOf(table)) is { } slides)
-            text.Append($"slides: {{file: {YamlText.Of(table.File)}, slide: {YamlText.Of(slides.Name)}, "
-                + $"patient: {YamlText.Of(plan.PatientOf(table).Name)}}}   # CHECK: the bags are named after this column\n");
-        if (table.Bags.Length > 0)
-            text.Append($"bags: {YamlText.Of(table.Bags)}\n");
-        if (table.Declared is { } made)
-            text.Append($"declaredContract: {{encoderSha256: {YamlText.Of(made.EncoderSha256)}, micronsPerPixel: {made.MicronsPerPixel}, "
-                + $"tileSize: {made.TileSize}, preprocessing: {YamlText.Of(made.Preprocessing)}, dimension: {made.Dimension}}}   # "
-                + $"{(made.EncoderSha256 == FeatureContract.EncoderToName ? "WRITE" : "CHECK")}: "
-                + "all hospitals must write the same here\n");
-        return text.ToString();
-    }
-
-    /// <summary>Gets the column that names the bags, if it names more of them than the patients' own.</summary>
-    private static DraftColumn? SlidesOf(DraftTable table, DraftColumn patients)
-    {
-        int Named(DraftColumn column) => column.Cells.Distinct()
-            .Count(c => table.BagNames.Contains(c) || table.BagNames.Contains(Path.GetFileNameWithoutExtension(c)));
-        return table.Columns.MaxBy(Named) is { } best && Named(best) > Named(patients) ? best : null;
     }
 
     private static string OneLine(string text) => text.ReplaceLineEndings(" ");

@@ -21,6 +21,9 @@ internal static class MapShape
         new("codes", new DictionaryShape(new DictionaryShape(Text, "site's code: study's code"), "variable: {site's code: study's code}"),
             "The site's codes as the study's."),
         new("missing", Texts, "Cells that mean 'not known' in every column, beside the empty cell."),
+        new("missingIn", new DictionaryShape(Values, "variable: cell or list of cells"), "Cells that mean 'not known' for one variable."),
+        new("times", new DictionaryShape(TimeShape(), "variable: {from: column, to: column or list of columns}"),
+            "Variables that are calculated from several columns."),
         new("split", SplitShape(), "The column that tells train from test."),
         new("slides", SlideShape(), "Slide to patient; left out: bags are named after patients."),
         new("bags", File, "Folder with the bags."),
@@ -28,11 +31,18 @@ internal static class MapShape
         new("limit", LimitShape(), "For trying things out: use only some training rows."));
 
     private static GroupShape TableShape() => new(
-        new("file", File, "Delimited text.", true),
+        new("file", File, "Delimited text, or an Excel workbook.", true),
         new("patient", Text, "Column with the patient's id, kept as text.", true),
         new("separator", new ChoiceShape(",", ";", "tab"), "Found out unless given."),
         new("decimal", new ChoiceShape(".", ","), "Decimal mark; found out unless given."),
-        new("encoding", new ChoiceShape("utf-8", "windows-1252"), "Found out unless given."));
+        new("encoding", new ChoiceShape("utf-8", "windows-1252"), "Found out unless given."),
+        new("sheet", Text, "Sheet of a workbook; left out: the largest."),
+        new("headerRow", Count(1_000_000), "Line with the column names; found out unless given."),
+        new("dates", new ChoiceShape(DateCell.DayFirst, DateCell.MonthFirst), "How 03/04/2020 is read; found out unless given."));
+
+    private static GroupShape TimeShape() => new(
+        new("from", Text, "Column with the first date: the variable is the days since; left out: 'to' holds the time itself."),
+        new("to", Values, "Columns of which the first known one counts, such as death and last contact.", true));
 
     private static GroupShape SplitShape() => new(
         new("column", Text, "The column.", true),
@@ -40,7 +50,7 @@ internal static class MapShape
         new("test", Values, "Its values for test rows.", true));
 
     private static GroupShape SlideShape() => new(
-        new("file", File, "Delimited text.", true),
+        new("file", File, "Delimited text, or an Excel workbook.", true),
         new("slide", Text, "Column with the slide's name.", true),
         new("patient", Text, "Column with the patient's id.", true));
 

@@ -24,7 +24,8 @@ internal abstract class Shape
 
     /// <summary>Adds the fault that <paramref name="node"/> is not what is allowed.</summary>
     protected void Refuse(DocumentNode node, string path, FaultList faults) =>
-        faults.Add(node, path, $"{Describe(node)} does not fit.", $"Allowed: {Allowed}.");
+        faults.Add(node, path, $"{Describe(node)} does not fit.", $"Allowed: {Allowed}"
+            + (node.Quoted && this is IntegerShape or NumberShape or FlagShape ? ", without quotes." : "."));
 
     /// <summary>The value for a message: its text, shortened, or what it is.</summary>
     protected static string Describe(DocumentNode node) => node.Kind switch

@@ -13,6 +13,7 @@ internal static class StudyChecks
         Written(root, "title", DraftWriter.Title, faults);
         Written(root, "question", DraftWriter.Question, faults);
         DictionaryChecks.Check(root, faults);
+        CriterionChecks.Check(root, dictionary, faults);
         TaskChecks.Check(root, dictionary, faults);
         InputChecks.Check(root, dictionary, faults);
         ModelChecks.Check(root, faults);

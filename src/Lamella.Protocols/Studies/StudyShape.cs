@@ -16,6 +16,7 @@ internal static class StudyShape
         new("seeds", new ListShape(Seed, 1, 10_000), "Seeds of the runs; every random draw of a run follows from its seed.", true),
         new("sites", new ListShape(SiteShape(), 1, 1000), "The hospitals.", true),
         new("dictionary", new ListShape(VariableShape(), 1, 100_000), "Every variable the study reads.", true),
+        new("include", new ListShape(CriterionShape(), 1, 100), "Inclusion criteria that every patient must meet; left out: none."),
         new("task", TaskShape(), "What is predicted.", true),
         new("inputs", InputShape(), "What it is predicted from.", true),
         new("split", SplitShape(), "How patients are split into training and test sets; always by patient.", true),
@@ -67,6 +68,12 @@ internal static class StudyShape
         new("codes", new ListShape(Text, 2, 10_000), "Allowed codes, in the order of their one-hot columns."),
         new("missing", Texts, "Values that mean 'not known', beside the empty cell."),
         new("knownAt", ChoiceShape.Of<KnownAt>(), "diagnosis: may be a predictor; later: as a predictor it is refused.", true));
+
+    private static GroupShape CriterionShape() => new(
+        new("variable", Text, "A code or number of the dictionary. Patients without its value are excluded.", true),
+        new("codes", new EitherShape(Text, new ListShape(Text, 1, 10_000)), "The included code, or a list of several."),
+        new("min", new NumberShape(-1e12, 1e12), "The smallest included number."),
+        new("max", new NumberShape(-1e12, 1e12), "The largest included number."));
 
     private static KindShape TaskShape() => new(
         ("binary", "Two classes; binary cross-entropy.",

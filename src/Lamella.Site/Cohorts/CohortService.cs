@@ -39,6 +39,9 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
             Salt = before?.Salt ?? Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(32)),
             Added = now,
             CoversBags = true,
+
+            // The same name keeps its fingerprint, and so its approvals.
+            JudgesCells = before?.JudgesCells ?? true,
             Exclusions = before?.Exclusions ?? [],
         };
         var (found, fault) = await TryDescribeAsync(cohort, cancellation);

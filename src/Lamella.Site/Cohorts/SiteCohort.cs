@@ -34,6 +34,11 @@ public sealed record SiteCohort
     /// <summary>Gets whether the fingerprint covers a sample of the bags' bytes; false for cohorts of earlier versions.</summary>
     public bool CoversBags { get; init; }
 
+    /// <summary>
+    /// Gets whether its tables are read as docs/tables.md says; false for cohorts of earlier versions (<see cref="TableMap.IsLiteral"/>).
+    /// </summary>
+    public bool JudgesCells { get; init; }
+
     public required DateTimeOffset Added { get; init; }
 
     /// <summary>Gets the excluded patients, oldest first.</summary>
@@ -53,6 +58,8 @@ public sealed record SiteCohort
         var map = MapReader.ParseOrThrow(MapText, MapFile);
         if (Table is not null)
             map = map with { Tables = map.Tables.SetItem(0, map.Tables[0] with { File = Table }) };
+        if (!JudgesCells)
+            map = map with { Tables = [.. map.Tables.Select(t => t with { IsLiteral = true })] };
         if (Store is not null)
             map = SlideStoreFolder.IsStore(Store) ? SlideStoreFolder.In(map, Store) : map with { Bags = Store };
         return MapReader.WithFullPaths(map, Folder) with { Without = [.. Exclusions.Select(e => e.Patient)] };

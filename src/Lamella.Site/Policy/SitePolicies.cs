@@ -162,7 +162,7 @@ public sealed class SitePolicies(string path, string coordinator, TimeProvider t
     {
         try
         {
-            return File.ReadAllText(path);
+            return TextBytes.Decode(File.ReadAllBytes(path));
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

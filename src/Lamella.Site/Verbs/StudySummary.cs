@@ -24,6 +24,8 @@ internal static class StudySummary
         Line("with", others.Count == 0 ? "no other hospital" : string.Join(", ", others));
         Line("data", $"cohort '{review.Cohort}', {DescribePatients(review)}; slides, tables and ids stay here, and the worker can read "
             + "only this cohort's files");
+        if (protocol.Include is { } criteria)
+            Line("includes", EventDescriber.Plain(string.Join("; ", criteria.Select(c => c.Describe()))));
         Line("reads", string.Join(", ", protocol.Dictionary.Select(v => EventDescriber.Plain(v.Meaning.Length > 0
             ? $"{v.Name} ({v.Meaning})" : v.Name)).Concat(protocol.Inputs.Bags is null ? [] : ["features from slides"])));
         if (protocol.IsEvaluation)

@@ -11,12 +11,12 @@ internal static class Arrows
         new Dictionary<string, (string[], string[])>
         {
             ["Federation"] = ([], []),
-            ["Protocols"] = (["Federation"], ["YamlDotNet"]),
+            ["Protocols"] = (["Federation"], ["AnyAscii", "YamlDotNet"]),
             ["Storage"] = (["Federation"], ["Microsoft.Data.Sqlite"]),
             ["Transport"] = (["Federation"], ["Grpc.*", "Google.Protobuf"]),
-            ["Evidence"] = (["Federation", "Storage"], ["MathNet.Numerics"]),
+            ["Evidence"] = (["Federation", "Storage"], ["AnyAscii", "MathNet.Numerics"]),
             ["Pathology"] = (["Federation", "Storage"],
-                ["CsvHelper", "Microsoft.Data.Sqlite", "Microsoft.ML.OnnxRuntime", "NetVips", "NetVips.Native.*", "PureHDF"]),
+                ["CsvHelper", "ExcelDataReader", "Microsoft.Data.Sqlite", "Microsoft.ML.OnnxRuntime", "NetVips", "NetVips.Native.*", "PureHDF"]),
             ["Learning"] = (["Federation", "Storage", "Pathology"], ["TorchSharp", "libtorch-*"]),
             ["Worker"] = (["Federation", "Protocols", "Storage", "Evidence", "Pathology", "Learning"], []),
             ["Commands"] =
@@ -54,5 +54,6 @@ internal static class Arrows
             ["Coordinator.Program"] = (["Learning", "Pathology", "Worker", "Site"], SeesPatients),
         };
 
-    private static string[] SeesPatients => ["TorchSharp", "libtorch-*", "Microsoft.ML.OnnxRuntime", "NetVips*", "CsvHelper", "PureHDF"];
+    private static string[] SeesPatients =>
+        ["TorchSharp", "libtorch-*", "Microsoft.ML.OnnxRuntime", "NetVips*", "CsvHelper", "ExcelDataReader", "PureHDF"];
 }

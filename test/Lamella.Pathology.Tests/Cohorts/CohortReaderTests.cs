@@ -60,7 +60,7 @@ public sealed class CohortReaderTests : CohortTests
     [Fact]
     public void What_may_be_a_thousands_separator_is_refused_until_the_map_says_the_mark()
     {
-        foreach (var other in new[] { "1.5", "2,500", "7" })
+        foreach (var other in new[] { "2,500", "7" })
         {
             Write("patients.csv", $"id;age;grade;relapse\na;{other};G1;no\nb;1,234;G1;yes\n");
             Assert.Contains("'1,234'", Assert.Throws<LamellaException>(() => Read()).Message);
@@ -68,6 +68,8 @@ public sealed class CohortReaderTests : CohortTests
 
         Write("patients.csv", "id;age;grade;relapse\na;0,125;G1;no\nb;1,234;G1;yes\n");
         Assert.Equal(1.234, ReadAll()["b"].Values[0]);
+        Write("patients.csv", "id;age;grade;relapse\na;1.5;G1;no\nb;1,234;G1;yes\n");
+        Assert.Equal(1234, ReadAll()["b"].Values[0]);
 
         Map = Map with { Tables = [new TableMap("patients.csv", "id") { Decimal = ',' }] };
         Write("patients.csv", "id;age;grade;relapse\na;2,500;G1;no\nb;1,234;G1;yes\n");

@@ -33,6 +33,8 @@ internal static class MethodsSection
             + $" of {ReportFormat.Count(p.Sites.Length, "hospital")}"
             + (p.Split is FoldSplit ? ". " : $": {train:#,0} for training and {test:#,0} for testing"
                 + (view.Deployment is null ? ". " : " under one seed, as signed by the hospitals. "))
+            + (p.Include is { } criteria ? $"Inclusion criteria: {string.Join("; ", criteria.Select(c => c.Describe()))}. Patients in whom "
+                + "one of these was unknown were excluded. " : "")
             + (external > 0 && !p.IsEvaluation ? $"{ReportFormat.Count(external, "hospital")} only tested the models. " : "") + Split(p)
             + (p.Split.ValidationShare is not { } share || p.IsEvaluation ? "" : $" Beforehand it set aside {100 * share:0.#} % of its "
                 + "patients for validation, the same under every seed; no model was trained or tested on them.")

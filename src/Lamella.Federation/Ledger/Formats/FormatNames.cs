@@ -25,7 +25,7 @@ internal static class FormatNames
         (3,
         [
             "model-scored.overClinical",
-            "bags.standardise: reusable", "earlyStopping.minPatients", "earlyStopping.minRounds", "inputs.standardise: reusable",
+            "bags.standardise: reusable", "earlyStopping.minPatients", "earlyStopping.minRounds", "include", "inputs.standardise: reusable",
             "model.clinicalSpeed", "model.head: attention", "model.outcomeScale", "models", "primary", "split.validationShare",
         ]),
     ];

@@ -1,0 +1,73 @@
+using System.Text.RegularExpressions;
+
+namespace Lamella.Federation;
+
+/// <summary>
+/// Reads numbers as people write them: with a decimal point or comma, marks between thousands, a percent sign, or as a limit
+/// (<c>&lt;5</c>). Only a cell like <c>1.026</c> or <c>1,026</c> needs to be told its decimal mark.
+/// </summary>
+public static partial class NumberCell
+{
+    /// <summary>Gets a cell's finite number, and of a limit the limit itself; NaN if it has none.</summary>
+    /// <param name="mark">The decimal mark of ambiguous cells; null: they have no number.</param>
+    public static double Parse(string cell, char? mark)
+    {
+        var text = DigitsOf(cell);
+        if (text.AsSpan().ContainsAny(".,' "))
+        {
+            if (Ambiguous().IsMatch(text))
+                text = mark is null ? "" : text.Contains(mark.Value) ? text : text.Remove(text.Length - 4, 1);
+            else if (Grouped().Match(text) is { Success: true } grouped)
+                text = text.Replace(grouped.Groups[1].Value, "");
+            text = text.Replace(',', '.');
+        }
+
+        return double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var value) && double.IsFinite(value)
+            ? value : double.NaN;
+    }
+
+    /// <summary>Gets whether a cell is one number with a decimal mark, and another with a mark between thousands.</summary>
+    public static bool IsAmbiguous(string cell) => cell.Length > 4 && Ambiguous().IsMatch(DigitsOf(cell));
+
+    /// <summary>Gets whether a cell only says that its value is below or above a number.</summary>
+    public static bool IsLimit(string cell) => cell is ['<' or '>' or '\u2264' or '\u2265', ..] && !double.IsNaN(Parse(cell, '.'));
+
+    /// <summary>
+    /// Finds the decimal mark of a column's ambiguous cells: by its other cells, else by its whole numbers if they are in the hundreds,
+    /// else by the table. Without any sign of a decimal comma, a point is decimal. Null if nothing tells.
+    /// </summary>
+    /// <param name="column">The column's distinct cells.</param>
+    /// <param name="table">The distinct cells of each column.</param>
+    public static char? FindMark(IReadOnlyCollection<string> column, IEnumerable<IReadOnlyCollection<string>> table)
+    {
+        if (MarksOf(column) is { Count: > 0 } own)
+            return own.Count == 1 ? own[0] : null;
+        var written = column.Where(IsAmbiguous).Select(cell => DigitsOf(cell)[^4]).Distinct().ToList();
+        var whole = column.Select(cell => Math.Abs(Parse(cell, null))).Where(double.IsFinite).Order().ToList();
+        if (written.Count != 1)
+            return written.Count == 0 ? '.' : null;
+        if (whole.Count > 1 && whole[whole.Count / 2] >= 100 && whole[^1] < 1000)
+            return written[0] == '.' ? ',' : '.';
+        var others = table.Where(cells => 2 * cells.Count(c => !double.IsNaN(Parse(c, '.'))) > cells.Count).SelectMany(MarksOf)
+            .Distinct().ToList();
+        return others.Count == 1 ? others[0] : others.Count == 0 && written[0] == '.' ? '.' : null;
+    }
+
+    /// <summary>Gets the decimal marks that cells prove.</summary>
+    private static List<char> MarksOf(IEnumerable<string> cells) =>
+    [
+        .. cells.Where(cell => cell.AsSpan().ContainsAny('.', ',') && !double.IsNaN(Parse(cell, null))).Select(DigitsOf)
+            .Select(text => Grouped().Match(text).Groups[1].Value switch { "." => ',', "," => '.', _ => text.Contains(',') ? ',' : '.' })
+            .Distinct(),
+    ];
+
+    private static string DigitsOf(string cell) =>
+        cell.AsSpan().ContainsAnyExceptInRange('+', '9')
+            ? CodeNormaliser.KeyOf(cell).TrimStart('<', '>', '=', '\u2264', '\u2265').TrimEnd('%').Trim().Replace('\u2019', '\'') : cell;
+
+    [GeneratedRegex(@"^[+-]?[1-9][0-9]{0,2}[.,][0-9]{3}\z")]
+    private static partial Regex Ambiguous();
+
+    [GeneratedRegex(@"^[+-]?[1-9][0-9]{0,2}([.,' ])[0-9]{3}(\1[0-9]{3})*((?!\1)[.,][0-9]+)?\z")]
+    private static partial Regex Grouped();
+}

@@ -1,0 +1,104 @@
+namespace Lamella.Pathology;
+
+/// <summary>Turns the cells of one column into a variable's values. Each different cell is judged once.</summary>
+internal sealed class CellReader
+{
+    private readonly Variable variable;
+    private readonly string[] cells;
+    private readonly bool holdsDates;
+    private readonly HashSet<string> missing, missingKeys;
+    private readonly Dictionary<string, string> codes = [];
+    private readonly Dictionary<string, string> codesByKey;
+    private readonly Dictionary<string, (CellKind Kind, double Value)> judged = [];
+    private readonly Lazy<char?> mark;
+    private readonly Lazy<string> order;
+
+    /// <param name="holdsDates">Whether the cells are dates from which the variable is calculated.</param>
+    public CellReader(DelimitedTable table, string column, Variable variable, SiteMap map, bool holdsDates)
+    {
+        (Table, Column, this.variable, this.holdsDates, cells) = (table, column, variable, holdsDates, table.DistinctCells(column));
+        var own = variable.Missing.Concat(map.MissingIn.GetValueOrDefault(variable.Name, [])).ToList();
+        missing = ["", .. map.Missing, .. own, .. own.Select(CodeNormaliser.Of)];
+        missingKeys = [.. missing.Select(CodeNormaliser.KeyOf)];
+
+        // The site's own codes take precedence.
+        var all = (map.Codes.GetValueOrDefault(variable.Name) ?? []).OrderBy(c => c.Key, StringComparer.Ordinal)
+            .Select(c => (Cell: c.Key, Code: c.Value)).Concat(variable.Codes.Select(code => (Cell: code, Code: code))).ToList();
+        foreach (var (cell, code) in all.Concat(all.Select(c => (CodeNormaliser.Of(c.Cell), c.Code))))
+            codes.TryAdd(cell, code);
+        codesByKey = codes.GroupBy(c => CodeNormaliser.KeyOf(c.Key), c => c.Value).Where(g => g.Distinct().Count() == 1)
+            .ToDictionary(g => g.Key, g => g.First());
+        mark = new(() => table.Map.Decimal ?? (table.Map.IsLiteral && !cells.Any(c => c.Contains(',')) ? '.'
+            : NumberCell.FindMark(cells, table.Columns.Select(table.DistinctCells))));
+        order = new(() => table.Map.Dates.Length > 0 ? table.Map.Dates
+            : DateCell.FindOrder(table.Columns.SelectMany(table.DistinctCells).Where(DateCell.IsWritten)));
+    }
+
+    public DelimitedTable Table { get; }
+
+    public string Column { get; }
+
+    /// <summary>Gets what a cell is, and its number, day, or index of its code; NaN if it has none.</summary>
+    public (CellKind Kind, double Value) Read(string cell) => judged.TryGetValue(cell, out var known) ? known : judged[cell] = Judge(cell);
+
+    private (CellKind, double) Judge(string cell)
+    {
+        var plain = CodeNormaliser.Of(cell);
+        if (missing.Contains(cell) || missing.Contains(plain))
+            return (CellKind.Missing, double.NaN);
+        if ((codes.GetValueOrDefault(cell) ?? codes.GetValueOrDefault(plain)) is { } code)
+            return Translate(code);
+        var (kind, value) = holdsDates ? ReadDate(cell) : ReadNumber(cell);
+        if (variable.Type != VariableType.Code && !double.IsNaN(value))
+            return (kind, value);
+        var key = CodeNormaliser.KeyOf(cell);
+        return codesByKey.TryGetValue(key, out code) ? Translate(code)
+            : kind == CellKind.Plain && key[0] != '0' && codes.TryGetValue(value.ToString("R"), out code) ? Translate(code)
+            : missingKeys.Contains(key) ? (CellKind.Missing, double.NaN)
+            : MissingValue.IsUsualMark(cell, cells) ? (CellKind.UsualMissing, double.NaN)
+            : (kind == CellKind.Ambiguous && variable.Type != VariableType.Code ? kind : CellKind.Invalid, double.NaN);
+    }
+
+    /// <summary>A map may translate into what the study does not have, which <see cref="MapValidator"/> reports.</summary>
+    private (CellKind, double) Translate(string code) =>
+        (variable.Type == VariableType.Code ? variable.Codes.IndexOf(code) is >= 0 and var index ? index : double.NaN
+            : NumberCell.Parse(code, '.')) is var value && !double.IsNaN(value) ? (CellKind.Plain, value) : (CellKind.Invalid, value);
+
+    private (CellKind, double) ReadDate(string cell) => DateCell.Parse(cell, order.Value) is var day && !double.IsNaN(day)
+        ? (CellKind.Plain, day) : (order.Value.Length == 0 && DateCell.IsWritten(cell) ? CellKind.Ambiguous : CellKind.Invalid, day);
+
+    private (CellKind, double) ReadNumber(string cell)
+    {
+        var isAmbiguous = NumberCell.IsAmbiguous(cell);
+        var value = NumberCell.Parse(cell, isAmbiguous ? mark.Value : null);
+
+        // The engine calculates in float32, so the number must be finite there too.
+        return !float.IsFinite((float)value) ? (isAmbiguous ? CellKind.Ambiguous : CellKind.Invalid, double.NaN)
+            : NumberCell.IsLimit(cell) ? (CellKind.Limit, value)
+            : isAmbiguous && Table.Map.Decimal is null && Math.Abs(value) >= 1000 ? (CellKind.Thousands, value)
+            : (CellKind.Plain, value);
+    }
+}
+
+/// <summary>What a cell turned out to be.</summary>
+internal enum CellKind
+{
+    Plain,
+
+    /// <summary>Empty, or listed as missing.</summary>
+    Missing,
+
+    /// <summary>A usual mark for an unknown value that neither map nor dictionary lists.</summary>
+    UsualMissing,
+
+    /// <summary>A number with a mark between thousands, which the map does not confirm.</summary>
+    Thousands,
+
+    /// <summary>Below or above a number, which the map does not translate.</summary>
+    Limit,
+
+    /// <summary>A number or date that can be read in two ways.</summary>
+    Ambiguous,
+
+    Invalid,
+}

@@ -1,0 +1,39 @@
+namespace Lamella.Pathology;
+
+/// <summary>Reads a variable of the study from its column, or from the columns of which the map calculates it.</summary>
+internal sealed class VariableReader
+{
+    private readonly VariableColumn? start;
+    private readonly List<VariableColumn> columns;
+
+    /// <summary>Finds the columns, and adds an error for each that is missing.</summary>
+    public VariableReader(StudyProtocol protocol, SiteMap map, JoinedTables joined, string name)
+    {
+        Variable = protocol.Dictionary.First(v => v.Name == name);
+        var (to, from) = SourceOf(map, name);
+        start = from.Length > 0 ? new VariableColumn(joined, map, Variable, from, holdsDates: true) : null;
+        columns = [.. to.Select(column => new VariableColumn(joined, map, Variable, column, holdsDates: start is not null))];
+    }
+
+    public Variable Variable { get; }
+
+    /// <summary>Gets the columns of a variable.</summary>
+    public static TimeColumns SourceOf(SiteMap map, string name) =>
+        map.Times.GetValueOrDefault(name) ?? new TimeColumns([map.Columns.GetValueOrDefault(name, name)]);
+
+    /// <summary>Reads a patient's number or the index of the code; NaN if missing.</summary>
+    public double Read(string patient)
+    {
+        var value = double.NaN;
+        for (var i = 0; i < columns.Count && double.IsNaN(value); i++)
+            value = columns[i].Read(patient);
+        return value - (start?.Read(patient) ?? 0);
+    }
+
+    /// <summary>Reports invalid values, and notes what was decided.</summary>
+    public void Report(CohortProblems problems, List<string> notes)
+    {
+        start?.Report(problems, notes);
+        columns.ForEach(column => column.Report(problems, notes));
+    }
+}

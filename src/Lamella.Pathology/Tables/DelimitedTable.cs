@@ -1,0 +1,90 @@
+using System.Collections.Concurrent;
+
+namespace Lamella.Pathology;
+
+/// <summary>A table from delimited text or a workbook. All cells stay text, so ids keep their leading zeros.</summary>
+public sealed class DelimitedTable
+{
+    private readonly Dictionary<string, int> index;
+    private readonly ConcurrentDictionary<string, string[]> distinct = new();
+
+    private DelimitedTable(TableMap map, TableLayout layout, string sheet, List<string> otherSheets)
+    {
+        (Map, Rows, Sheet) = (map, layout.Rows, sheet);
+        index = layout.Columns.Select((name, i) => (name, i)).DistinctBy(c => c.name).ToDictionary(c => c.name, c => c.i);
+        Columns = [.. layout.Columns.Distinct().Where(name => name.Length > 0 || Rows.Any(row => Cell(row, name).Length > 0))];
+        HeaderRow = layout.Header.First > 0 ? layout.Header.Line : null;
+        Notes = otherSheets.Count == 0 ? layout.Notes
+            : [$"Sheet '{sheet}' of {map.File} is read, not {string.Join(", ", otherSheets.Select(s => $"'{s}'"))}.", .. layout.Notes];
+    }
+
+    /// <summary>Gets the map's entry for the table.</summary>
+    public TableMap Map { get; }
+
+    /// <summary>Gets the column names, trimmed.</summary>
+    public IReadOnlyList<string> Columns { get; }
+
+    /// <summary>Gets the rows in file order, without empty lines, titles, comments and totals.</summary>
+    public IReadOnlyList<TableRow> Rows { get; }
+
+    /// <summary>Gets the sheet that was read; empty for text.</summary>
+    public string Sheet { get; }
+
+    /// <summary>Gets the line of the column names; null if nothing stands above them.</summary>
+    public int? HeaderRow { get; }
+
+    /// <summary>Gets sentences that name the sheets and lines which were not read.</summary>
+    public IReadOnlyList<string> Notes { get; }
+
+    /// <summary>Reads a table. Detects what the map does not state.</summary>
+    /// <param name="map">The file and its format.</param>
+    /// <exception cref="LamellaException"><see cref="ErrorCodes.FileMissing"/>, <see cref="ErrorCodes.TableUnreadable"/>.</exception>
+    public static DelimitedTable Read(string folder, TableMap map)
+    {
+        var faults = new List<LamellaException>();
+        var table = Read(folder, map, faults);
+        return faults.Count == 0 ? table! : throw faults[0];
+    }
+
+    /// <summary>Reads a table as far as possible and collects all errors.</summary>
+    /// <param name="map">The file and its format.</param>
+    /// <param name="faults">Receives the errors. Use a table with errors only to find more of them.</param>
+    /// <returns>The table; null if the file is missing or unreadable.</returns>
+    internal static DelimitedTable? Read(string folder, TableMap map, List<LamellaException> faults)
+    {
+        try
+        {
+            var bytes = ReadBytes(Path.Combine(folder, map.File), map);
+            var (sheet, rows, others) = Workbook.Is(bytes) ? Workbook.Read(bytes, map) : ("", TableText.Read(bytes, map, faults), []);
+            return rows.Count > 0 ? new DelimitedTable(map, new TableLayout(rows, map, faults), sheet, others)
+                : faults.Count > 0 ? null : throw TableLayout.Unreadable(map, 1, "the file is empty");
+        }
+        catch (LamellaException fault)
+        {
+            faults.Add(fault);
+            return null;
+        }
+    }
+
+    /// <summary>Returns true if the table has a column.</summary>
+    public bool Has(string column) => index.ContainsKey(column);
+
+    /// <summary>Gets the text of a cell, trimmed.</summary>
+    public string Cell(TableRow row, string column) => row.Cells[index[column]];
+
+    /// <summary>Gets the different cells of a column, without the empty one.</summary>
+    internal string[] DistinctCells(string column) =>
+        distinct.GetOrAdd(column, _ => [.. Rows.Select(row => Cell(row, column)).Where(cell => cell.Length > 0).Distinct()]);
+
+    private static byte[] ReadBytes(string path, TableMap map)
+    {
+        if (!File.Exists(path))
+            throw new LamellaException(ErrorCodes.FileMissing, $"The table '{path}' does not exist.", "Correct the path in the site's "
+                + "map. It is relative to the site's data folder.");
+
+        // A named pipe has no length, and opening it would wait for a writer.
+        var length = ((FileInfo?)File.ResolveLinkTarget(path, returnFinalTarget: true) ?? new FileInfo(path)).Length;
+        TableLimits.RequireSize(map, length);
+        return length == 0 ? [] : File.ReadAllBytes(path);
+    }
+}

@@ -1,0 +1,120 @@
+using System.Text.RegularExpressions;
+using static Lamella.Pathology.TableHeader;
+
+namespace Lamella.Pathology;
+
+/// <summary>Separates a table's rows from what people write around them: titles, units, comments, totals and footnotes.</summary>
+internal sealed partial class TableLayout
+{
+    private const int MaxLinesShown = 5;
+
+    private readonly TableMap map;
+
+    /// <param name="all">The rows of the file; at least one.</param>
+    /// <param name="faults">Receives repeated names and rows of another length.</param>
+    public TableLayout(List<TableRow> all, TableMap map, List<LamellaException> faults)
+    {
+        this.map = map;
+        Header = TableHeader.Find(all, map);
+        Rows = all[(Header.Last + 1)..];
+        Columns = Header.Names;
+        if (!map.IsLiteral)
+        {
+            Note(all[..Header.First], "above the column names");
+            Skip(Rows.FindAll(IsComment), "comments");
+            Skip(Rows.FindAll(r => r.Cells.SequenceEqual(all[Header.Last].Cells)), "repeated column names");
+            Skip([.. Rows.Take(2).TakeWhile(IsDescription)], "labels or units of the columns");
+            Skip([.. Enumerable.Reverse(Rows).TakeWhile(IsClosing).Reverse()], "totals or footnotes");
+            NameBlankColumns();
+        }
+
+        var twice = Columns.CountBy(c => c).Where(c => c.Value > 1 && (c.Key.Length > 0 || map.IsLiteral)).Select(c => c.Key).ToList();
+        if (twice.Exists(c => !double.IsNaN(NumberCell.Parse(c, '.'))))
+            faults.Add(Unreadable(map, Header.Line, "it contains values instead of column names"));
+        else
+            faults.AddRange(twice.Select(c => Unreadable(map, Header.Line, $"column '{c}' occurs twice")));
+        RemoveUneven(faults);
+    }
+
+    public TableHeader Header { get; }
+
+    public string[] Columns { get; }
+
+    public List<TableRow> Rows { get; }
+
+    /// <summary>Gets sentences that name the skipped lines.</summary>
+    public List<string> Notes { get; } = [];
+
+    public static LamellaException Unreadable(TableMap map, int line, string reason) => new(
+        ErrorCodes.TableUnreadable,
+        $"Invalid table '{map.File}', line {line}: {reason}.",
+        "Correct the line. If the column names are missing, add them as the first line; if they are in another line, name it with "
+            + "--header-row, or headerRow in the map. If cells are separated otherwise, say so above the first line, for example: sep=;");
+
+    private bool IsComment(TableRow row) => row.Cells[0].StartsWith('#') && Columns.Length > 1
+        && (Filled(row) == 1 || row.Cells.Count != Columns.Length);
+
+    /// <summary>Gets whether a row has words of its own in the columns that otherwise hold numbers, and no number anywhere.</summary>
+    private bool IsDescription(TableRow row, int index)
+    {
+        var below = Rows.Skip(2).Take(SampleRows).ToList();
+        var words = Enumerable.Range(0, Columns.Length)
+            .Where(i => 2 * below.Count(r => !double.IsNaN(NumberCell.Parse(At(r, i), '.'))) > below.Count)
+            .Select(i => At(row, i)).Where(cell => cell.Length > 0 && !MissingValue.IsUsualMark(cell, [])).ToList();
+        return (words.Distinct().Count() > 1 || (words.Count == 1 && row.Cells[0].Length == 0)) && AreNames(Rows, index);
+    }
+
+    private bool IsClosing(TableRow row)
+    {
+        var (column, first) = row.Cells.Index().First(c => c.Item.Length > 0);
+        return (Total().IsMatch(first) || (Filled(row) == 1 && Columns.Length > 2 && first.Count(c => c == ' ') > 1))
+            && Rows.Count(r => At(r, column) == first) == 1;
+    }
+
+    /// <summary>One column without a name keeps that; several with cells are named by their place.</summary>
+    private void NameBlankColumns()
+    {
+        var used = Enumerable.Range(0, Columns.Length).Where(i => Columns[i].Length == 0).ToList();
+        foreach (var i in used.Count > 1 ? used.FindAll(i => Rows.Exists(r => At(r, i).Length > 0)) : [])
+            Columns[i] = $"column {i + 1}";
+    }
+
+    /// <summary>Removes rows with more or fewer cells than there are names. Empty cells at the end of a line do not count.</summary>
+    private void RemoveUneven(List<LamellaException> faults)
+    {
+        var (width, named) = (Columns.Length, Array.FindLastIndex(Columns, c => c.Length > 0) + 1);
+        var isUsual = Rows.Count(r => r.Cells.Count != width) * 2 > Rows.Count;
+        for (var i = 0; i < Rows.Count; i++)
+        {
+            if (isUsual && Rows[i] is var row && row.Cells.Count >= named && row.Cells.Skip(width).All(c => c.Length == 0))
+                Rows[i] = row with { Cells = [.. Enumerable.Range(0, width).Select(c => At(row, c))] };
+        }
+
+        var uneven = Rows.FindAll(r => r.Cells.Count != width);
+        if (uneven.Count == 0)
+            return;
+        faults.Add(Unreadable(map, uneven[0].Line, $"the row has {uneven[0].Cells.Count} cells, but the header has {width}"
+            + (uneven.Count > 1 ? $"; {uneven.Count - 1} more rows differ, first in lines {LinesOf(uneven[1..])}" : "")));
+        Rows.RemoveAll(r => r.Cells.Count != width);
+    }
+
+    private void Skip(List<TableRow> rows, string what)
+    {
+        Note(rows, $"as {what}");
+        var lines = rows.Select(r => r.Line).ToHashSet();
+        Rows.RemoveAll(r => lines.Contains(r.Line));
+    }
+
+    private void Note(List<TableRow> rows, string why)
+    {
+        if (rows.Count > 0)
+            Notes.Add($"Skipped in {map.File}, {why}: line{(rows.Count > 1 ? "s" : "")} {LinesOf(rows)}"
+                + $"{(rows.Count > MaxLinesShown ? $" and {rows.Count - MaxLinesShown} more" : "")}.");
+    }
+
+    private static string LinesOf(List<TableRow> rows) => string.Join(", ", rows.Take(MaxLinesShown).Select(r => r.Line));
+
+    [GeneratedRegex(@"^((grand )?totals?|totale|sum|summe|gesamt(ergebnis)?|mean|average|mittelwert|median|sd|min|max|count|anzahl)"
+        + @":?( ?\(.*\))?\z|^n ?= ?[0-9]+\z", RegexOptions.IgnoreCase)]
+    private static partial Regex Total();
+}

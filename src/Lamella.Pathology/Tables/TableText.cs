@@ -1,0 +1,92 @@
+using CsvHelper;
+
+namespace Lamella.Pathology;
+
+/// <summary>Reads the rows of delimited text. Quoted cells may contain line breaks.</summary>
+internal static class TableText
+{
+    /// <summary>Lines by which the separator is found.</summary>
+    private const int SampleLines = 30;
+
+    private static readonly char[] Separators = [';', '\t', ','];
+
+    /// <summary>Reads the rows that are not empty, up to a misplaced quotation mark.</summary>
+    /// <param name="faults">Receives the misplaced quotation mark.</param>
+    /// <exception cref="LamellaException"><see cref="ErrorCodes.TableUnreadable"/>.</exception>
+    public static List<TableRow> Read(byte[] bytes, TableMap map, List<LamellaException> faults)
+    {
+        var text = Decode(bytes, map);
+        var separator = FindSeparator(text, map.IsLiteral ? 1 : SampleLines) is { } found ? map.Separator ?? found : (char?)null;
+        var (rows, same) = (new List<TableRow>(), new SameCells());
+        try
+        {
+            using var reader = CsvReader.FromText(separator is null || map.IsLiteral ? text : WithoutTitleQuotes(text, separator.Value),
+                new CsvReaderOptions
+                {
+                    Separator = separator,
+                    HasHeader = false,
+                    TrimWhitespace = true,
+                    TrimInsideQuotes = true,
+                    TrackLineNumbers = true,
+                    IncludeValuesInExceptions = false,
+                    MalformedData = CsvMalformedDataHandling.Throw,
+                });
+            while (reader.Read())
+            {
+                var cells = Array.ConvertAll(reader.Current.ToArray(), c => same.Of(CsvCell.Read(map.IsLiteral ? c : c.Trim())));
+                if (Array.Exists(cells, c => c.Length > 0))
+                    rows.Add(TableLimits.Require(map, (int)reader.LineNumber, cells));
+            }
+        }
+        catch (CsvFormatException e)
+        {
+            faults.Add(TableLayout.Unreadable(map, (int)e.LineNumber, "a quotation mark is misplaced or missing"));
+        }
+
+        return rows;
+    }
+
+    /// <summary>
+    /// Finds the separator of which most lines have the same number, outside quotes. Names and numbers contain commas, so the comma loses
+    /// ties. Null: the first line says it, as Excel can write it ("sep=;").
+    /// </summary>
+    public static char? FindSeparator(string text, int lines = 1)
+    {
+        if (text.StartsWith("sep=", StringComparison.OrdinalIgnoreCase))
+            return null;
+        List<int[]> counts = [new int[Separators.Length]];
+        var quoted = false;
+        for (var i = 0; i < text.Length && counts.Count <= lines; i++)
+        {
+            if (text[i] == '"')
+                quoted = !quoted;
+            else if (!quoted && (text[i] == '\r' || (text[i] == '\n' && (i == 0 || text[i - 1] != '\r'))))
+                counts.Add(new int[Separators.Length]);
+            else if (!quoted && Array.IndexOf(Separators, text[i]) is >= 0 and var kind)
+                counts[^1][kind]++;
+        }
+
+        var best = Separators.Select((separator, kind) => (separator, Usual: counts.Select(line => line[kind]).Where(n => n > 0)
+            .CountBy(n => n).Select(n => (Lines: n.Value, Cells: n.Key)).DefaultIfEmpty().Max())).MaxBy(s => s.Usual);
+        return best.Usual.Lines == 0 ? ',' : best.separator;
+    }
+
+    /// <summary>Titles and comments above a table are no cells, and their quotation marks quote nothing.</summary>
+    private static string WithoutTitleQuotes(string text, char separator)
+    {
+        var start = text.AsSpan(0, Math.Max(0, text.IndexOf(separator))).LastIndexOf('\n') + 1;
+        return text.StartsWith('"') || !text.AsSpan(0, start).Contains('"') ? text : text[..start].Replace('"', '\'') + text[start..];
+    }
+
+    private static string Decode(byte[] bytes, TableMap map)
+    {
+        var text = TextBytes.Decode(bytes, map.Encoding == "windows-1252");
+        if (text.Contains('\0'))
+            throw new LamellaException(ErrorCodes.TableUnreadable, $"'{map.File}' is neither a text file nor a workbook.",
+                "Export the table as CSV or .xlsx.");
+        if (map.Encoding == "utf-8" && bytes is not [0xFF or 0xFE, ..] && !System.Text.Unicode.Utf8.IsValid(bytes))
+            throw new LamellaException(ErrorCodes.TableUnreadable, $"'{map.File}' is not UTF-8, but the map says so.",
+                "In the site's map, remove 'encoding' or set it to windows-1252.");
+        return text;
+    }
+}

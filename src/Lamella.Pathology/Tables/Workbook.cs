@@ -1,0 +1,105 @@
+using System.IO.Compression;
+using System.Text.RegularExpressions;
+using ExcelDataReader;
+
+namespace Lamella.Pathology;
+
+/// <summary>Reads a sheet of an Excel workbook as text, in full precision. Formulas give their saved results.</summary>
+internal static partial class Workbook
+{
+    /// <summary>A sheet's XML is about this many times as long as its text.</summary>
+    private const int XmlPerByte = 4;
+
+    /// <summary>Rows among which a sheet has its column names.</summary>
+    private const int TopRows = 30;
+
+    static Workbook() => Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
+
+    /// <summary>Gets whether a file starts like a workbook, new or old.</summary>
+    public static bool Is(byte[] bytes) => bytes is [(byte)'P', (byte)'K', 3, 4, ..] or [0xD0, 0xCF, 0x11, 0xE0, ..];
+
+    /// <summary>Reads the map's sheet, else the largest visible one; one with the patients' ids goes first.</summary>
+    /// <returns>The sheet's name and its rows that are not empty, and the other sheets with content.</returns>
+    /// <exception cref="LamellaException"><see cref="ErrorCodes.TableUnreadable"/>.</exception>
+    public static (string Sheet, List<TableRow> Rows, List<string> Others) Read(byte[] bytes, TableMap map)
+    {
+        var (names, sheets) = (new List<string>(), new List<(string Name, bool IsVisible, List<TableRow> Rows)>());
+        try
+        {
+            if (bytes[0] == 'P')
+            {
+                using var zip = new ZipArchive(new MemoryStream(bytes));
+                TableLimits.RequireSize(map, zip.Entries.Where(e => e.Name.EndsWith(".xml", StringComparison.Ordinal))
+                    .Sum(e => e.Length / XmlPerByte));
+            }
+
+            using var reader = ExcelReaderFactory.CreateReader(new MemoryStream(bytes));
+            do
+            {
+                names.Add(reader.Name);
+                if (map.Sheet.Length == 0 || CodeNormaliser.KeyOf(map.Sheet) == CodeNormaliser.KeyOf(reader.Name))
+                    sheets.Add((reader.Name, reader.VisibleState == "visible", ReadSheet(reader, map)));
+            }
+            while (reader.NextResult());
+        }
+        catch (Exception fault) when (fault is not (LamellaException or OutOfMemoryException))
+        {
+            // The library throws whatever a damaged file leads to.
+            throw new LamellaException(ErrorCodes.TableUnreadable, $"'{map.File}' is damaged, has a password, or is no Excel workbook.",
+                "Open it, and save it without a password as .xlsx or CSV.", fault);
+        }
+
+        if (sheets.Count == 0)
+            throw new LamellaException(ErrorCodes.TableUnreadable, $"'{map.File}' has no sheet '{map.Sheet}'.",
+                $"Name one of its sheets: {string.Join(", ", names)}.");
+        var chosen = sheets.MaxBy(s => (s.IsVisible, HasPatients(s.Rows, map), s.Rows.Sum(r => (long)r.Cells.Count(c => c.Length > 0))));
+        return (chosen.Name, chosen.Rows, [.. sheets.Where(s => s.Name != chosen.Name && s.Rows.Count > 0).Select(s => s.Name)]);
+    }
+
+    private static bool HasPatients(List<TableRow> rows, TableMap map) =>
+        rows.Take(TopRows).SelectMany(r => r.Cells).Any(c => map.Patient.Length > 0 ? c == map.Patient : PatientColumnName.IsUsual(c));
+
+    private static List<TableRow> ReadSheet(IExcelDataReader reader, TableMap map)
+    {
+        var (rows, same) = (new List<(int Line, string[] Cells)>(), new SameCells());
+        for (var line = 1; reader.Read(); line++)
+        {
+            var width = reader.FieldCount;
+            while (width > 0 && TextOf(reader, width - 1).Length == 0)
+                width--;
+            if (width > 0)
+                rows.Add((line, [.. Enumerable.Range(0, width).Select(i => same.Of(TextOf(reader, i)))]));
+        }
+
+        var widest = rows.Select(r => r.Cells.Length).DefaultIfEmpty().Max();
+        TableLimits.RequireSize(map, (long)widest * rows.Count);
+        return rows.ConvertAll(r => TableLimits.Require(map, r.Line, [.. r.Cells, .. Enumerable.Repeat("", widest - r.Cells.Length)]));
+    }
+
+    private static string TextOf(IExcelDataReader reader, int column) => reader.GetValue(column) switch
+    {
+        null => "",
+        double number => TextOf(number, reader.GetNumberFormatString(column) ?? ""),
+        DateTime date => date.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
+        bool flag => flag ? "TRUE" : "FALSE",
+        var other => Convert.ToString(other, CultureInfo.InvariantCulture)!.Trim(),
+    };
+
+    /// <summary>Writes a number as its format shows it where that changes what it says: a percentage, or leading zeros.</summary>
+    private static string TextOf(double number, string format)
+    {
+        if (Zeros().IsMatch(format) && double.IsInteger(number))
+            return number.ToString(format, CultureInfo.InvariantCulture);
+        var isPercent = Percent().IsMatch(format);
+        var text = (isPercent ? number * 100 : number).ToString(isPercent ? "G15" : "R", CultureInfo.InvariantCulture);
+
+        // With a fourth decimal, the point cannot be taken for a mark between thousands.
+        return text + (NumberCell.IsAmbiguous(text) ? "0" : "") + (isPercent ? "%" : "");
+    }
+
+    [GeneratedRegex(@"^0{2,}\z")]
+    private static partial Regex Zeros();
+
+    [GeneratedRegex(@"^[^""]*(?<!\\)%")]
+    private static partial Regex Percent();
+}

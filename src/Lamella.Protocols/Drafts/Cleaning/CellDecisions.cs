@@ -1,0 +1,32 @@
+namespace Lamella.Protocols;
+
+/// <summary>What a draft decided about a table's cells. It goes into the map, which stays at the hospital.</summary>
+internal sealed class CellDecisions
+{
+    /// <summary>Gets the decimal mark of each column with ambiguous numbers, and one of those.</summary>
+    public Dictionary<string, (char Mark, string Cell)> Marks { get; } = [];
+
+    /// <summary>Gets, for each column, cells and what they are read as.</summary>
+    public Dictionary<string, SortedDictionary<string, string>> Codes { get; } = [];
+
+    /// <summary>Gets, for each column, the odd cells that are read as missing.</summary>
+    public Dictionary<string, SortedSet<string>> Missing { get; } = [];
+
+    /// <summary>Gets, for each column, the cells that were rewritten as plain numbers.</summary>
+    public Dictionary<string, ILookup<string, string>> Spellings { get; } = [];
+
+    /// <summary>Gets the columns that are calculated from others.</summary>
+    public Dictionary<string, TimeColumns> Times { get; } = [];
+
+    /// <summary>Gets the columns that have several values for one patient.</summary>
+    public HashSet<string> OfVisits { get; } = [];
+
+    /// <summary>Gets or sets the order of day and month where only the table's other dates tell it; else empty.</summary>
+    public string Dates { get; set; } = "";
+
+    /// <summary>Gets or sets the number of rows without a patient's id.</summary>
+    public int Nameless { get; set; }
+
+    public void Translate(string column, string cell, string code) =>
+        (Codes.TryGetValue(column, out var codes) ? codes : Codes[column] = new(StringComparer.Ordinal))[cell] = code;
+}

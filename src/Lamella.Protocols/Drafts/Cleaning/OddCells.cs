@@ -1,0 +1,63 @@
+namespace Lamella.Protocols;
+
+/// <summary>Finds the few cells that would change a column's type or the task, and numbers that stand for unknown values.</summary>
+internal static class OddCells
+{
+    /// <summary>In a shorter column, nothing is rare.</summary>
+    private const int MinCells = 20;
+
+    /// <summary>Up to one in so many cells of a measurement may be words.</summary>
+    private const int MeasuredPerWord = 10;
+
+    public static HashSet<string> Find(DraftColumn column, bool isOutcome)
+    {
+        var missing = DraftGuess.Missing(column);
+        var counts = column.Cells.Where(cell => cell.Length > 0 && !missing.Contains(cell)).CountBy(cell => cell).ToDictionary();
+        var total = counts.Values.Sum();
+        if (total < MinCells)
+            return [];
+        var values = counts.Keys.ToDictionary(cell => cell, cell => NumberCell.IsLimit(cell) ? double.NaN : NumberCell.Parse(cell, '.'));
+        var numbers = counts.Keys.Where(cell => !double.IsNaN(values[cell])).OrderBy(cell => values[cell]).ToList();
+        var words = counts.Keys.Except(numbers).ToList();
+        var odd = new HashSet<string>();
+        if (MeasuredPerWord * words.Sum(word => counts[word]) <= total)
+        {
+            odd.UnionWith(TakePlaceholders(numbers, values));
+            var repeated = numbers.FindAll(cell => counts[cell] > 1);
+            var isCode = repeated.Count is > 1 and <= DraftGuess.MaxNumericCodes && numbers.Count - repeated.Count <= 1
+                && repeated.TrueForAll(cell => double.IsInteger(values[cell]));
+
+            // Beside the codes 1, 2 and 3, a frequent "4a" is one more, and a single 2.5 or 33 is a slip.
+            odd.UnionWith(isCode ? words.Where(word => counts[word] == 1) : words);
+            odd.UnionWith(numbers.Except(repeated).Where(cell => isCode && (!double.IsInteger(values[cell])
+                || values[cell] - values[repeated[^1]] > 2 * (values[repeated[^1]] - values[repeated[0]] + 1))));
+        }
+
+        var classes = counts.Where(c => !odd.Contains(c.Key)).GroupBy(c => CodeNormaliser.KeyOf(c.Key)).ToList();
+        var single = classes.FindAll(spellings => spellings.Sum(c => c.Value) == 1);
+        if (isOutcome && classes.Count - single.Count is > 1 and <= DraftGuess.MaxNumericCodes && MinCells * single.Count <= total)
+            odd.UnionWith(single.Select(spellings => spellings.First().Key));
+        return odd;
+    }
+
+    /// <summary>Removes numbers such as 999 from both ends of sorted cells.</summary>
+    private static List<string> TakePlaceholders(List<string> sorted, Dictionary<string, double> values)
+    {
+        var taken = new List<string>();
+
+        // Two of them, 998 and 999, hide each other.
+        foreach (var count in new[] { 2, 1 })
+        {
+            foreach (var isLow in new[] { true, false }.Where(_ => sorted.Count > count + 1))
+            {
+                var (ends, others) = isLow ? (sorted[..count], sorted[count..]) : (sorted[^count..], sorted[..^count]);
+                if (!ends.TrueForAll(cell => MissingValue.IsUsualNumber(values[cell], values[others[0]], values[others[^1]])))
+                    continue;
+                taken.AddRange(ends);
+                sorted.RemoveAll(ends.Contains);
+            }
+        }
+
+        return taken;
+    }
+}

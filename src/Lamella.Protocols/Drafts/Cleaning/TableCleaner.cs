@@ -1,0 +1,79 @@
+namespace Lamella.Protocols;
+
+/// <summary>Makes tables as people save them into the plain ones that a draft judges, and records each decision for the maps.</summary>
+internal static class TableCleaner
+{
+    /// <exception cref="LamellaException"><see cref="ErrorCodes.ColumnUnknown"/>, <see cref="ErrorCodes.UsageWrong"/>.</exception>
+    public static List<DraftTable> Clean(IReadOnlyList<DraftTable> tables, DraftOptions options)
+    {
+        var patients = DraftPlan.FindPatients(tables, options).ConvertAll(c => c.Name);
+        var plain = tables.Select((table, i) => Clean(table with { Decisions = new() }, patients[i], options)).ToList();
+
+        // A code that is rare at one hospital may be common at the others.
+        var common = new CommonColumns(plain);
+        foreach (var column in common.All.Where(c => !patients.Contains(c.Name) && c != common.Named(options.Site)))
+        {
+            var isOutcome = column == common.Named(options.Outcome) || column == common.Named(options.Event)
+                || (options.Outcome.Length == 0 && DraftGuess.Outcomes([column]).Any());
+            if (OddCells.Find(column, isOutcome) is { Count: > 0 } odd)
+                plain = plain.ConvertAll(table => Without(table, CommonColumns.Named(table, column.Name)!, odd));
+        }
+
+        return [.. plain.Select((table, i) => VisitRows.Merge(table, patients[i], CommonColumns.Named(table, options.Site)?.Name))
+            .Select(table => SurvivalColumns.CalculateTimes(table, options))];
+    }
+
+    private static DraftTable Clean(DraftTable table, string patient, DraftOptions options)
+    {
+        var (ids, site) = (table.Columns.First(c => c.Name == patient), CommonColumns.Named(table, options.Site));
+        table.Decisions.Nameless = ids.Cells.Count(id => id.Length == 0);
+        var cells = table.Columns.Select(c => c.Cells.Where(cell => cell.Length > 0).Distinct().ToList()).ToList();
+        var columns = table.Columns.Select((c, i) => c == ids ? c : c == site ? OneSpelling(c) : PlainNumbers(c, cells[i], cells, table))
+            .Select(c => table.Decisions.Nameless == 0 ? c : c with { Cells = [.. c.Cells.Where((_, row) => ids.Cells[row].Length > 0)] });
+        return SurvivalColumns.TranslateEvents(table with { Columns = [.. columns] }, options);
+    }
+
+    private static DraftColumn OneSpelling(DraftColumn column)
+    {
+        var usual = DraftGuess.Spellings(column);
+        return Rewrite(column, cell => usual.GetValueOrDefault(CodeNormaliser.KeyOf(cell), cell));
+    }
+
+    /// <summary>Writes a column's numbers with a decimal point and nothing else, if most of its cells are numbers.</summary>
+    private static DraftColumn PlainNumbers(DraftColumn column, List<string> cells, List<List<string>> all, DraftTable table)
+    {
+        var numbers = cells.FindAll(cell => !NumberCell.IsLimit(cell) && !double.IsNaN(NumberCell.Parse(cell, '.')));
+        var counted = numbers.ToHashSet();
+        var missing = DraftGuess.Missing(column);
+        if (2 * column.Cells.Count(counted.Contains) <= column.Cells.Count(cell => cell.Length > 0 && !missing.Contains(cell)))
+            return column;
+        var mark = '.';
+        if (cells.Find(NumberCell.IsAmbiguous) is { } doubtful)
+            table.Decisions.Marks[column.Name] = (mark = NumberCell.FindMark(cells, all) ?? ',', doubtful);
+        var plain = numbers.Where(cell => !DraftGuess.HasLeadingZero(cell))
+            .ToDictionary(cell => cell, cell => NumberCell.Parse(cell, mark).ToString("R"));
+
+        // Among a few codes, ">2" is one more.
+        foreach (var limit in numbers.Count > DraftGuess.MaxNumericCodes ? cells.Where(NumberCell.IsLimit) : [])
+            table.Decisions.Translate(column.Name, limit, plain[limit] = NumberCell.Parse(limit, mark).ToString("R"));
+        table.Decisions.Spellings[column.Name] = plain.Where(p => p.Key != p.Value).ToLookup(p => p.Value, p => p.Key);
+        return Rewrite(column, cell => plain.GetValueOrDefault(cell, cell));
+    }
+
+    private static DraftTable Without(DraftTable table, DraftColumn column, HashSet<string> odd)
+    {
+        var own = column.Cells.Where(odd.Contains).Distinct().ToList();
+        if (own.Count == 0)
+            return table;
+        var spellings = table.Decisions.Spellings.GetValueOrDefault(column.Name);
+        table.Decisions.Missing[column.Name] = new(own.Concat(own.SelectMany(cell => spellings?[cell] ?? [])), StringComparer.Ordinal);
+        return table with { Columns = table.Columns.Replace(column, Rewrite(column, cell => odd.Contains(cell) ? "" : cell)) };
+    }
+
+    /// <summary>Changes each different cell once.</summary>
+    public static DraftColumn Rewrite(DraftColumn column, Func<string, string> change)
+    {
+        var changed = column.Cells.Distinct().ToDictionary(cell => cell, change);
+        return changed.All(c => c.Key == c.Value) ? column : column with { Cells = [.. column.Cells.Select(cell => changed[cell])] };
+    }
+}

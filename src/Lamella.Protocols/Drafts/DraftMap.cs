@@ -1,0 +1,83 @@
+namespace Lamella.Protocols;
+
+/// <summary>Writes a hospital's map, with what the draft decided about its table.</summary>
+internal static class DraftMap
+{
+    /// <param name="cell">The hospital's name in a table of several.</param>
+    public static string Write(DraftTable table, DraftPlan plan, string cell)
+    {
+        var text = new StringBuilder("# Paths start at the data folder. Add columns: {variable: own column} and codes: {variable: {own: "
+            + "study's}} where they differ.\n");
+        text.Append($"tables:\n  - {Entry(table, plan)}\n");
+        var renamed = plan.Variables.Select(v => (v.Name, Own: CommonColumns.OwnName(table, v))).Where(v => v.Own != v.Name)
+            .Select(v => $"{YamlText.Of(v.Name)}: {YamlText.Of(v.Own)}").ToList();
+        if (renamed.Count > 0)
+            text.Append($"columns: {{{string.Join(", ", renamed)}}}   # CHECK: the names differ in upper and lower case\n");
+        text.AppendJoin("", Decisions(table, plan).Select(line => line + "\n"));
+        if (plan.Site is not null)
+            text.Append($"where: {{{YamlText.Of(plan.Site.Name)}: {YamlText.ListOf([cell])}}}\n");
+        if (plan.Split is not null)
+            text.Append($"split: {{column: {YamlText.Of(CommonColumns.OwnName(table, plan.Split))}, train: train, test: test}}\n");
+        if (table.Slides.Length > 0)
+            text.Append($"slides: {{file: {YamlText.Of(table.Slides)}, slide: slide, patient: patient}}\n");
+        else if (SlidesOf(table, plan.PatientOf(table)) is { } slides)
+            text.Append($"slides: {{file: {YamlText.Of(table.File)}, slide: {YamlText.Of(slides.Name)}, "
+                + $"patient: {YamlText.Of(plan.PatientOf(table).Name)}}}   # CHECK: the bags are named after this column\n");
+        if (table.Bags.Length > 0)
+            text.Append($"bags: {YamlText.Of(table.Bags)}\n");
+        if (table.Declared is { } made)
+            text.Append($"declaredContract: {{encoderSha256: {YamlText.Of(made.EncoderSha256)}, micronsPerPixel: {made.MicronsPerPixel}, "
+                + $"tileSize: {made.TileSize}, preprocessing: {YamlText.Of(made.Preprocessing)}, dimension: {made.Dimension}}}   # "
+                + $"{(made.EncoderSha256 == FeatureContract.EncoderToName ? "WRITE" : "CHECK")}: "
+                + "all hospitals must write the same here\n");
+        return text.ToString();
+    }
+
+    /// <summary>Gets the column that names the bags, if it names more of them than the patients' own.</summary>
+    private static DraftColumn? SlidesOf(DraftTable table, DraftColumn patients)
+    {
+        int Named(DraftColumn column) => column.Cells.Distinct().Select(c => c[(c.LastIndexOf('\\') + 1)..])
+            .Count(c => table.BagNames.Contains(c) || table.BagNames.Contains(Path.GetFileNameWithoutExtension(c)));
+        return table.Columns.MaxBy(Named) is { } best && Named(best) > Named(patients) ? best : null;
+    }
+
+    private static string Entry(DraftTable table, DraftPlan plan)
+    {
+        var marks = Of(table.Decisions.Marks, table, plan).Select(m => m.Decision).ToList();
+        var (mark, cell) = marks.DistinctBy(m => m.Mark).Count() == 1 ? marks[0] : default;
+        string?[] keys =
+        [
+            $"file: {YamlText.Of(table.File)}, patient: {YamlText.Of(plan.PatientOf(table).Name)}",
+            table.Sheet.Length > 0 ? $"sheet: {YamlText.Of(table.Sheet)}" : null,
+            table.HeaderRow is { } line ? $"headerRow: {line}" : null,
+            table.Decisions.Dates.Length > 0 ? $"dates: {table.Decisions.Dates}" : null,
+            cell is null ? null : $"decimal: '{mark}'",
+        ];
+        return $"{{{string.Join(", ", keys.OfType<string>())}}}"
+            + (cell is null ? "" : $"   # CHECK: {cell} means {NumberCell.Parse(cell, mark)}");
+    }
+
+    private static IEnumerable<string> Decisions(DraftTable table, DraftPlan plan)
+    {
+        return
+        [
+            .. Section("codes", "CHECK: own cell, and what it is read as", table.Decisions.Codes,
+                codes => $"{{{string.Join(", ", codes.Select(c => $"{YamlText.Of(c.Key)}: {c.Value}"))}}}"),
+            .. Section("missingIn", "CHECK: these cells do not fit their column; to keep one, translate it under codes",
+                table.Decisions.Missing, YamlText.ListOf),
+            .. Section("times", "CHECK: the first known column of 'to' counts", table.Decisions.Times,
+                time => $"{{{(time.From.Length > 0 ? $"from: {YamlText.Of(time.From)}, " : "")}to: {YamlText.ListOf(time.To)}}}"),
+        ];
+
+        IEnumerable<string> Section<T>(string key, string remark, Dictionary<string, T> decisions, Func<T, string> write) =>
+            Of(decisions, table, plan).Select(d => $"  {YamlText.Of(d.Variable)}: {write(d.Decision)}").ToList() is { Count: > 0 } lines
+                ? [$"{key}:   # {remark}", .. lines] : [];
+    }
+
+    /// <summary>Gets the decisions about the columns that the study reads.</summary>
+    public static IEnumerable<(string Variable, T Decision)> Of<T>(Dictionary<string, T> decisions, DraftTable table, DraftPlan plan) =>
+        from variable in decisions.Count == 0 ? [] : plan.Variables
+        let own = CommonColumns.OwnName(table, variable)
+        where decisions.ContainsKey(own) && (plan.IsPredictor(variable) || plan.IsOutcome(variable))
+        select (variable.Name, decisions[own]);
+}
