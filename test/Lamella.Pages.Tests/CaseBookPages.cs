@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Microsoft.Playwright;
 
 [assembly: AssemblyFixture(typeof(Lamella.Pages.Tests.CaseBookPages))]
@@ -7,7 +8,11 @@ namespace Lamella.Pages.Tests;
 /// <summary>One case book and one browser for all tests; each has a page of its own.</summary>
 public sealed class CaseBookPages : IAsyncLifetime
 {
+    /// <summary>No test of a page is about its speed, so they wait as long as all others.</summary>
+    private static readonly float Longest = (float)Eventually.Longest.TotalMilliseconds;
+
     private readonly TemporaryFolder folder = new();
+    private readonly ConcurrentDictionary<IPage, string> open = [];
     private IPlaywright? playwright;
     private IBrowser? browser;
     private string readingPage = "";
@@ -24,6 +29,7 @@ public sealed class CaseBookPages : IAsyncLifetime
         if (Chromium.Find() is not { } program)
             return;
         playwright = await Playwright.CreateAsync();
+        Assertions.SetDefaultExpectTimeout(Longest);
         browser = await playwright.Chromium.LaunchAsync(new BrowserTypeLaunchOptions { ExecutablePath = program });
     }
 
@@ -51,13 +57,24 @@ public sealed class CaseBookPages : IAsyncLifetime
         return made;
     }
 
-    private Task<IPage> OpenBrowserPageAsync(int width, ColorScheme scheme) => browser is null
-        ? throw new SkipTestException("needs Chromium (Debian's package chromium)")
-        : browser.NewPageAsync(new BrowserNewPageOptions
+    /// <summary>Closes the pages of the running test. An open viewer keeps a processor busy.</summary>
+    internal async ValueTask ClosePagesAsync()
+    {
+        foreach (var page in open.Where(p => p.Value == TestContext.Current.Test!.UniqueID))
         {
-            ViewportSize = new ViewportSize { Width = width, Height = 800 },
-            ColorScheme = scheme,
-        });
+            open.TryRemove(page);
+            await page.Key.CloseAsync();
+        }
+    }
+
+    private async Task<IPage> OpenBrowserPageAsync(int width, ColorScheme scheme)
+    {
+        var page = await (browser ?? throw new SkipTestException("needs Chromium (Debian's package chromium)")).NewPageAsync(
+            new BrowserNewPageOptions { ViewportSize = new ViewportSize { Width = width, Height = 800 }, ColorScheme = scheme });
+        page.SetDefaultTimeout(Longest);
+        open[page] = TestContext.Current.Test!.UniqueID;
+        return page;
+    }
 
     public async ValueTask DisposeAsync()
     {

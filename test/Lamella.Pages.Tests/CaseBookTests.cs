@@ -4,8 +4,10 @@ using static Microsoft.Playwright.Assertions;
 namespace Lamella.Pages.Tests;
 
 /// <summary>A pathologist reads a case book, opened from the disk.</summary>
-public sealed class CaseBookTests(CaseBookPages pages)
+public sealed class CaseBookTests(CaseBookPages pages) : IAsyncDisposable
 {
+    public ValueTask DisposeAsync() => pages.ClosePagesAsync();
+
     [Theory]
     [InlineData(1280, ColorScheme.Light)]
     [InlineData(1280, ColorScheme.Dark, Explicit = true)]

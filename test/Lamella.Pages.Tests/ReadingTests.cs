@@ -3,8 +3,10 @@ using static Microsoft.Playwright.Assertions;
 namespace Lamella.Pages.Tests;
 
 /// <summary>A pathologist names the tissue of tiles without knowing which ones decide a result.</summary>
-public sealed class ReadingTests(CaseBookPages pages)
+public sealed class ReadingTests(CaseBookPages pages) : IAsyncDisposable
 {
+    public ValueTask DisposeAsync() => pages.ClosePagesAsync();
+
     [Theory]
     [InlineData(1280)]
     [InlineData(390)]
