@@ -22,19 +22,18 @@ internal static class PassportVerb
                 ? EventDescriber.Plain($"Signed with the key {passport.Key}. The model says that it comes from federation "
                     + $"'{facts.Federation}'. Ask its people whether this is their coordinator's key.")
                 : $"{ModelPassport.SimulationNotice} Its signature does not prove who made the model.");
-            if (!passport.HasOwnPages())
-            {
-                Console.WriteLine($"{PassportFolder.Card} and {PassportFolder.Onnx} are not what this version of the program writes for "
-                    + "the model. Do not open them unless you trust those who signed.");
-                return;
-            }
-
-            if (passport.ReadOnnx() is { } onnx)
+            if (!passport.HasOwnOnnx())
+                Console.WriteLine(DescribeOther(PassportFolder.Onnx));
+            else if (passport.ReadOnnx() is { } onnx)
                 Compare(TrainedModel.Open(passport), onnx, parsed.GetValue(map));
-            Console.WriteLine($"Read before use: {Path.Combine(Path.GetFullPath(folder), PassportFolder.Card)}");
+            Console.WriteLine(passport.HasOwnCard() ? $"Read before use: {Path.Combine(Path.GetFullPath(folder), PassportFolder.Card)}"
+                : DescribeOther(PassportFolder.Card));
         });
         return new Command("passport", "Check a trained model that came with its passport.") { check };
     }
+
+    private static string DescribeOther(string file) => $"{file} is not what this version writes for the model: another version made "
+        + "it, or those who signed changed it. Open it only if you trust them, or ask them to fetch the study again with this version.";
 
     private static void Compare(TrainedModel model, byte[] onnx, string? map)
     {

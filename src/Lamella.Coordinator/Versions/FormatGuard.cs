@@ -28,8 +28,8 @@ internal sealed class FormatGuard(KnownPrograms programs, CoordinatorFolder fold
         if (format.Number == LedgerFormat.First)
             return;
         var outdated = state.Sites.Values.Where(s => !s.IsRemoved).Select(s => (s.Site, Program: programs.Of(s.PublicKey)))
-            .Where(s => format.Number > s.Program.Format && s.Program.MustRead(s.Site, format.Study, state) && !HasMet(s.Program, format))
-            .ToList();
+            .Where(s => format.Number > s.Program.Format && s.Program.MustRead(s.Site, format.Study, state)
+                && !HasMet(s.Program, format.Number, format.Study)).ToList();
         if (outdated.Count > 0)
             throw HeldBack(e, format, outdated);
     }
@@ -46,16 +46,17 @@ internal sealed class FormatGuard(KnownPrograms programs, CoordinatorFolder fold
     }
 
     /// <summary>Gets whether the ledger already requires this format of a site, so that one more entry changes nothing for it.</summary>
-    private bool HasMet(KnownProgram program, LedgerFormat format) =>
-        used.Any(u => u.Format >= format.Number && (!program.CanSkip || u.Study == format.Study));
+    private bool HasMet(KnownProgram program, int format, string? study) =>
+        used.Any(u => u.Format >= format && (!program.CanSkip || u.Study == study));
 
     private LamellaException HeldBack(LedgerEvent e, LedgerFormat format, List<(SiteId Site, KnownProgram Program)> outdated)
     {
-        var oldest = outdated.Min(s => s.Program.Format);
-        var names = format.Names.Where(n => n.Value > oldest).Select(n => n.Key);
+        var names = format.Names.Where(n => outdated.Exists(s => n.Value > s.Program.Format && !HasMet(s.Program, n.Value, format.Study)))
+            .Select(n => n.Key);
         var assumption = outdated.Where(s => !s.Program.CanSkip && format.Number <= KnownProgram.MaxUnreportedFormat)
-            .Select(s => " A site whose './lamella site --help' lists review-tiles needs no upgrade for this. Record each such site, for "
-                + $"example: ./lamella coordinator assume-format {ShellWord.Quote(folder.Root)} {s.Site} {format.Number}").FirstOrDefault();
+            .Select(s => " A site whose './lamella site --help' lists review-tiles needs no upgrade for this; any other would stop. Ask, "
+                + $"and record each such site, for example: ./lamella coordinator assume-format {ShellWord.Quote(folder.Root)} {s.Site} "
+                + format.Number).FirstOrDefault();
         return new LamellaException(
             ErrorCodes.SiteOutdated,
             $"{(e is StudyProposed ? "The proposal" : "An entry of the ledger")} is held back: it needs ledger format {format.Number} "

@@ -135,15 +135,22 @@ public sealed class PassportFolder
     /// <summary>
     /// Gets whether card and ONNX file are what this program writes for the model. Others may contain anything that its signer wanted.
     /// </summary>
-    public bool HasOwnPages()
+    public bool HasOwnPages() => HasOwnCard() && HasOwnOnnx();
+
+    /// <summary>Gets whether the card is what this version writes for the model.</summary>
+    public bool HasOwnCard()
     {
-        var protocol = ReadProtocol();
         using var card = new MemoryStream();
-        Html.Write(card, ModelCard.Of(Passport, protocol));
-        if (!card.ToArray().AsSpan().SequenceEqual(ReadBytes(folder, Card)))
-            return false;
+        Html.Write(card, ModelCard.Of(Passport, ReadProtocol()));
+        return card.ToArray().AsSpan().SequenceEqual(ReadBytes(folder, Card));
+    }
+
+    /// <summary>Gets whether the ONNX file, if there is one, is what this version writes for the model.</summary>
+    public bool HasOwnOnnx()
+    {
         if (ReadOnnx() is not { } onnx)
             return true;
+        var protocol = ReadProtocol();
         using var file = OpenWeights();
         using var model = new MemoryStream();
         WriteOnnx(model, protocol, file, ReadTotals(protocol));

@@ -55,6 +55,14 @@ public sealed class ReleasedResultsTests
     }
 
     [Fact]
+    public void The_onnx_file_of_a_released_passport_is_recognised()
+    {
+        using var folders = new ReleaseFolders("a509da34");
+
+        Assert.True(PassportFolder.Open(folders.PathOf("fetched", StudyDownload.Passport)).HasOwnOnnx());
+    }
+
+    [Fact]
     public async Task Own_models_that_are_trained_again_stay_with_the_earlier_report()
     {
         using var folders = new ReleaseFolders("a509da34");

@@ -71,6 +71,8 @@ public sealed class MixedVersionTests : IAsyncDisposable
         await ProposeAsync(Study(2, "alpha"));
 
         Assert.Equal(2, federation.Coordinator.State.Studies.Count);
+        var newer = Study(3, "alpha") with { Strategies = Study(2, "alpha").Strategies };
+        Assert.Contains("(split.validationShare)", (await HeldBackAsync(newer)).Fault);
     }
 
     [Fact]
