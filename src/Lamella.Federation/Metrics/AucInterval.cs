@@ -18,7 +18,7 @@ public static class AucInterval
         foreach (var (patients, scored) in defined)
         {
             var strata = Bootstrap.Strata(task, scored);
-            var moved = Influence.Of(metric.Prepare(scored), scored.Count, strata);
+            var moved = Influence.OfPrimary(task, scored, null, strata);
             for (var i = 0; i < patients.Length; i++)
             {
                 groups[patients[i]] = strata[i];

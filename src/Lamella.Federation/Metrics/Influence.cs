@@ -16,8 +16,7 @@ public static class Influence
     {
         var counts = new int[patients];
         Array.Fill(counts, Weight);
-        var sizes = strata?.CountBy(s => s).ToDictionary();
-        var influence = new double[patients];
+        var slopes = new double[patients];
         for (var i = 0; i < patients; i++)
         {
             counts[i] = Weight + 1;
@@ -25,14 +24,34 @@ public static class Influence
             counts[i] = Weight - 1;
             var less = statistic(counts);
             counts[i] = Weight;
-
-            // A group of one has no variance that could be estimated.
-            if (more - less is not { } change || sizes?[strata![i]] == 1)
+            if (more - less is not { } change)
                 return null;
-            double size = sizes?[strata![i]] ?? 0;
-            influence[i] = change * Weight / 2 * (size > 0 ? Math.Sqrt(size / (size - 1)) : 1);
+            slopes[i] = change * Weight / 2;
         }
 
-        return influence;
+        return Scale(slopes, strata);
+    }
+
+    /// <summary>
+    /// Gets the same for a task's first metric from its derivatives, in a time that does not grow with the square of the patients.
+    /// </summary>
+    /// <param name="subtracted">Another model's scores of the same patients, for the difference; null for none.</param>
+    public static double[]? OfPrimary(TaskSpec task, ScoredPatients patients, ScoredPatients? subtracted, IReadOnlyList<int>? strata)
+    {
+        var metric = MetricSet.For(task).Primary;
+        return metric.GetSlopes(patients) is { } slopes
+            && (subtracted is null ? new double[slopes.Length] : metric.GetSlopes(subtracted)) is { } others
+            ? Scale([.. slopes.Zip(others, (a, b) => a - b)], strata) : null;
+    }
+
+    private static double[]? Scale(double[] slopes, IReadOnlyList<int>? strata)
+    {
+        if (strata is null)
+            return slopes;
+
+        // A group of one has no variance that could be estimated.
+        var sizes = strata.CountBy(s => s).ToDictionary();
+        return sizes.ContainsValue(1) ? null
+            : [.. slopes.Select((slope, i) => slope * Math.Sqrt(sizes[strata[i]] / (sizes[strata[i]] - 1.0)))];
     }
 }

@@ -4,11 +4,13 @@ namespace Lamella.Federation;
 public sealed class Metric
 {
     private readonly Func<ScoredPatients, Statistic> prepare;
+    private readonly Func<ScoredPatients, double[]>? slopes;
 
-    internal Metric(string name, bool higherIsBetter, Func<ScoredPatients, Statistic> prepare)
+    /// <param name="slopes">Gets the derivative by each patient's weight; a task's first metric has it.</param>
+    internal Metric(string name, bool higherIsBetter, Func<ScoredPatients, Statistic> prepare, Func<ScoredPatients, double[]>? slopes = null)
     {
         (Name, HigherIsBetter) = (name, higherIsBetter);
-        this.prepare = prepare;
+        (this.prepare, this.slopes) = (prepare, slopes);
     }
 
     /// <summary>Gets the name in results, e.g. <c>auc</c>; see <see cref="MetricNames"/>.</summary>
@@ -32,6 +34,21 @@ public sealed class Metric
         var ones = new int[patients.Count];
         Array.Fill(ones, 1);
         return Prepare(patients)(ones);
+    }
+
+    /// <summary>Gets the derivative by each patient's weight; null if the metric is undefined.</summary>
+    internal double[]? GetSlopes(ScoredPatients patients)
+    {
+        if (Compute(patients) is null)
+            return null;
+        if (patients.Groups.Length == 0)
+            return slopes!(patients);
+        var groups = Enumerable.Range(0, patients.Count).GroupBy(row => patients.Groups[row])
+            .Select(rows => (Rows: rows, Patients: patients.Take([.. rows]))).Where(g => Compute(g.Patients) is not null).ToList();
+        var all = new double[patients.Count];
+        foreach (var (row, slope) in groups.SelectMany(g => g.Rows.Zip(slopes!(g.Patients))))
+            all[row] = slope / groups.Count;
+        return all;
     }
 
     private Statistic MeanOverGroups(ScoredPatients patients)

@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 public sealed class MetricSet
 {
     private static readonly MetricSet Binary = new(
-        new(MetricNames.Auc, true, p => RocAuc.Prepare(p.Scores, p.Outcome)),
+        new(MetricNames.Auc, true, p => RocAuc.Prepare(p.Scores, p.Outcome), p => RocAuc.Slopes(p.Scores, p.Outcome)),
         new(MetricNames.Accuracy, true, Classification.Accuracy),
         new(MetricNames.BalancedAccuracy, true, Classification.BalancedAccuracy),
         new(MetricNames.Sensitivity, true, p => Classification.Recall(p, 1)),
@@ -14,17 +14,18 @@ public sealed class MetricSet
         new(MetricNames.CalibrationError, false, ProbabilityScores.CalibrationError));
 
     private static readonly MetricSet Multiclass = new(
-        new(MetricNames.Auc, true, RocAuc.PrepareMacro),
+        new(MetricNames.Auc, true, RocAuc.PrepareMacro, RocAuc.MacroSlopes),
         new(MetricNames.Accuracy, true, Classification.Accuracy),
         new(MetricNames.BalancedAccuracy, true, Classification.BalancedAccuracy),
         new(MetricNames.Brier, false, ProbabilityScores.Brier),
         new(MetricNames.LogLoss, false, ProbabilityScores.LogLoss));
 
     private static readonly MetricSet Survival = new(
-        new Metric(MetricNames.CIndex, true, p => ConcordanceIndex.Prepare(p.Time, p.Outcome, p.Scores)));
+        new Metric(MetricNames.CIndex, true, p => ConcordanceIndex.Prepare(p.Time, p.Outcome, p.Scores),
+            p => ConcordanceIndex.Slopes(p.Time, p.Outcome, p.Scores)));
 
     private static readonly MetricSet Regression = new(
-        new(MetricNames.R2, true, RegressionScores.R2),
+        new(MetricNames.R2, true, RegressionScores.R2, RegressionScores.R2Slopes),
         new(MetricNames.Mae, false, RegressionScores.MeanAbsoluteError));
 
     private MetricSet(params ImmutableArray<Metric> metrics) => Metrics = metrics;

@@ -37,5 +37,15 @@ internal static class RegressionScores
         };
     }
 
+    /// <summary>Gets the derivative of R2 by each patient's weight.</summary>
+    internal static double[] R2Slopes(ScoredPatients patients)
+    {
+        var mean = patients.Outcome.Average(y => (double)y);
+        var squares = patients.Outcome.Zip(patients.Scores, (y, score) => (Residual: Square((double)y - score), Total: Square(y - mean)))
+            .ToList();
+        var (residual, total) = (squares.Sum(s => s.Residual), squares.Sum(s => s.Total));
+        return [.. squares.Select(s => ((s.Total * residual / total) - s.Residual) / total)];
+    }
+
     private static double Square(double x) => x * x;
 }

@@ -41,22 +41,39 @@ public static class RocAuc
         };
     }
 
+    /// <summary>Gets the derivative by each patient's weight: how far their share of won pairs is from the AUC, which must exist.</summary>
+    internal static double[] Slopes(float[] scores, float[] outcome)
+    {
+        var (auc, order) = (Of(scores, outcome)!.Value, TieGroups.Sort(scores, out var starts));
+        double positives = outcome.Count(o => o == 1), negatives = outcome.Length - positives, positivesBelow = 0, negativesBelow = 0;
+        var slopes = new double[scores.Length];
+        for (var group = 0; group + 1 < starts.Length; group++)
+        {
+            var rows = order[starts[group]..starts[group + 1]];
+            double inPositive = rows.Count(row => outcome[row] == 1), inNegative = rows.Length - inPositive;
+            foreach (var row in rows)
+                slopes[row] = outcome[row] == 1 ? (((negativesBelow + (inNegative / 2)) / negatives) - auc) / positives
+                    : (((positives - positivesBelow - (inPositive / 2)) / positives) - auc) / negatives;
+            (positivesBelow, negativesBelow) = (positivesBelow + inPositive, negativesBelow + inNegative);
+        }
+
+        return slopes;
+    }
+
+    /// <summary>Gets the derivatives of <see cref="PrepareMacro"/>.</summary>
+    internal static double[] MacroSlopes(ScoredPatients patients)
+    {
+        var classes = EachClass(patients, Slopes);
+        return [.. Enumerable.Range(0, patients.Count).Select(i => classes.Average(slopes => slopes[i]))];
+    }
+
     /// <summary>
     /// Gets the mean over classes of one class against the rest; undefined unless every class has a patient, so that scopes stay
     /// comparable.
     /// </summary>
     internal static Statistic PrepareMacro(ScoredPatients patients)
     {
-        var classes = new Statistic[patients.Outputs];
-        for (var c = 0; c < classes.Length; c++)
-        {
-            var column = new float[patients.Count];
-            var isClass = new float[patients.Count];
-            for (var i = 0; i < column.Length; i++)
-                (column[i], isClass[i]) = (patients.Scores[(i * patients.Outputs) + c], patients.Outcome[i] == c ? 1 : 0);
-            classes[c] = Prepare(column, isClass);
-        }
-
+        var classes = EachClass(patients, Prepare);
         return counts =>
         {
             var sum = 0.0;
@@ -69,5 +86,21 @@ public static class RocAuc
 
             return sum / classes.Length;
         };
+    }
+
+    /// <summary>Calculates something from the scores of each class, and whether each patient has it.</summary>
+    private static T[] EachClass<T>(ScoredPatients patients, Func<float[], float[], T> calculate)
+    {
+        var classes = new T[patients.Outputs];
+        for (var c = 0; c < classes.Length; c++)
+        {
+            var column = new float[patients.Count];
+            var isClass = new float[patients.Count];
+            for (var i = 0; i < column.Length; i++)
+                (column[i], isClass[i]) = (patients.Scores[(i * patients.Outputs) + c], patients.Outcome[i] == c ? 1 : 0);
+            classes[c] = calculate(column, isClass);
+        }
+
+        return classes;
     }
 }

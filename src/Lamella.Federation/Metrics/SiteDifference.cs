@@ -77,7 +77,6 @@ public sealed record SiteDifference(ImmutableArray<double> PerSeed, double Patie
     private static (double Difference, double[] Influence)? Compare(TaskSpec task, PairedScores scores)
     {
         var metric = MetricSet.For(task).Primary;
-        var (first, second) = (metric.Prepare(scores.First), metric.Prepare(scores.Second));
         if (metric.Compute(scores.First) - metric.Compute(scores.Second) is not { } difference)
             return null;
         int[]? strata = null;
@@ -89,9 +88,7 @@ public sealed record SiteDifference(ImmutableArray<double> PerSeed, double Patie
                 strata = byGroup;
         }
 
-        return Influence.Of(counts => first(counts) - second(counts), scores.First.Count, strata) is { } influence
-            ? (difference, influence)
-            : null;
+        return Influence.OfPrimary(task, scores.First, scores.Second, strata) is { } influence ? (difference, influence) : null;
     }
 
     /// <summary>

@@ -31,6 +31,31 @@ public class InfluenceTests
         Assert.All(Influence.Of(statistic, time.Length, strata: null)!.Zip(expected), pair => Assert.Equal(pair.Second, pair.First, 1e-8));
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    public void Derivatives_give_what_small_changes_of_weight_give_with_ties_and_groups(int kind)
+    {
+        TaskSpec task = new TaskSpec[]
+        {
+            new BinaryTask("y", "1"), new MulticlassTask("y", ["a", "b", "c"]), new SurvivalTask("t", "e"), new RegressionTask("y"),
+        }[kind];
+        var (random, metric) = (new RandomStream(3, "", "influence", 0), MetricSet.For(task).Primary);
+        float[] Draw(int count, int values) => [.. Enumerable.Range(0, count).Select(_ => (float)random.NextInt(values))];
+        var (outcome, time) = (Draw(90, Math.Max(2, task.Outputs)), Draw(90, 12));
+        foreach (int[] groups in new[] { [], Enumerable.Range(0, 90).Select(i => i == 0 ? 2 : i % 2).ToArray() })
+        {
+            ScoredPatients Score() => new(outcome, Draw(90 * task.Outputs, 9), task.Outputs, time) { Groups = groups };
+            var (one, other, strata) = (Score(), Score(), Bootstrap.Strata(task, Score()));
+            var (first, second) = (metric.Prepare(one), metric.Prepare(other));
+
+            Assert.Equal(Influence.Of(counts => first(counts) - second(counts), 90, strata)!, Influence.OfPrimary(task, one, other, strata)!,
+                (a, b) => Math.Abs(a - b) < 1e-8);
+        }
+    }
+
     [Fact]
     public void A_class_of_one_patient_has_no_variance()
     {
