@@ -84,14 +84,20 @@ internal static partial class ParticipationSection
     {
         bool IsSmall(Match number) => int.TryParse(number.Value, out var n) && n > 0 && n < view.Protocol.Reporting.MinimumCell;
         var sites = view.Model.Sites.OrderBy(s => s.Site).ToArray();
+
+        // The patients that a map selects, less those analysed, would be a withheld exclusion.
+        var withholds = sites.Any(s => s.Excluded.Any(e => e.Patients < view.Protocol.Reporting.MinimumCell));
         var notes = sites.SelectMany(s => s.Notes.Select(n => (Text: n, Name: view.SiteName(s.Site.Value))))
-            .Where(n => !Number().Matches(n.Text).Any(IsSmall)).GroupBy(n => n.Text).ToArray();
+            .Where(n => !Number().Matches(n.Text).Any(IsSmall) && !(withholds && Selected().IsMatch(n.Text))).GroupBy(n => n.Text).ToArray();
         return notes.Length == 0 ? null : El("ul", notes.Select(n => El("li",
             $"{(n.Count() > 1 && n.Count() == sites.Length ? "All hospitals" : string.Join(", ", n.Select(x => x.Name)))}: {n.Key}")));
     }
 
     [GeneratedRegex(@"\b\d+\b")]
     private static partial Regex Number();
+
+    [GeneratedRegex(@"^\d+ of \d+ patients")]
+    private static partial Regex Selected();
 
     private static XElement? Endings(ReportView view)
     {

@@ -18,9 +18,11 @@ public sealed record Criterion(string Variable)
         && (Codes?.Contains(variable.Codes[(int)value]) ?? !(value < Min || value > Max));
 
     /// <summary>Describes it: <c>age 18 or more</c>.</summary>
-    public string Describe() => $"{Variable} " + (Codes is { } codes ? string.Join(" or ", codes)
-        : Max is null ? $"{Min} or more" : Min is null ? $"{Max} or less" : $"{Min} to {Max}");
+    public string Describe() => $"{Variable} {DescribeValues()}";
 
     /// <summary>Describes why it excludes a patient.</summary>
-    public string DescribeExclusion() => $"not {Describe()}";
+    public string DescribeExclusion() => $"{Variable} not {DescribeValues()}";
+
+    private string DescribeValues() => Codes is { } codes ? string.Join(" or ", codes)
+        : Max is null ? $"{Min} or more" : Min is null ? $"{Max} or less" : $"{Min} to {Max}";
 }

@@ -71,7 +71,7 @@ public sealed class OverrideTable
     {
         if (text.Length == 0)
             return null;
-        if (double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var mpp) && Bounds.IsPlausible(mpp, mpp))
+        if (NumberCell.Parse(text.Replace(',', '.'), '.') is var mpp && Bounds.IsPlausible(mpp, mpp))
             return mpp;
         faults.Add($"line {line}: mpp '{text}' is not a number from {Bounds.MinMicronsPerPixel} to {Bounds.MaxMicronsPerPixel}");
         return null;

@@ -44,13 +44,17 @@ internal sealed class JoinedTables
     public IReadOnlyList<string> Patients { get; }
 
     /// <summary>Gets whether a table has a column.</summary>
-    public bool Has(string column) => tables.Exists(t => t.Has(column));
+    public bool Has(string column) => tables.Exists(t => t.HasAny(column));
 
     /// <summary>Finds the table with a column; returns null and adds an error if none has it.</summary>
     public DelimitedTable? Require(string column, string reason)
     {
-        if (tables.Find(t => t.Has(column)) is { } table)
+        if (tables.Find(t => t.HasAny(column)) is { } table)
+        {
+            if (table.GetNameFault(column) is { } fault)
+                problems.Add(fault);
             return table;
+        }
 
         // An unreadable table may contain the column.
         if (lacksOne)
@@ -71,7 +75,9 @@ internal sealed class JoinedTables
         var faults = new List<LamellaException>();
         var table = DelimitedTable.Read(folder, entry, faults);
         faults.ForEach(problems.Add);
-        if (table?.Has(entry.Patient) is not false)
+        if (table?.GetNameFault(entry.Patient) is { } twice)
+            problems.Add(twice);
+        if (table?.HasAny(entry.Patient) is not false)
             return table;
         problems.Add(ErrorCodes.ColumnUnknown, $"'{entry.File}' has no column "
             + $"'{entry.Patient}'.{Spelling.Suggest(entry.Patient, table.Columns)}",
@@ -85,7 +91,7 @@ internal sealed class JoinedTables
         var grouped = table.Rows.GroupBy(row => table.Cell(row, table.Map.Patient)).ToDictionary(g => g.Key, g => g.ToList());
         if (grouped.Remove("", out var nameless))
             notes.Add($"{nameless.Count} rows of {table.Map.File} have no patient id and are excluded.");
-        foreach (var (column, values) in map.Where.Where(filter => tables.Find(t => t.Has(filter.Key)) == table)
+        foreach (var (column, values) in map.Where.Where(filter => tables.Find(t => t.HasAny(filter.Key)) == table)
             .OrderBy(filter => filter.Key, StringComparer.Ordinal))
             Filter(table, grouped, column, values);
         if (rowsOf.Count > 0 && !table.Map.IsLiteral && MatchIds(grouped, rowsOf[0].Keys) is > 0 and var matched)
@@ -130,7 +136,7 @@ internal sealed class JoinedTables
     /// <summary>Returns true if a patient has a matching row in the first table and in every table with a filtered column.</summary>
     private bool PassesFilter(string patient) => tables
         .Select((t, i) => (t, i))
-        .Where(x => x.i == 0 || map.Where.Keys.Any(c => tables.Find(t => t.Has(c)) == x.t))
+        .Where(x => x.i == 0 || map.Where.Keys.Any(c => tables.Find(t => t.HasAny(c)) == x.t))
         .All(x => rowsOf[x.i].GetValueOrDefault(patient) is { Count: > 0 });
 
     private void NoteJoin(List<string> notes)

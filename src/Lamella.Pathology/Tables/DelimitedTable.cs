@@ -5,14 +5,15 @@ namespace Lamella.Pathology;
 /// <summary>A table from delimited text or a workbook. All cells stay text, so ids keep their leading zeros.</summary>
 public sealed class DelimitedTable
 {
+    private readonly TableLayout layout;
     private readonly Dictionary<string, int> index;
     private readonly ConcurrentDictionary<string, string[]> distinct = new();
 
     private DelimitedTable(TableMap map, TableLayout layout, string sheet, List<string> otherSheets)
     {
-        (Map, Rows, Sheet) = (map, layout.Rows, sheet);
+        (Map, Rows, Sheet, this.layout) = (map, layout.Rows, sheet, layout);
         index = layout.Columns.Select((name, i) => (name, i)).DistinctBy(c => c.name).ToDictionary(c => c.name, c => c.i);
-        Columns = [.. layout.Columns.Distinct().Where(name => name.Length > 0 || Rows.Any(row => Cell(row, name).Length > 0))];
+        Columns = [.. layout.Columns.Except(layout.Repeated).Where(name => name.Length > 0 || Rows.Any(row => Cell(row, name).Length > 0))];
         HeaderRow = layout.Header.First > 0 ? layout.Header.Line : null;
         Notes = otherSheets.Count == 0 ? layout.Notes
             : [$"Sheet '{sheet}' of {map.File} is read, not {string.Join(", ", otherSheets.Select(s => $"'{s}'"))}.", .. layout.Notes];
@@ -21,7 +22,7 @@ public sealed class DelimitedTable
     /// <summary>Gets the map's entry for the table.</summary>
     public TableMap Map { get; }
 
-    /// <summary>Gets the column names, trimmed.</summary>
+    /// <summary>Gets the column names, trimmed, without those that several columns have.</summary>
     public IReadOnlyList<string> Columns { get; }
 
     /// <summary>Gets the rows in file order, without empty lines, titles, comments and totals.</summary>
@@ -43,7 +44,7 @@ public sealed class DelimitedTable
     {
         var faults = new List<LamellaException>();
         var table = Read(folder, map, faults);
-        return faults.Count == 0 ? table! : throw faults[0];
+        return faults.Count > 0 ? throw faults[0] : table!.GetNameFault(map.Patient) is { } fault ? throw fault : table;
     }
 
     /// <summary>Reads a table as far as possible and collects all errors.</summary>
@@ -67,10 +68,17 @@ public sealed class DelimitedTable
     }
 
     /// <summary>Returns true if the table has a column.</summary>
-    public bool Has(string column) => index.ContainsKey(column);
+    public bool Has(string column) => index.ContainsKey(column) && !layout.Repeated.Contains(column);
+
+    /// <summary>Returns true if one column or more have a name.</summary>
+    internal bool HasAny(string column) => index.ContainsKey(column);
 
     /// <summary>Gets the text of a cell, trimmed.</summary>
     public string Cell(TableRow row, string column) => row.Cells[index[column]];
+
+    /// <summary>Gets the error of a column that is needed although several have its name; null for any other.</summary>
+    internal LamellaException? GetNameFault(string column) =>
+        layout.Repeated.Contains(column) ? TableLayout.Unreadable(Map, layout.Header.Line, $"column '{column}' occurs twice") : null;
 
     /// <summary>Gets the different cells of a column, without the empty one.</summary>
     internal string[] DistinctCells(string column) =>

@@ -11,7 +11,7 @@ internal sealed partial class TableLayout
     private readonly TableMap map;
 
     /// <param name="all">The rows of the file; at least one.</param>
-    /// <param name="faults">Receives repeated names and rows of another length.</param>
+    /// <param name="faults">Receives rows of another length, and a missing header.</param>
     public TableLayout(List<TableRow> all, TableMap map, List<LamellaException> faults)
     {
         this.map = map;
@@ -28,11 +28,13 @@ internal sealed partial class TableLayout
             NameBlankColumns();
         }
 
-        var twice = Columns.CountBy(c => c).Where(c => c.Value > 1 && (c.Key.Length > 0 || map.IsLiteral)).Select(c => c.Key).ToList();
-        if (twice.Exists(c => !double.IsNaN(NumberCell.Parse(c, '.'))))
+        Repeated = [.. Columns.Index().GroupBy(c => c.Item, c => c.Index)
+            .Where(same => same.Key.Length > 0 && same.Skip(1).Any(i => Rows.Exists(r => At(r, i) != At(r, same.First()))))
+            .Select(same => same.Key)];
+        if (Repeated.Exists(c => !double.IsNaN(NumberCell.Parse(c, '.'))))
             faults.Add(Unreadable(map, Header.Line, "it contains values instead of column names"));
-        else
-            faults.AddRange(twice.Select(c => Unreadable(map, Header.Line, $"column '{c}' occurs twice")));
+        else if (Repeated.Count > 0)
+            Notes.Add($"Skipped in {map.File}, because several columns have the name: {string.Join(", ", Repeated.Select(c => $"'{c}'"))}.");
         RemoveUneven(faults);
     }
 
@@ -41,6 +43,9 @@ internal sealed partial class TableLayout
     public string[] Columns { get; }
 
     public List<TableRow> Rows { get; }
+
+    /// <summary>Gets the names that several different columns have.</summary>
+    public List<string> Repeated { get; }
 
     /// <summary>Gets sentences that name the skipped lines.</summary>
     public List<string> Notes { get; } = [];

@@ -74,8 +74,12 @@ internal static class TableText
     /// <summary>Titles and comments above a table are no cells, and their quotation marks quote nothing.</summary>
     private static string WithoutTitleQuotes(string text, char separator)
     {
-        var start = text.AsSpan(0, Math.Max(0, text.IndexOf(separator))).LastIndexOf('\n') + 1;
-        return text.StartsWith('"') || !text.AsSpan(0, start).Contains('"') ? text : text[..start].Replace('"', '\'') + text[start..];
+        var end = 0;
+        while (text.IndexOf('\n', end) is >= 0 and var next && text[end..next] is var line && !line.StartsWith('"')
+            && (!line.Contains(separator) || (line.StartsWith('#') && !line.Contains($"{separator}\"", StringComparison.Ordinal))))
+            end = next + 1;
+        var top = text.IndexOf(separator, end) < 0 ? "" : text[..end];
+        return top.Contains('"') ? top.Replace('"', '\'') + text[top.Length..] : text;
     }
 
     private static string Decode(byte[] bytes, TableMap map)

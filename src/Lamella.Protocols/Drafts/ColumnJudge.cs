@@ -60,8 +60,7 @@ internal sealed partial class ColumnJudge
             return new(ColumnRole.Text, "never a predictor");
         if (plan.Tables.Any(t => t.Decisions.OfVisits.Contains(CommonColumns.OwnName(t, column))))
             return new(ColumnRole.LeftOut, "it differs between the rows of a patient");
-        if (FormStatus().IsMatch(column.Name) && plan.Tables[0].Columns.Any(c => c.Name == "record_id" || c.Name.StartsWith("redcap_",
-            StringComparison.Ordinal)))
+        if (FormStatus().IsMatch(column.Name) && plan.Tables[0].Columns.Any(c => RedcapColumn().IsMatch(c.Name)))
             return new(ColumnRole.LeftOut, "it describes REDCap's forms");
 
         var values = DraftGuess.ValuesOf(column, codes);
@@ -106,7 +105,10 @@ internal sealed partial class ColumnJudge
         + @"|(study|trial|(tissue )?source) site|klinik|zentrum|krankenhaus)( (id|name|code))?\z")]
     private static partial Regex Hospital();
 
-    [GeneratedRegex(@"^redcap_|_complete\z")]
+    [GeneratedRegex(@"^(redcap_|record_id\z|Record ID\z)")]
+    private static partial Regex RedcapColumn();
+
+    [GeneratedRegex(@"^redcap_|_complete\z|^Complete\?\z")]
     private static partial Regex FormStatus();
 
     // A hospital, or a place in the body.

@@ -42,9 +42,8 @@ internal static class ColumnNotes
         var decided = table.Decisions;
         List<string> lines =
         [
-            .. DraftMap.Of(decided.Marks, table, plan)
-                .Select(m => $"{m.Variable}: {m.Decision.Cell} as {NumberCell.Parse(m.Decision.Cell, m.Decision.Mark)}")
-                .Where((_, i) => i < MaxShown),
+            .. DraftMap.Of(decided.Marks, table, plan).Where(m => !CellDecisions.IsPlain(m.Decision)).Take(MaxShown)
+                .Select(m => $"{m.Variable}: {m.Decision.Cell} as {NumberCell.Parse(m.Decision.Cell, m.Decision.Mark)}"),
             .. DraftMap.Of(decided.Codes, table, plan)
                 .Select(c => $"{c.Variable}: {List(c.Decision.Select(code => $"{Shown(code.Key)} as {code.Value}"))}"),
             .. DraftMap.Of(decided.Missing, table, plan).Select(m => $"{m.Variable}: {List(m.Decision.Select(Shown))} as missing"),

@@ -44,7 +44,7 @@ internal static class DraftMap
     private static string Entry(DraftTable table, DraftPlan plan)
     {
         var marks = Of(table.Decisions.Marks, table, plan).Select(m => m.Decision).ToList();
-        var (mark, cell) = marks.DistinctBy(m => m.Mark).Count() == 1 ? marks[0] : default;
+        var (mark, cell) = marks.DistinctBy(m => m.Mark).Count() == 1 ? marks.Find(m => !CellDecisions.IsPlain(m)) : default;
         string?[] keys =
         [
             $"file: {YamlText.Of(table.File)}, patient: {YamlText.Of(plan.PatientOf(table).Name)}",

@@ -55,6 +55,7 @@ public sealed class SavedTableTests : DraftTests
         Assert.Contains($"Analysed: {analysed}<", figure);
         Assert.Contains($"Patients found: {(isWithheld ? "number withheld" : "120")}<", figure);
         Assert.Contains($"Excluded: {(isWithheld ? "number withheld" : $"{120 - analysed}")}<", figure);
+        Assert.Equal(!isWithheld, File.ReadAllText(Path.Combine(study.File + ".out", ReportWriter.FileName)).Contains("60 of 120"));
         Assert.Equal(ProtocolEncoding.Hash(ProtocolReader.ReadOrThrow(study.File, Short)),
             ProtocolEncoding.Hash(ProtocolReader.ReadOrThrow(Path.Combine(study.File + ".out", ProtocolYaml.FileName), [])));
     }

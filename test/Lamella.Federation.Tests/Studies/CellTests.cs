@@ -26,6 +26,7 @@ public class CellTests
     [InlineData("1.026 3,5", "", ',')]
     [InlineData("1,026 3.5", "7,5", '.')]
     [InlineData("1.026 240 880", "7.5", ',')]
+    [InlineData("125.125 240 880", "7.5", '.')]
     [InlineData("1.026 7", "7,5 3,25", ',')]
     [InlineData("1.026 1.013", "", '.')]
     [InlineData("1,026 7", "", null)]

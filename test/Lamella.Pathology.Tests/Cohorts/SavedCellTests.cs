@@ -77,7 +77,7 @@ public sealed class SavedCellTests : CohortTests
         Write("patients.csv", "id,age,grade,relapse\na,18,G2,no\nb,17,G3,yes\nc,10,G1,no\nd,50,,no\ne,80,G3,yes\nf,40,G3,\n");
 
         Assert.Equal(["a", "e"], ReadAll().Keys);
-        Assert.Equal([("not grade G2 or G3", 2), ("not age 18 or more", 1), ("no outcome", 1)], Read().Excluded);
+        Assert.Equal([("grade not G2 or G3", 2), ("age not 18 or more", 1), ("no outcome", 1)], Read().Excluded);
     }
 
     [Fact]

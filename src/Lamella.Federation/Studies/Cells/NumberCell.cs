@@ -33,7 +33,7 @@ public static partial class NumberCell
     public static bool IsLimit(string cell) => cell is ['<' or '>' or '\u2264' or '\u2265', ..] && !double.IsNaN(Parse(cell, '.'));
 
     /// <summary>
-    /// Finds the decimal mark of a column's ambiguous cells: by its other cells, else by its whole numbers if they are in the hundreds,
+    /// Finds the decimal mark of a column's ambiguous cells: by its other cells, else by whole numbers in the hundreds that dwarf them,
     /// else by the table. Without any sign of a decimal comma, a point is decimal. Null if nothing tells.
     /// </summary>
     /// <param name="column">The column's distinct cells.</param>
@@ -46,7 +46,8 @@ public static partial class NumberCell
         var whole = column.Select(cell => Math.Abs(Parse(cell, null))).Where(double.IsFinite).Order().ToList();
         if (written.Count != 1)
             return written.Count == 0 ? '.' : null;
-        if (whole.Count > 1 && whole[whole.Count / 2] >= 100 && whole[^1] < 1000)
+        if (whole.Count > 1 && whole[whole.Count / 2] is >= 100 and var usual && whole[^1] < 1000
+            && column.Where(IsAmbiguous).All(cell => 10 * Math.Abs(Parse(cell, written[0])) < usual))
             return written[0] == '.' ? ',' : '.';
         var others = table.Where(cells => 2 * cells.Count(c => !double.IsNaN(Parse(c, '.'))) > cells.Count).SelectMany(MarksOf)
             .Distinct().ToList();

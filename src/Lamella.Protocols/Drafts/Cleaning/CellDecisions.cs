@@ -27,6 +27,9 @@ internal sealed class CellDecisions
     /// <summary>Gets or sets the number of rows without a patient's id.</summary>
     public int Nameless { get; set; }
 
+    /// <summary>Gets whether a number is read as everybody would expect: with a decimal point.</summary>
+    public static bool IsPlain((char Mark, string Cell) number) => number.Mark == '.' && number.Cell.Contains('.');
+
     public void Translate(string column, string cell, string code) =>
         (Codes.TryGetValue(column, out var codes) ? codes : Codes[column] = new(StringComparer.Ordinal))[cell] = code;
 }
