@@ -26,7 +26,8 @@ public static class WorkbookFile
             + string.Concat(Formats.Select((_, i) => $"<xf numFmtId='{164 + i}' applyNumberFormat='1'/>")) + "</cellXfs></styleSheet>");
         foreach (var (i, sheet) in sheets.Index())
             Add($"xl/worksheets/s{i}.xml", $"<worksheet xmlns='{Main}'><sheetData>" + string.Concat(sheet.Rows.Select(
-                (row, line) => $"<row r='{line + 1}'>{string.Concat(row.Select((c, at) => Cell($"{(char)('A' + at)}{line + 1}", c)))}</row>"))
+                (row, line) => $"<row r='{line + 1}'>"
+                    + $"{string.Concat(row.Select((c, at) => Cell($"{(char)('A' + at)}{line + 1}", c)))}</row>"))
                 + "</sheetData></worksheet>");
 
         void Add(string name, string xml)

@@ -31,7 +31,7 @@ internal static class StudyDraftVerbs
                 + "known one counts.",
             AllowMultipleArgumentsPerToken = true
         };
-        var start = new Option<string>("--start") { Description = "If --time has dates: the column with the first date. Default: guessed." };
+        var start = new Option<string>("--start") { Description = "Column with the first date, if --time has dates. Default: guessed." };
         var sheet = new Option<string>("--sheet") { Description = "Sheet of a workbook. Default: the largest." };
         var header = new Option<int?>("--header-row") { Description = "Line with the column names. Default: detected." };
         var seen = new Option<string>("--event") { Description = "Event column of a survival study." };

@@ -88,7 +88,8 @@ internal static partial class ParticipationSection
         // The patients that a map selects, less those analysed, would be a withheld exclusion.
         var withholds = sites.Any(s => s.Excluded.Any(e => e.Patients < view.Protocol.Reporting.MinimumCell));
         var notes = sites.SelectMany(s => s.Notes.Select(n => (Text: n, Name: view.SiteName(s.Site.Value))))
-            .Where(n => !Number().Matches(n.Text).Any(IsSmall) && !(withholds && Selected().IsMatch(n.Text))).GroupBy(n => n.Text).ToArray();
+            .Where(n => !Number().Matches(n.Text).Any(IsSmall) && !(withholds && Selected().IsMatch(n.Text)))
+            .GroupBy(n => n.Text).ToArray();
         return notes.Length == 0 ? null : El("ul", notes.Select(n => El("li",
             $"{(n.Count() > 1 && n.Count() == sites.Length ? "All hospitals" : string.Join(", ", n.Select(x => x.Name)))}: {n.Key}")));
     }

@@ -41,7 +41,8 @@ internal static class PatientFlow
             else if (stemTop == 0)
                 stemTop = y + height;
             else
-                shapes.AddRange([Svg.Line(Stem, stemTop, Stem, y, "axis"), Svg.Path([(Stem - 4, y - 7), (Stem, y), (Stem + 4, y - 7)], "")]);
+                shapes.AddRange([Svg.Line(Stem, stemTop, Stem, y, "axis"),
+                    Svg.Path([(Stem - 4, y - 7), (Stem, y), (Stem + 4, y - 7)], "")]);
             y += height + Gap;
         }
 

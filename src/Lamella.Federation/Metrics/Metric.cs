@@ -7,7 +7,8 @@ public sealed class Metric
     private readonly Func<ScoredPatients, double[]>? slopes;
 
     /// <param name="slopes">Gets the derivative by each patient's weight; a task's first metric has it.</param>
-    internal Metric(string name, bool higherIsBetter, Func<ScoredPatients, Statistic> prepare, Func<ScoredPatients, double[]>? slopes = null)
+    internal Metric(string name, bool higherIsBetter, Func<ScoredPatients, Statistic> prepare,
+        Func<ScoredPatients, double[]>? slopes = null)
     {
         (Name, HigherIsBetter) = (name, higherIsBetter);
         (this.prepare, this.slopes) = (prepare, slopes);

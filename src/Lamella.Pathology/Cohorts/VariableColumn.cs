@@ -56,8 +56,9 @@ internal sealed class VariableColumn
                 "In this table's entry of the site's map, write "
                     + (holdsDates ? "dates: dmy or dates: mdy." : "its decimal mark: decimal: ',' or decimal: '.'"));
         if (contradictions.Count > 0)
-            problems.Add(ErrorCodes.PatientContradicts, $"{Place} has different values for the same patient, {Times(contradictions.Count)}; "
-                + $"first in line{(contradictions.Count > 1 ? "s" : "")} {string.Join(", ", contradictions.Take(MaxShownLines))}.",
+            problems.Add(ErrorCodes.PatientContradicts, $"{Place} has different values for the same patient, "
+                + $"{Times(contradictions.Count)}; first in line{(contradictions.Count > 1 ? "s" : "")} "
+                + $"{string.Join(", ", contradictions.Take(MaxShownLines))}.",
                 "Keep one row per patient, or correct the rows.");
 
         // Notes reach reports, so they quote no patient's value.

@@ -34,7 +34,7 @@ internal sealed partial class TableLayout
         if (Repeated.Exists(c => !double.IsNaN(NumberCell.Parse(c, '.'))))
             faults.Add(Unreadable(map, Header.Line, "it contains values instead of column names"));
         else if (Repeated.Count > 0)
-            Notes.Add($"Skipped in {map.File}, because several columns have the name: {string.Join(", ", Repeated.Select(c => $"'{c}'"))}.");
+            Notes.Add($"Skipped in {map.File}, as several columns have the name: {string.Join(", ", Repeated.Select(c => $"'{c}'"))}.");
         RemoveUneven(faults);
     }
 

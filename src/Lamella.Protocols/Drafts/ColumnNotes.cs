@@ -37,7 +37,8 @@ internal static class ColumnNotes
     public static IEnumerable<string> OfCells(DraftTable table, DraftPlan plan)
     {
         const int MaxShown = 5, MaxLength = 40;
-        static string List(IEnumerable<string> texts) => string.Join(", ", texts.Take(MaxShown)) + (texts.Count() > MaxShown ? ", ..." : "");
+        static string List(IEnumerable<string> texts) =>
+            string.Join(", ", texts.Take(MaxShown)) + (texts.Count() > MaxShown ? ", ..." : "");
         static string Shown(string cell) => YamlText.Of(cell.Length > MaxLength ? cell[..MaxLength] + "..." : cell);
         var decided = table.Decisions;
         List<string> lines =

@@ -30,7 +30,8 @@ internal static partial class DraftGuess
         .ToDictionary(g => g.Key, g => g.OrderByDescending(c => c.Value).ThenBy(c => c.Key, StringComparer.Ordinal).First().Key);
 
     /// <summary>Type of a column, and its codes where it is a code.</summary>
-    public static (string Type, string[] Codes) TypeOf(DraftColumn column) => Types.GetValue(column, c => Judge(c).ToTuple()).ToValueTuple();
+    public static (string Type, string[] Codes) TypeOf(DraftColumn column) =>
+        Types.GetValue(column, c => Judge(c).ToTuple()).ToValueTuple();
 
     /// <summary>Gets whether a column holds dates: as such, or by its name as a spreadsheet's serial numbers.</summary>
     public static bool HoldsDates(DraftColumn column)

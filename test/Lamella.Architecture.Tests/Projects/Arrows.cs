@@ -16,7 +16,8 @@ internal static class Arrows
             ["Transport"] = (["Federation"], ["Grpc.*", "Google.Protobuf"]),
             ["Evidence"] = (["Federation", "Storage"], ["AnyAscii", "MathNet.Numerics"]),
             ["Pathology"] = (["Federation", "Storage"],
-                ["CsvHelper", "ExcelDataReader", "Microsoft.Data.Sqlite", "Microsoft.ML.OnnxRuntime", "NetVips", "NetVips.Native.*", "PureHDF"]),
+                ["CsvHelper", "ExcelDataReader", "Microsoft.Data.Sqlite", "Microsoft.ML.OnnxRuntime", "NetVips", "NetVips.Native.*",
+                    "PureHDF"]),
             ["Learning"] = (["Federation", "Storage", "Pathology"], ["TorchSharp", "libtorch-*"]),
             ["Worker"] = (["Federation", "Protocols", "Storage", "Evidence", "Pathology", "Learning"], []),
             ["Commands"] =

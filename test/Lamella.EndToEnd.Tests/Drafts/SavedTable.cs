@@ -13,12 +13,14 @@ internal sealed class SavedTable(ulong seed)
     {
         var (isWorkbook, hasComma, hasVisits, hasDates) = (Is(), Is(), Is(), Is());
         var (gap, thousands, percent) = (Pick("", "NA", "#N/A", "'--", "[Not Available]", "unbekannt"), Is(), Pick("", "%", " %"));
-        var (date, dead, alive) = (Pick("yyyy-MM-dd", "dd.MM.yyyy", "M/d/yyyy", "serial"), Pick("1", "Dead", "1:DECEASED"), Pick("0", "Alive"));
+        var date = Pick("yyyy-MM-dd", "dd.MM.yyyy", "M/d/yyyy", "serial");
+        var (dead, alive) = (Pick("1", "Dead", "1:DECEASED"), Pick("0", "Alive"));
         var facts = new RandomStream(1, "", "patients", 0);
         List<string[]> rows = [];
         for (var i = 0; i < 120; i++)
         {
-            var (start, days, dies) = (new DateOnly(2015, 1, 1).AddDays(facts.NextInt(900)), 30 + facts.NextInt(2000), facts.NextInt(2) == 0);
+            var start = new DateOnly(2015, 1, 1).AddDays(facts.NextInt(900));
+            var (days, dies) = (30 + facts.NextInt(2000), facts.NextInt(2) == 0);
             string[] row =
             [
                 $"P{i:000}", Spell(i % 2 == 0 ? "North" : "South"), i == 5 ? Pick(gap, "999", "see letter") : $"{30 + facts.NextInt(55)}",

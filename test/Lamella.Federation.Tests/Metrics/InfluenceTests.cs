@@ -51,8 +51,8 @@ public class InfluenceTests
             var (one, other, strata) = (Score(), Score(), Bootstrap.Strata(task, Score()));
             var (first, second) = (metric.Prepare(one), metric.Prepare(other));
 
-            Assert.Equal(Influence.Of(counts => first(counts) - second(counts), 90, strata)!, Influence.OfPrimary(task, one, other, strata)!,
-                (a, b) => Math.Abs(a - b) < 1e-8);
+            Assert.Equal(Influence.Of(counts => first(counts) - second(counts), 90, strata)!,
+                Influence.OfPrimary(task, one, other, strata)!, (a, b) => Math.Abs(a - b) < 1e-8);
         }
     }
 
