@@ -32,7 +32,7 @@ internal sealed record TableHeader(string[] Names, int First, int Last, int Line
     /// <summary>Gets whether a row holds words only, none of which recurs below in its column.</summary>
     public static bool AreNames(List<TableRow> rows, int row) => rows[row].Cells.Index().All(c => c.Item.Length == 0
         || (double.IsNaN(NumberCell.Parse(c.Item, '.')) && !DateCell.IsWritten(c.Item)
-            && rows.Skip(row + 1).Take(SampleRows).Count(r => At(r, c.Index) == c.Item) == 0));
+            && rows.Skip(row + 1).Take(SampleRows).All(r => At(r, c.Index) != c.Item)));
 
     public static int Filled(TableRow row) => row.Cells.Count(c => c.Length > 0);
 
