@@ -55,8 +55,8 @@ internal sealed class FormatGuard(KnownPrograms programs, CoordinatorFolder fold
             .Select(n => n.Key);
         var assumption = outdated.Where(s => !s.Program.CanSkip && format.Number <= KnownProgram.MaxUnreportedFormat)
             .Select(s => " A site whose './lamella site --help' lists review-tiles needs no upgrade for this; any other would stop. Ask, "
-                + $"and record each such site, for example: ./lamella coordinator assume-format {ShellWord.Quote(folder.Root)} {s.Site} "
-                + format.Number).FirstOrDefault();
+                + "and record each such site, for example: "
+                + $"./lamella coordinator assume-format {ShellWord.Quote(folder.Root)} {s.Site} {format.Number}").FirstOrDefault();
         return new LamellaException(
             ErrorCodes.SiteOutdated,
             $"{(e is StudyProposed ? "The proposal" : "An entry of the ledger")} is held back: it needs ledger format {format.Number} "

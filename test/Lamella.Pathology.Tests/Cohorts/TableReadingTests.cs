@@ -62,7 +62,7 @@ public sealed class TableReadingTests : CohortTests
 
     [Theory]
     [InlineData("", "line 1")]
-    [InlineData("id,age,age\n", "age")]
+    [InlineData("id,age,age,grade,relapse\na,50,51,G1,no\n", "age")]
     [InlineData("id,age,grade,relapse\na,\"1,G1,no\n", "patients.csv")]
     [InlineData("id\0", "patients.csv")]
     public void What_is_no_table_is_refused(string text, string words)
