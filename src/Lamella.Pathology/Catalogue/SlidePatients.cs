@@ -14,20 +14,21 @@ public sealed class SlidePatients
     private readonly Dictionary<string, string> bySlide = new(StringComparer.OrdinalIgnoreCase);
     private readonly DelimitedTable table;
     private readonly string[] patients;
+    private readonly SlidePaths paths;
 
     private SlidePatients(DelimitedTable table, string patientColumn, string? slideColumn)
     {
         (this.table, PatientColumn, SlideColumn) = (table, patientColumn, slideColumn);
         patients = [.. table.Rows.Select(row => table.Cell(row, patientColumn)).Where(id => id.Length > 0).Distinct()];
-        if (slideColumn is null)
-            return;
-        foreach (var row in table.Rows)
+        foreach (var row in slideColumn is null ? [] : table.Rows)
         {
-            string slide = table.Cell(row, slideColumn).Replace('\\', '/'), id = table.Cell(row, patientColumn);
+            string slide = table.Cell(row, slideColumn!).Replace('\\', '/'), id = table.Cell(row, patientColumn);
             if (slide.Length > 0 && id.Length > 0 && !bySlide.TryAdd(slide, id) && bySlide[slide] != id)
                 throw new LamellaException(ErrorCodes.SlideTableInvalid, $"'{table.Map.File}' line {row.Line}: this slide is also listed "
                     + "for another patient.", "Correct the table, so that each slide has one patient.");
         }
+
+        paths = new SlidePaths(bySlide);
     }
 
     /// <summary>Gets the distinct patients in the table.</summary>
@@ -60,22 +61,29 @@ public sealed class SlidePatients
     /// <summary>Finds the patient of a slide; null if the table lists none or two match.</summary>
     /// <param name="file">Path relative to the folder of slides.</param>
     /// <param name="ids">Numbers of patient, case and glass that a DICOM slide has.</param>
-    public string? Of(string file, IReadOnlyList<string> ids)
+    public string? Of(string file, IReadOnlyList<string> ids) => Match(file, file, ids)?.Patient;
+
+    /// <summary>Finds the patient of a slide, and by what; null if the table lists none or two match.</summary>
+    /// <param name="file">Path relative to the folder of slides.</param>
+    /// <param name="fullName">Its full path.</param>
+    /// <param name="ids">Numbers of patient, case and glass that a DICOM slide has.</param>
+    internal SlideMatch? Match(string file, string fullName, IReadOnlyList<string> ids)
     {
         file = file.Replace('\\', '/');
-        string name = Path.GetFileName(file), stem = Path.GetFileNameWithoutExtension(file);
-        var listed = ids.Concat([file, name, stem]).Select(bySlide.GetValueOrDefault).FirstOrDefault(patient => patient is not null);
+        var listed = ids.Select(bySlide.GetValueOrDefault).FirstOrDefault(patient => patient is not null) is { } byId
+            ? new SlideMatch(byId, Name: null, Depth: 0) : paths.Find(file, fullName);
 
         // A slide that itself names another patient than the table does may be the wrong one. Short numbers agree by accident.
         if (SlideColumn is not null)
-            return patients.Any(id => id != listed && ids.Contains(id) && IsDistinctive(id)) ? null : listed;
+            return patients.Any(id => id != listed?.Patient && ids.Contains(id) && IsDistinctive(id)) ? null : listed;
         if (patients.Where(ids.Contains).ToArray() is [var known, .. var others])
-            return others.Length == 0 ? known : null;
+            return others.Length == 0 ? new SlideMatch(known, Name: null, Depth: 0) : null;
         // Short numbers such as "1" or "14" also occur in dates and block numbers.
+        var stem = SlidePaths.StemOf(file);
         var fitting = patients.Where(id => id == stem || (IsDistinctive(id) && IsPartOf(stem, id))).ToArray();
         // If one id contains another, the longest applies: P1-2, not P1.
         var longest = fitting.Where(id => !fitting.Any(other => other.Length > id.Length && other.Contains(id))).ToArray();
-        return longest is [var only] ? only : null;
+        return longest is [var only] ? new SlideMatch(only, stem, Depth: 0) : null;
     }
 
     /// <summary>Creates the error for a table that lists none of the slides, with the column that lists most of them.</summary>

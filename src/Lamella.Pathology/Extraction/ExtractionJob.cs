@@ -44,9 +44,12 @@ public sealed record ExtractionJob
     /// <summary>Gets the receiver of progress; called from one thread at a time.</summary>
     public IProgress<ExtractionProgress>? Progress { get; init; }
 
-    /// <summary>Finds a slide's patient in the table; empty without one.</summary>
+    /// <summary>Finds a slide in the table of patients; null if it is not there, or without a table.</summary>
     /// <param name="file">Path relative to the folder of slides.</param>
-    internal string FindPatient(string file) => Patients?.Of(file, SlideOpener.IdsOf(Path.Combine(SlideFolder, file))) ?? "";
+    internal SlideMatch? FindInTable(string file) => Patients?.Match(file, GetFullName(file), SlideOpener.IdsOf(GetFullName(file)));
+
+    /// <summary>Gets the full path of a slide.</summary>
+    internal string GetFullName(string file) => Path.GetFullPath(Path.Combine(SlideFolder, file));
 
     /// <summary>Checks that the table, if there is one, lists any of the slides.</summary>
     /// <param name="slides">Paths relative to the folder of slides.</param>
@@ -55,7 +58,7 @@ public sealed record ExtractionJob
     public void RequirePatients(IReadOnlyList<string> slides)
     {
         const int Tried = 200;
-        if (Patients is not null && slides.All(file => FindPatient(file).Length == 0))
+        if (Patients is not null && slides.All(file => FindInTable(file) is null))
             throw Patients.CreateMismatchException(
                 [.. slides.Take(Tried).Select(file => (file, SlideOpener.IdsOf(Path.Combine(SlideFolder, file))))]);
     }

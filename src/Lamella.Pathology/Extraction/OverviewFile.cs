@@ -15,8 +15,10 @@ internal static class OverviewFile
     {
         if (examined.Overview is not { Image: var picture } || examined.Tissue is not { } tissue)
             return;
-        // A refused plain image could show anything, even a label.
-        var isPrivate = examined is { Slide.Info.Format: SlideInfo.Picture, Verdict: SlideVerdict.Refused };
+        // A refused image could show anything, even a label, unless its file has the resolution of a scanner.
+        var isPrivate = examined is { Verdict: SlideVerdict.Refused, Measures: var measures }
+            && (examined.Slide?.Info.Format is SlideInfo.Picture or OmeTiff.Format
+                || measures.MicronsPerPixel?.Equals(measures.ClaimedMicronsPerPixel) != true);
         store.DeletePictures(slide);
         using (var raw = Image.NewFromMemory(picture.Pixels, picture.Width, picture.Height, 3, Enums.BandFormat.Uchar))
         using (var image = raw.Copy(interpretation: Enums.Interpretation.Srgb))

@@ -113,6 +113,8 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
             findings.Add(new Finding(FindingCodes.TooManyTiles, SlideVerdict.Refused, $"The slide has {grid.Tiles.Count} tiles of "
                 + $"{job.Encoder.Dimension} features, more than a bag can contain. Use a contract with fewer: "
                 + "./lamella encoder contract ENCODER --max-tiles 10000 --out FILE."));
+        findings.AddRange(ReadingFindings.OfResolution(slide.Info.Resolution, resolution, job));
+        findings.AddRange(ReadingFindings.OfImages(slide.Info, hasRegions: regions is not null));
         // Tiles without normalisation would violate the contract.
         if (job.Contract.NormaliseTo is not null && grid.Tiles.Count > 0 && sample.Matrix is null)
             findings.Add(new Finding(FindingCodes.StainUnknown, SlideVerdict.Refused, "The contract requires stain normalisation, but the "
@@ -152,7 +154,7 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
     /// <summary>Gets the resolution from the hospital's table, the file, or the default for all slides; null if none is valid.</summary>
     internal Resolution? ResolutionOf(SlideInfo info, SlideOverride? slideOverride) =>
         slideOverride?.MicronsPerPixel is { } own ? new Resolution(own, own, ResolutionSource.Override)
-        : info.Resolution is { } claimed && job.Quality.IsPlausible(claimed.X, claimed.Y) ? claimed
+        : info.Resolution is { } claimed && new[] { claimed.X, claimed.Y }.All(side => job.Quality.IsPlausible(side, side)) ? claimed
         : (job.MicronsPerPixel is { } all ? new Resolution(all, all, ResolutionSource.Option) : null);
 
     private Regions? RegionsOf(SlideInfo info, string file, SlideOverride? slideOverride)

@@ -15,6 +15,7 @@ internal sealed class SlidePreparer
     private readonly Lazy<HashSet<long>> goneSizes;
     private readonly SlideExaminer examiner;
     private readonly SlideFileIndex index = new();
+    private readonly NamesakeFinder namesakes;
     private readonly string contract;
 
     /// <param name="files">All slides of the folder; none for a worker, which sees only its own.</param>
@@ -26,6 +27,7 @@ internal sealed class SlidePreparer
         knownInputs = [.. known.Values.Select(slide => slide.Inputs)];
         goneSizes = new(() => [.. known.Values.Where(old => old.BagSha256.Length > 0 && !File.Exists(old.File)).Select(old => old.Bytes)]);
         examiner = new SlideExaminer(job);
+        namesakes = new NamesakeFinder(job, files, known.Values);
         contract = job.Contract.ToFeatureContract(job.Encoder.Dimension).Hash();
         Bytes = files.Sum(GetBytes);
     }
@@ -112,6 +114,8 @@ internal sealed class SlidePreparer
                     job.Encoder.Dimension);
         }
 
+        if (before?.Digest == digest)
+            before = new EarlierReadings(job, store, examiner).Check(before, file, cancellationToken);
         var record = Record(file, bytes, changed, digest);
         if (job.Overrides.Find(file) is not { Exclude: true } && Twin(record) is { } twin)
             return new SlideWork(record with { Verdict = SlideVerdict.Refused, Findings = [twin] }, examined: null, kept: false,
@@ -135,7 +139,7 @@ internal sealed class SlidePreparer
             Format = examined.Slide?.Info.Format ?? "",
             Width = examined.Slide?.Info.Width ?? 0,
             Height = examined.Slide?.Info.Height ?? 0,
-            Measures = examined.Measures,
+            Measures = examined.Measures with { ReaderVersion = EarlierReadings.ReaderVersion },
             Findings = examined.Findings,
         });
         OverviewFile.Write(store, record.Slide, examined);
@@ -162,7 +166,8 @@ internal sealed class SlidePreparer
 
     private SlideRecord WithPatientFinding(SlideRecord record)
     {
-        var findings = PatientFindings.Update(record.Findings, job.Patients is not null && record.Patient.Length == 0);
+        var findings = PatientFindings.Update(record.Findings, job.Patients is not null && record.Patient.Length == 0,
+            namesakes.IsAmbiguous(record.File));
         return record with { Findings = findings, Verdict = SlideJudge.Overall(findings) };
     }
 
@@ -186,7 +191,7 @@ internal sealed class SlidePreparer
 
     /// <summary>Gets a slide's patient, without a table the known one; empty if unknown.</summary>
     private string PatientOf(string file) =>
-        job.Patients is null ? known.GetValueOrDefault(FullName(file))?.Patient ?? "" : job.FindPatient(file);
+        job.Patients is null ? known.GetValueOrDefault(FullName(file))?.Patient ?? "" : namesakes.FindPatient(file);
 
     /// <summary>Gets the hash of a slide's inputs, in the form that its row or bag has.</summary>
     private string HashInputs(string slide, string file)
@@ -251,7 +256,7 @@ internal sealed class SlidePreparer
         return PatientFindings.OfDuplicate(record.Patient, elsewhere is null ? used[record.Slide] : (elsewhere.File, elsewhere.Patient));
     }
 
-    private string FullName(string file) => Path.GetFullPath(Path.Combine(job.SlideFolder, file));
+    private string FullName(string file) => job.GetFullName(file);
 
     private (long Bytes, DateTimeOffset Changed) Facts(string file) => index.Measure(FullName(file));
 }

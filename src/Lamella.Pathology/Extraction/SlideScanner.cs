@@ -44,6 +44,7 @@ public static class SlideScanner
         var unusedRegions = RegionFiles.FindUnused(job, folder.Slides);
         var slides = new ScannedSlide[folder.Slides.Count];
         var digests = new string[slides.Length];
+        var namesakes = new NamesakeFinder(job, folder.Slides, []);
         var gate = new Lock();
         var (done, sampledTiles, sampledTime, examineTime) = (0, 0L, TimeSpan.Zero, TimeSpan.Zero);
         var started = job.Time.GetTimestamp();
@@ -56,9 +57,10 @@ public static class SlideScanner
             {
                 var begin = job.Time.GetTimestamp();
                 using var examined = Examine(job, examiner, folder.Slides[i], out digests[i], cancellationToken);
-                var patient = job.FindPatient(folder.Slides[i]);
+                var patient = namesakes.FindPatient(folder.Slides[i]);
                 var findings = digests[i].Length == 0 ? examined.Findings
-                    : PatientFindings.Update(examined.Findings, job.Patients is not null && patient.Length == 0);
+                    : PatientFindings.Update(examined.Findings, job.Patients is not null && patient.Length == 0,
+                        namesakes.IsAmbiguous(folder.Slides[i]));
                 slides[i] = new ScannedSlide(
                     folder.Slides[i], examined.Slide?.Info.Format ?? "", examined.Slide?.Info.Width ?? 0, examined.Slide?.Info.Height ?? 0,
                     SlideJudge.Overall(findings), findings, examined.Measures, examined.Tiles.Count, patient);

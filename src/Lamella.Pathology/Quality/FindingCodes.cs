@@ -26,6 +26,18 @@ public static class FindingCodes
     /// <summary>The resolution is coarser than the contract requires, so tiles are enlarged.</summary>
     public const string CoarseResolution = "coarse-resolution";
 
+    /// <summary>The file states another resolution than <c>--mpp</c>.</summary>
+    public const string OtherResolution = "other-resolution";
+
+    /// <summary>The sides of a pixel differ.</summary>
+    public const string UnequalPixels = "unequal-pixels";
+
+    /// <summary>The file has several scanned areas, and regions that do not say which they belong to.</summary>
+    public const string Scenes = "scenes";
+
+    /// <summary>The file has images that may be tissue and are not read.</summary>
+    public const string ImagesLeftOut = "images-left-out";
+
     /// <summary>Only one level, or a gap between levels: reading is slow.</summary>
     public const string NoPyramid = "no-pyramid";
 

@@ -6,10 +6,16 @@ internal static class PatientFindings
     private static readonly Finding Missing = new(FindingCodes.NoPatient, SlideVerdict.Warning, "The clinical table has no patient for "
         + "this slide, or two that match. Studies cannot use the slide until you correct the table.");
 
+    private static readonly Finding Ambiguous = new(FindingCodes.NoPatient, SlideVerdict.Warning, "Another slide in another folder has "
+        + "the same name, so the clinical table does not say which is the patient's. Write folder and name in the table's column of "
+        + "slides, such as 2019/1043.tif, or rename the files.");
+
     /// <summary>Adds the finding for a slide without a patient, or removes an earlier one.</summary>
     /// <param name="isMissing">True if there is a table, but no patient for the slide.</param>
-    public static IReadOnlyList<Finding> Update(IEnumerable<Finding> findings, bool isMissing) =>
-        [.. findings.Where(finding => finding.Code != FindingCodes.NoPatient), .. isMissing ? [Missing] : Array.Empty<Finding>()];
+    /// <param name="isAmbiguous">True if the reason is another slide of the same name.</param>
+    public static IReadOnlyList<Finding> Update(IEnumerable<Finding> findings, bool isMissing, bool isAmbiguous) =>
+        [.. findings.Where(finding => finding.Code != FindingCodes.NoPatient),
+            .. isMissing ? [isAmbiguous ? Ambiguous : Missing] : Array.Empty<Finding>()];
 
     /// <summary>Creates the finding for a copy of a slide.</summary>
     /// <param name="patient">Its patient; empty if unknown.</param>

@@ -9,8 +9,8 @@ public sealed record QualityOptions
     /// <summary>Maximum um/px of a slide at level 0; 2.5x is 4. Values of 10 or more belong to thumbnails or prints. Default: 8.</summary>
     public double MaxMicronsPerPixel { get; init; } = 8;
 
-    /// <summary>Maximum ratio of a pixel's sides; scanners have square pixels. Default: 1.25.</summary>
-    public double MaxPixelAspect { get; init; } = 1.25;
+    /// <summary>Ratio of a pixel's sides above which a slide gets a note; scanners have square pixels. Default: 1.25.</summary>
+    public double MaxPixelAspect { get; init; } = Resolution.MaxSquareAspect;
 
     /// <summary>
     /// Factor by which a slide may be coarser than the contract before a warning. Scanners sold as 0.5 um/px have 0.45 to 0.55. Default:

@@ -37,7 +37,7 @@ public static class SlideJudge
         else if (slide.MicronsPerPixel is null || !options.IsPlausible(resolution, resolution))
         {
             yield return Refused(FindingCodes.AbsurdResolution, $"The file states {resolution:0.####} um/px, which is wrong: slides have "
-                + $"square pixels of {options.MinMicronsPerPixel:0.##} to {options.MaxMicronsPerPixel:0.##} um. Set the correct value with "
+                + $"pixels of {options.MinMicronsPerPixel:0.##} to {options.MaxMicronsPerPixel:0.##} um. Set the correct value with "
                 + "--mpp or in a table of overrides.");
         }
         else if (slide.WantedMicronsPerPixel is { } wanted && resolution > wanted * options.CoarseFactor)

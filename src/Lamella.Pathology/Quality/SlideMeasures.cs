@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Pathology;
 
 /// <summary>The measurements of a slide. Null means not measured.</summary>
@@ -56,4 +58,8 @@ public sealed record SlideMeasures
 
     /// <summary>True if the file has no colour (one sample per pixel).</summary>
     public bool GreyScale { get; init; }
+
+    /// <summary>Version of the slide readers that the bag or refusal is valid for; null in a scan, and from earlier releases.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? ReaderVersion { get; init; }
 }

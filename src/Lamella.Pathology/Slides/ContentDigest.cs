@@ -25,7 +25,7 @@ public static class ContentDigest
         }
         catch (IOException fault)
         {
-            throw SlideException.Unreachable("reading failed", fault);
+            throw SlideException.Unreachable(path, "reading failed", fault);
         }
     }
 
@@ -36,7 +36,8 @@ public static class ContentDigest
         Span<byte> number = stackalloc byte[8];
         foreach (var file in files)
         {
-            using var stream = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete, 1);
+            using var stream = SlideOpener.IsEmpty(file) ? Stream.Null
+                : new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete, 1);
             var length = stream.Length;
             BinaryPrimitives.WriteInt64LittleEndian(number, length);
             hash.AppendData(number);

@@ -23,8 +23,8 @@ public static class OpenSlideLibrary
             throw new LamellaException(
                 ErrorCodes.SlideLibraryMissing,
                 "The slide library OpenSlide is not installed.",
-                "On Debian: apt-get install libopenslide0. On Windows and macOS: install libopenslide in the library search path. Plain "
-                    + "PNG, JPEG and TIFF images work without it.");
+                "On Debian: apt-get install libopenslide0 (or libopenslide1, which is version 4). On Windows and macOS: install "
+                    + "libopenslide in the library search path. Plain PNG, JPEG and TIFF images work without it.");
     }
 
     private static (nint Handle, Version? Version) Load()

@@ -59,7 +59,7 @@ internal sealed unsafe class OpenSlideSlide : ISlide
         try
         {
             if (Marshal.PtrToStringUTF8(OpenSlideNative.GetError(handle)) is { } error)
-                throw SlideException.Damaged(Cleaned(error, path));
+                throw CreateFault(Cleaned(error, path), path);
             return new OpenSlideSlide(path, handle);
         }
         catch
@@ -96,7 +96,7 @@ internal sealed unsafe class OpenSlideSlide : ISlide
     private void ThrowIfFailed()
     {
         if (Marshal.PtrToStringUTF8(OpenSlideNative.GetError(handle)) is { } error)
-            throw SlideException.Damaged(Cleaned(error, path));
+            throw CreateFault(Cleaned(error, path), path);
     }
 
     private string? Property(string name) => Marshal.PtrToStringUTF8(OpenSlideNative.GetPropertyValue(handle, name));
@@ -130,6 +130,9 @@ internal sealed unsafe class OpenSlideSlide : ISlide
             rest &= pixel;
         return rest >> 24 == 255 && Vector.EqualsAll(all >> 24, new Vector<uint>(255));
     }
+
+    private static SlideException CreateFault(string error, string path) =>
+        UnsupportedFormats.Explain(path, error) ?? SlideException.Damaged(error);
 
     /// <summary>Removes file names from the library's messages, because they may contain a patient's name.</summary>
     private static string Cleaned(string error, string path)

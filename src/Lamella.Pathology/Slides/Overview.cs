@@ -21,12 +21,15 @@ public sealed record Overview(RgbImage Image, double MicronsPerPixel, int Usable
     /// <exception cref="SlideException">The slide is unreadable.</exception>
     public static Overview Read(ISlide slide, Resolution? resolution, CancellationToken cancellationToken = default)
     {
-        double longest = Math.Max(slide.Info.Width, slide.Info.Height);
+        // The size in square pixels of the mean resolution.
+        var (across, down) = resolution is { Aspect: > Resolution.MaxSquareAspect }
+            ? (slide.Info.Width * resolution.X / resolution.Mean, slide.Info.Height * resolution.Y / resolution.Mean)
+            : (slide.Info.Width, slide.Info.Height);
+        var longest = Math.Max(across, down);
         var wanted = resolution is { } r ? longest * r.Mean / Standard : 2 * MinSide;
         var scale = Math.Max(1, longest / Math.Clamp(wanted, MinSide, MaxSide));
         var usable = PyramidCheck.UsableLevels(slide);
-        int columns = Math.Max(1, (int)Math.Round(slide.Info.Width / scale)),
-            rows = Math.Max(1, (int)Math.Round(slide.Info.Height / scale));
+        int columns = Math.Max(1, (int)Math.Round(across / scale)), rows = Math.Max(1, (int)Math.Round(down / scale));
         var image = RgbImage.Blank(columns, rows);
         // Level-0 pixels per pixel of the picture: its sides are whole, so they differ a little from the scale.
         double stepX = slide.Info.Width / (double)columns, stepY = slide.Info.Height / (double)rows;

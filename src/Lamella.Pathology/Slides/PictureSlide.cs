@@ -14,6 +14,8 @@ internal sealed class PictureSlide : ISlide
     /// <summary>Maximum number of pixels in memory; libvips keeps larger images in an unnamed temporary file.</summary>
     private const long MaxBytesInMemory = 64_000_000;
 
+    private const string Description = "image-description";
+
     private static readonly double[] White = [255, 255, 255];
     private readonly Image pixels;
 
@@ -51,7 +53,7 @@ internal sealed class PictureSlide : ISlide
             var fields = image.GetFields();
             var identifying = IdentifyingInfo.Of(fields.Where(f => f.StartsWith("exif-", StringComparison.Ordinal)
                 || f.Contains("description") || f.StartsWith("png-comment", StringComparison.Ordinal)), []);
-            var claimed = Claimed(image);
+            var claimed = Resolution.FromOme(fields.Contains(Description) ? image.Get(Description) as string : null) ?? Claimed(image);
             if (image.Interpretation is not Enums.Interpretation.Srgb || image.Format is not Enums.BandFormat.Uchar)
                 image = Then(image.Colourspace(Enums.Interpretation.Srgb));
             if (image.HasAlpha())
@@ -62,6 +64,11 @@ internal sealed class PictureSlide : ISlide
                 image = Then(image.Cast(Enums.BandFormat.Uchar));
             var decoded = image.Width * (long)image.Height <= MaxBytesInMemory ? image.CopyMemory() : CopyToFile(image);
             return new PictureSlide(decoded, claimed) { Identifying = identifying };
+        }
+        catch (VipsException fault) when (fault.Message.Contains("write", StringComparison.Ordinal))
+        {
+            throw SlideException.Unsupported("A large plain image needs a temporary file, and writing it failed.",
+                "Free some disk space in the temporary folder, or convert the image to a pyramidal tiled TIFF.");
         }
         catch (VipsException fault)
         {

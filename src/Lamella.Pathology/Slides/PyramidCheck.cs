@@ -6,7 +6,7 @@ namespace Lamella.Pathology;
 /// </summary>
 internal static class PyramidCheck
 {
-    private const int Probes = 4, Side = 16, Differs = 90;
+    private const int Probes = 4, Side = 16, Differs = 90, MaxCopyDifference = 16;
 
     /// <summary>
     /// Counts the levels, from level 0 on, whose mean colour agrees with level 0 at more than half of 16 places on the slide (within 90 of
@@ -26,6 +26,10 @@ internal static class PyramidCheck
 
         return slide.Levels.Count;
     }
+
+    /// <summary>Returns true if the second level is a copy of the first: their mean colours agree closely at all 16 places.</summary>
+    public static bool ShowsSame(ISlide slide) =>
+        Means(slide, 0, slide.Levels[1]).Zip(Means(slide, 1, slide.Levels[1]), (a, b) => Math.Abs(a - b)).Max() <= MaxCopyDifference;
 
     /// <summary>Gets the mean grey of a patch in the middle of each cell of a grid, read from one level.</summary>
     private static double[] Means(ISlide slide, int index, SlideLevel coarse)

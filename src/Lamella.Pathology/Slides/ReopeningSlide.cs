@@ -56,7 +56,7 @@ internal sealed class ReopeningSlide : ISlide
             catch (Exception fault) when (IsOfRead(fault) && (attempt == 1 || !IsThere()))
             {
                 if (attempt > retry.MaxAttempts)
-                    throw SlideException.Unreachable("the network share keeps disconnecting");
+                    throw SlideException.Unreachable(path, "the network share keeps disconnecting");
                 used = Reopened(used);
             }
             catch (Exception fault) when (fault is not SlideException && IsOfRead(fault))
@@ -113,7 +113,7 @@ internal sealed class ReopeningSlide : ISlide
 
     private void RequireEveryByte()
     {
-        foreach (var file in SlideOpener.FilesOf(path))
+        foreach (var file in SlideOpener.FilesOf(path).Where(file => !SlideOpener.IsEmpty(file)))
             ShareRetry.ReadWhole(file, cancellationToken);
     }
 
@@ -143,7 +143,7 @@ internal sealed class ReopeningSlide : ISlide
         }
         catch (IOException fault)
         {
-            throw SlideException.Unreachable(
+            throw SlideException.Unreachable(path,
                 fault is FileNotFoundException or DirectoryNotFoundException ? "it does not exist" : "reading failed", fault);
         }
     }

@@ -29,7 +29,12 @@ public sealed class SlideException(string code, string finding, string message, 
         new(ErrorCodes.SlideUnreachable, FindingCodes.NotPermitted, "This user has no permission to read the file.",
             "Give read permission to the user that runs Lamella.", inner);
 
-    internal static SlideException Unreachable(string reason, Exception? inner = null) =>
-        new(ErrorCodes.SlideUnreachable, FindingCodes.Unreachable, $"The file is unreachable: {reason}.", "Check the network share, "
-            + "then repeat the command.", inner);
+    /// <summary>Creates the error for a file that gives no answer; for a link without a target, that is the reason.</summary>
+    internal static SlideException Unreachable(string path, string reason, Exception? inner = null)
+    {
+        (reason, var remedy) = inner is FileNotFoundException or DirectoryNotFoundException && new FileInfo(path).LinkTarget is not null
+            ? ("it is a link, and its target is missing", "Check the link and the network share") : (reason, "Check the network share");
+        return new(ErrorCodes.SlideUnreachable, FindingCodes.Unreachable, $"The file is unreachable: {reason}.",
+            $"{remedy}, then repeat the command.", inner);
+    }
 }

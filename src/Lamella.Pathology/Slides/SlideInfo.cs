@@ -10,4 +10,10 @@ public sealed record SlideInfo(string Format, long Width, long Height, Resolutio
 {
     /// <summary>Format of a plain image.</summary>
     public const string Picture = "picture";
+
+    /// <summary>Gets the number of scanned areas that are laid side by side.</summary>
+    internal int SceneCount { get; init; } = 1;
+
+    /// <summary>Gets the number of the file's images that may be tissue and are not read.</summary>
+    internal int LeftOutImageCount { get; init; }
 }

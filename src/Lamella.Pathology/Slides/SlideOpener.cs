@@ -35,6 +35,10 @@ public static class SlideOpener
         return file.Exists && file.ResolveLinkTarget(returnFinalTarget: true) is FileInfo target ? target : file;
     }
 
+    /// <summary>Returns true if a file has no bytes. Such a file is never opened, because a pipe would wait for ever.</summary>
+    /// <exception cref="FileNotFoundException">The file is missing.</exception>
+    internal static bool IsEmpty(string path) => Resolve(path).Length == 0;
+
     /// <summary>Lists the files in the folder next to a MIRAX slide; none for other slides.</summary>
     internal static IEnumerable<string> ListMiraxParts(string path) =>
         IsMirax(path) && Directory.Exists(PartsOf(path)) ? Directory.EnumerateFiles(PartsOf(path)).Order(StringComparer.Ordinal) : [];
@@ -48,13 +52,15 @@ public static class SlideOpener
 
     private static ISlide OpenOnce(string path)
     {
-        if (new FileInfo(path).Length == 0)
-            throw SlideException.Unreadable("it is empty");
+        if (IsEmpty(path))
+            throw SlideException.Unreadable("it is empty, or a pipe or device");
         if (DicomHeader.IsDicom(path))
             return DicomSlide.Open(path);
         if (IsMirax(path) && !Directory.Exists(PartsOf(path)))
             throw SlideException.Unreadable("the folder with the parts of "
                 + "this MIRAX slide is missing", remedy: "Copy the folder of the same name next to the file.");
+        if (OmeTiff.Open(path) is { } scenes)
+            return scenes;
         if (PictureSlide.IsPicture(path) && RgbJpegTiff.Open(path) is { } slide)
             return slide;
         if (PictureSlide.IsPicture(path) && (OpenSlideLibrary.Version is null || OpenSlideSlide.Detect(path) is null))

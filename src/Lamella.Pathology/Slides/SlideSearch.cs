@@ -13,15 +13,17 @@ public static class SlideSearch
 {
     /// <summary>File extensions of slides: vendor pyramids, DICOM, plain images.</summary>
     public static FrozenSet<string> Extensions { get; } = FrozenSet.ToFrozenSet(
-        [".svs", ".tif", ".tiff", ".ndpi", ".mrxs", ".scn", ".bif", ".vms", ".vmu", ".svslide", ".dcm", ".png", ".jpg", ".jpeg"],
-        StringComparer.OrdinalIgnoreCase);
+        [
+            ".svs", ".tif", ".tiff", ".btf", ".tf2", ".tf8", ".ndpi", ".mrxs", ".scn", ".bif", ".vms", ".vmu", ".svslide", ".czi", ".dcm",
+            ".png", ".jpg", ".jpeg",
+        ], StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Gets whether a file exists and has the extension or the mark of a slide. Nothing in it is parsed.</summary>
     public static bool LooksLikeSlide(string file)
     {
         try
         {
-            return SlideOpener.Resolve(file).Length > 0 && (Extensions.Contains(Path.GetExtension(file)) || DicomHeader.IsDicom(file));
+            return !SlideOpener.IsEmpty(file) && (Extensions.Contains(Path.GetExtension(file)) || DicomHeader.IsDicom(file));
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

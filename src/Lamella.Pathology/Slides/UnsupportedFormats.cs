@@ -3,8 +3,11 @@ namespace Lamella.Pathology;
 /// <summary>Recognises slides in formats that Lamella does not support, so that they get a verdict and a remedy.</summary>
 internal static class UnsupportedFormats
 {
-    private const string Converter = "Export the slide as tiled TIFF with its maker's program, or convert it with bioformats2raw and "
-        + "raw2ometiff.";
+    private const string Converter = "Export the slide as tiled TIFF with its maker's program, or convert it: bioformats2raw FILE "
+        + "slide.zarr && raw2ometiff --rgb slide.zarr slide.ome.tif";
+
+    /// <summary>The first version of OpenSlide that reads CZI, and all large NDPI files.</summary>
+    private static readonly Version Newer = new(4, 0, 1);
 
     /// <summary>Returns true if a file or folder is such a slide, by its name.</summary>
     public static bool Contains(string path) => NameOf(path) is not null;
@@ -20,11 +23,25 @@ internal static class UnsupportedFormats
     {
         if (NameOf(path) is { } name)
             throw SlideException.Unsupported($"{name} is not supported.", Converter);
+        if (HasEnding(path, ".czi") && !(OpenSlideLibrary.Version >= Newer))
+            throw SlideException.Unsupported($"The format of Zeiss (CZI) needs OpenSlide {Newer} or newer.",
+                $"Install it. Otherwise: {Converter}");
     }
+
+    /// <summary>Gets the error for a file that OpenSlide fails to read although it may be sound; null for other files.</summary>
+    /// <param name="error">The library's message, without file names.</param>
+    public static SlideException? Explain(string path, string error) =>
+        HasEnding(path, ".czi") ? SlideException.Unsupported($"OpenSlide cannot read this file: {error}.", Converter)
+        : HasEnding(path, ".ndpi") && OpenSlideLibrary.Version < Newer
+            && SlideOpener.Resolve(path) is { Exists: true, Length: > uint.MaxValue }
+        ? SlideException.Unsupported($"OpenSlide {OpenSlideLibrary.Version} fails on some NDPI files above 4 GB: {error}.",
+            $"Install OpenSlide {Newer} or newer. If the error remains, copy the slide again from the scanner.")
+        : null;
+
+    private static bool HasEnding(string path, string ending) => Path.GetExtension(path).Equals(ending, StringComparison.OrdinalIgnoreCase);
 
     private static string? NameOf(string path) => Path.GetExtension(path).ToUpperInvariant() switch
     {
-        ".CZI" => "The format of Zeiss (CZI)",
         ".VSI" or ".ETS" => "The format of Olympus and Evident (VSI)",
         ".QPTIFF" => "The format of Akoya (QPTIFF)",
         ".ISYNTAX" => "The format of Philips (iSyntax)",

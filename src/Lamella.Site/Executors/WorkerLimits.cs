@@ -20,6 +20,9 @@ public sealed record WorkerLimits(long MaxMemoryBytes, long MaxDiskBytes)
 
     private const long MinMemoryBytes = 1_000_000_000;
 
+    /// <summary>Temporary files of plain pictures: four at a time, of a billion pixels each.</summary>
+    private const long PictureBytes = 12_000_000_000;
+
     private static readonly string[] WantOfMemory = ["out of memory", "cannot allocate", "can't allocate", "bad_alloc"];
 
     /// <summary>
@@ -32,8 +35,11 @@ public sealed record WorkerLimits(long MaxMemoryBytes, long MaxDiskBytes)
     /// Gets the limits of a job on this machine: three quarters of the site's memory, and twice the estimated disk space of the study.
     /// </summary>
     public static WorkerLimits Of(JobSpec job) => new(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 4 * 3,
-        MinMemoryBytes + (job is RunJob run ? 2 * StudyDisk.GetMaxBytes(run.ReadProtocol()) : 0))
+        MinMemoryBytes + (job is RunJob run ? 2 * StudyDisk.GetMaxBytes(run.ReadProtocol()) : OpensSlides(job) ? PictureBytes : 0))
     { HasCard = job.CardRuntime is not null };
+
+    /// <summary>Returns true if a job reads the pixels of slides.</summary>
+    internal static bool OpensSlides(JobSpec job) => job is SlidesJob or PatientsJob { Slides.IsEmpty: false };
 
     /// <summary>Gets the start of the command line, which makes the kernel enforce the limits.</summary>
     internal IEnumerable<string> GetCommandPrefix() =>

@@ -165,10 +165,12 @@ public sealed class WorkerSandbox
     private static IEnumerable<string> View(WorkerCommand command, JobFolder job, string site)
     {
         var spec = job.ReadJob();
+        var linked = new LinkedSlides(spec, site);
         // bwrap refuses paths that this user cannot reach, and not only missing ones.
-        var data = spec.Reads.Append(spec.CardRuntime).OfType<string>().Distinct(StringComparer.Ordinal).Where(Path.Exists).ToList();
+        var data = spec.Reads.Append(spec.CardRuntime).OfType<string>().Distinct(StringComparer.Ordinal)
+            .Where(p => Path.Exists(p) && !linked.Shows(p)).ToList();
         bool IsInSite(string path) => path.StartsWith(site + Path.DirectorySeparatorChar, StringComparison.Ordinal);
-        var shown = data.Where(p => !IsInSite(p)).Concat(command.Folders()).ToList();
+        var shown = linked.Targets.Concat(data.Where(p => !IsInSite(p))).Concat(command.Folders()).ToList();
         var hidden = shown.Select(p => Inside(p, site)).OfType<string>().Append(site).Distinct(StringComparer.Ordinal).ToList();
         return
         [
@@ -179,6 +181,10 @@ public sealed class WorkerSandbox
             .. (spec.CardRuntime is null ? [] : Cards).SelectMany(card => new[] { "--dev-bind-try", card, card }),
             .. (spec.CardRuntime is null ? [] : CardFolders).SelectMany(ReadOnly),
             .. spec.Writes is { } written ? ["--bind", written, written] : Array.Empty<string>(),
+            .. linked.FindAliases([.. SystemFolders, .. shown, .. data, site, job.InFolder, job.OutFolder, spec.Writes ?? site])
+                .SelectMany(alias => new[] { "--symlink", alias.Value, alias.Key }),
+            // A large plain picture is decoded into a temporary file.
+            .. WorkerLimits.OpensSlides(spec) ? ["--setenv", "TMPDIR", job.OutFolder] : Array.Empty<string>(),
             .. hidden.SelectMany(h => new[] { "--remount-ro", h }), "--remount-ro", "/",
         ];
     }
@@ -186,22 +192,9 @@ public sealed class WorkerSandbox
     /// <summary>Gets the path of a folder below a visible path, with links resolved; null when it is not below.</summary>
     private static string? Inside(string shown, string folder)
     {
-        var below = Path.GetRelativePath(Real(shown), Real(folder));
+        var below = Path.GetRelativePath(RealPath.Of(shown), RealPath.Of(folder));
         return below == "." ? shown : below.StartsWith("..", StringComparison.Ordinal) || Path.IsPathRooted(below) ? null
             : Path.Combine(shown, below);
-    }
-
-    /// <summary>Resolves a path's links.</summary>
-    private static string Real(string path)
-    {
-        var real = Path.GetPathRoot(path)!;
-        foreach (var part in path[real.Length..].Split(Path.DirectorySeparatorChar, StringSplitOptions.RemoveEmptyEntries))
-        {
-            var next = new DirectoryInfo(Path.Combine(real, part));
-            real = next.LinkTarget is null ? next.FullName : Real(next.ResolveLinkTarget(returnFinalTarget: true)!.FullName);
-        }
-
-        return real;
     }
 
     private static IEnumerable<string> ReadOnly(string path) => ["--ro-bind-try", path, path];

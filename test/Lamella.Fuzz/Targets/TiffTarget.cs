@@ -3,8 +3,15 @@ namespace Lamella.Fuzz;
 /// <summary>The TIFF slides that Lamella decodes itself.</summary>
 internal sealed class TiffTarget : SlideTarget
 {
-    public override IEnumerable<byte[]> CreateExamples(ScratchFile scratch) =>
-        [scratch.Capture(path => TiffExamples.WriteStrip(path, [220, 120, 180]))];
+    private static readonly TiffPage Scene = new(32, 32, (x, y, colour) => x + y + colour) { Tile = 16 };
 
-    protected override ISlide Open(string path) => RgbJpegTiff.Open(path) ?? throw SlideException.Unreadable("it is another format");
+    public override IEnumerable<byte[]> CreateExamples(ScratchFile scratch) =>
+    [
+        scratch.Capture(path => TiffExamples.WriteStrip(path, [220, 120, 180])),
+        scratch.Capture(path => TiffWriter.WriteOme(path, TiffWriter.Describe("one", Scene) + TiffWriter.Describe("two", Scene),
+            Scene with { Smaller = [Scene.Halve()] }, Scene)),
+    ];
+
+    protected override ISlide Open(string path) =>
+        OmeTiff.Open(path) ?? RgbJpegTiff.Open(path) ?? throw SlideException.Unreadable("it is another format");
 }

@@ -17,6 +17,7 @@ public sealed class SlidePatientsTests : FolderTests
     [InlineData("one.svs", "A")]
     [InlineData("sub/one.svs", "A")]
     [InlineData("two.tif", "B")]
+    [InlineData("two.ome.tif", "B")]
     [InlineData("sub/three.tif", "C")]
     [InlineData("other/three.tif", null)]
     [InlineData("A.svs", null)]

@@ -13,6 +13,16 @@ public sealed class DicomWriter
 
     public string Colours { get; init; } = "RGB";
 
+    public string ImageType { get; init; } = @"ORIGINAL\PRIMARY\VOLUME\NONE";
+
+    public string CharacterSet { get; init; } = "";
+
+    /// <summary>Gets the patient's id as it is stored, of even length.</summary>
+    public byte[] PatientId { get; init; } = [.. "P-77"u8];
+
+    /// <summary>Gets the pixels by which all <see cref="Places"/> are moved, across and down.</summary>
+    public int Shift { get; init; }
+
     public int Side { get; init; } = 16;
 
     public int Columns { get; init; } = 2;
@@ -49,9 +59,10 @@ public sealed class DicomWriter
         bytes.AddRange(new byte[128]);
         bytes.AddRange("DICM"u8);
         Text(0x0002_0010, "UI", Syntax);
-        Text(0x0008_0008, "CS", @"ORIGINAL\PRIMARY\VOLUME\NONE");
+        Text(0x0008_0005, "CS", CharacterSet);
+        Text(0x0008_0008, "CS", ImageType);
         Text(0x0008_0016, "UI", ObjectClass);
-        Text(0x0010_0020, "LO", "P-77");
+        Value(0x0010_0020, "LO", PatientId);
         Text(0x0020_000E, "UI", "1.2.3");
         if (Part is { } part)
         {
@@ -111,8 +122,8 @@ public sealed class DicomWriter
             Item(uint.MaxValue);
             Head(0x0048_021A, "SQ", 32);
             Item(24);
-            Long(0x0048_021E, (column * Side) + 1);
-            Long(0x0048_021F, (row * Side) + 1);
+            Long(0x0048_021E, (column * Side) + Shift + 1);
+            Long(0x0048_021F, (row * Side) + Shift + 1);
             Tag(0xE00D, 0);
         }
 

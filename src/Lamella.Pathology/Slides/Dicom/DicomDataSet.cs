@@ -17,7 +17,7 @@ internal sealed class DicomDataSet
 
     /// <summary>Gets a text; empty if it is missing.</summary>
     public string Text(DicomTag tag) => values.TryGetValue(tag, out var value)
-        ? (IsUtf8 ? Encoding.UTF8 : Encoding.Latin1).GetString(value).Trim('\0', ' ') : "";
+        ? DicomText.Decode(value, values.GetValueOrDefault(DicomTag.CharacterSet) ?? []).Trim('\0', ' ') : "";
 
     /// <summary>Gets a number that is stored as 2 or 4 bytes; null if it is missing.</summary>
     public int? Number(DicomTag tag) => values.GetValueOrDefault(tag) switch
@@ -41,6 +41,4 @@ internal sealed class DicomDataSet
         var value = values.GetValueOrDefault(tag) ?? [];
         return [.. Enumerable.Range(0, value.Length / 8).Select(i => BinaryPrimitives.ReadInt64LittleEndian(value.AsSpan(i * 8)))];
     }
-
-    private bool IsUtf8 => values.TryGetValue(DicomTag.CharacterSet, out var set) && Encoding.ASCII.GetString(set).Contains("ISO_IR 192");
 }

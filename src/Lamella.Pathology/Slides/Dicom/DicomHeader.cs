@@ -43,7 +43,10 @@ internal sealed record DicomHeader
     public required bool IsList { get; init; }
 
     /// <summary>Gets whether the file has tissue, and not a photo of the label or of the whole glass.</summary>
-    public required bool IsTissue { get; init; }
+    public bool IsTissue => Flavour == "VOLUME";
+
+    /// <summary>Gets what the image shows, which is the third value of ImageType; empty if it is missing.</summary>
+    public required string Flavour { get; init; }
 
     public required string Syntax { get; init; }
 
@@ -66,6 +69,8 @@ internal sealed record DicomHeader
     /// <summary>Gets whether a file is DICOM, by its mark.</summary>
     public static bool IsDicom(string path)
     {
+        if (SlideOpener.IsEmpty(path))
+            return false;
         Span<byte> head = stackalloc byte[MarkAt + 4];
         using var file = OpenFile(path, 1);
         return file.ReadAtLeast(head, head.Length, throwOnEndOfStream: false) == head.Length && head[MarkAt..].SequenceEqual("DICM"u8);
@@ -89,19 +94,20 @@ internal sealed record DicomHeader
 
         // A list of files has its class in the first group only.
         var kind = elements.Text(DicomTag.ObjectClass) is { Length: > 0 } own ? own : elements.Text(DicomTag.FileClass);
+        var flavour = elements.Text(DicomTag.ImageType).Split('\\') is [_, _, var third, ..] ? third.Trim() : "";
         return new DicomHeader
         {
             File = path,
             Series = elements.Text(DicomTag.Series),
             OtherKind = kind == SlideClass ? null : OtherClasses.GetValueOrDefault(kind, "another kind of DICOM object"),
             IsList = kind == ListClass,
-            IsTissue = elements.Text(DicomTag.ImageType).Split('\\') is [_, _, "VOLUME", ..],
+            Flavour = flavour,
             Syntax = elements.Text(DicomTag.TransferSyntax),
             Width = elements.Number(DicomTag.TotalColumns) ?? 0,
             Height = elements.Number(DicomTag.TotalRows) ?? 0,
             Ids = [.. new[] { DicomTag.Container, DicomTag.AccessionNumber, DicomTag.PatientId }.Select(elements.Text)
                 .Where(id => id.Length > 0)],
-            Identifying = [.. DicomIdentity.Find(elements)],
+            Identifying = [.. DicomIdentity.Find(elements, flavour)],
             Elements = elements,
         };
     }

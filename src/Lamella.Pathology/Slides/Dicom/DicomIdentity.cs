@@ -45,9 +45,9 @@ internal static class DicomIdentity
         (DicomTag.ImageComments, IdentifyingKind.FreeText, "ImageComments"),
     ];
 
-    public static IEnumerable<IdentifyingInfo> Find(DicomDataSet file)
+    /// <param name="image">What the image shows, as its ImageType says.</param>
+    public static IEnumerable<IdentifyingInfo> Find(DicomDataSet file, string image)
     {
-        var image = file.Text(DicomTag.ImageType).Split('\\') is [_, _, var third, ..] ? third : "";
         if (image == "OVERVIEW")
             yield return new IdentifyingInfo(IdentifyingKind.MacroImage, image);
         else if (image == "LABEL" || file.Text(DicomTag.ShowsLabel) == "YES")

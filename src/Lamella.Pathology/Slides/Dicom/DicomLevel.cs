@@ -3,13 +3,19 @@ namespace Lamella.Pathology;
 /// <summary>One size of a DICOM slide, whose frames are its tiles. Thread-safe.</summary>
 internal sealed class DicomLevel : ITileLevel
 {
+    /// <summary>Maximum number of frames in one tile: four of a shifted grid, and more where they overlap.</summary>
+    private const int MaxOverlap = 16;
+
     // Each with the number of its first frame in the level.
     private readonly List<(int First, DicomFrames Frames)> files = [];
     private readonly DicomCompression compression;
     private readonly string colours;
     private readonly bool hasPlanes;
     private readonly int samples;
-    private readonly Dictionary<(long X, long Y), int> places = [];
+    private readonly CompressedTiles? compressed;
+
+    // The frames that cover each tile, with their places in it. Frames need not be on the grid of tiles.
+    private readonly Dictionary<(long Column, long Row), (int Frame, int Left, int Top)[]> places = [];
 
     /// <param name="parts">Its file, or its several files (a concatenation) in the order of their frames.</param>
     /// <exception cref="SlideException">Its pixels are damaged, or stored in a way that is not supported.</exception>
@@ -28,6 +34,9 @@ internal sealed class DicomLevel : ITileLevel
         try
         {
             var count = Open(parts);
+            if (compression != DicomCompression.None)
+                compressed = new CompressedTiles(compression == DicomCompression.Jpeg, (TileWidth, TileHeight), colours == "RGB",
+                    count, Read);
             var (columns, rows) = ((Width + TileWidth - 1) / TileWidth, (Height + TileHeight - 1) / TileHeight);
             if (all.Text(DicomTag.TileOrder) == "TILED_FULL" || (count == 1 && columns == 1 && rows == 1))
                 PlaceInRows(count, columns, rows, all);
@@ -51,21 +60,20 @@ internal sealed class DicomLevel : ITileLevel
 
     public RgbImage? Decode(long column, long row)
     {
-        if (!places.TryGetValue((column, row), out var frame))
+        if (!places.TryGetValue((column, row), out var frames))
             return null;
-        var (first, frames) = files.FindLast(f => f.First <= frame);
-        if (frames.Read(frame - first) is not { Length: > 0 } stored)
-            return null;
-        var tile = compression switch
+        if (frames is [(var only, 0, 0)])
+            return DecodeFrame(only);
+        var tile = RgbImage.Blank(TileWidth, TileHeight);
+        foreach (var (frame, left, top) in frames)
         {
-            DicomCompression.None => Arrange(stored),
-            DicomCompression.Jpeg => JpegTile.Decode(stored, colours == "RGB", TileWidth, TileHeight),
-            _ => OpenJpeg.Decode(stored, TileWidth, TileHeight),
-        };
-        if (tile.Width != TileWidth || tile.Height != TileHeight)
-            throw SlideException.Damaged("a tile has another size than the slide says");
-        if (compression != DicomCompression.Jpeg && colours.StartsWith("YBR_FULL", StringComparison.Ordinal))
-            ConvertToRgb(tile.Pixels);
+            if (DecodeFrame(frame) is not { } part)
+                continue;
+            var bytes = 3 * (TileWidth - Math.Abs(left));
+            for (var y = Math.Max(0, top); y < TileHeight + Math.Min(0, top); y++)
+                part.Row(y - top).Slice(3 * Math.Max(0, -left), bytes).CopyTo(tile.Row(y)[(3 * Math.Max(0, left))..]);
+        }
+
         return tile;
     }
 
@@ -102,7 +110,7 @@ internal sealed class DicomLevel : ITileLevel
             throw all.Text(DicomTag.Concatenation).Length > 0 ? PartMissing()
                 : SlideException.Damaged("it has fewer tiles than its size needs");
         for (var i = 0L; i < tiles; i++)
-            places.Add((i % columns, i / columns), (int)(first + i));
+            places.Add((i % columns, i / columns), [((int)(first + i), 0, 0)]);
     }
 
     /// <summary>Places each frame where it says itself: frames can be in any order, and some missing.</summary>
@@ -117,11 +125,44 @@ internal sealed class DicomLevel : ITileLevel
                     || (place.Number(DicomTag.PlaceColumn) - 1, place.Number(DicomTag.PlaceRow) - 1) is not ({ } x, { } y))
                     throw SlideException.Unsupported("It does not say where its tiles are.",
                         "Export the slide with the position of each tile, or with all tiles row by row (TILED_FULL).");
-                if (x % TileWidth != 0 || y % TileHeight != 0 || !places.TryAdd((x / TileWidth, y / TileHeight), first + i))
-                    throw SlideException.Unsupported("Its tiles overlap, or have several depths of focus.",
-                        "Export the slide with one depth, and tiles side by side.");
+                Place(first + i, x, y);
             }
         }
+    }
+
+    /// <summary>Adds a frame to each tile that it covers.</summary>
+    private void Place(int frame, long x, long y)
+    {
+        for (var row = Math.Max(0, y) / TileHeight; row * TileHeight < y + TileHeight; row++)
+        {
+            for (var column = Math.Max(0, x) / TileWidth; column * TileWidth < x + TileWidth; column++)
+            {
+                var (left, top) = ((int)(x - (column * TileWidth)), (int)(y - (row * TileHeight)));
+                var others = places.GetValueOrDefault((column, row), []);
+                if (others.Length == MaxOverlap || others.Any(other => (other.Left, other.Top) == (left, top)))
+                    throw SlideException.Unsupported("Its tiles overlap, or have several depths of focus.",
+                        "Export the slide with one depth, and tiles side by side.");
+                places[(column, row)] = [.. others, (frame, left, top)];
+            }
+        }
+    }
+
+    private byte[] Read(int frame)
+    {
+        var (first, frames) = files.FindLast(f => f.First <= frame);
+        return frames.Read(frame - first);
+    }
+
+    private RgbImage? DecodeFrame(int frame)
+    {
+        if (Read(frame) is not { Length: > 0 } stored)
+            return null;
+        var tile = compressed?.Decode(stored) ?? Arrange(stored);
+        if (tile.Width != TileWidth || tile.Height != TileHeight)
+            throw SlideException.Damaged("a tile has another size than the slide says");
+        if (compressed is null && colours.StartsWith("YBR_FULL", StringComparison.Ordinal))
+            CompressedTiles.ConvertToRgb(tile.Pixels);
+        return tile;
     }
 
     /// <summary>Orders plain pixels by pixel; one colour means grey.</summary>
@@ -134,18 +175,5 @@ internal sealed class DicomLevel : ITileLevel
         for (var i = 0; i < rgb.Length; i++)
             rgb[i] = stored[samples == 1 ? i / 3 : (i % 3 * count) + (i / 3)];
         return new RgbImage(TileWidth, TileHeight, rgb);
-    }
-
-    /// <summary>Converts brightness and two colour differences (ITU-R BT.601, full range).</summary>
-    private static void ConvertToRgb(Span<byte> pixels)
-    {
-        for (var i = 0; i + 2 < pixels.Length; i += 3)
-        {
-            double y = pixels[i], blue = pixels[i + 1] - 128.0, red = pixels[i + 2] - 128.0;
-            (pixels[i], pixels[i + 1], pixels[i + 2]) =
-                (Byte(y + (1.402 * red)), Byte(y - (0.344136 * blue) - (0.714136 * red)), Byte(y + (1.772 * blue)));
-        }
-
-        static byte Byte(double value) => (byte)Math.Clamp(Math.Round(value), 0, 255);
     }
 }

@@ -3,6 +3,8 @@ namespace Lamella.Pathology;
 /// <summary>Opens a whole-slide image in DICOM: a series with a file for each level, or several.</summary>
 internal static class DicomSlide
 {
+    public const string Format = "dicom";
+
     /// <summary>How far the edges of two levels may differ, because scanners round: a share of the side, and pixels.</summary>
     private const double MaxEdgeShare = 0.02, MaxEdgePixels = 2;
 
@@ -20,6 +22,9 @@ internal static class DicomSlide
 
         // Copies of a file are one.
         var tissue = series.Where(h => h.IsTissue).OrderByDescending(h => h.Width).DistinctBy(h => h.NameIn(DicomTag.Instance)).ToList();
+        if (tissue.Count == 0 && series.Any(h => h.Flavour.Length == 0))
+            throw SlideException.Unsupported("It does not say whether it shows tissue or the label: ImageType is missing or incomplete.",
+                "Export it again, with VOLUME as the third value of ImageType.");
         if (tissue.Count == 0)
             throw SlideException.Unsupported("The files only show the label or the whole glass.", "Export the slide's own images, too.");
 
@@ -34,7 +39,7 @@ internal static class DicomSlide
             if (levels.DistinctBy(l => (l.Width, l.Height)).Count() < levels.Count || !tissue.All(h => HasSameArea(h, finest)))
                 throw SlideException.Unsupported("Its series contains several images: different areas, depths of focus or stains.",
                     "Move the files of each image into a folder of their own, or export each image as a series of its own.");
-            return new TiledSlide("dicom", levels, ResolutionOf(finest.Elements),
+            return new TiledSlide(Format, levels, ResolutionOf(finest.Elements),
                 [.. series.SelectMany(h => h.Identifying).Distinct().OrderBy(i => i.Kind).ThenBy(i => i.Where, StringComparer.Ordinal)]);
         }
         catch

@@ -8,7 +8,7 @@ namespace Lamella.Pathology;
 /// </summary>
 internal static class JpegTile
 {
-    private const byte Mark = 0xFF, Start = 0xD8, Jfif = 0xE0, Adobe = 0xEE, Scan = 0xDA;
+    private const byte Mark = 0xFF, Start = 0xD8, Jfif = 0xE0, Adobe = 0xEE, Scan = 0xDA, Baseline = 0xC0, Progressive = 0xC2;
 
     static JpegTile() => VipsLibrary.Prepare();
 
@@ -34,21 +34,33 @@ internal static class JpegTile
         }
     }
 
-    /// <summary>Gets whether a JPEG says that it has brightness and two differences, or stores the differences coarser.</summary>
-    public static bool HasDifferences(ReadOnlySpan<byte> jpeg)
+    /// <summary>Gets whether a JPEG has the mark of JFIF, which means brightness and differences, or stores them coarser.</summary>
+    public static bool HasDifferences(ReadOnlySpan<byte> jpeg) => Find(jpeg, Jfif, Jfif).StartsWith("JFIF"u8) || IsSubsampled(jpeg);
+
+    /// <summary>Gets whether a JPEG has brightness and two differences; null if its header leaves it open.</summary>
+    public static bool? StatesDifferences(ReadOnlySpan<byte> jpeg) =>
+        Find(jpeg, Adobe, Adobe) is [_, _, _, _, _, _, _, _, _, _, _, var transform, ..] ? transform != 0
+        : IsSubsampled(jpeg) ? true
+        : FrameOf(jpeg) is [_, _, _, _, _, not 3, ..] or [_, _, _, _, _, 3, (byte)'R', _, _, (byte)'G', ..] ? false
+        : null;
+
+    private static bool IsSubsampled(ReadOnlySpan<byte> jpeg) => FrameOf(jpeg) is [_, _, _, _, _, 3, _, var first, _, _, var second, ..]
+        && first != second;
+
+    /// <summary>Finds the frame's header: precision, height, width, number of colours; then for each its name, sampling, table.</summary>
+    private static ReadOnlySpan<byte> FrameOf(ReadOnlySpan<byte> jpeg) => Find(jpeg, Baseline, Progressive);
+
+    /// <summary>Finds the first part of the header with a mark in a range; empty if there is none.</summary>
+    private static ReadOnlySpan<byte> Find(ReadOnlySpan<byte> jpeg, byte first, byte last)
     {
-        for (var at = 2; jpeg is [Mark, Start, ..] && at + 12 <= jpeg.Length && jpeg[at] == Mark && jpeg[at + 1] != Scan;
+        for (var at = 2; jpeg is [Mark, Start, ..] && at + 4 <= jpeg.Length && jpeg[at] == Mark && jpeg[at + 1] != Scan;
             at += 2 + (jpeg[at + 2] << 8) + jpeg[at + 3])
         {
-            var body = jpeg[(at + 4)..];
-            if (jpeg[at + 1] == Jfif && body.StartsWith("JFIF"u8))
-                return true;
-            // Baseline, extended or progressive frame: precision, height, width, components, then 3 bytes each; the second is the sampling.
-            if (jpeg[at + 1] is 0xC0 or 0xC1 or 0xC2)
-                return body[5] == 3 && body[7] != 0x11;
+            if (jpeg[at + 1] >= first && jpeg[at + 1] <= last)
+                return jpeg[(at + 4)..];
         }
 
-        return false;
+        return [];
     }
 
     private static byte[] StateColours(byte[] jpeg, bool isRgb)

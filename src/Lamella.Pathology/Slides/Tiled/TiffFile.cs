@@ -8,21 +8,41 @@ internal sealed class TiffFile : IDisposable
 {
     /// <summary>Tags that <see cref="TiffImage"/> uses.</summary>
     private static readonly FrozenSet<int> Used =
-        [256, 257, 259, 262, 270, 273, 278, 279, 282, 283, 296, 322, 323, 324, 325, 330, 347];
+        [254, 256, 257, 258, 259, 262, 270, 273, 277, 278, 279, 282, 283, 284, 296, 317, 322, 323, 324, 325, 330, 339, 347];
 
     /// <summary>Bounds what a broken file can make us read.</summary>
-    private const int MaxEntries = 4096, MaxImages = 256, MaxBytes = 64 * 1024 * 1024;
+    private const int MaxEntries = 4096, MaxImages = 256, MaxPages = 1 << 14, MaxBytes = 64 * 1024 * 1024;
 
     private const int Rational = 5;
 
     private readonly FileStream file;
     private readonly bool isLittle, isLarge;
+    private readonly Dictionary<long, TiffImage> images = [];
 
     /// <summary>Bytes that the values of all tags may still have: together no more than the file, even if all point to the same.</summary>
     private long left;
 
     private TiffFile(FileStream file, bool isLittle, bool isLarge) =>
         (this.file, this.isLittle, this.isLarge, left) = (file, isLittle, isLarge, Math.Min(file.Length, MaxBytes));
+
+    /// <summary>Gets whether numbers begin with their lowest byte.</summary>
+    public bool IsLittleEndian => isLittle;
+
+    /// <summary>Opens a file and makes a slide of it, which then disposes the file; null if it is no TIFF or no such slide.</summary>
+    public static ISlide? OpenSlide(string path, Func<TiffFile, ISlide?> create)
+    {
+        var file = Open(path);
+        ISlide? slide = null;
+        try
+        {
+            return slide = file is null ? null : create(file);
+        }
+        finally
+        {
+            if (slide is null)
+                file?.Dispose();
+        }
+    }
 
     /// <summary>Opens a file; null if it is no TIFF.</summary>
     public static TiffFile? Open(string path)
@@ -36,16 +56,26 @@ internal sealed class TiffFile : IDisposable
         return null;
     }
 
-    /// <summary>Gets the file's images; smaller ones can be listed in each.</summary>
-    public IEnumerable<TiffImage> Images()
+    /// <summary>Gets the places of the file's images, which are its pages; smaller ones can be listed in each.</summary>
+    public IEnumerable<long> Pages()
     {
-        var at = Number(Read(isLarge ? 8 : 4, isLarge ? 8 : 4));
-        for (var count = 0; at > 0 && count < MaxImages; count++)
-            yield return ReadImage(ref at);
+        var (placeBytes, seen) = (isLarge ? 8 : 4, new HashSet<long>());
+        for (var at = Number(Read(placeBytes, placeBytes)); at > 0 && seen.Count < MaxPages && seen.Add(at);)
+        {
+            yield return at;
+            var (countBytes, entryBytes, count) = MeasureEntries(at);
+            at = Number(Read(at + countBytes + ((long)count * entryBytes), placeBytes));
+        }
     }
 
+    /// <summary>Gets the first image; null if the file lists none.</summary>
+    public TiffImage? FindFirstImage() => ImagesAt(Pages()).FirstOrDefault();
+
+    /// <summary>Gets the image at a place. Not thread-safe.</summary>
+    public TiffImage ImageAt(long place) => images.TryGetValue(place, out var image) ? image : images[place] = ReadImage(place);
+
     /// <summary>Gets the images at some places, such as <see cref="TiffImage.Smaller"/>.</summary>
-    public IEnumerable<TiffImage> ImagesAt(IEnumerable<long> places) => places.Take(MaxImages).Select(place => ReadImage(ref place));
+    public IEnumerable<TiffImage> ImagesAt(IEnumerable<long> places) => places.Take(MaxImages).Select(ImageAt);
 
     /// <summary>Reads bytes; fewer at the end of the file.</summary>
     public byte[] Read(long at, long count) => Read(file, at, count);
@@ -60,11 +90,10 @@ internal sealed class TiffFile : IDisposable
         return bytes[..RandomAccess.Read(file.SafeFileHandle, bytes, at)];
     }
 
-    private TiffImage ReadImage(ref long at)
+    private TiffImage ReadImage(long at)
     {
-        var (countBytes, entryBytes) = isLarge ? (8, 20) : (2, 12);
-        var count = (int)Math.Clamp(Number(Read(at, countBytes)), 0, MaxEntries);
-        var entries = Read(at + countBytes, ((long)count * entryBytes) + (isLarge ? 8 : 4));
+        var (countBytes, entryBytes, count) = MeasureEntries(at);
+        var entries = Read(at + countBytes, (long)count * entryBytes);
         var (numbers, texts) = (new Dictionary<int, double[]>(), new Dictionary<int, byte[]>());
         for (var entry = 0; entry < count && (entry + 1) * entryBytes <= entries.Length; entry++)
         {
@@ -82,8 +111,13 @@ internal sealed class TiffFile : IDisposable
                 numbers[(int)Number(field[..2])] = NumbersIn(type, found);
         }
 
-        at = entries.Length < (count * entryBytes) + 4 ? 0 : Number(entries.AsSpan(count * entryBytes));
         return new TiffImage(numbers, texts);
+    }
+
+    private (int CountBytes, int EntryBytes, int Count) MeasureEntries(long at)
+    {
+        var (countBytes, entryBytes) = isLarge ? (8, 20) : (2, 12);
+        return (countBytes, entryBytes, (int)Math.Clamp(Number(Read(at, countBytes)), 0, MaxEntries));
     }
 
     private double[] NumbersIn(int type, byte[] value) => [.. value.Chunk(SizeOf(type)).Select(bytes =>

@@ -3,33 +3,24 @@ namespace Lamella.Pathology;
 /// <summary>A slide whose tiles are decoded here, and not by OpenSlide.</summary>
 internal sealed class TiledSlide : ISlide
 {
-    /// <summary>Memory for decoded tiles, and for <see cref="MinTiles"/> large ones.</summary>
-    private const long CacheBytes = 64 * 1024 * 1024, MaxCacheBytes = 4 * CacheBytes;
-
-    private const long MinTiles = 16;
-
     /// <summary>
     /// Maximum pixels of a tile, and tiles of a level. A small file can claim any number, and each pixel takes memory, each tile time.
     /// </summary>
     private const long MaxTilePixels = 1 << 25, MaxTiles = 1 << 24;
 
     private readonly IReadOnlyList<ITileLevel> levels;
-    private readonly TileCache cache;
 
     /// <param name="levels">The levels, finest first; the slide disposes them.</param>
     /// <exception cref="SlideException">It has too large or too many tiles.</exception>
     public TiledSlide(string format, IReadOnlyList<ITileLevel> levels, Resolution? resolution, IReadOnlyList<IdentifyingInfo> identifying)
     {
-        if (levels.Any(l => l.TileWidth * (long)l.TileHeight > MaxTilePixels
-            || ((l.Width / l.TileWidth) + 1) * ((l.Height / l.TileHeight) + 1) > MaxTiles))
+        if (!levels.All(CanRead))
             throw SlideException.Unsupported("Its tiles are too large or too many.", "Export the slide with tiles of 256 to 1024 pixels.");
         this.levels = levels;
         var (width, height) = (levels[0].Width, levels[0].Height);
         Levels = [.. levels.Select(l => SlideLevel.Of(l.Width, l.Height, width, height))];
         Info = new SlideInfo(format, width, height, resolution);
         Identifying = identifying;
-        var tileBytes = 3L * levels.Max(l => l.TileWidth * (long)l.TileHeight);
-        cache = new TileCache((int)Math.Max(CacheBytes / tileBytes, Math.Min(MinTiles, MaxCacheBytes / tileBytes)));
     }
 
     public SlideInfo Info { get; }
@@ -37,6 +28,13 @@ internal sealed class TiledSlide : ISlide
     public IReadOnlyList<SlideLevel> Levels { get; }
 
     public IReadOnlyList<IdentifyingInfo> Identifying { get; }
+
+    /// <summary>Gets the decoded tiles, which the scenes of a file share.</summary>
+    public TileCache Cache { get; init; } = new();
+
+    /// <summary>Gets whether the tiles of a level are small and few enough.</summary>
+    public static bool CanRead(ITileLevel level) => level.TileWidth * (long)level.TileHeight <= MaxTilePixels
+        && ((level.Width / level.TileWidth) + 1) * ((level.Height / level.TileHeight) + 1) <= MaxTiles;
 
     public (double X, double Y) Read(int level, long x, long y, int width, int height, Span<byte> bgrx)
     {
@@ -46,7 +44,7 @@ internal sealed class TiledSlide : ISlide
         {
             for (var column = x / source.TileWidth; column * source.TileWidth < x + width; column++)
             {
-                if (cache.Get((level, column, row), () => source.Decode(column, row)) is { } tile)
+                if (Cache.Get(source, column, row) is { } tile)
                     Copy(tile, (column * source.TileWidth) - x, (row * source.TileHeight) - y, width, height, bgrx);
             }
         }
@@ -63,7 +61,7 @@ internal sealed class TiledSlide : ISlide
     /// <summary>Copies the part of a tile that is inside the rectangle.</summary>
     /// <param name="left">Place of the tile in the rectangle.</param>
     /// <param name="top">Place of the tile in the rectangle.</param>
-    private static void Copy(RgbImage tile, long left, long top, int width, int height, Span<byte> bgrx)
+    public static void Copy(RgbImage tile, long left, long top, int width, int height, Span<byte> bgrx)
     {
         var (from, to) = ((int)Math.Max(0, -left), (int)Math.Min(tile.Width, width - left));
         for (var y = (int)Math.Max(0, -top); y < Math.Min(tile.Height, height - top); y++)

@@ -20,12 +20,14 @@ internal static unsafe class OpenJpeg
         return Names.Select(name => NativeLibrary.TryLoad(name, out var found) ? found : 0).FirstOrDefault(found => found != 0);
     });
 
-    /// <summary>Decodes an image with 8 bits for each colour.</summary>
+    /// <summary>Decodes an image to 8 bits for each colour.</summary>
     /// <param name="width">Maximum width. A larger image is not decoded.</param>
     /// <param name="height">Maximum height.</param>
+    /// <param name="bits">Bits that its values use, 8 to 16; null: it must have 8.</param>
     /// <exception cref="SlideException">The library is missing, or the image damaged.</exception>
-    public static RgbImage Decode(byte[] image, int width, int height)
+    public static RgbImage Decode(ReadOnlySpan<byte> image, int width, int height, int? bits = null)
     {
+        image = Jpeg2000Header.Unwrap(image);
         if (Library.Value == 0)
             throw new SlideException(ErrorCodes.SlideLibraryMissing, FindingCodes.FormatUnsupported,
                 "JPEG 2000 needs the library OpenJPEG, which is not installed.", "On Debian: apt-get install libopenjp2-7");
@@ -58,7 +60,7 @@ internal static unsafe class OpenJpeg
                     throw Undecodable();
             }
 
-            return ToRgb((Picture*)decoded);
+            return ToRgb((Picture*)decoded, bits);
         }
         finally
         {
@@ -71,7 +73,7 @@ internal static unsafe class OpenJpeg
 
     private static SlideException Undecodable() => SlideException.Damaged("a tile cannot be decoded");
 
-    private static RgbImage ToRgb(Picture* picture)
+    private static RgbImage ToRgb(Picture* picture, int? bits)
     {
         var first = picture->Planes;
         var (width, height) = ((int)first->Width, (int)first->Height);
@@ -79,14 +81,14 @@ internal static unsafe class OpenJpeg
         for (var colour = 0; colour < 3; colour++)
         {
             var plane = picture->Planes + (picture->Count < 3 ? 0 : colour);
-            if (plane->Precision != 8 || plane->Values is null || plane->Width == 0)
+            if ((bits is null && plane->Precision != 8) || plane->Values is null || plane->Width == 0)
                 throw SlideException.Unsupported("Its tiles do not have 8 bits for each colour.", "Export the slide with 8 bits.");
             for (var y = 0; y < height; y++)
             {
                 // Colours can be stored coarser than brightness.
                 var row = plane->Values + ((long)Math.Min(y * plane->Height / height, plane->Height - 1) * plane->Width);
                 for (var x = 0; x < width; x++)
-                    rgb[(((y * width) + x) * 3) + colour] = (byte)Math.Clamp(row[x * plane->Width / width], 0, 255);
+                    rgb[(((y * width) + x) * 3) + colour] = (byte)Math.Clamp(row[x * plane->Width / width] >> ((bits ?? 8) - 8), 0, 255);
             }
         }
 

@@ -1,0 +1,6 @@
+namespace Lamella.Pathology;
+
+/// <summary>How a table links a slide to a patient.</summary>
+/// <param name="Name">The name by which the slide was found; null if its own numbers identify it.</param>
+/// <param name="Depth">Number of the parts of its path, from the end, that agree with the table.</param>
+internal sealed record SlideMatch(string Patient, string? Name, int Depth);

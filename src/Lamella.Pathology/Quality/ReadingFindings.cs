@@ -1,0 +1,52 @@
+namespace Lamella.Pathology;
+
+/// <summary>Findings that say how a file was read where there was a choice. Those that need no action leave the verdict as it is.</summary>
+internal static class ReadingFindings
+{
+    /// <summary>Share by which two resolutions may differ and still count as one, because people round.</summary>
+    private const double MaxRounding = 0.02;
+
+    /// <summary>Gets the findings on a slide's resolution.</summary>
+    /// <param name="stated">What the file states; null for nothing.</param>
+    /// <param name="used">What applies; null if it is unknown.</param>
+    public static IEnumerable<Finding> OfResolution(Resolution? stated, Resolution? used, ExtractionJob job)
+    {
+        if (stated is null)
+            yield break;
+        var isUnequal = stated.Aspect > job.Quality.MaxPixelAspect;
+        var states = $"The file states {(isUnequal ? $"{stated.X:0.####} x {stated.Y:0.####}" : $"{stated.Mean:0.####}")} um/px";
+        if (isUnequal)
+        {
+            yield return used == stated
+                ? new Finding(FindingCodes.UnequalPixels, SlideVerdict.Ok, $"{states}. Tiles are resampled to square pixels.")
+                : new Finding(FindingCodes.UnequalPixels, SlideVerdict.Warning, $"{states}, but --mpp and overrides set square pixels. "
+                    + "Check that the tissue is not stretched in the report.");
+        }
+
+        if (used is { Source: ResolutionSource.Option })
+        {
+            // Programs write the resolution of a screen or printer into the tags of any picture.
+            yield return new Finding(FindingCodes.OtherResolution,
+                stated.Source == ResolutionSource.TiffTags ? SlideVerdict.Ok : SlideVerdict.Warning,
+                $"{states}, which no scanner has, so --mpp {used.Mean:0.####} applies. To confirm it, set it in a table of overrides.");
+        }
+        else if (used == stated && job.MicronsPerPixel is { } option && Math.Abs((option / stated.Mean) - 1) > MaxRounding)
+        {
+            yield return new Finding(FindingCodes.OtherResolution, SlideVerdict.Ok, $"{states}, which applies instead of --mpp "
+                + $"{option:0.####}. If the file is wrong, set the correct value in a table of overrides.");
+        }
+    }
+
+    /// <summary>Gets the findings on a file with several images.</summary>
+    /// <param name="hasRegions">True if regions were drawn on the slide.</param>
+    public static IEnumerable<Finding> OfImages(SlideInfo info, bool hasRegions)
+    {
+        if (info.SceneCount > 1 && hasRegions)
+            yield return new Finding(FindingCodes.Scenes, SlideVerdict.Warning, $"The file has {info.SceneCount} scenes, and its regions "
+                + "count from the corner of the first. If they were drawn on another, export each scene as a file of its own.");
+        if (info.LeftOutImageCount > 0)
+            yield return new Finding(FindingCodes.ImagesLeftOut, SlideVerdict.Warning, "Lamella left out "
+                + $"{Readable.Counted(info.LeftOutImageCount, "image")} of the file with a coarser or unknown resolution or without tiles, "
+                + "because such images may show the label. If one shows tissue, export it as a file of its own.");
+    }
+}

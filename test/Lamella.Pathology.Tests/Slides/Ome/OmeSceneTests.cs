@@ -1,0 +1,93 @@
+using static Lamella.Pathology.Tests.Scenes;
+using static Lamella.Testing.TiffWriter;
+
+namespace Lamella.Pathology.Tests;
+
+/// <summary>Which images of an OME-TIFF file are the slide.</summary>
+public sealed class OmeSceneTests : ExtractionTests
+{
+    private const string Name = "a.ome.tif";
+
+    [Theory]
+    [InlineData("label", "", 256, false)]
+    [InlineData("A7.vsi - macro image", "PhysicalSizeX='0.5'", 256, false)]
+    [InlineData("SlidePreview", "PhysicalSizeX='0.1'", 256, false)]
+    [InlineData("Image0", "", 256, true)]
+    [InlineData("", "PhysicalSizeX='3.4'", 256, true)]
+    [InlineData("", "PhysicalSizeX='0.5'", 0, true)]
+    public void A_photo_before_the_tissue_is_in_no_level(string name, string resolution, int tile, bool isUncertain)
+    {
+        WriteOme(SlideOf(Name), Describe(name, Label, resolution) + Describe("macrophages", Tissue), Label with { Tile = tile },
+            Tissue with { Smaller = [Tissue.Halve(), Label with { Width = 300, Height = 100 }] });
+
+        using var slide = SlideOpener.Open(SlideOf(Name));
+
+        Assert.Equal([Expect(Tissue), Expect(Tissue.Halve())], slide.Levels.Select((_, level) => Read(slide, level)));
+        Assert.Equal(isUncertain, ReadingFindings.OfImages(slide.Info, hasRegions: false).Any(f => f.Code == FindingCodes.ImagesLeftOut));
+        Assert.Contains(slide.Identifying, info => info.Kind <= IdentifyingKind.OtherImage);
+    }
+
+    [Theory]
+    [InlineData("label", FindingCodes.LabelPicture)]
+    [InlineData("a & b", FindingCodes.FormatUnsupported)]
+    public void A_file_in_which_no_image_is_known_to_be_tissue_leaves_no_picture(string name, string code)
+    {
+        WriteOme(SlideOf(Name), Describe(name, Label) + Describe("overview", Label), Label, Label);
+
+        Extract();
+
+        Assert.Equal(code, Assert.Single(Row(Name).Findings).Code);
+        Assert.Empty(Directory.GetFiles(Store, "*.jpg", SearchOption.AllDirectories));
+    }
+
+    [Theory]
+    [InlineData(true, null)]
+    [InlineData(false, null)]
+    [InlineData(false, 0.5)]
+    public void An_image_that_does_not_say_that_it_is_a_label_has_no_open_picture(bool isOme, double? option)
+    {
+        if (isOme)
+            WriteOme(SlideOf(Name), Describe("", Label, ""), Label);
+        else
+            Write(SlideOf(Name), "", Label, Tissue);
+
+        Extract(job => job with { MicronsPerPixel = option });
+
+        using var store = SlideStore.OpenForReading(Store);
+        Assert.Equal([store.OverviewOf(Row(Name).Slide, isPrivate: true)], Directory.GetFiles(Store, "*.jpg", SearchOption.AllDirectories));
+    }
+
+    [Fact]
+    public void All_scenes_have_the_tiles_that_they_have_alone()
+    {
+        var second = Paint(1120, 224, 896);
+        WriteOme(SlideOf("1.ome.tif"), Describe("", Tissue), Tissue);
+        WriteOme(SlideOf("2.ome.tif"), Describe("", second), second);
+        WriteOme(SlideOf(Name), Describe("", Tissue) + Describe("label", Label) + Describe("", second), Tissue, Label,
+            second with { Smaller = [second.Halve()] });
+
+        Extract();
+
+        Assert.Equal((4 + 9, 2), (Bag(Name).Count, Row(Name).Measures.Cuts));
+        Assert.Equal(Rows("1.ome.tif").Concat(Rows("2.ome.tif")).Order(), Rows(Name).Order());
+        using var slide = SlideOpener.Open(SlideOf(Name));
+        Assert.All([Read(slide), Read(slide, 1)], pixels => Assert.DoesNotContain((byte)0, pixels));
+        Assert.Equal(FindingCodes.Scenes, Assert.Single(ReadingFindings.OfImages(slide.Info, hasRegions: true)).Code);
+
+        IEnumerable<string> Rows(string file) =>
+            Bag(file) is var bag ? Enumerable.Range(0, bag.Count).Select(i => string.Join(' ', bag.Row(i).ToArray())) : [];
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("PhysicalSizeX='0.5'")]
+    [InlineData("PhysicalSizeX='1'")]
+    public void A_level_that_is_listed_as_an_image_is_no_scene(string resolution)
+    {
+        WriteOme(SlideOf(Name), Describe("", Tissue) + Describe("", Tissue.Halve(), resolution), Tissue, Tissue.Halve());
+
+        using var slide = SlideOpener.Open(SlideOf(Name));
+
+        Assert.Equal((Side, 1, 0), (slide.Info.Width, slide.Info.SceneCount, slide.Info.LeftOutImageCount));
+    }
+}
