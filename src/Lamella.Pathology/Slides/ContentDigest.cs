@@ -36,7 +36,7 @@ public static class ContentDigest
         Span<byte> number = stackalloc byte[8];
         foreach (var file in files)
         {
-            using var stream = SlideOpener.IsEmpty(file) ? Stream.Null
+            using var stream = SpecialFile.Is(file) ? Stream.Null
                 : new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete, 1);
             var length = stream.Length;
             BinaryPrimitives.WriteInt64LittleEndian(number, length);

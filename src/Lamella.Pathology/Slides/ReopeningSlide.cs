@@ -113,7 +113,7 @@ internal sealed class ReopeningSlide : ISlide
 
     private void RequireEveryByte()
     {
-        foreach (var file in SlideOpener.FilesOf(path).Where(file => !SlideOpener.IsEmpty(file)))
+        foreach (var file in SlideOpener.FilesOf(path).Where(file => !SpecialFile.Is(file)))
             ShareRetry.ReadWhole(file, cancellationToken);
     }
 

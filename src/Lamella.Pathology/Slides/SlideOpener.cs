@@ -35,10 +35,6 @@ public static class SlideOpener
         return file.Exists && file.ResolveLinkTarget(returnFinalTarget: true) is FileInfo target ? target : file;
     }
 
-    /// <summary>Returns true if a file has no bytes. Such a file is never opened, because a pipe would wait for ever.</summary>
-    /// <exception cref="FileNotFoundException">The file is missing.</exception>
-    internal static bool IsEmpty(string path) => Resolve(path).Length == 0;
-
     /// <summary>Lists the files in the folder next to a MIRAX slide; none for other slides.</summary>
     internal static IEnumerable<string> ListMiraxParts(string path) =>
         IsMirax(path) && Directory.Exists(PartsOf(path)) ? Directory.EnumerateFiles(PartsOf(path)).Order(StringComparer.Ordinal) : [];
@@ -52,8 +48,10 @@ public static class SlideOpener
 
     private static ISlide OpenOnce(string path)
     {
-        if (IsEmpty(path))
-            throw SlideException.Unreadable("it is empty, or a pipe or device");
+        if (ListMiraxParts(path).Prepend(path).Any(SpecialFile.Is))
+            throw SlideException.Unreadable("it, or a part of it, is a pipe or device", remedy: "Replace it with the slide's file.");
+        if (Resolve(path).Length == 0)
+            throw SlideException.Unreadable("it is empty");
         if (DicomHeader.IsDicom(path))
             return DicomSlide.Open(path);
         if (IsMirax(path) && !Directory.Exists(PartsOf(path)))

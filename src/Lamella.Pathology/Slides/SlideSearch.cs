@@ -23,7 +23,7 @@ public static class SlideSearch
     {
         try
         {
-            return !SlideOpener.IsEmpty(file) && (Extensions.Contains(Path.GetExtension(file)) || DicomHeader.IsDicom(file));
+            return SlideOpener.Resolve(file).Length > 0 && (Extensions.Contains(Path.GetExtension(file)) || DicomHeader.IsDicom(file));
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

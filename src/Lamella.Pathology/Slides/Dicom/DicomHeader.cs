@@ -69,7 +69,7 @@ internal sealed record DicomHeader
     /// <summary>Gets whether a file is DICOM, by its mark.</summary>
     public static bool IsDicom(string path)
     {
-        if (SlideOpener.IsEmpty(path))
+        if (SpecialFile.Is(path))
             return false;
         Span<byte> head = stackalloc byte[MarkAt + 4];
         using var file = OpenFile(path, 1);

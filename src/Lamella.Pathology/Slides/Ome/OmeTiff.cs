@@ -14,7 +14,7 @@ internal static class OmeTiff
     /// <summary>Returns true if a file is a TIFF with OME's metadata.</summary>
     public static bool IsOme(string path)
     {
-        using var file = SlideOpener.IsEmpty(path) ? null : TiffFile.Open(path);
+        using var file = SpecialFile.Is(path) ? null : TiffFile.Open(path);
         return OmeImage.IsOme(file?.FindFirstImage()?.Description ?? "");
     }
 

@@ -124,7 +124,7 @@ public sealed class ConvertedDicomTests : ExtractionTests
         return image.JpegsaveBuffer(q: 98, subsampleMode: subsampling);
     }
 
-    /// <summary>Gets a JPEG that stores red, green and blue, and does not say so. At this quality, libvips writes such TIFF files.</summary>
+    /// <summary>Gets a JPEG that stores red, green and blue, and does not say so: libvips has such strips at this quality.</summary>
     private byte[] WithoutAdobeMark(Image image)
     {
         using var colour = image.Copy(interpretation: Enums.Interpretation.Srgb);
