@@ -28,7 +28,8 @@ internal static class ReadingFindings
             // Programs write the resolution of a screen or printer into the tags of any picture.
             yield return new Finding(FindingCodes.OtherResolution,
                 stated.Source == ResolutionSource.TiffTags ? SlideVerdict.Ok : SlideVerdict.Warning,
-                $"{states}, which no scanner has, so --mpp {used.Mean:0.####} applies. To confirm it, set it in a table of overrides.");
+                $"The file's own resolution reads as {stated.Mean:0.####} um/px, which no scanner has, so --mpp "
+                    + $"{used.Mean:0.####} applies. To confirm it, set it in a table of overrides.");
         }
         else if (used == stated && job.MicronsPerPixel is { } option && Math.Abs((option / stated.Mean) - 1) > MaxRounding)
         {

@@ -45,7 +45,7 @@ internal sealed class LinkedSlides
     public IEnumerable<KeyValuePair<string, string>> FindAliases(IReadOnlyCollection<string> mounts)
     {
         var aliases = new SortedDictionary<string, string>(StringComparer.Ordinal);
-        var (mounted, above) = (mounts.ToHashSet(), mounts.SelectMany(ListPrefixes).ToHashSet());
+        var (mounted, above) = (mounts.Select(Path.TrimEndingDirectorySeparator).ToHashSet(), mounts.SelectMany(ListPrefixes).ToHashSet());
         foreach (var link in links)
         {
             var (path, target) = (link, RealPath.Of(link));
@@ -86,12 +86,15 @@ internal sealed class LinkedSlides
     private static string? ReadLink(string path) => new FileInfo(path).LinkTarget is { } target
         ? Path.TrimEndingDirectorySeparator(Path.GetFullPath(target, Path.GetDirectoryName(path)!)) : null;
 
+    /// <summary>Returns true for a store, and false for a folder of slides that only has a contract in it.</summary>
+    private static bool HasStore(string folder) => SlideStoreFolder.IsStore(folder) && Directory.Exists(SlideStoreFolder.BagsIn(folder));
+
     private bool IsClosed(string real) => real == "/" || closed.Any(folder => IsWithin(real, folder));
 
     private void Search(string folder)
     {
         var real = RealPath.Of(folder);
-        if (!Directory.Exists(folder) || closed.Contains(real) || SlideStoreFolder.IsStore(folder) || !seen.Add(real))
+        if (!Directory.Exists(folder) || closed.Contains(real) || HasStore(folder) || !seen.Add(real))
             return;
         try
         {

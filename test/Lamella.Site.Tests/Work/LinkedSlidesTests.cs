@@ -15,7 +15,7 @@ public sealed class LinkedSlidesTests : FolderTests
 
     [Theory]
     [InlineData("ln -s $PWD/archive/a slides/a", "a")]
-    [InlineData("ln -s ../archive/a slides/a", "a")]
+    [InlineData("ln -s ../archive/a slides/a; touch slides/contract.json", "a")]
     [InlineData("ln -s $PWD/archive slides/year", "year/a")]
     [InlineData("ln -s archive disk; ln -s $PWD/disk/a slides/a", "a")]
     [InlineData("mkdir pool; ln -s ../archive/a pool/b; ln -s ../pool/b slides/a", "a")]
@@ -31,6 +31,7 @@ public sealed class LinkedSlidesTests : FolderTests
     [InlineData("ln -s $PWD/site/key slides/a", "show slides/a")]
     [InlineData("ln -s $PWD slides/all", "show slides/all/site/key")]
     [InlineData("ln -s $PWD/archive/a store/a; ln -s ../store slides/store", "show store/a")]
+    [InlineData("mkdir -p slides/old/bags; touch slides/old/contract.json; ln -s $PWD/archive/a slides/old/a", "show archive/a")]
     public void A_link_opens_nothing_else(string links, string command) => Assert.Equal("", Run(links, command));
 
     [Fact]
@@ -48,7 +49,7 @@ public sealed class LinkedSlidesTests : FolderTests
             Assert.Equal(0, setup.ExitCode);
         }
 
-        var spec = new SlidesJob { Slides = PathOf("slides"), Encoders = PathOf("encoders"), Store = PathOf("store") };
+        var spec = new SlidesJob { Slides = PathOf("slides") + '/', Encoders = PathOf("encoders"), Store = PathOf("store") };
         var job = new JobFolder(PathOf("site", "job"));
         job.WriteJob(spec, new Dictionary<string, string>());
 
