@@ -48,13 +48,17 @@ public static class SlideOpener
 
     private static ISlide OpenOnce(string path)
     {
-        if (new FileInfo(path).Length == 0)
+        if (ListMiraxParts(path).Prepend(path).Any(SpecialFile.Is))
+            throw SlideException.Unreadable("it, or a part of it, is a pipe or device", remedy: "Replace it with the slide's file.");
+        if (Resolve(path).Length == 0)
             throw SlideException.Unreadable("it is empty");
         if (DicomHeader.IsDicom(path))
             return DicomSlide.Open(path);
         if (IsMirax(path) && !Directory.Exists(PartsOf(path)))
             throw SlideException.Unreadable("the folder with the parts of "
                 + "this MIRAX slide is missing", remedy: "Copy the folder of the same name next to the file.");
+        if (OmeTiff.Open(path) is { } scenes)
+            return scenes;
         if (PictureSlide.IsPicture(path) && RgbJpegTiff.Open(path) is { } slide)
             return slide;
         if (PictureSlide.IsPicture(path) && (OpenSlideLibrary.Version is null || OpenSlideSlide.Detect(path) is null))
