@@ -14,12 +14,23 @@ public static class SlideStoreFolder
     /// <summary>Name pattern of a bag.</summary>
     public const string BagPattern = "*.h5";
 
+    /// <summary>Ending of a bag that PyTorch saved.</summary>
+    public const string TensorEnding = ".pt";
+
+    private static readonly string[] ClamFolders = ["h5_files", "pt_files"];
+
     /// <summary>Gets whether a folder is a slide store, complete or not.</summary>
     public static bool IsStore(string folder) => File.Exists(Path.Combine(folder, ContractName));
 
     /// <summary>Gets where the bags are in a store, in a folder in CLAM's layout, or in one that has nothing else.</summary>
     public static string BagsIn(string folder) => IsStore(folder) ? Path.Combine(folder, BagsName)
-        : Path.Combine(folder, "h5_files") is var clam && Directory.Exists(clam) ? clam : folder;
+        : ClamFolders.Select(name => Path.Combine(folder, name)).FirstOrDefault(clam => Directory.Exists(clam) && ListBags(clam).Count > 0)
+            ?? folder;
+
+    /// <summary>Lists the bags of a folder in ordinal order: its HDF5 files, or without any, its PyTorch files.</summary>
+    public static IReadOnlyList<string> ListBags(string folder) =>
+        [.. (Directory.GetFiles(folder, BagPattern) is { Length: > 0 } bags ? bags : Directory.GetFiles(folder, "*" + TensorEnding))
+            .Order(StringComparer.Ordinal)];
 
     /// <summary>Gets a site's map with the bags and the slide table of a store.</summary>
     /// <param name="folder">The store's absolute path.</param>

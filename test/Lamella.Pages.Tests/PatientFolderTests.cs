@@ -29,6 +29,26 @@ public sealed class PatientFolderTests : FolderTests
     }
 
     [Fact]
+    public void Maps_and_regions_count_from_the_corner_of_the_scanned_area()
+    {
+        using var painted = new PaintedPatients(Folder, count: 2, hasFolders: true);
+        Write(painted, painted.All, regions: null);
+        var before = Corners("cases");
+        foreach (var row in painted.Store.Catalogue.Slides())
+            painted.Store.Catalogue.Save(row with { Measures = row.Measures with { ScannedArea = new(100, 0, row.Width, row.Height) } });
+
+        Write(painted, painted.All, regions: null, PathOf("moved"));
+        Assert.Equal(before.Select(left => left - 100), Corners("moved"));
+
+        var (slides, regions) = (painted.Store.Catalogue.SlidesByName(), PathOf("moved", "qupath"));
+        var drawn = new RegionTest(regions, new SlideFiles(slides));
+        Assert.Equal(before.Order(), slides.Keys.SelectMany(slide => drawn.OutlinesOf(slide, scale: 1)).Select(ring => ring[0]).Order());
+
+        double[] Corners(string book) => [.. Directory.GetFiles(PathOf(book, "qupath"), "*.geojson", SearchOption.AllDirectories).Order()
+            .SelectMany(file => RegionFiles.Read(file).Items).Select(region => region.Polygons[0].Left)];
+    }
+
+    [Fact]
     public void A_region_file_that_several_patients_could_own_is_nobodys()
     {
         using var painted = new PaintedPatients(Folder, count: 2, hasFolders: true);

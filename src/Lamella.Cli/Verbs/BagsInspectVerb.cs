@@ -18,17 +18,18 @@ internal static class BagsInspectVerb
             var header = BagFile.ReadHeader(path);
             Console.WriteLine(
                 $"{path}: patient {header.PatientId}, {header.Count} tiles of {header.Dimension} features ({header.Layout} layout)");
-            Console.WriteLine(
-                $"coordinates: {(header.HasCoordinates ? "level-0 pixels" : "unknown (usable for training, but not for heatmaps)")}; tile "
-                    + $"labels: {(header.HasTileLabels ? "yes" : "no")}");
-            PrintContract(header.Contract);
+            var coordinates = header.HasCoordinates ? "level-0 pixels"
+                : header.HasPlaces ? "not in level-0 pixels (usable for heatmaps, but not for regions)"
+                : "unknown (usable for training, but not for heatmaps)";
+            Console.WriteLine($"coordinates: {coordinates}; tile labels: {(header.HasTileLabels ? "yes" : "no")}");
+            PrintContract(header);
             return 0;
         }
 
         path = SlideStoreFolder.BagsIn(path);
         var faults = new List<LamellaException>();
         var headers = new List<BagHeader>();
-        foreach (var file in Directory.EnumerateFiles(path, "*.h5").Order(StringComparer.Ordinal))
+        foreach (var file in SlideStoreFolder.ListBags(path))
         {
             try
             {
@@ -41,27 +42,28 @@ internal static class BagsInspectVerb
         }
 
         if (headers.Count + faults.Count == 0)
-            throw new LamellaException(ErrorCodes.FileMissing, $"'{path}' contains no bags (*.h5).", "Check the path, or create bags: "
-                + "./lamella slides extract SLIDES --out STORE");
+            throw new LamellaException(ErrorCodes.FileMissing, $"'{path}' contains no bags (*.h5 or *.pt).",
+                "Check the path, or create bags: ./lamella slides extract SLIDES --out STORE");
         Console.WriteLine($"{path}: {headers.Count} bags, {headers.Sum(header => (long)header.Count)} tiles");
-        foreach (var group in headers.GroupBy(header => header.Contract?.Hash()))
+        var groups = headers.GroupBy(header => header.Contract?.Hash() ?? header.Encoder).ToList();
+        foreach (var group in groups)
         {
             var counts = group.Select(header => header.Count).Order().ToArray();
             Console.WriteLine($"{counts.Length} bags: {counts[0]} to {counts[^1]} tiles, median {counts[counts.Length / 2]}; with "
-                + $"coordinates: {group.Count(header => header.HasCoordinates)}, with tile labels: "
+                + $"coordinates: {group.Count(header => header.HasPlaces)}, with tile labels: "
                 + $"{group.Count(header => header.HasTileLabels)}");
-            PrintContract(group.First().Contract);
+            PrintContract(group.First());
         }
 
-        if (headers.DistinctBy(header => header.Contract?.Hash()).Count() > 1)
+        if (groups.Count > 1)
             Console.WriteLine("These bags have different contracts and cannot be used in the same study.");
         foreach (var fault in faults)
             Console.WriteLine($"{fault.Code} {fault.Fault}");
         return faults.Count == 0 ? 0 : 1;
     }
 
-    private static void PrintContract(FeatureContract? contract) => Console.WriteLine(contract is null
-        ? "contract: missing; declare it in map.yaml (declaredContract)"
+    private static void PrintContract(BagHeader header) => Console.WriteLine(header.Contract is not { } contract
+        ? $"contract: missing; declare it in map.yaml (declaredContract){(header.Encoder.Length > 0 ? $"; encoder {header.Encoder}" : "")}"
         : $"contract: {Readable.Hash(contract.Hash())}{(contract.Declared ? " (declared)" : "")}, "
             + $"encoder {Readable.Hash(contract.EncoderSha256)}, "
             + $"{(contract.MicronsPerPixel > 0 ? $"{contract.MicronsPerPixel:R} um/px" : "um/px unknown")}, tile {contract.TileSize} px, "

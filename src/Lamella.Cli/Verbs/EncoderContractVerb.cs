@@ -13,7 +13,7 @@ internal static class EncoderContractVerb
             Description = $"Name or SHA-256 (or its first digits) of the encoder; '{BuiltIn}' for the built-in one."
         };
         var output = new Option<string>("--out") { Description = "The contract, a JSON file to give to all hospitals.", Required = true };
-        var defaults = new ExtractionContract();
+        var defaults = ExtractionContract.Usual;
         var mpp = new Option<double>("--mpp")
         {
             Description = "Resolution of the tiles in micrometres per pixel.",
@@ -24,8 +24,12 @@ internal static class EncoderContractVerb
             Description = $"Side of a tile in pixels at that resolution. Default: what the model was made for, if the encoder was "
                 + $"added with --like; else {defaults.TileSize}."
         };
-        var tissue =
-            new Option<TissueMethod>("--tissue") { Description = "Method for detecting tissue: otsu, or saturation for pale stains." };
+        var tissue = new Option<TissueMethod>("--tissue")
+        {
+            Description = "Method for detecting tissue: adaptive also finds pale tissue, fat and immunostains; otsu and saturation are "
+                + "plain thresholds.",
+            DefaultValueFactory = _ => defaults.Tissue
+        };
         var minimum = new Option<double>("--minimum-tissue")
         {
             Description = "Minimum share of tissue in a tile.",

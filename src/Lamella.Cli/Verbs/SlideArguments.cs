@@ -15,7 +15,7 @@ internal sealed class SlideArguments
     private readonly Option<string?> overrides =
         new("--overrides") { Description = "Table with settings for single slides. Columns: slide, mpp, exclude, region." };
     private readonly Option<string?> regions =
-        new("--regions") { Description = "Folder with QuPath GeoJSON files, named like the slides, with regions to include or exclude." };
+        new("--regions") { Description = "Folder of regions to include or exclude, named like the slides: GeoJSON, ASAP or Aperio XML." };
     private readonly Option<bool> unusedRegions = new("--unused-regions")
     {
         Description = "Ignore files in --regions that match no slide in this folder. Without it, they are an error."

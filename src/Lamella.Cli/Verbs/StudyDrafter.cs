@@ -140,7 +140,7 @@ internal static class StudyDrafter
         var store = BagStore.Open(bags);
         return store.Patients.Count > 0
             ? store.Headers(store.Patients.First())[0]
-            : throw new LamellaException(ErrorCodes.BagMissing, $"'{bags}' contains no feature bags (*.h5).",
+            : throw new LamellaException(ErrorCodes.BagMissing, $"'{bags}' contains no feature bags (*.h5 or *.pt).",
                 "Extract them first: ./lamella slides extract SLIDES --out STORE. For a study without slides, remove --bags.");
     }
 }

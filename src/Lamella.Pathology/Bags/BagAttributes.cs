@@ -44,7 +44,10 @@ internal static class BagAttributes
         return contract;
     }
 
-    public static string Text(IH5Object of, string name) => of.AttributeExists(name) ? of.Attribute(name).Read<string>() : "";
+    /// <summary>Reads a text; empty if the attribute is missing or of another type.</summary>
+    public static string Text(IH5Object of, string name) =>
+        of.AttributeExists(name) && of.Attribute(name) is { Type.Class: H5DataTypeClass.String or H5DataTypeClass.VariableLength } text
+            ? text.Read<string>() : "";
 
     /// <summary>Reads a number of any type; null if the attribute is missing. Python writes scalars of several types.</summary>
     public static double? Number(IH5Object of, string name)

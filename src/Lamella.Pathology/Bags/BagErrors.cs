@@ -13,6 +13,9 @@ internal static class BagErrors
     public static LamellaException Corrupt(string path, string what, Exception? inner = null) =>
         new(ErrorCodes.BagCorrupt, $"'{path}' {what}", "Copy the file again, or delete it and repeat the extraction.", inner);
 
+    public static LamellaException Unsupported(string path, string what) => new(ErrorCodes.BagCorrupt, $"'{path}' {what}",
+        "Save the features again as one uncompressed table of floats, with a row for each tile.");
+
     public static LamellaException NotDeclared(string path, BagLayout layout) =>
         new(
             ErrorCodes.ContractMismatch,

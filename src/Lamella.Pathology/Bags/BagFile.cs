@@ -7,7 +7,7 @@ namespace Lamella.Pathology;
 /// Reads and writes bags as HDF5, contiguous and uncompressed: <c>features</c> [n, d] float32, <c>coords</c> [n, 2] int32 (level-0 pixels),
 /// optionally <c>tile_labels</c> [n], <c>slide_index</c> [n] and <c>tile_scores</c> [m, 5] float32 (x, y, focus, ink, fold; first the n
 /// tiles of the bag, then those that were left out), and the contract as attributes of the root. Also reads bags of CLAM, TRIDENT and
-/// STAMP.
+/// STAMP, and tensors that PyTorch saved.
 /// </summary>
 public static class BagFile
 {
@@ -51,16 +51,7 @@ public static class BagFile
             var features = buffer is { } given && given.Length >= length ? given : GC.AllocateUninitializedArray<float>(length);
             source.ReadFeatures(features.AsSpan(0, length));
             BagErrors.RequireFinite(path, features.AsSpan(0, length), header.Dimension);
-            return new FeatureBag(
-                header.PatientId,
-                header.Count,
-                features.AsMemory(0, length),
-                contract,
-                source.ReadCoordinates(),
-                source.ReadTileLabels(),
-                source.ReadSlideIndex(),
-                source.ReadSlides(),
-                header.SourceSha256);
+            return source.ToBag(features.AsMemory(0, length), contract);
         });
 
     /// <summary>Reads a bag's header without its features.</summary>
@@ -75,19 +66,31 @@ public static class BagFile
     /// <exception cref="LamellaException">The file is missing or corrupt.</exception>
     public static IReadOnlyList<ScoredTile> ReadScores(string path) => Open(path, options: null, source => source.ReadScores());
 
-    /// <inheritdoc cref="BagSource.TryIndex"/>
+    /// <inheritdoc cref="IOpenBag.TryIndex"/>
     internal static RowIndex? TryIndex(string path, BagReadOptions options) => Open(path, options, source => source.TryIndex());
 
-    private static T Open<T>(string path, BagReadOptions? options, Func<BagSource, T> use)
+    private static T Open<T>(string path, BagReadOptions? options, Func<IOpenBag, T> use)
     {
         if (!File.Exists(path))
             throw BagErrors.Missing(path);
+        options ??= new BagReadOptions();
+        if (path.EndsWith(SlideStoreFolder.TensorEnding, StringComparison.OrdinalIgnoreCase))
+        {
+            using var tensors = TorchFile.Open(path, (what, fault) => BagErrors.Corrupt(path, what, fault));
+            return use(new TorchBag(tensors, path, options));
+        }
+
         try
         {
+            LzfFilter.Register();
             RequireWhole(path);
             using var stream = new FiniteStream(new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.Read));
             using var file = H5File.Open(stream);
-            return use(new BagSource(file, stream, path, options ?? new BagReadOptions()));
+            return use(new BagSource(file, stream, path, options));
+        }
+        catch (Exception fault) when (fault.Message.StartsWith("Could not find filter", StringComparison.Ordinal))
+        {
+            throw BagErrors.Unsupported(path, "is compressed by a method other than gzip or LZF.");
         }
         catch (Exception fault) when (fault is not (LamellaException or UnauthorizedAccessException))
         {

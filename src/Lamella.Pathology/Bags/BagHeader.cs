@@ -18,4 +18,11 @@ public sealed record BagHeader(
     FeatureContract? Contract,
     bool HasCoordinates,
     bool HasTileLabels,
-    string SourceSha256);
+    string SourceSha256)
+{
+    /// <summary>Gets the encoder that a file of another program names; empty if it names none.</summary>
+    public string Encoder { get; init; } = "";
+
+    /// <summary>Gets whether the tiles can be drawn as a heatmap: their positions are known in some unit.</summary>
+    public bool HasPlaces { get => field || HasCoordinates; init; }
+}

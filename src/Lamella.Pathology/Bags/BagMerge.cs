@@ -10,7 +10,8 @@ internal static class BagMerge
     {
         if (parts is [var (only, bag)])
             return new FeatureBag(patient, bag.Count, bag.Features, bag.Contract, bag.Coordinates, bag.TileLabels, bag.SlideIndex,
-                Names(only, bag), bag.SourceSha256);
+                Names(only, bag), bag.SourceSha256)
+            { Places = bag.Places };
         var count = parts.Sum(part => part.Bag.Count);
         var dimension = parts[0].Bag.Dimension;
         var features = GC.AllocateUninitializedArray<float>(checked(count * dimension));
@@ -31,7 +32,8 @@ internal static class BagMerge
             Concat(parts, part => part.Coordinates),
             Concat(parts, part => part.TileLabels),
             index,
-            [.. parts.Select(part => part.Slide)]);
+            [.. parts.Select(part => part.Slide)])
+        { Places = Concat(parts, part => part.Places) };
     }
 
     public static FeatureBag Cap(FeatureBag bag, int maxTiles, ulong seed)
@@ -47,11 +49,14 @@ internal static class BagMerge
             maxTiles,
             features,
             bag.Contract,
-            bag.Coordinates is { } xy ? [.. kept.SelectMany(i => new[] { xy[2 * i], xy[(2 * i) + 1] })] : null,
+            Keep(bag.Coordinates),
             bag.TileLabels is { } labels ? Array.ConvertAll(kept, i => labels[i]) : null,
             bag.SlideIndex is { } index ? Array.ConvertAll(kept, i => index[i]) : null,
             [.. bag.Slides],
-            bag.SourceSha256);
+            bag.SourceSha256)
+        { Places = Keep(bag.Places) };
+
+        int[]? Keep(int[]? xy) => xy is null ? null : [.. kept.SelectMany(i => new[] { xy[2 * i], xy[(2 * i) + 1] })];
     }
 
     private static string[] Names(string slide, FeatureBag bag) => bag.Slides.Count > 0 ? [.. bag.Slides] : [slide];

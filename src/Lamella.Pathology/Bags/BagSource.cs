@@ -4,14 +4,15 @@ using PureHDF.VOL.Native;
 
 namespace Lamella.Pathology;
 
-/// <summary>An open bag file. Shapes are checked against the limits and the file's size before anything is read.</summary>
-internal sealed class BagSource
+/// <summary>An open HDF5 bag. Shapes are checked against the limits and the file's size before anything is read.</summary>
+internal sealed class BagSource : IOpenBag
 {
     private readonly NativeFile file;
     private readonly FiniteStream stream;
     private readonly BagReadOptions options;
     private readonly string path;
     private readonly NativeDataset features;
+    private readonly ForeignContract? stated;
 
     public BagSource(NativeFile file, FiniteStream stream, string path, BagReadOptions options)
     {
@@ -19,12 +20,14 @@ internal sealed class BagSource
         var layout = LayoutOf();
         features = Dataset(layout is BagLayout.Stamp ? "feats" : "features");
         var (count, dimension) = FeatureShape();
-        var contract = layout is BagLayout.Lamella ? BagAttributes.Contract(path, file)
-            : ForeignContract.Resolve(path, layout, file, options, dimension);
+        stated = layout is BagLayout.Lamella ? null : ForeignContract.Read(layout, file, dimension);
+        var contract = stated is null ? BagAttributes.Contract(path, file) : stated.Resolve(path, options.Declared);
         if (contract is not null && contract.Dimension != dimension)
-            throw layout is BagLayout.Lamella
-                ? BagErrors.Corrupt(path, $"has {dimension} features per row; its contract states {contract.Dimension}.")
-                : BagErrors.Differs(path, "dimension", dimension, contract.Dimension);
+            throw BagErrors.Corrupt(path, $"has {dimension} features per row; its contract states {contract.Dimension}.");
+        var places = file.LinkExists("coords") ? LengthOf(Dataset("coords")) : (ulong?)null;
+
+        // TRIDENT stores a slide's embedding beside the coordinates of all its tiles.
+        var isEmbedding = stated is not null && count == 1 && places != 2;
         var patient = layout is BagLayout.Lamella ? BagAttributes.Text(file, "patient") : "";
         Header = new BagHeader(
             path,
@@ -33,15 +36,20 @@ internal sealed class BagSource
             count,
             dimension,
             contract,
-            HasCoordinates: file.LinkExists("coords") && PixelsPerUnit(layout) is not null,
+            HasCoordinates: places is not null && !isEmbedding && PixelsPerUnit(layout) is not null,
             HasTileLabels: layout is BagLayout.Lamella && file.LinkExists("tile_labels"),
-            SourceSha256: layout is BagLayout.Lamella ? BagAttributes.Text(file, "source_sha256") : "");
+            SourceSha256: layout is BagLayout.Lamella ? BagAttributes.Text(file, "source_sha256") : "")
+        { Encoder = stated?.Encoder ?? "", HasPlaces = places == 2UL * (ulong)count };
     }
 
     public BagHeader Header { get; }
 
-    /// <summary>Gets what the bag says of how it was made: its contract, or a proposal for bags of other programs.</summary>
-    public FeatureContract ProposeContract() => Header.Contract ?? ForeignContract.Propose(Header.Layout, file, Header.Dimension);
+    public FeatureContract ProposeContract() => Header.Contract ?? stated!.Propose();
+
+    public FeatureBag ToBag(ReadOnlyMemory<float> features, FeatureContract contract) =>
+        new(Header.PatientId, Header.Count, features, contract, ReadCoordinates(), ReadTileLabels(), ReadSlideIndex(), ReadSlides(),
+            Header.SourceSha256)
+        { Places = Header is { HasPlaces: true, HasCoordinates: false } ? ReadCoordinates(scale: 1) : null };
 
     public void ReadFeatures(Span<float> into)
     {
@@ -67,20 +75,18 @@ internal sealed class BagSource
         }
     }
 
-    /// <summary>Validates the whole bag and finds its rows; null if only the HDF5 library can read them.</summary>
     public RowIndex? TryIndex()
     {
         _ = (ReadCoordinates(), ReadTileLabels(), ReadSlideIndex(), ReadSlides());
         return Header.Contract is null ? null : RowIndexer.TryCreate(features, Header, stream);
     }
 
-    public int[]? ReadCoordinates()
+    private int[]? ReadCoordinates() => Header.HasCoordinates ? ReadCoordinates(PixelsPerUnit(Header.Layout)!.Value) : null;
+
+    private int[] ReadCoordinates(double scale)
     {
-        if (!Header.HasCoordinates)
-            return null;
         var coords = Dataset("coords");
         RequireLength(coords, "coords", Header.Count * 2L);
-        var scale = PixelsPerUnit(Header.Layout)!.Value;
         var whole = (coords.Type.Class, coords.Type.Size) switch
         {
             (H5DataTypeClass.FixedPoint, 4) when scale == 1 && coords.Type.FixedPoint!.IsSigned => coords.Read<int[]>(),
@@ -94,7 +100,7 @@ internal sealed class BagSource
         return whole;
     }
 
-    public byte[]? ReadTileLabels()
+    private byte[]? ReadTileLabels()
     {
         if (!Header.HasTileLabels)
             return null;
@@ -103,7 +109,7 @@ internal sealed class BagSource
         return labels.Read<byte[]>();
     }
 
-    public int[]? ReadSlideIndex()
+    private int[]? ReadSlideIndex()
     {
         if (Header.Layout is not BagLayout.Lamella || !file.LinkExists("slide_index"))
             return null;
@@ -112,7 +118,7 @@ internal sealed class BagSource
         return index.Read<int[]>();
     }
 
-    public string[] ReadSlides() =>
+    private string[] ReadSlides() =>
         Header.Layout is BagLayout.Lamella && file.AttributeExists("slides") ? file.Attribute("slides").Read<string[]>() : [];
 
     public ScoredTile[] ReadScores()
@@ -120,7 +126,7 @@ internal sealed class BagSource
         if (Header.Layout is not BagLayout.Lamella || !file.LinkExists("tile_scores"))
             return [];
         var scores = Dataset("tile_scores");
-        if (scores.Space.Dimensions is not [var rows, ScoreColumns] || rows < (ulong)Header.Count || rows > MaxTiles)
+        if (scores.Space.Dimensions is not [var rows, ScoreColumns] || rows < (ulong)Header.Count || rows > BagShape.MaxTiles)
             throw BagErrors.Corrupt(path, $"has tile_scores of shape [{string.Join(", ", scores.Space.Dimensions)}] for {Header.Count} "
                 + "rows of features.");
         return [.. scores.Read<float[]>().Chunk(ScoreColumns).Select(
@@ -146,25 +152,15 @@ internal sealed class BagSource
 
     private (int Count, int Dimension) FeatureShape()
     {
-        var shape = features.Space.Dimensions;
         if (features.Type.Class is not H5DataTypeClass.FloatingPoint || features.Type.Size is not (2 or 4 or 8))
             throw BagErrors.Corrupt(path, $"has features of type {features.Type.Class} with {features.Type.Size} bytes; supported: "
                 + "floats of 2, 4 or 8 bytes.");
-        var (count, dimension) = shape switch
-        {
-            [var d] => (1UL, d),
-            [var n, var d] => (n, d),
-            [1, var n, var d] => (n, d),
-            _ => throw BagErrors.Corrupt(path, $"has features of shape [{string.Join(", ", shape)}]; supported: [n, d], [1, n, d] or [d]."),
-        };
-        if (count is 0 or > MaxTiles || dimension is 0 or > MaxDimension || count * dimension > MaxElements)
-            throw BagErrors.Corrupt(path, $"states {count} rows of {dimension} features; supported: 1 x 1 to {MaxTiles} x "
-                + $"{MaxDimension}, at most {MaxElements} values.");
-        var stored = (long)(count * dimension) * features.Type.Size;
+        var (count, dimension) = BagShape.Of(path, features.Space.Dimensions);
+        var stored = (long)count * dimension * features.Type.Size;
         var length = new FileInfo(path).Length;
         if (stored > (features.Layout.Class is H5DataLayoutClass.Chunked ? length * MaxCompression : length))
             throw BagErrors.Corrupt(path, $"states {stored} bytes of features, but the file has only {length} bytes.");
-        return ((int)count, (int)dimension);
+        return (count, dimension);
     }
 
     private double? PixelsPerUnit(BagLayout layout) =>
@@ -188,24 +184,17 @@ internal sealed class BagSource
     private void RequireLength(NativeDataset dataset, string name, long expected)
     {
         var shape = dataset.Space.Dimensions;
-        if (shape.Aggregate(1UL, (product, side) => checked(product * side)) != (ulong)expected)
+        if (LengthOf(dataset) != (ulong)expected)
             throw BagErrors.Corrupt(path, $"has {name} of shape [{string.Join(", ", shape)}] for {Header.Count} rows of features.");
     }
+
+    private static ulong LengthOf(NativeDataset dataset) => dataset.Space.Dimensions.Aggregate(1UL, (all, side) => checked(all * side));
 
     private int ToPixel(double value) =>
         Math.Abs(value) <= int.MaxValue ? (int)Math.Round(value) : throw BagErrors.Corrupt(path, $"has an invalid coordinate: {value}.");
 
     /// <summary>Number of columns of the tiles' scores.</summary>
     public const int ScoreColumns = 5;
-
-    /// <summary>Maximum number of rows in a bag.</summary>
-    private const int MaxTiles = 4_000_000;
-
-    /// <summary>Maximum number of features per row.</summary>
-    private const int MaxDimension = 65_536;
-
-    /// <summary>Maximum number of values in a bag: 2 GB.</summary>
-    private const long MaxElements = 536_870_912;
 
     /// <summary>Maximum compression ratio; Deflate reaches at most 1032 : 1.</summary>
     private const long MaxCompression = 1_100;

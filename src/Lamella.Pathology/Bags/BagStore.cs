@@ -33,21 +33,18 @@ public sealed class BagStore
             throw new LamellaException(ErrorCodes.FileMissing, $"The folder of bags '{folder}' does not exist.",
                 "Check 'bags' in map.yaml, or create the bags: ./lamella slides extract SLIDES --out STORE");
         var files = new SortedDictionary<string, string[]>(StringComparer.Ordinal);
+        var bags = new BagFolder(folder);
         if (options.Slides.Count == 0)
         {
-            foreach (var file in Directory.EnumerateFiles(folder, SlideStoreFolder.BagPattern))
+            foreach (var file in bags.Files)
                 files[Path.GetFileNameWithoutExtension(file)] = [file];
         }
         else
         {
-            RequireFiles(options.Slides.Select(slide => slide.Slide).Where(slide => !File.Exists(FileOf(slide))), folder, "slide");
-            foreach (var patient in options.Slides.GroupBy(slide => slide.PatientId))
-                files[patient.Key] = [.. patient.Select(slide => slide.Slide).Distinct().Order(StringComparer.Ordinal).Select(FileOf)];
-
-            // Tables name slides with or without the ending of their files. Any other part after a dot tells two slides apart.
-            string FileOf(string slide) => Path.Combine(folder, slide + ".h5") is var file
-                && (File.Exists(file) || !SlideSearch.Extensions.Contains(Path.GetExtension(slide)))
-                ? file : Path.Combine(folder, Path.GetFileNameWithoutExtension(slide) + ".h5");
+            var slides = options.Slides.Select(slide => slide with { Slide = bags.NameOf(slide.Slide) }).ToList();
+            RequireFiles(slides.Select(slide => slide.Slide).Where(slide => !File.Exists(bags.FileOf(slide))), folder, "slide");
+            foreach (var patient in slides.GroupBy(slide => slide.PatientId))
+                files[patient.Key] = [.. patient.Select(slide => slide.Slide).Distinct().Order(StringComparer.Ordinal).Select(bags.FileOf)];
         }
 
         return new BagStore(folder, options, files);
@@ -73,7 +70,7 @@ public sealed class BagStore
     public FeatureContract RequireOneContract(IReadOnlyCollection<string> patientIds)
     {
         Require(patientIds);
-        BagHeader? first = null;
+        BagHeader? first = null, named = null;
         foreach (var file in patientIds.SelectMany(patient => filesOf[patient]))
         {
             var header = BagFile.ReadHeader(file, options.Reading);
@@ -82,6 +79,8 @@ public sealed class BagStore
             if (first.Contract!.FirstDifference(contract) is { } field)
                 throw BagErrors.Differs(file, field, FieldOf(contract, field),
                     $"{FieldOf(first.Contract, field)} (as in '{Path.GetFileName(first.Path)}')");
+            if (header.Encoder.Length > 0 && !ForeignContract.IsSameEncoder((named ??= header).Encoder, header.Encoder))
+                throw BagErrors.Differs(file, "encoder", header.Encoder, $"{named.Encoder} (as in '{Path.GetFileName(named.Path)}')");
         }
 
         return first?.Contract ?? throw new LamellaException(ErrorCodes.CohortEmpty, $"'{Folder}' contains no bags.",
@@ -217,11 +216,7 @@ public sealed class BagStore
             throw new LamellaException(
                 ErrorCodes.BagMissing,
                 $"{names.Length} {kind}{(names.Length == 1 ? " has" : "s have")} no feature bag in '{folder}': {First(names)}.",
-                Directory.EnumerateFiles(folder, SlideStoreFolder.BagPattern).Order(StringComparer.Ordinal).FirstOrDefault() is { } example
-                    ? $"Bags there are named like '{Path.GetFileName(example)}'. If these are names of slides, add to the map: "
-                        + "slides: {file: TABLE, slide: COLUMN OF SLIDES, patient: COLUMN OF PATIENTS}. Else extract the missing slides, "
-                        + "or remove the rows from the table."
-                    : "Extract the slides: ./lamella slides extract SLIDES --out STORE");
+                new BagFolder(folder).GetRemedy(names));
     }
 
     /// <summary>Lists the first names, and the number of others.</summary>

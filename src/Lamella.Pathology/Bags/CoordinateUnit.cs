@@ -12,6 +12,6 @@ public enum CoordinateUnit
     /// <summary>Micrometres; requires the slide's level-0 um/px.</summary>
     Micrometres,
 
-    /// <summary>Unknown: the bag is usable for training, but not for heatmaps.</summary>
+    /// <summary>Unknown: the bag is usable for training and heatmaps, but not for regions.</summary>
     Unknown,
 }

@@ -47,6 +47,9 @@ public sealed class FeatureBag
     /// <summary>Gets x, y of each tile's top-left corner in level-0 pixels (n * 2); null if unknown.</summary>
     public int[]? Coordinates { get; }
 
+    /// <summary>Gets <see cref="Coordinates"/>, or without them x, y in the file's own unit, for heatmaps; null if unknown.</summary>
+    public int[]? Places { get => Coordinates ?? field; init; }
+
     public FeatureContract Contract { get; }
 
     /// <summary>Gets the label per row, for evaluation only and never for training; null without labels.</summary>

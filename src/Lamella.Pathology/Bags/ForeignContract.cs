@@ -1,53 +1,63 @@
+using System.Text.RegularExpressions;
 using PureHDF;
 
 namespace Lamella.Pathology;
 
-/// <summary>
-/// Determines the contract of files without one: the user's declaration, checked against what the file states (tile size, magnification,
-/// micrometres).
-/// </summary>
-internal static class ForeignContract
+/// <summary>What a bag of another program states of how it was made. The user's declaration is checked against it.</summary>
+/// <param name="Encoder">Empty if the file names none.</param>
+/// <param name="Tile">Side of a tile in pixels.</param>
+internal sealed partial record ForeignContract(BagLayout Layout, int Dimension, string Encoder = "", double? Tile = null,
+    double? Mpp = null)
 {
     // 20x is nominally .5 um/px, but scanners report .499 or .46.
     private const double MppTolerance = 0.15;
 
-    /// <summary>Gets what a file says of how it was made, for its owner to confirm: every hospital must declare the same.</summary>
-    public static FeatureContract Propose(BagLayout layout, IH5Group file, int dimension)
+    public static ForeignContract Read(BagLayout layout, IH5Group file, int dimension)
     {
-        var (tile, mpp) = StatedBy(layout, file);
-        var encoder = BagAttributes.Text(layout is BagLayout.Stamp ? file : file.Get("features"),
-            layout is BagLayout.Stamp ? "extractor" : "encoder");
-        return new FeatureContract
+        var (tile, mpp) = layout switch
         {
-            EncoderSha256 = encoder.Length > 0 ? encoder : FeatureContract.EncoderToName,
-            MicronsPerPixel = Math.Round(mpp ?? 0, 3),
-            TileSize = (int)(tile ?? 224),
-            Preprocessing = $"as {layout.ToString().ToUpperInvariant()} does",
-            Dimension = dimension,
-            Declared = true,
+            BagLayout.Trident => Trident(file.Get("coords")),
+            BagLayout.Stamp => Stamp(file),
+            _ => (null, null),
         };
+        var encoder = layout is BagLayout.Stamp ? BagAttributes.Text(file, "extractor")
+            : BagAttributes.Text(file.Get("features"), "encoder");
+        return new ForeignContract(layout, dimension, PrintableText.Of(encoder), tile, mpp);
     }
 
-    public static FeatureContract? Resolve(string path, BagLayout layout, IH5Group file, BagReadOptions options, int dimension)
+    /// <summary>Gets whether two names mean one encoder. Case, punctuation and the hash that STAMP appends do not count.</summary>
+    public static bool IsSameEncoder(string one, string other) =>
+        NameNoise().Replace(one, "").Equals(NameNoise().Replace(other, ""), StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>Gets a contract for the file's owner to confirm: every hospital must declare the same.</summary>
+    public FeatureContract Propose() => new()
     {
-        if (options.Declared is not { } declared)
+        EncoderSha256 = Encoder.Length > 0 ? Encoder : FeatureContract.EncoderToName,
+        MicronsPerPixel = Math.Round(Mpp ?? 0, 3),
+        TileSize = (int)(Tile ?? 224),
+        Preprocessing = $"as {Layout.ToString().ToUpperInvariant()} does",
+        Dimension = Dimension,
+        Declared = true,
+    };
+
+    /// <summary>Checks a declaration against the file, and returns it; null without one.</summary>
+    public FeatureContract? Resolve(string path, FeatureContract? declared)
+    {
+        if (declared is null)
             return null;
-        if (declared.Dimension != dimension)
-            throw BagErrors.Differs(path, "dimension", dimension, declared.Dimension);
-        var (tile, mpp) = StatedBy(layout, file);
-        if (tile is { } side && declared.TileSize > 0 && (int)side != declared.TileSize)
+        if (declared.Dimension != Dimension)
+            throw BagErrors.Differs(path, "dimension", Dimension, declared.Dimension);
+        if (Tile is { } side && declared.TileSize > 0 && (int)side != declared.TileSize)
             throw BagErrors.Differs(path, "tile size", side, declared.TileSize);
-        if (mpp is { } found && declared.MicronsPerPixel > 0 && Math.Abs(found / declared.MicronsPerPixel - 1) > MppTolerance)
+        if (Mpp is { } found && declared.MicronsPerPixel > 0 && Math.Abs(found / declared.MicronsPerPixel - 1) > MppTolerance)
             throw BagErrors.Differs(path, "um/px", Math.Round(found, 3), declared.MicronsPerPixel);
+
+        // A hash of the weights cannot be compared with a name.
+        if (Encoder.Length > 0 && Sha256().IsMatch(Encoder) == Sha256().IsMatch(declared.EncoderSha256)
+            && !IsSameEncoder(Encoder, declared.EncoderSha256))
+            throw BagErrors.Differs(path, "encoder", Encoder, declared.EncoderSha256);
         return declared with { Declared = true };
     }
-
-    private static (double? Tile, double? Mpp) StatedBy(BagLayout layout, IH5Group file) => layout switch
-    {
-        BagLayout.Trident => Trident(file.Get("coords")),
-        BagLayout.Stamp => Stamp(file),
-        _ => (null, null),
-    };
 
     private static (double? Tile, double? Mpp) Trident(IH5Object coords)
     {
@@ -62,4 +72,10 @@ internal static class ForeignContract
         var microns = BagAttributes.Number(file, "tile_size_um");
         return (pixels, microns > 0 && pixels > 0 ? microns / pixels : null);
     }
+
+    [GeneratedRegex(@"-[0-9a-f]{8}\z|[\W_]")]
+    private static partial Regex NameNoise();
+
+    [GeneratedRegex(@"\A[0-9a-fA-F]{64}\z")]
+    private static partial Regex Sha256();
 }

@@ -44,5 +44,28 @@ internal sealed class ExaminedSlide : IDisposable
     /// <summary>Gets the tiles read to measure the speed, and the time taken; none if not measured.</summary>
     public (int Tiles, TimeSpan Time) Sampled { get; init; }
 
+    /// <summary>Gets whether an existing bag is whole and was made from the same tiles, with the same labels.</summary>
+    /// <param name="path">The bag's file.</param>
+    public bool HasTilesOf(string path)
+    {
+        try
+        {
+            return HasTilesOf(BagFile.Read(path), BagFile.ReadScores(path));
+        }
+        catch (LamellaException)
+        {
+            return false;
+        }
+    }
+
+    private bool HasTilesOf(FeatureBag bag, IReadOnlyList<ScoredTile> scores)
+    {
+        var numbers = Tiles.Index().ToDictionary(tile => (tile.Item.X, tile.Item.Y), tile => tile.Index);
+        List<(int X, int Y)> places = scores.Count > 0 ? [.. scores.Select(tile => (tile.X, tile.Y))]
+            : [.. bag.Coordinates!.Chunk(2).Select(place => (place[0], place[1]))];
+        return places.Count == Tiles.Count && places.All(numbers.ContainsKey)
+            && Enumerable.Range(0, bag.Count).All(row => bag.TileLabels?[row] == TileTruth?[numbers[places[row]]]);
+    }
+
     public void Dispose() => Slide?.Dispose();
 }

@@ -13,6 +13,9 @@ public sealed record ExtractionContract
     /// <summary>Gets the defects that new contracts leave out. Dense, dark tissue can look folded, so folds are only shown.</summary>
     public static IReadOnlyList<TileDefect> UsualDefects { get; } = [TileDefect.Blur, TileDefect.Ink];
 
+    /// <summary>Gets the settings of new contracts. The defaults of the properties are what a file without their keys means.</summary>
+    public static ExtractionContract Usual { get; } = new() { Tissue = TissueMethod.Adaptive, LeaveOut = UsualDefects };
+
     private static readonly QualityOptions Bounds = new();
 
     private static readonly JsonSerializerOptions Json = new()
@@ -141,6 +144,7 @@ public sealed record ExtractionContract
     {
         TissueMethod.Otsu => "otsu",
         TissueMethod.Saturation => "saturation",
+        TissueMethod.Adaptive => "adaptive",
         _ => throw new ArgumentOutOfRangeException(nameof(method)),
     };
 

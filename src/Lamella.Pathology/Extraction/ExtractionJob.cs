@@ -20,7 +20,7 @@ public sealed record ExtractionJob
     /// <summary>Gets the table that links slides to patients; null without one.</summary>
     public SlidePatients? Patients { get; init; }
 
-    /// <summary>Gets the folder of QuPath GeoJSON files, <c>{slide}.geojson</c>; null without one.</summary>
+    /// <summary>Gets the folder of region files, such as <c>{slide}.geojson</c>; null without one.</summary>
     public string? RegionFolder { get; init; }
 
     /// <summary>Gets a value indicating whether that folder may contain files that match no slide.</summary>

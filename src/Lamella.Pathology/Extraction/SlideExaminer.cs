@@ -70,7 +70,7 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
     {
         var resolution = ResolutionOf(slide.Info, slideOverride);
         var overview = Overview.Read(slide, resolution, cancellationToken);
-        var regions = RegionsOf(slide.Info, file, slideOverride);
+        var (regions, regionWarning) = SlideRegions.Read(job, slide.Info, file, slideOverride);
         var (width, height) = (overview.Image.Width, overview.Image.Height);
         var within = regions is null ? null
             : RegionMask.From(regions, width, height, slide.Info.Width / (double)width, slide.Info.Height / (double)height);
@@ -94,6 +94,7 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
                 .DefaultIfEmpty(1).Max(),
             // Without a resolution, area and tiles are unknown.
             TissueSquareMillimetres = resolution is null ? null : tissue.TissueSquareMillimetres,
+            ScannedArea = slide.Info.ScannedArea,
             Cuts = tissue.Mask.CutCount,
             TilesFound = resolution is null ? null : grid.Tiles.Count,
             FocusMedian = sample.Focus,
@@ -104,6 +105,8 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
             StainMatrix = sample.Matrix,
         };
         var findings = SlideJudge.Judge(measures, job.Quality).ToList();
+        if (regionWarning is not null)
+            findings.Add(regionWarning);
         if (FileNameCheck.MayNamePerson(Path.GetFileName(file)))
             findings.Add(
                 new Finding(FindingCodes.NameInFileName, SlideVerdict.Warning, "The file name may contain a person's name. Bags do "
@@ -154,23 +157,6 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
         slideOverride?.MicronsPerPixel is { } own ? new Resolution(own, own, ResolutionSource.Override)
         : info.Resolution is { } claimed && job.Quality.IsPlausible(claimed.X, claimed.Y) ? claimed
         : (job.MicronsPerPixel is { } all ? new Resolution(all, all, ResolutionSource.Option) : null);
-
-    private Regions? RegionsOf(SlideInfo info, string file, SlideOverride? slideOverride)
-    {
-        Regions? regions = null;
-        if (RegionFiles.Find(job.RegionFolder, file) is { } path)
-        {
-            using var stream = File.OpenRead(path);
-            regions = Regions.Read(stream);
-        }
-
-        return slideOverride?.Region is not { } box ? regions : new Regions([.. regions?.Items ?? [],
-            Rectangle(box.X, box.Y, Math.Min(info.Width, box.X + box.Width), Math.Min(info.Height, box.Y + box.Height))]);
-    }
-
-    private static Region Rectangle(double left, double top, double right, double bottom) =>
-        new("Include", RegionUse.Include,
-            [new Polygon([[new Vertex(left, top), new Vertex(right, top), new Vertex(right, bottom), new Vertex(left, bottom)]])]);
 
     private static byte[] Truth(Regions? regions, string truth, TileGrid grid) =>
         [.. grid.Tiles.Select(

@@ -12,7 +12,7 @@ public sealed record SlideInspection(ScannedSlide Slide, Resolution? Resolution,
     /// <param name="micronsPerPixel">um/px if the file does not state it; null if unknown.</param>
     public static SlideInspection Of(string path, double? micronsPerPixel, CancellationToken cancellationToken = default)
     {
-        var contract = new ExtractionContract();
+        var contract = ExtractionContract.Usual;
         using var encoder = new BuiltInEncoder(contract.TileSize, contract.MicronsPerPixel);
         var file = Path.GetFileName(path);
         var job = new ExtractionJob

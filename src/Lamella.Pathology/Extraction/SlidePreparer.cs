@@ -117,9 +117,10 @@ internal sealed class SlidePreparer
             return new SlideWork(record with { Verdict = SlideVerdict.Refused, Findings = [twin] }, examined: null, kept: false,
                 job.Encoder.Dimension);
         before ??= RenamedFrom(record);
-        if (before is not null && Current(before, record) is { } header)
+        var hasOldRegions = HasOldRegions(before, file);
+        if (before is not null && !hasOldRegions && Current(before, record) is { } header)
             return KeepExisting(before with { File = record.File, Bytes = bytes, Changed = changed }, record, header);
-        if (before is not null && IsStillRefused(before, record))
+        if (before is not null && !hasOldRegions && IsStillRefused(before, record))
             return new SlideWork(before with
             {
                 File = record.File,
@@ -139,7 +140,8 @@ internal sealed class SlidePreparer
             Findings = examined.Findings,
         });
         OverviewFile.Write(store, record.Slide, examined);
-        if (record.Verdict != SlideVerdict.Refused && Whole(record) is { } adopted)
+        if (record.Verdict != SlideVerdict.Refused && Whole(record) is { } adopted
+            && (!hasOldRegions || examined.HasTilesOf(store.BagOf(record.Slide))))
         {
             // An interrupted run may have written this bag without its row.
             examined.Dispose();
@@ -150,6 +152,13 @@ internal sealed class SlidePreparer
 
         return new SlideWork(record, examined, kept: false, job.Encoder.Dimension) { Replaces = Renamed(record), Before = before };
     }
+
+    /// <summary>
+    /// Returns true if a slide has a region file that an earlier release may have misread. It is examined again, and keeps its bag if the
+    /// tiles and labels are the same.
+    /// </summary>
+    private bool HasOldRegions(SlideRecord? before, string file) =>
+        before?.Measures.ScannedArea is null && RegionFiles.Find(job.RegionFolder, file) is not null;
 
     /// <summary>Keeps an existing bag. If its patient has changed, the encoding thread updates it.</summary>
     private SlideWork KeepExisting(SlideRecord before, SlideRecord now, BagHeader header)

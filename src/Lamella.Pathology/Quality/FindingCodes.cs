@@ -78,6 +78,9 @@ public static class FindingCodes
     /// <summary>The slide's region file is invalid.</summary>
     public const string RegionsInvalid = "regions-invalid";
 
+    /// <summary>The slide's region file neither selects tissue nor labels tiles.</summary>
+    public const string RegionsUnused = "regions-unused";
+
     /// <summary>More tiles and features than a bag can contain.</summary>
     public const string TooManyTiles = "too-many-tiles";
 

@@ -6,6 +6,9 @@ public static class SlideJudge
     // The worst of five sound slides has 8 %, all of them dark tissue that looks folded.
     private const double MaxBadTiles = 0.1;
 
+    private const string OutlineAdvice = "outline the tissue in QuPath with the class Tissue, and add --regions FOLDER. If the contract "
+        + "has another method, use one for pale stains: ./lamella encoder contract ENCODER --tissue adaptive --out FILE.";
+
     /// <summary>Gets all findings, in the order resolution, tissue, sharpness, ink and gaps, stain.</summary>
     public static IReadOnlyList<Finding> Judge(SlideMeasures measures, QualityOptions options) =>
         [.. Resolution(measures, options), .. Tissue(measures, options), .. Sharpness(measures, options), .. Overlay(measures, options),
@@ -72,15 +75,13 @@ public static class SlideJudge
             yield return slide.WhiteShare >= options.BlankWhiteShare
                 ? Refused(FindingCodes.White, $"The slide is blank: {Percent(slide.WhiteShare)} of it is pure white, and it has no "
                     + "tissue. Check the slide, and scan it again.")
-                : Refused(FindingCodes.NoTissue, "No tissue found. Check the slide. If it is pale, outline the tissue in QuPath, or use a "
-                    + "contract for pale stains: ./lamella encoder contract ENCODER --tissue saturation --out FILE.");
+                : Refused(FindingCodes.NoTissue, $"No tissue found. Check the slide. If it is pale, {OutlineAdvice}");
             yield break;
         }
 
         if (area < options.MinTissueSquareMillimetres)
             yield return Warning(FindingCodes.LittleTissue, $"The slide has only {area:0.##} mm² of tissue (less than "
-                + $"{options.MinTissueSquareMillimetres:0.##}). Check the tissue mask. If it misses tissue, outline the tissue in "
-                + "QuPath, or use a contract for pale stains: ./lamella encoder contract ENCODER --tissue saturation --out FILE.");
+                + $"{options.MinTissueSquareMillimetres:0.##}). Check the tissue mask. If it misses tissue, {OutlineAdvice}");
         if (slide.TilesFound is not { } tiles)
             yield break;
         if (tiles == 0)

@@ -15,6 +15,9 @@ public sealed record SlideMeasures
     /// <summary>Pixels on the longer side of level 0.</summary>
     public long LongerSide { get; init; }
 
+    /// <summary>The part of the slide that was scanned; null if an earlier release examined the slide.</summary>
+    public ScannedArea? ScannedArea { get; init; }
+
     /// <summary>Number of levels, including level 0.</summary>
     public int Levels { get; init; } = 1;
 

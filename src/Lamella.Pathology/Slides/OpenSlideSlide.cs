@@ -30,7 +30,10 @@ internal sealed unsafe class OpenSlideSlide : ISlide
             throw SlideException.Damaged("it contains no image");
         var properties = Texts(OpenSlideNative.GetPropertyNames(handle)).ToArray();
         Levels = levels;
-        Info = new SlideInfo(Property("openslide.vendor") ?? "unknown", levels[0].Width, levels[0].Height, Resolution.From(Property));
+        Info = new SlideInfo(Property("openslide.vendor") ?? "unknown", levels[0].Width, levels[0].Height, Resolution.From(Property))
+        {
+            ScannedArea = ScannedArea.From(Property),
+        };
         Identifying = IdentifyingInfo.Of(properties, Texts(OpenSlideNative.GetAssociatedImageNames(handle)));
         ground = uint.TryParse(Property("openslide.background-color"), NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var colour)
             ? colour : 0xFFFFFF;

@@ -10,4 +10,8 @@ public sealed record SlideInfo(string Format, long Width, long Height, Resolutio
 {
     /// <summary>Format of a plain image.</summary>
     public const string Picture = "picture";
+
+    /// <summary>Gets the part that was scanned: the whole slide, except in formats such as MIRAX and Leica SCN.</summary>
+    [System.Diagnostics.CodeAnalysis.AllowNull]
+    public ScannedArea ScannedArea { get => field ?? new ScannedArea(0, 0, Width, Height); init; }
 }

@@ -3,19 +3,10 @@ namespace Lamella.Pathology;
 /// <summary>Reads QuPath's GeoJSON. Limits size, nesting and number of corners, because the file is not trusted.</summary>
 internal static class GeoJsonReader
 {
-    private const int MaxDepth = 32, MaxName = 200;
-
-    // A slide of 100 mm at .1 um/px has a million pixels a side; anything beyond is no position on a slide.
-    private const double MaxCoordinate = 1e7;
-    private const string Remedy = "Export the objects again as GeoJSON from QuPath.";
+    private const int MaxDepth = 32;
 
     public static Regions Read(ReadOnlyMemory<byte> geoJson)
     {
-        if (geoJson.Length > Regions.MaxBytes)
-            throw Fault("The region file has more than "
-                + $"{Regions.MaxBytes / 1_000_000} MB", "Simplify the polygons, or export fewer objects.");
-        if (geoJson.Span.StartsWith("\uFEFF"u8))
-            geoJson = geoJson[3..];
         try
         {
             using var document = JsonDocument.Parse(geoJson, new JsonDocumentOptions { MaxDepth = MaxDepth });
@@ -23,23 +14,21 @@ internal static class GeoJsonReader
         }
         catch (JsonException fault)
         {
-            throw Fault($"The region file is not valid JSON, or nested deeper than {MaxDepth} (line {fault.LineNumber + 1}, byte "
-                + $"{fault.BytePositionInLine})", Remedy, fault);
+            throw RegionErrors.Invalid($"The region file is not valid JSON, or nested deeper than {MaxDepth} "
+                + $"(line {fault.LineNumber + 1}, byte {fault.BytePositionInLine})", inner: fault);
         }
         catch (InvalidOperationException fault)
         {
             // Invalid UTF-16 fails only when the string is read.
-            throw Fault("The region file contains text that is not Unicode", Remedy, fault);
+            throw RegionErrors.Invalid("The region file contains text that is not Unicode", inner: fault);
         }
     }
-
-    public static LamellaException Fault(string fault, string remedy = Remedy, Exception? inner = null) =>
-        new(ErrorCodes.RegionsInvalid, fault + ".", remedy, inner);
 
     private sealed class Reading
     {
         private readonly List<Region> regions = [];
         private int position, vertices, withoutArea;
+        private RegionOrigin origin = RegionOrigin.ScannedArea;
 
         public Regions All(JsonElement root)
         {
@@ -50,8 +39,8 @@ internal static class GeoJsonReader
             else if (Text(root, "type") == "Feature")
                 Feature(root);
             else
-                throw Fault("The region file is not a FeatureCollection, a Feature or an array of Features");
-            return new Regions(regions, withoutArea);
+                throw RegionErrors.Invalid("The region file is not a FeatureCollection, a Feature or an array of Features");
+            return new Regions(regions, withoutArea) { Origin = origin };
         }
 
         private void Each(JsonElement features)
@@ -83,27 +72,27 @@ internal static class GeoJsonReader
                     throw Wrong("is not a Polygon or MultiPolygon");
             }
 
-            var (name, use) = Class(Member(feature, "properties"));
-            regions.Add(new Region(name, use, polygons));
+            regions.Add(Classify(Member(feature, "properties") ?? default, polygons));
         }
 
-        private (string? Name, RegionUse Use) Class(JsonElement? properties)
+        private Region Classify(JsonElement properties, List<Polygon> polygons)
         {
-            if (properties is not { ValueKind: JsonValueKind.Object } all)
-                return (null, RegionUse.Include);
-            var name = Member(all, "classification") switch
+            var className = Member(properties, "classification") switch
             {
                 { ValueKind: JsonValueKind.Object } named => Text(named, "name") ?? Names(named),
                 { ValueKind: JsonValueKind.String } text => text.GetString(),
                 _ => null,
             };
-            name ??= Text(all, "name");
-            if (name?.Length > MaxName)
-                throw Wrong($"has a class name of more than {MaxName} characters");
-            name = string.IsNullOrWhiteSpace(name) ? null : name.Trim();
-            // Ignore cells and tiles that QuPath detected automatically; they have no class.
-            var drawn = Text(all, "objectType") is null or "annotation" or "root";
-            return (name, name is null && !drawn ? RegionUse.Annotation : Regions.UseOf(name));
+            var region = Region.Create(className, Text(properties, "name"), polygons);
+            var objectType = Text(properties, "objectType") ?? Text(properties, "object_type");
+
+            // TRIDENT numbers the pieces of tissue that it finds.
+            if (objectType is null && Member(properties, "tissue_id") is not null)
+                origin = RegionOrigin.Slide;
+
+            // Cells and tiles that QuPath detected automatically select no tissue without a class.
+            return objectType is null or "annotation" or "root" || (region.ClassName is not null && !region.HasOnlyName) ? region
+                : new Region(region.ClassName, RegionUse.Annotation, polygons);
         }
 
         /// <summary>A class of several parts, as QuPath 0.4 and later write it.</summary>
@@ -124,12 +113,11 @@ internal static class GeoJsonReader
             foreach (var corner in Items(ring))
             {
                 if (++vertices > Regions.MaxVertices)
-                    throw Fault($"The region file has more than {Regions.MaxVertices} corners, "
-                        + $"reached at feature {position}", "Simplify the polygons, or export fewer objects.");
+                    throw RegionErrors.TooLarge($"{Regions.MaxVertices} corners, reached at feature {position}");
                 corners.Add(Corner(corner));
             }
 
-            return corners.Distinct().Take(3).Count() == 3 ? [.. corners] : throw Wrong("has a ring of fewer than three corners");
+            return Pathology.Polygon.IsRing(corners) ? [.. corners] : throw Wrong("has a ring of fewer than three corners");
         }
 
         private Vertex Corner(JsonElement corner)
@@ -140,14 +128,14 @@ internal static class GeoJsonReader
         }
 
         private double Number(JsonElement number) =>
-            number.ValueKind is JsonValueKind.Number && number.TryGetDouble(out var value) && Math.Abs(value) <= MaxCoordinate
+            number.ValueKind is JsonValueKind.Number && number.TryGetDouble(out var value) && Math.Abs(value) <= Regions.MaxCoordinate
                 ? value
-                : throw Wrong($"has a coordinate that is not a number of at most {MaxCoordinate:0} pixels");
+                : throw Wrong($"has a coordinate that is not a number of at most {Regions.MaxCoordinate:0} pixels");
 
         private JsonElement.ArrayEnumerator Items(JsonElement array) =>
             array.ValueKind is JsonValueKind.Array ? array.EnumerateArray() : throw Wrong("has coordinates that do not match its type");
 
-        private LamellaException Wrong(string what) => Fault($"Feature {position} of the region file {what}");
+        private LamellaException Wrong(string what) => RegionErrors.Invalid($"Feature {position} of the region file {what}");
 
         private static JsonElement? Member(JsonElement element, string name) =>
             element.ValueKind is JsonValueKind.Object && element.TryGetProperty(name, out var member) ? member : null;

@@ -39,7 +39,7 @@ internal sealed class OverviewStatistics
     public long Usable => Counts.Sum();
 
     /// <summary>Grey, or 255 less the range of the three values, so that with either method tissue is low.</summary>
-    public static byte Level(byte red, byte green, byte blue, TissueMethod method) => method is TissueMethod.Otsu
+    public static byte Level(byte red, byte green, byte blue, TissueMethod method) => method is not TissueMethod.Saturation
         ? StainedPixel.Grey(red, green, blue)
         : (byte)(255 - (Math.Max(red, Math.Max(green, blue)) - Math.Min(red, Math.Min(green, blue))));
 

@@ -45,6 +45,16 @@ public sealed class Polygon
         return inside;
     }
 
+    /// <summary>Gets whether corners can enclose an area: at least three differ.</summary>
+    internal static bool IsRing(IEnumerable<Vertex> corners) => corners.Distinct().Take(3).Count() == 3;
+
+    /// <summary>Gets whether the rectangle around the polygon overlaps another.</summary>
+    internal bool Overlaps(double left, double top, double right, double bottom) =>
+        Left < right && Right > left && Top < bottom && Bottom > top;
+
+    /// <summary>Creates the same polygon at another place.</summary>
+    internal Polygon MoveBy(double x, double y) => new(rings.Select(ring => Array.ConvertAll(ring, v => new Vertex(v.X + x, v.Y + y))));
+
     /// <summary>
     /// Sets the cells of a grid whose centres lie inside. Cell (i, j) has its centre at ((i + .5) * stepX, (j + .5) * stepY) from the
     /// origin given. Each edge flips the rows it crosses from there to the right; what is flipped an odd number of times is inside.

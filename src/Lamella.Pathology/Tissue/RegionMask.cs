@@ -6,10 +6,10 @@ namespace Lamella.Pathology;
 /// </summary>
 public sealed class RegionMask
 {
-    private readonly bool[] allowed, excluded;
+    private readonly bool[] allowed, excluded, tissue;
 
-    private RegionMask(int width, int height, bool[] allowed, bool[] excluded) =>
-        (Width, Height, this.allowed, this.excluded) = (width, height, allowed, excluded);
+    private RegionMask(int width, int height, bool[] allowed, bool[] excluded, bool[] tissue) =>
+        (Width, Height, this.allowed, this.excluded, this.tissue) = (width, height, allowed, excluded, tissue);
 
     /// <summary>Overview pixels per row.</summary>
     public int Width { get; }
@@ -23,6 +23,9 @@ public sealed class RegionMask
     /// <summary>Width * Height: true inside a region to exclude.</summary>
     public ReadOnlySpan<bool> Excluded => excluded;
 
+    /// <summary>Width * Height: true inside a region of the class <c>Tissue</c>.</summary>
+    internal ReadOnlySpan<bool> Tissue => tissue;
+
     /// <summary>Rasterises regions: a pixel belongs to a polygon that holds its centre.</summary>
     /// <param name="regions">Regions in level-0 pixels.</param>
     /// <param name="width">Overview pixels per row.</param>
@@ -33,18 +36,19 @@ public sealed class RegionMask
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(scaleX);
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(scaleY);
-        var (allowed, excluded) = (new bool[width * height], new bool[width * height]);
-        Paint(RegionUse.Include, allowed);
-        Paint(RegionUse.Exclude, excluded);
+        var (allowed, excluded, tissue) = (new bool[width * height], new bool[width * height], new bool[width * height]);
+        Paint(region => region.Use is RegionUse.Include, allowed);
+        Paint(region => region.Use is RegionUse.Exclude, excluded);
+        Paint(region => region.IsTissue, tissue);
         if (!regions.Items.Any(region => region.Use is RegionUse.Include))
             Array.Fill(allowed, true);
         for (var i = 0; i < allowed.Length; i++)
             allowed[i] &= !excluded[i];
-        return new RegionMask(width, height, allowed, excluded);
+        return new RegionMask(width, height, allowed, excluded, tissue);
 
-        void Paint(RegionUse use, bool[] into)
+        void Paint(Func<Region, bool> which, bool[] into)
         {
-            foreach (var polygon in regions.Items.Where(region => region.Use == use).SelectMany(region => region.Polygons))
+            foreach (var polygon in regions.Items.Where(which).SelectMany(region => region.Polygons))
                 polygon.Paint(into, width, height, scaleX, scaleY);
         }
     }

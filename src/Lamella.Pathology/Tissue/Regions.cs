@@ -1,9 +1,9 @@
 namespace Lamella.Pathology;
 
 /// <summary>
-/// Regions drawn on a slide, from QuPath's GeoJSON (RFC 7946, in level-0 pixels). The class sets a region's use: no class, <c>Region*</c>,
-/// <c>Include</c> or <c>Tissue</c> includes tissue; <c>Ignore*</c>, <c>Exclude*</c> and other names that end in an asterisk exclude it; all
-/// others are annotations. Case is ignored.
+/// Regions drawn on a slide, from QuPath's GeoJSON (RFC 7946) or the XML of ASAP or Aperio ImageScope, in pixels of level 0. The class sets
+/// a region's use: no class, <c>Region*</c>, <c>Include</c> or <c>Tissue</c> includes tissue; <c>Ignore*</c>, <c>Exclude*</c> and other
+/// classes that end in an asterisk exclude it; all others are annotations. Case is ignored.
 /// </summary>
 public sealed class Regions
 {
@@ -12,6 +12,12 @@ public sealed class Regions
 
     /// <summary>Maximum number of corners of all polygons of a file.</summary>
     public const int MaxVertices = 1_000_000;
+
+    /// <summary>Largest coordinate. A slide of 100 mm at .1 um/px has a million pixels a side.</summary>
+    internal const double MaxCoordinate = 1e7;
+
+    /// <summary>Stem of the class whose regions are tissue throughout.</summary>
+    internal const string TissueClass = "TISSUE";
 
     private const int Samples = 16;
 
@@ -30,35 +36,41 @@ public sealed class Regions
         [.. Items.Where(region => region.Use is RegionUse.Annotation).Select(region => region.ClassName).OfType<string>().Distinct()
             .Order(StringComparer.Ordinal)];
 
-    /// <summary>Reads GeoJSON: a FeatureCollection, a Feature, or an array of Features.</summary>
+    /// <summary>Gets the corner from which the regions count their pixels.</summary>
+    internal RegionOrigin Origin { get; init; }
+
+    /// <summary>Reads GeoJSON (a FeatureCollection, a Feature, or an array of Features) or XML, plain or packed.</summary>
     /// <exception cref="LamellaException">The file is invalid; the message counts features from 1.</exception>
-    public static Regions Read(ReadOnlyMemory<byte> geoJson) => GeoJsonReader.Read(geoJson);
+    public static Regions Read(ReadOnlyMemory<byte> geoJson) => RegionFormats.Read(geoJson);
 
-    /// <summary>Reads a stream of GeoJSON to its end.</summary>
+    /// <summary>Reads a stream of the same to its end.</summary>
     /// <exception cref="LamellaException">As above, or it is longer than <see cref="MaxBytes"/>.</exception>
-    public static Regions Read(Stream geoJson)
-    {
-        using var bytes = new MemoryStream();
-        var buffer = new byte[1 << 16];
-        for (int read; (read = geoJson.Read(buffer)) > 0;)
-        {
-            if (bytes.Length + read > MaxBytes)
-                throw GeoJsonReader.Fault("The region file has more than "
-                    + $"{MaxBytes / 1_000_000} MB", "Simplify the polygons, or export fewer objects.");
-            bytes.Write(buffer, 0, read);
-        }
+    public static Regions Read(Stream geoJson) => Read(RegionFormats.ReadAll(geoJson));
 
-        return Read(bytes.GetBuffer().AsMemory(0, (int)bytes.Length));
+    /// <summary>Gets the regions in pixels from the corner of the whole slide, from which tiles count.</summary>
+    /// <exception cref="LamellaException">The slide has an offset, and the file's origin is unknown.</exception>
+    public Regions PlaceOn(ScannedArea area)
+    {
+        if (Origin is RegionOrigin.Slide || area is { X: 0, Y: 0 } || Items.Count == 0)
+            return this;
+        if (Origin is RegionOrigin.Unknown)
+            throw RegionErrors.Invalid("The region file is from ImageScope, whose origin is unknown on a slide with a scanned area that "
+                + $"starts at {area.X}, {area.Y}", "Draw the regions in QuPath or ASAP.");
+
+        // Regions that would all lie outside the scan were drawn on the whole slide, as with QuPath's option --no-crop.
+        var fits = Items.SelectMany(region => region.Polygons).Any(polygon => polygon.Overlaps(0, 0, area.Width, area.Height));
+        return new Regions(fits ? [.. Items.Select(Move)] : Items, WithoutArea);
+
+        Region Move(Region region) => region with { Polygons = [.. region.Polygons.Select(polygon => polygon.MoveBy(area.X, area.Y))] };
     }
 
     /// <summary>What a class name says a region is for.</summary>
     public static RegionUse UseOf(string? className)
     {
         var name = className?.Trim() ?? "";
-        var stem = name.TrimEnd('*').TrimEnd().ToUpperInvariant();
-        return stem switch
+        return StemOf(name) switch
         {
-            "REGION" or "INCLUDE" or "TISSUE" => RegionUse.Include,
+            "REGION" or "INCLUDE" or TissueClass => RegionUse.Include,
             "IGNORE" or "EXCLUDE" => RegionUse.Exclude,
             "" when name.Length == 0 => RegionUse.Include,
             _ => name.EndsWith('*') ? RegionUse.Exclude : RegionUse.Annotation,
@@ -78,17 +90,17 @@ public sealed class Regions
     {
         if (!(right > left && bottom > top))
             return 0;
-        bool[]? grid = null;
+        bool[]? grid = null, holes = null;
         foreach (var region in Items.Where(region => className is null || region.ClassName == className))
         {
-            foreach (var polygon in region.Polygons)
-            {
-                if (polygon.Left < right && polygon.Right > left && polygon.Top < bottom && polygon.Bottom > top)
-                    polygon.Paint(grid ??= new bool[Samples * Samples], Samples, Samples, (right - left) / Samples,
-                        (bottom - top) / Samples, left, top);
-            }
+            foreach (var polygon in region.Polygons.Where(polygon => polygon.Overlaps(left, top, right, bottom)))
+                polygon.Paint((region.IsHole ? ref holes : ref grid) ??= new bool[Samples * Samples], Samples, Samples,
+                    (right - left) / Samples, (bottom - top) / Samples, left, top);
         }
 
-        return grid is null ? 0 : grid.Count(covered => covered) / (double)(Samples * Samples);
+        return grid is null ? 0 : grid.Where((covered, i) => covered && holes?[i] is not true).Count() / (double)(Samples * Samples);
     }
+
+    /// <summary>Gets a class in capitals, without its asterisk.</summary>
+    internal static string StemOf(string? className) => className?.Trim().TrimEnd('*').TrimEnd().ToUpperInvariant() ?? "";
 }

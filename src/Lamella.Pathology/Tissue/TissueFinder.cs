@@ -13,8 +13,10 @@ public static class TissueFinder
     /// 2. A border is painted in the mean colour, against the edges of cover glass and label; it is never wider than a fiftieth of the
     /// shorter side.
     /// 3. Otsu's threshold over what is left divides dark (or saturated) from bright; <see cref="TissueRule"/> says which of it is tissue.
-    /// 4. The mask is dilated, what was taken out and what regions forbid is cleared again, and small objects are dropped.
-    /// 5. Cuts are told apart by the gaps between them.
+    /// 4. The mask is dilated, and what was taken out is cleared again.
+    /// 5. The adaptive method adds <see cref="PaleTissue"/>, and regions add what is outlined as tissue.
+    /// 6. What regions forbid is cleared, and small objects are dropped.
+    /// 7. Cuts are told apart by the gaps between them.
     /// </summary>
     /// <param name="overview">The whole slide, small: at about 8 um/px, finer for small specimens.</param>
     /// <param name="options">How.</param>
@@ -32,11 +34,16 @@ public static class TissueFinder
         var (kinds, pen, black, white) = Kinds(overview, micronsPerPixel, regions);
         var mask = Threshold(overview, kinds, options);
         Dilation.Disk(mask, width, height, options.Dilation);
-        Clear(mask, kinds, default);
+        for (var i = 0; i < mask.Length; i++)
+            mask[i] &= kinds[i] is PixelKind.Usable;
+        if (options.Method is TissueMethod.Adaptive)
+            Add(mask, kinds, PaleTissue.Find(overview, kinds, mask, micronsPerPixel));
+        if (regions is not null)
+            Add(mask, kinds, regions.Tissue);
         var tissue = mask.AsSpan().Count(true);
         var ink = pen.AsSpan().Count(true);
-        if (regions is not null)
-            Clear(mask, kinds, regions.Allowed);
+        for (var i = 0; regions is not null && i < mask.Length; i++)
+            mask[i] &= regions.Allowed[i];
         PixelObjects.RemoveSmall(mask, width, height, options.MinObjectPixels);
         var (cuts, count) = Cuts.Number(mask, width, height, options.CutGap / micronsPerPixel);
         var found = new TissueMask(width, height, mask, cuts, count);
@@ -128,9 +135,10 @@ public static class TissueFinder
         return histogram;
     }
 
-    private static void Clear(bool[] mask, PixelKind[] kinds, ReadOnlySpan<bool> allowed)
+    /// <summary>Adds an area. It may be pure white, as the inside of fat cells is where a scanner clips bright glass.</summary>
+    private static void Add(bool[] mask, PixelKind[] kinds, ReadOnlySpan<bool> area)
     {
         for (var i = 0; i < mask.Length; i++)
-            mask[i] &= kinds[i] is PixelKind.Usable && (allowed.IsEmpty || allowed[i]);
+            mask[i] |= area[i] && kinds[i] is PixelKind.Usable or PixelKind.White;
     }
 }

@@ -107,7 +107,7 @@ internal sealed class StudyDataLoader(Study study, ISimulationProgress? progress
                 continue;
             if (loader.Contract is { } contract)
                 Add(contract.Hash());
-            foreach (var bag in new DirectoryInfo(folder).EnumerateFiles("*.h5").OrderBy(f => f.Name, StringComparer.Ordinal))
+            foreach (var bag in SlideStoreFolder.ListBags(folder).Select(file => new FileInfo(file)))
             {
                 Add($"{bag.Name} {bag.Length}");
                 hash.AppendData(Ends(bag));

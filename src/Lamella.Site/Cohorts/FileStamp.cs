@@ -11,8 +11,7 @@ internal static class FileStamp
         var map = cohort.ToMap();
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         hash.AppendData(Encoding.UTF8.GetBytes(cohort.Salt + cohort.MapText));
-        var bags = map.Bags.Length > 0 && Directory.Exists(map.Bags)
-            ? Directory.EnumerateFiles(map.Bags, SlideStoreFolder.BagPattern).Order(StringComparer.Ordinal) : Enumerable.Empty<string>();
+        var bags = map.Bags.Length > 0 && Directory.Exists(map.Bags) ? SlideStoreFolder.ListBags(map.Bags) : [];
         foreach (var file in map.Tables.Select(t => t.File).Concat(map.Slides is { } slides ? [slides.File] : []).Concat(bags))
             hash.AppendData(Encoding.UTF8.GetBytes(string.Create(CultureInfo.InvariantCulture, $"{file}\n{FileStatus.Of(file)}\n")));
         return Convert.ToHexStringLower(hash.GetHashAndReset());

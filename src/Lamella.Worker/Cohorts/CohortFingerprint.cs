@@ -45,7 +45,7 @@ internal static class CohortFingerprint
 
     private static IEnumerable<FileInfo> BagsOf(SiteMap map) => map.Bags.Length == 0 ? []
         : Directory.Exists(map.Bags)
-        ? new DirectoryInfo(map.Bags).EnumerateFiles(SlideStoreFolder.BagPattern).OrderBy(f => f.Name, StringComparer.Ordinal)
+        ? SlideStoreFolder.ListBags(map.Bags).Select(file => new FileInfo(file))
         : throw Missing(map.Bags);
 
     private static byte[] Digest(string path)

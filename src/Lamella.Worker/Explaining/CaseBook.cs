@@ -141,7 +141,7 @@ public sealed class CaseBook(StudyProtocol protocol, IReadOnlyList<ExplainedMode
                 tiles.TileLabels is { } truth ? [.. own.Index().Where(t => truth[t.Item] > 0).Select(t => t.Index)] : null)
             {
                 Name = record is null ? slideNames[s] : files.NameOf(record),
-                HasPlaces = tiles.Coordinates is not null,
+                HasPlaces = tiles.Places is not null,
                 Drawn = [.. drawn?.OutlinesOf(slideNames[s], pyramid.Scale) ?? []],
                 Attention = [.. explanations.Select(e => e.Attention is { } attention ? OfSlide(attention) : null)],
             });
@@ -158,9 +158,10 @@ public sealed class CaseBook(StudyProtocol protocol, IReadOnlyList<ExplainedMode
                 }
             }
 
+            var corner = files.ScannedAreaOf(slideNames[s]) is { } area ? (area.X, area.Y) : default;
             if (record is not null && own.Length > 0 && tiles.Coordinates is not null)
                 book.AddMap(record, new QuPathMap(side, outcome.Output,
-                    [.. own.Zip(places, (t, p) => (p.X, p.Y, (double)contributions[0][t] * tiles.Count))],
+                    [.. own.Zip(places, (t, p) => (p.X - corner.X, p.Y - corner.Y, (double)contributions[0][t] * tiles.Count))],
                     [.. top[0].Where(t => t.Slide == s).Select(t => t.Tile)]));
 
             double[] OfSlide(float[] values) => [.. own.Select(t => Round(values[t] * tiles.Count))];
@@ -175,7 +176,7 @@ public sealed class CaseBook(StudyProtocol protocol, IReadOnlyList<ExplainedMode
     private static (double X, double Y)[] PlacesOf(FeatureBag tiles, int[] own, double side)
     {
         var columns = (int)Math.Ceiling(Math.Sqrt(own.Length));
-        return tiles.Coordinates is { } at ? [.. own.Select(t => ((double)at[2 * t], (double)at[(2 * t) + 1]))]
+        return tiles.Places is { } at ? [.. own.Select(t => ((double)at[2 * t], (double)at[(2 * t) + 1]))]
             : [.. own.Index().Select(t => (t.Index % columns * side, t.Index / columns * side))];
     }
 

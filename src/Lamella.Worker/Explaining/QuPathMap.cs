@@ -8,7 +8,7 @@ namespace Lamella.Worker;
 /// </summary>
 /// <param name="side">Side of a tile.</param>
 /// <param name="output">What a positive contribution speaks for.</param>
-/// <param name="tiles">Place and contribution of each tile.</param>
+/// <param name="tiles">Contribution of each tile, and its place from the corner of the scanned area, as QuPath counts.</param>
 /// <param name="decisive">Numbers of the decisive tiles.</param>
 internal sealed class QuPathMap(double side, string output, IReadOnlyList<(double X, double Y, double Contribution)> tiles,
     IReadOnlyList<int> decisive)

@@ -1,7 +1,7 @@
 namespace Lamella.Worker;
 
 /// <summary>Tests what drawn regions mean to a result: scores a patient without their tiles, and with them alone.</summary>
-/// <param name="folder">QuPath files, named like the slides.</param>
+/// <param name="folder">Region files, named like the slides.</param>
 internal sealed class RegionTest(string folder, SlideFiles files)
 {
     /// <summary>Share of a tile above which it belongs to a region.</summary>
@@ -13,8 +13,7 @@ internal sealed class RegionTest(string folder, SlideFiles files)
     private readonly HashSet<string> used = [];
 
     /// <summary>Lists the files that have covered no tile so far.</summary>
-    public IReadOnlyList<string> ListUnused() =>
-        [.. Directory.EnumerateFiles(folder, "*.geojson", SearchOption.AllDirectories).Except(used).Order(StringComparer.Ordinal)];
+    public IReadOnlyList<string> ListUnused() => RegionFiles.ListExcept(folder, used);
 
     /// <summary>Scores a patient; null if no region has a tile.</summary>
     /// <param name="score">Scores the patient with some tiles only, by each model.</param>
@@ -22,6 +21,10 @@ internal sealed class RegionTest(string folder, SlideFiles files)
     {
         var slides = tiles.SlideNames;
         var regions = slides.Select(Read).ToList();
+        if (tiles.Coordinates is null && regions.FindIndex(drawn => drawn is not null) is >= 0 and var first)
+            throw new LamellaException(ErrorCodes.RegionsInvalid, $"The regions in '{files.FindRegions(folder, slides[first])}' are in "
+                + "pixels, but the slide's bag does not state the pixels of its tiles.", "Remove --without, or use bags of Lamella, CLAM "
+                + "(h5_files) or TRIDENT.");
         var sides = slides.Select((_, slide) => files.SideOf(tiles, slide)).ToList();
         var isInside = Enumerable.Range(0, tiles.Count).ToLookup(t =>
         {
@@ -58,7 +61,14 @@ internal sealed class RegionTest(string folder, SlideFiles files)
     {
         if (files.FindRegions(folder, slide) is not { } path)
             return null;
-        using var file = File.OpenRead(path);
-        return Regions.Read(file);
+        try
+        {
+            var regions = RegionFiles.Read(path);
+            return files.ScannedAreaOf(slide) is { } area ? regions.PlaceOn(area) : regions;
+        }
+        catch (LamellaException fault) when (fault.Code == ErrorCodes.RegionsInvalid)
+        {
+            throw new LamellaException(fault.Code, $"'{path}': {fault.Fault}", fault.Remedy, fault);
+        }
     }
 }

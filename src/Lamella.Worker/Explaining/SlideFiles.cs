@@ -30,6 +30,16 @@ internal sealed class SlideFiles
     /// <summary>Gets a slide's record; null if the store has none.</summary>
     public SlideRecord? Find(string slide) => slides.GetValueOrDefault(slide);
 
+    /// <summary>Gets the part of a slide that was scanned; null if unknown. Rows of earlier releases leave that to the slide.</summary>
+    public ScannedArea? ScannedAreaOf(string slide)
+    {
+        var record = Find(slide);
+        if (record is not { Measures.ScannedArea: null } || !File.Exists(record.File))
+            return record?.Measures.ScannedArea;
+        using var opened = SlideOpener.Open(record.File);
+        return opened.Info.ScannedArea;
+    }
+
     /// <summary>Gets the side of a slide's tiles in level-0 pixels.</summary>
     /// <param name="contract">How tiles were cut.</param>
     public double SideOf(string slide, FeatureContract contract) =>
@@ -40,7 +50,7 @@ internal sealed class SlideFiles
     public double SideOf(FeatureBag tiles, int slide)
     {
         var side = SideOf(tiles.SlideNames[slide], tiles.Contract);
-        if (Find(tiles.SlideNames[slide]) is not null || tiles.Coordinates is not { } at)
+        if (Find(tiles.SlideNames[slide]) is not null || tiles.Places is not { } at)
             return side;
         var own = Enumerable.Range(0, tiles.Count).Where(t => (tiles.SlideIndex?[t] ?? 0) == slide).ToList();
         int[] gaps = [.. GapsAlong(0), .. GapsAlong(1)];

@@ -57,7 +57,7 @@ internal static class SlidesHandler
         { Contract: { } file } => ExtractionContract.Read(file),
         { Store: { } store } when SlideStoreFolder.IsStore(store) =>
             ExtractionContract.Read(Path.Combine(store, SlideStoreFolder.ContractName)),
-        _ => new ExtractionContract { LeaveOut = ExtractionContract.UsualDefects },
+        _ => ExtractionContract.Usual,
     };
 
     private sealed class Reporter(Action<JobProgress> report) : IProgress<ExtractionProgress>

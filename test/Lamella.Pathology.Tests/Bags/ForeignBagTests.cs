@@ -81,6 +81,53 @@ public sealed class ForeignBagTests : FolderTests
     }
 
     [Fact]
+    public void A_slide_level_embedding_may_lie_beside_the_coordinates_of_all_tiles()
+    {
+        BagExamples.WriteForeign(PathOf("s.h5"), "features", [3], BagExamples.Values(3), Coords);
+        Assert.Equal(BagExamples.Values(3), Read("s.h5").Features.ToArray());
+        Assert.Null(Read("s.h5").Places);
+    }
+
+    [Fact]
+    public void Stamp_tables_name_files_and_its_tiles_have_places_without_the_slide()
+    {
+        foreach (var name in new[] { "s1", "s1-2" })
+            Stamp(name, "uni2");
+        var bag = Open("uni2", new("s1-2.h5", "p"), new("s1.h5", "p")).Load("p");
+        Assert.Equal(["s1", "s1-2"], bag.Slides);
+        Assert.Null(bag.Coordinates);
+        Assert.Equal([448, 896, 672, 896, 448, 896, 672, 896], bag.Places!);
+        Assert.Equal(2, BagMerge.Cap(bag, maxTiles: 1, seed: 1).Places!.Length);
+    }
+
+    [Theory]
+    [InlineData("uni", "uni", "uni2", "b.h5")]
+    [InlineData("uni", "uni2", "uni2", "a.h5")]
+    [InlineData("0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef", "uni", "uni2", "b.h5")]
+    [InlineData("UNI 2", "uni2", "uni2-0a1b2c3d", null)]
+    [InlineData("uni2", "uni2", "", null)]
+    public void Bags_name_one_encoder_which_is_the_declared_one(string declared, string first, string second, string? refused)
+    {
+        Stamp("a", first);
+        Stamp("b", second);
+        if (refused is null)
+            Assert.Equal(declared, Open(declared).RequireOneContract(["a", "b"]).EncoderSha256);
+        else
+            Assert.ThrowsCode(ErrorCodes.ContractMismatch, () => Open(declared).RequireOneContract(["a", "b"]), refused, "encoder: uni2");
+    }
+
+    [Theory]
+    [InlineData("007", "7")]
+    [InlineData("P-7", "P-007")]
+    public void Ids_that_differ_only_in_leading_zeros_are_explained(string bag, string id)
+    {
+        Stamp(bag, "uni");
+        Assert.Contains("leading zeros", Assert.Throws<LamellaException>(() => Open("uni").Require([id])).Remedy);
+        Assert.Contains("leading zeros", Assert.Throws<LamellaException>(() => Open("uni", new SlideOfPatient(id + ".svs", "p"))).Remedy);
+        Assert.DoesNotContain("leading zeros", Assert.Throws<LamellaException>(() => Open("uni").Require([id + "0"])).Remedy);
+    }
+
+    [Fact]
     public void A_declaration_of_another_dimension_is_refused()
     {
         BagExamples.WriteForeign(PathOf("s.h5"), "features", [1, 6], BagExamples.Values(6), coords: null);
@@ -99,6 +146,15 @@ public sealed class ForeignBagTests : FolderTests
         Assert.Equal([10240, 21504], placed.Coordinates![..2]);
         Assert.Equal(BagLayout.Stamp, BagFile.ReadHeader(path, declared).Layout);
     }
+
+    private void Stamp(string name, string encoder) => BagExamples.WriteForeign(PathOf(name + ".h5"), "feats", [2, 3],
+        BagExamples.Values(6), Coords, (file, _) => (file.Attributes["unit"], file.Attributes["extractor"]) = ("um", encoder));
+
+    private BagStore Open(string encoder, params SlideOfPatient[] slides) => BagStore.Open(Folder, new BagStoreOptions
+    {
+        Slides = slides,
+        Reading = new BagReadOptions { Declared = BagExamples.Contract(3) with { EncoderSha256 = encoder } },
+    });
 
     private void Trident(string name, int patchSize, int magnification) =>
         BagExamples.WriteForeign(PathOf(name), "features", [2, 3], BagExamples.Values(6), Coords, (_, coords) =>

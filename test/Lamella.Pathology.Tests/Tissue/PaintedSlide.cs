@@ -40,6 +40,16 @@ internal sealed class PaintedSlide
         }
     }
 
+    /// <summary>Paints squares at even distances, as nuclei are in loose tissue.</summary>
+    public void Dots(int left, int top, int side, int every, int dot, (int R, int G, int B) colour)
+    {
+        for (var y = top; y + dot <= top + side; y += every)
+        {
+            for (var x = left; x + dot <= left + side; x += every)
+                Fill(x, y, dot, dot, colour);
+        }
+    }
+
     /// <summary>Pixels without noise.</summary>
     public void Pure(int left, int top, int width, int height, byte value)
     {

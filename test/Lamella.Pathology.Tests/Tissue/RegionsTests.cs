@@ -11,7 +11,9 @@ public sealed class RegionsTests
     [InlineData("""{"name":"Ignore*"}""", "Ignore*", RegionUse.Exclude)]
     [InlineData("""{"classification":{"name":"Region*"},"name":"Ignore*"}""", "Region*", RegionUse.Include)]
     [InlineData("""{"objectType":"annotation"}""", null, RegionUse.Include)]
+    [InlineData("""{"objectType":"annotation","name":"ROI 1"}""", "ROI 1", RegionUse.Include)]
     [InlineData("""{"objectType":"detection"}""", null, RegionUse.Annotation)]
+    [InlineData("""{"object_type":"cell","name":"Cell 1"}""", "Cell 1", RegionUse.Annotation)]
     [InlineData("null", null, RegionUse.Include)]
     public void The_class_is_found_wherever_it_stands(string properties, string? name, RegionUse use)
     {
@@ -54,8 +56,8 @@ public sealed class RegionsTests
         var all = RegionMask.From(Read("[]"), 4, 4, 2, 2);
         Assert.All(all.Allowed.ToArray(), Assert.True);
         // Overview pixels of 2 x 2: the square to include covers 4 x 4 of them, the one to exclude the upper left 2 x 2.
-        var mask = RegionMask.From(
-            Read($"[{Feature("{}")},{Feature("""{"name":"Ignore*"}""", "[[[0,0],[4,0],[4,4],[0,4]]]")},{Feature("""{"name":"Tumor"}""")}]"),
+        var tumour = Feature("""{"classification":"Tumor"}""");
+        var mask = RegionMask.From(Read($"[{Feature("{}")},{Feature("""{"name":"Ignore*"}""", "[[[0,0],[4,0],[4,4],[0,4]]]")},{tumour}]"),
             5, 5, 2, 2);
         Assert.Equal(12, mask.Allowed.Count(true));
         Assert.Equal(4, mask.Excluded.Count(true));
@@ -63,7 +65,7 @@ public sealed class RegionsTests
         Assert.True(mask.Allowed[2]);
         Assert.False(mask.Allowed[4]);
         // An annotation alone decides nothing.
-        Assert.All(RegionMask.From(Read(Feature("""{"name":"Tumor"}""")), 3, 3, 9, 9).Allowed.ToArray(), Assert.True);
+        Assert.All(RegionMask.From(Read(tumour), 3, 3, 9, 9).Allowed.ToArray(), Assert.True);
     }
 
     [Fact]
@@ -71,7 +73,7 @@ public sealed class RegionsTests
     {
         var tumour = """{"classification":{"name":"Tumor"}}""";
         var regions = Read($"[{Feature(tumour)},{Feature(tumour, "[[[4,0],[12,0],[12,8],[4,8]]]")},"
-            + $"{Feature("""{"name":"Stroma"}""", "[[[0,0],[100,0],[100,100],[0,100]]]")}]");
+            + $"{Feature("""{"classification":"Stroma"}""", "[[[0,0],[100,0],[100,100],[0,100]]]")}]");
         Assert.Equal(1, regions.Coverage("Tumor", 0, 0, 8, 8));
         Assert.Equal(0.5, regions.Coverage("Tumor", 8, 0, 16, 8));
         Assert.Equal(0.25, regions.Coverage("Tumor", 8, 4, 16, 12));
@@ -129,6 +131,21 @@ public sealed class RegionsTests
 
         static void Refused(string text) => Assert.ThrowsCode(ErrorCodes.RegionsInvalid, () => Read(text));
     }
+
+    [Theory]
+    [InlineData("""{"objectType":"annotation"}""", 100, 100)]
+    [InlineData("""{"tissue_id":0}""", 100, 0)]
+    [InlineData("{}", 0, 0)]
+    public void QuPath_counts_from_the_scanned_area_and_TRIDENT_from_the_slide(string properties, int offset, int left)
+    {
+        var placed = Read(Feature(properties)).PlaceOn(new ScannedArea(offset, 2 * offset, 50, 50));
+        Assert.Equal((left, 2 * left), (placed.Items[0].Polygons[0].Left, placed.Items[0].Polygons[0].Top));
+        Assert.Same(placed, placed.PlaceOn(new ScannedArea(offset, 2 * offset, 50, 50)));
+    }
+
+    [Fact]
+    public void Regions_drawn_on_the_uncropped_slide_stay_where_they_are() => Assert.Equal(110,
+        Read(Feature("{}", "[[[110,110],[120,110],[120,120]]]")).PlaceOn(new ScannedArea(100, 100, 50, 50)).Items[0].Polygons[0].Left);
 
     private static Regions Read(string text) => Regions.Read(Encoding.UTF8.GetBytes(text));
 

@@ -7,6 +7,7 @@ public sealed class TissueFinderTests
     [Theory]
     [InlineData(TissueMethod.Otsu)]
     [InlineData(TissueMethod.Saturation)]
+    [InlineData(TissueMethod.Adaptive)]
     public void A_square_of_tissue_on_glass_by_hand(TissueMethod method)
     {
         var slide = new PaintedSlide(400, 300);

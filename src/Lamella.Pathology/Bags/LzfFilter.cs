@@ -1,0 +1,68 @@
+using PureHDF.Filters;
+
+namespace Lamella.Pathology;
+
+/// <summary>
+/// Decompresses the LZF chunks that h5py writes. A byte below 32 announces that many plain bytes, plus one. Any other has the length of
+/// an earlier run in its upper three bits (7: add the next byte), and the upper bits of the distance to it in the lower five.
+/// </summary>
+internal sealed class LzfFilter : IH5Filter
+{
+    // Three bytes yield at most 264.
+    private const int MaxRatio = 88;
+
+    private static readonly Lazy<bool> Registration = new(() =>
+    {
+        H5Filter.Register(new LzfFilter());
+        return true;
+    });
+
+    public ushort FilterId => 32000;
+
+    public string Name => "lzf";
+
+    /// <summary>Makes the filter known to the HDF5 library, once.</summary>
+    public static void Register() => _ = Registration.Value;
+
+    /// <exception cref="InvalidDataException">The chunk is damaged.</exception>
+    public Memory<byte> Filter(FilterInfo info)
+    {
+        var packed = info.Buffer.Span;
+        if (info.ChunkSize > (long)packed.Length * MaxRatio)
+            throw Damaged();
+        var plain = new byte[info.ChunkSize];
+        var written = 0;
+        while (!packed.IsEmpty)
+        {
+            int control = Take(ref packed, 1)[0], length = control >> 5;
+            if (length == 0)
+            {
+                written += Take(ref packed, control + 1).TryCopyTo(plain.AsSpan(written)) ? control + 1 : throw Damaged();
+                continue;
+            }
+
+            length += 2 + (length == 7 ? Take(ref packed, 1)[0] : 0);
+            var distance = ((control & 31) << 8) + Take(ref packed, 1)[0] + 1;
+            if (distance > written || length > plain.Length - written)
+                throw Damaged();
+
+            // A run may overlap its own copy.
+            for (var end = written + length; written < end; written++)
+                plain[written] = plain[written - distance];
+        }
+
+        return written == plain.Length ? plain : throw Damaged();
+    }
+
+    public uint[] GetParameters(uint[] chunkDimensions, uint typeSize, Dictionary<string, object>? options) =>
+        throw new NotSupportedException("Lamella writes no LZF.");
+
+    private static Span<byte> Take(ref Span<byte> packed, int count)
+    {
+        var taken = count <= packed.Length ? packed[..count] : throw Damaged();
+        packed = packed[count..];
+        return taken;
+    }
+
+    private static InvalidDataException Damaged() => new("An LZF chunk is damaged.");
+}

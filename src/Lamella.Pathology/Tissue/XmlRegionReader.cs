@@ -1,0 +1,135 @@
+using System.Text.RegularExpressions;
+using System.Xml;
+using System.Xml.Linq;
+
+namespace Lamella.Pathology;
+
+/// <summary>Reads the annotations of ASAP, where a group is a class, and of Aperio ImageScope, where a layer is one.</summary>
+internal sealed partial class XmlRegionReader
+{
+    private const int EllipseCorners = 64;
+
+    private readonly List<Region> regions = [];
+    private int vertices, withoutArea;
+
+    public static Regions Read(ReadOnlySpan<byte> utf8)
+    {
+        var (root, reader) = (Parse(Encoding.UTF8.GetString(utf8).TrimStart()), new XmlRegionReader());
+        var isAsap = root.Name == "ASAP_Annotations";
+        if (isAsap)
+            reader.ReadAsap(root);
+        else if (root.Name == "Annotations" && root.Elements("Annotation").All(IsImageScopeLayer))
+            reader.ReadImageScope(root);
+        else
+            throw RegionErrors.Invalid("The region file is XML of another program than ASAP or Aperio ImageScope");
+        return new Regions(reader.regions, reader.withoutArea) { Origin = isAsap ? RegionOrigin.Slide : RegionOrigin.Unknown };
+    }
+
+    private static XElement Parse(string text)
+    {
+        try
+        {
+            using var xml = XmlReader.Create(new StringReader(text), new XmlReaderSettings { DtdProcessing = DtdProcessing.Prohibit });
+            return XElement.Load(xml, LoadOptions.SetLineInfo);
+        }
+        catch (XmlException fault)
+        {
+            throw RegionErrors.Invalid($"The region file is not valid XML (line {fault.LineNumber})", inner: fault);
+        }
+    }
+
+    // HALO has the same outer elements, with other corners.
+    private static bool IsImageScopeLayer(XElement layer) => layer.Elements("Regions").Any()
+        && !layer.Elements("Regions").Elements("Region").Elements("Vertices").Elements("V").Any();
+
+    private void ReadAsap(XElement root)
+    {
+        foreach (var annotation in root.Elements("Annotations").Elements("Annotation"))
+        {
+            var corners = ReadCorners(annotation.Elements("Coordinates").Elements("Coordinate")
+                .OrderBy(corner => corner.Attribute("Order") is null ? 0 : Number(corner, "Order")));
+            var ring = Text(annotation, "Type") switch
+            {
+                "Dot" or "PointSet" or "Measurement" => [],
+                "Rectangle" => Rectangle(corners),
+                _ => corners,
+            };
+            var group = Text(annotation, "PartOfGroup");
+            if (Create(group is "None" ? null : group, Text(annotation, "Name"), ring) is { } made)
+                regions.Add(made);
+        }
+    }
+
+    private void ReadImageScope(XElement root)
+    {
+        foreach (var layer in root.Elements("Annotation"))
+        {
+            var className = Text(layer, "Name") is { } name && !DefaultLayerName().IsMatch(name) ? name : null;
+
+            // An analysis repeats the regions that it ran on.
+            foreach (var shape in layer.Elements("Regions").Elements("Region").Where(r => Text(r, "InputRegionId") is null or "0"))
+            {
+                if (Create(className, Text(shape, "Text"), RingOf(shape)) is not { } made)
+                    continue;
+                regions.Add(Text(shape, "NegativeROA") is not "1" ? made
+                    : made.Use is RegionUse.Include ? new Region(ClassName: null, RegionUse.Exclude, made.Polygons)
+                    : made with { IsHole = made.Use is RegionUse.Annotation });
+            }
+        }
+    }
+
+    private Vertex[] RingOf(XElement shape)
+    {
+        var corners = ReadCorners(shape.Elements("Vertices").Elements("Vertex"));
+        return (Text(shape, "Type"), Text(shape, "GeoShape")) switch
+        {
+            ("3" or "4" or "5", _) or (_, "Points" or "Polyline" or "Line") => [],
+            ("1", _) => Rectangle(corners),
+            ("2", _) when corners is [var a, var b] => Ellipse(a, b),
+            _ => corners,
+        };
+    }
+
+    /// <summary>Creates a region; counts a point or a line, and returns null.</summary>
+    private Region? Create(string? className, string? name, Vertex[] ring)
+    {
+        if (Polygon.IsRing(ring))
+            return Region.Create(className, name, [new Polygon([ring])]);
+        withoutArea++;
+        return null;
+    }
+
+    private Vertex[] ReadCorners(IEnumerable<XElement> corners)
+    {
+        Vertex[] all = [.. corners.Select(corner => new Vertex(Number(corner, "X"), Number(corner, "Y")))];
+        Count(all.Length);
+        return all;
+    }
+
+    private Vertex[] Ellipse(Vertex a, Vertex b)
+    {
+        Count(EllipseCorners);
+        return [.. Enumerable.Range(0, EllipseCorners).Select(i => Math.SinCos(Math.Tau * i / EllipseCorners))
+            .Select(at => new Vertex((a.X + b.X + ((b.X - a.X) * at.Cos)) / 2, (a.Y + b.Y + ((b.Y - a.Y) * at.Sin)) / 2))];
+    }
+
+    private void Count(int corners)
+    {
+        if ((vertices += corners) > Regions.MaxVertices)
+            throw RegionErrors.TooLarge($"{Regions.MaxVertices} corners");
+    }
+
+    private static Vertex[] Rectangle(Vertex[] corners) => corners is [var a, var b] ? [a, new(b.X, a.Y), b, new(a.X, b.Y)] : corners;
+
+    // Both programs write a decimal comma where the computer's language has one.
+    private static double Number(XElement corner, string name) =>
+        double.TryParse(Text(corner, name)?.Replace(',', '.'), NumberStyles.Float, CultureInfo.InvariantCulture, out var value)
+            && Math.Abs(value) <= Regions.MaxCoordinate ? value
+            : throw RegionErrors.Invalid($"Line {((IXmlLineInfo)corner).LineNumber} of the region file has a corner whose {name} is not "
+                + $"a number of at most {Regions.MaxCoordinate:0}");
+
+    private static string? Text(XElement element, string name) => element.Attribute(name)?.Value.Trim();
+
+    [GeneratedRegex(@"\ALayer ?\d*\z")]
+    private static partial Regex DefaultLayerName();
+}
