@@ -177,9 +177,13 @@ internal sealed class BagSource : IOpenBag
         return columns.Zip(columns.Skip(1), (left, right) => right - left).DefaultIfEmpty(0).Min();
     }
 
-    private NativeDataset Dataset(string name) =>
-        file.LinkExists(name) && file.Get(name) is NativeDataset dataset ? dataset
-            : throw BagErrors.Corrupt(path, $"has no dataset '{name}'.");
+    private NativeDataset Dataset(string name)
+    {
+        if (!file.LinkExists(name) || file.Get(name) is not NativeDataset dataset)
+            throw BagErrors.Corrupt(path, $"has no dataset '{name}'.");
+        LzfFilter.Prepare(dataset);
+        return dataset;
+    }
 
     private void RequireLength(NativeDataset dataset, string name, long expected)
     {

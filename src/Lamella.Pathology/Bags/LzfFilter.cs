@@ -1,4 +1,9 @@
+using System.Collections;
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using PureHDF;
 using PureHDF.Filters;
+using PureHDF.VOL.Native;
 
 namespace Lamella.Pathology;
 
@@ -10,6 +15,10 @@ internal sealed class LzfFilter : IH5Filter
 {
     // Three bytes yield at most 264.
     private const int MaxRatio = 88;
+    private const ushort Id = 32000;
+
+    /// <summary>The parameters of a dataset's shuffle, by those of its LZF.</summary>
+    private static readonly ConditionalWeakTable<uint[], uint[]> Shuffled = [];
 
     private static readonly Lazy<bool> Registration = new(() =>
     {
@@ -17,20 +26,46 @@ internal sealed class LzfFilter : IH5Filter
         return true;
     });
 
-    public ushort FilterId => 32000;
+    public ushort FilterId => Id;
 
     public string Name => "lzf";
 
     /// <summary>Makes the filter known to the HDF5 library, once.</summary>
     public static void Register() => _ = Registration.Value;
 
+    /// <summary>Notes whether a dataset's bytes were shuffled before LZF. The library does not expose its filters.</summary>
+    public static void Prepare(NativeDataset dataset)
+    {
+        if (dataset.Layout.Class is not H5DataLayoutClass.Chunked || Member(dataset, "InternalFilterPipeline") is not { } pipeline)
+            return;
+        var filters = ((IEnumerable)Member(pipeline, "FilterDescriptions")!).Cast<object>()
+            .Select(filter => (Convert.ToInt32(Member(filter, "Identifier")), (uint[])Member(filter, "ClientData")!)).ToList();
+        if (filters is [(ShuffleFilter.Id, var shuffle), (Id, var lzf), ..])
+            Shuffled.AddOrUpdate(lzf, shuffle);
+
+        static object? Member(object of, string name) =>
+            of.GetType().GetProperty(name, BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)!.GetValue(of);
+    }
+
     /// <exception cref="InvalidDataException">The chunk is damaged.</exception>
     public Memory<byte> Filter(FilterInfo info)
     {
-        var packed = info.Buffer.Span;
-        if (info.ChunkSize > (long)packed.Length * MaxRatio)
+        if (info.Buffer.Length != info.ChunkSize)
+            return Decompress(info.Buffer.Span, info.ChunkSize);
+
+        // A chunk that LZF cannot shrink is stored plain, with a mark to skip LZF. The library skips the filter before it instead.
+        return Shuffled.TryGetValue(info.Parameters, out var shuffle)
+            ? new ShuffleFilter().Filter(info with { Parameters = shuffle }) : info.Buffer;
+    }
+
+    public uint[] GetParameters(uint[] chunkDimensions, uint typeSize, Dictionary<string, object>? options) =>
+        throw new NotSupportedException("Lamella writes no LZF.");
+
+    private static byte[] Decompress(Span<byte> packed, int size)
+    {
+        if (size > (long)packed.Length * MaxRatio)
             throw Damaged();
-        var plain = new byte[info.ChunkSize];
+        var plain = new byte[size];
         var written = 0;
         while (!packed.IsEmpty)
         {
@@ -53,9 +88,6 @@ internal sealed class LzfFilter : IH5Filter
 
         return written == plain.Length ? plain : throw Damaged();
     }
-
-    public uint[] GetParameters(uint[] chunkDimensions, uint typeSize, Dictionary<string, object>? options) =>
-        throw new NotSupportedException("Lamella writes no LZF.");
 
     private static Span<byte> Take(ref Span<byte> packed, int count)
     {

@@ -17,6 +17,15 @@ public sealed class LzfTests : FolderTests
         Assert.Equal([1f, 1, 1, 1, 1, 1], BagFile.Read(PathOf("s.h5"), Options).Features.ToArray());
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_chunk_that_was_stored_plain_is_read(bool isShuffled)
+    {
+        Write(32000, isPlain: true, isShuffled);
+        Assert.Equal(BagExamples.Values(6), BagFile.Read(PathOf("s.h5"), Options).Features.ToArray());
+    }
+
     [Fact]
     public void Another_compression_is_named_as_the_cause()
     {
@@ -27,31 +36,37 @@ public sealed class LzfTests : FolderTests
     [Theory]
     [InlineData(new byte[] { 3, 1 })]
     [InlineData(new byte[] { 0, 1 })]
-    [InlineData(new byte[] { 0, 1, 1 << 5, 1 })]
-    [InlineData(new byte[] { 0, 1, 2 << 5, 0 })]
-    public void A_damaged_chunk_of_four_bytes_is_refused(byte[] chunk) =>
-        Assert.Throws<InvalidDataException>(() => new LzfFilter().Filter(new FilterInfo(H5FilterFlags.Decompress, [], 4, chunk)));
+    [InlineData(new byte[] { 1, 1, 1, 1 << 5, 2 })]
+    [InlineData(new byte[] { 0, 1, 7 << 5, 0, 0 })]
+    public void A_damaged_chunk_of_eight_bytes_is_refused(byte[] chunk) =>
+        Assert.Throws<InvalidDataException>(() => new LzfFilter().Filter(new FilterInfo(H5FilterFlags.Decompress, [], 8, chunk)));
 
     /// <summary>Writes a bag through a filter of the test's own, and then puts another filter's number into the file.</summary>
-    private void Write(ushort filter)
+    private void Write(ushort filter, bool isPlain = false, bool isShuffled = false)
     {
-        var packer = new Packer();
+        var packer = new Packer(isPlain);
         H5Filter.Register(packer);
-        new H5File { ["features"] = new H5Dataset(new float[6], chunks: [2, 3], fileDims: [2, 3]) }
-            .Write(PathOf("s.h5"), new H5WriteOptions(PreferCompactDatasetLayout: false, Filters: [packer.FilterId]));
+        new H5File { ["features"] = new H5Dataset(BagExamples.Values(6), chunks: [2, 3], fileDims: [2, 3]) }.Write(PathOf("s.h5"),
+            new H5WriteOptions(PreferCompactDatasetLayout: false,
+                Filters: isShuffled ? [ShuffleFilter.Id, packer.FilterId] : [packer.FilterId]));
         var bytes = File.ReadAllBytes(PathOf("s.h5"));
         BitConverter.GetBytes(filter).CopyTo(bytes, bytes.AsSpan().IndexOf(BitConverter.GetBytes(packer.FilterId)));
+
+        // The index of a single chunk (1) has the chunk's size, and then a bit for each filter that was skipped.
+        byte[] index = [1, .. BitConverter.GetBytes(24L), 0, 0, 0, 0];
+        if (isPlain)
+            bytes[bytes.AsSpan().IndexOf(index) + 9] = (byte)(isShuffled ? 2 : 1);
         File.WriteAllBytes(PathOf("s.h5"), bytes);
     }
 
-    private sealed class Packer : IH5Filter
+    private sealed class Packer(bool isPlain) : IH5Filter
     {
         public ushort FilterId => 0xABCD;
 
         public string Name => "by hand";
 
-        public Memory<byte> Filter(FilterInfo info) => SixOnes;
+        public Memory<byte> Filter(FilterInfo info) => isPlain ? info.Buffer : SixOnes;
 
-        public uint[] GetParameters(uint[] chunkDimensions, uint typeSize, Dictionary<string, object>? options) => [];
+        public uint[] GetParameters(uint[] chunkDimensions, uint typeSize, Dictionary<string, object>? options) => [4, 261, 24];
     }
 }
