@@ -54,8 +54,9 @@ internal sealed class LzfFilter : IH5Filter
             return Decompress(info.Buffer.Span, info.ChunkSize);
 
         // A chunk that LZF cannot shrink is stored plain, with a mark to skip LZF. The library skips the filter before it instead.
+        // It also uses its buffer again for the next chunk.
         return Shuffled.TryGetValue(info.Parameters, out var shuffle)
-            ? new ShuffleFilter().Filter(info with { Parameters = shuffle }) : info.Buffer;
+            ? new ShuffleFilter().Filter(info with { Parameters = shuffle }) : info.Buffer.ToArray();
     }
 
     public uint[] GetParameters(uint[] chunkDimensions, uint typeSize, Dictionary<string, object>? options) =>

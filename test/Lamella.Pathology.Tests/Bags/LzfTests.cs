@@ -27,6 +27,15 @@ public sealed class LzfTests : FolderTests
     }
 
     [Fact]
+    public void A_plain_chunk_outlasts_the_librarys_buffer()
+    {
+        byte[] buffer = [1, 2];
+        var chunk = new LzfFilter().Filter(new FilterInfo(H5FilterFlags.Decompress, [], 2, buffer));
+        buffer[0] = 9;
+        Assert.Equal([1, 2], chunk.ToArray());
+    }
+
+    [Fact]
     public void Another_compression_is_named_as_the_cause()
     {
         Write(32015);
