@@ -145,10 +145,13 @@ public sealed class SlideRegionTests : ExtractionTests
         using var image = raw.Mutate(mutable => mutable.Set(GValue.RefStrType, "image-description", Path.GetExtension(name) != ".scn" ? ""
             : $"""
             <?xml version="1.0"?><scn xmlns="http://www.leica-microsystems.com/scn/2010/10/01">
-            <collection sizeX="{500 * (Side + Offset)}" sizeY="{500 * 2 * Side}"><image>
+            <collection sizeX="{500 * (Side + Offset)}" sizeY="{500 * 2 * Side}"><barcode/><image>
+            <creationDate>2021-02-03T00:00:00Z</creationDate><device model="Test" version="1"/>
             <pixels><dimension sizeX="{Side}" sizeY="{Side}" r="0" ifd="0"/></pixels>
             <view sizeX="{500 * Side}" sizeY="{500 * Side}" offsetX="{500 * Offset}" offsetY="0"/>
-            <scanSettings><illuminationSettings><illuminationSource>brightfield</illuminationSource></illuminationSettings></scanSettings>
+            <scanSettings><objectiveSettings><objective>20</objective></objectiveSettings><illuminationSettings>
+            <numericalAperture>0.5</numericalAperture><illuminationSource>brightfield</illuminationSource>
+            </illuminationSettings></scanSettings>
             </image></collection></scn>
             """));
         image.Tiffsave(SlideOf(name), tile: true, xres: 2000, yres: 2000, resunit: Enums.ForeignTiffResunit.Cm);
