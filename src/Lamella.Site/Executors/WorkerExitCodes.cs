@@ -5,6 +5,9 @@ internal static class WorkerExitCodes
 {
     private const int BySignal = 128, Abort = 6, Kill = 9, Segment = 11, Terminate = 15, BadCall = 31;
 
+    /// <summary>Gets whether a process was ended from outside.</summary>
+    public static bool IsEndedByOthers(int exit) => exit is BySignal + Terminate or BySignal + Kill;
+
     /// <summary>Gets the reason why a process ended.</summary>
     public static string Describe(int exit) => exit switch
     {

@@ -20,6 +20,20 @@ public sealed class ClusterWorkerTests : FolderTests
         Assert.Null(await worker.ReadLineAsync(default));
     }
 
+    [Theory]
+    [InlineData("NODE_FAIL", "its node failed", true)]
+    [InlineData("FAILED", "it was terminated (signal 15)", false)]
+    public async Task Only_the_scheduler_knows_why_a_worker_was_terminated(string state, string reason, bool isByCluster)
+    {
+        var (job, script) = (NewJob(), ClusterScript.Write(new ProcessStartInfo("/bin/sh", ["-c", "exit 143"]), []));
+        await using var worker = new ClusterWorker(SchedulerOf("{script} # {name}", $"echo {state} # {{name}}"), job, data: null, script,
+            disk: null, TimeProvider.System);
+        await worker.SendAsync(job.FullName, default);
+
+        Assert.Equal(reason, await worker.GetExitReasonAsync(Eventually.Longest, TimeProvider.System));
+        Assert.Equal(isByCluster, worker.IsEndedByCluster);
+    }
+
     [Fact]
     public async Task A_worker_that_fills_the_shared_disk_is_cancelled()
     {

@@ -62,8 +62,10 @@ internal sealed class ClusterWorker(Scheduler scheduler, JobFolder job, string? 
             return over;
         for (var waited = TimeSpan.Zero; IsRunning && waited < wait; waited += FilesInterval)
             await Task.Delay(FilesInterval, time);
-        return FilesOf(current).ExitCode is { } code ? WorkerExitCodes.Describe(code)
-            : reason is { Length: > 0 } ? reason : "the cluster ended it without a reason";
+        if (FilesOf(current).ExitCode is not { } code)
+            return reason is { Length: > 0 } ? reason : "the cluster ended it without a reason";
+        return WorkerExitCodes.IsEndedByOthers(code) && await AskForEndAsync(current, wait) is { Length: > 0 } why ? why
+            : WorkerExitCodes.Describe(code);
     }
 
     public async ValueTask DisposeAsync()
@@ -91,6 +93,20 @@ internal sealed class ClusterWorker(Scheduler scheduler, JobFolder job, string? 
             return false;
         (reason, IsEndedByCluster) = ("the cluster has not ended the previous job, which was cancelled", true);
         throw new IOException(reason);
+    }
+
+    /// <summary>A scheduler ends a job by a signal, and only the scheduler knows why. Empty if it names no reason in time.</summary>
+    private async Task<string> AskForEndAsync(Asked asked, TimeSpan wait)
+    {
+        for (var waited = TimeSpan.Zero; reason is null && waited < wait; waited += FilesInterval)
+        {
+            if (await scheduler.GetStateAsync(asked.Name, default) is { IsAlive: false } ended)
+                (reason, IsEndedByCluster) = (ended.Reason, ended.IsByCluster);
+            else
+                await Task.Delay(FilesInterval, time);
+        }
+
+        return reason ?? "";
     }
 
     private async Task<bool> EndAsync(Asked asked, TimeSpan wait, CancellationToken cancellation) =>
