@@ -3,7 +3,7 @@ using System.Diagnostics;
 namespace Lamella.Site.Tests;
 
 /// <summary>What a worker sees of an archive through links in its folder of slides, in the real sandbox.</summary>
-public sealed class LinkedSlidesTests : FolderTests
+public sealed class LinkedSlidesTests : IDisposable
 {
     private static readonly WorkerSandbox Sandbox = WorkerSandbox.Detect();
 
@@ -11,7 +11,13 @@ public sealed class LinkedSlidesTests : FolderTests
     {
         if (!Sandbox.IsActive)
             throw new SkipTestException(Sandbox.Description);
+        Directory.CreateDirectory(Folder);
     }
+
+    /// <summary>Gets a folder outside /dev, where the temporary one may be: no link opens anything there.</summary>
+    private string Folder { get; } = $"/tmp/lamella-test-{Path.GetRandomFileName()}";
+
+    public void Dispose() => Directory.Delete(Folder, recursive: true);
 
     [Theory]
     [InlineData("ln -s $PWD/archive/a slides/a", "a")]
@@ -36,6 +42,8 @@ public sealed class LinkedSlidesTests : FolderTests
 
     [Fact]
     public void Large_pictures_have_a_temporary_folder() => Assert.Equal("1\n", Run("true", "echo 1 >$TMPDIR/a && show $TMPDIR/a"));
+
+    private string PathOf(params string[] parts) => Path.Combine([Folder, .. parts]);
 
     /// <summary>Makes links, then runs a command in the sandbox of an extraction.</summary>
     /// <returns>What the command printed.</returns>
