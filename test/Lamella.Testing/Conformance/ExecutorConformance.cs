@@ -42,11 +42,21 @@ public abstract class ExecutorConformance
     {
         using var medium = NewMedium();
         await using var executor = medium.Open();
-        var job = medium.NewJob();
-        var died = Assert.IsType<WorkerCrashed>(await Bounded(executor.RunAsync(job, step => KillAt(medium, step), default)));
+
+        // A job may be over before its first step is heard of, and then nothing was killed.
+        var (job, end) = await KillAsync();
+        for (var tries = 1; end is JobCompleted && tries < 10; tries++)
+            (job, end) = await KillAsync();
+        var died = Assert.IsType<WorkerCrashed>(end);
         Assert.Contains("killed", died.Cause);
         Assert.True(died.Last?.Done >= 1);
         Assert.Equal(medium.Expected(), await UpdateOf(executor, job));
+
+        async Task<(JobFolder, JobOutcome)> KillAsync()
+        {
+            var next = medium.NewJob();
+            return (next, await Bounded(executor.RunAsync(next, step => KillAt(medium, step), default)));
+        }
     }
 
     [Fact]
