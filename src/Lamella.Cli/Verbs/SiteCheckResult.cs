@@ -44,7 +44,7 @@ internal sealed record SiteCheckResult(SiteSpec Site, Cohort? Cohort, FeatureCon
         {
             Slides = SlideOwnerTable.Read(folder, map),
             MaxTiles = protocol.Inputs.Bags!.MaxTiles,
-            Reading = new BagReadOptions { Declared = map.DeclaredContract },
+            Reading = BagReadOptions.Of(map),
         });
         return store.RequireOneContract([.. cohort.Train.Concat(cohort.Test).Select(p => p.Id)]);
     }

@@ -21,7 +21,7 @@ internal sealed class BagSource : IOpenBag
         features = Dataset(layout is BagLayout.Stamp ? "feats" : "features");
         var (count, dimension) = FeatureShape();
         stated = layout is BagLayout.Lamella ? null : ForeignContract.Read(layout, file, dimension);
-        var contract = stated is null ? BagAttributes.Contract(path, file) : stated.Resolve(path, options.Declared);
+        var contract = stated is null ? BagAttributes.Contract(path, file) : stated.Resolve(path, options);
         if (contract is not null && contract.Dimension != dimension)
             throw BagErrors.Corrupt(path, $"has {dimension} features per row; its contract states {contract.Dimension}.");
         var places = file.LinkExists("coords") ? LengthOf(Dataset("coords")) : (ulong?)null;

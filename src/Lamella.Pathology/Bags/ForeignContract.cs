@@ -41,9 +41,9 @@ internal sealed partial record ForeignContract(BagLayout Layout, int Dimension, 
     };
 
     /// <summary>Checks a declaration against the file, and returns it; null without one.</summary>
-    public FeatureContract? Resolve(string path, FeatureContract? declared)
+    public FeatureContract? Resolve(string path, BagReadOptions options)
     {
-        if (declared is null)
+        if (options.Declared is not { } declared)
             return null;
         if (declared.Dimension != Dimension)
             throw BagErrors.Differs(path, "dimension", Dimension, declared.Dimension);
@@ -53,7 +53,7 @@ internal sealed partial record ForeignContract(BagLayout Layout, int Dimension, 
             throw BagErrors.Differs(path, "um/px", Math.Round(found, 3), declared.MicronsPerPixel);
 
         // A hash of the weights cannot be compared with a name.
-        if (Encoder.Length > 0 && Sha256().IsMatch(Encoder) == Sha256().IsMatch(declared.EncoderSha256)
+        if (!options.AllowsOwnEncoderName && Encoder.Length > 0 && Sha256().IsMatch(Encoder) == Sha256().IsMatch(declared.EncoderSha256)
             && !IsSameEncoder(Encoder, declared.EncoderSha256))
             throw BagErrors.Differs(path, "encoder", Encoder, declared.EncoderSha256);
         return declared with { Declared = true };

@@ -17,7 +17,7 @@ internal sealed class TorchBag : IOpenBag
         var (count, dimension) = BagShape.Of(path, [.. tensor.Shape.Select(side => (ulong)side)]);
         stated = new ForeignContract(BagLayout.Clam, dimension);
         Header = new BagHeader(path, options.PatientId ?? Path.GetFileNameWithoutExtension(path), stated.Layout, count, dimension,
-            stated.Resolve(path, options.Declared), HasCoordinates: false, HasTileLabels: false, SourceSha256: "");
+            stated.Resolve(path, options), HasCoordinates: false, HasTileLabels: false, SourceSha256: "");
     }
 
     public BagHeader Header { get; }

@@ -31,7 +31,7 @@ public sealed class SiteBags
             Slides = SlideOwnerTable.Read(source.Folder, source.Map),
             MaxTiles = input.MaxTiles,
             Seed = seed,
-            Reading = new BagReadOptions { Declared = source.Map.DeclaredContract },
+            Reading = BagReadOptions.Of(source.Map),
             CacheBytes = 0,
         });
         try
