@@ -80,7 +80,7 @@ internal sealed class CellReader
     }
 }
 
-/// <summary>What a cell turned out to be.</summary>
+/// <summary>The kind of content in a cell.</summary>
 internal enum CellKind
 {
     Plain,

@@ -32,7 +32,7 @@ internal sealed class JoinedTables
         foreach (var column in map.Where.Keys.Order(StringComparer.Ordinal))
             Require(column, "the map's filter");
         if (tables[0].Map.IsLiteral)
-            notes.Add("An earlier version added this cohort, so it is read as then: filters and ids match letter by letter, and a point is "
+            notes.Add("An earlier version added this cohort. Its filters and ids match letter by letter, and a point is "
                 + "always decimal. To change that, add it again under a new name.");
         foreach (var table in tables)
             rowsOf.Add(Group(table, notes));

@@ -33,7 +33,7 @@ public static partial class NumberCell
     public static bool IsLimit(string cell) => cell is ['<' or '>' or '\u2264' or '\u2265', ..] && !double.IsNaN(Parse(cell, '.'));
 
     /// <summary>
-    /// Finds the decimal mark of a column's ambiguous cells: by its other cells, else by whole numbers in the hundreds that dwarf them,
+    /// Finds the decimal mark of a column's ambiguous cells: by its other cells, else by much larger whole numbers below 1,000,
     /// else by the table. Without any sign of a decimal comma, a point is decimal. Null if nothing tells.
     /// </summary>
     /// <param name="column">The column's distinct cells.</param>

@@ -50,7 +50,7 @@ internal static class JpegTile
     /// <summary>Finds the frame's header: precision, height, width, number of colours; then for each its name, sampling, table.</summary>
     private static ReadOnlySpan<byte> FrameOf(ReadOnlySpan<byte> jpeg) => Find(jpeg, Baseline, Progressive);
 
-    /// <summary>Finds the first part of the header with a mark in a range; empty if there is none.</summary>
+    /// <summary>Finds the first header segment whose marker is between two values; empty if there is none.</summary>
     private static ReadOnlySpan<byte> Find(ReadOnlySpan<byte> jpeg, byte first, byte last)
     {
         for (var at = 2; jpeg is [Mark, Start, ..] && at + 4 <= jpeg.Length && jpeg[at] == Mark && jpeg[at + 1] != Scan;
