@@ -52,13 +52,15 @@ public class RevocationTests
     [Fact]
     public async Task An_upload_that_is_open_ends_with_the_identity_too()
     {
-        using var study = new SmallFederation();
+        using var study = new SmallFederation { Training = SmallFederation.Sgd(rounds: 1000, steps: 4) };
         await using var federation = new NetworkFederation(study);
         await federation.BeginAsync();
-        var started = federation.Coordinator.State.RunOf(study.RunId);
+        RunPhase Phase() => federation.Coordinator.State.RunOf(study.RunId).Phase;
+
+        // Stopped sooner, the site might not have sent its approval.
+        await Eventually.HoldsAsync(() => Phase() != RunPhase.Queued);
         await federation.StopSiteAsync("beta");
-        await Eventually.HoldsAsync(() => federation.Coordinator.State.RunOf(study.RunId).Phase is RunPhase.Collecting or RunPhase.Waiting,
-            otherwise: () => $"{started.Phase}");
+        await Eventually.HoldsAsync(() => Phase() is RunPhase.Collecting or RunPhase.Waiting, otherwise: () => $"{Phase()}");
         using var identity = SiteIdentity.Open(new SiteFolder(federation.PathOf("beta")).Identity);
         using var channel = CoordinatorChannel.Of(identity);
         using var upload = new Transport.Wire.Blobs.BlobsClient(channel.Channel).Upload();
