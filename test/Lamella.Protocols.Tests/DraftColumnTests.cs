@@ -100,6 +100,40 @@ public sealed class DraftColumnTests
         Assert.Equal((0.21, 0.082), (number.Typical, number.Spread));
     }
 
+    [Theory]
+    [InlineData("subtype=Basal", "subtype basal", "age grade")]
+    [InlineData("subtype=basal,her2", "subtype basal or her2", "age grade subtype")]
+    [InlineData("grade=2..", "grade 2 or 3", "age grade subtype")]
+    [InlineData("grade=3", "grade 3", "age subtype")]
+    [InlineData("age = 40.5..70", "age 40.5 to 70", "age grade subtype")]
+    [InlineData("age=..60", "age 60 or less", "age grade subtype")]
+    public void A_criterion_is_written_and_a_column_that_it_makes_constant_does_not_predict(string option, string meant, string predictors)
+    {
+        var protocol = Read(DraftIncluding(option));
+        Assert.Equal(meant, protocol.Include!.Value.Single().Describe());
+        Assert.Equal(predictors.Split(' '), protocol.Inputs.Clinical);
+    }
+
+    [Fact]
+    public void Rounds_fit_the_included_patients()
+    {
+        // 24 patients have the code, 16 of whom train.
+        Assert.Equal(15, Read(DraftIncluding("subtype=her2")).Training.Rounds);
+    }
+
+    [Theory]
+    [InlineData("age>=18", ErrorCodes.UsageWrong, "age>=18")]
+    [InlineData("age=adult", ErrorCodes.UsageWrong, "holds numbers")]
+    [InlineData("subtype=triple", ErrorCodes.UsageWrong, "basal, her2, luminal")]
+    [InlineData("stage=2", ErrorCodes.ColumnUnknown, "no column 'stage'")]
+    [InlineData("age=100..", ErrorCodes.CohortEmpty, "age 100 or more")]
+    public void A_wrong_criterion_is_refused(string option, string code, string words) =>
+        Assert.ThrowsCode(code, () => DraftIncluding(option), words);
+
+    private static ProtocolDraft DraftIncluding(string criterion) => DraftWriter.Write(
+        [TableOf([Id, Age, ("grade", i => 1 + (i % 3)), ("subtype", i => i % 5 < 2 ? "basal" : i % 5 < 3 ? "her2" : "luminal"), Response])],
+        new DraftOptions { Include = [criterion] });
+
     private static string LineOf(ProtocolDraft draft, string name) => draft.Protocol.Split('\n').Single(l => l.Contains($"name: {name},"));
 
     private static StudyProtocol Read(ProtocolDraft draft)

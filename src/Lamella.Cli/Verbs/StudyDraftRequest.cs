@@ -7,6 +7,8 @@ internal sealed record StudyDraftRequest(
 {
     public IReadOnlyList<string> FurtherTimes { get; init; } = [];
 
+    public IReadOnlyList<string> Include { get; init; } = [];
+
     public string Start { get; init; } = "";
 
     public string Sheet { get; init; } = "";

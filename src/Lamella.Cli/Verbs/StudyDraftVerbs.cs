@@ -42,6 +42,11 @@ internal static class StudyDraftVerbs
             AllowMultipleArgumentsPerToken = true
         };
         var site = new Option<string>("--site") { Description = "Column with the hospital, if a table contains several." };
+        var include = new Option<string[]>("--include")
+        {
+            Description = "Inclusion criteria, with codes or a range: grade=2,3 age=18..",
+            AllowMultipleArgumentsPerToken = true
+        };
         var head = new Option<string>("--head")
         {
             Description = "With --bags: the network beside the regressions: attention (the default), deepmil, chowder, weldon, meanpool, "
@@ -54,7 +59,7 @@ internal static class StudyDraftVerbs
         var force = new Option<bool>("--force") { Description = "Replace an existing protocol and its maps." };
         var command = new Command("new", "Draft a commented protocol from a table; doubtful guesses are marked CHECK.")
         {
-            table, sheet, header, bags, output, outcome, time, start, seen, patient, site, head, encoder, force,
+            table, sheet, header, bags, output, outcome, time, start, seen, patient, site, include, head, encoder, force,
         };
         command.SetAction(parsed => StudyDrafter.Run(
             new StudyDraftRequest(
@@ -63,6 +68,7 @@ internal static class StudyDraftVerbs
                 parsed.GetValue(site) ?? "", parsed.GetValue(force), parsed.GetValue(head) ?? "", parsed.GetValue(encoder) ?? "")
             {
                 FurtherTimes = [.. parsed.GetValue(time)?.Skip(1) ?? []],
+                Include = parsed.GetValue(include) ?? [],
                 Start = parsed.GetValue(start) ?? "",
                 Sheet = parsed.GetValue(sheet) ?? "",
                 HeaderRow = parsed.GetValue(header),

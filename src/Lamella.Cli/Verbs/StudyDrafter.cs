@@ -33,6 +33,7 @@ internal static class StudyDrafter
                 Start = request.Start,
                 Event = request.Event,
                 Site = request.Site,
+                Include = request.Include,
                 BagDimension = bag?.Dimension ?? 0,
                 HasTiles = bag is not null && HasTiles(SlideStoreFolder.BagsIn(request.Bags[0])),
                 Head = request.Head,

@@ -14,7 +14,7 @@ internal sealed partial class ColumnJudge
     private readonly DraftPlan plan;
     private readonly TaskSpec task;
 
-    /// <summary>The first row of each patient who has an outcome.</summary>
+    /// <summary>The first row of each included patient who has an outcome.</summary>
     private readonly List<(int Row, string Hospital, float Outcome, float Time)> patients;
 
     public ColumnJudge(DraftPlan plan, IReadOnlyList<DraftTable> tables)
@@ -28,15 +28,17 @@ internal sealed partial class ColumnJudge
         if (DraftGuess.Positives(codes) is { Length: > 0 } positives)
             outcomes = Array.ConvertAll(outcomes, o => double.IsNaN(o) ? o : positives.Contains(codes[(int)o]) ? 1 : 0);
         var times = plan.Time is null ? new double[outcomes.Length] : DraftGuess.ValuesOf(plan.Time, []);
-        patients = [.. tables.SelectMany(t => plan.PatientOf(t).Cells.Select((id, row) => (id, Hospital: plan.Site?.Cells[row] ?? t.File)))
-            .Index().Where(r => !double.IsNaN(outcomes[r.Index] + times[r.Index])).DistinctBy(r => r.Item)
+        patients = [.. tables.SelectMany(t => plan.PatientOf(t).Cells
+                .Select((id, row) => (id, Hospital: plan.Site?.Cells[row] ?? t.File, IsIncluded: plan.Criteria.Includes(t, row))))
+            .Index().Where(r => r.Item.IsIncluded && !double.IsNaN(outcomes[r.Index] + times[r.Index])).DistinctBy(r => r.Item)
             .Select(r => (r.Index, r.Item.Hospital, (float)outcomes[r.Index], (float)times[r.Index]))];
     }
 
     /// <summary>Judges columns. If nothing else is left to predict from, doubtful ones stay predictors, and the report warns.</summary>
     public Dictionary<DraftColumn, ColumnUse> Judge(IEnumerable<DraftColumn> columns, bool hasBags)
     {
-        var uses = columns.ToDictionary(c => c, Judge);
+        var uses = columns.ToDictionary(c => c, c => Judge(c) is var use && use.Role == ColumnRole.LeftOut && plan.Criteria.Reads(c)
+            ? new(ColumnRole.Criterion, "it only selects the patients") : use);
         return hasBags || uses.Values.Any(u => u.Role == ColumnRole.Predictor) ? uses
             : uses.ToDictionary(u => u.Key, u => u.Value.IsDoubtful ? u.Value with { Role = ColumnRole.Predictor } : u.Value);
     }

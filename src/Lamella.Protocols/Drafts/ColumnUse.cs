@@ -13,6 +13,9 @@ internal enum ColumnRole
     /// <summary>Free text, which never predicts.</summary>
     Text,
 
+    /// <summary>Only read by an inclusion criterion.</summary>
+    Criterion,
+
     /// <summary>Written as a comment, which the author can turn into a predictor.</summary>
     LeftOut,
 }

@@ -53,9 +53,11 @@ internal sealed class DraftModels
     private string Inputs()
     {
         var contract = options.BagContract is { } hash ? $", contractSha256: \"{hash}\"" : "";
+        var clinical = plan.Uses.Values.Any(use => use.Role == ColumnRole.Criterion)
+            ? YamlText.ListOf(plan.Variables.Where(plan.IsPredictor).Select(c => c.Name)) : "all";
         string?[] parts =
         [
-            hasClinical ? $"clinical: all, standardise: declared, smallestGroup: {InputSpec.UsualSmallestGroup}" : null,
+            hasClinical ? $"clinical: {clinical}, standardise: declared, smallestGroup: {InputSpec.UsualSmallestGroup}" : null,
             hasBags ? $"bags: {{dimension: {options.BagDimension}, standardise: reusable{(isSingle ? ", " + Pool : "")}{contract}}}" : null,
             hasClinical && hasBags && isSingle ? "fusion: early" : null,
         ];

@@ -19,6 +19,7 @@ internal sealed class DraftPlan
         Partial = [.. common.Others.Where(c => !patients.Values.Any(p => p.Name == c.Name))];
         File = string.Join(", ", tables.Select(t => t.File));
         Site = common.Named(options.Site);
+        Criteria = new DraftCriteria(options.Include, tables, common);
         var rest = common.All.Where(c => c != Site && !patients.Values.Any(p => p.Name == c.Name)).ToList();
         Split = rest.Find(
             c => c.Name.ToUpperInvariant() is "SPLIT" or "FOLD" or "SET" && DraftGuess.Spellings(c) is var sets
@@ -47,9 +48,10 @@ internal sealed class DraftPlan
         if (Outcome is not null && DraftGuess.TypeOf(Outcome).Type == "text")
             throw new LamellaException(ErrorCodes.UsageWrong, $"Column '{Outcome.Name}' is neither a number nor a short list of codes, so "
                 + "it cannot be an outcome.", "Choose another --outcome, or recode the column.");
-        Identifiers = [.. rest.Where(c => c != Split && !IsOutcome(c) && common.IsIdentifier(c))];
+        Identifiers = [.. rest.Where(c => c != Split && !IsOutcome(c) && !Criteria.Reads(c) && common.IsIdentifier(c))];
         Uses = new ColumnJudge(this, tables).Judge(
-            rest.Except(Identifiers).Where(c => c != Split && !DraftGuess.IsOfBags(c.Name) && c.Cells.Any(x => x.Length > 0)),
+            rest.Except(Identifiers).Where(c => c != Split && !DraftGuess.IsOfBags(c.Name) && c.Cells.Any(x => x.Length > 0))
+                .Union(common.All.Where(Criteria.Reads)),
             options.BagDimension > 0);
         Variables = [.. Uses.Keys.Where(c => Uses[c].Role != ColumnRole.LeftOut)];
         if (options.BagDimension == 0 && !Variables.Any(IsPredictor))
@@ -67,6 +69,8 @@ internal sealed class DraftPlan
     public string File { get; }
 
     public DraftColumn? Site { get; }
+
+    public DraftCriteria Criteria { get; }
 
     public DraftColumn? Split { get; }
 

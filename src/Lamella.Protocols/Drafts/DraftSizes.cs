@@ -23,12 +23,15 @@ internal sealed class DraftSizes
     /// <summary>The gradients that further seeds add on a fixed split, and the rounds that a hospital must afford to train.</summary>
     private readonly int repeated, needed;
 
+    private readonly string patient;
+
     /// <summary>Decides which hospitals train, and for how many rounds.</summary>
     /// <param name="plan">The tables.</param>
     /// <param name="wanted">The rounds in which each regression is sure to converge.</param>
     /// <param name="hasNetwork">Whether a network competes with the regression on slides.</param>
     public DraftSizes(DraftPlan plan, int[] wanted, bool hasNetwork)
     {
+        patient = plan.Criteria.ToLine() is null ? "patient" : "included patient";
         var counts = plan.Sites.ToDictionary(s => s.Id, s => Count(plan, s.Table, s.Cell));
         Chooses = hasNetwork && ValidationShare * counts.Values.Sum(c => c.All) >= MinToChoose;
         var split = new ColumnSplit { ValidationShare = Chooses ? ValidationShare : null };
@@ -64,7 +67,7 @@ internal sealed class DraftSizes
     /// <summary>Gets the rounds of each regression.</summary>
     public ImmutableArray<int> Rounds { get; }
 
-    /// <summary>Gets the hospitals in which no patient has an outcome.</summary>
+    /// <summary>Gets the hospitals in which no included patient has an outcome.</summary>
     public ImmutableArray<string> Empty { get; }
 
     /// <summary>Gets whether a hospital is too small to train.</summary>
@@ -75,7 +78,7 @@ internal sealed class DraftSizes
     {
         var size = $"{needed + repeated + 1} training patients";
         if (!Empty.IsEmpty)
-            yield return $"Left out, because no patient has an outcome: {string.Join(", ", Empty)}.";
+            yield return $"Left out, because no {patient} has an outcome: {string.Join(", ", Empty)}.";
         if (!CanDeploy)
             yield return $"No hospital has the {size} that the starting policy needs for this study, so it can only be simulated.";
         if (allowed.Keys.Where(IsTestOnly).ToList() is { Count: > 0 } small)
@@ -83,13 +86,14 @@ internal sealed class DraftSizes
                 + $"{string.Join(", ", small)}.";
     }
 
-    /// <summary>Counts a hospital's patients with an outcome, and those of them who are not tested.</summary>
+    /// <summary>Counts a hospital's included patients with an outcome, and those of them who are not tested.</summary>
     private static (int All, int Train) Count(DraftPlan plan, DraftTable table, string cell)
     {
         DraftColumn Own(DraftColumn common) => CommonColumns.Named(table, common.Name)!;
         var outcomes = new[] { plan.Outcome, plan.Time, plan.Event }.OfType<DraftColumn>()
             .Select(c => (Own(c).Cells, Missing: DraftGuess.Missing(c))).ToList();
         var rows = plan.PatientOf(table).Cells.Index().Where(row => (plan.Site is null || plan.Site.Cells[row.Index] == cell)
+            && plan.Criteria.Includes(table, row.Index)
             && outcomes.TrueForAll(o => o.Cells[row.Index] is { Length: > 0 } value && !o.Missing.Contains(value)))
             .DistinctBy(row => row.Item).ToList();
         return (rows.Count, plan.Split is { } column && Own(column) is var split

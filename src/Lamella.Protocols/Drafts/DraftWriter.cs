@@ -73,6 +73,8 @@ public static class DraftWriter
                 + "here and write columns: {variable: own column} into their maps");
         if (plan.OtherOutcomes.Count > 0)
             Line($"# CHECK the outcome. Also named like one: {string.Join(", ", plan.OtherOutcomes.Select(c => YamlText.Of(c.Name)))}");
+        if (plan.Criteria.ToLine() is { } criteria)
+            Line(criteria);
         Line(Task(plan));
         foreach (var line in models.Lines())
             Line(line);

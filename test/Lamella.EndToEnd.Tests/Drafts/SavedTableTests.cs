@@ -40,6 +40,18 @@ public sealed class SavedTableTests : DraftTests
             && table.Cell(r, "pcr") != ""), PatientsOf(workbook).Count);
     }
 
+    [Fact]
+    public async Task A_draft_for_the_triple_negative_of_MAMA_MIA_fits_their_number_and_passes_the_starting_policy()
+    {
+        var study = Create(SharedData.Require("tabular", "mama-mia"), "included");
+        study.Draft("--table", Path.Combine(study.Data, "clinical_and_imaging_info.xlsx"), "--site", "dataset",
+            "--include", "tumor_subtype=Triple_Negative", "age=18..");
+
+        Assert.DoesNotContain("tumor_subtype", ProtocolReader.ReadOrThrow(study.File, []).Inputs.Clinical);
+        var (exit, output, _) = await LamellaCommand.RunAsync(["study", "check", study.File, "--data", study.Data]);
+        Assert.True(exit == 0, output);
+    }
+
     [Theory]
     [InlineData("{variable: grade, codes: high}", false)]
     [InlineData("{variable: age, min: 18}", true)]
