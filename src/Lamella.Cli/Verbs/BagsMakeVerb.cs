@@ -54,6 +54,8 @@ internal static class BagsMakeVerb
                 Where = Filters(parsed.GetValue(where) ?? []),
                 Carry = parsed.GetValue(carry)?.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries) ?? [],
             });
+            foreach (var note in read.Notes)
+                Console.WriteLine(note);
             var side = parsed.GetValue(tileSize) ?? TileDecoder.CommonSize(folder, read.Patients.SelectMany(patient => patient.Tiles));
             Bound("--tile-size", side, 32, 4096);
             Bound("--batch", parsed.GetValue(batch), 1, 1024);

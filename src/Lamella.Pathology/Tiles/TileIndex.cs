@@ -3,8 +3,11 @@ namespace Lamella.Pathology;
 /// <summary>A table of tiles with their patients and positions.</summary>
 public sealed class TileIndex
 {
-    private TileIndex(IReadOnlyList<PatientTiles> patients, TileIndexOptions options, int leftOut) =>
-        (Patients, Options, RowsLeftOut) = (patients, options, leftOut);
+    /// <summary>A larger index was written by a program. It is read literally, and may exceed the limits of other tables.</summary>
+    private const int MaxEditedBytes = 10_000_000;
+
+    private TileIndex(IReadOnlyList<PatientTiles> patients, TileIndexOptions options, int leftOut, IReadOnlyList<string> notes) =>
+        (Patients, Options, RowsLeftOut, Notes) = (patients, options, leftOut, notes);
 
     /// <summary>Patients in ordinal order.</summary>
     public IReadOnlyList<PatientTiles> Patients { get; }
@@ -15,73 +18,88 @@ public sealed class TileIndex
     /// <summary>Gets the number of rows skipped by the filter.</summary>
     public int RowsLeftOut { get; }
 
-    /// <summary>Reads an index: delimited text with a header, separated by comma, semicolon or tab.</summary>
+    /// <summary>Gets sentences that name the sheets and lines which were not read.</summary>
+    public IReadOnlyList<string> Notes { get; }
+
+    /// <summary>Reads an index, as <see cref="DelimitedTable"/> reads any table.</summary>
     /// <exception cref="LamellaException">The file is missing or invalid, or no row remains after the filter.</exception>
     public static TileIndex Read(string path, TileIndexOptions? options = null)
     {
         options ??= new TileIndexOptions();
-        using var table = new IndexTable(path);
+        var table = ReadTable(path, options);
         var columns = new Columns(table, options);
         var patients = new SortedDictionary<string, (List<TileRecord> Tiles, string[] Carried)>(StringComparer.Ordinal);
         var leftOut = 0;
-        while (table.Next())
+        foreach (var row in table.Rows)
         {
-            if (columns.Where.Any(filter => table[filter.Column] != filter.Value))
+            if (options.Where.Any(filter => table.Cell(row, filter.Key) != filter.Value))
             {
                 leftOut++;
                 continue;
             }
 
-            var patient = table[columns.Patient] is { Length: > 0 } id ? id
-                : throw table.Fault($"has no value in '{options.PatientColumn}'");
-            var carried = Array.ConvertAll(columns.Carry, column => table[column]);
+            var patient = columns.GetText(row, options.PatientColumn);
+            string[] carried = [.. options.Carry.Select(column => table.Cell(row, column))];
             if (!patients.TryGetValue(patient, out var entry))
                 patients[patient] = entry = ([], carried);
             else if (!entry.Carried.SequenceEqual(carried))
-                throw new LamellaException(ErrorCodes.PatientContradicts, $"'{path}' line {table.Line}: patient {patient} has "
+                throw new LamellaException(ErrorCodes.PatientContradicts, $"'{path}' line {row.Line}: patient {patient} has "
                     + $"'{string.Join(", ", carried)}' here and "
                     + $"'{string.Join(", ", entry.Carried)}' in an earlier line.", "Correct the index, or remove the column from --carry.");
-            entry.Tiles.Add(columns.Tile(table));
+            entry.Tiles.Add(columns.GetTile(row));
         }
 
         if (patients.Count == 0)
             throw new LamellaException(ErrorCodes.CohortEmpty, $"'{path}' contains no "
                 + $"tiles{(leftOut > 0 ? $": the filter skipped all {leftOut} rows" : "")}.", "Check the file and the filter.");
         return new TileIndex([.. patients.Select(patient => new PatientTiles(patient.Key, patient.Value.Tiles, patient.Value.Carried))],
-            options, leftOut);
+            options, leftOut, table.Notes);
     }
 
-    /// <summary>Column numbers, looked up once.</summary>
-    private sealed class Columns(IndexTable table, TileIndexOptions options)
+    private static DelimitedTable ReadTable(string path, TileIndexOptions options) => File.Exists(path)
+        ? DelimitedTable.Read("", new TableMap(path, options.PatientColumn) { IsLiteral = new FileInfo(path).Length > MaxEditedBytes })
+        : throw new LamellaException(ErrorCodes.FileMissing, $"The table '{path}' does not exist.", "Check the path.");
+
+    /// <summary>The columns that the options name.</summary>
+    private sealed class Columns
     {
-        private readonly int file = table.Require(options.FileColumn);
-        private readonly int label = options.LabelColumn is { } name ? table.Require(name) : -1;
+        private readonly DelimitedTable table;
+        private readonly TileIndexOptions options;
 
-        // x and y come together or not at all.
-        private readonly int x = table.Find(options.XColumn) >= 0 || table.Find(options.YColumn) >= 0 ? table.Require(options.XColumn) : -1;
-        private readonly int y = table.Find(options.XColumn) >= 0 || table.Find(options.YColumn) >= 0 ? table.Require(options.YColumn) : -1;
+        /// <summary>x and y come together or not at all.</summary>
+        private readonly bool hasPlaces;
 
-        public int Patient { get; } = table.Require(options.PatientColumn);
-
-        public int[] Carry { get; } = [.. options.Carry.Select(table.Require)];
-
-        public (int Column, string Value)[] Where { get; } = [.. options.Where.Select(pair => (table.Require(pair.Key), pair.Value))];
-
-        public TileRecord Tile(IndexTable row)
+        public Columns(DelimitedTable table, TileIndexOptions options)
         {
-            var name = row[file] is { Length: > 0 } given ? given : throw row.Fault($"has no value in '{options.FileColumn}'");
-            return new TileRecord(name, x < 0 ? null : Pixel(row, x, options.XColumn), y < 0 ? null : Pixel(row, y, options.YColumn),
-                label < 0 ? null : Truth(row));
+            (this.table, this.options) = (table, options);
+            hasPlaces = table.Has(options.XColumn) || table.Has(options.YColumn);
+            string?[] needed =
+            [
+                options.FileColumn, options.LabelColumn, .. hasPlaces ? [options.XColumn, options.YColumn] : Array.Empty<string>(),
+                options.PatientColumn, .. options.Carry, .. options.Where.Select(pair => pair.Key),
+            ];
+            if (needed.OfType<string>().FirstOrDefault(column => !table.Has(column)) is { } absent)
+                throw table.GetNameFault(absent) ?? new LamellaException(ErrorCodes.ColumnUnknown,
+                    $"'{table.Map.File}' has no column '{absent}'.", $"Use one of: {string.Join(", ", table.Columns)}.");
         }
 
-        private static int Pixel(IndexTable row, int column, string name) =>
-            double.TryParse(row[column], NumberStyles.Float, CultureInfo.InvariantCulture, out var value) && Math.Abs(value) <= int.MaxValue
-                ? (int)Math.Round(value)
-                : throw row.Fault($"has '{row[column]}' in '{name}', which is not a pixel position");
+        public string GetText(TableRow row, string column) =>
+            table.Cell(row, column) is { Length: > 0 } text ? text : throw Fault(row, $"has no value in '{column}'");
 
-        private byte Truth(IndexTable row) =>
-            byte.TryParse(row[label], NumberStyles.None, CultureInfo.InvariantCulture, out var value)
-                ? value
-                : throw row.Fault($"has '{row[label]}' in '{options.LabelColumn}', which is not a whole number from 0 to 255");
+        public TileRecord GetTile(TableRow row) => new(GetText(row, options.FileColumn).Replace('\\', '/'),
+            hasPlaces ? GetPixel(row, options.XColumn) : null, hasPlaces ? GetPixel(row, options.YColumn) : null,
+            options.LabelColumn is { } label ? GetTruth(row, label) : null);
+
+        private int GetPixel(TableRow row, string column) =>
+            NumberCell.Parse(table.Cell(row, column), '.') is var value && Math.Abs(value) <= int.MaxValue ? (int)Math.Round(value)
+                : throw Fault(row, $"has '{table.Cell(row, column)}' in '{column}', which is not a pixel position");
+
+        private byte GetTruth(TableRow row, string column) =>
+            NumberCell.Parse(table.Cell(row, column), '.') is >= 0 and <= byte.MaxValue and var value && double.IsInteger(value)
+                ? (byte)value
+                : throw Fault(row, $"has '{table.Cell(row, column)}' in '{column}', which is not a whole number from 0 to 255");
+
+        private LamellaException Fault(TableRow row, string what) =>
+            new(ErrorCodes.TableUnreadable, $"'{table.Map.File}' line {row.Line} {what}.", "Correct the line.");
     }
 }

@@ -18,6 +18,14 @@ public sealed class TileIndexTests : FolderTests
     }
 
     [Fact]
+    public void An_index_from_a_spreadsheet_may_have_a_title_decimal_commas_and_paths_of_Windows()
+    {
+        var index = Read("Tiles of May\r\n\r\nfile;patient;x;y\r\nmay\\a.png;007;10,2;20\r\nTotal;1;;\r\n");
+        Assert.Equal(new TileRecord("may/a.png", 10, 20, null), index.Patients.Single().Tiles.Single());
+        Assert.Equal(2, index.Notes.Count);
+    }
+
+    [Fact]
     public void A_filter_keeps_rows_and_counts_the_others()
     {
         var index = Read("file,patient,x,y,block\na,1,0,0,1\nb,2,0,0,2\nc,3,0,0,1\n",
@@ -43,7 +51,7 @@ public sealed class TileIndexTests : FolderTests
     [InlineData("name,patient,x,y\na,1,2,3\n", ErrorCodes.ColumnUnknown, "'file'")]
     [InlineData("file,patient,x,y\na,1,2,left\n", ErrorCodes.TableUnreadable, "line 2 has 'left'")]
     [InlineData("file,patient,x,y\na,1,2,3\nb,,2,3\n", ErrorCodes.TableUnreadable, "line 3 has no value in 'patient'")]
-    [InlineData("file,patient,x,y\na,1,2\n", ErrorCodes.TableUnreadable, "line 2 has 3 cells")]
+    [InlineData("file,patient,x,y\na,1,2\n", ErrorCodes.TableUnreadable, "line 2: the row has 3 cells")]
     [InlineData("file,patient,x,y\n", ErrorCodes.CohortEmpty, "no tile")]
     [InlineData("", ErrorCodes.TableUnreadable, "empty")]
     public void What_is_wrong_is_said_with_its_place(string text, string code, string words)

@@ -57,7 +57,7 @@ public static class InstanceImport
 
     private static (SortedDictionary<string, (List<float> Values, string? Outcome)> Bags, int Dimension) Read(InstanceImportOptions options)
     {
-        using var table = new IndexTable(options.File, options.HasHeader);
+        using var table = new InstanceRows(options.File, options.HasHeader);
         var bags = new SortedDictionary<string, (List<float> Values, string? Outcome)>(StringComparer.Ordinal);
         var cells = 0;
         while (table.Next())
@@ -91,7 +91,7 @@ public static class InstanceImport
                 + "instances with features.", "Each row needs a bag id and at least one feature.");
     }
 
-    private static float Number(IndexTable table, int cell, double divideBy) =>
+    private static float Number(InstanceRows table, int cell, double divideBy) =>
         double.TryParse(table[cell], NumberStyles.Float, CultureInfo.InvariantCulture, out var value)
             && float.IsFinite((float)(value / divideBy))
             ? (float)(value / divideBy)

@@ -2,14 +2,14 @@ using CsvHelper;
 
 namespace Lamella.Pathology;
 
-/// <summary>Reads a CSV file (comma, semicolon or tab) row by row; errors contain the line.</summary>
-internal sealed class IndexTable : IDisposable
+/// <summary>Reads a matrix of features row by row, because its text may be larger than any table; errors contain the line.</summary>
+internal sealed class InstanceRows : IDisposable
 {
     private readonly string path;
     private readonly CsvReader reader;
     private readonly string[] header;
 
-    public IndexTable(string path, bool hasHeader = true)
+    public InstanceRows(string path, bool hasHeader)
     {
         if (!File.Exists(path))
             throw new LamellaException(ErrorCodes.FileMissing, $"The table '{path}' does not exist.", "Check the path.");
@@ -36,14 +36,6 @@ internal sealed class IndexTable : IDisposable
     public int Cells => reader.FieldCount;
 
     public string this[int column] => reader.GetString(column);
-
-    public int Find(string column) => Array.IndexOf(header, column);
-
-    public int Require(string column) =>
-        Find(column) is >= 0 and var at
-            ? at
-            : throw new LamellaException(ErrorCodes.ColumnUnknown, $"'{path}' has no column '{column}'.",
-                $"Use one of: {string.Join(", ", header)}.");
 
     public bool Next()
     {
