@@ -125,6 +125,24 @@ public sealed class ClusterWorkerTests : FolderTests
     }
 
     [Theory]
+    [InlineData(false, 1)]
+    [InlineData(true, 2)]
+    public async Task A_site_that_starts_again_with_another_order_keeps_a_job_that_is_still_queued(bool hasStarted, int submissions)
+    {
+        var job = NewJob();
+        var scheduler = SchedulerOf($"echo {{name}} >> {PathOf("jobs")} # {{script}}",
+            $"[ -e {PathOf("cancelled")} ] || echo PENDING # {{name}}", $"touch {PathOf("cancelled")} # {{name}}");
+        await new ClusterWorker(scheduler, job, data: "same", "", disk: null, TimeProvider.System).SendAsync(job.FullName, default);
+        if (hasStarted)
+            Directory.CreateDirectory(Path.Combine(job.FullName, "cluster", File.ReadAllLines(PathOf("jobs"))[0], ClusterScript.Started));
+        File.AppendAllText(job.GetInputFile("job.json"), " ");
+
+        await using var worker = new ClusterWorker(scheduler, job, data: "same", "", disk: null, TimeProvider.System);
+        await worker.SendAsync(job.FullName, default);
+        Assert.Equal(submissions, File.ReadAllLines(PathOf("jobs")).Length);
+    }
+
+    [Theory]
     [InlineData(null, null)]
     [InlineData("500", 500L << 20)]
     [InlineData("4096K", 4L << 20)]

@@ -7,6 +7,9 @@ internal sealed class ClusterFiles(string folder)
     /// <summary>Gets what the cluster runs.</summary>
     public string Script => PathOf("run.sh");
 
+    /// <summary>Gets whether the job has left the queue.</summary>
+    public bool HasStarted => Directory.Exists(PathOf(ClusterScript.Started));
+
     /// <summary>Gets whether the worker has ended.</summary>
     public bool HasEnded => File.Exists(PathOf(ClusterScript.Exit));
 

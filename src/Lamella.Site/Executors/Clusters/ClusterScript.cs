@@ -6,7 +6,7 @@ namespace Lamella.Site;
 internal static class ClusterScript
 {
     /// <summary>Names of the files in the job's folder on the cluster.</summary>
-    public const string Jobs = "jobs", Lines = "lines", Errors = "errors", Exit = "exit", Alive = "alive";
+    public const string Jobs = "jobs", Lines = "lines", Errors = "errors", Exit = "exit", Alive = "alive", Started = "started";
 
     /// <summary>Name of the file beside that folder which names the one job that may run.</summary>
     public const string Current = "current.json";
@@ -31,7 +31,7 @@ internal static class ClusterScript
             grep -q "${PWD##*/}" ../{{Current}} || exit 0
 
             # After a node has failed, a scheduler may start the same job again. The site asks for a new one, which continues.
-            mkdir started 2> /dev/null || exit 0
+            mkdir {{Started}} 2> /dev/null || exit 0
             {{string.Concat(modules.Select(module => $"module load {module}\n"))}}
             pass_on() {
               while [ ! -e {{Exit}}.part ] && [ -n "$(find {{Alive}} -mmin -{{IdleMinutes}})" ]; do

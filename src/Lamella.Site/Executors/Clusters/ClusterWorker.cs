@@ -75,16 +75,19 @@ internal sealed class ClusterWorker(Scheduler scheduler, JobFolder job, string? 
             DurableFile.Delete(CurrentFile);
     }
 
-    /// <summary>Finds a worker that this site had before it was killed, if it still does the same job; ends it if not.</summary>
+    /// <summary>Finds a worker that this site had before it was killed, if it can do this job; ends it if not.</summary>
     /// <exception cref="IOException">It does not end, and could write into the same folder as the next.</exception>
     private async Task<bool> FindAsync(string id, CancellationToken cancellation)
     {
         if (JsonFile.Read<Asked>(CurrentFile, JsonSerializerOptions.Web) is not { } before)
             return false;
-        var isSame = before.Job == id && before.Data == data;
+
+        // A worker that is still queued will read whichever job of the study is in the folder by then, so it keeps its place.
+        var isSame = before.Data == data && (before.Job == id || (data is not null && !FilesOf(before).HasStarted));
         if (isSame && (FilesOf(before).HasEnded || await scheduler.GetStateAsync(before.Name, cancellation) is null or { IsAlive: true }))
         {
-            (current, read) = (before, before.From);
+            (current, read) = (before with { Job = id }, before.From);
+            JsonFile.Replace(CurrentFile, current, JsonSerializerOptions.Web);
             FilesOf(before).KeepAlive();
             return true;
         }
