@@ -7,6 +7,7 @@ internal interface IParser
     static IReadOnlyDictionary<string, Func<IParser>> All { get; } = new Dictionary<string, Func<IParser>>
     {
         ["safetensors"] = () => new SafetensorsTarget(),
+        ["pytorch"] = () => new TorchTarget(),
         ["dicom"] = () => new DicomTarget(),
         ["tiff"] = () => new TiffTarget(),
         ["onnx"] = () => new OnnxTarget(),

@@ -1,13 +1,9 @@
-using System.IO.Compression;
-using System.Runtime.InteropServices;
+using static Lamella.Testing.TorchExamples;
 
 namespace Lamella.Pathology.Tests;
 
-/// <summary>Pickles are written by hand, as text with one character a byte. Their one storage has the floats 0, .25, ... 1.25.</summary>
 public sealed class TorchFileTests : FolderTests
 {
-    private static readonly float[] Values = BagExamples.Values(6);
-
     [Fact]
     public void A_folder_of_tensors_is_a_folder_of_bags()
     {
@@ -27,9 +23,7 @@ public sealed class TorchFileTests : FolderTests
     [InlineData(true)]
     public void Named_views_of_a_storage_are_read_in_both_formats(bool isOld)
     {
-        var pickle = $"}}({Text("epoch")}K\u0003{Text("model")}ccollections\nOrderedDict\n)R({Text("turned")}{Tensor(0, [3, 2], [1, 3])}"
-            + $"{Text("end")}ctorch._utils\n_rebuild_parameter\n{Tensor(4, [2], [1])}\u0085Ruu";
-        using var file = Open(isOld ? OldFormat(pickle) : Archive(pickle));
+        using var file = Open(isOld ? OldFormat(Views) : Archive(Views));
         Assert.Equal(["model.turned", "model.end"], file.Tensors.Keys);
         Assert.Equal([0, 0.75f, 0.25f, 1, 0.5f, 1.25f], Read(file, "model.turned"));
         Assert.Equal([1, 1.25f], Read(file, "model.end"));
@@ -89,34 +83,4 @@ public sealed class TorchFileTests : FolderTests
         file.Read(file.Tensors[name], values);
         return values;
     }
-
-    private static byte[] Archive(string pickle)
-    {
-        using var bytes = new MemoryStream();
-        using (var zip = new ZipArchive(bytes, ZipArchiveMode.Create))
-        {
-            foreach (var (name, content) in new[] { ("data.pkl", Pickle(pickle)), ("data/0", Storage) })
-            {
-                using var entry = zip.CreateEntry("s/" + name, CompressionLevel.NoCompression).Open();
-                entry.Write(content);
-            }
-        }
-
-        return bytes.ToArray();
-    }
-
-    private static byte[] OldFormat(string pickle) => [.. Pickle("K\u0001"), .. Pickle("K\u0001"), .. Pickle("}"), .. Pickle(pickle),
-        .. Pickle($"]{Text("0")}a"), .. BitConverter.GetBytes((long)Values.Length), .. Storage];
-
-    private static byte[] Storage => MemoryMarshal.AsBytes<float>(Values).ToArray();
-
-    private static byte[] Pickle(string operations) => Encoding.Latin1.GetBytes($"\u0080\u0002{operations}.");
-
-    private static string Tensor(int offset, int[] shape, int[] strides, string type = "Float") =>
-        $"ctorch._utils\n_rebuild_tensor_v2\n(({Text("storage")}ctorch\n{type}Storage\n{Text("0")}{Text("cpu")}{Number(6)}tQ"
-            + $"{Number(offset)}({string.Concat(shape.Select(Number))}t({string.Concat(strides.Select(Number))}ttR";
-
-    private static string Text(string text) => $"U{(char)text.Length}{text}";
-
-    private static string Number(int value) => "J" + Encoding.Latin1.GetString(BitConverter.GetBytes(value));
 }
