@@ -84,6 +84,8 @@ internal sealed class WorkerProcess : IWorkerProcess
             return "it closed its output but did not end";
         }
 
+        // Its last words may still be in the pipe.
+        await Task.WhenAny(draining, Task.Delay(wait, time));
         return over ?? WorkerExitCodes.Describe(process.ExitCode);
     }
 

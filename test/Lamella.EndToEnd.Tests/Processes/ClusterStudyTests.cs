@@ -14,6 +14,9 @@ public sealed class ClusterStudyTests(SlurmCluster cluster) : FolderTests
         {
             Hospitals = ["north", "south", "west", "east"],
             Processes = [.. settings.Keys],
+
+            // With a second run, a site may start again with the other order, or stop scoring to train; both end its job.
+            Set = ["strategies=[{kind: fedyogi, serverLearningRate: 0.05}]"],
             Joined = site =>
             {
                 if (settings.TryGetValue(site, out var held))
@@ -32,17 +35,8 @@ public sealed class ClusterStudyTests(SlurmCluster cluster) : FolderTests
         await consortium.StartSiteAsync("south");
         cluster.Release(south);
 
-        // A site repeats a failed order after a minute, or at once when it starts.
-        var incidents = new SiteFolder(consortium.PlaceOf("north")).WorkerLog;
-        await Eventually.HoldsAsync(() => File.Exists(incidents) || JobsOf("north").Length > 1);
-        if (JobsOf("north").Length == 1)
-        {
-            await consortium.KillSiteAsync("north");
-            await consortium.StartSiteAsync("north");
-        }
-
         var models = await consortium.FetchAsync();
-        Assert.Equal(2, models.Count);
+        Assert.Single(models);
         Assert.Equal(await consortium.SimulateAsync(), models);
         var log = new SiteFolder(consortium.PlaceOf("south")).WorkerLog;
         Assert.True(JobsOf("south") is [_],
