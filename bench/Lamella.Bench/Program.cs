@@ -20,8 +20,8 @@ if (options.ListOnly)
     return 0;
 }
 
-var realSize = new RealSizeBenchmark(options.RealSize);
-known[realSize.Name] = realSize;
+foreach (var configured in new IBenchmark[] { new RealSizeBenchmark(options.RealSize), new VitBenchmark(options.RealSize.Peer) })
+    known[configured.Name] = configured;
 var scratch = Directory.CreateTempSubdirectory("lamella-bench-").FullName;
 try
 {

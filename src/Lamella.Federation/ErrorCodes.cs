@@ -60,6 +60,9 @@ public static class ErrorCodes
     /// <summary>An encoder's features of the reference tile differ from the expected ones.</summary>
     public const string ReferenceDiffers = "LML3007";
 
+    /// <summary>An encoder could not be downloaded.</summary>
+    public const string DownloadFailed = "LML3008";
+
     /// <summary>A safetensors file is malformed.</summary>
     public const string SafetensorsCorrupt = "LML4001";
 

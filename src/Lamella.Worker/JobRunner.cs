@@ -19,10 +19,13 @@ public sealed class JobRunner : IDisposable
                 DescribeJob describe => new JobResult(job) { Cohort = CohortDescriber.Describe(describe) },
                 CheckJob check => new JobResult(job) { Check = StudyTrial.Run(check) },
                 SlidesJob slides => new JobResult(job) { Slides = SlidesHandler.Run(slides, progress, cancellation) },
+                InspectJob slide => Answer(job, SlideInspection.Of(slide.Slide, slide.MicronsPerPixel, cancellation)),
+                BagsJob bags => Answer(job, BagsHandler.Run(bags, progress, cancellation)),
+                EncoderJob encoder => Answer(job, Import(encoder)),
                 ModelJob model => new JobResult(job) { Applied = ModelHandler.Run(model, progress, cancellation) },
                 ArmsJob arms => new JobResult(job) { Applied = CasesHandler.Run(arms, progress, cancellation) },
                 TilesJob tiles => new JobResult(job) { Tiles = TilesHandler.Run(tiles, progress, cancellation) },
-                SelfTestJob => new JobResult(job) { SelfTest = new SelfTest(EngineFault(spec), OpenSlideLibrary.Version?.ToString()) },
+                SelfTestJob test => new JobResult(job) { SelfTest = Test(test) },
                 _ => throw new ArgumentException($"Unknown job: {spec.GetType().Name}.", nameof(folder)),
             };
         }
@@ -37,6 +40,11 @@ public sealed class JobRunner : IDisposable
 
     public void Dispose() => session?.Dispose();
 
+    private static JobResult Answer<T>(string job, T result) => new(job) { Slides = JsonSerializer.SerializeToElement(result) };
+
+    private static RegisteredEncoder Import(EncoderJob job) => EncoderImport.Run(job.Source, job.Output,
+        job.Scaling is null ? null : Enum.Parse<InputScaling>(job.Scaling), job.Like is null ? null : KnownEncoder.Find(job.Like));
+
     private StudySession SessionFor(JobFolder folder, RunJob spec)
     {
         if (session?.CanRun(folder, spec) == true)
@@ -46,6 +54,9 @@ public sealed class JobRunner : IDisposable
         TorchEngine.UseCard(spec.CudaRuntime);
         return session = new StudySession(folder, spec);
     }
+
+    private static SelfTest Test(SelfTestJob job) =>
+        new(EngineFault(job), OpenSlideLibrary.Version?.ToString()) { CardFault = job.TriesCard ? CudaDriver.FindFault() : null };
 
     private static string? EngineFault(JobSpec spec)
     {

@@ -1,5 +1,3 @@
-using Microsoft.ML.OnnxRuntime;
-
 namespace Lamella.Bench;
 
 /// <summary>
@@ -33,10 +31,6 @@ internal sealed class SlidesWork : IDisposable
         (pixels, planes) = Preload();
     }
 
-    /// <summary>Creates a batch of tiles [n, 3, h, w] for the encoder's runtime.</summary>
-    public OrtValue CreateBatch() =>
-        OrtValue.CreateTensorValueFromMemory(planes, [encoder.Batch, 3, encoder.InputSize, encoder.InputSize]);
-
     /// <summary>Builds the slides once.</summary>
     public static string Build(string scratch)
     {
@@ -52,11 +46,12 @@ internal sealed class SlidesWork : IDisposable
     }
 
     /// <param name="maxTiles">Maximum number of tiles, because these encoders are slower.</param>
-    public static SlidesWork WithOnnx(string scratch, string slides, string file, int maxTiles = MaxTiles)
+    public static SlidesWork WithOnnx(string scratch, string slides, string file, int maxTiles = MaxTiles,
+        InputScaling scaling = InputScaling.Raw)
     {
         var contract = new ExtractionContract { Encoder = PlainDigest(file), MaxTiles = maxTiles / SlideCount };
         return new SlidesWork(scratch, slides, contract,
-            new OnnxEncoder(file, new OnnxEncoderOptions { TileSize = contract.TileSize, MicronsPerPixel = contract.MicronsPerPixel }));
+            new OnnxEncoder(file, new() { TileSize = contract.TileSize, MicronsPerPixel = contract.MicronsPerPixel, Scaling = scaling }));
     }
 
     /// <summary>Slides to bags on disk; returns the tiles.</summary>

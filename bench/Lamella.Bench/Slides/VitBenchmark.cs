@@ -1,25 +1,44 @@
+using System.Diagnostics;
+
 namespace Lamella.Bench;
 
-/// <summary>From slides to bags on disk with a vision transformer, beside ONNX Runtime alone on all cores.</summary>
-internal sealed class VitBenchmark : IBenchmark
+/// <summary>From slides to bags on disk with a vision transformer, in both precisions, beside another program.</summary>
+/// <param name="peer">
+/// A command that receives the model's folder and a number of tiles, encodes as many, and prints its tiles a second; null for none.
+/// </param>
+internal sealed class VitBenchmark(string? peer = null) : IBenchmark
 {
     /// <summary>Slides have hundreds of tiles or more; with fewer, finding the tissue would weigh too much.</summary>
-    private const int Tiles = 320;
+    private const int Tiles = 192;
 
     public string Name => "vit";
 
-    public string Summary => "slides to feature bags with a ViT-B/16 of random weights, against ONNX Runtime alone on all cores";
+    public string Summary => "slides to feature bags with a ViT-B/16 of random weights, in float32 and int8, against --peer COMMAND";
 
     public IReadOnlyList<BenchmarkRow> Run(string scratch)
     {
-        var file = Path.Combine(scratch, "vit.onnx");
-        RandomVit.Write(file);
-        using var work = SlidesWork.WithOnnx(scratch, SlidesWork.Build(scratch), file, Tiles);
-        using var bare = new BareSession(file, work.CreateBatch());
+        var (model, registry) = (Path.Combine(scratch, "vit"), new EncoderRegistry(Path.Combine(scratch, "encoders")));
+        RandomVit.Write(model);
+        var added = registry.Add(model, "random weights").Encoder;
+        var slides = SlidesWork.Build(scratch);
+        var (exact, other, fast) = (Measure(added.File), peer is null ? (double?)null : RunPeer(), Measure(registry.FindInt8("vit").File));
+        return [Row("float32", exact, 1.1), Row("int8", fast, 2), BenchmarkRow.Plain("vit/int8 cosine", added.Int8!.Cosine, "")];
 
-        // The pipeline has run once to list the tiles.
-        bare.Encode(1);
-        var rates = new Alternated(Alternated.Rate(work.Extract), Alternated.Rate(() => bare.Encode(Tiles)));
-        return [BenchmarkRow.OfLimit("vit/tiles", rates, "tiles/s", leastRatio: 0.95)];
+        BenchmarkRow Row(string name, double rate, double leastRatio) => other is { } limit
+            ? BenchmarkRow.OfLimit($"vit/{name}", new Alternated(rate, limit), "tiles/s", leastRatio)
+            : BenchmarkRow.Plain($"vit/{name}", rate, "tiles/s");
+
+        double Measure(string file)
+        {
+            // The pipeline has run once to list the tiles.
+            using var work = SlidesWork.WithOnnx(scratch, slides, file, Tiles, added.Scaling);
+            return Alternated.Rate(work.Extract);
+        }
+
+        double RunPeer()
+        {
+            using var process = Process.Start(new ProcessStartInfo(peer, [model, $"{Tiles}"]) { RedirectStandardOutput = true })!;
+            return double.Parse(process.StandardOutput.ReadToEnd(), CultureInfo.InvariantCulture);
+        }
     }
 }

@@ -5,6 +5,8 @@ namespace Lamella.Cli;
 /// <summary>Shows a job's progress on standard error: a bar in a terminal, otherwise a plain line every five seconds.</summary>
 internal static class JobProgressBar
 {
+    private const int MinForecastSeconds = 30;
+
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
     /// <param name="what">What is counted: slides or patients.</param>
@@ -29,12 +31,14 @@ internal static class JobProgressBar
 
     private static Action<JobProgress> PlainLines(string what, TimeProvider time)
     {
-        var said = time.GetTimestamp();
+        var (said, hasForecast) = (time.GetTimestamp(), false);
         return step =>
         {
-            if (time.GetElapsedTime(said) < Interval)
+            // The first estimate of a long job is shown at once.
+            var isForecast = !hasForecast && step.SecondsLeft > MinForecastSeconds;
+            if (time.GetElapsedTime(said) < Interval && !isForecast)
                 return;
-            said = time.GetTimestamp();
+            (said, hasForecast) = (time.GetTimestamp(), hasForecast || isForecast);
             Console.Error.WriteLine(Words(what, step));
         };
     }

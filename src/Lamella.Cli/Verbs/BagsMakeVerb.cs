@@ -3,6 +3,9 @@ namespace Lamella.Cli;
 /// <summary><c>bags make --tiles DIR --index FILE --out DIR</c>: creates one bag per patient; repeating the command resumes it.</summary>
 internal static class BagsMakeVerb
 {
+    /// <summary>A sandbox cannot show thousands of folders one by one.</summary>
+    private const int MaxFolders = 100;
+
     public static Command Create()
     {
         var tiles = new Option<string>("--tiles") { Description = "Folder with the tiles.", Required = true };
@@ -41,13 +44,14 @@ internal static class BagsMakeVerb
             DefaultValueFactory = _ => Math.Min(Environment.ProcessorCount, 64)
         };
         var device = DeviceOption.Create();
+        var unconfined = ConfinedWorker.CreateOption();
         var command = new Command("make", "Encode tiles into one feature bag per patient. Existing bags are kept.")
         {
-            tiles, index, output, encoder, mpp, scaling, tileSize, where, label, share, carry, batch, threads, device,
+            tiles, index, output, encoder, mpp, scaling, tileSize, where, label, share, carry, batch, threads, device, unconfined,
         };
         command.SetAction(async (parsed, cancellation) =>
         {
-            var folder = parsed.GetRequiredValue(tiles);
+            var folder = Path.GetFullPath(parsed.GetRequiredValue(tiles));
             var read = TileIndex.Read(parsed.GetRequiredValue(index), new TileIndexOptions
             {
                 LabelColumn = parsed.GetValue(label),
@@ -56,41 +60,51 @@ internal static class BagsMakeVerb
             });
             foreach (var note in read.Notes)
                 Console.WriteLine(note);
-            var side = parsed.GetValue(tileSize) ?? TileDecoder.CommonSize(folder, read.Patients.SelectMany(patient => patient.Tiles));
-            Bound("--tile-size", side, 32, 4096);
+            Bound("--tile-size", parsed.GetValue(tileSize), 32, 4096);
             Bound("--batch", parsed.GetValue(batch), 1, 1024);
             Bound("--threads", parsed.GetValue(threads), 1, 64);
-            var found = parsed.GetValue(encoder) is { } wanted ? new EncoderRegistry().Resolve(wanted, parsed.GetValue(scaling))
-                : ((string File, InputScaling Scaling)?)null;
-            using ITileEncoder used = found is { } onnx
-                ? new OnnxEncoder(onnx.File, new OnnxEncoderOptions
+            var (file, scaled) = parsed.GetValue(encoder) is { } wanted ? new EncoderRegistry().Resolve(wanted, parsed.GetValue(scaling))
+                : ((string?)null, default);
+            var runtime = file is null ? null : EncoderRuntime.Find(parsed.GetValue(device));
+            var job = new BagsJob
+            {
+                Tiles = [folder, .. ListOtherFolders(folder, read)],
+                Index = Path.GetFullPath(parsed.GetRequiredValue(index)),
+                IndexOptions = JsonSerializer.SerializeToElement(read.Options),
+                Output = Path.GetFullPath(parsed.GetRequiredValue(output)),
+                Encoder = file is null ? null : Path.GetFullPath(file),
+                EncoderFiles = file is null ? [] : [.. EncoderImport.ListSources(file)],
+                EncoderOptions = JsonSerializer.SerializeToElement(new OnnxEncoderOptions
                 {
                     MicronsPerPixel = parsed.GetValue(mpp),
-                    TileSize = side,
-                    Scaling = onnx.Scaling,
+                    TileSize = parsed.GetValue(tileSize) ?? 0,
+                    Scaling = scaled,
                     Batch = parsed.GetValue(batch),
                     Threads = parsed.GetValue(threads),
-                    CardRuntime = EncoderRuntime.Find(parsed.GetValue(device)),
-                })
-                : new BuiltInEncoder(side, parsed.GetValue(mpp));
-            Console.WriteLine($"{read.Patients.Count} patients, {read.Patients.Sum(patient => patient.Tiles.Count)} tiles of {side} px; "
-                + $"{used.Dimension} features per tile ({Encoder(parsed.GetValue(encoder))}).");
+                }),
+                PositiveShare = parsed.GetValue(share),
+                CudaRuntime = parsed.GetValue(device) == EncoderDevice.WebGpu ? null : runtime,
+                WebGpuRuntime = parsed.GetValue(device) == EncoderDevice.WebGpu ? runtime : null,
+            };
+            var (result, made) = await ConfinedWorker.AskAsync<BagsReport>(job, "tiles", parsed.GetValue(unconfined), cancellation);
+            Console.WriteLine($"{read.Patients.Count} patients, {read.Patients.Sum(patient => patient.Tiles.Count)} tiles of "
+                + $"{made.TileSize} px; {made.Dimension} features per tile ({Encoder(parsed.GetValue(encoder))}).");
             if (read.RowsLeftOut > 0)
                 Console.WriteLine($"--where skipped {read.RowsLeftOut} rows of the index.");
-            var result = await BagsProgress.ShowAsync(progress => BagBuilder.Run(
-                new BagBuildOptions
-                {
-                    TileFolder = folder,
-                    Index = read,
-                    Encoder = used,
-                    OutputFolder = parsed.GetRequiredValue(output),
-                    PositiveShare = parsed.GetValue(share),
-                    Progress = progress,
-                },
-                cancellation));
             PrintResult(result, parsed.GetRequiredValue(output));
         });
         return command;
+    }
+
+    /// <summary>Lists the folders of tiles that an index names by an absolute path, or above its own folder.</summary>
+    private static List<string> ListOtherFolders(string folder, TileIndex index)
+    {
+        var others = index.Patients.SelectMany(patient => patient.Tiles).Select(tile => Path.GetDirectoryName(tile.File) ?? "").Distinct()
+            .Select(named => Path.GetFullPath(named, folder))
+            .Where(full => Path.GetRelativePath(folder, full).Split(Path.DirectorySeparatorChar)[0] == "..").ToList();
+        while (others.Count > MaxFolders)
+            others = [.. others.Select(full => Path.GetDirectoryName(full) ?? full).Distinct()];
+        return others;
     }
 
     private static string Encoder(string? file) => file is null ? BuiltInEncoder.Id : Path.GetFileName(file);
@@ -108,7 +122,7 @@ internal static class BagsMakeVerb
         return filters;
     }
 
-    private static void Bound(string option, int value, int min, int max)
+    private static void Bound(string option, int? value, int min, int max)
     {
         if (value < min || value > max)
             throw new LamellaException(ErrorCodes.UsageWrong, $"{option} {value} is out of range.", $"Use a value from {min} to {max}.");
@@ -121,6 +135,6 @@ internal static class BagsMakeVerb
             Console.WriteLine($"Skipped {result.TilesLeftOut} tiles that are smaller than half the tile size.");
         if (result.PatientsWithoutBag.Count > 0)
             Console.WriteLine($"Patients without usable tiles: {string.Join(", ", result.PatientsWithoutBag)}.");
-        Console.WriteLine($"Patients: {result.PatientsFile}");
+        Console.WriteLine($"Patients: {Path.Combine(output, Path.GetFileName(result.PatientsFile))}");
     }
 }

@@ -49,8 +49,12 @@ internal static class EncoderContractVerb
             AllowMultipleArgumentsPerToken = true,
             DefaultValueFactory = _ => [.. ExtractionContract.UsualDefects]
         };
+        var precision = new Option<EncoderPrecision>("--precision")
+        {
+            Description = "int8 is faster on most processors, with slightly different features; 'encoder show' has the figures."
+        };
         var command = new Command("contract", "Write a study's extraction "
-            + "contract for an encoder.") { wanted, output, mpp, tileSize, tissue, minimum, most, seed, normalise, leaveOut };
+            + "contract for an encoder.") { wanted, output, mpp, tileSize, tissue, minimum, most, seed, normalise, leaveOut, precision };
         command.SetAction(parsed =>
         {
             var name = parsed.GetRequiredValue(wanted);
@@ -59,6 +63,7 @@ internal static class EncoderContractVerb
             {
                 Encoder = registered?.Sha256 ?? BuiltInEncoder.Id,
                 Scaling = registered?.Scaling ?? InputScaling.Raw,
+                Precision = parsed.GetValue(precision),
                 MicronsPerPixel = parsed.GetValue(mpp),
                 TileSize = parsed.GetValue(tileSize)
                     ?? (registered?.Like is { } like ? KnownEncoder.Find(like).TileSize : defaults.TileSize),

@@ -1,50 +1,13 @@
 namespace Lamella.Cli;
 
-/// <summary><c>encoder add|list|show|contract</c>: manages the encoders of this machine.</summary>
+/// <summary><c>encoder add|pull|list|show|contract</c>: manages the encoders of this machine.</summary>
 internal static class EncoderVerb
 {
     /// <param name="folder">The registry's folder; null for the one in <c>LAMELLA_HOME</c>.</param>
-    public static Command Create(string? folder = null) => new("encoder", "Manage the ONNX encoders of this machine and their licences.")
+    public static Command Create(string? folder = null) => new("encoder", "Manage the encoders of this machine and their licences.")
     {
-        Add(folder), List(folder), Show(folder), EncoderContractVerb.Create(folder),
+        EncoderAddVerb.Create(folder), EncoderPullVerb.Create(folder), List(folder), Show(folder), EncoderContractVerb.Create(folder),
     };
-
-    private static Command Add(string? folder)
-    {
-        var file = new Argument<string>("file") { Description = "The ONNX file; see docs/encoders.md." };
-        var licence = new Option<string>("--license") { Description = "The encoder's licence, in one line.", Required = true };
-        var name = new Option<string?>("--name") { Description = "Name on this machine. Default: the file's name." };
-        var like = new Option<string?>("--like")
-        {
-            Description = $"The published model that the file is: {string.Join(", ", KnownEncoder.All.Select(known => known.Name))}. "
-                + "Compares the file with it, and scales pixels as it needs."
-        };
-        var scaling = new Option<InputScaling?>("--scaling")
-        {
-            Description = "How to scale pixels for the encoder: raw (0..255), unit (0..1), or mean and sd of imagenet, hoptimus or clip. "
-                + "Default: as --like says, else raw."
-        };
-        var json = Json();
-        var command = new Command("add", "Check an encoder, run it once, and store "
-            + "a copy with its licence.") { file, licence, name, like, scaling, json };
-        command.SetAction(parsed =>
-        {
-            var (encoder, wasThere) = new EncoderRegistry(folder).Add(
-                parsed.GetRequiredValue(file), parsed.GetRequiredValue(licence), parsed.GetValue(name), parsed.GetValue(scaling),
-                parsed.GetValue(like) is { } known ? KnownEncoder.Find(known) : null);
-            var output = parsed.InvocationConfiguration.Output;
-            if (parsed.GetValue(json))
-            {
-                output.WriteLine(encoder.ToJson());
-                return 0;
-            }
-
-            output.WriteLine(wasThere ? "Already registered; nothing changed." : "Added.");
-            Print(output, encoder);
-            return 0;
-        });
-        return command;
-    }
 
     private static Command List(string? folder)
     {
@@ -88,9 +51,9 @@ internal static class EncoderVerb
         return command;
     }
 
-    private static Option<bool> Json() => new("--json") { Description = "Print JSON." };
+    public static Option<bool> Json() => new("--json") { Description = "Print JSON." };
 
-    private static void Print(TextWriter output, RegisteredEncoder encoder)
+    public static void Print(TextWriter output, RegisteredEncoder encoder)
     {
         output.WriteLine($"name      {encoder.Name}");
         output.WriteLine($"sha256    {encoder.Sha256}");
@@ -101,6 +64,11 @@ internal static class EncoderVerb
         if (encoder.Like is { } like && KnownEncoder.Find(like) is var known)
             output.WriteLine($"like      {known.Name}: {known.Output}; made for tiles of {known.TileSize} px at "
                 + $"{KnownEncoder.MicronsPerPixel} um/px");
+        if (encoder is { Like: { } model, Blocks: { } blocks } && KnownEncoder.Find(model).Blocks is { } published && published != blocks)
+            output.WriteLine($"warning   it has {Readable.Counted(blocks, "block")}, and {model} as published has {published}");
+        if (encoder.Int8 is { } int8)
+            output.WriteLine($"int8      {int8.SpeedUp:F1} times as fast here, cosine to float32 {int8.Cosine:F5} or more on test tiles "
+                + "('encoder contract --precision int8')");
         output.WriteLine($"file      {encoder.File} ({Readable.Bytes(encoder.Bytes)}, operator set {encoder.Opset})");
         output.WriteLine($"added     {encoder.AddedAt:yyyy-MM-dd HH:mm} UTC");
     }

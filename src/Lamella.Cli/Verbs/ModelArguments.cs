@@ -14,17 +14,12 @@ internal sealed class ModelArguments
         Description = "Folder with the sites' data, as for 'simulate'. Paths in the map start there. Default: the map's folder.",
     };
 
-    public Option<bool> Unconfined { get; } = CreateUnconfined();
+    public Option<bool> Unconfined { get; } = ConfinedWorker.CreateOption();
 
     public Option<string> Output { get; } = new("--out")
     {
         Description = "Folder for the results. They have the hospital's own case names, and stay at the hospital.",
         Required = true
-    };
-
-    public static Option<bool> CreateUnconfined() => new("--unconfined")
-    {
-        Description = "Work without a sandbox where this machine has none. Use only models and slides that you trust."
     };
 
     public void AddTo(Command command)

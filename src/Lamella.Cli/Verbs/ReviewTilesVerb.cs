@@ -25,7 +25,7 @@ internal static class ReviewTilesVerb
         var patients = Number("--patients", "Maximum number of patients, drawn at random.", 30);
         var tiles = Number("--tiles",
             "Maximum number of a patient's tiles that raise, and that lower, the result most; as many are random.", 3);
-        var unconfined = ModelArguments.CreateUnconfined();
+        var unconfined = ConfinedWorker.CreateOption();
         var command = new Command("make", "Draw tiles, and write the page on which readers name their tissue.")
         {
             results, data, site, deployed, output, patients, tiles, unconfined
@@ -67,7 +67,7 @@ internal static class ReviewTilesVerb
             Description = "Files that the readers' page has saved.",
             Arity = ArgumentArity.OneOrMore,
         };
-        var unconfined = ModelArguments.CreateUnconfined();
+        var unconfined = ConfinedWorker.CreateOption();
         var command = new Command("import", "Add readers' answers, and measure how results change without each tissue. A reader's "
             + "new answers replace the earlier ones.") { folder, answers, unconfined };
         command.SetAction((parsed, cancellation) => Task.Run(async () =>

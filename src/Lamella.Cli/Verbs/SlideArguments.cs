@@ -37,10 +37,7 @@ internal sealed class SlideArguments
 
     private readonly Option<EncoderDevice> device = DeviceOption.Create();
 
-    private readonly Option<bool> unconfined = new("--unconfined")
-    {
-        Description = "Read the slides without a sandbox where this machine has none. Use only slides that you trust."
-    };
+    private readonly Option<bool> unconfined = ConfinedWorker.CreateOption();
 
     public Argument<string> Folder => folder;
 

@@ -17,7 +17,7 @@ internal sealed class SlideWorkers
     private readonly bool isUnconfined;
 
     /// <param name="clusterFile">File with a site's settings; null: the workers run here.</param>
-    /// <param name="isUnconfined">Whether workers may run without a sandbox where this machine has none.</param>
+    /// <param name="isUnconfined">Whether workers run without a sandbox.</param>
     /// <exception cref="LamellaException">The number is out of range, or the file has no settings of a cluster.</exception>
     public SlideWorkers(int count, string? clusterFile, bool isUnconfined)
     {
@@ -80,8 +80,8 @@ internal sealed class SlideWorkers
         {
             var all = new SharedProgress(total, progress);
             using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-            var running = Task.WhenAll(Enumerable.Range(0, Math.Min(count, total)).Select(_ =>
-                RunWorkerAsync(job, queue, workers, all, stop.Token)));
+            var running = Task.WhenAll(Enumerable.Range(0, Math.Min(count, total)).Select(place =>
+                RunWorkerAsync(job with { Place = place }, queue, workers, all, stop.Token)));
             while (!running.IsCompleted && queue.CountSlides() > 0)
                 await Task.WhenAny(running, Task.Delay(QueueInterval, TimeProvider.System, CancellationToken.None));
 

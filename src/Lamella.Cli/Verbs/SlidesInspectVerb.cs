@@ -8,9 +8,10 @@ internal static class SlidesInspectVerb
         var file = new Argument<string>("file") { Description = "A slide." };
         var mpp = new Option<double?>("--mpp") { Description = "Micrometres per pixel, if the file does not state it." };
         var json = new Option<bool>("--json") { Description = "Print the result as JSON." };
+        var unconfined = ConfinedWorker.CreateOption();
         var command = new Command("inspect", "Check a slide, and list metadata that may identify a "
-            + "person (without values).") { file, mpp, json };
-        command.SetAction((parsed, cancellation) =>
+            + "person (without values).") { file, mpp, json, unconfined };
+        command.SetAction(async (parsed, cancellation) =>
         {
             var path = parsed.GetRequiredValue(file);
             if (!File.Exists(path))
@@ -19,12 +20,13 @@ internal static class SlidesInspectVerb
             if (SlideArguments.IsDicomDir(path))
                 throw new LamellaException(ErrorCodes.UsageWrong, $"'{path}' is a list of slides, not a slide.",
                     $"To check all slides in it: ./lamella slides scan {ShellWord.Quote(path)}");
-            var inspection = SlideInspection.Of(path, parsed.GetValue(mpp), cancellation);
+            var inspection = await ConfinedWorker.AskAsync<SlideInspection>(new InspectJob(Path.GetFullPath(path), parsed.GetValue(mpp)),
+                "slides", parsed.GetValue(unconfined), cancellation);
             if (parsed.GetValue(json))
                 VerbJson.Write(inspection);
             else
                 Print(inspection);
-            return Task.FromResult(SlideExitCode.Of(inspection.Slide.Findings));
+            return SlideExitCode.Of(inspection.Slide.Findings);
         });
         return command;
     }

@@ -129,8 +129,8 @@ public sealed record SafetensorsHeader(ImmutableArray<TensorEntry> Tensors, Immu
         }
 
         if (dataStart + expected != fileLength)
-            throw Corrupt(what,
-                $"its header describes {expected} bytes of data, but the file has {fileLength - dataStart} (cut off or padded)");
+            throw Corrupt(what, $"its header describes {expected} bytes of data, but the file has {fileLength - dataStart} "
+                + (ordered.FirstOrDefault(t => t.End > fileLength - dataStart) is { } cut ? $"(cut off in '{cut.Name}')" : "(padded)"));
         if (tensors.Select(t => t.Name).Distinct(StringComparer.Ordinal).Count() != tensors.Count)
             throw Corrupt(what, "a tensor's name appears twice");
         return new(ordered, metadata.ToImmutable(), dataStart);

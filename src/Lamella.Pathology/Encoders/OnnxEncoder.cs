@@ -17,6 +17,7 @@ public sealed class OnnxEncoder : ITileEncoder
     private readonly float[] pixels;
     private readonly Float16[]? halves;
     private readonly float[][] scale;
+    private readonly TileResizer? resizer;
     private int tilesPerRun;
 
     /// <summary>Opens an encoder and runs it on white tiles to find the number of features.</summary>
@@ -46,11 +47,18 @@ public sealed class OnnxEncoder : ITileEncoder
             (input, var side, var single) = InputOf(path, session);
             output = session.OutputMetadata.Keys.First();
             AcceptsAnySide = side is null;
-            InputSize = side ?? options.TileSize;
-            if (OnnxSides.Fault(model, input, InputSize) is { } fault)
-                throw Refused(path, $"does not take tiles of {InputSize} px: {fault}");
-            tilesPerRun = Batch = single ? 1 : BatchOf(path, InputSize, options);
-            pixels = new float[Batch * 3 * InputSize * InputSize];
+            ModelSide = side ?? options.TileSize;
+            var filter = TileResizer.Find(session.ModelMetadata.CustomMetadataMap);
+            resizer = ModelSide == options.TileSize || filter is null ? null : new TileResizer(filter.Value, options.TileSize, ModelSide);
+            InputSize = resizer is null ? ModelSide : options.TileSize;
+            if (OnnxSides.Fault(model, input, ModelSide) is { } fault)
+                throw Refused(path, $"does not take tiles of {ModelSide} px: {fault}");
+            tilesPerRun = Batch = single ? 1 : BatchOf(path, ModelSide, options);
+
+            // Lamella's own graphs are faster on processors while the tiles of a run fit into the caches.
+            if (filter is not null && options.CardRuntime is null)
+                tilesPerRun = Math.Min(Batch, 2 * options.Threads);
+            pixels = new float[Batch * 3 * ModelSide * ModelSide];
             if (session.InputMetadata[input].ElementDataType is TensorElementType.Float16)
                 halves = new Float16[pixels.Length];
             scale = [.. Enumerable.Range(0, 3).Select(PixelScale.Of(options.Scaling).Table)];
@@ -66,7 +74,7 @@ public sealed class OnnxEncoder : ITileEncoder
             throw;
         }
 
-        var resize = InputSize == options.TileSize ? "" : $", resize {InputSize} linear";
+        var resize = InputSize == options.TileSize ? "" : $", resize {ModelSide} linear";
         Contract = new FeatureContract
         {
             EncoderSha256 = EncoderDigest.Create(Convert.ToHexStringLower(SHA256.HashData(model)), path, Facts.WeightFiles),
@@ -89,6 +97,9 @@ public sealed class OnnxEncoder : ITileEncoder
 
     public int InputSize { get; }
 
+    /// <summary>Gets the side of the model's input. If the file names a filter, <see cref="Encode"/> resizes tiles to it.</summary>
+    internal int ModelSide { get; }
+
     public int Batch { get; }
 
     public string Device { get; }
@@ -100,7 +111,7 @@ public sealed class OnnxEncoder : ITileEncoder
         ArgumentOutOfRangeException.ThrowIfNotEqual(rgb.Length, count * InputSize * InputSize * 3);
         ArgumentOutOfRangeException.ThrowIfNotEqual(features.Length, count * Dimension);
         ToPlanes(rgb, count);
-        EncodePlanes(pixels.AsMemory(0, count * 3 * InputSize * InputSize), count, features);
+        EncodePlanes(pixels.AsMemory(0, count * 3 * ModelSide * ModelSide), count, features);
     }
 
     /// <summary>Runs the model on scaled planes, to measure the encoder's own speed.</summary>
@@ -115,7 +126,7 @@ public sealed class OnnxEncoder : ITileEncoder
             var tiles = Math.Min(tilesPerRun, count - done);
             try
             {
-                using var results = Run(planes[(done * 3 * InputSize * InputSize)..], tiles);
+                using var results = Run(planes[(done * 3 * ModelSide * ModelSide)..], tiles);
                 if (DimensionOf(results[0], tiles) != Dimension)
                     throw Refused(path, $"no longer returns {Dimension} features per tile");
                 CopyFeatures(results[0], features.Slice(done * Dimension, tiles * Dimension));
@@ -128,7 +139,7 @@ public sealed class OnnxEncoder : ITileEncoder
             }
             catch (OnnxRuntimeException fault)
             {
-                throw Refused(path, $"does not run on a tile of {InputSize} px", fault);
+                throw Refused(path, $"does not run on a tile of {ModelSide} px", fault);
             }
         }
 
@@ -178,7 +189,7 @@ public sealed class OnnxEncoder : ITileEncoder
 
     private int Probe(int count)
     {
-        var numbers = count * 3 * InputSize * InputSize;
+        var numbers = count * 3 * ModelSide * ModelSide;
         pixels.AsSpan(0, numbers).Fill(scale[0][255]);
         try
         {
@@ -187,15 +198,15 @@ public sealed class OnnxEncoder : ITileEncoder
         }
         catch (OnnxRuntimeException fault)
         {
-            throw Refused(path, $"does not run on {(count == 1 ? "a tile" : $"{count} tiles")} of {InputSize} px", fault);
+            throw Refused(path, $"does not run on {(count == 1 ? "a tile" : $"{count} tiles")} of {ModelSide} px", fault);
         }
     }
 
     /// <summary>Runs the model on the first tiles of the planes.</summary>
     private IDisposableReadOnlyCollection<OrtValue> Run(Memory<float> planes, int tiles)
     {
-        var numbers = planes[..(tiles * 3 * InputSize * InputSize)];
-        long[] shape = [tiles, 3, InputSize, InputSize];
+        var numbers = planes[..(tiles * 3 * ModelSide * ModelSide)];
+        long[] shape = [tiles, 3, ModelSide, ModelSide];
         using var tensor = halves is null ? OrtValue.CreateTensorValueFromMemory(OrtMemoryInfo.DefaultInstance, numbers, shape)
             : OrtValue.CreateTensorValueFromMemory(OrtMemoryInfo.DefaultInstance, ToHalves(numbers.Span), shape);
         return session.Run(run, [input], [tensor], [output]);
@@ -244,11 +255,12 @@ public sealed class OnnxEncoder : ITileEncoder
 
     private void ToPlanes(ReadOnlySpan<byte> rgb, int count)
     {
-        var area = InputSize * InputSize;
+        var area = ModelSide * ModelSide;
         float[] red = scale[0], green = scale[1], blue = scale[2];
         for (var tile = 0; tile < count; tile++)
         {
-            var from = rgb.Slice(tile * area * 3, area * 3);
+            var from = rgb.Slice(tile * InputSize * InputSize * 3, InputSize * InputSize * 3);
+            from = resizer is null ? from : resizer.Resize(from);
             var to = pixels.AsSpan(tile * area * 3, area * 3);
             Span<float> r = to[..area], g = to.Slice(area, area), b = to[(2 * area)..];
             for (int i = 0, at = 0; i < area; i++, at += 3)

@@ -15,8 +15,7 @@ public static class OnnxGuard
     /// <exception cref="LamellaException">The file is missing, unreadable or too large.</exception>
     public static byte[] Read(string path, OnnxLimits? limits = null)
     {
-        if (!File.Exists(path))
-            throw new LamellaException(ErrorCodes.FileMissing, $"The encoder '{path}' does not exist.", "Check the path.");
+        RequireFile(path);
         var most = (limits ?? new OnnxLimits()).MaxFileBytes;
         try
         {
@@ -45,6 +44,9 @@ public static class OnnxGuard
             throw Refused(OnnxRule.FileTooLarge, path, $"it has {model.Length} bytes; the maximum is {bounds.MaxFileBytes}");
         return new OnnxWalk(path, bounds).Run(model);
     }
+
+    internal static string RequireFile(string path) => File.Exists(path) ? path
+        : throw new LamellaException(ErrorCodes.FileMissing, $"The encoder '{path}' does not exist.", "Check the path.");
 
     internal static LamellaException Refused(OnnxRule rule, string path, string reason) =>
         new(ErrorCodes.EncoderRefused, $"The encoder '{path}' is refused: {reason} (rule {rule}).", Remedy(rule));

@@ -59,6 +59,8 @@ internal static class OnnxSession
         };
         // Spinning threads would block the decoder's core.
         session.AddSessionConfigEntry("session.intra_op.allow_spinning", "0");
+        // Without this, processors that lack VNNI let sums of 8-bit products overflow.
+        session.AddSessionConfigEntry("session.x64quantprecision", "1");
         // Prevents the runtime from detecting its own second format, which is unchecked.
         session.AddSessionConfigEntry("session.load_model_format", "ONNX");
         if (weightFolder is not null)

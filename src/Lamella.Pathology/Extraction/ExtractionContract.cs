@@ -37,6 +37,10 @@ public sealed record ExtractionContract
     /// <summary>Gets how to scale pixels for the encoder; raw for the built-in one.</summary>
     public InputScaling Scaling { get; init; } = InputScaling.Raw;
 
+    /// <summary>Gets the arithmetic of the encoder. Default: float32, which the file does not state.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public EncoderPrecision Precision { get; init; }
+
     /// <summary>Gets the um/px of the tiles, 0.05 to 8. Default: 0.5.</summary>
     public double MicronsPerPixel { get; init; } = 0.5;
 
@@ -103,6 +107,8 @@ public sealed record ExtractionContract
             faults.Add($"encoder '{Encoder}' is neither '{BuiltInEncoder.Id}' nor a SHA-256 in lower-case hex");
         if (Encoder == BuiltInEncoder.Id && Scaling != InputScaling.Raw)
             faults.Add("the built-in encoder requires the scaling 'raw'");
+        if (Encoder == BuiltInEncoder.Id && Precision != EncoderPrecision.Float32)
+            faults.Add("the built-in encoder has no other precision");
         if (!Bounds.IsPlausible(MicronsPerPixel, MicronsPerPixel))
             faults.Add($"micronsPerPixel is {MicronsPerPixel} (allowed: {Bounds.MinMicronsPerPixel} to {Bounds.MaxMicronsPerPixel})");
         if (TileSize is < 32 or > 4096)
@@ -128,7 +134,7 @@ public sealed record ExtractionContract
         TileSize = TileSize,
         Preprocessing = $"slide, rgb {PixelScale.Of(Scaling).Name}, resampled exactly, "
             + $"tissue {WordOf(Tissue)} {MinimumTissue:R}, "
-            + $"at most {MaxTiles} seed {Seed}, {StainWords()}{DefectWords()}",
+            + $"at most {MaxTiles} seed {Seed}, {StainWords()}{DefectWords()}{(Precision == EncoderPrecision.Int8 ? ", int8" : "")}",
         Dimension = dimension,
     };
 

@@ -9,11 +9,16 @@ internal sealed class ExtractionTally(ExtractionJob job, int slidesTotal, long b
     private int made, kept, refused, unreachable, slidesDone;
     private long tilesDone, bytesDone, firstTile;
 
+    /// <summary>The files' bytes that the encoded tiles stand for: of all slides, and of the unfinished one.</summary>
+    private double bytesEncoded, bytesBegun;
+
     /// <summary>Counts encoded tiles.</summary>
     public void AddTiles(SlideWork slide, int count)
     {
         firstTile = firstTile == 0 ? slide.Started : firstTile;
         tilesDone += count;
+        var bytes = (double)slide.Record.Bytes * count / slide.Tiles.Count;
+        (bytesEncoded, bytesBegun) = (bytesEncoded + bytes, bytesBegun + bytes);
     }
 
     /// <summary>Counts a finished slide.</summary>
@@ -21,7 +26,7 @@ internal sealed class ExtractionTally(ExtractionJob job, int slidesTotal, long b
     {
         var hasBag = record.BagSha256.Length > 0;
         slidesDone++;
-        bytesDone += record.Bytes;
+        (bytesDone, bytesBegun) = (bytesDone + record.Bytes, 0);
         var isMade = !slide.IsKept || collected.ContainsKey(record.File);
         kept += !isMade && hasBag ? 1 : 0;
         made += isMade && hasBag ? 1 : 0;
@@ -29,14 +34,14 @@ internal sealed class ExtractionTally(ExtractionJob job, int slidesTotal, long b
         unreachable += slide.IsUnreachable || (!hasBag && SlidePreparer.IsUnreachable(record)) ? 1 : 0;
     }
 
-    /// <summary>Reports the progress so far.</summary>
+    /// <summary>Reports the progress so far, and from the first batch of tiles on the time to expect.</summary>
     public void Report()
     {
         if (job.Progress is not { } progress)
             return;
         var rate = firstTile == 0 ? 0 : tilesDone / Math.Max(1e-3, job.Time.GetElapsedTime(firstTile).TotalSeconds);
-        TimeSpan? left = bytesDone > 0 && bytesDone < bytesTotal
-            ? job.Time.GetElapsedTime(started) * ((bytesTotal - bytesDone) / (double)bytesDone) : null;
+        TimeSpan? left = bytesEncoded > 0 && bytesTotal - bytesDone - bytesBegun is >= 1 and var bytes
+            ? job.Time.GetElapsedTime(firstTile) * (bytes / bytesEncoded) : null;
         progress.Report(new ExtractionProgress(slidesDone, slidesTotal, tilesDone, rate, left));
     }
 

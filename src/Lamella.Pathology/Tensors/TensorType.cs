@@ -10,6 +10,8 @@ namespace Lamella.Pathology;
 /// <param name="Convert">Converts stored values into floats.</param>
 internal sealed record TensorType(string Name, int Bytes, bool IsFloat, Action<ReadOnlySpan<byte>, Span<float>> Convert)
 {
+    public const int BlockValues = 1 << 14;
+
     private static readonly TensorType[] All =
     [
         new("Float", 4, IsFloat: true, Widen<float>), new("Half", 2, IsFloat: true, Widen<Half>),
@@ -23,6 +25,23 @@ internal sealed record TensorType(string Name, int Bytes, bool IsFloat, Action<R
     /// <exception cref="InvalidDataException">It is unsupported.</exception>
     public static TensorType Of(string storage) => Array.Find(All, type => type.Name + "Storage" == storage)
         ?? throw new InvalidDataException($"it has a tensor of the unsupported type {PrintableText.Of(storage)}");
+
+    /// <summary>Finds a floating-point type by its name in safetensors; null for any other.</summary>
+    public static TensorType? OfSafetensors(string type) =>
+        Array.IndexOf(["F32", "F16", "F64", "BF16"], type) is >= 0 and var index ? All[index] : null;
+
+    /// <summary>Reads consecutive values as floats.</summary>
+    public void Read(Stream stream, Span<float> into)
+    {
+        var block = new byte[Math.Min(into.Length, BlockValues) * Bytes];
+        while (!into.IsEmpty)
+        {
+            var count = Math.Min(into.Length, BlockValues);
+            stream.ReadExactly(block, 0, count * Bytes);
+            Convert(block.AsSpan(0, count * Bytes), into[..count]);
+            into = into[count..];
+        }
+    }
 
     private static void Widen<T>(ReadOnlySpan<byte> stored, Span<float> into) where T : unmanaged, INumberBase<T> =>
         TensorPrimitives.ConvertTruncating(MemoryMarshal.Cast<byte, T>(stored), into);

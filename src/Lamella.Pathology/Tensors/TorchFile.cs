@@ -12,7 +12,6 @@ internal sealed class TorchFile : IDisposable
     /// <summary>Maximum number of tensors.</summary>
     public const int MaxTensors = 50_000;
 
-    private const int BlockValues = 1 << 14;
     private const string Pickle = "data.pkl";
 
     private readonly FileStream file;
@@ -131,18 +130,12 @@ internal sealed class TorchFile : IDisposable
     {
         var ((start, _, entry), size) = (storages[tensor.Storage], tensor.Type.Bytes);
         using var packed = entry?.Open();
-        var (stream, block) = (packed ?? file, new byte[BlockValues * size]);
+        var (stream, block) = (packed ?? file, new byte[TensorType.BlockValues * size]);
         if (stream.CanSeek)
             stream.Position = start + (tensor.Offset * size);
-        for (var left = stream.CanSeek ? 0 : tensor.Offset; left > 0; left -= BlockValues)
-            stream.ReadExactly(block, 0, (int)Math.Min(left, BlockValues) * size);
-        while (!into.IsEmpty)
-        {
-            var count = Math.Min(into.Length, BlockValues);
-            stream.ReadExactly(block, 0, count * size);
-            tensor.Type.Convert(block.AsSpan(0, count * size), into[..count]);
-            into = into[count..];
-        }
+        for (var left = stream.CanSeek ? 0 : tensor.Offset * size; left > 0; left -= block.Length)
+            stream.ReadExactly(block, 0, (int)Math.Min(left, block.Length));
+        tensor.Type.Read(stream, into);
     }
 
     // The archive's reader throws the last two for offsets and methods that no archive has.

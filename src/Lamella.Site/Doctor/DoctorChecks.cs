@@ -34,6 +34,8 @@ public static class DoctorChecks
             new EngineCheck(() => test.Value),
             new SlideLibraryCheck(() => test.Value),
         };
+        if (HasCard(place))
+            checks.Add(new GpuCheck(() => test.Value));
         if (address is not null)
             checks.AddRange(CreateConnectionChecks(new CoordinatorProbe(address, proxy, authority), proxy is not null, time));
         return checks;
@@ -42,6 +44,21 @@ public static class DoctorChecks
     public static IReadOnlyList<IDoctorCheck> CreateConnectionChecks(CoordinatorProbe probe, bool isThroughProxy, TimeProvider time) =>
         [new NameCheck(probe), new ConnectionCheck(probe), new ProxyCheck(probe, isThroughProxy), new TlsCheck(probe), new PinCheck(probe),
             new ClockCheck(probe, time)];
+
+    /// <summary>Gets whether jobs run where there should be an NVIDIA card.</summary>
+    private static bool HasCard(string site)
+    {
+        try
+        {
+            var settings = SiteSettings.Read(Path.Combine(site, SiteFolder.SettingsName));
+            return settings.FindCudaRuntime() is not null || (settings.Cluster is null && CardLibraries.HasNvidiaCard);
+        }
+        catch (LamellaException)
+        {
+            // The check of the settings reports it.
+            return false;
+        }
+    }
 
     /// <summary>Runs a worker where the site's jobs run: on this machine, or on the cluster.</summary>
     private static async Task<SelfTest> TestWorkerAsync(string site, WorkerSandbox confinement, SitePolicies policies, TimeProvider time)
@@ -64,8 +81,8 @@ public static class DoctorChecks
                 {
                     AllowsUnconfinedWork = policies.AllowsUnconfinedWork,
                 };
-            return await new WorkerQuestions(executor, folder).AskAsync(new SelfTestJob { CudaRuntime = settings.FindCudaRuntime() },
-                result => result.SelfTest, null, limit.Token);
+            var job = new SelfTestJob { CudaRuntime = settings.FindCudaRuntime(), TriesCard = HasCard(site) };
+            return await new WorkerQuestions(executor, folder).AskAsync(job, result => result.SelfTest, null, limit.Token);
         }
         catch (OperationCanceledException)
         {

@@ -23,12 +23,13 @@ internal sealed class LinkedSlides
         var (folders, store) = job switch
         {
             SlidesJob slides => ([.. new[] { slides.Slides, slides.Regions }.OfType<string>()], null),
+            InspectJob or BagsJob => ([.. (job as BagsJob)?.Tiles ?? job.Reads], null),
             PatientsJob patients => (patients.Slides, patients.Store),
             _ => (ImmutableArray<string>.Empty, null),
         };
         closed = [.. new[] { site, store, job.Writes }.OfType<string>().Select(RealPath.Of), .. Kernel];
         foreach (var folder in folders.OrderBy(folder => folder.Length))
-            Search(folder);
+            Search(folder, job is InspectJob slide ? Path.GetFileNameWithoutExtension(slide.Slide) : null);
         targets.RemoveWhere(target => folders.Any(folder => IsWithin(target, folder)));
         while (targets.Count > MaxMounts && targets.Max(DepthOf) is > 2 and var deepest)
             targets = [.. targets.Select(target => DepthOf(target) == deepest ? Path.GetDirectoryName(target)! : target)];
@@ -91,14 +92,16 @@ internal sealed class LinkedSlides
 
     private bool IsClosed(string real) => real == "/" || closed.Any(folder => IsWithin(real, folder));
 
-    private void Search(string folder)
+    /// <param name="only">The name of the only folder below it that is searched; null: all are.</param>
+    private void Search(string folder, string? only = null)
     {
         var real = RealPath.Of(folder);
         if (!Directory.Exists(folder) || closed.Contains(real) || HasStore(folder) || !seen.Add(real))
             return;
         try
         {
-            foreach (var entry in new DirectoryInfo(folder).GetFileSystemInfos("*", Visible))
+            foreach (var entry in new DirectoryInfo(folder).GetFileSystemInfos("*", Visible)
+                .Where(entry => only is null || entry is FileInfo || entry.Name == only))
             {
                 if (entry.LinkTarget is null && entry is DirectoryInfo)
                 {

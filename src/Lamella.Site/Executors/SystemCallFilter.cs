@@ -10,10 +10,11 @@ namespace Lamella.Site;
 internal static class SystemCallFilter
 {
     private const ushort Load = 0x20, And = 0x54, JumpIfEqual = 0x15, JumpIfAnyBit = 0x45, Return = 0x06;
-    private const uint Kill = 0x80000000, Allow = 0x7FFF0000, Fail = 0x00050000, Done = 0, NotPermitted = 1, NoSuchCall = 38;
-    private const uint CallNumber = 0, Architecture = 4, FirstArgument = 16, FourthArgument = 40;
+    private const uint Kill = 0x80000000, Allow = 0x7FFF0000, Fail = 0x00050000, Done = 0, NotPermitted = 1, NoSuchFile = 2,
+        NoSuchCall = 38;
+    private const uint CallNumber = 0, Architecture = 4, FirstArgument = 16, SecondArgument = 24, FourthArgument = 40;
     private const uint X64 = 0xC000003E, SetProcessors = 203, Socket = 41, Unix = 1, Clone = 56, CloneThread = 0x00010000, MemoryMap = 9,
-        SharedAnonymous = 0x21;
+        SharedAnonymous = 0x21, Connect = 42, SocketPair = 53, SocketKind = 0xF, Stream = 1, Packets = 5;
 
     private enum Allowed : uint
     {
@@ -61,10 +62,25 @@ internal static class SystemCallFilter
         FinitModule = 313, Bpf = 321, Userfaultfd = 323, OpenTree = 428, MoveMount = 429, Fsopen = 430,
     }
 
-    /// <summary>Gets the filter in the kernel's format.</summary>
-    public static byte[] Bytes()
+    /// <summary>What NVIDIA's driver needs besides, by its users' reports.</summary>
+    private enum ForCuda : uint
     {
-        var program = Program().ToList();
+        // Shares memory with the card, and pins it.
+        Mmap = 9, Mincore = 27, Mlock = 149, Munlock = 150, Mbind = 237, SetMempolicy = 238, MemfdCreate = 319, Fallocate = 285,
+
+        // Listens on a local socket, which nobody outside the sandbox can reach.
+        Accept = 43, Sendto = 44, Recvfrom = 45, Sendmsg = 46, Recvmsg = 47, Shutdown = 48, Bind = 49, Listen = 50, Getsockname = 51,
+        Setsockopt = 54, Getsockopt = 55, Accept4 = 288,
+
+        // Waits for the card.
+        EpollWait = 232, EpollCtl = 233, EpollPwait = 281, TimerfdCreate = 283, TimerfdSettime = 286, EpollCreate1 = 291,
+    }
+
+    /// <summary>Gets the filter in the kernel's format.</summary>
+    /// <param name="forCuda">Whether the worker uses NVIDIA's driver.</param>
+    public static byte[] Bytes(bool forCuda)
+    {
+        var program = Program(forCuda).ToList();
         var bytes = new byte[program.Count * 8];
         for (var i = 0; i < program.Count; i++)
         {
@@ -79,12 +95,13 @@ internal static class SystemCallFilter
     }
 
     /// <summary>Creates the program: code, lines to skip if true, lines to skip if false, value.</summary>
-    private static IEnumerable<(ushort Code, byte True, byte False, uint Value)> Program() =>
+    private static IEnumerable<(ushort Code, byte True, byte False, uint Value)> Program(bool forCuda) =>
     [
         (Load, 0, 0, Architecture), (JumpIfEqual, 1, 0, X64), (Return, 0, 0, Kill),
         (Load, 0, 0, CallNumber),
         .. Enum.GetValues<Allowed>().SelectMany(call => Answer((uint)call, Allow)),
         .. Enum.GetValues<Fatal>().SelectMany(call => Answer((uint)call, Kill)),
+        .. forCuda ? CudaRules() : [],
 
         // .NET sets each thread's processors to the current ones, and does not start if that fails. Report success without a change.
         .. Answer(SetProcessors, Fail | Done),
@@ -102,6 +119,20 @@ internal static class SystemCallFilter
         (JumpIfEqual, 0, 5, MemoryMap), (Load, 0, 0, FourthArgument), (And, 0, 0, SharedAnonymous), (JumpIfEqual, 0, 1, SharedAnonymous),
         (Return, 0, 0, Fail | NotPermitted), (Return, 0, 0, Allow),
         (Return, 0, 0, Fail | NoSuchCall),
+    ];
+
+    /// <summary>
+    /// A socket's file in a visible folder would lead out of the sandbox. So nothing connects, and there are no datagrams, which need no
+    /// connection. The driver looks for an optional service that way, and works without it.
+    /// </summary>
+    private static IEnumerable<(ushort Code, byte True, byte False, uint Value)> CudaRules() =>
+    [
+        .. Enum.GetValues<ForCuda>().SelectMany(call => Answer((uint)call, Allow)),
+        .. Answer(Connect, Fail | NoSuchFile),
+        (JumpIfEqual, 1, 0, SocketPair), (JumpIfEqual, 0, 9, Socket),
+        (Load, 0, 0, FirstArgument), (JumpIfEqual, 1, 0, Unix), (Return, 0, 0, Kill),
+        (Load, 0, 0, SecondArgument), (And, 0, 0, SocketKind), (JumpIfEqual, 2, 0, Stream), (JumpIfEqual, 1, 0, Packets),
+        (Return, 0, 0, Fail | NotPermitted), (Return, 0, 0, Allow),
     ];
 
     private static IEnumerable<(ushort Code, byte True, byte False, uint Value)> Answer(uint call, uint answer) =>

@@ -3,10 +3,12 @@ namespace Lamella.Site;
 /// <summary>Creates the environment variables of a worker from a fixed list, so that it gets none of the host's secrets.</summary>
 internal static class WorkerEnvironment
 {
+    private const string Libraries = "LD_LIBRARY_PATH";
+
     /// <summary>Variables copied from the host; Windows starts no program without some of these.</summary>
     private static readonly string[] InheritedVariables = ["DOTNET_ROOT", "SystemRoot", "TEMP", "TMP"];
 
-    public static ImmutableSortedDictionary<string, string> Variables()
+    public static ImmutableSortedDictionary<string, string> Variables(JobSpec job)
     {
         var variables = ImmutableSortedDictionary.CreateBuilder<string, string>(StringComparer.Ordinal);
         foreach (var name in InheritedVariables)
@@ -22,6 +24,16 @@ internal static class WorkerEnvironment
         variables["DOTNET_NOLOGO"] = "1";
         variables["DOTNET_SYSTEM_GLOBALIZATION_INVARIANT"] = "1";
         variables.AddRange(ThreadVariables.Create(threads: 1));
+        var allotted = Environment.GetEnvironmentVariable(CardView.Variable);
+        if (job.UsesCuda && CardView.Choose(allotted, (job as SlidesJob)?.Place) is { } cards)
+            variables[CardView.Variable] = cards;
+        if (FindSlideLibrary(job) is { } folder)
+            variables[Libraries] = folder;
         return variables.ToImmutable();
     }
+
+    /// <summary>Finds an OpenSlide that this process would load in place of the system's, such as conda's; null for none.</summary>
+    public static string? FindSlideLibrary(JobSpec job) => !WorkerLimits.OpensSlides(job) && job is not SelfTestJob ? null
+        : Environment.GetEnvironmentVariable(Libraries)?.Split(':')
+            .FirstOrDefault(folder => Path.IsPathRooted(folder) && File.Exists(Path.Combine(folder, "libopenslide.so.1")));
 }

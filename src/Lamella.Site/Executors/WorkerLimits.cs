@@ -7,8 +7,6 @@ namespace Lamella.Site;
 /// <param name="MaxDiskBytes">Maximum number of bytes in the job's <c>out</c> folder.</param>
 public sealed record WorkerLimits(long MaxMemoryBytes, long MaxDiskBytes)
 {
-    private const string Program = "/usr/bin/prlimit";
-
     /// <summary>Maximum number of threads and open files, far above what studies need.</summary>
     private const int MaxThreads = 1024, OpenFiles = 4096;
 
@@ -36,15 +34,22 @@ public sealed record WorkerLimits(long MaxMemoryBytes, long MaxDiskBytes)
     /// </summary>
     public static WorkerLimits Of(JobSpec job) => new(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 4 * 3,
         MinMemoryBytes + (job is RunJob run ? 2 * StudyDisk.GetMaxBytes(run.ReadProtocol()) : OpensSlides(job) ? PictureBytes : 0))
-    { HasCard = job.CardRuntime is not null };
+    { HasCard = job.UsesCard };
 
     /// <summary>Returns true if a job reads the pixels of slides.</summary>
-    internal static bool OpensSlides(JobSpec job) => job is SlidesJob or PatientsJob { Slides.IsEmpty: false };
+    internal static bool OpensSlides(JobSpec job) => job is SlidesJob or InspectJob or PatientsJob { Slides.IsEmpty: false };
 
-    /// <summary>Gets the start of the command line, which makes the kernel enforce the limits.</summary>
+    /// <summary>
+    /// Gets the start of the command line, which makes the kernel enforce the limits. Where the machine's own hard limit is lower, it
+    /// cannot be raised, and stays. Shells count in KiB, and differ in their letter for threads.
+    /// </summary>
     internal IEnumerable<string> GetCommandPrefix() =>
-        new[] { $"data={MaxMemoryBytes}", HasCard ? "as=unlimited" : $"as={Addresses + (4 * MaxMemoryBytes)}", $"nproc={MaxThreads}",
-            $"nofile={OpenFiles}", "core=0" }.Select(limit => $"--{limit}").Prepend(Program);
+    [
+        "/bin/sh", "-c",
+        $"{{ ulimit -d {MaxMemoryBytes >> 10}; ulimit -v {(HasCard ? "unlimited" : $"{(Addresses + (4 * MaxMemoryBytes)) >> 10}")}; "
+            + $"ulimit -u {MaxThreads} || ulimit -p {MaxThreads}; ulimit -n {OpenFiles}; ulimit -c 0; }} 2>/dev/null; exec \"$@\"",
+        "worker",
+    ];
 
     /// <summary>
     /// Adds the memory limit to the reason if the worker ran out of memory; .NET, libtorch and the C library report that before they abort.

@@ -18,7 +18,7 @@ public sealed class WorkerSandbox
     private static readonly string[] Locks =
     [
         "--unshare-user", "--unshare-pid", "--unshare-ipc", "--unshare-net", "--unshare-uts", "--unshare-cgroup-try", "--disable-userns",
-        "--cap-drop", "ALL", "--new-session", "--die-with-parent", "--clearenv",
+        "--cap-drop", "ALL", "--new-session", "--die-with-parent",
     ];
 
     private static readonly string[] SystemFolders = ["/usr", "/lib", "/lib64", "/lib32", "/bin", "/sbin", "/etc/ld.so.cache",
@@ -26,18 +26,8 @@ public sealed class WorkerSandbox
 
     private static readonly string[] Devices = ["/dev/null", "/dev/urandom"];
 
-    /// <summary>The devices of graphics cards, which only a job that needs them sees.</summary>
-    private static readonly string[] Cards =
-        ["/dev/dri", "/dev/nvidiactl", "/dev/nvidia-uvm", .. Enumerable.Range(0, 16).Select(number => $"/dev/nvidia{number}")];
-
-    /// <summary>
-    /// Where the drivers of cards look for devices and for each other. A card's own folder is found by its numbers, which are the same on
-    /// each node of a cluster; the folders above it also show network addresses and the names of containers.
-    /// </summary>
-    private static readonly string[] CardFolders =
-        ["/etc/vulkan", "/sys/devices/system/cpu", "/sys/devices/system/node", "/sys/module/nvidia", "/sys/module/nvidia_uvm",
-            "/sys/module/nvidia_drm", "/sys/module/nvidia_modeset",
-            .. Enumerable.Range(0, 16).Concat(Enumerable.Range(128, 16)).Select(number => $"/sys/dev/char/226:{number}/device")];
+    /// <summary>The parts of /proc by which root could change the machine.</summary>
+    private static readonly string[] KernelSettings = ["/proc/sys", "/proc/sysrq-trigger", "/proc/irq", "/proc/bus", "/proc/driver"];
 
     private readonly string? bwrap;
     private readonly string found;
@@ -86,8 +76,8 @@ public sealed class WorkerSandbox
         try
         {
             var start = new ProcessStartInfo { RedirectStandardError = true, RedirectStandardOutput = true };
-            Fill(start, [bwrap], WriteFilter(folder.FullName),
-                [.. System(), "--", .. new WorkerLimits(1 << 30, 0).GetCommandPrefix(), "/bin/true"]);
+            Fill(start, [bwrap], WriteFilter(folder.FullName, forCuda: false),
+                [.. System(forCuda: false), "--", .. new WorkerLimits(1 << 30, 0).GetCommandPrefix(), "/bin/true"]);
             using var process = Process.Start(start)!;
             var said = process.StandardError.ReadToEnd();
             process.WaitForExit();
@@ -109,7 +99,7 @@ public sealed class WorkerSandbox
     {
         var start = new ProcessStartInfo { RedirectStandardInput = true, RedirectStandardOutput = true, RedirectStandardError = true };
         FileStatus.KeepDescriptors();
-        var environment = WorkerEnvironment.Variables();
+        var spec = job.ReadJob();
         if (bwrap is null)
         {
             string[] words = [.. ProcessorAffinity.GetCommandPrefix(cores), command.Program, .. command.Arguments];
@@ -120,16 +110,16 @@ public sealed class WorkerSandbox
         }
         else
         {
-            Fill(start, [.. ProcessorAffinity.GetCommandPrefix(cores), bwrap], WriteFilter(job.FullName),
+            Fill(start, [.. ProcessorAffinity.GetCommandPrefix(cores), bwrap], WriteFilter(job.FullName, spec.UsesCuda),
             [
-                .. System(), .. View(command, job, Path.GetFullPath(site)),
-                .. environment.SetItem("HOME", "/tmp").SelectMany(v => new[] { "--setenv", v.Key, v.Value }),
+                .. System(spec.UsesCuda), .. View(command, job, spec, Path.GetFullPath(site)), "--setenv", "HOME", "/tmp",
                 "--chdir", job.OutFolder, "--", .. limits.GetCommandPrefix(), command.Program, .. command.Arguments,
             ]);
         }
 
+        // bwrap passes these on.
         start.Environment.Clear();
-        foreach (var (name, value) in environment)
+        foreach (var (name, value) in WorkerEnvironment.Variables(spec))
             start.Environment[name] = value;
         return start;
     }
@@ -145,16 +135,18 @@ public sealed class WorkerSandbox
             start.ArgumentList.Add(argument);
     }
 
-    private static string WriteFilter(string folder)
+    private static string WriteFilter(string folder, bool forCuda)
     {
         var path = Path.Combine(folder, FilterName);
-        File.WriteAllBytes(path, SystemCallFilter.Bytes());
+        File.WriteAllBytes(path, SystemCallFilter.Bytes(forCuda));
         return path;
     }
 
     /// <summary>Mounts the system read-only, with two devices: others can be mapped as memory that no limit counts.</summary>
-    private static IEnumerable<string> System() =>
-        [.. SystemFolders.SelectMany(ReadOnly), "--proc", "/proc", "--remount-ro", "/proc",
+    /// <param name="forCuda">Whether the worker uses NVIDIA's driver, which names its threads by writing to /proc.</param>
+    private static IEnumerable<string> System(bool forCuda) =>
+        [.. SystemFolders.SelectMany(ReadOnly), "--proc", "/proc",
+            .. forCuda ? KernelSettings.SelectMany(ReadOnly) : ["--remount-ro", "/proc"],
             .. Devices.SelectMany(d => new[] { "--dev-bind", d, d }),
             "--dir", "/tmp"];
 
@@ -162,13 +154,12 @@ public sealed class WorkerSandbox
     /// Mounts the worker's folders. Later mounts cover earlier ones: first the site's folder is hidden under every path, then the worker's
     /// part of it is mounted again.
     /// </summary>
-    private static IEnumerable<string> View(WorkerCommand command, JobFolder job, string site)
+    private static IEnumerable<string> View(WorkerCommand command, JobFolder job, JobSpec spec, string site)
     {
-        var spec = job.ReadJob();
         var linked = new LinkedSlides(spec, site);
         // bwrap refuses paths that this user cannot reach, and not only missing ones.
-        var data = spec.Reads.Append(spec.CardRuntime).OfType<string>().Distinct(StringComparer.Ordinal)
-            .Where(p => Path.Exists(p) && !linked.Shows(p)).ToList();
+        var data = spec.Reads.Append(spec.CardRuntime).Append(WorkerEnvironment.FindSlideLibrary(spec)).OfType<string>()
+            .Distinct(StringComparer.Ordinal).Where(p => Path.Exists(p) && !linked.Shows(p)).ToList();
         bool IsInSite(string path) => path.StartsWith(site + Path.DirectorySeparatorChar, StringComparison.Ordinal);
         var shown = linked.Targets.Concat(data.Where(p => !IsInSite(p))).Concat(command.Folders()).ToList();
         var hidden = shown.Select(p => Inside(p, site)).OfType<string>().Append(site).Distinct(StringComparer.Ordinal).ToList();
@@ -178,8 +169,7 @@ public sealed class WorkerSandbox
             .. hidden.SelectMany(h => new[] { "--tmpfs", h }),
             .. data.Where(IsInSite).SelectMany(ReadOnly),
             "--ro-bind", job.InFolder, job.InFolder, "--bind", job.OutFolder, job.OutFolder,
-            .. (spec.CardRuntime is null ? [] : Cards).SelectMany(card => new[] { "--dev-bind-try", card, card }),
-            .. (spec.CardRuntime is null ? [] : CardFolders).SelectMany(ReadOnly),
+            .. CardView.Of(spec),
             .. spec.Writes is { } written ? ["--bind", written, written] : Array.Empty<string>(),
             .. linked.FindAliases([.. SystemFolders, .. shown, .. data, site, job.InFolder, job.OutFolder, spec.Writes ?? site])
                 .SelectMany(alias => new[] { "--symlink", alias.Value, alias.Key }),

@@ -179,6 +179,8 @@ public sealed class SiteHost : BackgroundService, ISiteAccess, ISiteConnectionEv
     {
         var (site, coordinator) = (components.Identity.Site, components.Identity.Address);
         components.Log.Started(site, coordinator, components.Worker.Description);
+        if (SiteSettings.DescribeIgnoredProxy(components.Proxy is not null) is { } ignored)
+            components.Log.ProxyIgnored(ignored);
         using var stopping = stoppingToken.Register(() => components.Log.Stopping(site));
         await Task.WhenAll(RunConnectionAsync(stoppingToken), RepeatAsync(TickAsync, stoppingToken),
             RepeatAsync(() => upkeep.RunAsync(stoppingToken), stoppingToken));

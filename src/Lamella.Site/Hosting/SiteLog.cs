@@ -14,6 +14,9 @@ internal static partial class SiteLog
     [LoggerMessage(1002, LogLevel.Information, "Connected to the coordinator.")]
     public static partial void Connected(this ILogger log);
 
+    [LoggerMessage(1030, LogLevel.Warning, "{Note}")]
+    public static partial void ProxyIgnored(this ILogger log, string note);
+
     [LoggerMessage(1005, LogLevel.Error, "{Code} {Fault} {Remedy}")]
     public static partial void Failed(this ILogger log, string code, LogText fault, LogText remedy);
 

@@ -62,6 +62,12 @@ public sealed record SiteSettings
     /// <exception cref="LamellaException">The card is asked for, but it or its engine is missing.</exception>
     public string? FindCudaRuntime() => TrainingRuntime.Find(Device, isElsewhere: Cluster is not null);
 
+    /// <summary>Says that the environment names a proxy which the site does not use; null if it names none, or the site has one.</summary>
+    /// <param name="hasProxy">Whether the site has a proxy of its own.</param>
+    internal static string? DescribeIgnoredProxy(bool hasProxy) => hasProxy ? null
+        : Array.Find(["HTTPS_PROXY", "https_proxy"], name => Environment.GetEnvironmentVariable(name) is { Length: > 0 }) is { } variable
+            ? $"The site ignores {variable}, and connects directly. To use a proxy, join with --proxy, or set 'proxy' in site.json." : null;
+
     /// <summary>Gets the proxy; null for none.</summary>
     public IWebProxy? ToProxy()
     {

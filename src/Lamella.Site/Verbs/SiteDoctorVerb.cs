@@ -47,6 +47,8 @@ internal static class SiteDoctorVerb
                 .Sum(s => DiskCheck.GetNeededBytes(SiteVerb.Open(place), s));
             var checks = DoctorChecks.Of(place, address, authority, FindProxy(place, parsed.GetValue(proxy)), needed,
                 stop => AskAsync(place, stop), TimeProvider.System);
+            if (SiteSettings.DescribeIgnoredProxy(FindProxy(place, parsed.GetValue(proxy)) is not null) is { } ignored)
+                parsed.InvocationConfiguration.Error.WriteLine(ignored);
             var isJson = parsed.GetValue(json);
             var findings = await new SiteDoctor(TimeProvider.System, SiteDoctor.DefaultTimeout).RunAsync(checks, cancellation,
                 isJson ? null : finding => Show(finding, output));

@@ -34,6 +34,8 @@ internal static class SiteJoinVerb
             RequireSame(place, joining);
             if (parsed.GetValue(proxy) is { } through)
                 new SiteSettings { Proxy = through }.Write(place.Settings);
+            if (SiteSettings.DescribeIgnoredProxy(SiteSettings.Read(place.Settings).Proxy is not null) is { } ignored)
+                parsed.InvocationConfiguration.Error.WriteLine(ignored);
             // A running site writes to the same log; two writers would damage it.
             using var held = SiteLock.Acquire(place);
             using var log = new EgressLog(place.EgressLog, TimeProvider.System);

@@ -20,6 +20,7 @@ public sealed record JobResult(string Job)
     /// <summary>Gets the findings of a <see cref="CheckJob"/>.</summary>
     public CohortCheck? Check { get; init; }
 
+    /// <summary>Gets the result of a job on slides, tiles or an encoder, whose types a site does not know.</summary>
     public JsonElement? Slides { get; init; }
 
     /// <summary>Gets the result of a <see cref="CasesJob"/>.</summary>

@@ -9,6 +9,9 @@ namespace Lamella.Storage;
 [JsonDerivedType(typeof(DescribeJob), "describe")]
 [JsonDerivedType(typeof(CheckJob), "check")]
 [JsonDerivedType(typeof(SlidesJob), "slides")]
+[JsonDerivedType(typeof(InspectJob), "inspect")]
+[JsonDerivedType(typeof(BagsJob), "bags")]
+[JsonDerivedType(typeof(EncoderJob), "encoder")]
 [JsonDerivedType(typeof(ModelJob), "model")]
 [JsonDerivedType(typeof(ArmsJob), "arms")]
 [JsonDerivedType(typeof(TilesJob), "tiles")]
@@ -32,6 +35,14 @@ public abstract record JobSpec
     /// <summary>Gets the folder of the libraries for the graphics card that the worker uses; null: it sees no card.</summary>
     [JsonIgnore]
     public virtual string? CardRuntime => CudaRuntime;
+
+    /// <summary>Gets whether the worker uses NVIDIA's driver.</summary>
+    [JsonIgnore]
+    public bool UsesCuda => CudaRuntime is not null || this is SelfTestJob { TriesCard: true };
+
+    /// <summary>Gets whether the worker uses any graphics card.</summary>
+    [JsonIgnore]
+    public bool UsesCard => UsesCuda || CardRuntime is not null;
 
     /// <summary>Gets the files and folders that a cohort's map names.</summary>
     protected static IEnumerable<string> FilesOf(SiteMap map) =>
@@ -155,4 +166,9 @@ public sealed record CheckJob : JobSpec
 }
 
 /// <summary>Loads the tensor engine and the slide library, to see whether they work here.</summary>
-public sealed record SelfTestJob : JobSpec;
+public sealed record SelfTestJob : JobSpec
+{
+    /// <summary>Gets whether NVIDIA's driver is started too.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool TriesCard { get; init; }
+}

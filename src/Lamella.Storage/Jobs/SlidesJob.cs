@@ -50,6 +50,9 @@ public sealed record SlidesJob : JobSpec
     /// <summary>Gets the name under which this job takes slides from the queue; null: it takes none.</summary>
     public string? Worker { get; init; }
 
+    /// <summary>Gets its number among the workers of one machine, which decides its card; null if it is alone there.</summary>
+    public int? Place { get; init; }
+
     /// <summary>Gets whether to wait while another program writes to the store, as two commands that share a queue do.</summary>
     public bool WaitsForStore { get; init; }
 

@@ -11,7 +11,7 @@ public sealed class ExplainTests : FolderTests
             var data = PathOf("data", hospital);
             await DoAsync("slides", "build", "--hospital", hospital, "--slides", "24", "--size", "1536", "--out", data);
             await DoAsync("slides", "extract", Path.Combine(data, "slides"), "--table", Path.Combine(data, "slides.csv"), "--out",
-                Path.Combine(data, "store"), "--regions", Path.Combine(data, "truth"), "--truth-class", "Tumor", "--unconfined");
+                Path.Combine(data, "store"), "--regions", Path.Combine(data, "truth"), "--truth-class", "Tumor", LamellaCommand.Unconfined);
         }
 
         string[] tables = [PathOf("data", "alder", "slides.csv"), PathOf("data", "birch", "slides.csv")];
@@ -20,7 +20,7 @@ public sealed class ExplainTests : FolderTests
         await DoAsync("simulate", PathOf("study.yaml"), "--data", PathOf("data"), "--out", PathOf("out"), "--seed", "42", "--set",
             "title=Lesions", "question=Which slides show a lesion?");
         var page = await DoAsync("explain", PathOf("out"), "--data", PathOf("data"), "--site", "alder", "--without",
-            PathOf("data", "alder", "truth"), "--out", PathOf("cases"), "--unconfined");
+            PathOf("data", "alder", "truth"), "--out", PathOf("cases"), LamellaCommand.Unconfined);
         Assert.Contains(PathOf("cases", CasesJob.Page), page);
 
         var script = await File.ReadAllTextAsync(PathOf("cases", "cases.js"));

@@ -8,6 +8,9 @@ internal static class LamellaCommand
     /// <summary>Verbs that print only to the writers they are given.</summary>
     private static readonly string[] InProcess = ["coordinator", "site", "study", "ledger", "simulate", "compare"];
 
+    /// <summary>Gets the option that switches the sandbox off only where this machine has none.</summary>
+    public static string Unconfined { get; } = $"--unconfined={!WorkerSandbox.Detect().IsActive}";
+
     public static async Task<(int Exit, string Output, string Errors)> RunAsync(params string[] arguments)
     {
         if (!InProcess.Contains(arguments[0]) || arguments is [_, "run", ..])

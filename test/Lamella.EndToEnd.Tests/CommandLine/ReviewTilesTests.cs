@@ -18,7 +18,7 @@ public sealed class ReviewTilesTests : FolderTests
         foreach (var hospital in Hospitals)
         {
             await DoAsync("review-tiles", "make", PathOf("out"), "--data", PathOf("data"), "--site", hospital, "--out", PathOf(hospital),
-                "--unconfined");
+                LamellaCommand.Unconfined);
             AssertPageTellsNothing(PathOf(hospital));
             await ImportAsync(hospital);
         }
@@ -46,7 +46,7 @@ public sealed class ReviewTilesTests : FolderTests
         {
             var site = consortium.PlaceOf(hospital);
             await DoAsync("review-tiles", "make", consortium.PathOf("fetched"), "--site-folder", site, "--out", PathOf(hospital),
-                "--unconfined");
+                LamellaCommand.Unconfined);
             AssertPageTellsNothing(PathOf(hospital));
             await ImportAsync(hospital);
 
@@ -79,7 +79,7 @@ public sealed class ReviewTilesTests : FolderTests
             foreach (var file in Directory.GetFiles(Path.Combine(data, "slides")))
                 File.Move(file, Path.Combine(Path.GetDirectoryName(file)!, $"{Canary}-{Path.GetFileName(file)}"));
             await DoAsync("slides", "extract", Path.Combine(data, "slides"), "--table", table, "--out", Path.Combine(data, "store"),
-                "--unconfined");
+                LamellaCommand.Unconfined);
         }
 
         await DoAsync(["study", "new", "--table", .. Hospitals.Select(h => PathOf("data", h, "slides.csv")), "--bags",
@@ -116,7 +116,7 @@ public sealed class ReviewTilesTests : FolderTests
     /// <summary>Imports a reader's answers, by which the hospital also tests which tissue the results need.</summary>
     private async Task ImportAsync(string hospital)
     {
-        await DoAsync("review-tiles", "import", PathOf(hospital), Answer(PathOf(hospital)), "--unconfined");
+        await DoAsync("review-tiles", "import", PathOf(hospital), Answer(PathOf(hospital)), LamellaCommand.Unconfined);
         Assert.DoesNotContain(Canary, await File.ReadAllTextAsync(PathOf(hospital, "tissues.json")));
     }
 

@@ -33,7 +33,7 @@ public sealed class RealTissueDraftTests : DraftTests
         AssertPasses(study.Check());
         var outcome = await SimulateAsync(study, [.. ShortNetwork, "seeds=[42]"]);
         await DoAsync("explain", Path.Combine(outcome.Folder, StudyFiles.ByModelName, "network"), "--data", study.Data, "--site", "site-1",
-            "--cases", "2", "--unconfined", "--out", PathOf("cases"));
+            "--cases", "2", LamellaCommand.Unconfined, "--out", PathOf("cases"));
 
         Assert.InRange(Model(outcome, "network").Federated!.Mean!.Value, 0.6, 1);
         Assert.True(File.Exists(PathOf("cases", CasesJob.Page)));

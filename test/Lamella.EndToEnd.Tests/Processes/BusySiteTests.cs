@@ -21,7 +21,7 @@ public class BusySiteTests
         var read = await DeployedConsortium.DoAsync("site", "review", home, "second", "--cohort", "all", "--out",
             consortium.PathOf("read"));
 
-        using var extraction = LamellaProcess.Start("slides", "extract", "--unconfined", Path.Combine(slides, "slides"), "--out",
+        using var extraction = LamellaProcess.Start("slides", "extract", LamellaCommand.Unconfined, Path.Combine(slides, "slides"), "--out",
             consortium.PathOf("store"));
         await DeployedConsortium.DoAsync("site", "approve", home, "second", "--cohort", "all", "--by", "Dr North", "--role", "data steward",
             "--yes", "--dossier", read.Split('\n')[0]);

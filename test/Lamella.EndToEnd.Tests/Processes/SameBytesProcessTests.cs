@@ -87,7 +87,7 @@ public class SameBytesProcessTests
 
         // Anybody else gets all patients.
         await DeployedConsortium.DoAsync("predict", model, "--map", Path.Combine(data, "map.yaml"), "--out", consortium.PathOf("all"),
-            "--unconfined");
+            LamellaCommand.Unconfined);
         Assert.Equal(outcomes.Keys.Order(), Rows(consortium.PathOf("all", ModelJob.Predictions)).Keys.Order());
     }
 

@@ -17,7 +17,7 @@ public sealed class LargeSlideTests : FolderTests
             new PyramidOptions { MicronsPerPixel = 0.5, Threads = 2 });
         var started = Stopwatch.GetTimestamp();
 
-        using var extraction = LamellaProcess.Start("slides", "extract", "--unconfined",
+        using var extraction = LamellaProcess.Start("slides", "extract", LamellaCommand.Unconfined,
             PathOf("slides"), "--out", PathOf("store"), "--json");
         var peak = 0.0;
         await extraction.RunUntilAsync(() =>

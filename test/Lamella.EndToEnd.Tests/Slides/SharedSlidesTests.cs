@@ -45,7 +45,7 @@ public sealed class SharedSlidesTests(SlurmCluster cluster) : FolderTests
     }
 
     private string[] Extract(string store, string list = "") =>
-        ["slides", "extract", "--unconfined", PathOf("built", "slides", list), "--out", PathOf(store)];
+        ["slides", "extract", LamellaCommand.Unconfined, PathOf("built", "slides", list), "--out", PathOf(store)];
 
     /// <summary>Counts the slides whose row a worker has written.</summary>
     private int CountFinished()

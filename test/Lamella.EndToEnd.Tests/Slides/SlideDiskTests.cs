@@ -11,12 +11,12 @@ public sealed class SlideDiskTests : FolderTests
             Good(slides, quality);
         using var disk = new SmallDisk(kilobytes: 160);
 
-        var (exit, _, errors) = await LamellaCommand.RunAsync("slides", "extract", "--unconfined", slides, "--out", disk.Folder);
+        var (exit, _, errors) = await LamellaCommand.RunAsync("slides", "extract", LamellaCommand.Unconfined, slides, "--out", disk.Folder);
         Assert.Equal(1, exit);
         Assert.StartsWith("LML5002", errors);
 
         disk.Resize(kilobytes: 65_536);
-        Assert.Equal(0, (await LamellaCommand.RunAsync("slides", "extract", "--unconfined", slides, "--out", disk.Folder)).Exit);
+        Assert.Equal(0, (await LamellaCommand.RunAsync("slides", "extract", LamellaCommand.Unconfined, slides, "--out", disk.Folder)).Exit);
         using var opened = SlideStore.OpenForReading(disk.Folder);
         Assert.Equal(4, opened.Catalogue.Slides().Count(slide => slide.BagSha256.Length > 0));
     }
@@ -29,10 +29,11 @@ public sealed class SlideDiskTests : FolderTests
         Good(share, "slide");
         disk.MakeReadOnly();
 
-        Assert.Equal(0, (await LamellaCommand.RunAsync("slides", "extract", "--unconfined", share, "--out", PathOf("store"))).Exit);
+        Assert.Equal(0,
+            (await LamellaCommand.RunAsync("slides", "extract", LamellaCommand.Unconfined, share, "--out", PathOf("store"))).Exit);
 
         Assert.Equal(["slide.tif"], Directory.GetFileSystemEntries(share).Select(Path.GetFileName));
-        var (exit, _, errors) = await LamellaCommand.RunAsync("slides", "extract", "--unconfined",
+        var (exit, _, errors) = await LamellaCommand.RunAsync("slides", "extract", LamellaCommand.Unconfined,
             share, "--out", Path.Combine(share, "store"));
         Assert.Equal(1, exit);
         Assert.StartsWith("LML5002", errors);
@@ -44,7 +45,8 @@ public sealed class SlideDiskTests : FolderTests
         var tables = Directory.CreateDirectory(PathOf("tables")).FullName;
         File.WriteAllText(Path.Combine(tables, "clinical.csv"), "patient\nA001\n");
 
-        var (exit, _, errors) = await LamellaCommand.RunAsync("slides", "extract", "--unconfined", tables, "--out", PathOf("store"));
+        var (exit, _, errors) =
+            await LamellaCommand.RunAsync("slides", "extract", LamellaCommand.Unconfined, tables, "--out", PathOf("store"));
 
         Assert.Equal(1, exit);
         Assert.Contains(ErrorCodes.FileMissing, errors);
@@ -69,8 +71,8 @@ public sealed class SlideDiskTests : FolderTests
         Directory.CreateDirectory(PathOf("out"));
         Assert.True(Runs("chown", ["65534", PathOf("out")]));
 
-        var (exit, output, errors) = await LamellaProcess.RunAsAsync(nobody, "slides", "extract", "--unconfined", slides, "--out",
-            PathOf("out", "store"));
+        var (exit, output, errors) = await LamellaProcess.RunAsAsync(nobody, "slides", "extract", LamellaCommand.Unconfined, slides,
+            "--out", PathOf("out", "store"));
 
         Assert.True(exit == 4, errors);
         Assert.Contains("not-permitted", output);

@@ -33,7 +33,7 @@ public sealed class SlidePrivacyTests : FolderTests
         {
             var path = PathOf("stores", store);
             await Run(said: null,
-                ["slides", "extract", "--unconfined",
+                ["slides", "extract", LamellaCommand.Unconfined,
                     PathOf("slides"), "--out", path, "--table", PathOf("clinical.csv"), .. contract]);
             await Run(said, "slides", "report", path);
             await Run(said, "slides", "cohort", path, "--name", "all", "--json");

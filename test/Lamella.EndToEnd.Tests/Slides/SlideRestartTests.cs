@@ -60,7 +60,7 @@ public sealed class SlideRestartTests : FolderTests
         Assert.Equal(Slides, Rows("again").Count(row => row.BagSha256.Length > 0));
     }
 
-    private string[] Extract(string store) => ["slides", "extract", "--unconfined", slides, "--out", PathOf(store)];
+    private string[] Extract(string store) => ["slides", "extract", LamellaCommand.Unconfined, slides, "--out", PathOf(store)];
 
     /// <summary>Finished bags and when each was written.</summary>
     private SortedDictionary<string, DateTime> Bags(string store)

@@ -35,7 +35,7 @@ public class EvaluationTests
         Assert.Equal(tested["site:west"], Aucs(consortium.PathOf("simulated"))["site:west"]);
         var west = Path.Combine(hospitals.Data, "west");
         await DeployedConsortium.DoAsync("predict", passport, "--map", Path.Combine(west, "map.yaml"), "--out", consortium.PathOf("all"),
-            "--unconfined");
+            LamellaCommand.Unconfined);
         var outcomes = Rows(Path.Combine(west, "table.csv"));
         var predicted = Rows(consortium.PathOf("all", ModelJob.Predictions));
         Assert.Equal(tested["site:west"].Auc, Math.Round(RocAuc.Of([.. predicted.Values.Select(r => float.Parse(r[1]))],

@@ -17,7 +17,7 @@ public sealed class SimulatedPassportTests : IDisposable
         var passport = PassportFolder.Open(ResultsPassport.Find(Results));
 
         var text = await DeployedConsortium.DoAsync("predict", Results, "--map", Path.Combine(Results, "small", "west.map.yaml"),
-            "--data", Path.Combine(consortium.Data, "west"), "--out", consortium.Output("new"), "--unconfined");
+            "--data", Path.Combine(consortium.Data, "west"), "--out", consortium.Output("new"), LamellaCommand.Unconfined);
 
         var scores = File.ReadLines(Path.Combine(consortium.Output("new"), ModelJob.Predictions)).Skip(1).Select(l => l.Split(','))
             .ToDictionary(cells => cells[0], cells => double.Parse(cells[1]));

@@ -38,7 +38,7 @@ internal sealed class ReleaseFolders : IDisposable
 
     /// <summary>Gets the command that made the store.</summary>
     public string[] Extraction => ["slides", "extract", PathOf("slides"), "--out", PathOf("store"), "--contract", PathOf("contract.json"),
-        "--table", PathOf("owners.csv"), "--overrides", PathOf("overrides.csv"), "--unconfined", "--json"];
+        "--table", PathOf("owners.csv"), "--overrides", PathOf("overrides.csv"), LamellaCommand.Unconfined, "--json"];
 
     /// <summary>Gets the command that made the simulation.</summary>
     public string[] Simulation => ["simulate", PathOf("tiles.yaml"), "--data", folder.FullName, "--out", PathOf("simulated")];

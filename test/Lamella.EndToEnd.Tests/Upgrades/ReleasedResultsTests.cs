@@ -32,7 +32,7 @@ public sealed class ReleasedResultsTests
         }
 
         await DeployedConsortium.DoAsync("explain", folders.PathOf("simulated"), "--data", folders.PathOf("data"), "--site", "north",
-            "--out", folders.PathOf("page"), "--unconfined");
+            "--out", folders.PathOf("page"), LamellaCommand.Unconfined);
 
         Assert.True(File.Exists(folders.PathOf("page", "index.html")));
         Assert.Empty(before.Except(folders.HashFiles("simulated")));

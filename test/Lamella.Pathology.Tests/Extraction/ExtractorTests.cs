@@ -530,6 +530,23 @@ public sealed class ExtractorTests : ExtractionTests
         Assert.Contains(Row("grey.tif").Findings, finding => finding.Code == FindingCodes.StainUnknown);
     }
 
+    [Fact]
+    public void The_time_to_expect_is_known_before_the_first_slide_is_finished()
+    {
+        zoo.Good();
+        var reports = new Reports();
+        Contract = Contract with { TileSize = 32 };
+
+        Extract(job => job with { Progress = reports });
+
+        Assert.Equal(0, reports.First(report => report.Left > TimeSpan.Zero).SlidesDone);
+    }
+
+    private sealed class Reports : List<Lamella.Pathology.ExtractionProgress>, IProgress<Lamella.Pathology.ExtractionProgress>
+    {
+        public void Report(Lamella.Pathology.ExtractionProgress value) => Add(value);
+    }
+
     private sealed class StopAfter(int slides, CancellationTokenSource stop) : IProgress<Lamella.Pathology.ExtractionProgress>
     {
         public void Report(Lamella.Pathology.ExtractionProgress value)

@@ -27,8 +27,33 @@ public sealed class CardTests : FolderTests
         // These also show network addresses and the names of containers.
         Assert.DoesNotContain(mounts, m => m.Second is "/sys" or "/sys/devices" or "/sys/class" or "/sys/fs" or "/sys/kernel"
             || m.Second.StartsWith("/sys/devices/pci", StringComparison.Ordinal));
-        Assert.Equal(isAsked, start.ArgumentList.Contains("--as=unlimited"));
+        Assert.Equal(isAsked, start.ArgumentList.Any(word => word.Contains("ulimit -v unlimited", StringComparison.Ordinal)));
         Assert.Equal(isAsked, start.ArgumentList.Any(word => word.Contains("nvidia", StringComparison.Ordinal)));
+    }
+
+    [Theory]
+    [InlineData("2,5", null, "2,5")]
+    [InlineData("2,5", 0, "2")]
+    [InlineData("2,5", 3, "5")]
+    [InlineData("", 1, "")]
+    [InlineData(null, null, null)]
+    public void Workers_of_one_machine_take_the_allotted_cards_in_turn(string? allotted, int? place, string? cards) =>
+        Assert.Equal(cards, CardView.Choose(allotted, place));
+
+    [Theory]
+    [InlineData("CUDA_VISIBLE_DEVICES=3", "3")]
+    [InlineData("-u CUDA_VISIBLE_DEVICES", "none")]
+    public void A_job_on_a_cluster_has_the_cards_of_its_node_and_not_those_of_the_site(string node, string cards)
+    {
+        var start = new System.Diagnostics.ProcessStartInfo("/bin/sh", ["-c", "echo ${CUDA_VISIBLE_DEVICES-none}"]);
+        start.Environment[CardView.Variable] = "0";
+        var files = new ClusterFiles(PathOf("job"));
+        files.Create(Folder, ClusterScript.Write(start, []));
+        File.WriteAllText(PathOf(ClusterScript.Current), "job");
+
+        ProgramRun.Of("env", [.. node.Split(' '), files.Script]);
+
+        Assert.Equal([cards], File.ReadAllLines(PathOf("job", ClusterScript.Lines)));
     }
 
     [Fact]

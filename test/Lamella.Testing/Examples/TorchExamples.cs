@@ -13,12 +13,12 @@ public static class TorchExamples
         $"}}({Text("epoch")}K\u0003{Text("model")}ccollections\nOrderedDict\n)R({Text("turned")}{Tensor(0, [3, 2], [1, 3])}"
             + $"{Text("end")}ctorch._utils\n_rebuild_parameter\n{Tensor(4, [2], [1])}\u0085Ruu";
 
-    public static byte[] Archive(string pickle)
+    public static byte[] Archive(string pickle, float[]? values = null)
     {
         using var bytes = new MemoryStream();
         using (var zip = new ZipArchive(bytes, ZipArchiveMode.Create))
         {
-            foreach (var (name, content) in new[] { ("data.pkl", Pickle(pickle)), ("data/0", Storage) })
+            foreach (var (name, content) in new[] { ("data.pkl", Pickle(pickle)), ("data/0", Storage(values ?? Values)) })
             {
                 using var entry = zip.CreateEntry("s/" + name, CompressionLevel.NoCompression).Open();
                 entry.Write(content);
@@ -29,9 +29,9 @@ public static class TorchExamples
     }
 
     public static byte[] OldFormat(string pickle) => [.. Pickle("K\u0001"), .. Pickle("K\u0001"), .. Pickle("}"), .. Pickle(pickle),
-        .. Pickle($"]{Text("0")}a"), .. BitConverter.GetBytes((long)Values.Length), .. Storage];
+        .. Pickle($"]{Text("0")}a"), .. BitConverter.GetBytes((long)Values.Length), .. Storage(Values)];
 
-    private static byte[] Storage => MemoryMarshal.AsBytes<float>(Values).ToArray();
+    private static byte[] Storage(float[] values) => MemoryMarshal.AsBytes<float>(values).ToArray();
 
     private static byte[] Pickle(string operations) => Encoding.Latin1.GetBytes($"\u0080\u0002{operations}.");
 

@@ -40,12 +40,7 @@ public static class OnnxModel
         foreach (var (i, p) in manifest.Parameters.Index())
             parameters.Add(p.Name, graph.AddTensor(p.Shape.AsSpan(), weights.Slice(manifest.Offsets[i], p.Count), p.Name));
         AddModel(graph, protocol, shape, parameters, scales);
-
-        var model = new ProtobufMessage().Add(1, FormatVersion).Add(2, "Lamella").Add(7, graph.ToMessage(protocol.Study))
-            .Add(8, new ProtobufMessage().Add(2, OperatorVersion));
-        foreach (var (key, value) in Describe(protocol))
-            model.Add(14, new ProtobufMessage().Add(1, key).Add(2, value));
-        model.WriteTo(to);
+        graph.ToModel(protocol.Study, FormatVersion, OperatorVersion, Describe(protocol)).WriteTo(to);
     }
 
     private static void AddModel(OnnxGraph graph, StudyProtocol protocol, ModelShape shape, Dictionary<string, OnnxValue> parameters,

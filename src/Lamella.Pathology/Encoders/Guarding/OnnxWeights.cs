@@ -64,6 +64,6 @@ internal sealed class OnnxWeights(string model)
     /// <summary>Gets the folder that the files of a model are in.</summary>
     public static string FolderOf(string model) => Path.GetDirectoryName(Path.GetFullPath(model))!;
 
-    private static bool IsPlain(string name) => name.Length is > 0 and <= MaxNameLength && name is not ("." or "..")
+    public static bool IsPlain(string name) => name.Length is > 0 and <= MaxNameLength && name is not ("." or "..")
         && !name.Any(c => c is '/' or '\\' or ':' || char.IsControl(c));
 }

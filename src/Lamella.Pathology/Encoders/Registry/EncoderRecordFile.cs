@@ -26,7 +26,7 @@ internal static class EncoderRecordFile
             var read = FormatVersion.Deserialize<RegisteredEncoder>(path, File.ReadAllBytes(path), Options);
             var sha256 = Path.GetFileNameWithoutExtension(path);
             if (read.Sha256 == sha256 && read is { Name: not null, Licence: not null, Dimension: > 0 })
-                return read with { File = EncoderRegistry.GetFile(Path.GetDirectoryName(path)!, sha256, read.WeightFiles) };
+                return read with { File = EncoderRegistry.GetFile(Path.GetDirectoryName(path)!, read) };
         }
         catch (JsonException fault)
         {

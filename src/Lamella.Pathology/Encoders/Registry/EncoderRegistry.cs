@@ -7,8 +7,8 @@ namespace Lamella.Pathology;
 /// </summary>
 public sealed class EncoderRegistry
 {
-    private const string ModelExtension = ".onnx", RecordExtension = ".json";
-    private const int ProbeSide = 224, MinPrefixLength = 4, MaxNameLength = 64, MaxLicenceLength = 1000;
+    private const string RecordExtension = ".json", ImportPrefix = "adding-";
+    private const int MinPrefixLength = 4, MaxNameLength = 64, MaxLicenceLength = 1000;
     private readonly string folder;
     private readonly TimeProvider time;
 
@@ -23,54 +23,38 @@ public sealed class EncoderRegistry
     public string Folder => folder;
 
     /// <summary>Checks an encoder, runs it once and stores a copy. Does not change an encoder that is already registered.</summary>
-    /// <param name="path">The ONNX file.</param>
+    /// <param name="path">An ONNX file, published weights, or their folder.</param>
     /// <param name="licence">The licence in one line of 1 to 1,000 characters: a name, a link, or an agreement.</param>
-    /// <param name="name">Name on this machine, 1 to 64 letters, digits, '.', '-', '_'; null for that of the file.</param>
+    /// <param name="name">Name on this machine, 1 to 64 letters, digits, '.', '-', '_'; null for that of the model or the file.</param>
     /// <param name="scaling">How to scale pixels for the encoder; null: as the known model needs it, else unchanged.</param>
     /// <param name="like">The published model that the file is; null: not compared.</param>
     /// <exception cref="LamellaException">
     /// The file is refused, licence or name are invalid, another encoder has the name, or the encoder is registered with another licence,
     /// name or scaling.
     /// </exception>
-    public EncoderAddition Add(string path, string licence, string? name = null, InputScaling? scaling = null, KnownEncoder? like = null)
+    public EncoderAddition Add(string path, string licence, string? name = null, InputScaling? scaling = null, KnownEncoder? like = null) =>
+        Add(path, licence, name, imported => EncoderImport.Run(path, imported, scaling, like));
+
+    /// <summary>Adds an encoder as the other overload does, but lets the caller run <see cref="EncoderImport"/>, as in a sandbox.</summary>
+    /// <param name="import">Fills the given folder. Its answer and its files are not trusted.</param>
+    public EncoderAddition Add(string path, string licence, string? name, Func<string, RegisteredEncoder> import)
     {
         var words = LicenceOf(licence);
         if (name is not null && NameOf(name) != name)
             throw Usage($"Invalid encoder name: '{name}'.", $"Use 1 to {MaxNameLength} letters, digits, '.', '-' or '_', and not "
                 + "only hexadecimal digits.");
-        var scaled = scaling ?? like?.Scaling ?? InputScaling.Raw;
-        var model = OnnxGuard.Read(path);
-        using var encoder = new OnnxEncoder(model, path,
-            new OnnxEncoderOptions { MicronsPerPixel = 0, TileSize = ProbeSide, Batch = 2, Scaling = scaled });
-        like?.Require(encoder, path);
-        var sha256 = encoder.Contract.EncoderSha256;
-        var known = List();
-        if (known.FirstOrDefault(other => other.Sha256 == sha256) is { } there)
-            return GetExisting(there, words, name, scaled, like, () => Store(there, model, path));
-
-        var called = name ?? NameOf(Path.GetFileNameWithoutExtension(path));
-        if (known.FirstOrDefault(other => other.Name == called) is { } taken)
-            throw Usage($"The name '{called}' is already used by the encoder {Readable.Hash(taken.Sha256)}.", "Choose another --name.");
-        var weights = encoder.Facts.WeightFiles is { Count: > 0 } files ? files : null;
-        var added = new RegisteredEncoder
+        var imported = CreateImportFolder();
+        try
         {
-            Sha256 = sha256,
-            Name = called,
-            Licence = words,
-            Bytes = model.LongLength + (weights ?? []).Sum(file => new FileInfo(Path.Combine(OnnxWeights.FolderOf(path), file)).Length),
-            WeightFiles = weights,
-            Dimension = encoder.Dimension,
-            InputSide = encoder.AcceptsAnySide ? null : encoder.InputSize,
-            Opset = encoder.Facts.Opset,
-            Scaling = scaled,
-            Like = like?.Name,
-            AddedAt = time.GetUtcNow(),
-            File = GetFile(folder, sha256, weights),
-        };
-        // Write the record last, because it registers the encoder.
-        Store(added, model, path);
-        EncoderRecordFile.Write(Path.Combine(folder, sha256 + RecordExtension), added);
-        return new EncoderAddition(added, WasThere: false);
+            var made = import(imported);
+            return Register(made with { Licence = words, AddedAt = time.GetUtcNow() }, imported, name, DefaultName(path, made));
+        }
+        finally
+        {
+            Directory.Delete(imported, recursive: true);
+            if (!Directory.EnumerateFileSystemEntries(folder).Any())
+                Directory.Delete(folder);
+        }
     }
 
     /// <summary>Gets all encoders, sorted by name, without verifying their files.</summary>
@@ -99,6 +83,25 @@ public sealed class EncoderRegistry
     /// <exception cref="LamellaException">No encoder or several match, or the file is missing or changed.</exception>
     public RegisteredEncoder Find(string wanted)
     {
+        var found = FindRecord(wanted);
+        RequireUnchanged(found);
+        return found;
+    }
+
+    /// <summary>Finds an encoder as <see cref="Find"/> does, and verifies its files in <see cref="EncoderPrecision.Int8"/>.</summary>
+    /// <exception cref="LamellaException">As for <see cref="Find"/>, or the encoder has no such variant.</exception>
+    public (string File, Int8Variant Variant) FindInt8(string wanted)
+    {
+        var found = FindRecord(wanted);
+        var variant = found.Int8 ?? throw Usage($"The encoder '{found.Name}' has no int8 variant.",
+            "Add a vision transformer from its published weights, or use the precision float32.");
+        var file = Path.Combine(OnnxWeights.FolderOf(found.File), Int8Variant.ModelName);
+        RequireUnchanged(found with { File = file, Sha256 = variant.Sha256, WeightFiles = [Int8Variant.WeightsName] });
+        return (file, variant);
+    }
+
+    private RegisteredEncoder FindRecord(string wanted)
+    {
         var known = List();
         var found = known.Where(encoder => encoder.Name == wanted).ToArray();
         if (found.Length == 0 && wanted.Length >= MinPrefixLength)
@@ -111,26 +114,54 @@ public sealed class EncoderRegistry
                 "To list all encoders: ./lamella encoder list. To add one: ./lamella encoder add FILE --license TEXT");
         }
 
-        RequireUnchanged(found[0]);
         return found[0];
     }
 
     /// <summary>Gets the path of an encoder's ONNX file.</summary>
-    internal static string GetFile(string folder, string sha256, IReadOnlyList<string>? weightFiles) =>
-        Path.Combine(folder, weightFiles is null ? "" : sha256, sha256 + ModelExtension);
+    internal static string GetFile(string folder, RegisteredEncoder encoder) =>
+        Path.Combine(folder, encoder.WeightFiles is null ? "" : encoder.Sha256, encoder.FileNames.First());
 
-    /// <summary>Copies an encoder into the registry, and checks that its weights did not change meanwhile.</summary>
-    private static void Store(RegisteredEncoder encoder, byte[] model, string source)
+    /// <summary>Creates a folder on the registry's disk, and deletes what a killed command left a day ago or more.</summary>
+    private string CreateImportFolder()
     {
-        foreach (var name in encoder.WeightFiles ?? [])
-        {
-            using var weights = File.OpenRead(Path.Combine(OnnxWeights.FolderOf(source), name));
-            DurableFile.Replace(Path.Combine(OnnxWeights.FolderOf(encoder.File), name), weights.CopyTo);
-        }
-
-        DurableFile.Replace(encoder.File, stream => stream.Write(model));
-        RequireUnchanged(encoder);
+        DurableFile.CreateFolder(folder);
+        foreach (var left in new DirectoryInfo(folder).GetDirectories(ImportPrefix + "*")
+            .Where(other => other.LastWriteTimeUtc < time.GetUtcNow().AddDays(-1)))
+            left.Delete(recursive: true);
+        return Directory.CreateDirectory(Path.Combine(folder, ImportPrefix + RandomNumberGenerator.GetHexString(12, true))).FullName;
     }
+
+    /// <summary>Moves the files into the registry, also to restore those of an encoder that is already registered.</summary>
+    private EncoderAddition Register(RegisteredEncoder made, string imported, string? name, string defaultName)
+    {
+        if (!IsSha256(made.Sha256) || !made.FileNames.All(file => OnnxWeights.IsPlain(file)
+            && new FileInfo(Path.Combine(imported, file)) is { Exists: true, LinkTarget: null, Length: > 0 }))
+            throw new LamellaException(ErrorCodes.EncoderRefused, "The encoder's files were not written.", "Repeat the command.");
+        RequireUnchanged(made with { File = Path.Combine(imported, made.FileNames.First()) });
+        var known = List();
+        var there = known.FirstOrDefault(other => other.Sha256 == made.Sha256);
+        var added = there ?? made with { Name = name ?? defaultName, File = GetFile(folder, made) };
+        if (there is not null)
+            RequireSame(there, made, name);
+        else if (known.FirstOrDefault(other => other.Name == added.Name) is { } taken)
+            throw Usage($"The name '{added.Name}' is already used by the encoder {Readable.Hash(taken.Sha256)}.", "Choose another --name.");
+        DurableFile.CreateFolder(OnnxWeights.FolderOf(added.File));
+        foreach (var file in made.FileNames)
+            File.Move(Path.Combine(imported, file), Path.Combine(OnnxWeights.FolderOf(added.File), file), overwrite: true);
+
+        // Write the record last, because it registers the encoder.
+        if (there is null)
+            EncoderRecordFile.Write(RecordOf(added), added);
+        return new EncoderAddition(added, WasThere: there is not null);
+    }
+
+    private string RecordOf(RegisteredEncoder encoder) => Path.Combine(folder, encoder.Sha256 + RecordExtension);
+
+    /// <summary>Published weights all have the same file name, so they are called like their model or their folder.</summary>
+    private static string DefaultName(string path, RegisteredEncoder made) => NameOf(
+        made is { Blocks: not null, Like: { } like } ? like.ToLowerInvariant()
+        : Directory.Exists(path) ? new DirectoryInfo(path).Name
+        : PublishedFiles.Choose([path]).Length > 0 ? new FileInfo(path).Directory!.Name : Path.GetFileNameWithoutExtension(path));
 
     private static void RequireUnchanged(RegisteredEncoder encoder)
     {
@@ -144,26 +175,13 @@ public sealed class EncoderRegistry
                 + $"changed: {encoder.File}.", "Find out who changed it, then add the encoder again from its source.");
     }
 
-    /// <summary>Handles an encoder that is already registered, and restores its file if it is missing or damaged.</summary>
-    private static EncoderAddition GetExisting(RegisteredEncoder there, string licence, string? name, InputScaling scaling,
-        KnownEncoder? like, Action store)
+    private void RequireSame(RegisteredEncoder there, RegisteredEncoder made, string? name)
     {
-        var differs = there.Licence != licence ? "licence" : there.Scaling != scaling ? "scaling"
-            : name is not null && name != there.Name ? "name" : like is not null && like.Name != there.Like ? "model (--like)" : null;
+        var differs = there.Licence != made.Licence ? "licence" : there.Scaling != made.Scaling ? "scaling"
+            : name is not null && name != there.Name ? "name" : made.Like is not null && made.Like != there.Like ? "model (--like)" : null;
         if (differs is not null)
             throw Usage($"The encoder '{there.Name}' ({Readable.Hash(there.Sha256)}) is already "
-                + $"registered with another {differs}.", $"Use the registered {differs}, or delete "
-                + $"{Path.ChangeExtension(there.File, RecordExtension)} first.");
-        try
-        {
-            RequireUnchanged(there);
-        }
-        catch (LamellaException)
-        {
-            store();
-        }
-
-        return new EncoderAddition(there, WasThere: true);
+                + $"registered with another {differs}.", $"Use the registered {differs}, or delete {RecordOf(there)} first.");
     }
 
     private static string LicenceOf(string licence)

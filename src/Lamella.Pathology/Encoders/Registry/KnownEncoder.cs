@@ -12,21 +12,84 @@ public sealed record KnownEncoder(string Name, int InputSide, int Dimension, Inp
 
     private const string ClassToken = "class token";
 
+    private static readonly ModelSettings Optimus = Vit(24, new(1536, Patch: 14, Registers: 4, IsGated: true, HasLayerScale: true));
+
     public static IReadOnlyList<KnownEncoder> All { get; } =
     [
-        new("UNI", 224, 1024, InputScaling.ImageNet, 256, ClassToken),
-        new("UNI2-h", 224, 1536, InputScaling.ImageNet, 256, ClassToken),
-        new("Virchow2", 224, 2560, InputScaling.ImageNet, 224, "class token, then the mean of the patch tokens"),
-        new("H-optimus-0", 224, 1536, InputScaling.HOptimus, 224, ClassToken),
-        new("H-optimus-1", 224, 1536, InputScaling.HOptimus, 224, ClassToken),
-        new("Phikon-v2", 224, 1024, InputScaling.ImageNet, 224, ClassToken),
-        new("Prov-GigaPath", 224, 1536, InputScaling.ImageNet, 224, ClassToken),
+        new("UNI", 224, 1024, InputScaling.ImageNet, 256, ClassToken)
+        {
+            Repository = "MahmoodLab/UNI",
+            Blocks = 24,
+            Settings = Vit(16, new(1024, Patch: 16, Registers: 0, IsGated: false, HasLayerScale: true)),
+        },
+        new("UNI2-h", 224, 1536, InputScaling.ImageNet, 256, ClassToken)
+        {
+            Repository = "MahmoodLab/UNI2-h",
+            Blocks = 24,
+            Settings = Vit(24, new(1536, Patch: 14, Registers: 8, IsGated: true, HasLayerScale: true)),
+        },
+        new("Virchow2", 224, 2560, InputScaling.ImageNet, 224, "class token, then the mean of the patch tokens")
+        {
+            Repository = "paige-ai/Virchow2",
+            Blocks = 32,
+            Settings = Vit(16, new(1280, Patch: 14, Registers: 4, IsGated: true, HasLayerScale: true))
+                with { Pooling = TokenPooling.ClassAndMean, Resize = TileFilter.Bicubic },
+        },
+        new("H-optimus-0", 224, 1536, InputScaling.HOptimus, 224, ClassToken)
+        {
+            Repository = "bioptimus/H-optimus-0",
+            Blocks = 40,
+            Settings = Optimus,
+        },
+        new("H-optimus-1", 224, 1536, InputScaling.HOptimus, 224, ClassToken)
+        {
+            Repository = "bioptimus/H-optimus-1",
+            Blocks = 40,
+            Settings = Optimus,
+        },
+        new("Phikon", 224, 768, InputScaling.ImageNet, 224, ClassToken)
+        {
+            Repository = "owkin/phikon",
+            Blocks = 12,
+            Settings = Vit(12, new(768, Patch: 16, Registers: 0, IsGated: false, HasLayerScale: false)) with { Epsilon = 1e-12f },
+        },
+        new("Phikon-v2", 224, 1024, InputScaling.ImageNet, 224, ClassToken)
+        {
+            Repository = "owkin/phikon-v2",
+            Blocks = 24,
+            Settings = Vit(16, new(1024, Patch: 16, Registers: 0, IsGated: false, HasLayerScale: true))
+                with { Resize = TileFilter.Bicubic },
+        },
+        new("Prov-GigaPath", 224, 1536, InputScaling.ImageNet, 224, ClassToken)
+        {
+            Repository = "prov-gigapath/prov-gigapath",
+            Blocks = 40,
+            Settings = Vit(24, new(1536, Patch: 16, Registers: 0, IsGated: true, HasLayerScale: true))
+                with { Resize = TileFilter.Bicubic },
+        },
+        new("ResNet-50", 224, 2048, InputScaling.ImageNet, 224, "mean of the last stage")
+        {
+            Repository = "timm/resnet50.tv_in1k",
+            Blocks = 16,
+            Settings = new(),
+        },
         new("CONCH", 448, 512, InputScaling.Clip, 512, "image embedding before the projection, not normalised"),
     ];
 
+    /// <summary>Gets the name of its weights on huggingface.co; null if it can only be added as an ONNX file.</summary>
+    public string? Repository { get; private init; }
+
+    /// <summary>Gets the number of its blocks; null if it can only be added as an ONNX file.</summary>
+    public int? Blocks { get; private init; }
+
+    /// <summary>Gets the names of those whose published weights can be added.</summary>
+    internal static string Names => string.Join(", ", All.Where(known => known.Settings is not null).Select(known => known.Name));
+
+    internal ModelSettings? Settings { get; private init; }
+
     /// <exception cref="LamellaException">No encoder has that name.</exception>
     public static KnownEncoder Find(string name) =>
-        All.FirstOrDefault(known => known.Name.Equals(name, StringComparison.OrdinalIgnoreCase))
+        All.FirstOrDefault(known => Plain(known.Name) == Plain(name) || Plain(known.Name) == "PROV" + Plain(name))
             ?? throw new LamellaException(ErrorCodes.UsageWrong, $"Unknown model: '{name}'.",
                 $"Use one of these: {string.Join(", ", All.Select(known => known.Name))}. For another model, leave out --like.");
 
@@ -35,9 +98,9 @@ public sealed record KnownEncoder(string Name, int InputSide, int Dimension, Inp
     internal void Require(OnnxEncoder encoder, string path)
     {
         var differences = new List<string>();
-        if (encoder.AcceptsAnySide || encoder.InputSize != InputSide)
+        if (encoder.AcceptsAnySide || encoder.ModelSide != InputSide)
         {
-            var side = encoder.AcceptsAnySide ? "any side" : $"{encoder.InputSize} px";
+            var side = encoder.AcceptsAnySide ? "any side" : $"{encoder.ModelSide} px";
             differences.Add($"takes tiles of {side} instead of {InputSide} px");
         }
 
@@ -47,4 +110,9 @@ public sealed record KnownEncoder(string Name, int InputSide, int Dimension, Inp
             throw new LamellaException(ErrorCodes.EncoderRefused, $"'{path}' is not {Name} as published: it "
                 + $"{string.Join(", and ", differences)}.", "Export it as docs/encoders.md describes, or leave out --like.");
     }
+
+    private static ModelSettings Vit(int heads, VitShape shape) => new() { Heads = heads, Vit = shape };
+
+    /// <summary>Letter case and punctuation do not count.</summary>
+    private static string Plain(string name) => string.Concat(name.Where(char.IsLetterOrDigit)).ToUpperInvariant();
 }

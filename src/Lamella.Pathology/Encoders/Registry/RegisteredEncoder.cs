@@ -37,12 +37,24 @@ public sealed record RegisteredEncoder
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Like { get; init; }
 
+    /// <summary>Gets the number of blocks, if it was made from published weights; null for an ONNX file.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Blocks { get; init; }
+
+    /// <summary>Gets its faster variant; null if it has none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Int8Variant? Int8 { get; init; }
+
     /// <summary>Gets when the encoder was added.</summary>
     public required DateTimeOffset AddedAt { get; init; }
 
     /// <summary>Gets the path of the file; not stored, so that the folder can be moved.</summary>
     [JsonIgnore]
     public string File { get; init; } = "";
+
+    /// <summary>Gets the names of all its files, which share a folder; the model comes first.</summary>
+    internal IEnumerable<string> FileNames => (string[])
+        [Sha256 + ".onnx", .. WeightFiles ?? [], .. Int8 is null ? [] : new[] { Int8Variant.ModelName, Int8Variant.WeightsName }];
 
     public string ToJson() => EncoderRecordFile.Text(this);
 }

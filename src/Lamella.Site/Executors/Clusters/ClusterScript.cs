@@ -21,8 +21,13 @@ internal static class ClusterScript
     /// <param name="modules">Modules to load first.</param>
     public static string Write(ProcessStartInfo start, IReadOnlyList<string> modules)
     {
-        var words = start.Environment.Select(v => $"{v.Key}={v.Value}").Prepend("-i").Prepend("env")
-            .Append(start.FileName).Concat(start.ArgumentList).Select(Scheduler.Quote);
+        // The cards are those that the scheduler allots on the node, not those of the machine that submits.
+        string[] words =
+        [
+            "env", "-i", .. start.Environment.Where(v => v.Key != CardView.Variable).Select(v => Scheduler.Quote($"{v.Key}={v.Value}")),
+            $"${{{CardView.Variable}+\"{CardView.Variable}=${CardView.Variable}\"}}",
+            .. start.ArgumentList.Prepend(start.FileName).Select(Scheduler.Quote),
+        ];
         return $$"""
             #!/bin/bash -l
             # Runs a worker of Lamella. Do not start it by hand.

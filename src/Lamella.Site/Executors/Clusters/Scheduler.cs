@@ -19,6 +19,7 @@ internal sealed class Scheduler(ClusterSettings settings, TimeProvider time)
         ["NODE_FAIL"] = new(false, "its node failed", IsByCluster: true),
         ["OUT_OF_MEMORY"] = new(false, "it needed more memory than it had asked for ('memory' in site.json)"),
         ["PREEMPTED"] = new(false, "another job took its place", IsByCluster: true),
+        ["REVOKED"] = new(false, "another cluster took it over", IsByCluster: true),
         ["TIMEOUT"] = new(false,
             "it needed more time than it had asked for ('time' in site.json); the next job continues from the last round"),
     };
@@ -97,7 +98,7 @@ internal sealed class Scheduler(ClusterSettings settings, TimeProvider time)
     internal static string Quote(string word) => $"'{word.Replace("'", "'\\''")}'";
 
     private static bool IsOfScheduler(string variable) => variable != "SLURM_CONF"
-        && (variable.StartsWith("SLURM_", StringComparison.Ordinal) || variable.StartsWith("SBATCH_", StringComparison.Ordinal));
+        && variable.Split('_') is ["SLURM" or "SBATCH" or "SQUEUE" or "SCANCEL", _, ..];
 
     private static string LastLine(string text) =>
         text.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries).LastOrDefault("");

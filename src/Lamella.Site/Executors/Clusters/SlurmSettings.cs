@@ -50,6 +50,6 @@ public sealed record SlurmSettings
         // A job that is queued again would start from the beginning; the site asks for it, and continues from the last committed round.
         return ($"sbatch --parsable --no-requeue --export=NONE --output=/dev/null --job-name={{name}}"
                 + $"{string.Concat(asked.Where(a => a.Value is not null).Select(a => $" --{a.Option}={a.Value}"))} {{script}}",
-            "squeue --noheader --states=all --name={name} --format=%T", "scancel --name={name}");
+            "squeue --noheader --all --states=all --name={name} --format=%T", "scancel --name={name}");
     }
 }

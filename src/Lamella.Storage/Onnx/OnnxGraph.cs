@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace Lamella.Evidence;
+namespace Lamella.Storage;
 
 /// <summary>Builds a graph in the ONNX format, node by node. Numbers of fields and types are those of onnx.proto.</summary>
 internal sealed class OnnxGraph
@@ -28,16 +28,22 @@ internal sealed class OnnxGraph
         outputs.Add(12, Describe(name, rows, columns));
     }
 
-    /// <summary>Adds a tensor of floats, doubles or 64-bit integers.</summary>
+    /// <summary>Adds a tensor with its values.</summary>
     /// <param name="name">Name in the file; null: a number.</param>
     public OnnxValue AddTensor<T>(ReadOnlySpan<int> shape, ReadOnlySpan<T> values, string? name = null)
         where T : unmanaged
     {
         name ??= NextName();
-        var tensor = new ProtobufMessage();
-        foreach (var extent in shape)
-            tensor.Add(1, extent);
-        tensors.Add(5, tensor.Add(2, TypeOf<T>()).Add(8, name).Add(9, MemoryMarshal.AsBytes(values).ToArray()));
+        tensors.Add(5, Tensor<T>(shape, name).Add(9, MemoryMarshal.AsBytes(values).ToArray()));
+        return new OnnxValue(this, name);
+    }
+
+    /// <summary>Adds a tensor whose values are in a file beside the model.</summary>
+    public OnnxValue AddTensor<T>(ReadOnlySpan<int> shape, string file, long offset, long bytes)
+    {
+        var name = NextName();
+        tensors.Add(5, Tensor<T>(shape, name).Add(13, Entry("location", file)).Add(13, Entry("offset", $"{offset}"))
+            .Add(13, Entry("length", $"{bytes}")).Add(14, 1));
         return new OnnxValue(this, name);
     }
 
@@ -74,14 +80,34 @@ internal sealed class OnnxGraph
     public static long TypeOf<T>() => Type.GetTypeCode(typeof(T)) switch
     {
         TypeCode.Single => FloatType,
+        TypeCode.Byte => 2,
+        TypeCode.SByte => 3,
         TypeCode.Int64 => 7,
         TypeCode.Double => 11,
         _ => throw new ArgumentException($"No tensor of {typeof(T).Name}."),
     };
 
-    /// <summary>Gets the graph as a message.</summary>
-    public ProtobufMessage ToMessage(string name) =>
-        new ProtobufMessage().Append(nodes).Add(2, name).Append(tensors).Append(inputs).Append(outputs);
+    /// <summary>Gets the whole file.</summary>
+    /// <param name="format">Version of the format.</param>
+    /// <param name="operators">Version of the standard operators.</param>
+    public ProtobufMessage ToModel(string name, int format, int operators, IEnumerable<(string Key, string Value)> metadata)
+    {
+        var graph = new ProtobufMessage().Append(nodes).Add(2, name).Append(tensors).Append(inputs).Append(outputs);
+        var model = new ProtobufMessage().Add(1, format).Add(2, "Lamella").Add(7, graph).Add(8, new ProtobufMessage().Add(2, operators));
+        foreach (var (key, value) in metadata)
+            model.Add(14, Entry(key, value));
+        return model;
+    }
+
+    private static ProtobufMessage Entry(string key, string value) => new ProtobufMessage().Add(1, key).Add(2, value);
+
+    private static ProtobufMessage Tensor<T>(ReadOnlySpan<int> shape, string name)
+    {
+        var tensor = new ProtobufMessage();
+        foreach (var extent in shape)
+            tensor.Add(1, extent);
+        return tensor.Add(2, TypeOf<T>()).Add(8, name);
+    }
 
     private string NextName() => $"v{++valueCount}";
 

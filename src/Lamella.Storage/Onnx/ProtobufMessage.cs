@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 
-namespace Lamella.Evidence;
+namespace Lamella.Storage;
 
 /// <summary>Writes a message in protobuf's wire format, field by field. Large contents are not copied.</summary>
 internal sealed class ProtobufMessage

@@ -1,4 +1,4 @@
-namespace Lamella.Evidence;
+namespace Lamella.Storage;
 
 /// <summary>A value in a graph, mostly a matrix. Each operation adds a node.</summary>
 internal readonly record struct OnnxValue(OnnxGraph Graph, string Name)

@@ -1,0 +1,67 @@
+namespace Lamella.Cli;
+
+/// <summary><c>encoder add FILE_OR_FOLDER</c>: registers an encoder, which a worker reads in the sandbox.</summary>
+internal static class EncoderAddVerb
+{
+    /// <param name="folder">The registry's folder; null for the one in <c>LAMELLA_HOME</c>.</param>
+    public static Command Create(string? folder)
+    {
+        var file = new Argument<string>("file")
+        {
+            Description = "Published weights (model.safetensors, pytorch_model.bin) or their folder, or an ONNX file; see docs/encoders.md."
+        };
+        var licence = new Option<string?>("--license") { Description = "The encoder's licence, in one line. Required without --like." };
+        var name = new Option<string?>("--name") { Description = "Name on this machine. Default: that of the model, or of the file." };
+        var like = new Option<string?>("--like")
+        {
+            Description = $"The published model that the file is: {string.Join(", ", KnownEncoder.All.Select(known => known.Name))}. "
+                + "Compares the file with it, and prepares tiles as it needs."
+        };
+        var scaling = new Option<InputScaling?>("--scaling")
+        {
+            Description = "How to scale pixels for the encoder: raw (0..255), unit (0..1), or mean and sd of imagenet, hoptimus or clip. "
+                + "Default: as --like or config.json says, else raw."
+        };
+        var (json, unconfined) = (EncoderVerb.Json(), ConfinedWorker.CreateOption());
+        var command = new Command("add", "Check an encoder, run it once, and store a copy with its licence.")
+        {
+            file, licence, name, like, scaling, json, unconfined,
+        };
+        command.Validators.Add(result =>
+        {
+            if (result.GetValue(licence) is null && result.GetValue(like) is null)
+                result.AddError("Option '--license' is required.");
+        });
+        command.SetAction((parsed, cancellation) => Task.Run(() =>
+        {
+            var known = parsed.GetValue(like) is { } model ? KnownEncoder.Find(model) : null;
+            var request = new Request(parsed.GetRequiredValue(file), parsed.GetValue(licence) ?? $"that of {known!.Name}'s publisher",
+                parsed.GetValue(name), known, parsed.GetValue(scaling), parsed.GetValue(unconfined));
+            Print(parsed.InvocationConfiguration.Output, Add(new EncoderRegistry(folder), request, cancellation), parsed.GetValue(json));
+        }, cancellation));
+        return command;
+    }
+
+    public static EncoderAddition Add(EncoderRegistry registry, Request request, CancellationToken cancellation) =>
+        registry.Add(request.Source, request.Licence, request.Name, output => ConfinedWorker.AskAsync<RegisteredEncoder>(
+            new EncoderJob
+            {
+                Source = Path.GetFullPath(request.Source),
+                Files = [.. EncoderImport.ListSources(request.Source)],
+                Output = output,
+                Like = request.Like?.Name,
+                Scaling = request.Scaling?.ToString(),
+            },
+            "encoder", request.IsUnconfined, cancellation).GetAwaiter().GetResult());
+
+    public static void Print(TextWriter output, EncoderAddition addition, bool asJson)
+    {
+        output.WriteLine(asJson ? addition.Encoder.ToJson() : addition.WasThere ? "Already registered; nothing changed." : "Added.");
+        if (!asJson)
+            EncoderVerb.Print(output, addition.Encoder);
+    }
+
+    /// <summary>The options of the verb; null if omitted.</summary>
+    internal sealed record Request(string Source, string Licence, string? Name, KnownEncoder? Like, InputScaling? Scaling,
+        bool IsUnconfined);
+}

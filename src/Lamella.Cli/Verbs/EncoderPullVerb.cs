@@ -1,0 +1,55 @@
+namespace Lamella.Cli;
+
+/// <summary><c>encoder pull NAME</c>: downloads published weights on a researcher's machine, and adds them.</summary>
+internal static class EncoderPullVerb
+{
+    /// <param name="folder">The registry's folder; null for the one in <c>LAMELLA_HOME</c>.</param>
+    public static Command Create(string? folder)
+    {
+        var model = new Argument<string>("model")
+        {
+            Description = "OWNER/NAME on huggingface.co, or one of: "
+                + $"{string.Join(", ", KnownEncoder.All.Where(known => known.Repository is not null).Select(known => known.Name))}."
+        };
+        var revision = new Option<string>("--revision") { Description = "Branch, tag or commit.", DefaultValueFactory = _ => "main" };
+        var output = new Option<string?>("--out")
+        {
+            Description = "Keep the files in this folder, to add them on a machine without a network. Default: delete them once added."
+        };
+        var name = new Option<string?>("--name") { Description = "Name on this machine. Default: that of the model." };
+        var endpoint = new Option<string?>("--endpoint") { Description = "Address of a mirror. Default: HF_ENDPOINT, or huggingface.co." };
+        var command = new Command("pull", "Download an encoder from huggingface.co, and add it. The token is read from HF_TOKEN. "
+            + "Repeating the command resumes it.") { model, revision, output, name, endpoint };
+        command.SetAction(async (parsed, cancellation) =>
+        {
+            var (known, repository) = Find(parsed.GetRequiredValue(model));
+            var (registry, said) = (new EncoderRegistry(folder), parsed.InvocationConfiguration.Output);
+            using var downloader = new ModelDownloader(parsed.GetValue(endpoint));
+            var listed = await downloader.ListAsync(repository, parsed.GetRequiredValue(revision), cancellation);
+            said.WriteLine($"{repository} at {listed.Commit}, {Readable.Bytes(listed.Files.Sum(file => file.Bytes))}");
+            said.WriteLine($"Licence: {listed.Licence}. Its terms: {listed.Page}");
+            var target = parsed.GetValue(output) ?? Path.Combine(registry.Folder, "downloads", Path.GetFileName(repository));
+            foreach (var file in listed.Files)
+            {
+                var sha256 = await JobProgressBar.ShowAsync($"MB of {file.Name}",
+                    progress => downloader.DownloadAsync(listed, file, target, progress, cancellation));
+                said.WriteLine($"{sha256}  {file.Name}");
+            }
+
+            var request = new EncoderAddVerb.Request(target, listed.Licence, parsed.GetValue(name), known, null, IsUnconfined: false);
+            EncoderAddVerb.Print(said, EncoderAddVerb.Add(registry, request, cancellation), asJson: false);
+            if (parsed.GetValue(output) is null)
+                Directory.Delete(target, recursive: true);
+        });
+        return command;
+    }
+
+    private static (KnownEncoder? Known, string Repository) Find(string model)
+    {
+        var known = model.Contains('/')
+            ? KnownEncoder.All.FirstOrDefault(other => model.Equals(other.Repository, StringComparison.OrdinalIgnoreCase))
+            : KnownEncoder.Find(model);
+        return (known, known is null ? model : known.Repository ?? throw new LamellaException(ErrorCodes.UsageWrong,
+            $"{known.Name} can only be added as an ONNX file.", "Export it as docs/encoders.md#other-models describes."));
+    }
+}

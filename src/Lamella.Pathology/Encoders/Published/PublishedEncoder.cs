@@ -1,0 +1,50 @@
+namespace Lamella.Pathology;
+
+/// <summary>An encoder that was written from published weights.</summary>
+/// <param name="Model">The ONNX graph.</param>
+/// <param name="Scaling">How the graph expects its pixels.</param>
+/// <param name="Blocks">Number of its blocks.</param>
+/// <param name="HasInt8">Whether it can be written in <see cref="EncoderPrecision.Int8"/>, which only vision transformers can.</param>
+internal sealed record PublishedEncoder(byte[] Model, InputScaling Scaling, int Blocks, bool HasInt8)
+{
+    /// <summary>Converts published weights. Nothing in them is executed.</summary>
+    /// <param name="like">The model that they are; null: their configuration says it.</param>
+    /// <param name="folder">Receives the file of weights that the graph names.</param>
+    /// <exception cref="LamellaException">The files are invalid, or not of a known architecture.</exception>
+    public static PublishedEncoder Write(PublishedFiles files, KnownEncoder? like, EncoderPrecision precision, string folder)
+    {
+        using var tensors = PublishedTensors.Open(files.Weights);
+        using var weights = File.Create(Path.Combine(folder, precision == EncoderPrecision.Int8 ? Int8Variant.WeightsName : "weights.bin"));
+        var encoder = new EncoderGraph(weights, precision);
+        var names = VitNames.Find(tensors);
+        var resNet = names is not null ? null : ResNetGraph.Find(encoder, tensors)
+            ?? throw tensors.Refused($"it has neither the tensor {new VitNames().Class} of a vision transformer nor those of a ResNet");
+        var settings = like is null ? ModelConfig.Read(files, tensors)
+            : like.Settings is { } known ? known with { Scale = PixelScale.Of(like.Scaling) }
+            : throw tensors.Refused($"{like.Name} can only be added as an ONNX file");
+        if (settings.Heads is null != names is null)
+            throw tensors.Refused($"it {(names is null ? "lacks" : "has")} the tensor {(names ?? new()).Class} of a vision transformer");
+
+        var vit = names is null ? null : new VitGraph(encoder, tensors, names, settings);
+        var (tiles, scaling) = AddInput(encoder, vit?.Side ?? ResNetGraph.Side, settings.Scale);
+        var features = vit?.Apply(tiles) ?? resNet!.Apply(tiles);
+        tensors.RequireAllTaken();
+        weights.Flush(flushToDisk: true);
+        return new PublishedEncoder(encoder.ToModel(features, vit?.Dimension ?? ResNetGraph.Dimension, settings.Resize), scaling,
+            vit?.Blocks ?? resNet!.Blocks, HasInt8: vit is not null);
+    }
+
+    /// <summary>Figures that have no name become part of the graph.</summary>
+    private static (OnnxValue Tiles, InputScaling Scaling) AddInput(EncoderGraph encoder, int side, PixelScale scale)
+    {
+        var tiles = encoder.Graph.AddInput("tiles", null, 3, side, side);
+        foreach (var scaling in Enum.GetValues<InputScaling>())
+        {
+            if (PixelScale.Of(scaling) is var named && named.Range == scale.Range && named.Mean.SequenceEqual(scale.Mean)
+                && named.Deviation.SequenceEqual(scale.Deviation))
+                return (tiles, scaling);
+        }
+
+        return ((tiles - encoder.Add(scale.Mean, 3, 1, 1)) / encoder.Add(scale.Deviation, 3, 1, 1), InputScaling.Unit);
+    }
+}

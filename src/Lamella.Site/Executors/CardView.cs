@@ -1,0 +1,37 @@
+namespace Lamella.Site;
+
+/// <summary>What a worker that uses a graphics card sees of the machine besides, as arguments of bwrap.</summary>
+internal static class CardView
+{
+    /// <summary>Names the cards that NVIDIA's driver shows. A scheduler sets it to those that it has allotted.</summary>
+    public const string Variable = "CUDA_VISIBLE_DEVICES";
+
+    private static readonly string[] Numbered = [.. Enumerable.Range(0, 16).Select(number => $"/dev/nvidia{number}")];
+
+    private static readonly string[] Devices =
+        ["/dev/dri", "/dev/nvidiactl", "/dev/nvidia-uvm", "/dev/nvidia-uvm-tools", "/dev/nvidia-caps", .. Numbered];
+
+    /// <summary>
+    /// Where the drivers of cards look for devices and for each other. A card's own folder is found by its numbers, which are the same on
+    /// each node of a cluster; the folders above it also show network addresses and the names of containers.
+    /// </summary>
+    private static readonly string[] Folders =
+        ["/etc/vulkan", "/sys/devices/system/cpu", "/sys/devices/system/node", "/sys/devices/system/memory", "/sys/module/nvidia",
+            "/sys/module/nvidia_uvm", "/sys/module/nvidia_drm", "/sys/module/nvidia_modeset",
+            .. Enumerable.Range(0, 16).Concat(Enumerable.Range(128, 16)).Select(number => $"/sys/dev/char/226:{number}/device")];
+
+    public static IEnumerable<string> Of(JobSpec job) => !job.UsesCard ? [] :
+    [
+        .. Devices.Concat(job.UsesCuda ? ["/dev/zero"] : []).SelectMany(device => new[] { "--dev-bind-try", device, device }),
+        .. Folders.SelectMany(folder => new[] { "--ro-bind-try", folder, folder }),
+    ];
+
+    /// <summary>Gets the value of <see cref="Variable"/> for a worker on this machine; null for all cards.</summary>
+    /// <param name="allotted">Its value in this process.</param>
+    /// <param name="place">The worker's number among several, which take the cards in turn; null for a single one.</param>
+    public static string? Choose(string? allotted, int? place)
+    {
+        var cards = allotted?.Split(',') ?? [.. Numbered.Where(File.Exists).Select((_, number) => $"{number}")];
+        return place is { } number && cards.Length > 1 ? cards[number % cards.Length] : allotted;
+    }
+}

@@ -1,0 +1,28 @@
+using System.Text.Json.Serialization;
+
+namespace Lamella.Storage;
+
+/// <summary>Checks an encoder, converts published weights, and writes the files for the registry. Paths are absolute.</summary>
+public sealed record EncoderJob : JobSpec
+{
+    /// <summary>Gets the ONNX file, the published weights, or their folder.</summary>
+    public required string Source { get; init; }
+
+    /// <summary>Gets the files and folders that belong to it.</summary>
+    public required ImmutableArray<string> Files { get; init; }
+
+    /// <summary>Gets an empty folder for the encoder's files.</summary>
+    public required string Output { get; init; }
+
+    /// <summary>Gets the name of the published model that it is; null: not compared.</summary>
+    public string? Like { get; init; }
+
+    /// <summary>Gets the name of the pixels' scaling; null: as the model needs it.</summary>
+    public string? Scaling { get; init; }
+
+    [JsonIgnore]
+    public override IEnumerable<string> Reads => Files;
+
+    [JsonIgnore]
+    public override string? Writes => Output;
+}

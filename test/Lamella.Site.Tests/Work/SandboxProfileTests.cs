@@ -1,0 +1,62 @@
+using System.Diagnostics;
+using System.Net.Sockets;
+
+namespace Lamella.Site.Tests;
+
+/// <summary>Perl stands in for NVIDIA's driver, and makes the system calls that its users report.</summary>
+public sealed class SandboxProfileTests : FolderTests
+{
+    private const int Filtered = 128 + 31;
+
+    private const string Address = "pack(q(S a*), 1, q(PATH))";
+
+    private static readonly WorkerSandbox Sandbox = WorkerSandbox.Detect();
+
+    [Theory]
+    [InlineData("open F, q(>), qq(/proc/self/task/$$/comm) and syswrite F, q(cuda-EvtHandlr)")]
+    [InlineData("socket S, 1, 5, 0 and bind S, pack(q(S a*), 1, qq(\\0cuda-uvmfd-1)) and listen S, 128")]
+    [InlineData("syscall(319, $name = q(cuda), 0) >= 0")]
+    [InlineData("syscall(9, 0, 4096, 3, 0x21, -1, 0) != -1")]
+    public void Only_a_job_on_a_card_may_do_what_the_driver_does(string calls)
+    {
+        Assert.Equal(0, Run(calls, usesCuda: true));
+        Assert.Equal(1, Run(calls, usesCuda: false));
+    }
+
+    [Theory]
+    [InlineData("socket S, 2, 1, 0", Filtered)]
+    [InlineData("socket S, 10, 2, 0", Filtered)]
+    [InlineData($"socket S, 1, 1, 0 and connect S, {Address}", 1)]
+    [InlineData("socket S, 1, 2, 0", 1)]
+    [InlineData("socketpair S, T, 1, 2, 0", 1)]
+    [InlineData("open F, q(>), q(/proc/sys/kernel/hostname)", 1)]
+    public void A_job_on_a_card_opens_no_connection_not_even_to_a_socket_among_its_data(string calls, int exit)
+    {
+        Directory.CreateDirectory(PathOf("slides"));
+        using var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        listener.Bind(new UnixDomainSocketEndPoint(PathOf("slides", "socket")));
+        listener.Listen();
+
+        Assert.Equal(exit, Run(calls.Replace("PATH", PathOf("slides", "socket")), usesCuda: true));
+        Assert.False(listener.Poll(TimeSpan.Zero, SelectMode.SelectRead));
+    }
+
+    [Fact]
+    public void A_lower_hard_limit_of_the_machine_stays() => Assert.Equal(0,
+        Run("open F, q(/proc/self/limits) and grep /address space +204800000000 /, <F>", usesCuda: false, "ulimit -v 200000000"));
+
+    /// <summary>Gets 0 if a Perl expression is true in the sandbox, 1 if it is false.</summary>
+    private int Run(string expression, bool usesCuda, string before = "true")
+    {
+        if (!Sandbox.IsActive)
+            throw new SkipTestException("it takes a sandbox");
+        var spec = new SlidesJob { Slides = PathOf("slides"), Encoders = PathOf("slides"), CudaRuntime = usesCuda ? PathOf("cuda") : null };
+        var job = new JobFolder(PathOf("site", "job"));
+        job.WriteJob(spec, new Dictionary<string, string>());
+        var start = Sandbox.StartOf(new WorkerCommand("/usr/bin/perl", ["-e", $"exit !({expression})"]), job, PathOf("site"), null,
+            WorkerLimits.Of(spec));
+        using var process = Process.Start("/bin/sh", ["-c", $"{before}; exec \"$@\"", "sh", start.FileName, .. start.ArgumentList]);
+        process.WaitForExit();
+        return process.ExitCode;
+    }
+}
