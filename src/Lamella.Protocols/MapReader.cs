@@ -33,12 +33,7 @@ public static class MapReader
 
     /// <summary>Gets a map with all paths in full.</summary>
     /// <param name="folder">The folder to which its paths are relative.</param>
-    public static SiteMap WithFullPaths(SiteMap map, string folder) => map with
-    {
-        Tables = [.. map.Tables.Select(t => t with { File = Path.GetFullPath(t.File, folder) })],
-        Slides = map.Slides is { } slides ? slides with { File = Path.GetFullPath(slides.File, folder) } : null,
-        Bags = map.Bags.Length > 0 ? Path.GetFullPath(map.Bags, folder) : "",
-    };
+    public static SiteMap WithFullPaths(SiteMap map, string folder) => WithPaths(map, path => Path.GetFullPath(path, folder));
 
     private static SiteMap Build(DocumentNode root)
     {
@@ -47,8 +42,15 @@ public static class MapReader
             table!["separator"] = "\t";
         if (map["declaredContract"] is { } contract)
             contract["declared"] = true;
-        return ProtocolEncoding.Decode<SiteMap>(map);
+        return WithPaths(ProtocolEncoding.Decode<SiteMap>(map), path => path.Replace('\\', '/'));
     }
+
+    private static SiteMap WithPaths(SiteMap map, Func<string, string> change) => map with
+    {
+        Tables = [.. map.Tables.Select(t => t with { File = change(t.File) })],
+        Slides = map.Slides is { } slides ? slides with { File = change(slides.File) } : null,
+        Bags = map.Bags.Length > 0 ? change(map.Bags) : "",
+    };
 
     /// <summary>Adds every fault between keys.</summary>
     private static void Check(DocumentNode root, FaultList faults)
@@ -59,6 +61,13 @@ public static class MapReader
         if (root["declaredContract"]?["encoderSha256"] is { } encoder && encoder.Texts.Contains(FeatureContract.EncoderToName))
             faults.Add(encoder, "declaredContract.encoderSha256", "The encoder of the bags is not named.",
                 "Allowed: its name and version, or the SHA-256 of its file; the same at every hospital.");
+        foreach (var (i, table) in (root["tables"]?.Elements ?? []).Index())
+        {
+            if (table["encoding"] is { Text: { } name } encoding && TextBytes.FindEncoding(name) is null)
+                faults.Add(encoding, $"tables[{i}].encoding", $"The encoding '{name}' is unknown.",
+                    "Allowed: a name such as utf-8, windows-1252, windows-1250, shift_jis, gb18030 or euc-kr.");
+        }
+
         if (root["split"] is not { } split)
             return;
         foreach (var both in (split["train"]?.Texts ?? []).Intersect(split["test"]?.Texts ?? []))

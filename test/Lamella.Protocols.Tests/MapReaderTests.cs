@@ -3,6 +3,15 @@ namespace Lamella.Protocols.Tests;
 public sealed class MapReaderTests : FolderTests
 {
     [Fact]
+    public void Paths_of_Windows_and_any_known_encoding_are_read()
+    {
+        var table = MapReader.ParseOrThrow(@"tables: [{file: sub\a.csv, patient: id, encoding: Shift_JIS}]", "map").Tables[0];
+
+        Assert.Equal(("sub/a.csv", "Shift_JIS"), (table.File, table.Encoding));
+        Assert.ThrowsCode(ErrorCodes.MapInvalid, () => MapReader.ParseOrThrow("tables: [{file: a, patient: id, encoding: x}]", "m"), "'x'");
+    }
+
+    [Fact]
     public void A_valid_map_becomes_a_record()
     {
         var map = MapReader.Read("""

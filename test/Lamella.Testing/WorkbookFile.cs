@@ -13,7 +13,10 @@ public static class WorkbookFile
     private static readonly string[] Formats = ["General", "0.0%", "0000", "dd.mm.yyyy"];
 
     /// <summary>Writes sheets whose cells are texts, numbers, or numbers with a format: <c>(0.2, "0.0%")</c>.</summary>
-    public static void Write(string path, params (string Name, IEnumerable<object[]> Rows)[] sheets)
+    public static void Write(string path, params (string Name, IEnumerable<object[]> Rows)[] sheets) => Write(path, [], sheets);
+
+    /// <summary>Writes sheets in which ranges such as <c>A2:A5</c> are merged.</summary>
+    public static void Write(string path, string[] merged, params (string Name, IEnumerable<object[]> Rows)[] sheets)
     {
         using var zip = new ZipArchive(File.Create(path), ZipArchiveMode.Create);
         Add("xl/workbook.xml", $"<workbook xmlns='{Main}' xmlns:r='{Relations}'><sheets>"
@@ -28,7 +31,7 @@ public static class WorkbookFile
             Add($"xl/worksheets/s{i}.xml", $"<worksheet xmlns='{Main}'><sheetData>" + string.Concat(sheet.Rows.Select(
                 (row, line) => $"<row r='{line + 1}'>"
                     + $"{string.Concat(row.Select((c, at) => Cell($"{(char)('A' + at)}{line + 1}", c)))}</row>"))
-                + "</sheetData></worksheet>");
+                + $"</sheetData><mergeCells>{string.Concat(merged.Select(m => $"<mergeCell ref='{m}'/>"))}</mergeCells></worksheet>");
 
         void Add(string name, string xml)
         {

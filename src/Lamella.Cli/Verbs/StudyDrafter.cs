@@ -85,6 +85,7 @@ internal static class StudyDrafter
         new(table.Map.File, [.. table.Columns.Select(c => new DraftColumn(c, [.. table.Rows.Select(row => table.Cell(row, c))]))], site)
         {
             Sheet = table.Sheet,
+            Separator = table.Separator,
             HeaderRow = table.HeaderRow,
         };
 

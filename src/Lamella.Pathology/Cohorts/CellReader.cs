@@ -11,6 +11,8 @@ internal sealed class CellReader
     private readonly Dictionary<string, string> codesByKey;
     private readonly Dictionary<string, (CellKind Kind, double Value)> judged = [];
     private readonly Lazy<char?> mark;
+    private readonly Lazy<bool> isMarkDoubtful;
+    private readonly IReadOnlyList<string> fractions;
     private readonly Lazy<string> order;
 
     /// <param name="holdsDates">Whether the cells are dates from which the variable is calculated.</param>
@@ -29,7 +31,12 @@ internal sealed class CellReader
         codesByKey = codes.GroupBy(c => CodeNormaliser.KeyOf(c.Key), c => c.Value).Where(g => g.Distinct().Count() == 1)
             .ToDictionary(g => g.Key, g => g.First());
         mark = new(() => table.Map.Decimal ?? (table.Map.IsLiteral && !cells.Any(c => c.Contains(',')) ? '.'
-            : NumberCell.FindMark(cells, table.Columns.Select(table.DistinctCells))));
+            : FindMark(GetMarkOfScale())));
+
+        // Programs that separate with semicolons usually write decimal commas.
+        isMarkDoubtful = new(() => table is { Separator: ';', Map.IsLiteral: false } && GetMarkOfScale() is null
+            && FindMark('.') != FindMark(','));
+        fractions = NumberCell.FindFractions(cells);
         order = new(() => table.Map.Dates.Length > 0 ? table.Map.Dates
             : DateCell.FindOrder(table.Columns.SelectMany(table.DistinctCells).Where(DateCell.IsWritten)));
     }
@@ -40,6 +47,18 @@ internal sealed class CellReader
 
     /// <summary>Gets what a cell is, and its number, day, or index of its code; NaN if it has none.</summary>
     public (CellKind Kind, double Value) Read(string cell) => judged.TryGetValue(cell, out var known) ? known : judged[cell] = Judge(cell);
+
+    private char? FindMark(char? assumed) => NumberCell.FindMark(cells, Table.Columns.Select(Table.DistinctCells), assumed);
+
+    /// <summary>Gets the decimal mark that gives the ambiguous cells the variable's order of magnitude; null if neither fits.</summary>
+    private char? GetMarkOfScale()
+    {
+        var scale = Math.Max(Math.Abs(variable.Typical ?? 0), variable.Spread ?? 0);
+        var doubtful = Array.FindAll(cells, NumberCell.IsAmbiguous);
+        bool Fits(char candidate) =>
+            2 * doubtful.Count(cell => Math.Abs(NumberCell.Parse(cell, candidate)) / scale is > 0.1 and < 10) > doubtful.Length;
+        return Table.Separator == ',' || Table.Map.IsLiteral ? null : Fits('.') ? '.' : Fits(',') ? ',' : null;
+    }
 
     private (CellKind, double) Judge(string cell)
     {
@@ -76,6 +95,9 @@ internal sealed class CellReader
         return !float.IsFinite((float)value) ? (isAmbiguous ? CellKind.Ambiguous : CellKind.Invalid, double.NaN)
             : NumberCell.IsLimit(cell) ? (CellKind.Limit, value)
             : isAmbiguous && Table.Map.Decimal is null && Math.Abs(value) >= 1000 ? (CellKind.Thousands, value)
+            : variable.Type == VariableType.Code ? (CellKind.Plain, value)
+            : isAmbiguous && Table.Map.Decimal is null && isMarkDoubtful.Value ? (CellKind.Decimals, value)
+            : fractions.Contains(cell) ? (CellKind.Fraction, value)
             : (CellKind.Plain, value);
     }
 }
@@ -93,6 +115,12 @@ internal enum CellKind
 
     /// <summary>A number with a mark between thousands, which the map does not confirm.</summary>
     Thousands,
+
+    /// <summary>A number with a point before three decimals, which nothing confirms.</summary>
+    Decimals,
+
+    /// <summary>A number up to 1 beside percentages, which the map does not translate.</summary>
+    Fraction,
 
     /// <summary>Below or above a number, which the map does not translate.</summary>
     Limit,

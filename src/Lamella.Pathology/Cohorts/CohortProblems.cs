@@ -5,6 +5,7 @@ namespace Lamella.Pathology;
 internal sealed class CohortProblems(SiteId? site)
 {
     private readonly List<(string Code, string Text, string Remedy)> problems = [];
+    private readonly List<string> causes = [];
 
     /// <summary>Adds an error. It may contain columns, lines and values, but never a patient.</summary>
     public void Add(string code, string text, string remedy)
@@ -15,6 +16,9 @@ internal sealed class CohortProblems(SiteId? site)
 
     public void Add(LamellaException fault) => Add(fault.Code, fault.Fault, fault.Remedy);
 
+    /// <summary>Adds advice that is no error, but comes first if there is one, because it names the likely cause.</summary>
+    public void Suspect(string cause) => causes.Add(cause);
+
     /// <summary>Throws one exception with all errors and the code of the first.</summary>
     public void ThrowIfAny()
     {
@@ -23,6 +27,6 @@ internal sealed class CohortProblems(SiteId? site)
         var lines = problems.Count == 1 ? problems[0].Text
             : string.Join("\n", problems.Select(p => $"  {p.Code}: {p.Text}").Prepend($"{problems.Count} problems:"));
         throw new LamellaException(problems[0].Code, site is null ? lines : $"Site '{site}': {lines}",
-            string.Join(" ", problems.Select(p => p.Remedy).Distinct()));
+            string.Join(" ", causes.Concat(problems.Select(p => p.Remedy)).Distinct()));
     }
 }

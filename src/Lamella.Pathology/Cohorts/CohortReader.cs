@@ -69,7 +69,13 @@ public static class CohortReader
     /// <summary>Reads patients of no study: all of them, also those without an outcome, whose value is NaN.</summary>
     /// <param name="folder">Folder to which the map's paths are relative.</param>
     /// <exception cref="LamellaException">The tables or the map are invalid. The message lists all errors.</exception>
-    public static ImmutableArray<CohortPatient> ReadAll(StudyProtocol protocol, SiteMap map, string folder)
+    public static ImmutableArray<CohortPatient> ReadAll(StudyProtocol protocol, SiteMap map, string folder) =>
+        ReadAll(protocol, map, folder, []);
+
+    /// <summary>Reads patients of no study, and notes how their inputs were read.</summary>
+    /// <param name="notes">Receives what was decided about cells that the map does not explain.</param>
+    /// <exception cref="LamellaException">The tables or the map are invalid. The message lists all errors.</exception>
+    public static ImmutableArray<CohortPatient> ReadAll(StudyProtocol protocol, SiteMap map, string folder, List<string> notes)
     {
         var problems = new CohortProblems(null);
         MapValidator.Check(protocol, map, problems);
@@ -83,7 +89,7 @@ public static class CohortReader
             return new CohortPatient(id, [.. inputs.Select(v => v.Read(id))], value, time);
         }).ToImmutableArray();
         outcome?.Report(problems, []);
-        inputs.ForEach(v => v.Report(problems, []));
+        inputs.ForEach(v => v.Report(problems, notes));
         problems.ThrowIfAny();
         return patients;
     }

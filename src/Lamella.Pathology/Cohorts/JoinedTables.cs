@@ -44,12 +44,12 @@ internal sealed class JoinedTables
     public IReadOnlyList<string> Patients { get; }
 
     /// <summary>Gets whether a table has a column.</summary>
-    public bool Has(string column) => tables.Exists(t => t.HasAny(column));
+    public bool Has(string column) => TableWith(column) is not null;
 
     /// <summary>Finds the table with a column; returns null and adds an error if none has it.</summary>
     public DelimitedTable? Require(string column, string reason)
     {
-        if (tables.Find(t => t.HasAny(column)) is { } table)
+        if (TableWith(column) is { } table)
         {
             if (table.GetNameFault(column) is { } fault)
                 problems.Add(fault);
@@ -70,6 +70,8 @@ internal sealed class JoinedTables
     /// <summary>Gets a patient's rows in one of the tables.</summary>
     public List<TableRow> RowsOf(DelimitedTable table, string patient) => rowsOf[tables.IndexOf(table)].GetValueOrDefault(patient) ?? [];
 
+    private DelimitedTable? TableWith(string column) => tables.Find(t => t.HasAny(column)) ?? tables.Find(t => t.Has(column));
+
     private DelimitedTable? Open(string folder, TableMap entry)
     {
         var faults = new List<LamellaException>();
@@ -77,7 +79,9 @@ internal sealed class JoinedTables
         faults.ForEach(problems.Add);
         if (table?.GetNameFault(entry.Patient) is { } twice)
             problems.Add(twice);
-        if (table?.HasAny(entry.Patient) is not false)
+        if (table?.EncodingDoubt is { } doubt)
+            problems.Suspect(doubt);
+        if (table is null || table.HasAny(entry.Patient) || table.Has(entry.Patient))
             return table;
         problems.Add(ErrorCodes.ColumnUnknown, $"'{entry.File}' has no column "
             + $"'{entry.Patient}'.{Spelling.Suggest(entry.Patient, table.Columns)}",
@@ -91,7 +95,7 @@ internal sealed class JoinedTables
         var grouped = table.Rows.GroupBy(row => table.Cell(row, table.Map.Patient)).ToDictionary(g => g.Key, g => g.ToList());
         if (grouped.Remove("", out var nameless))
             notes.Add($"{nameless.Count} rows of {table.Map.File} have no patient id and are excluded.");
-        foreach (var (column, values) in map.Where.Where(filter => tables.Find(t => t.HasAny(filter.Key)) == table)
+        foreach (var (column, values) in map.Where.Where(filter => TableWith(filter.Key) == table)
             .OrderBy(filter => filter.Key, StringComparer.Ordinal))
             Filter(table, grouped, column, values);
         if (rowsOf.Count > 0 && !table.Map.IsLiteral && MatchIds(grouped, rowsOf[0].Keys) is > 0 and var matched)
@@ -136,7 +140,7 @@ internal sealed class JoinedTables
     /// <summary>Returns true if a patient has a matching row in the first table and in every table with a filtered column.</summary>
     private bool PassesFilter(string patient) => tables
         .Select((t, i) => (t, i))
-        .Where(x => x.i == 0 || map.Where.Keys.Any(c => tables.Find(t => t.HasAny(c)) == x.t))
+        .Where(x => x.i == 0 || map.Where.Keys.Any(c => TableWith(c) == x.t))
         .All(x => rowsOf[x.i].GetValueOrDefault(patient) is { Count: > 0 });
 
     private void NoteJoin(List<string> notes)

@@ -3,10 +3,13 @@ namespace Lamella.Pathology;
 /// <summary>Reads patients' outcomes for the study's task.</summary>
 internal sealed class OutcomeReader
 {
+    private const int MaxShownLines = 5;
+
     private readonly TaskSpec task;
     private readonly List<VariableReader> columns;
+    private readonly List<(VariableColumn Column, int Line)> negativeTimes = [];
     private int wrongEvents;
-    private int negativeTimes;
+    private int undatedEvents;
 
     /// <summary>Finds the outcome's columns.</summary>
     public OutcomeReader(StudyProtocol protocol, SiteMap map, JoinedTables joined)
@@ -18,9 +21,9 @@ internal sealed class OutcomeReader
     /// <summary>Reads value and time; null if the outcome is missing or not a class of the task.</summary>
     public (float Value, float Time)? Read(string patient)
     {
-        var first = columns[0].Read(patient);
+        var first = columns[0].Read(patient, out var source);
         if (task is SurvivalTask)
-            return Survival(first, columns[1].Read(patient));
+            return Survival(patient, source, first, columns[1].Read(patient));
         if (double.IsNaN(first))
             return null;
         return task switch
@@ -31,7 +34,7 @@ internal sealed class OutcomeReader
         };
     }
 
-    /// <summary>Reports invalid values.</summary>
+    /// <summary>Reports invalid values, and notes events without a time of their own.</summary>
     public void Report(CohortProblems problems, List<string> notes)
     {
         columns.ForEach(column => column.Report(problems, notes));
@@ -39,20 +42,26 @@ internal sealed class OutcomeReader
             problems.Add(ErrorCodes.CodeUnknown, $"Variable '{columns[1].Variable.Name}' is not 0 or 1 "
                 + $"for {wrongEvents} patients.", $"In the site's map, translate events to 1 and censored patients to 0, for example: "
                 + $"codes: {{{columns[1].Variable.Name}: {{2: 1, 1: 0}}}}");
-        if (negativeTimes > 0)
-            problems.Add(ErrorCodes.CodeUnknown, $"Variable '{columns[0].Variable.Name}' is negative for "
-                + $"{negativeTimes} patients.", "Times must be 0 or more. Correct the dates from which they are calculated.");
+        foreach (var lines in negativeTimes.GroupBy(t => t.Column, t => t.Line))
+            problems.Add(ErrorCodes.CodeUnknown, $"{lines.Key.Place} is negative for {Readable.Counted(lines.Count(), "patient")}; first "
+                + $"in line{(lines.Count() > 1 ? "s" : "")} {string.Join(", ", lines.Order().Take(MaxShownLines))}.",
+                "Times must be 0 or more. Correct the dates from which they are calculated.");
+        if (undatedEvents > 0)
+            notes.Add($"{columns[0].Fallback!.Place} gives the time of the event for {Readable.Counted(undatedEvents, "patient")}, whose "
+                + "event has no time of its own. These times may be too short.");
     }
 
     private string CodeOf(double index) => columns[0].Variable.Codes[(int)index];
 
-    private (float Value, float Time)? Survival(double time, double seen)
+    private (float Value, float Time)? Survival(string patient, VariableColumn source, double time, double seen)
     {
         if (double.IsNaN(time) || double.IsNaN(seen))
             return null;
         var value = columns[1].Variable is { Type: VariableType.Code } code ? code.Codes[(int)seen] == "1" ? 1 : 0 : seen;
         wrongEvents += value is 0 or 1 ? 0 : 1;
-        negativeTimes += time < 0 ? 1 : 0;
+        undatedEvents += value == 1 && source == columns[0].Fallback ? 1 : 0;
+        if (time < 0)
+            negativeTimes.Add((source, source.LineOf(patient)));
         return ((float)value, (float)time);
     }
 }

@@ -7,20 +7,22 @@ internal sealed class VariableColumn
 
     private readonly JoinedTables joined;
     private readonly Variable variable;
+    private readonly TaskSpec task;
     private readonly bool holdsDates;
     private readonly CellReader? reader;
     private readonly Dictionary<string, (CellKind Kind, int Count, int Line)> unusual = [];
     private readonly List<int> contradictions = [];
 
     /// <summary>Finds the column, and adds an error if it is missing.</summary>
-    public VariableColumn(JoinedTables joined, SiteMap map, Variable variable, string column, bool holdsDates = false)
+    public VariableColumn(JoinedTables joined, SiteMap map, TaskSpec task, Variable variable, string column, bool holdsDates)
     {
-        (this.joined, this.variable, this.holdsDates) = (joined, variable, holdsDates);
+        (this.joined, this.task, this.variable, this.holdsDates) = (joined, task, variable, holdsDates);
         reader = joined.Require(column, $"variable '{variable.Name}'") is { } table
             ? new CellReader(table, column, variable, map, holdsDates) : null;
     }
 
-    private string Place => $"Variable '{variable.Name}' (column '{reader!.Column}' of {reader.Table.Map.File})";
+    /// <summary>Gets the variable, its column and its file, for a message.</summary>
+    public string Place => $"Variable '{variable.Name}' (column '{reader!.Column}' of {reader.Table.Map.File})";
 
     /// <summary>Reads a patient's number, day, or index of the code; NaN if missing.</summary>
     public double Read(string patient)
@@ -46,6 +48,10 @@ internal sealed class VariableColumn
         return result;
     }
 
+    /// <summary>Gets the line of a patient's value, which is known.</summary>
+    public int LineOf(string patient) => joined.RowsOf(reader!.Table, patient)
+        .First(row => !double.IsNaN(reader.Read(reader.Table.Cell(row, reader.Column)).Value)).Line;
+
     /// <summary>Reports invalid values and contradictions, once for the whole column, and notes what was decided.</summary>
     public void Report(CohortProblems problems, List<string> notes)
     {
@@ -66,6 +72,11 @@ internal sealed class VariableColumn
             notes.Add($"{Place}: read as missing: {string.Join(", ", marks.Select(m => $"'{m}'"))}.");
         if (CellsOf(CellKind.Thousands).Count > 0)
             notes.Add($"{Place}: a mark before three digits is read as one between thousands. The map's 'decimal' can change that.");
+        if (CellsOf(CellKind.Decimals).Count > 0)
+            notes.Add($"{Place}: a point before three digits is read as decimal. If it marks thousands, write decimal: ',' in the map.");
+        if (CellsOf(CellKind.Fraction).Count > 0)
+            notes.Add($"{Place}: numbers up to 1 stand beside percentages, and are read as percentages too. If they are fractions, "
+                + "translate them with the map's 'codes'.");
         if (CellsOf(CellKind.Limit).Count > 0)
             notes.Add($"{Place}: a cell with < or > is read as the limit itself. The map's 'codes' can give it another number.");
         if (reader?.Table.DistinctCells(reader.Column) is { } cells && cells.Contains("-") && reader.Read("-").Kind == CellKind.Missing
@@ -75,22 +86,32 @@ internal sealed class VariableColumn
 
     private void ReportInvalid(CohortProblems problems)
     {
-        if (CellsOf(CellKind.Invalid) is not [var first, ..] refused)
+        if (CellsOf(CellKind.Invalid) is not [_, ..] refused)
             return;
         var values = refused.Take(MaxShownCells).Select(cell => $"'{Shown(cell)}' {Times(unusual[cell].Count)}");
         var more = refused.Count > MaxShownCells ? $" and {refused.Count - MaxShownCells} more values" : "";
         var allowed = variable.Type == VariableType.Code ? string.Join(", ", variable.Codes) : holdsDates ? "dates" : "numbers";
-        var (name, cell) = (Quoted(variable.Name), Quoted(Shown(first)));
         problems.Add(
             ErrorCodes.CodeUnknown,
             $"{Place} contains invalid values: {string.Join(", ", values)}{more}; first in line {refused.Min(c => unusual[c].Line)}. "
                 + $"Allowed: {allowed}, an empty cell{string.Concat(variable.Missing.Select(m => ", " + m))}.",
-            !holdsDates && DateCell.IsWritten(first)
-                ? $"These are dates. For the days between two dates, write into the site's map: times: {{{name}: {{from: FIRST_DATE, to: "
-                    + $"{Quoted(reader!.Column)}}}}}"
-                : $"In the site's map, list what means 'unknown' (missingIn: {{{name}: [{cell}]}}), or "
-                    + (holdsDates ? "correct the dates." : $"translate it (codes: {{{name}: {{{cell}: "
-                        + $"{(variable.Type == VariableType.Code ? "CODE" : "NUMBER")}}}}})."));
+            GetRemedy(refused));
+    }
+
+    /// <summary>Gets the remedy for invalid cells. It proposes no outcome as missing, which would exclude patients.</summary>
+    private string GetRemedy(List<string> refused)
+    {
+        var (name, cells) = (Quoted(variable.Name), refused.Take(MaxShownCells).Select(cell => Quoted(Shown(cell))).ToList());
+        if (!holdsDates && DateCell.IsWritten(refused[0]))
+            return $"These are dates. For the days between two dates, write into the site's map: times: {{{name}: {{from: FIRST_DATE, to: "
+                + $"{Quoted(reader!.Column)}}}}}";
+        var isEvent = task is SurvivalTask survival && survival.Event == variable.Name;
+        var wanted = isEvent ? "1_OR_0" : variable.Type == VariableType.Code ? "CODE" : "NUMBER";
+        var correct = holdsDates ? "Correct the dates."
+            : $"In the site's map, translate each value{(isEvent ? " to 1 for the event or 0 for none" : "")} "
+                + $"(codes: {{{name}: {{{string.Join(", ", cells.Select(cell => $"{cell}: {wanted}"))}}}}}).";
+        return $"{correct} List only what means 'unknown' in the map "
+            + $"(missingIn: {{{name}: [{(task.OutcomeVariables.Contains(variable.Name) ? "VALUE" : string.Join(", ", cells))}]}}).";
     }
 
     /// <summary>Gets the cells of a kind, the most frequent first.</summary>

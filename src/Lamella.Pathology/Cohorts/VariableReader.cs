@@ -11,22 +11,28 @@ internal sealed class VariableReader
     {
         Variable = protocol.Dictionary.First(v => v.Name == name);
         var (to, from) = SourceOf(map, name);
-        start = from.Length > 0 ? new VariableColumn(joined, map, Variable, from, holdsDates: true) : null;
-        columns = [.. to.Select(column => new VariableColumn(joined, map, Variable, column, holdsDates: start is not null))];
+        start = from.Length > 0 ? new VariableColumn(joined, map, protocol.Task, Variable, from, holdsDates: true) : null;
+        columns = [.. to.Select(column => new VariableColumn(joined, map, protocol.Task, Variable, column, start is not null))];
     }
 
     public Variable Variable { get; }
+
+    /// <summary>Gets the last of several columns, such as the last contact; null if there is only one.</summary>
+    public VariableColumn? Fallback => columns.Count > 1 ? columns[^1] : null;
 
     /// <summary>Gets the columns of a variable.</summary>
     public static TimeColumns SourceOf(SiteMap map, string name) =>
         map.Times.GetValueOrDefault(name) ?? new TimeColumns([map.Columns.GetValueOrDefault(name, name)]);
 
     /// <summary>Reads a patient's number or the index of the code; NaN if missing.</summary>
-    public double Read(string patient)
+    public double Read(string patient) => Read(patient, out _);
+
+    /// <summary>Reads a patient's value, and gets the column that has it.</summary>
+    public double Read(string patient, out VariableColumn source)
     {
-        var value = double.NaN;
-        for (var i = 0; i < columns.Count && double.IsNaN(value); i++)
-            value = columns[i].Read(patient);
+        var value = (source = columns[0]).Read(patient);
+        for (var i = 1; i < columns.Count && double.IsNaN(value); i++)
+            value = (source = columns[i]).Read(patient);
         return value - (start?.Read(patient) ?? 0);
     }
 

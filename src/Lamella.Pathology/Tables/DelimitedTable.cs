@@ -6,17 +6,20 @@ namespace Lamella.Pathology;
 public sealed class DelimitedTable
 {
     private readonly TableLayout layout;
-    private readonly Dictionary<string, int> index;
+    private readonly Dictionary<string, int> index, indexIgnoringCase;
     private readonly ConcurrentDictionary<string, string[]> distinct = new();
 
-    private DelimitedTable(TableMap map, TableLayout layout, string sheet, List<string> otherSheets)
+    private DelimitedTable(TableMap map, TableLayout layout, TableContent content)
     {
-        (Map, Rows, Sheet, this.layout) = (map, layout.Rows, sheet, layout);
+        (Map, Rows, Sheet, this.layout) = (map, layout.Rows, content.Sheet, layout);
+        (Separator, EncodingDoubt) = (content.Separator, content.EncodingDoubt);
         index = layout.Columns.Select((name, i) => (name, i)).DistinctBy(c => c.name).ToDictionary(c => c.name, c => c.i);
+        indexIgnoringCase = index.GroupBy(c => c.Key, c => c.Value, StringComparer.OrdinalIgnoreCase)
+            .Where(same => !map.IsLiteral && same.Count() == 1 && !layout.Repeated.Contains(same.Key))
+            .ToDictionary(same => same.Key, same => same.First(), StringComparer.OrdinalIgnoreCase);
         Columns = [.. layout.Columns.Except(layout.Repeated).Where(name => name.Length > 0 || Rows.Any(row => Cell(row, name).Length > 0))];
         HeaderRow = layout.Header.First > 0 ? layout.Header.Line : null;
-        Notes = otherSheets.Count == 0 ? layout.Notes
-            : [$"Sheet '{sheet}' of {map.File} is read, not {string.Join(", ", otherSheets.Select(s => $"'{s}'"))}.", .. layout.Notes];
+        Notes = [.. new[] { EncodingDoubt }.OfType<string>(), .. content.Notes, .. layout.Notes];
     }
 
     /// <summary>Gets the map's entry for the table.</summary>
@@ -31,11 +34,17 @@ public sealed class DelimitedTable
     /// <summary>Gets the sheet that was read; empty for text.</summary>
     public string Sheet { get; }
 
+    /// <summary>Gets the separator of text; null for a workbook.</summary>
+    public char? Separator { get; }
+
     /// <summary>Gets the line of the column names; null if nothing stands above them.</summary>
     public int? HeaderRow { get; }
 
-    /// <summary>Gets sentences that name the sheets and lines which were not read.</summary>
+    /// <summary>Gets sentences that name the sheets and lines which were not read, or were read in an unusual way.</summary>
     public IReadOnlyList<string> Notes { get; }
+
+    /// <summary>Gets the one of the <see cref="Notes"/> which says that letters are probably misread; else null.</summary>
+    internal string? EncodingDoubt { get; }
 
     /// <summary>Reads a table. Detects what the map does not state.</summary>
     /// <param name="map">The file and its format.</param>
@@ -56,8 +65,8 @@ public sealed class DelimitedTable
         try
         {
             var bytes = ReadBytes(Path.Combine(folder, map.File), map);
-            var (sheet, rows, others) = Workbook.Is(bytes) ? Workbook.Read(bytes, map) : ("", TableText.Read(bytes, map, faults), []);
-            return rows.Count > 0 ? new DelimitedTable(map, new TableLayout(rows, map, faults), sheet, others)
+            var content = Workbook.Is(bytes) ? Workbook.Read(bytes, map) : TableText.Read(bytes, map, faults);
+            return content.Rows.Count > 0 ? new DelimitedTable(map, new TableLayout(content.Rows, map, faults), content)
                 : faults.Count > 0 ? null : throw TableLayout.Unreadable(map, 1, "the file is empty");
         }
         catch (LamellaException fault)
@@ -67,14 +76,14 @@ public sealed class DelimitedTable
         }
     }
 
-    /// <summary>Returns true if the table has a column.</summary>
-    public bool Has(string column) => index.ContainsKey(column) && !layout.Repeated.Contains(column);
+    /// <summary>Returns true if the table has a column. Letter case matters only between names that differ in nothing else.</summary>
+    public bool Has(string column) => HasAny(column) ? !layout.Repeated.Contains(column) : indexIgnoringCase.ContainsKey(column);
 
-    /// <summary>Returns true if one column or more have a name.</summary>
+    /// <summary>Returns true if one column or more have exactly this name.</summary>
     internal bool HasAny(string column) => index.ContainsKey(column);
 
     /// <summary>Gets the text of a cell, trimmed.</summary>
-    public string Cell(TableRow row, string column) => row.Cells[index[column]];
+    public string Cell(TableRow row, string column) => row.Cells[index.TryGetValue(column, out var at) ? at : indexIgnoringCase[column]];
 
     /// <summary>Gets the error of a column that is needed although several have its name; null for any other.</summary>
     internal LamellaException? GetNameFault(string column) =>

@@ -26,7 +26,11 @@ internal sealed record TableHeader(string[] Names, int First, int Last, int Line
             : at + 1 < rows.Count && Fills(at + 1) && AreNames(rows, at + 1) ? (at, at + 1)
             : at > 0 && Fills(at - 1) && Filled(rows[at - 1]) > 1 ? (at - 1, at)
             : (at, at);
-        return new TableHeader(first == last ? [.. names] : Join(rows[first], rows[last], names.Count), first, last, rows[at].Line);
+        var joined = first == last ? [.. names] : Join(rows[first], rows[last], names.Count);
+
+        // An upper row that adds nothing to the names is a title.
+        return joined.SequenceEqual(rows[last].Cells) ? new TableHeader(joined, last, last, rows[last].Line)
+            : new TableHeader(joined, first, last, rows[at].Line);
     }
 
     /// <summary>Gets whether a row holds words only, none of which recurs below in its column.</summary>
@@ -43,8 +47,8 @@ internal sealed record TableHeader(string[] Names, int First, int Last, int Line
     {
         var width = rows.Max(Filled);
         var at = rows.FindIndex(r => 2 * Filled(r) > width);
-        if (patient.Length > 0 && rows.FindIndex(r => r.Cells.Contains(patient)) is >= 0 and var named && Filled(rows[named]) > 1
-            && (named < at || rows[at].Cells[0].StartsWith('#')))
+        if (patient.Length > 0 && rows.FindIndex(r => r.Cells.Contains(patient, StringComparer.OrdinalIgnoreCase)) is >= 0 and var named
+            && Filled(rows[named]) > 1 && (named < at || rows[at].Cells[0].StartsWith('#')))
             return named;
         var below = rows.FindIndex(at, r => !r.Cells[0].StartsWith('#') && 2 * Filled(r) > width);
         return below <= at ? at : AreNames(rows, below) ? below : below - 1;

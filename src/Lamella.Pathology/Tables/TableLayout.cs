@@ -1,10 +1,9 @@
-using System.Text.RegularExpressions;
 using static Lamella.Pathology.TableHeader;
 
 namespace Lamella.Pathology;
 
 /// <summary>Separates a table's rows from what people write around them: titles, units, comments, totals and footnotes.</summary>
-internal sealed partial class TableLayout
+internal sealed class TableLayout
 {
     private const int MaxLinesShown = 5;
 
@@ -21,10 +20,12 @@ internal sealed partial class TableLayout
         if (!map.IsLiteral)
         {
             Note(all[..Header.First], "above the column names");
+            if (Header.First < Header.Last)
+                Notes.Add($"The column names of {map.File} are joined from lines {LinesOf([all[Header.First], all[Header.Last]])}.");
             Skip(Rows.FindAll(IsComment), "comments");
             Skip(Rows.FindAll(r => r.Cells.SequenceEqual(all[Header.Last].Cells)), "repeated column names");
             Skip([.. Rows.Take(2).TakeWhile(IsDescription)], "labels or units of the columns");
-            Skip([.. Enumerable.Reverse(Rows).TakeWhile(IsClosing).Reverse()], "totals or footnotes");
+            Skip(ClosingRows.Find(Rows, Columns.Length), "totals or footnotes");
             NameBlankColumns();
         }
 
@@ -69,13 +70,6 @@ internal sealed partial class TableLayout
         return (words.Distinct().Count() > 1 || (words.Count == 1 && row.Cells[0].Length == 0)) && AreNames(Rows, index);
     }
 
-    private bool IsClosing(TableRow row)
-    {
-        var (column, first) = row.Cells.Index().First(c => c.Item.Length > 0);
-        return (Total().IsMatch(first) || (Filled(row) == 1 && Columns.Length > 2 && first.Count(c => c == ' ') > 1))
-            && Rows.Count(r => At(r, column) == first) == 1;
-    }
-
     /// <summary>One column without a name keeps that; several with cells are named by their place.</summary>
     private void NameBlankColumns()
     {
@@ -118,8 +112,4 @@ internal sealed partial class TableLayout
     }
 
     private static string LinesOf(List<TableRow> rows) => string.Join(", ", rows.Take(MaxLinesShown).Select(r => r.Line));
-
-    [GeneratedRegex(@"^((grand )?totals?|totale|sum|summe|gesamt(ergebnis)?|mean|average|mittelwert|median|sd|min|max|count|anzahl)"
-        + @":?( ?\(.*\))?\z|^n ?= ?[0-9]+\z", RegexOptions.IgnoreCase)]
-    private static partial Regex Total();
 }

@@ -8,19 +8,25 @@ internal static class TableText
     /// <summary>Lines by which the separator is found.</summary>
     private const int SampleLines = 30;
 
+    private const int MaxShown = 5;
+
     private static readonly char[] Separators = [';', '\t', ','];
 
     /// <summary>Reads the rows that are not empty, up to a misplaced quotation mark.</summary>
     /// <param name="faults">Receives the misplaced quotation mark.</param>
     /// <exception cref="LamellaException"><see cref="ErrorCodes.TableUnreadable"/>.</exception>
-    public static List<TableRow> Read(byte[] bytes, TableMap map, List<LamellaException> faults)
+    public static TableContent Read(byte[] bytes, TableMap map, List<LamellaException> faults)
     {
         var text = Decode(bytes, map);
         var separator = FindSeparator(text, map.IsLiteral ? 1 : SampleLines) is { } found ? map.Separator ?? found : (char?)null;
         var (rows, same) = (new List<TableRow>(), new SameCells());
+        var strays = new List<(int First, int Last)>();
+        var used = separator ?? text.ElementAtOrDefault("sep=".Length);
+        if (!map.IsLiteral)
+            text = StrayQuotes.Replace(separator is null ? text : WithoutTitleQuotes(text, used), used, strays);
         try
         {
-            using var reader = CsvReader.FromText(separator is null || map.IsLiteral ? text : WithoutTitleQuotes(text, separator.Value),
+            using var reader = CsvReader.FromText(text,
                 new CsvReaderOptions
                 {
                     Separator = separator,
@@ -43,7 +49,18 @@ internal static class TableText
             faults.Add(TableLayout.Unreadable(map, (int)e.LineNumber, "a quotation mark is misplaced or missing"));
         }
 
-        return rows;
+        return new TableContent(rows, strays.Count == 0 ? [] :
+        [
+            $"Read in {map.File} as rows, although quotation marks enclose them: lines "
+                + $"{string.Join(", ", strays.Take(MaxShown).Select(s => $"{s.First} to {s.Last}"))}"
+                + $"{(strays.Count > MaxShown ? $" and {strays.Count - MaxShown} more places" : "")}.",
+        ])
+        {
+            Separator = used,
+            EncodingDoubt = map.IsLiteral || map.Encoding.Length > 0 || !TextBytes.IsLikelyMisread(bytes) ? null
+                : $"The letters of {map.File} are probably misread: it is neither UTF-8 nor like Western text. Save it as CSV UTF-8, "
+                    + "or name its encoding in the table's entry of the map, for example encoding: shift_jis.",
+        };
     }
 
     /// <summary>
@@ -84,13 +101,14 @@ internal static class TableText
 
     private static string Decode(byte[] bytes, TableMap map)
     {
-        var text = TextBytes.Decode(bytes, map.Encoding == "windows-1252");
+        var stated = TextBytes.FindEncoding(map.Encoding);
+        var text = TextBytes.Decode(bytes, stated);
         if (text.Contains('\0'))
             throw new LamellaException(ErrorCodes.TableUnreadable, $"'{map.File}' is neither a text file nor a workbook.",
                 "Export the table as CSV or .xlsx.");
-        if (map.Encoding == "utf-8" && bytes is not [0xFF or 0xFE, ..] && !System.Text.Unicode.Utf8.IsValid(bytes))
+        if (stated is UTF8Encoding && bytes is not [0xFF or 0xFE, ..] && !System.Text.Unicode.Utf8.IsValid(bytes))
             throw new LamellaException(ErrorCodes.TableUnreadable, $"'{map.File}' is not UTF-8, but the map says so.",
-                "In the site's map, remove 'encoding' or set it to windows-1252.");
+                "In the site's map, remove 'encoding' or name the file's own, such as windows-1252.");
         return text;
     }
 }

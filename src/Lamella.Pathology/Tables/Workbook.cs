@@ -19,11 +19,10 @@ internal static partial class Workbook
     public static bool Is(byte[] bytes) => bytes is [(byte)'P', (byte)'K', 3, 4, ..] or [0xD0, 0xCF, 0x11, 0xE0, ..];
 
     /// <summary>Reads the map's sheet, else the largest visible one; one with the patients' ids goes first.</summary>
-    /// <returns>The sheet's name and its rows that are not empty, and the other sheets with content.</returns>
     /// <exception cref="LamellaException"><see cref="ErrorCodes.TableUnreadable"/>.</exception>
-    public static (string Sheet, List<TableRow> Rows, List<string> Others) Read(byte[] bytes, TableMap map)
+    public static TableContent Read(byte[] bytes, TableMap map)
     {
-        var (names, sheets) = (new List<string>(), new List<(string Name, bool IsVisible, List<TableRow> Rows)>());
+        var (names, sheets) = (new List<string>(), new List<(string Name, bool IsVisible, List<TableRow> Rows, int Filled)>());
         try
         {
             if (bytes[0] == 'P')
@@ -37,8 +36,10 @@ internal static partial class Workbook
             do
             {
                 names.Add(reader.Name);
-                if (map.Sheet.Length == 0 || CodeNormaliser.KeyOf(map.Sheet) == CodeNormaliser.KeyOf(reader.Name))
-                    sheets.Add((reader.Name, reader.VisibleState == "visible", ReadSheet(reader, map)));
+                if (map.Sheet.Length > 0 && CodeNormaliser.KeyOf(map.Sheet) != CodeNormaliser.KeyOf(reader.Name))
+                    continue;
+                var rows = ReadSheet(reader, map);
+                sheets.Add((reader.Name, reader.VisibleState == "visible", rows, FillMerged(rows, reader.MergeCells ?? [])));
             }
             while (reader.NextResult());
         }
@@ -53,11 +54,33 @@ internal static partial class Workbook
             throw new LamellaException(ErrorCodes.TableUnreadable, $"'{map.File}' has no sheet '{map.Sheet}'.",
                 $"Name one of its sheets: {string.Join(", ", names)}.");
         var chosen = sheets.MaxBy(s => (s.IsVisible, HasPatients(s.Rows, map), s.Rows.Sum(r => (long)r.Cells.Count(c => c.Length > 0))));
-        return (chosen.Name, chosen.Rows, [.. sheets.Where(s => s.Name != chosen.Name && s.Rows.Count > 0).Select(s => s.Name)]);
+        List<string> notes = [];
+        if (sheets.FindAll(s => s.Name != chosen.Name && s.Rows.Count > 0) is [_, ..] others)
+            notes.Add($"Sheet '{chosen.Name}' of {map.File} is read, not {string.Join(", ", others.Select(s => $"'{s.Name}'"))}.");
+        if (chosen.Filled > 0)
+            notes.Add($"In {map.File}, a cell that is merged over several rows counts for each of them.");
+        return new TableContent(chosen.Rows, notes) { Sheet = chosen.Name };
+    }
+
+    /// <summary>Copies each merged cell into the rows that it covers.</summary>
+    /// <returns>The number of cells that were filled.</returns>
+    private static int FillMerged(List<TableRow> rows, CellRange[] merged)
+    {
+        var (lines, filled) = (rows.ConvertAll(r => r.Line), 0);
+        foreach (var range in merged)
+        {
+            var (top, column) = (lines.BinarySearch(range.FromRow + 1), range.FromColumn);
+            var cell = top < 0 ? "" : TableHeader.At(rows[top], column);
+            for (var i = top + 1; cell.Length > 0 && i < rows.Count && lines[i] <= range.ToRow + 1; i++, filled++)
+                rows[i] = rows[i] with { Cells = [.. rows[i].Cells.Select((own, at) => at == column ? cell : own)] };
+        }
+
+        return filled;
     }
 
     private static bool HasPatients(List<TableRow> rows, TableMap map) =>
-        rows.Take(TopRows).SelectMany(r => r.Cells).Any(c => map.Patient.Length > 0 ? c == map.Patient : PatientColumnName.IsUsual(c));
+        rows.Take(TopRows).SelectMany(r => r.Cells)
+            .Any(c => map.Patient.Length > 0 ? c.Equals(map.Patient, StringComparison.OrdinalIgnoreCase) : PatientColumnName.IsUsual(c));
 
     private static List<TableRow> ReadSheet(IExcelDataReader reader, TableMap map)
     {

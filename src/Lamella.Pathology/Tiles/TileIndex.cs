@@ -53,7 +53,7 @@ public sealed class TileIndex
             throw new LamellaException(ErrorCodes.CohortEmpty, $"'{path}' contains no "
                 + $"tiles{(leftOut > 0 ? $": the filter skipped all {leftOut} rows" : "")}.", "Check the file and the filter.");
         return new TileIndex([.. patients.Select(patient => new PatientTiles(patient.Key, patient.Value.Tiles, patient.Value.Carried))],
-            options, leftOut, table.Notes);
+            options, leftOut, [.. table.Notes, .. columns.Notes]);
     }
 
     private static DelimitedTable ReadTable(string path, TileIndexOptions options) => File.Exists(path)
@@ -69,6 +69,9 @@ public sealed class TileIndex
         /// <summary>x and y come together or not at all.</summary>
         private readonly bool hasPlaces;
 
+        /// <summary>The decimal mark of the positions; null if they contradict each other.</summary>
+        private readonly char? mark;
+
         public Columns(DelimitedTable table, TileIndexOptions options)
         {
             (this.table, this.options) = (table, options);
@@ -81,7 +84,16 @@ public sealed class TileIndex
             if (needed.OfType<string>().FirstOrDefault(column => !table.Has(column)) is { } absent)
                 throw table.GetNameFault(absent) ?? new LamellaException(ErrorCodes.ColumnUnknown,
                     $"'{table.Map.File}' has no column '{absent}'.", $"Use one of: {string.Join(", ", table.Columns)}.");
+
+            // Positions are whole numbers, unless a cell shows otherwise or the comma separates the cells.
+            string[] places = hasPlaces && !table.Map.IsLiteral
+                ? [.. table.DistinctCells(options.XColumn).Union(table.DistinctCells(options.YColumn))] : [];
+            mark = NumberCell.FindMark(places, [], table.Separator != ',' && places.Any(cell => cell.Contains('.')) ? ',' : '.');
+            Notes = Array.Find(places, NumberCell.IsAmbiguous) is { } doubtful && NumberCell.Parse(doubtful, mark) is >= 1000 and var read
+                ? [$"In {table.Map.File}, a position such as {doubtful} is read as {read}."] : [];
         }
+
+        public string[] Notes { get; }
 
         public string GetText(TableRow row, string column) =>
             table.Cell(row, column) is { Length: > 0 } text ? text : throw Fault(row, $"has no value in '{column}'");
@@ -91,7 +103,7 @@ public sealed class TileIndex
             options.LabelColumn is { } label ? GetTruth(row, label) : null);
 
         private int GetPixel(TableRow row, string column) =>
-            NumberCell.Parse(table.Cell(row, column), '.') is var value && Math.Abs(value) <= int.MaxValue ? (int)Math.Round(value)
+            NumberCell.Parse(table.Cell(row, column), mark) is var value && Math.Abs(value) <= int.MaxValue ? (int)Math.Round(value)
                 : throw Fault(row, $"has '{table.Cell(row, column)}' in '{column}', which is not a pixel position");
 
         private byte GetTruth(TableRow row, string column) =>

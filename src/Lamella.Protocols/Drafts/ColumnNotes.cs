@@ -24,9 +24,13 @@ internal static class ColumnNotes
         if (plan.Site?.Cells.Count(cell => !plan.Sites.Any(s => s.Cell == cell)) is > 0 and var rows)
             yield return $"The study leaves out {Readable.Counted(rows, "row")} without a hospital in column "
                 + $"{YamlText.Of(plan.Site.Name)}.";
-        if (plan.Event is not null && DraftGuess.Censoring([plan.Event]) is not null)
+        if (plan.Empty.Count > 0)
+            yield return $"Left out, because no cell has a value: {string.Join(", ", plan.Empty.Select(c => YamlText.Of(c.Name)))}."
+                + (plan.Tables.Any(t => t.Sheet.Length > 0) ? " If these are formulas, open the workbook in Excel and save it." : "");
+        if (plan.Event is not null && DraftGuess.Censoring([plan.Event]) is not null
+            && plan.Tables.Any(t => !t.Decisions.Codes.ContainsKey(CommonColumns.OwnName(t, plan.Event))))
             yield return $"Column {YamlText.Of(plan.Event.Name)} is named like censoring, but 1 is read as the event. If 1 means censored, "
-                + $"add to each map: codes: {{{YamlText.Of(plan.Event.Name)}: {{0: 1, 1: 0}}}}";
+                + $"add to the map of each table with 0 and 1: codes: {{{YamlText.Of(plan.Event.Name)}: {{0: 1, 1: 0}}}}";
         var merged = plan.Variables.Where(c => DraftGuess.TypeOf(c) is ("code", var codes)
             && c.Cells.Except([.. DraftGuess.Missing(c), ""]).Select(CodeNormaliser.Of).Distinct().Count() > codes.Length).ToList();
         if (merged.Count > 0)
@@ -53,9 +57,18 @@ internal static class ColumnNotes
         ];
         if (decided.Nameless > 0)
             yield return $"The study leaves out {Readable.Counted(decided.Nameless, "row")} of {table.File} without a patient's id.";
+        if (plan.Event is not null && CountUndatedEvents(table, plan, plan.Event) is > 0 and var undated)
+            yield return $"In {table.File}, {decided.Times.Values.First().To[^1]} gives the time of the event for "
+                + $"{Readable.Counted(undated, "patient")}, whose event has no time of its own. These times may be too short.";
         if (lines.Count > 0)
             yield return $"Read in {table.File} (the maps can change this):";
         foreach (var line in lines)
             yield return "  " + line;
+    }
+
+    private static int CountUndatedEvents(DraftTable table, DraftPlan plan, DraftColumn events)
+    {
+        var (own, ids) = (CommonColumns.Named(table, events.Name)!.Cells, plan.PatientOf(table).Cells);
+        return table.Decisions.FallbackRows.Where(row => own[row] == "1").DistinctBy(row => ids[row]).Count();
     }
 }

@@ -88,7 +88,11 @@ internal static partial class DraftGuess
         columns.FirstOrDefault(c => EventName().IsMatch(c.Name) && Spellings(c).Keys.All(key => key is "0" or "1")));
 
     /// <summary>The column that by its name is 1 where the event did not happen, or null.</summary>
-    public static DraftColumn? Censoring(IEnumerable<DraftColumn> columns) => columns.FirstOrDefault(c => CensoringName().IsMatch(c.Name));
+    public static DraftColumn? Censoring(IEnumerable<DraftColumn> columns) =>
+        columns.FirstOrDefault(c => CensoringName().IsMatch(c.Name) || IsNamedLikeAlive(c.Name));
+
+    /// <summary>Gets whether a column by its name says that the patient lives, or is free of disease.</summary>
+    public static bool IsNamedLikeAlive(string name) => AliveName().IsMatch(ColumnName.ToWords(name));
 
     /// <summary>
     /// The codes that are named like a positive class, if all others are named like a negative one or there are only two; else none. Of 1
@@ -96,9 +100,10 @@ internal static partial class DraftGuess
     /// </summary>
     public static string[] Positives(string[] codes)
     {
-        string[] positive = codes.Contains("2") ? [] : [.. codes.Where(c => PositiveName().IsMatch(c))];
+        string[] positive = codes.Contains("2") ? [] : [.. codes.Where(c => YesNo.Of(c, codes) ?? PositiveName().IsMatch(c))];
         return codes.Length == 2 ? positive.Length == 1 ? positive : []
-            : positive.Length < codes.Length && codes.Except(positive).All(c => NegativeName().IsMatch(c)) ? positive : [];
+            : positive.Length < codes.Length && codes.Except(positive).All(c => !YesNo.Of(c, codes) ?? NegativeName().IsMatch(c))
+                ? positive : [];
     }
 
     private static (string, string[]) Judge(DraftColumn column)
@@ -127,7 +132,7 @@ internal static partial class DraftGuess
     [GeneratedRegex(@"\b(date|dob|dt)\b|datum\b|birthday|last (contact|follow ?up)\z")]
     private static partial Regex DateName();
 
-    [GeneratedRegex(@"^((bcr )?patient|pat|pt|case|u?subj(ect)?|participant|donor|person|trial|study|record|(case )?submitter)"
+    [GeneratedRegex(@"^((bcr )?patient|pat|pt|case|u?subj(ect)?|participant|donor|person|trial|study|record|(cases? )?submitter)"
         + @" ?(id|identifier|nr|no|number|code|barcode)\z|^(participant|donor|pseudonym)\z")]
     private static partial Regex ParticipantName();
 
@@ -149,13 +154,16 @@ internal static partial class DraftGuess
     [GeneratedRegex("^(e|event|dead|death|died|(os|pfs|dfs|vital)_?(event|status))\\z", RegexOptions.IgnoreCase)]
     private static partial Regex EventName();
 
+    [GeneratedRegex(@"^((is|still|patient) )?(alive|living|survived|survivor|lebt|lebend|am leben|vivante?|en vie|viv[oa]|\u751f\u5b58"
+        + @"|(disease|event|relapse|recurrence|progression) free)( (at .*|flag|yn|y n|noch))?\z")]
+    private static partial Regex AliveName();
+
     [GeneratedRegex("censor", RegexOptions.IgnoreCase)]
     private static partial Regex CensoringName();
 
-    [GeneratedRegex("^(0|no|n|nein|non|nao|n\u00e3o|false|negative|neg|-|normal|benign|rd|absent|healthy)\\z", RegexOptions.IgnoreCase)]
+    [GeneratedRegex("^(0|negative|neg|-|normal|benign|rd|absent|healthy)\\z", RegexOptions.IgnoreCase)]
     private static partial Regex NegativeName();
 
-    [GeneratedRegex("^(1|yes|y|ja|j|oui|si|s\u00ed|sim|true|positive|pos|\\+|tumou?r|malignant|pcr|responder|present|diseased?)\\z",
-        RegexOptions.IgnoreCase)]
+    [GeneratedRegex("^(1|positive|pos|\\+|tumou?r|malignant|pcr|responder|present|diseased?)\\z", RegexOptions.IgnoreCase)]
     private static partial Regex PositiveName();
 }

@@ -39,8 +39,8 @@ internal sealed class DraftPlan
             (Time, Event) = (null, null);
         else if (Time is not null && Event is null && DraftGuess.Censoring(rest) is { } censoring)
             throw new LamellaException(ErrorCodes.UsageWrong, $"'{File}' has a censoring column, '{censoring.Name}', and no event column.",
-                "The event column must be 1 where the event happened and 0 where it did not. Add such a column and name it with "
-                    + "--event COLUMN.");
+                $"If it tells for whom the event did not happen, add: --event {YamlText.Of(censoring.Name)}. Then confirm in the "
+                    + "draft how its values are read.");
         else if (Time is null || Event is null)
             throw new LamellaException(ErrorCodes.UsageWrong, $"No column of '{File}' is clearly the one to predict.",
                 $"Name it with --outcome COLUMN, or with --time COLUMN and --event COLUMN for survival. "

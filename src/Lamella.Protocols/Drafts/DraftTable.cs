@@ -13,6 +13,9 @@ public sealed record DraftTable(string File, ImmutableArray<DraftColumn> Columns
     /// <summary>Gets the sheet of a workbook; empty for text.</summary>
     public string Sheet { get; init; } = "";
 
+    /// <summary>Gets the separator of text; null for a workbook.</summary>
+    public char? Separator { get; init; }
+
     /// <summary>Gets the line of the column names; null if nothing stands above them.</summary>
     public int? HeaderRow { get; init; }
 

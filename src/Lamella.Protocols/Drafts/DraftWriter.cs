@@ -22,6 +22,7 @@ public static class DraftWriter
     /// </exception>
     public static ProtocolDraft Write(IReadOnlyList<DraftTable> tables, DraftOptions options)
     {
+        options = SurvivalColumns.WithGdcColumns(tables[0], options);
         tables = TableCleaner.Clean(tables, options);
         var plan = new DraftPlan(tables, options);
         var rows = tables.Sum(t => t.Columns.Max(c => c.Cells.Length));

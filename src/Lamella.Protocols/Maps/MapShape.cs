@@ -35,7 +35,7 @@ internal static class MapShape
         new("patient", Text, "Column with the patient's id, kept as text.", true),
         new("separator", new ChoiceShape(",", ";", "tab"), "Found out unless given."),
         new("decimal", new ChoiceShape(".", ","), "Decimal mark; found out unless given."),
-        new("encoding", new ChoiceShape("utf-8", "windows-1252"), "Found out unless given."),
+        new("encoding", Text, "Such as utf-8, windows-1252 or shift_jis; found out unless given."),
         new("sheet", Text, "Sheet of a workbook; left out: the largest."),
         new("headerRow", Count(1_000_000), "Line with the column names; found out unless given."),
         new("dates", new ChoiceShape(DateCell.DayFirst, DateCell.MonthFirst), "How 03/04/2020 is read; found out unless given."));

@@ -49,7 +49,7 @@ public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] We
                 + "store, and extract with it: ./lamella slides extract SLIDES --contract contract.json --out STORE");
         var all = map.Tables.IsEmpty ? [.. bags!.Patients.Order(StringComparer.Ordinal)
                 .Select(id => new CohortPatient(id, [], float.NaN, float.NaN))]
-            : CohortReader.ReadAll(Protocol, map, "/");
+            : CohortReader.ReadAll(Protocol, map, "/", cautions ?? []);
         var patients = all.RemoveAll(p => bags?.Patients.Contains(p.Id) is false);
         foreach (var id in all.Select(p => p.Id).Except(patients.Select(p => p.Id)))
             withoutSlides?.Add(id);

@@ -10,9 +10,11 @@ public sealed class TableLayoutTests : FolderTests
     [InlineData("#Patient;Age at \"dx\";Size;Side\n#STRING;NUMBER;NUMBER;STRING\n#1;1;1;1\n" + Names + Rows, "id age size side", 1)]
     [InlineData("#;age;size;side\n" + Rows, "# age size side", 0)]
     [InlineData(Names + ";years;cm;\n" + Rows, "id age size side", 1)]
-    [InlineData("id;age;Tumour;\n;;size;side\n" + Rows, "id age size side", 0)]
-    [InlineData(";Before;After;\nid;size;size;side\n" + Rows, "id Before_size After_size side", 0)]
+    [InlineData("id;age;Tumour;\n;;size;side\n" + Rows, "id age size side", 1)]
+    [InlineData(";Before;After;\nid;size;size;side\n" + Rows, "id Before_size After_size side", 1)]
     [InlineData(Names + Rows + "Summe;228;12;\n* as measured by ultrasound;;;\n", "id age size side", 1)]
+    [InlineData("Export;2024-01-31;User;\n" + Names + Rows, "id age size side", 1)]
+    [InlineData(Names + Rows + "Moyenne;57;3;\n\u00c9cart-type;12;1;\n", "id age size side", 1)]
     [InlineData("id;done;done\na;1;1\nb;1;0\nc;0;1\nd;1;1\n", "id", 1)]
     [InlineData(Names + "# checked\n" + Rows + Names, "id age size side", 2)]
     [InlineData("id;age;size;side;;\na;50;1,5;left;;\nb;61;2,5;right;;\nc;72;3,5;left;;\nd;45;4,5;left;;\n", "id age size side", 0)]
@@ -30,6 +32,37 @@ public sealed class TableLayoutTests : FolderTests
     [InlineData(Rows + "#12;50;1,5;left\n")]
     [InlineData("total;33;1,5;up\nb;61;2,5;right\nc;72;3,5;left\nd;45;4,5;left\ntotal;50;1,5;left\n")]
     public void An_unusual_patient_stays(string rows) => Assert.Equal(5, Read(Names + rows).Rows.Count);
+
+    [Theory]
+    [InlineData("Yhteens\u00e4;184;7,5\n", 3)]
+    [InlineData("Keskiarvo;61,3;2,5\nKeskihajonta;11;1\n", 3)]
+    [InlineData("Smith;61;4,5\n", 4)]
+    [InlineData("p4;61;2,5\n", 4)]
+    public void A_total_in_any_language_is_told_by_its_values(string last, int patients) =>
+        Assert.Equal(patients, Read("id;age;size\np1;50;1,5\np2;62;2,5\np3;72;3,5\n" + last).Rows.Count);
+
+    [Theory]
+    [InlineData("1\t50\t\"\r\n2\t60\tok\r\n3\t70\t\"\r\n", '\t', 3, "lines 2 to 4")]
+    [InlineData("1,50,ok\n2,\"60,5\",\"mass\n3,70,5'4\"\n", ',', 3, "lines 3 to 4")]
+    [InlineData("1,50,\"seen\nleft, right, both\"\n2,60,\"a \"\"b\"\"\nc\"\n", ',', 2, null)]
+    public void Stray_quotation_marks_swallow_no_rows(string rows, char separator, int count, string? note)
+    {
+        var table = Read($"id{separator}age{separator}note\n{rows}");
+
+        Assert.Equal(count, table.Rows.Count);
+        Assert.Equal(note, table.Notes.SingleOrDefault()?.Split(": ")[^1].TrimEnd('.'));
+    }
+
+    [Fact]
+    public void A_merged_cell_counts_for_each_of_its_rows()
+    {
+        WorkbookFile.Write(PathOf("t.xlsx"), ["A2:A3"], ("Data", [["site", "id"], ["North", "a"], ["", "b"], ["", "c"]]));
+
+        var table = DelimitedTable.Read(Folder, new TableMap("t.xlsx", "id"));
+
+        Assert.Equal(["North", "North", ""], table.Rows.Select(row => table.Cell(row, "site")));
+        Assert.Contains("merged", Assert.Single(table.Notes));
+    }
 
     [Fact]
     public void A_workbook_gives_its_cells_as_they_are_shown_but_in_full_precision()

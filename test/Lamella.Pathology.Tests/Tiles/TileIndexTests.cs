@@ -25,6 +25,16 @@ public sealed class TileIndexTests : FolderTests
         Assert.Equal(2, index.Notes.Count);
     }
 
+    [Theory]
+    [InlineData("File;Patient;X;Y\na;1;0;1.024\nb;1;1.792;1.024\n", 1792, 1)]
+    [InlineData("file;patient;x;y\na;1;0.5;0\nb;1;1.792;0\n", 2, 0)]
+    [InlineData("file,patient,x,y\na,1,0,0\nb,1,112.250,0\n", 112, 0)]
+    public void Positions_are_judged_as_a_column_and_names_ignore_letter_case(string text, int x, int notes)
+    {
+        var index = Read(text);
+        Assert.Equal((x, notes), (index.Patients.Single().Tiles[1].X, index.Notes.Count));
+    }
+
     [Fact]
     public void A_filter_keeps_rows_and_counts_the_others()
     {

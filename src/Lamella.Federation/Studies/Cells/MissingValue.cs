@@ -5,12 +5,13 @@ namespace Lamella.Federation;
 /// <summary>Knows how people, spreadsheets and portals write that a value is unknown.</summary>
 public static partial class MissingValue
 {
-    private static readonly double[] Numbers = [99, 777, 888, 997, 998, 999, 8888, 9998, 9999, 99999, -9, -88, -99, -999, -9999];
+    private static readonly double[] Numbers =
+        [99, 777, 888, 997, 998, 999, 8888, 9998, 9999, 99999, -7, -8, -9, -77, -88, -98, -99, -999, -9999];
 
     /// <summary>Gets whether a cell is a usual mark for an unknown value.</summary>
     /// <param name="column">The distinct cells of its column. Beside scores such as <c>+</c>, a dash means negative.</param>
     public static bool IsUsualMark(string cell, IEnumerable<string> column) =>
-        CodeNormaliser.KeyOf(cell) is var key && (key == "-" ? !HasScores(column) : Mark().IsMatch(key));
+        CodeNormaliser.KeyOf(cell) is var key && (key == "-" ? !HasScores(column) : Mark().IsMatch(key) || DateCell.IsPlaceholder(cell));
 
     /// <summary>Gets whether a number such as 999 stands for an unknown value, because it lies far from all others.</summary>
     /// <param name="min">The smallest of the other values.</param>

@@ -34,11 +34,12 @@ public static partial class NumberCell
 
     /// <summary>
     /// Finds the decimal mark of a column's ambiguous cells: by its other cells, else by much larger whole numbers below 1,000,
-    /// else by the table. Without any sign of a decimal comma, a point is decimal. Null if nothing tells.
+    /// else by the table. Null if these contradict each other.
     /// </summary>
     /// <param name="column">The column's distinct cells.</param>
     /// <param name="table">The distinct cells of each column.</param>
-    public static char? FindMark(IReadOnlyCollection<string> column, IEnumerable<IReadOnlyCollection<string>> table)
+    /// <param name="assumed">The mark if no cell tells it; null: a point is decimal, and a comma has no answer.</param>
+    public static char? FindMark(IReadOnlyCollection<string> column, IEnumerable<IReadOnlyCollection<string>> table, char? assumed)
     {
         if (MarksOf(column) is { Count: > 0 } own)
             return own.Count == 1 ? own[0] : null;
@@ -51,8 +52,16 @@ public static partial class NumberCell
             return written[0] == '.' ? ',' : '.';
         var others = table.Where(cells => 2 * cells.Count(c => !double.IsNaN(Parse(c, '.'))) > cells.Count).SelectMany(MarksOf)
             .Distinct().ToList();
-        return others.Count == 1 ? others[0] : others.Count == 0 && written[0] == '.' ? '.' : null;
+        return others.Count == 1 ? others[0] : others.Count > 1 ? null : assumed ?? (written[0] == '.' ? '.' : null);
     }
+
+    /// <summary>Finds the cells like <c>0.45</c> in a column whose numbers above 1 all have a percent sign.</summary>
+    /// <param name="column">The column's distinct cells.</param>
+    public static IReadOnlyList<string> FindFractions(IReadOnlyCollection<string> column) =>
+        column.Any(cell => cell.EndsWith('%')) && column.Where(cell => Parse(cell, '.') > 1).ToList() is [_, ..] large
+            && large.TrueForAll(cell => cell.EndsWith('%'))
+            && column.Where(cell => !cell.EndsWith('%') && !IsLimit(cell) && Parse(cell, '.') > 0).ToList() is var bare
+            && bare.Exists(cell => Parse(cell, '.') < 1) ? bare : [];
 
     /// <summary>Gets the decimal marks that cells prove.</summary>
     private static List<char> MarksOf(IEnumerable<string> cells) =>

@@ -18,6 +18,9 @@ internal sealed class CellDecisions
     /// <summary>Gets the columns that are calculated from others.</summary>
     public Dictionary<string, TimeColumns> Times { get; } = [];
 
+    /// <summary>Gets the rows whose time comes from the last of several columns, such as the last contact.</summary>
+    public List<int> FallbackRows { get; } = [];
+
     /// <summary>Gets the columns that have several values for one patient.</summary>
     public HashSet<string> OfVisits { get; } = [];
 
@@ -29,6 +32,12 @@ internal sealed class CellDecisions
 
     /// <summary>Gets whether a number is read as everybody would expect: with a decimal point.</summary>
     public static bool IsPlain((char Mark, string Cell) number) => number.Mark == '.' && number.Cell.Contains('.');
+
+    public void ReadAsMissing(string column, IEnumerable<string> cells)
+    {
+        foreach (var cell in cells)
+            (Missing.TryGetValue(column, out var known) ? known : Missing[column] = new(StringComparer.Ordinal)).Add(cell);
+    }
 
     public void Translate(string column, string cell, string code) =>
         (Codes.TryGetValue(column, out var codes) ? codes : Codes[column] = new(StringComparer.Ordinal))[cell] = code;

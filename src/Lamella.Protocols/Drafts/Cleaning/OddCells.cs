@@ -9,6 +9,9 @@ internal static class OddCells
     /// <summary>Up to one in so many cells of a measurement may be words.</summary>
     private const int MeasuredPerWord = 10;
 
+    /// <summary>A spreadsheet takes only small numbers, such as 2.5, for a day and a month.</summary>
+    private const int MaxMistakenForDate = 100;
+
     public static HashSet<string> Find(DraftColumn column, bool isOutcome)
     {
         var missing = DraftGuess.Missing(column);
@@ -23,6 +26,14 @@ internal static class OddCells
         if (MeasuredPerWord * words.Sum(word => counts[word]) <= total)
         {
             odd.UnionWith(TakePlaceholders(numbers, values));
+            var large = numbers.FindAll(cell => values[cell] >= MaxMistakenForDate);
+            if (large.TrueForAll(cell => !double.IsNaN(DateCell.Parse(cell, ""))) && MeasuredPerWord * large.Sum(c => counts[c]) <= total)
+                odd.UnionWith(large);
+
+            // Beside the codes 0 to 3, forms use 9 for "unknown".
+            if (numbers is [_, _, .., "9"] && numbers[..^1].TrueForAll(cell => cell is "0" or "1" or "2" or "3"))
+                odd.Add("9");
+            numbers.RemoveAll(odd.Contains);
             var repeated = numbers.FindAll(cell => counts[cell] > 1);
             var isCode = repeated.Count is > 1 and <= DraftGuess.MaxNumericCodes && numbers.Count - repeated.Count <= 1
                 && repeated.TrueForAll(cell => double.IsInteger(values[cell]));
@@ -45,8 +56,8 @@ internal static class OddCells
     {
         var taken = new List<string>();
 
-        // Two of them, 998 and 999, hide each other.
-        foreach (var count in new[] { 2, 1 })
+        // Several of them, such as 998 and 999, hide each other.
+        foreach (var count in new[] { 3, 2, 1 })
         {
             foreach (var isLow in new[] { true, false }.Where(_ => sorted.Count > count + 1))
             {

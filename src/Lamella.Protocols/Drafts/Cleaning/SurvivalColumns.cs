@@ -5,11 +5,22 @@ namespace Lamella.Protocols;
 /// <summary>Makes events in words into 1 and 0, and dates into days.</summary>
 internal static partial class SurvivalColumns
 {
+    /// <summary>Names the survival columns of a GDC export, if neither the author nor another column names the outcome.</summary>
+    public static DraftOptions WithGdcColumns(DraftTable table, DraftOptions options)
+    {
+        string? Find(string name) => table.Columns.Select(c => c.Name).FirstOrDefault(own => own[(own.LastIndexOf('.') + 1)..] == name);
+        return options is { Outcome: "", Time: "", Event: "" } && Find("days_to_death") is { } death && Find("vital_status") is { } status
+            && Find("days_to_last_follow_up") is { } contact && DraftGuess.Survival(table.Columns).Time is null
+            && !DraftGuess.Outcomes(table.Columns).Any()
+            ? options with { Time = death, FurtherTimes = [contact], Event = status } : options;
+    }
+
     public static DraftTable TranslateEvents(DraftTable table, DraftOptions options)
     {
         var seen = options.Outcome.Length > 0 ? null : CommonColumns.Named(table, options.Event)
             ?? (options.Time.Length == 0 && DraftGuess.Survival(table.Columns).Time is null ? null
-                : table.Columns.FirstOrDefault(c => DraftGuess.IsNamedLikeEvent(c.Name) && c.Cells.Any(cell => ValueOf(cell) is not null)));
+                : table.Columns.FirstOrDefault(c => DraftGuess.IsNamedLikeEvent(c.Name)
+                    && c.Cells.Any(cell => ValueOf(cell, c) is not null)));
         return seen is null ? table
             : table with { Columns = table.Columns.Replace(seen, TableCleaner.Rewrite(seen, cell => Event(table, seen, cell))) };
     }
@@ -26,6 +37,11 @@ internal static partial class SurvivalColumns
         var order = start is null ? "" : FindOrder(table, [start, .. ends]);
         double Read(DraftColumn column, int row) =>
             start is null ? NumberCell.Parse(column.Cells[row], '.') : DateCell.Parse(column.Cells[row], order);
+        if (start is not null)
+            table.Decisions.ReadAsMissing(time.Name, ends.Append(start).SelectMany(c => c.Cells).Distinct().Where(DateCell.IsPlaceholder));
+        table.Decisions.FallbackRows.AddRange(Enumerable.Range(0, time.Cells.Length)
+            .Where(row => ends.FindIndex(end => double.IsFinite(Read(end, row))) is > 0 and var used && used == ends.Count - 1
+                && (start is null || double.IsFinite(Read(start, row)))));
         var days = Enumerable.Range(0, time.Cells.Length).Select(row =>
             ends.Select(end => Read(end, row)).FirstOrDefault(double.IsFinite, double.NaN) - (start is null ? 0 : Read(start, row)));
         return table with
@@ -36,19 +52,23 @@ internal static partial class SurvivalColumns
 
     private static string Event(DraftTable table, DraftColumn column, string cell)
     {
-        if (ValueOf(cell) is not { } value)
+        if (ValueOf(cell, column) is not { } value)
             return cell;
-
-        // "Yes" in a column named censored is no event.
-        if (DraftGuess.Censoring([column]) is not null && Answer().IsMatch(CodeNormaliser.KeyOf(cell)))
-            value = value == "1" ? "0" : "1";
         table.Decisions.Translate(column.Name, cell, value);
         return value;
     }
 
-    /// <summary>Gets 1 for a word that means an event, 0 for one that means none; else null.</summary>
-    private static string? ValueOf(string cell) => CodeNormaliser.KeyOf(cell) is var key && Numbered().Match(key) is { Success: true } both
-        ? both.Groups[1].Value : Happened().IsMatch(key) ? "1" : Censored().IsMatch(key) ? "0" : null;
+    /// <summary>Gets 1 for a cell that means an event, 0 for one that means none; null if it is unknown or needs no translation.</summary>
+    private static string? ValueOf(string cell, DraftColumn column)
+    {
+        var key = CodeNormaliser.KeyOf(cell);
+
+        // "Yes" in a column named censored or alive is no event. Tables use 1 in a column named censored for either.
+        var answer = key is "0" or "1" && DraftGuess.IsNamedLikeAlive(column.Name) ? key == "1" : YesNo.Of(cell, column.Cells);
+        return answer is { } isYes ? isYes == (DraftGuess.Censoring([column]) is null) ? "1" : "0"
+            : Numbered().Match(key) is { Success: true } both ? both.Groups[1].Value
+            : Happened().IsMatch(key) ? "1" : Censored().IsMatch(key) ? "0" : null;
+    }
 
     private static DraftColumn GuessStart(DraftTable table, List<DraftColumn> ends)
     {
@@ -73,15 +93,13 @@ internal static partial class SurvivalColumns
     [GeneratedRegex(@"^([01]) ?: ?\p{L}")]
     private static partial Regex Numbered();
 
-    [GeneratedRegex(@"^(yes|y|ja|j|oui|true|wahr|no|n|nein|non|false|falsch)\z")]
-    private static partial Regex Answer();
-
-    [GeneratedRegex(@"^(yes|y|ja|j|oui|true|wahr|event|dead|death|died|deceased|expired|tot|verstorben|d\u00e9c\u00e9d\u00e9e?|recurred"
-        + @"|recurrence|relapsed?|rezidiv|progress(ed|ion)|recurred/progressed)\z")]
+    [GeneratedRegex(@"^(event|dead|death|died|deceased|expired|tot|verstorben|d\u00e9c\u00e9d\u00e9e?|recurred"
+        + @"|recurrence|relapsed?|rezidiv|progress(ed|ion)|recurred/progressed|fallecid[oa]|falecid[oa]|[o\u00f3]bito|decedut[oa]|overleden"
+        + @"|\u6b7b\u4ea1|\u518d\u767a|\uc0ac\ub9dd)\z")]
     private static partial Regex Happened();
 
-    [GeneratedRegex(@"^(no|n|nein|non|false|falsch|no (event|recurrence|relapse|progression)|censored|alive|living|lebt|lebend|vivante?"
-        + @"|disease[ -]?free|kein rezidiv|lost to follow[ -]?up)\z")]
+    [GeneratedRegex(@"^(no (event|recurrence|relapse|progression)|censored|alive|living|lebt|lebend|vivante?"
+        + @"|disease[ -]?free|kein rezidiv|lost to follow[ -]?up|viv[oa]|\u751f\u5b58|\u5b58\u6d3b|\uc0dd\uc874)\z")]
     private static partial Regex Censored();
 
     [GeneratedRegex("diagnos|surgery|resection|operation|(^|[^a-z])(op|dx)([^a-z]|\\z)|start|baseline|random|enrol|biopsy",

@@ -48,14 +48,19 @@ internal static class TableCleaner
         if (2 * column.Cells.Count(counted.Contains) <= column.Cells.Count(cell => cell.Length > 0 && !missing.Contains(cell)))
             return column;
         var mark = '.';
+
+        // Programs that separate with semicolons usually write decimal commas.
         if (cells.Find(NumberCell.IsAmbiguous) is { } doubtful)
-            table.Decisions.Marks[column.Name] = (mark = NumberCell.FindMark(cells, all) ?? ',', doubtful);
+            table.Decisions.Marks[column.Name] =
+                (mark = NumberCell.FindMark(cells, all, table.Separator == ';' ? ',' : null) ?? ',', doubtful);
         var plain = numbers.Where(cell => !DraftGuess.HasLeadingZero(cell))
             .ToDictionary(cell => cell, cell => NumberCell.Parse(cell, mark).ToString("R"));
 
         // Among a few codes, ">2" is one more.
         foreach (var limit in numbers.Count > DraftGuess.MaxNumericCodes ? cells.Where(NumberCell.IsLimit) : [])
             table.Decisions.Translate(column.Name, limit, plain[limit] = NumberCell.Parse(limit, mark).ToString("R"));
+        foreach (var fraction in NumberCell.FindFractions(cells))
+            table.Decisions.Translate(column.Name, fraction, plain[fraction] = (100 * NumberCell.Parse(fraction, mark)).ToString("G15"));
         table.Decisions.Spellings[column.Name] = plain.Where(p => p.Key != p.Value).ToLookup(p => p.Value, p => p.Key);
         return Rewrite(column, cell => plain.GetValueOrDefault(cell, cell));
     }
@@ -66,7 +71,7 @@ internal static class TableCleaner
         if (own.Count == 0)
             return table;
         var spellings = table.Decisions.Spellings.GetValueOrDefault(column.Name);
-        table.Decisions.Missing[column.Name] = new(own.Concat(own.SelectMany(cell => spellings?[cell] ?? [])), StringComparer.Ordinal);
+        table.Decisions.ReadAsMissing(column.Name, own.Concat(own.SelectMany(cell => spellings?[cell] ?? [])));
         return table with { Columns = table.Columns.Replace(column, Rewrite(column, cell => odd.Contains(cell) ? "" : cell)) };
     }
 

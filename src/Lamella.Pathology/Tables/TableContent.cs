@@ -1,0 +1,16 @@
+namespace Lamella.Pathology;
+
+/// <summary>The rows of a file, before its header is found.</summary>
+/// <param name="Rows">The rows that are not empty.</param>
+/// <param name="Notes">Sentences that say what was decided in reading them.</param>
+internal sealed record TableContent(List<TableRow> Rows, List<string> Notes)
+{
+    /// <summary>Gets the sheet that was read; empty for text.</summary>
+    public string Sheet { get; init; } = "";
+
+    /// <summary>Gets the separator of text; null for a workbook.</summary>
+    public char? Separator { get; init; }
+
+    /// <summary>Gets the advice for text whose letters are probably misread; else null.</summary>
+    public string? EncodingDoubt { get; init; }
+}

@@ -1,0 +1,86 @@
+namespace Lamella.Protocols.Tests;
+
+/// <summary>What a draft decides about the cells of 120 patients, and writes into the map.</summary>
+public sealed class DraftCellTests
+{
+    private static readonly (string, Func<int, object>) Id = ("id", i => $"p{i}"), Age = ("age", i => 35 + (i * 7 % 41)),
+        Response = ("outcome", i => i % 4 == 0 ? 1 : 0), Months = ("os_months", i => 1 + (i * 11 % 50));
+
+    [Theory]
+    [InlineData("alive", "yes", "no")]
+    [InlineData("lebt", "ja", "nein")]
+    [InlineData("is_alive", "1", "0")]
+    [InlineData("censored", "VRAI", "FAUX")]
+    [InlineData("status", "\u751f\u5b58", "\u6b7b\u4ea1")]
+    public void The_living_have_no_event(string column, string living, string dead)
+    {
+        var draft = Draft(new() { Time = "os_months", Event = column }, Id, Age, Months, (column, i => i % 3 == 0 ? dead : living));
+
+        Assert.Equal(("0", "1"), (MapOf(draft).Codes[column][living], MapOf(draft).Codes[column][dead]));
+        Assert.DoesNotContain(draft.ColumnNotes, note => note.Contains("codes:"));
+    }
+
+    [Fact]
+    public void A_censoring_column_is_offered_as_the_event() => Assert.Contains("--event censored", Assert.ThrowsCode(
+        ErrorCodes.UsageWrong, () => Draft(new(), Id, Age, Months, ("censored", i => i % 3 == 0 ? "no" : "yes"))).Remedy);
+
+    [Theory]
+    [InlineData("WAHR FALSCH VRAI FAUX 1 0", "[1, VRAI, WAHR]")]
+    [InlineData("O N Y N", "[O, Y]")]
+    [InlineData("\u3042\u308a \u306a\u3057", "\"\u3042\u308a\"")]
+    [InlineData("A O", "\"the code")]
+    public void Yes_and_no_in_several_languages_are_two_classes(string cells, string positive) => Assert.Contains(
+        $"kind: binary, outcome: outcome, positive: {positive}",
+        Draft(new(), Id, Age, ("outcome", i => cells.Split(' ')[i % cells.Split(' ').Length])).Protocol);
+
+    [Fact]
+    public void Placeholders_and_a_size_that_became_a_date_are_missing()
+    {
+        var missing = MapOf(Draft(new(), Id, ("outcome", i => i < 2 ? 9 : i % 2), ("ki67", i => i < 2 ? i - 9 : i % 90),
+            ("size", i => i == 5 ? 45048 : 1.5 + (i % 9 / 2.0)), ("ca125", i => i == 5 ? 45048 : 5 * (i % 70)),
+            ("nodes", i => i % 10))).MissingIn;
+
+        Assert.Equal(["ki67 -8 -9", "outcome 9", "size 45048"], missing.Select(m => $"{m.Key} {string.Join(' ', m.Value)}").Order());
+    }
+
+    [Fact]
+    public void Fractions_beside_percentages_become_percentages() => Assert.Equal(
+        "45", MapOf(Draft(new(), Id, Response, ("ki67", i => i == 3 ? "0.45" : $"{i % 90}%"))).Codes["ki67"]["0.45"]);
+
+    [Theory]
+    [InlineData(';', ',')]
+    [InlineData(',', null)]
+    public void Between_semicolons_a_point_before_three_digits_marks_thousands(char separator, char? mark) => Assert.Equal(mark, MapOf(
+        DraftWriter.Write([TableOf([Id, Response, ("platelets", i => $"{134 + (i % 37)}.000")]) with { Separator = separator }], new()))
+        .Tables[0].Decimal);
+
+    [Fact]
+    public void Placeholder_dates_go_into_the_map_and_events_without_a_date_are_counted()
+    {
+        var draft = Draft(new() { Time = "death", FurtherTimes = ["seen"], Event = "status" }, Id, Age, ("surgery", _ => "01.01.2020"),
+            ("death", i => i is >= 3 and < 40 ? $"01.02.{2021 + (i % 4)}" : "31.12.9999"), ("seen", i => $"{1 + (i % 28)}.03.2020"),
+            ("status", i => i < 40 ? 1 : 0));
+
+        Assert.Equal(["31.12.9999"], MapOf(draft).MissingIn["death"]);
+        Assert.Contains(draft.ColumnNotes, note => note.Contains("seen gives the time of the event for 3 patients"));
+    }
+
+    [Fact]
+    public void An_export_of_GDC_needs_no_options_and_an_empty_column_is_named()
+    {
+        var draft = Draft(new(), ("cases.submitter_id", Id.Item2), Age, ("demographic.vital_status", i => i % 3 == 0 ? "Dead" : "Alive"),
+            ("demographic.days_to_death", i => i % 3 == 0 ? 100 + i : "--"), ("diagnoses.days_to_last_follow_up", i => 90 + (i % 50)),
+            ("bmi", _ => ""));
+
+        Assert.Equal(2, MapOf(draft).Times["demographic.days_to_death"].To.Length);
+        Assert.Contains("Left out, because no cell has a value: bmi.", draft.ColumnNotes);
+    }
+
+    private static SiteMap MapOf(ProtocolDraft draft) => MapReader.ParseOrThrow(draft.Maps.Values.Single(), "map");
+
+    private static ProtocolDraft Draft(DraftOptions options, params (string, Func<int, object>)[] columns) =>
+        DraftWriter.Write([TableOf(columns)], options);
+
+    private static DraftTable TableOf((string Name, Func<int, object> Cell)[] columns) =>
+        new("patients.csv", [.. columns.Select(c => new DraftColumn(c.Name, [.. Enumerable.Range(0, 120).Select(i => $"{c.Cell(i)}")]))]);
+}
