@@ -32,7 +32,7 @@ public class CellTests
     [InlineData("1,026 7", "", null)]
     [InlineData("1,026 3.5 4,5", "", null)]
     public void The_mark_follows_from_the_column_and_then_from_the_table(string column, string other, char? mark) =>
-        Assert.Equal(mark, NumberCell.FindMark(column.Split(' '), [other.Split(' ')]));
+        Assert.Equal(mark, NumberCell.FindMark(column.Split(' '), [other.Split(' ')], assumed: null));
 
     [Theory]
     [InlineData("2021-03-04 00:00:00", "")]
