@@ -12,6 +12,9 @@ internal sealed record SiteCheckResult(SiteSpec Site, Cohort? Cohort, FeatureCon
     /// <summary>Gets the fewest patients behind one of its updates.</summary>
     public int MinTrained { get; init; }
 
+    /// <summary>Gets the signs that its bags were made in different ways.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
+
     public static SiteCheckResult Of(string file, StudyProtocol protocol, SiteSpec site, string data)
     {
         Cohort? cohort = null;
@@ -20,11 +23,14 @@ internal sealed record SiteCheckResult(SiteSpec Site, Cohort? Cohort, FeatureCon
             var (mapFile, folder) = SiteMapLocator.Find(file, protocol.Study, site.Id, data);
             var map = MapReader.ReadOrThrow(mapFile);
             cohort = CohortReader.Read(protocol, site.Id, map, folder, protocol.Seeds[0]);
-            var contract = protocol.Inputs.Bags is null ? null : ContractOf(protocol, site, map, folder, cohort);
+            var bags = protocol.Inputs.Bags is null ? null : OpenBags(protocol, site, map, folder);
+            string[] patients = [.. cohort.Train.Concat(cohort.Test).Select(p => p.Id)];
+            var contract = bags?.RequireOneContract(patients);
             var source = new SiteSource(map, mapFile, folder);
             var loader = new SiteDataLoader(protocol, site, source);
             return new SiteCheckResult(site, cohort, contract, null)
             {
+                Notes = bags is null ? [] : [.. BagNotes.Of([.. patients.SelectMany(bags.Headers)])],
                 Leak = UpdateAttack.TryMeasure(protocol, site, source),
                 MinTrained = protocol.Seeds.Min(seed => loader.GetReportedCounts(loader.ReadCohort(seed)).Train),
             };
@@ -35,17 +41,16 @@ internal sealed record SiteCheckResult(SiteSpec Site, Cohort? Cohort, FeatureCon
         }
     }
 
-    private static FeatureContract ContractOf(StudyProtocol protocol, SiteSpec site, SiteMap map, string folder, Cohort cohort)
+    private static BagStore OpenBags(StudyProtocol protocol, SiteSpec site, SiteMap map, string folder)
     {
         if (map.Bags.Length == 0)
             throw new LamellaException(ErrorCodes.MapInvalid, $"Site '{site.Id}': the study uses feature bags, but the site's "
                 + "map has no 'bags' entry.", "Add bags: FOLDER to the map.");
-        var store = BagStore.Open(Path.Combine(folder, map.Bags), new BagStoreOptions
+        return BagStore.Open(Path.Combine(folder, map.Bags), new BagStoreOptions
         {
             Slides = SlideOwnerTable.Read(folder, map),
             MaxTiles = protocol.Inputs.Bags!.MaxTiles,
             Reading = BagReadOptions.Of(map),
         });
-        return store.RequireOneContract([.. cohort.Train.Concat(cohort.Test).Select(p => p.Id)]);
     }
 }

@@ -73,6 +73,8 @@ internal static class StudyChecker
     {
         SiteTable.Write(protocol, sites, output);
         CohortNotes.Write(cohorts, isVerbose, output);
+        foreach (var note in sites.SelectMany(site => site.Notes, (site, note) => $"{site.Site.Id}: {note}"))
+            output.WriteLine(note);
         VariableTable.Write(protocol, cohorts, isVerbose, output);
 
         if (sites.Exists(s => s.Leak is not null))

@@ -4,11 +4,15 @@ namespace Lamella.Pathology;
 /// <param name="MicronsPerPixel">um/px of level 0; null to use the file's.</param>
 /// <param name="Exclude">True to exclude the slide.</param>
 /// <param name="Region">x, y, width, height in level-0 pixels of the part to use; null for the whole slide.</param>
-public sealed record SlideOverride(double? MicronsPerPixel, bool Exclude, (double X, double Y, double Width, double Height)? Region);
+public sealed record SlideOverride(double? MicronsPerPixel, bool Exclude, (double X, double Y, double Width, double Height)? Region)
+{
+    /// <summary>Gets whether the further images of a TIFF file are read although they may be photos.</summary>
+    internal bool HasAllScenes { get; init; }
+}
 
 /// <summary>
 /// A table of overrides. Columns: <c>slide</c> (relative path, file name, or name without extension), and optionally <c>mpp</c>,
-/// <c>exclude</c> (yes or no) and <c>region</c> (x y width height in level-0 pixels). Empty cells change nothing.
+/// <c>exclude</c> (yes or no), <c>region</c> (x y width height in level-0 pixels) and <c>scenes</c> (all). Empty cells change nothing.
 /// </summary>
 public sealed class OverrideTable
 {
@@ -26,43 +30,51 @@ public sealed class OverrideTable
         var faults = new List<string>();
         if (!table.Has("slide"))
             faults.Add("column 'slide' is missing");
-        faults.AddRange(
-            table.Columns.Where(c => c is not ("slide" or "mpp" or "exclude" or "region")).Select(c => $"column '{c}' is unknown"));
+        faults.AddRange(table.Columns.Where(c => c is not ("slide" or "mpp" or "exclude" or "region" or "scenes"))
+            .Select(c => $"column '{c}' is unknown"));
         var entries = new Dictionary<string, SlideOverride>(StringComparer.OrdinalIgnoreCase);
         foreach (var row in faults.Count > 0 ? [] : table.Rows)
         {
             string Cell(string column) => table.Has(column) ? table.Cell(row, column) : "";
             if (!entries.TryAdd(Normal(Cell("slide")), new SlideOverride(Mpp(Cell("mpp"), row.Line, faults),
-                Flag(Cell("exclude"), row.Line, faults), Box(Cell("region"), row.Line, faults))))
+                Flag(Cell("exclude"), row.Line, faults), Box(Cell("region"), row.Line, faults))
+            { HasAllScenes = IsAll(Cell("scenes"), row.Line, faults) }))
                 faults.Add($"line {row.Line}: the slide is listed twice");
         }
 
         return faults.Count == 0 ? new OverrideTable(entries) : throw new LamellaException(
             ErrorCodes.SlideTableInvalid, $"Invalid table of overrides '{path}': "
                 + $"{string.Join("; ", faults)}.", "Use these columns: slide, mpp (um/px), exclude (yes or no), region (x y width "
-                + "height in level-0 pixels).");
+                + "height in level-0 pixels), scenes (all).");
     }
 
     /// <summary>Finds the settings for a slide; null if it has none.</summary>
     /// <param name="file">Path relative to the folder of slides.</param>
-    public SlideOverride? Find(string file)
-    {
-        foreach (var name in new[] { Normal(file), Path.GetFileName(file), Path.GetFileNameWithoutExtension(file) })
-        {
-            if (entries.TryGetValue(name, out var found))
-                return found;
-        }
-
-        return null;
-    }
+    public SlideOverride? Find(string file) => FindRow(file) is { } row ? entries[row] : null;
 
     /// <summary>Finds slides in the table that match no file, such as misspelt ones, whose exclusion would have no effect.</summary>
     /// <param name="files">Paths relative to the folder of slides.</param>
     public IReadOnlyList<string> FindUnused(IEnumerable<string> files)
     {
-        var names = files.SelectMany(file => new[] { Normal(file), Path.GetFileName(file), Path.GetFileNameWithoutExtension(file) })
-            .ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var names = files.SelectMany(NamesOf).ToHashSet(StringComparer.OrdinalIgnoreCase);
         return [.. entries.Keys.Where(entry => !names.Contains(entry))];
+    }
+
+    /// <summary>Groups slides by the row that applies to them; the key is the row's slide.</summary>
+    /// <param name="files">Paths relative to the folder of slides.</param>
+    internal IEnumerable<IGrouping<string, string>> GroupByRow(IEnumerable<string> files) =>
+        files.Where(file => FindRow(file) is not null).GroupBy(file => FindRow(file)!, StringComparer.OrdinalIgnoreCase);
+
+    private string? FindRow(string file) => NamesOf(file).FirstOrDefault(entries.ContainsKey);
+
+    private static string[] NamesOf(string file) => [Normal(file), Path.GetFileName(file), Path.GetFileNameWithoutExtension(file)];
+
+    private static bool IsAll(string text, int line, List<string> faults)
+    {
+        var isAll = text.Equals("all", StringComparison.OrdinalIgnoreCase);
+        if (!isAll && text.Length > 0)
+            faults.Add($"line {line}: scenes '{text}' is not all");
+        return isAll;
     }
 
     private static string Normal(string file) => file.Replace('\\', '/');

@@ -9,7 +9,7 @@ namespace Lamella.Pathology;
 internal sealed class EarlierReadings(ExtractionJob job, SlideStore store, SlideExaminer examiner)
 {
     /// <summary>The version of the readers. A correction that changes pixels raises it, and names the formats it affects below.</summary>
-    public const int ReaderVersion = 1;
+    public const int ReaderVersion = 2;
 
     /// <summary>Thumbnails are compared at this size. Compression and the choice of a level change their mean by less, of 255.</summary>
     private const int Side = 32, MaxDifference = 3;
@@ -27,7 +27,11 @@ internal sealed class EarlierReadings(ExtractionJob job, SlideStore store, Slide
         {
             // A refusal may be wrong, too, and its thumbnail may show the label.
             if (before.BagSha256.Length > 0 && !(MayBeAffected(before) && Differs(before, file, cancellationToken)))
-                return before with { Measures = before.Measures with { ReaderVersion = ReaderVersion } };
+            {
+                // The examination adds the shape of the pixels, and keeps the bag.
+                return before.Findings.Any(finding => finding.Code == FindingCodes.UnequalPixels) ? before with { Inputs = "" }
+                    : before with { Measures = before.Measures with { ReaderVersion = ReaderVersion } };
+            }
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException
             or SlideException { Code: ErrorCodes.SlideUnreachable or ErrorCodes.SlideLibraryMissing })
@@ -45,12 +49,13 @@ internal sealed class EarlierReadings(ExtractionJob job, SlideStore store, Slide
     }
 
     private bool MayBeAffected(SlideRecord before) => before.Format is DicomSlide.Format or OmeTiff.Format || OmeTiff.IsOme(before.File)
+        || PlainTiff.IsMisreadByOthers(before.File) || (before.Format is SlideInfo.Picture && PictureSlide.IsCmyk(before.File))
         || (before.Measures.ClaimedMicronsPerPixel is { } stated && !stated.Equals(before.Measures.MicronsPerPixel)
             && job.Quality.IsPlausible(stated, stated));
 
     private bool Differs(SlideRecord before, string file, CancellationToken cancellationToken)
     {
-        using var slide = SlideOpener.Open(before.File, job.Retry, cancellationToken);
+        using var slide = examiner.Open(file, cancellationToken);
         var resolution = examiner.ResolutionOf(slide.Info, job.Overrides.Find(file));
         if ((slide.Info.Width, slide.Info.Height) != (before.Width, before.Height)
             || !(Math.Abs((resolution?.Mean / before.Measures.MicronsPerPixel ?? 0) - 1) < 1e-6))

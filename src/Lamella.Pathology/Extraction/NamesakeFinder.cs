@@ -37,6 +37,19 @@ internal sealed class NamesakeFinder
     /// <param name="file">Path relative to the folder of slides.</param>
     public string FindPatient(string file) => IsAmbiguous(file) ? "" : job.FindInTable(file)?.Patient ?? "";
 
+    /// <summary>Checks that no row of the overrides applies to different slides in several folders.</summary>
+    /// <param name="files">The slides of the folder.</param>
+    /// <exception cref="LamellaException"><see cref="ErrorCodes.SlideTableInvalid"/>: a row is ambiguous.</exception>
+    public static void RequireClearOverrides(ExtractionJob job, IEnumerable<string> files)
+    {
+        const int Named = 10;
+        if (job.Overrides.GroupByRow(files).FirstOrDefault(
+            row => AreDifferent([.. row.Select(file => new Slide(job.GetFullName(file), Match: null, Digest: null))])) is { } shared)
+            throw new LamellaException(ErrorCodes.SlideTableInvalid, $"The row '{shared.Key}' of the table of overrides matches "
+                + $"{shared.Count()} slides: {string.Join(", ", shared.Take(Named))}.",
+                $"Write a row for each slide that you mean, with its folder: {shared.MaxBy(file => file.Length)}.");
+    }
+
     /// <summary>Returns true if the slides are in several folders and are not copies of one.</summary>
     private static bool AreDifferent(List<Slide> slides) => slides.DistinctBy(slide => Path.GetDirectoryName(slide.File)).Count() > 1
         && slides.DistinctBy(slide => slide.Digest ?? ReadDigest(slide.File)).Count() > 1;

@@ -17,7 +17,7 @@ internal static class OverviewFile
             return;
         // A refused image could show anything, even a label, unless its file has the resolution of a scanner.
         var isPrivate = examined is { Verdict: SlideVerdict.Refused, Measures: var measures }
-            && (examined.Slide?.Info.Format is SlideInfo.Picture or OmeTiff.Format
+            && (examined.Slide?.Info.Format is SlideInfo.Picture or OmeTiff.Format or PlainTiff.Format
                 || measures.MicronsPerPixel?.Equals(measures.ClaimedMicronsPerPixel) != true);
         store.DeletePictures(slide);
         using (var raw = Image.NewFromMemory(picture.Pixels, picture.Width, picture.Height, 3, Enums.BandFormat.Uchar))

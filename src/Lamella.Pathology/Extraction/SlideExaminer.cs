@@ -38,7 +38,7 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
         ISlide? slide = null;
         try
         {
-            slide = SlideOpener.Open(Path.Combine(job.SlideFolder, file), job.Retry, cancellationToken);
+            slide = Open(file, cancellationToken);
             return Examine(slide, file, said, drawKey, cancellationToken);
         }
         catch (SlideException fault)
@@ -65,12 +65,17 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
         }
     }
 
+    /// <summary>Opens a slide as its overrides say. The caller must dispose it.</summary>
+    /// <param name="file">Path relative to the folder of slides.</param>
+    public ISlide Open(string file, CancellationToken cancellationToken) => SlideOpener.Open(Path.Combine(job.SlideFolder, file),
+        job.Overrides.Find(file) is { HasAllScenes: true }, job.Retry, cancellationToken);
+
     private ExaminedSlide Examine(ISlide slide, string file, SlideOverride? slideOverride, string drawKey,
         CancellationToken cancellationToken)
     {
         var resolution = ResolutionOf(slide.Info, slideOverride);
         var overview = Overview.Read(slide, resolution, cancellationToken);
-        var (regions, regionWarning) = SlideRegions.Read(job, slide.Info, file, slideOverride);
+        var (regions, regionFinding) = SlideRegions.Read(job, slide.Info, file, slideOverride);
         var (width, height) = (overview.Image.Width, overview.Image.Height);
         var within = regions is null ? null
             : RegionMask.From(regions, width, height, slide.Info.Width / (double)width, slide.Info.Height / (double)height);
@@ -85,6 +90,7 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
         var measures = new SlideMeasures
         {
             MicronsPerPixel = resolution?.Mean,
+            PixelAspect = resolution is null || resolution.X.Equals(resolution.Y) ? null : resolution.X / resolution.Y,
             ClaimedMicronsPerPixel = slide.Info.Resolution?.Mean,
             WantedMicronsPerPixel = job.Contract.MicronsPerPixel,
             LongerSide = Math.Max(slide.Info.Width, slide.Info.Height),
@@ -104,9 +110,10 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
             Stain = sample.Stain,
             StainMatrix = sample.Matrix,
         };
-        var findings = SlideJudge.Judge(measures, job.Quality).ToList();
-        if (regionWarning is not null)
-            findings.Add(regionWarning);
+        var encoder = job.Contract.Encoder == BuiltInEncoder.Id ? "builtin" : job.Contract.Encoder;
+        var findings = SlideJudge.Judge(measures, job.Quality, encoder).ToList();
+        if (regionFinding is not null)
+            findings.Add(regionFinding);
         if (FileNameCheck.MayNamePerson(Path.GetFileName(file)))
             findings.Add(
                 new Finding(FindingCodes.NameInFileName, SlideVerdict.Warning, "The file name may contain a person's name. Bags do "
@@ -115,8 +122,10 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
             > MaxBagValues)
             findings.Add(new Finding(FindingCodes.TooManyTiles, SlideVerdict.Refused, $"The slide has {grid.Tiles.Count} tiles of "
                 + $"{job.Encoder.Dimension} features, more than a bag can contain. Use a contract with fewer: "
-                + "./lamella encoder contract ENCODER --max-tiles 10000 --out FILE."));
+                + $"./lamella encoder contract {encoder} --max-tiles 10000 --out FILE."));
         findings.AddRange(ReadingFindings.OfResolution(slide.Info.Resolution, resolution, job));
+        findings.AddRange(ReadingFindings.OfTags(slide.Info, resolution, job.Quality));
+        findings.AddRange(ReadingFindings.OfColours(slide.Info));
         findings.AddRange(ReadingFindings.OfImages(slide.Info, hasRegions: regions is not null));
         // Tiles without normalisation would violate the contract.
         if (job.Contract.NormaliseTo is not null && grid.Tiles.Count > 0 && sample.Matrix is null)

@@ -57,7 +57,7 @@ internal readonly record struct SlideInputs(string Hash, string FirstHash)
             return "";
         var region = settings.Region is { } r ? $"({Number(r.X)}, {Number(r.Y)}, {Number(r.Width)}, {Number(r.Height)})" : "";
         return $"SlideOverride {{ MicronsPerPixel = {Number(settings.MicronsPerPixel)}, Exclude = {(settings.Exclude ? "True" : "False")}, "
-            + $"Region = {region} }}";
+            + $"Region = {region} }}{(settings.HasAllScenes ? " all scenes" : "")}";
     }
 
     private static string Number(double? value) => value?.ToString("R", CultureInfo.InvariantCulture) ?? "";

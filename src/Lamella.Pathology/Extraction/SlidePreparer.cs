@@ -114,6 +114,7 @@ internal sealed class SlidePreparer
                     job.Encoder.Dimension);
         }
 
+        var isOldReading = before?.Measures.ReaderVersion < EarlierReadings.ReaderVersion;
         if (before?.Digest == digest)
             before = new EarlierReadings(job, store, examiner).Check(before, file, cancellationToken);
         var record = Record(file, bytes, changed, digest);
@@ -121,7 +122,7 @@ internal sealed class SlidePreparer
             return new SlideWork(record with { Verdict = SlideVerdict.Refused, Findings = [twin] }, examined: null, kept: false,
                 job.Encoder.Dimension);
         before ??= RenamedFrom(record);
-        var hasOldRegions = HasOldRegions(before, file);
+        var hasOldRegions = HasOldRegions(before, isOldReading, file);
         if (before is not null && !hasOldRegions && Current(before, record) is { } header)
             return KeepExisting(before with { File = record.File, Bytes = bytes, Changed = changed }, record, header);
         if (before is not null && !hasOldRegions && IsStillRefused(before, record))
@@ -161,8 +162,8 @@ internal sealed class SlidePreparer
     /// Returns true if a slide has a region file that an earlier release may have misread. It is examined again, and keeps its bag if the
     /// tiles and labels are the same.
     /// </summary>
-    private bool HasOldRegions(SlideRecord? before, string file) =>
-        before?.Measures.ScannedArea is null && RegionFiles.Find(job.RegionFolder, file) is not null;
+    private bool HasOldRegions(SlideRecord? before, bool isOldReading, string file) =>
+        (isOldReading || before?.Measures.ScannedArea is null) && RegionFiles.Find(job.RegionFolder, file) is not null;
 
     /// <summary>Keeps an existing bag. If its patient has changed, the encoding thread updates it.</summary>
     private SlideWork KeepExisting(SlideRecord before, SlideRecord now, BagHeader header)
@@ -250,9 +251,13 @@ internal sealed class SlidePreparer
         known.Values.FirstOrDefault(
             old => old.Slide == record.Slide && old.File != record.File && old.BagSha256.Length > 0 && !File.Exists(old.File));
 
-    /// <summary>Finds rows to delete because their file was renamed, or their series is now known by another of its files.</summary>
+    /// <summary>
+    /// Finds rows to delete: their file was renamed, their series is known by another of its files, or they are a link to the slide's
+    /// folder that was unreachable.
+    /// </summary>
     private string[] Renamed(SlideRecord record) =>
-        [.. known.Values.Where(old => old.Slide == record.Slide && old.File != record.File && !File.Exists(old.File))
+        [.. known.Values.Where(old => (old.Slide == record.Slide && old.File != record.File && !File.Exists(old.File))
+                || (old.Digest.Length == 0 && record.File.StartsWith(old.File + Path.DirectorySeparatorChar, StringComparison.Ordinal)))
             .Select(old => old.File), .. index.GetFiles(record.File).Where(file => file != record.File && known.ContainsKey(file))];
 
     /// <summary>Finds out whether the same slide exists under another name, in this run or elsewhere in the store.</summary>

@@ -41,6 +41,7 @@ public static class SlideScanner
     public static SlideScan Run(ExtractionJob job, CancellationToken cancellationToken = default)
     {
         var folder = SlideSearch.List(job.SlideFolder, except: null, job.Retry, cancellationToken);
+        NamesakeFinder.RequireClearOverrides(job, folder.Slides);
         var unusedRegions = RegionFiles.FindUnused(job, folder.Slides);
         var slides = new ScannedSlide[folder.Slides.Count];
         var digests = new string[slides.Length];

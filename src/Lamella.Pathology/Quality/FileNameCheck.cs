@@ -25,7 +25,7 @@ public static partial class FileNameCheck
         macro thumbnail overview mask heatmap annotation annotations export data set dataset camelyon tcga cptac gtex cmu pcam idc crc brca
         luad
         lusc coad read skcm the and for with from part piece pieces file stitched converted pyramid pyramidal compressed jpeg jpg ome dicom
-        dcm
+        dcm vips libvips pyr tiled tiles imagej fiji qupath bioformats bigtiff subifd deflate lzw zlib zstd webp
         invasive ductal lobular situ primary metastasis metastatic metastases meta macro micro itc triple tnbc grade stage pre post
         neoadjuvant surgery
         sentinel axillary axilla cervix uterus ovary ovarian gastric stomach bladder thyroid pancreas oesophagus esophagus bone marrow

@@ -38,6 +38,9 @@ public static class FindingCodes
     /// <summary>The file has images that may be tissue and are not read.</summary>
     public const string ImagesLeftOut = "images-left-out";
 
+    /// <summary>The picture has the four inks of a printer.</summary>
+    public const string PrintColours = "print-colours";
+
     /// <summary>Only one level, or a gap between levels: reading is slow.</summary>
     public const string NoPyramid = "no-pyramid";
 

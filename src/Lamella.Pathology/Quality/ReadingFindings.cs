@@ -38,6 +38,15 @@ internal static class ReadingFindings
         }
     }
 
+    /// <summary>Gets the finding on a file whose TIFF tags state another resolution that a scanner may have.</summary>
+    public static IEnumerable<Finding> OfTags(SlideInfo info, Resolution? used, QualityOptions quality)
+    {
+        if (used is { Source: ResolutionSource.Vendor } && info.TagResolution is { } tags && quality.IsPlausible(tags.X, tags.Y)
+            && Math.Abs((tags.Mean / used.Mean) - 1) > MaxRounding)
+            yield return new Finding(FindingCodes.OtherResolution, SlideVerdict.Warning, $"The file states {used.Mean:0.####} um/px in its "
+                + $"OME metadata, which applies, but {tags.Mean:0.####} in its TIFF tags. Set the correct value in a table of overrides.");
+    }
+
     /// <summary>Gets the findings on a file with several images.</summary>
     /// <param name="hasRegions">True if regions were drawn on the slide.</param>
     public static IEnumerable<Finding> OfImages(SlideInfo info, bool hasRegions)
@@ -47,7 +56,16 @@ internal static class ReadingFindings
                 + "count from the corner of the first. If they were drawn on another, export each scene as a file of its own.");
         if (info.LeftOutImageCount > 0)
             yield return new Finding(FindingCodes.ImagesLeftOut, SlideVerdict.Warning, "Lamella left out "
-                + $"{Readable.Counted(info.LeftOutImageCount, "image")} of the file with a coarser or unknown resolution or without tiles, "
-                + "because such images may show the label. If one shows tissue, export it as a file of its own.");
+                + $"{Readable.Counted(info.LeftOutImageCount, "image")} of the file, because further images may show the label. If all of "
+                + "them show tissue, list the slide in a table of overrides with 'all' in 'scenes'. Export an image as a file of its own "
+                + "if it has another resolution or is named like a photo.");
+    }
+
+    /// <summary>Gets the finding on a picture whose colours were converted for printing.</summary>
+    public static IEnumerable<Finding> OfColours(SlideInfo info)
+    {
+        if (info.IsCmyk)
+            yield return new Finding(FindingCodes.PrintColours, SlideVerdict.Warning, "The picture has colours for printing (CMYK), so its "
+                + "stains may differ from the scan. Export it again in RGB.");
     }
 }

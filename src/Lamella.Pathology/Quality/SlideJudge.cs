@@ -6,13 +6,14 @@ public static class SlideJudge
     // The worst of five sound slides has 8 %, all of them dark tissue that looks folded.
     private const double MaxBadTiles = 0.1;
 
-    private const string OutlineAdvice = "outline the tissue in QuPath with the class Tissue, and add --regions FOLDER. If the contract "
-        + "has another method, use one for pale stains: ./lamella encoder contract ENCODER --tissue adaptive --out FILE.";
-
     /// <summary>Gets all findings, in the order resolution, tissue, sharpness, ink and gaps, stain.</summary>
-    public static IReadOnlyList<Finding> Judge(SlideMeasures measures, QualityOptions options) =>
-        [.. Resolution(measures, options), .. Tissue(measures, options), .. Sharpness(measures, options), .. Overlay(measures, options),
-            .. Staining(measures)];
+    public static IReadOnlyList<Finding> Judge(SlideMeasures measures, QualityOptions options) => Judge(measures, options, "ENCODER");
+
+    /// <summary>Gets all findings.</summary>
+    /// <param name="encoder">The name of the encoder in the commands that remedies give.</param>
+    internal static IReadOnlyList<Finding> Judge(SlideMeasures measures, QualityOptions options, string encoder) =>
+        [.. Resolution(measures, options, encoder), .. Tissue(measures, options, encoder), .. Sharpness(measures, options),
+            .. Overlay(measures, options), .. Staining(measures)];
 
     /// <summary>Gets the worst verdict of the findings; Ok without findings.</summary>
     public static SlideVerdict Overall(IEnumerable<Finding> findings) =>
@@ -30,7 +31,7 @@ public static class SlideJudge
                 + "are. If they matter, clean the cover glass and scan the slide again.");
     }
 
-    private static IEnumerable<Finding> Resolution(SlideMeasures slide, QualityOptions options)
+    private static IEnumerable<Finding> Resolution(SlideMeasures slide, QualityOptions options, string encoder)
     {
         if ((slide.MicronsPerPixel ?? slide.ClaimedMicronsPerPixel) is not { } resolution)
         {
@@ -51,7 +52,7 @@ public static class SlideJudge
                 refused ? SlideVerdict.Refused : SlideVerdict.Warning,
                 $"The slide has {resolution:0.###} um/px, but the contract requires {wanted:0.###}, so tiles are enlarged "
                     + $"{resolution / wanted:0.0} times. Scan it again at a higher resolution. If most slides are like this, use a "
-                    + $"contract with theirs: ./lamella encoder contract ENCODER --mpp {resolution:0.##} --out FILE.");
+                    + $"contract with theirs: ./lamella encoder contract {encoder} --mpp {resolution:0.##} --out FILE.");
         }
 
         if (slide.UsableLevels is { } usable && usable < slide.Levels)
@@ -66,31 +67,33 @@ public static class SlideJudge
                 + "convert them to pyramidal TIFF.");
     }
 
-    private static IEnumerable<Finding> Tissue(SlideMeasures slide, QualityOptions options)
+    private static IEnumerable<Finding> Tissue(SlideMeasures slide, QualityOptions options, string encoder)
     {
         if (slide.TissueSquareMillimetres is not { } area)
             yield break;
+        var outlineAdvice = "outline the tissue in QuPath with the class Tissue, and add --regions FOLDER. If the contract has another "
+            + $"method, use one for pale stains: ./lamella encoder contract {encoder} --tissue adaptive --out FILE.";
         if (!(area > 0))
         {
             yield return slide.WhiteShare >= options.BlankWhiteShare
                 ? Refused(FindingCodes.White, $"The slide is blank: {Percent(slide.WhiteShare)} of it is pure white, and it has no "
                     + "tissue. Check the slide, and scan it again.")
-                : Refused(FindingCodes.NoTissue, $"No tissue found. Check the slide. If it is pale, {OutlineAdvice}");
+                : Refused(FindingCodes.NoTissue, $"No tissue found. Check the slide. If it is pale, {outlineAdvice}");
             yield break;
         }
 
         if (area < options.MinTissueSquareMillimetres)
-            yield return Warning(FindingCodes.LittleTissue, $"The slide has only {area:0.##} mm² of tissue (less than "
-                + $"{options.MinTissueSquareMillimetres:0.##}). Check the tissue mask. If it misses tissue, {OutlineAdvice}");
+            yield return Warning(FindingCodes.LittleTissue, $"The slide has only {Math.Floor(area * 1000) / 1000:0.###} mm² of tissue "
+                + $"(less than {options.MinTissueSquareMillimetres:0.###}). Check the tissue mask. If it misses tissue, {outlineAdvice}");
         if (slide.TilesFound is not { } tiles)
             yield break;
         if (tiles == 0)
             yield return Refused(FindingCodes.NoTile, $"The slide has {area:0.##} mm² of tissue, but no tile has enough of it. Exclude "
-                + "the slide, or use a contract that requires less: ./lamella encoder contract ENCODER --minimum-tissue 0.3 --out FILE.");
+                + $"the slide, or use a contract that requires less: ./lamella encoder contract {encoder} --minimum-tissue 0.3 --out FILE.");
         else if (tiles < options.MinTiles)
             yield return Warning(FindingCodes.FewTiles, $"The slide has only {Readable.Counted(tiles, "tile")} (fewer than "
                 + $"{options.MinTiles}). Add other slides of the patient, or use a contract that requires less tissue in a tile: "
-                + "./lamella encoder contract ENCODER --minimum-tissue 0.3 --out FILE.");
+                + $"./lamella encoder contract {encoder} --minimum-tissue 0.3 --out FILE.");
     }
 
     private static IEnumerable<Finding> Sharpness(SlideMeasures slide, QualityOptions options)

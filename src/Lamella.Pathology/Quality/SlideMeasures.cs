@@ -8,6 +8,10 @@ public sealed record SlideMeasures
     /// <summary>Size of a level-0 pixel in micrometres; null if unknown or impossible.</summary>
     public double? MicronsPerPixel { get; init; }
 
+    /// <summary>Width of a level-0 pixel divided by its height; null for square pixels.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public double? PixelAspect { get; init; }
+
     /// <summary>Size that the file states, even if impossible; null if it states none.</summary>
     public double? ClaimedMicronsPerPixel { get; init; }
 

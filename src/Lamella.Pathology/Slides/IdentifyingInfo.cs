@@ -43,6 +43,12 @@ public sealed record IdentifyingInfo(IdentifyingKind Kind, string Where)
         [.. images.Select(OfImage).Concat(properties.Select(OfProperty).OfType<IdentifyingInfo>()).OrderBy(matter => matter.Kind)
             .ThenBy(matter => matter.Where, StringComparer.Ordinal)];
 
+    /// <summary>Lists the images of a file that are not read.</summary>
+    /// <param name="photos">The words by which photos are named.</param>
+    /// <param name="otherCount">Number of other images.</param>
+    internal static IReadOnlyList<IdentifyingInfo> OfImages(IEnumerable<string> photos, int otherCount) =>
+        Of([], photos.Concat(otherCount > 0 ? [Readable.Counted(otherCount, "other image")] : []).Distinct());
+
     private static IdentifyingInfo OfImage(string name) => new(
         name.Contains("label", StringComparison.OrdinalIgnoreCase) ? IdentifyingKind.LabelImage
         : name.Contains("macro", StringComparison.OrdinalIgnoreCase) ? IdentifyingKind.MacroImage

@@ -21,11 +21,11 @@ internal sealed class PictureSlide : ISlide
 
     static PictureSlide() => VipsLibrary.Prepare();
 
-    private PictureSlide(Image pixels, Resolution? claimed)
+    private PictureSlide(Image pixels, Resolution? claimed, bool isCmyk)
     {
         this.pixels = pixels;
         Levels = [new SlideLevel(pixels.Width, pixels.Height, 1, 1)];
-        Info = new SlideInfo(SlideInfo.Picture, pixels.Width, pixels.Height, claimed);
+        Info = new SlideInfo(SlideInfo.Picture, pixels.Width, pixels.Height, claimed) { IsCmyk = isCmyk };
     }
 
     public SlideInfo Info { get; }
@@ -36,6 +36,21 @@ internal sealed class PictureSlide : ISlide
 
     public static bool IsPicture(string path) =>
         Path.GetExtension(path).ToLowerInvariant() is ".png" or ".jpg" or ".jpeg" or ".tif" or ".tiff";
+
+    /// <summary>Returns true if an image has the four inks of a printer. No pixels are read.</summary>
+    public static bool IsCmyk(string path)
+    {
+        try
+        {
+            using var source = Source.NewFromFile(path);
+            using var image = Image.NewFromSource(source, access: Enums.Access.Sequential);
+            return image.Interpretation is Enums.Interpretation.Cmyk;
+        }
+        catch (VipsException fault)
+        {
+            throw SlideException.Unreachable(path, "reading failed", fault);
+        }
+    }
 
     /// <summary>Opens and decodes an image.</summary>
     /// <exception cref="SlideException">The image is unreadable or too large.</exception>
@@ -54,6 +69,15 @@ internal sealed class PictureSlide : ISlide
             var identifying = IdentifyingInfo.Of(fields.Where(f => f.StartsWith("exif-", StringComparison.Ordinal)
                 || f.Contains("description") || f.StartsWith("png-comment", StringComparison.Ordinal)), []);
             var claimed = Resolution.FromOme(fields.Contains(Description) ? image.Get(Description) as string : null) ?? Claimed(image);
+            var isCmyk = image.Interpretation is Enums.Interpretation.Cmyk;
+            if (isCmyk && !fields.Contains("icc-profile-data"))
+            {
+                // Without a profile, each ink is the lack of a colour, as TIFF defines it. libvips would assume a printing press.
+                var light = Then(Then(image.Invert()).Linear([image.Format is Enums.BandFormat.Ushort ? 1 / 257.0 : 1], [0]));
+                var rgb = Then(Then(light.ExtractBand(0, n: 3)).Multiply(Then(light.ExtractBand(3))));
+                image = Then(Then(rgb.Linear([1 / 255.0], [0.5], uchar: true)).Copy(interpretation: Enums.Interpretation.Srgb));
+            }
+
             if (image.Interpretation is not Enums.Interpretation.Srgb || image.Format is not Enums.BandFormat.Uchar)
                 image = Then(image.Colourspace(Enums.Interpretation.Srgb));
             if (image.HasAlpha())
@@ -63,7 +87,7 @@ internal sealed class PictureSlide : ISlide
             if (image.Format is not Enums.BandFormat.Uchar)
                 image = Then(image.Cast(Enums.BandFormat.Uchar));
             var decoded = image.Width * (long)image.Height <= MaxBytesInMemory ? image.CopyMemory() : CopyToFile(image);
-            return new PictureSlide(decoded, claimed) { Identifying = identifying };
+            return new PictureSlide(decoded, claimed, isCmyk) { Identifying = identifying };
         }
         catch (VipsException fault) when (fault.Message.Contains("write", StringComparison.Ordinal))
         {

@@ -44,11 +44,27 @@ public sealed record Resolution(double X, double Y, ResolutionSource Source)
     /// <summary>Reads the TIFF tags; null if they are missing or have no unit.</summary>
     internal static Resolution? FromTags(Func<string, string?> property)
     {
-        double? micrometres = property("tiff.ResolutionUnit") switch { "centimeter" => 10_000, "inch" => 25_400, _ => null };
+        double? micrometres = ImageJ.FindUnit(property("tiff.ImageDescription"))
+            ?? property("tiff.ResolutionUnit") switch { "centimeter" => 10_000, "inch" => 25_400, _ => null };
         return micrometres is { } unit && Pair(property("tiff.XResolution"), property("tiff.YResolution")) is var (perX, perY)
             ? new Resolution(unit / perX, unit / perY, ResolutionSource.TiffTags)
             : null;
     }
+
+    /// <summary>Converts a length; null if the unit is none of length. Without a unit it is in micrometres.</summary>
+    internal static double? ToMicrometres(double? size, string? unit) => unit switch
+    {
+        "pm" => size / 1e6,
+        "\u00c5" or "\u212b" => size / 1e4,
+        "nm" => size / 1e3,
+        // The letter mu is often lost or encoded twice.
+        null or "" or "um" or "micron" or "microns" or "micrometer" or [.., '\u00b5' or '\u03bc' or '\ufffd' or '?', 'm'] => size,
+        "mm" => size * 1e3,
+        "cm" => size * 1e4,
+        "in" or "inch" => size * 25_400,
+        "m" => size * 1e6,
+        _ => null,
+    };
 
     private static (double X, double Y)? Pair(string? first, string? second) =>
         ParseNumber(first) is { } a && ParseNumber(second) is { } b && a > 0 && b > 0 ? (a, b) : null;

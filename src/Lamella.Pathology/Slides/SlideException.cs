@@ -25,6 +25,9 @@ public sealed class SlideException(string code, string finding, string message, 
     internal static SlideException Unsupported(string what, string remedy) =>
         new(ErrorCodes.SlideFormatUnsupported, FindingCodes.FormatUnsupported, what, remedy);
 
+    internal static SlideException OnlyPhotos() => new(ErrorCodes.SlideFormatUnsupported, FindingCodes.LabelPicture,
+        "Its metadata name only photos of the label or the whole slide.", "Export the scanned images, too.");
+
     internal static SlideException NotPermitted(Exception? inner = null) =>
         new(ErrorCodes.SlideUnreachable, FindingCodes.NotPermitted, "This user has no permission to read the file.",
             "Give read permission to the user that runs Lamella.", inner);

@@ -20,4 +20,10 @@ public sealed record SlideInfo(string Format, long Width, long Height, Resolutio
 
     /// <summary>Gets the number of the file's images that may be tissue and are not read.</summary>
     internal int LeftOutImageCount { get; init; }
+
+    /// <summary>Gets the resolution in the TIFF tags of a file with OME's metadata; null if it is missing.</summary>
+    internal Resolution? TagResolution { get; init; }
+
+    /// <summary>Gets whether the file stores the four inks of a printer, and not red, green and blue.</summary>
+    internal bool IsCmyk { get; init; }
 }

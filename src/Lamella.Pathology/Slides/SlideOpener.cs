@@ -7,11 +7,15 @@ public static class SlideOpener
     /// <param name="path">The file; for MIRAX, the <c>.mrxs</c> file.</param>
     /// <param name="retry">How long to wait for a network share.</param>
     /// <exception cref="SlideException">The file is not a slide, damaged, unreadable or unreachable, or needs another library.</exception>
-    public static ISlide Open(string path, ShareRetryOptions? retry = null, CancellationToken cancellationToken = default)
+    public static ISlide Open(string path, ShareRetryOptions? retry = null, CancellationToken cancellationToken = default) =>
+        Open(path, hasAllScenes: false, retry ?? new ShareRetryOptions(), cancellationToken);
+
+    /// <summary>Opens a slide. The caller must dispose it.</summary>
+    /// <param name="hasAllScenes">True to read all images of a TIFF file that have its resolution and are not named as photos.</param>
+    internal static ISlide Open(string path, bool hasAllScenes, ShareRetryOptions retry, CancellationToken cancellationToken)
     {
         UnsupportedFormats.Refuse(path);
-        retry ??= new ShareRetryOptions();
-        return new ReopeningSlide(path, retry, OpenOnce, cancellationToken);
+        return new ReopeningSlide(path, retry, file => OpenOnce(file, hasAllScenes), cancellationToken);
     }
 
     /// <summary>Gets the files of a slide: the file itself and, for MIRAX, the folder next to it; for DICOM, all of its series.</summary>
@@ -46,7 +50,7 @@ public static class SlideOpener
 
     private static string PartsOf(string path) => Path.ChangeExtension(path, null);
 
-    private static ISlide OpenOnce(string path)
+    private static ISlide OpenOnce(string path, bool hasAllScenes)
     {
         if (ListMiraxParts(path).Prepend(path).Any(SpecialFile.Is))
             throw SlideException.Unreadable("it, or a part of it, is a pipe or device", remedy: "Replace it with the slide's file.");
@@ -57,8 +61,11 @@ public static class SlideOpener
         if (IsMirax(path) && !Directory.Exists(PartsOf(path)))
             throw SlideException.Unreadable("the folder with the parts of "
                 + "this MIRAX slide is missing", remedy: "Copy the folder of the same name next to the file.");
-        if (OmeTiff.Open(path) is { } scenes)
-            return scenes;
+        return OmeTiff.Open(path, hasAllScenes) ?? PlainTiff.Open(path, hasAllScenes, OpenFirstImage) ?? OpenFirstImage(path);
+    }
+
+    private static ISlide OpenFirstImage(string path)
+    {
         if (PictureSlide.IsPicture(path) && RgbJpegTiff.Open(path) is { } slide)
             return slide;
         if (PictureSlide.IsPicture(path) && (OpenSlideLibrary.Version is null || OpenSlideSlide.Detect(path) is null))

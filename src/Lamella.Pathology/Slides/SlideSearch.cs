@@ -100,7 +100,7 @@ public static class SlideSearch
             Slides.AddRange(dicom.Slides.Select(file => Path.GetRelativePath(root, file)));
             foreach (var file in files.Where(file => !IsHidden(file) && !dicom.Files.Contains(file)))
             {
-                if (Extensions.Contains(Path.GetExtension(file)) || UnsupportedFormats.Contains(file))
+                if (Extensions.Contains(Path.GetExtension(file)) || UnsupportedFormats.Contains(file) || MayLinkToSlides(file))
                     Slides.Add(Path.GetRelativePath(root, file));
                 else
                     Others++;
@@ -116,6 +116,19 @@ public static class SlideSearch
                     Slides.Add(Path.GetRelativePath(root, inner));
                 else
                     Enter(inner);
+            }
+        }
+
+        /// <summary>Returns true for a link whose target is missing, unless its name is that of another kind of file.</summary>
+        private static bool MayLinkToSlides(string file)
+        {
+            try
+            {
+                return DicomSeries.IsCandidate(file) && File.ResolveLinkTarget(file, returnFinalTarget: true) is { Exists: false };
+            }
+            catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+            {
+                return true;
             }
         }
 

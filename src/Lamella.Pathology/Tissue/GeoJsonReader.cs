@@ -27,7 +27,8 @@ internal static class GeoJsonReader
     private sealed class Reading
     {
         private readonly List<Region> regions = [];
-        private int position, vertices, withoutArea;
+        private readonly List<(int, string?)> lines = [];
+        private int position, vertices;
         private RegionOrigin origin = RegionOrigin.ScannedArea;
 
         public Regions All(JsonElement root)
@@ -40,7 +41,7 @@ internal static class GeoJsonReader
                 Feature(root);
             else
                 throw RegionErrors.Invalid("The region file is not a FeatureCollection, a Feature or an array of Features");
-            return new Regions(regions, withoutArea) { Origin = origin };
+            return new Regions(regions, lines.Count) { Origin = origin, Lines = lines };
         }
 
         private void Each(JsonElement features)
@@ -56,6 +57,7 @@ internal static class GeoJsonReader
                 || Member(feature, "geometry") is not { ValueKind: JsonValueKind.Object } geometry)
                 throw Wrong("has no geometry");
             var coordinates = Member(geometry, "coordinates") ?? throw Wrong("has no coordinates");
+            var properties = Member(feature, "properties") ?? default;
             List<Polygon> polygons = [];
             switch (Text(geometry, "type"))
             {
@@ -65,25 +67,25 @@ internal static class GeoJsonReader
                 case "MultiPolygon":
                     polygons.AddRange(Items(coordinates).Select(Polygon));
                     break;
+                case "LineString" when IsClosed(coordinates):
+                    polygons.Add(new Polygon([Ring(coordinates)]));
+                    break;
                 case "Point" or "MultiPoint" or "LineString" or "MultiLineString":
-                    withoutArea++;
+                    lines.Add((position, ClassOf(properties)));
                     return;
                 default:
                     throw Wrong("is not a Polygon or MultiPolygon");
             }
 
-            regions.Add(Classify(Member(feature, "properties") ?? default, polygons));
+            regions.Add(Classify(properties, polygons) with { Number = position });
         }
+
+        private bool IsClosed(JsonElement line) => line.ValueKind is JsonValueKind.Array && line.GetArrayLength() is > 3 and var count
+            && Corner(line[0]) == Corner(line[count - 1]);
 
         private Region Classify(JsonElement properties, List<Polygon> polygons)
         {
-            var className = Member(properties, "classification") switch
-            {
-                { ValueKind: JsonValueKind.Object } named => Text(named, "name") ?? Names(named),
-                { ValueKind: JsonValueKind.String } text => text.GetString(),
-                _ => null,
-            };
-            var region = Region.Create(className, Text(properties, "name"), polygons);
+            var region = Region.Create(ClassOf(properties), Text(properties, "name"), polygons);
             var objectType = Text(properties, "objectType") ?? Text(properties, "object_type");
 
             // TRIDENT numbers the pieces of tissue that it finds.
@@ -94,6 +96,13 @@ internal static class GeoJsonReader
             return objectType is null or "annotation" or "root" || (region.ClassName is not null && !region.HasOnlyName) ? region
                 : new Region(region.ClassName, RegionUse.Annotation, polygons);
         }
+
+        private static string? ClassOf(JsonElement properties) => Member(properties, "classification") switch
+        {
+            { ValueKind: JsonValueKind.Object } named => Text(named, "name") ?? Names(named),
+            { ValueKind: JsonValueKind.String } text => text.GetString(),
+            _ => null,
+        };
 
         /// <summary>A class of several parts, as QuPath 0.4 and later write it.</summary>
         private static string? Names(JsonElement named) => Member(named, "names") is { ValueKind: JsonValueKind.Array } parts

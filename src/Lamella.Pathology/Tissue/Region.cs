@@ -15,7 +15,13 @@ public sealed record Region(string? ClassName, RegionUse Use, IReadOnlyList<Poly
     internal bool IsHole { get; init; }
 
     /// <summary>Gets whether everything inside is tissue, however pale.</summary>
-    internal bool IsTissue => Use is RegionUse.Include && Regions.StemOf(ClassName) == Regions.TissueClass;
+    internal bool IsTissue => Use is RegionUse.Include && Regions.PartsOf(ClassName).Select(Regions.StemOf).Contains(Regions.TissueClass);
+
+    /// <summary>Gets its number among the shapes of its file, from 1.</summary>
+    internal int Number { get; init; }
+
+    /// <summary>Gets the job's class of labels if the region has it, also as a parent; otherwise null.</summary>
+    internal string? Label { get; init; }
 
     /// <summary>Creates a region from a file. A name, such as "ROI 1", counts as a class only if it says to include or exclude.</summary>
     /// <exception cref="LamellaException">The class is too long.</exception>

@@ -36,6 +36,9 @@ public sealed class Regions
         [.. Items.Where(region => region.Use is RegionUse.Annotation).Select(region => region.ClassName).OfType<string>().Distinct()
             .Order(StringComparer.Ordinal)];
 
+    /// <summary>Gets the points and open lines: their numbers among the shapes of the file, and their classes.</summary>
+    internal IReadOnlyList<(int Number, string? ClassName)> Lines { get; init; } = [];
+
     /// <summary>Gets the corner from which the regions count their pixels.</summary>
     internal RegionOrigin Origin { get; init; }
 
@@ -59,22 +62,22 @@ public sealed class Regions
 
         // Regions that would all lie outside the scan were drawn on the whole slide, as with QuPath's option --no-crop.
         var fits = Items.SelectMany(region => region.Polygons).Any(polygon => polygon.Overlaps(0, 0, area.Width, area.Height));
-        return new Regions(fits ? [.. Items.Select(Move)] : Items, WithoutArea);
+        return new Regions(fits ? [.. Items.Select(Move)] : Items, WithoutArea) { Lines = Lines };
 
         Region Move(Region region) => region with { Polygons = [.. region.Polygons.Select(polygon => polygon.MoveBy(area.X, area.Y))] };
     }
 
-    /// <summary>What a class name says a region is for.</summary>
+    /// <summary>What a class name says a region is for. Each part of a class such as <c>Ignore*: Fold</c> counts; exclusion wins.</summary>
     public static RegionUse UseOf(string? className)
     {
-        var name = className?.Trim() ?? "";
-        return StemOf(name) switch
+        var uses = PartsOf(className).Select(name => StemOf(name) switch
         {
             "REGION" or "INCLUDE" or TissueClass => RegionUse.Include,
             "IGNORE" or "EXCLUDE" => RegionUse.Exclude,
-            "" when name.Length == 0 => RegionUse.Include,
             _ => name.EndsWith('*') ? RegionUse.Exclude : RegionUse.Annotation,
-        };
+        }).ToList();
+        return uses.Contains(RegionUse.Exclude) ? RegionUse.Exclude
+            : uses.Contains(RegionUse.Include) || string.IsNullOrWhiteSpace(className) ? RegionUse.Include : RegionUse.Annotation;
     }
 
     /// <summary>
@@ -91,7 +94,7 @@ public sealed class Regions
         if (!(right > left && bottom > top))
             return 0;
         bool[]? grid = null, holes = null;
-        foreach (var region in Items.Where(region => className is null || region.ClassName == className))
+        foreach (var region in Items.Where(region => className is null || region.ClassName == className || region.Label == className))
         {
             foreach (var polygon in region.Polygons.Where(polygon => polygon.Overlaps(left, top, right, bottom)))
                 polygon.Paint((region.IsHole ? ref holes : ref grid) ??= new bool[Samples * Samples], Samples, Samples,
@@ -100,6 +103,10 @@ public sealed class Regions
 
         return grid is null ? 0 : grid.Where((covered, i) => covered && holes?[i] is not true).Count() / (double)(Samples * Samples);
     }
+
+    /// <summary>Gets the parts of a class, its parents first.</summary>
+    internal static string[] PartsOf(string? className) =>
+        className?.Split(':', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries) ?? [];
 
     /// <summary>Gets a class in capitals, without its asterisk.</summary>
     internal static string StemOf(string? className) => className?.Trim().TrimEnd('*').TrimEnd().ToUpperInvariant() ?? "";

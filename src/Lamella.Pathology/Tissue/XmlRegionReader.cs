@@ -7,10 +7,11 @@ namespace Lamella.Pathology;
 /// <summary>Reads the annotations of ASAP, where a group is a class, and of Aperio ImageScope, where a layer is one.</summary>
 internal sealed partial class XmlRegionReader
 {
-    private const int EllipseCorners = 64;
+    private const int EllipseCorners = 64, MaxGroupDepth = 16;
 
     private readonly List<Region> regions = [];
-    private int vertices, withoutArea;
+    private readonly List<(int, string?)> lines = [];
+    private int vertices, position;
 
     public static Regions Read(ReadOnlySpan<byte> utf8)
     {
@@ -22,7 +23,11 @@ internal sealed partial class XmlRegionReader
             reader.ReadImageScope(root);
         else
             throw RegionErrors.Invalid("The region file is XML of another program than ASAP or Aperio ImageScope");
-        return new Regions(reader.regions, reader.withoutArea) { Origin = isAsap ? RegionOrigin.Slide : RegionOrigin.Unknown };
+        return new Regions(reader.regions, reader.lines.Count)
+        {
+            Origin = isAsap ? RegionOrigin.Slide : RegionOrigin.Unknown,
+            Lines = reader.lines,
+        };
     }
 
     private static XElement Parse(string text)
@@ -44,6 +49,7 @@ internal sealed partial class XmlRegionReader
 
     private void ReadAsap(XElement root)
     {
+        var parents = root.Elements("AnnotationGroups").Elements("Group").ToLookup(group => Text(group, "Name"), GroupOf);
         foreach (var annotation in root.Elements("Annotations").Elements("Annotation"))
         {
             var corners = ReadCorners(annotation.Elements("Coordinates").Elements("Coordinate")
@@ -54,10 +60,15 @@ internal sealed partial class XmlRegionReader
                 "Rectangle" => Rectangle(corners),
                 _ => corners,
             };
-            var group = Text(annotation, "PartOfGroup");
-            if (Create(group is "None" ? null : group, Text(annotation, "Name"), ring) is { } made)
+            var groups = new List<string>();
+            for (var group = GroupOf(annotation); group is not null && !groups.Contains(group) && groups.Count < MaxGroupDepth;
+                group = parents[group].FirstOrDefault())
+                groups.Insert(0, group);
+            if (Create(groups.Count > 0 ? string.Join(": ", groups) : null, Text(annotation, "Name"), ring) is { } made)
                 regions.Add(made);
         }
+
+        static string? GroupOf(XElement element) => Text(element, "PartOfGroup") is not ("None" or "") and var group ? group : null;
     }
 
     private void ReadImageScope(XElement root)
@@ -72,7 +83,7 @@ internal sealed partial class XmlRegionReader
                 if (Create(className, Text(shape, "Text"), RingOf(shape)) is not { } made)
                     continue;
                 regions.Add(Text(shape, "NegativeROA") is not "1" ? made
-                    : made.Use is RegionUse.Include ? new Region(ClassName: null, RegionUse.Exclude, made.Polygons)
+                    : made.Use is RegionUse.Include ? new Region(ClassName: null, RegionUse.Exclude, made.Polygons) { Number = made.Number }
                     : made with { IsHole = made.Use is RegionUse.Annotation });
             }
         }
@@ -93,9 +104,10 @@ internal sealed partial class XmlRegionReader
     /// <summary>Creates a region; counts a point or a line, and returns null.</summary>
     private Region? Create(string? className, string? name, Vertex[] ring)
     {
+        position++;
         if (Polygon.IsRing(ring))
-            return Region.Create(className, name, [new Polygon([ring])]);
-        withoutArea++;
+            return Region.Create(className, name, [new Polygon([ring])]) with { Number = position };
+        lines.Add((position, className));
         return null;
     }
 

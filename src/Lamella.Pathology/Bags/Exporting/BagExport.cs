@@ -20,7 +20,8 @@ public static class BagExport
         foreach (var slide in slides)
         {
             var bag = BagFile.Read(store.BagOf(slide.Slide));
-            var perPixel = slide.Measures.MicronsPerPixel ?? bag.Contract.MicronsPerPixel;
+            var (mean, aspect) = (slide.Measures.MicronsPerPixel ?? bag.Contract.MicronsPerPixel, slide.Measures.PixelAspect ?? 1);
+            double[] perPixel = [2 * mean * aspect / (1 + aspect), 2 * mean / (1 + aspect)];
             if (layout == BagLayout.Clam)
             {
                 Write(Path.Combine(output, "h5_files", slide.Slide + ".h5"), Level0(bag));
@@ -29,7 +30,7 @@ public static class BagExport
             }
             else
                 Write(Path.Combine(output, slide.Slide + ".h5"),
-                    layout == BagLayout.Stamp ? Micrometres(bag, perPixel) : Sized(bag, perPixel));
+                    layout == BagLayout.Stamp ? Micrometres(bag, perPixel) : Sized(bag, perPixel[0]));
         }
 
         return slides.Count;
@@ -39,7 +40,7 @@ public static class BagExport
     private static H5File Level0(FeatureBag bag) =>
         new() { ["features"] = Features(bag), ["coords"] = new H5Dataset(bag.Coordinates!, fileDims: [(ulong)bag.Count, 2]) };
 
-    /// <summary>TRIDENT also reads the size of tiles.</summary>
+    /// <summary>TRIDENT also reads the size of tiles, as one number: their width.</summary>
     private static H5File Sized(FeatureBag bag, double perPixel)
     {
         var (file, contract) = (Level0(bag), bag.Contract);
@@ -54,12 +55,13 @@ public static class BagExport
         return file;
     }
 
-    private static H5File Micrometres(FeatureBag bag, double perPixel)
+    /// <param name="perPixel">Micrometres of a level-0 pixel, across and down.</param>
+    private static H5File Micrometres(FeatureBag bag, double[] perPixel)
     {
         var file = new H5File
         {
             ["feats"] = Features(bag),
-            ["coords"] = new H5Dataset(bag.Coordinates!.Select(place => (float)(place * perPixel)).ToArray(),
+            ["coords"] = new H5Dataset(bag.Coordinates!.Select((place, i) => (float)(place * perPixel[i % 2])).ToArray(),
                 fileDims: [(ulong)bag.Count, 2]),
         };
         file.Attributes["unit"] = "um";

@@ -114,19 +114,7 @@ internal sealed class OmeImage
     private double? MeasurePixel(string axis)
     {
         var size = Resolution.ParseNumber(((string?)pixels.Attribute($"PhysicalSize{axis}"))?.Replace(',', '.'));
-        var micrometres = (string?)pixels.Attribute($"PhysicalSize{axis}Unit") switch
-        {
-            "pm" => size / 1e6,
-            "\u00c5" or "\u212b" => size / 1e4,
-            "nm" => size / 1e3,
-            // The letter mu is often lost or encoded twice.
-            null or "" or "um" or "micron" or "micrometer" or [.., '\u00b5' or '\u03bc' or '\ufffd' or '?', 'm'] => size,
-            "mm" => size * 1e3,
-            "cm" => size * 1e4,
-            "in" => size * 25_400,
-            "m" => size * 1e6,
-            _ => null,
-        };
+        var micrometres = Resolution.ToMicrometres(size, (string?)pixels.Attribute($"PhysicalSize{axis}Unit"));
         return micrometres > 0 ? micrometres : null;
     }
 }

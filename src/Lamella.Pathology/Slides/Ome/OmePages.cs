@@ -46,15 +46,8 @@ internal sealed class OmePages
         var pages = OmeChannels.Choose(Image.Channels, Image.CountChannels(First.Samples))
             .Select(channel => Read(Image.FindPage(channel, First.Samples, next) ?? throw SlideException.Unsupported(
                 "Some of its colours or depths of focus are in other files.", "Export the slide as one OME-TIFF file."))).ToList();
-        if (pages.Find(page => !page.IsDecodable || (pages.Count > 1 && page.Samples > 1)) is { } odd)
-            throw SlideException.Unsupported($"Its pixels are stored in a way that is not supported: {odd.Samples} values of {odd.Bits} "
-                + $"bits, TIFF compression {odd.Compression}.", "Export it in colour with 8 or 16 bits, as LZW, zlib, JPEG or JPEG 2000.");
         var reduced = isAlone && IsFirstPage ? file.ImagesAt(places).Where(page => page.IsReduced) : [];
-        var pyramids = pages.ConvertAll(page => TiffLevel.ListPyramid(file, page, reduced).ToList());
-        var levels = Enumerable.Range(0, pyramids.Min(pyramid => pyramid.Count)).Select(i => pyramids.ConvertAll(p => p[i])).ToList();
-        int? bits = First.Bits == SignificantBits.All && new TiffLevel(file, levels[^1]) is var coarsest && TiledSlide.CanRead(coarsest)
-            ? SignificantBits.Find(coarsest, Image.SignificantBits) : null;
-        return [.. levels.Select(level => new TiffLevel(file, level, bits))];
+        return TiffLevel.OpenPyramid(file, pages, reduced, Image.SignificantBits);
     }
 
     private TiffImage Read(long page) => page >= 0 && page < places.Count && file.ImageAt(places[(int)page]) is { Width: > 0 } image

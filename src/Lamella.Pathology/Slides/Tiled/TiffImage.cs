@@ -10,9 +10,17 @@ internal sealed class TiffImage(Dictionary<int, double[]> numbers, Dictionary<in
     private const int Plain = 1, Lzw = 5, Jpeg = 7, Deflate = 8, PackBits = 32773, OldDeflate = 32946;
     private const int Grey = 1, Rgb = 2, Differences = 6;
 
+    /// <summary>Pixels of the largest photo of a label or a whole slide.</summary>
+    private const long MaxPhotoPixels = 1 << 25;
+
     public long Width => Number(256);
 
     public long Height => Number(257);
+
+    public long Pixels => Width * Height;
+
+    /// <summary>Gets whether the image is small enough to be a photo of the label or the whole slide.</summary>
+    public bool HasPhotoSize => Pixels <= MaxPhotoPixels;
 
     /// <summary>Gets the width of a tile; strips are as wide as the image.</summary>
     public int TileWidth => (int)(Number(322) is > 0 and var width ? width : Width);
@@ -74,6 +82,9 @@ internal sealed class TiffImage(Dictionary<int, double[]> numbers, Dictionary<in
     /// <summary>Gets whether the image is smaller than another and has its shape, but for rounding.</summary>
     public bool IsSmallerCopyOf(TiffImage full) => Width > 0 && Width < full.Width
         && Math.Abs((Width * (double)full.Height) - (Height * (double)full.Width)) <= 2.0 * Math.Max(full.Width, full.Height);
+
+    /// <summary>Gets whether the image is a photo by its look: small, without a pyramid, and less than half of the main image.</summary>
+    public bool LooksLikePhotoBeside(TiffImage main) => HasPhotoSize && !Smaller.Any() && 2 * Pixels < main.Pixels;
 
     /// <summary>Gets a property by the name that OpenSlide gives it.</summary>
     public string? Property(string name) => name switch

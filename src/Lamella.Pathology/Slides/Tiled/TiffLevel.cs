@@ -28,10 +28,29 @@ internal sealed class TiffLevel : ITileLevel
 
     public int TileHeight { get; }
 
+    /// <summary>Opens an image and its smaller copies, finest first.</summary>
+    /// <param name="pages">One image; or those of red, green and blue.</param>
+    /// <param name="others">Images that may be copies, besides those that it lists itself.</param>
+    /// <param name="statedBits">Bits that values use as the file states; null for nothing.</param>
+    /// <exception cref="SlideException">It is damaged, or its pixels are stored in a way that is not supported.</exception>
+    public static List<ITileLevel> OpenPyramid(TiffFile file, IReadOnlyList<TiffImage> pages, IEnumerable<TiffImage> others,
+        int? statedBits)
+    {
+        if (pages.FirstOrDefault(page => !page.IsDecodable || (pages.Count > 1 && page.Samples > 1)) is { } odd)
+            throw SlideException.Unsupported($"Its pixels are stored in a way that is not supported: {odd.Samples} values of {odd.Bits} "
+                + $"bits, TIFF compression {odd.Compression}.", "Export it in colour with 8 or 16 bits, as LZW, zlib, JPEG or JPEG 2000.");
+        var pyramids = pages.Select(page => ListPyramid(file, page, others).ToList()).ToList();
+        var levels = Enumerable.Range(0, pyramids.Min(pyramid => pyramid.Count)).Select(i => pyramids.ConvertAll(p => p[i])).ToList();
+        int? bits = pages[0].Bits == SignificantBits.All && new TiffLevel(file, levels[^1]) is var coarsest && TiledSlide.CanRead(coarsest)
+            ? SignificantBits.Find(coarsest, statedBits) : null;
+        return [.. levels.Select(level => new TiffLevel(file, level, bits))];
+    }
+
     /// <summary>Lists an image and its smaller copies, finest first.</summary>
     /// <param name="others">Images that may be copies, besides those that it lists itself.</param>
     public static IEnumerable<TiffImage> ListPyramid(TiffFile file, TiffImage image, IEnumerable<TiffImage> others) =>
         file.ImagesAt(image.Smaller).Concat(others).Where(s => s.IsDecodable && s.Samples == image.Samples && s.IsSmallerCopyOf(image))
+            .Where(s => s.Description == image.Description || !PictureNames.NamesPhoto(s.Description))
             .Prepend(image).DistinctBy(s => s.Width).OrderByDescending(s => s.Width);
 
     public RgbImage? Decode(long column, long row)

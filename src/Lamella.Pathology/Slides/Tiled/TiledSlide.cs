@@ -23,7 +23,10 @@ internal sealed class TiledSlide : ISlide
         Identifying = identifying;
     }
 
-    public SlideInfo Info { get; }
+    public SlideInfo Info { get; private init; }
+
+    /// <summary>Gets what the TIFF tags state, where other metadata give the resolution.</summary>
+    public Resolution? TagResolution { get => Info.TagResolution; init => Info = Info with { TagResolution = value }; }
 
     public IReadOnlyList<SlideLevel> Levels { get; }
 
