@@ -89,7 +89,8 @@ public static class SlideJudge
             yield break;
         if (tiles == 0)
             yield return Refused(FindingCodes.NoTile, $"The slide has {area:0.##} mm² of tissue, but no tile has enough of it. Exclude "
-                + $"the slide, or use a contract that requires less: ./lamella encoder contract {encoder} --minimum-tissue 0.3 --out FILE.");
+                + "the slide, or use a contract that requires less: "
+                + $"./lamella encoder contract {encoder} --minimum-tissue 0.3 --out FILE.");
         else if (tiles < options.MinTiles)
             yield return Warning(FindingCodes.FewTiles, $"The slide has only {Readable.Counted(tiles, "tile")} (fewer than "
                 + $"{options.MinTiles}). Add other slides of the patient, or use a contract that requires less tissue in a tile: "

@@ -29,6 +29,21 @@ public sealed class BagExportTests : ExtractionTests
     }
 
     [Fact]
+    public void Places_in_micrometres_follow_both_sides_of_a_pixel()
+    {
+        var page = Scenes.Tissue with { Width = 2 * Scenes.Side, Value = (x, y, colour) => Scenes.Tissue.Value(x / 2, y, colour) };
+        TiffWriter.WriteOme(SlideOf("a.tif"), TiffWriter.Describe("", page, "PhysicalSizeX='0.25' PhysicalSizeY='0.5'"), page);
+        Extract();
+        using (var store = SlideStore.OpenForReading(Store))
+            BagExport.Run(store, BagLayout.Stamp, PathOf("out"));
+
+        var bag = BagFile.Read(Assert.Single(Directory.GetFiles(PathOf("out"))),
+            new BagReadOptions { Declared = Bag("a.tif").Contract, LevelZeroMicronsPerPixel = 1 });
+
+        Assert.Equal([112, 224], bag.Coordinates!.Distinct().Order());
+    }
+
+    [Fact]
     public void A_tensor_of_PyTorch_has_the_numbers_in_their_order()
     {
         using var stream = new MemoryStream();

@@ -117,6 +117,18 @@ public sealed class ForeignBagTests : FolderTests
     }
 
     [Fact]
+    public void Slide_embeddings_among_tiles_and_unnamed_encoders_among_named_ones_are_noted()
+    {
+        Stamp("a", "uni");
+        BagExamples.WriteForeign(PathOf("b.h5"), "features", [3], BagExamples.Values(3), Coords);
+        BagHeader[] bags = [BagFile.ReadHeader(PathOf("a.h5")), BagFile.ReadHeader(PathOf("b.h5"))];
+
+        Assert.Collection(BagNotes.Of(bags), note => Assert.StartsWith("1 of 2 bags, such as 'b.h5', has one vector", note),
+            note => Assert.Contains("others name uni", note));
+        Assert.All(bags, bag => Assert.Empty(BagNotes.Of([bag, bag])));
+    }
+
+    [Fact]
     public void A_cohort_of_the_first_release_keeps_its_own_name_for_the_encoder_but_not_mixed_bags()
     {
         Stamp("a", "uni2");

@@ -31,6 +31,16 @@ public sealed class EarlierReadingsTests : ExtractionTests
     }
 
     [Fact]
+    public void A_plain_TIFF_whose_label_was_read_is_encoded_again()
+    {
+        Write(SlideOf(Name), "label", Scenes.Label, Scenes.Tissue with { Resolution = (20_000, 3) });
+        Extract();
+        Age("size");
+
+        Assert.Equal(1, Extract().Made);
+    }
+
+    [Fact]
     public void The_thumbnail_of_a_label_is_deleted_although_the_slide_stays_refused()
     {
         WriteOme(SlideOf(Name), Describe("label", Scenes.Label) + Describe("", Scenes.Tissue, channels: 2), Scenes.Label,

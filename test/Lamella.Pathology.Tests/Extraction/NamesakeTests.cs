@@ -34,6 +34,23 @@ public sealed class NamesakeTests : ExtractionTests
     }
 
     [Fact]
+    public void A_row_of_overrides_must_tell_them_apart()
+    {
+        Write("2019", 16);
+        Write("2020", 8);
+
+        Assert.ThrowsCode(ErrorCodes.SlideTableInvalid, () => Run("1043.tif"), "2019/1043.tif, 2020/1043.tif");
+        Run("2019/1043.tif");
+        Assert.Equal([true, false], Catalogue().Select(row => row.Findings.Any(finding => finding.Code == FindingCodes.Excluded)));
+
+        ExtractionSummary Run(string slide)
+        {
+            File.WriteAllText(PathOf("overrides.csv"), $"slide,exclude\n{slide},yes\n");
+            return Extract(job => job with { Overrides = OverrideTable.Read(PathOf("overrides.csv")) });
+        }
+    }
+
+    [Fact]
     public void A_copy_is_not_ambiguous()
     {
         Write("2019", 16);

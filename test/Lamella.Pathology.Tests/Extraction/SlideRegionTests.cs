@@ -65,6 +65,39 @@ public sealed class SlideRegionTests : ExtractionTests
     }
 
     [Fact]
+    public void Parent_classes_and_closed_lines_count()
+    {
+        Paint("a.tif");
+        Draw("a.geojson", Strip("Ignore*: Fold", 224, 448), Strip("Tumor: Invasive", 896, 1120), Line("[448,224],[448,1120],[672,1120],"
+            + "[672,224],[448,224]"));
+        Run("Tumor");
+        Assert.Equal([(672, 0), (896, 1)], Columns("a.tif"));
+        Assert.DoesNotContain(Row("a.tif").Findings, finding => finding.Code == FindingCodes.RegionsUnused);
+    }
+
+    [Fact]
+    public void A_group_has_the_use_of_its_parent()
+    {
+        var regions = Regions.Read("""
+            <ASAP_Annotations><Annotations><Annotation Type="Rectangle" PartOfGroup="folds"><Coordinates>
+            <Coordinate X="0" Y="0"/><Coordinate X="9" Y="9"/></Coordinates></Annotation></Annotations><AnnotationGroups>
+            <Group Name="folds" PartOfGroup="Exclude"/><Group Name="Exclude" PartOfGroup="folds"/></AnnotationGroups></ASAP_Annotations>
+            """u8.ToArray());
+        Assert.Equal(RegionUse.Exclude, Assert.Single(regions.Items).Use);
+    }
+
+    [Fact]
+    public void Shapes_without_effect_are_named_beside_others()
+    {
+        Paint("a.tif");
+        Draw("a.geojson", Strip("Region*", 0, Side), Strip("Ignore*", 5000, 6000), Line("[0,0],[9,9]"), Strip("Stroma", 0, 9));
+        Run();
+        var finding = Assert.Single(Row("a.tif").Findings, finding => finding.Code == FindingCodes.RegionsUnused);
+        Assert.Equal(SlideVerdict.Warning, finding.Verdict);
+        Assert.Matches("Shape 2: outside.*Shape 3: only points.*Shape 4: a class", finding.Words);
+    }
+
+    [Fact]
     public void A_name_limits_the_tissue_unless_it_is_asked_for_as_the_class_of_labels()
     {
         Paint("a.tif");
@@ -130,6 +163,10 @@ public sealed class SlideRegionTests : ExtractionTests
 
     private void Draw(string name, params string[] features) =>
         File.WriteAllText(Path.Combine(RegionFolder, name), $"[{string.Join(',', features)}]");
+
+    private static string Line(string corners) => $$$"""
+        {"type":"Feature","properties":{"classification":"Ignore*"},"geometry":{"type":"LineString","coordinates":[{{{corners}}}]}}
+        """;
 
     private static string Strip(string className, int left, int right, string key = "classification") => $$$"""
         {"type":"Feature","properties":{"{{{key}}}":"{{{className}}}"},

@@ -61,6 +61,20 @@ public sealed class SlidePathTests : ExtractionTests
     }
 
     [Fact]
+    public void A_link_to_a_missing_folder_is_unreachable_until_the_folder_is_back()
+    {
+        Directory.CreateSymbolicLink(SlideOf("2021"), PathOf("archive"));
+        File.CreateSymbolicLink(SlideOf("notes.txt"), PathOf("notes.txt"));
+
+        var summary = Extract(job => job with { Retry = new() { MaxAttempts = 1 } });
+        Assert.Equal((1, 1), (summary.Unreachable, summary.OtherFiles));
+
+        new SlideZoo(Directory.CreateDirectory(PathOf("archive")).FullName).Good();
+        Assert.Equal(0, Extract().Unreachable);
+        Assert.Equal(SlideOf("2021", "good.tif"), Assert.Single(Catalogue()).File);
+    }
+
+    [Fact]
     public void A_link_that_leads_nowhere_is_unreachable_and_not_damaged()
     {
         File.CreateSymbolicLink(SlideOf("a.tif"), Path.Combine(Elsewhere, "gone.tif"));

@@ -19,6 +19,15 @@ public sealed record TiffPage(int Width, int Height, Func<int, int, int, int> Va
     /// <summary>Gets TIFF's number of the compression, and what compresses a tile. Default: zlib.</summary>
     public (int Number, Func<byte[], byte[]> Pack) Compression { get; init; } = (8, Deflate);
 
+    /// <summary>Gets the page's own text.</summary>
+    public string Description { get; init; } = "";
+
+    /// <summary>Gets whether the page is marked as a smaller copy.</summary>
+    public bool IsReduced { get; init; }
+
+    /// <summary>Gets the pixels in a unit of length, and TIFF's number of the unit: 1 for none, 3 for centimetres.</summary>
+    public (int Pixels, int Unit)? Resolution { get; init; }
+
     public IReadOnlyList<TiffPage> Smaller { get; init; } = [];
 
     /// <summary>Gets the image with half the pixels on each side.</summary>

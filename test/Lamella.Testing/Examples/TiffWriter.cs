@@ -3,7 +3,7 @@ namespace Lamella.Testing;
 /// <summary>Writes TIFF files with several images as converters do, with the highest byte of a number first.</summary>
 public sealed class TiffWriter
 {
-    private const int Text = 2, Long = 4;
+    private const int Text = 2, Long = 4, Rational = 5;
 
     private readonly List<byte> bytes = [.. "MM"u8, 0, 42, 0, 0, 0, 0];
 
@@ -29,7 +29,7 @@ public sealed class TiffWriter
     {
         var (writer, next) = (new TiffWriter(), 0);
         for (var i = pages.Length - 1; i >= 0; i--)
-            next = writer.Add(pages[i], i == 0 ? description : "", next);
+            next = writer.Add(pages[i], i == 0 ? description : pages[i].Description, next);
         File.WriteAllBytes(path, [.. writer.bytes[..4], .. Number(next), .. writer.bytes[8..]]);
     }
 
@@ -44,10 +44,13 @@ public sealed class TiffWriter
             : [(273, places), (278, [page.Height]), (279, lengths)];
         (int Tag, int[] Values)[] numbers = [(256, [page.Width]), (257, [page.Height]), (258, [page.Bits]),
             (259, [page.Compression.Number]), (262, [page.Samples == 1 ? 1 : 2]), (277, [page.Samples]), (284, [page.HasPlanes ? 2 : 1]),
-            (330, [.. page.Smaller.Select(smaller => Add(smaller, "", 0))]), .. layout];
+            (330, [.. page.Smaller.Select(smaller => Add(smaller, "", 0))]), (254, page.IsReduced ? [1] : []),
+            (296, page.Resolution is var (_, unit) ? [unit] : []), .. layout];
+        (int Tag, int Type, int Count, byte[] Value)[] resolution = page.Resolution is var (pixels, _)
+            ? [(282, Rational, 1, [.. Number(pixels), .. Number(1)]), (283, Rational, 1, [.. Number(pixels), .. Number(1)])] : [];
         var text = Encoding.UTF8.GetBytes(description);
         var entries = numbers.Select(n => (n.Tag, Type: Long, Count: n.Values.Length, Value: n.Values.SelectMany(Number).ToArray()))
-            .Append((Tag: 270, Type: Text, Count: text.Length, Value: text)).Where(e => e.Count > 0).OrderBy(e => e.Tag)
+            .Append((Tag: 270, Type: Text, Count: text.Length, Value: text)).Concat(resolution).Where(e => e.Count > 0).OrderBy(e => e.Tag)
             .Select(e => (byte[])[.. Number((e.Tag << 16) + e.Type), .. Number(e.Count),
                 .. e.Value.Length == 4 ? e.Value : Number(Append(e.Value))]).ToList();
         return Append([0, (byte)entries.Count, .. entries.SelectMany(entry => entry), .. Number(next)]);

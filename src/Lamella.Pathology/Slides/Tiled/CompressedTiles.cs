@@ -34,6 +34,9 @@ internal sealed class CompressedTiles
             read, isTaggedRgb));
     }
 
+    /// <summary>Gets whether the writer may have converted the colours before the encoder did, so that a header is not certain.</summary>
+    public bool MayBeConvertedTwice { get; init; }
+
     /// <exception cref="SlideException">The tile is damaged.</exception>
     public RgbImage Decode(byte[] tile) => Decode(tile, StatesDifferences(tile) ?? hasDifferences.Value);
 
@@ -50,7 +53,8 @@ internal sealed class CompressedTiles
         static byte Byte(double value) => (byte)Math.Clamp(Math.Round(value), 0, 255);
     }
 
-    private bool? StatesDifferences(byte[] tile) => isJpeg ? JpegTile.StatesDifferences(tile) : Jpeg2000Header.StatesDifferences(tile);
+    private bool? StatesDifferences(byte[] tile) => isJpeg ? JpegTile.StatesDifferences(tile)
+        : Jpeg2000Header.StatesDifferences(tile) is { } stated && (stated || !MayBeConvertedTwice) ? stated : null;
 
     private RgbImage Decode(byte[] tile, bool isDifferences)
     {

@@ -22,7 +22,7 @@ internal sealed record TiffPages(IReadOnlyList<TiffImage> Main, IReadOnlyList<Ti
         var whole = rest.FindAll(page => page == all[0] || !page.IsReduced);
         var largest = whole.MaxBy(page => page.Pixels) ?? throw SlideException.OnlyPhotos();
         var first = whole.First(page => !page.LooksLikePhotoBeside(largest) || rest.Exists(p => p.IsReduced && p.IsSmallerCopyOf(page)));
-        var channels = first.Samples == 1 ? Math.Min(whole.Count, ImageJ.CountChannels(first.Description)) : 1;
+        var channels = first.Samples == 1 ? Math.Min(whole.Count - whole.IndexOf(first), ImageJ.CountChannels(first.Description)) : 1;
         List<TiffImage> main = [.. OmeChannels.Choose([], channels).Select(whole.SkipWhile(page => page != first).ElementAt)];
         var (copies, others, last) = (new List<TiffImage>(), new List<TiffImage>(), first);
         foreach (var page in rest.SkipWhile(page => page != first).Except(main))

@@ -6,6 +6,9 @@ internal sealed class TiffPlane
     /// <summary>Rows of an uncompressed image of one strip that are read at once.</summary>
     private const int PlainRows = 64;
 
+    /// <summary>The number of the compression under which libvips stores brightness and two differences as if they were colours.</summary>
+    private const int LibvipsJpeg2000 = 33004;
+
     private readonly TiffFile file;
     private readonly TiffImage image;
     private readonly long columns, first;
@@ -27,7 +30,12 @@ internal sealed class TiffPlane
             throw SlideException.Damaged("its list of tiles is cut off");
         TileHeight = isOneStrip ? Math.Min(PlainRows, image.TileHeight) : image.TileHeight;
         if (image.IsJpeg || image is { IsJpeg2000: true, Bits: 8 })
-            compressed = new CompressedTiles(image.IsJpeg, (image.TileWidth, TileHeight), !image.HasDifferences, (int)count, i => Read(i));
+        {
+            compressed = new CompressedTiles(image.IsJpeg, (image.TileWidth, TileHeight), !image.HasDifferences, (int)count, i => Read(i))
+            {
+                MayBeConvertedTwice = image is { Compression: LibvipsJpeg2000, IsRgb: true },
+            };
+        }
     }
 
     public int TileHeight { get; }

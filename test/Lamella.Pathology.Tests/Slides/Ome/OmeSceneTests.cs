@@ -58,6 +58,47 @@ public sealed class OmeSceneTests : ExtractionTests
     }
 
     [Fact]
+    public void A_small_unnamed_image_is_left_out_until_the_overrides_ask_for_it()
+    {
+        var small = Paint(448, 0, 448);
+        WriteOme(SlideOf(Name), Describe("", Tissue) + Describe("", small) + Describe("label", Label), Tissue, small, Label);
+        File.WriteAllText(PathOf("overrides.csv"), $"slide,scenes\n{Name},all\n");
+
+        Extract();
+        Assert.Equal((4, true), Result());
+        Extract(job => job with { Overrides = OverrideTable.Read(PathOf("overrides.csv")) });
+        Assert.Equal((8, false), Result());
+
+        (int, bool) Result() => (Row(Name).TilesInBag, Row(Name).Findings.Any(f => f.Code == FindingCodes.ImagesLeftOut));
+    }
+
+    [Theory]
+    [InlineData("Block B macro-dissected", "0.5", 2, 0)]
+    [InlineData("Block B overview section", "0.5", 2, 0)]
+    [InlineData("Macro of block B", "9", 1, 1)]
+    [InlineData("Label of block B", "0.5", 1, 1)]
+    public void An_image_with_a_word_for_photos_inside_its_name_is_read_or_counted(string name, string size, int scenes, int leftOut)
+    {
+        var page = Paint(64, 16, 48);
+        WriteOme(SlideOf(Name), Describe("macro-dissected", page) + Describe(name, page, $"PhysicalSizeX='{size}'"), page, page);
+
+        using var slide = SlideOpener.Open(SlideOf(Name));
+
+        Assert.Equal((scenes, leftOut), (slide.Info.SceneCount, slide.Info.LeftOutImageCount));
+    }
+
+    [Fact]
+    public void Tags_with_another_resolution_are_mentioned_and_remedies_name_the_encoder()
+    {
+        WriteOme(SlideOf(Name), Describe("", Tissue), Tissue with { Resolution = (10_000, 3) });
+
+        var findings = Assert.Single(Scan().Slides).Findings.ToDictionary(finding => finding.Code, finding => finding.Words);
+
+        Assert.Contains("but 1 in its TIFF tags", findings[FindingCodes.OtherResolution]);
+        Assert.Contains("encoder contract builtin --minimum-tissue", findings[FindingCodes.FewTiles]);
+    }
+
+    [Fact]
     public void All_scenes_have_the_tiles_that_they_have_alone()
     {
         var second = Paint(1120, 224, 896);
