@@ -51,7 +51,7 @@ public sealed record Resolution(double X, double Y, ResolutionSource Source)
             : null;
     }
 
-    /// <summary>Converts a length; null if the unit is none of length. Without a unit it is in micrometres.</summary>
+    /// <summary>Converts a length; null if the unit is not a length. Without a unit it is in micrometres.</summary>
     internal static double? ToMicrometres(double? size, string? unit) => unit switch
     {
         "pm" => size / 1e6,

@@ -83,16 +83,18 @@ public sealed class PlainTiffTests : FolderTests
     }
 
     [Fact]
-    public void JPEG_2000_whose_colours_were_converted_twice_has_grey_glass()
+    public void JPEG_2000_whose_colours_were_converted_twice_has_grey_glass_and_no_discoloured_level()
     {
         // 16 x 16 pixels of 240, 128, 128, with the encoder's own conversion.
         var tile = Convert.FromBase64String("/0//UQAvAAAAAAAQAAAAEAAAAAAAAAAAAAAAEAAAABAAAAAAAAAAAAADBwEBBwEBBwEB/1IADAAAAAEBAAQEAAH/XA"
             + "AEQED/kAAKAAAAAAA3AAH/k8PnIhQAXK/fHLK8AAAAAGEhL/9/gM+0RBQAXK/fHLK8AAAAAGEhL/9//9k=");
         var glass = new TiffPage(16, 16, (_, _, _) => 240) { Tile = 16 };
-        Write(File, "", glass with { Compression = (33004, _ => tile) });
+        Write(File, "", glass with { Compression = (33004, _ => tile) },
+            glass.Halve() with { IsReduced = true, Value = (_, _, _) => 160 });
 
         using var slide = SlideOpener.Open(File);
         Assert.Equal(Expect(glass), Read(slide));
+        Assert.Single(slide.Levels);
     }
 
     [Fact]

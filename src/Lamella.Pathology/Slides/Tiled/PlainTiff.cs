@@ -56,8 +56,14 @@ internal static class PlainTiff
             pages.Others.Count - further.Count + pages.DoubtfulPhotoCount,
             [.. ListImages(pages), .. IdentifyingInfo.Of(main.Description.Length > 0 ? ["tiff.ImageDescription"] : [], [])]);
 
-        TiledSlide Open(IReadOnlyList<TiffImage> colours, IEnumerable<TiffImage> copies) =>
-            new(Format, TiffLevel.OpenPyramid(file, colours, copies, statedBits: null), resolution, []) { Cache = cache };
+        TiledSlide Open(IReadOnlyList<TiffImage> colours, IEnumerable<TiffImage> copies)
+        {
+            // In JPEG 2000, libvips 8.15 converts the colours once more for each level. Such levels are no copies.
+            var levels = TiffLevel.OpenPyramid(file, colours, copies, statedBits: null);
+            var sound = levels.TakeWhile((level, i) => i == 0 || !main.IsJpeg2000
+                || PyramidCheck.ShowsSame(new TiledSlide(Format, [levels[i - 1], level], null, [])));
+            return new TiledSlide(Format, [.. sound], resolution, []) { Cache = cache };
+        }
     }
 
     private static IReadOnlyList<IdentifyingInfo> ListImages(TiffPages pages) => IdentifyingInfo.OfImages(pages.Photos, pages.Others.Count);
