@@ -15,6 +15,10 @@ public static class OpenSlideLibrary
     /// <summary>Gets the version; null if the library is missing.</summary>
     public static Version? Version => Loaded.Value.Version;
 
+    /// <summary>Finds a function of the library, or of one that it uses; 0 if there is none.</summary>
+    internal static nint FindFunction(string name) =>
+        Loaded.Value.Handle != 0 && NativeLibrary.TryGetExport(Loaded.Value.Handle, name, out var address) ? address : 0;
+
     /// <summary>Checks that the library is installed.</summary>
     /// <exception cref="LamellaException">The library is not installed.</exception>
     internal static void Require()

@@ -70,6 +70,6 @@ public static class SlideOpener
             return slide;
         if (PictureSlide.IsPicture(path) && (OpenSlideLibrary.Version is null || OpenSlideSlide.Detect(path) is null))
             return PictureSlide.Open(path);
-        return OpenSlideSlide.Open(path);
+        return DirectJpegSlide.Wrap(OpenSlideSlide.Open(path), path);
     }
 }

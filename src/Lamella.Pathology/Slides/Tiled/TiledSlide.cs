@@ -1,3 +1,5 @@
+using System.Runtime.Intrinsics;
+
 namespace Lamella.Pathology;
 
 /// <summary>A slide whose tiles are decoded here, and not by OpenSlide.</summary>
@@ -69,10 +71,19 @@ internal sealed class TiledSlide : ISlide
         var (from, to) = ((int)Math.Max(0, -left), (int)Math.Min(tile.Width, width - left));
         for (var y = (int)Math.Max(0, -top); y < Math.Min(tile.Height, height - top); y++)
         {
-            var rgb = tile.Row(y);
-            var target = bgrx[(int)((((top + y) * width) + left + from) * 4)..];
-            for (int x = from, at = 0; x < to; x++, at += 4)
-                (target[at], target[at + 1], target[at + 2]) = (rgb[(3 * x) + 2], rgb[(3 * x) + 1], rgb[3 * x]);
+            if (from < to)
+                Widen(tile.Row(y)[(3 * from)..(3 * to)], bgrx[(int)((((top + y) * width) + left + from) * 4)..]);
         }
+    }
+
+    /// <summary>Converts RGB to opaque BGRX, four pixels at a time.</summary>
+    private static void Widen(ReadOnlySpan<byte> rgb, Span<byte> bgrx)
+    {
+        var opaque = Vector128.Create(0xFF000000).AsByte();
+        for (; rgb.Length >= Vector128<byte>.Count; rgb = rgb[12..], bgrx = bgrx[16..])
+            (Vector128.Shuffle(Vector128.Create(rgb), Vector128.Create((byte)2, 1, 0, 0, 5, 4, 3, 0, 8, 7, 6, 0, 11, 10, 9, 0)) | opaque)
+                .CopyTo(bgrx);
+        for (; !rgb.IsEmpty; rgb = rgb[3..], bgrx = bgrx[4..])
+            (bgrx[0], bgrx[1], bgrx[2], bgrx[3]) = (rgb[2], rgb[1], rgb[0], 255);
     }
 }

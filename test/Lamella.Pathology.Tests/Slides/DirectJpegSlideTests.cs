@@ -1,0 +1,40 @@
+namespace Lamella.Pathology.Tests;
+
+/// <summary>Tiles that are decoded directly have the pixels, and the errors, of OpenSlide.</summary>
+public sealed class DirectJpegSlideTests : FolderTests
+{
+    [Fact]
+    public void Tiles_with_colour_differences_are_read_as_OpenSlide_reads_them() => Compare(new SlideZoo(Folder).ThirdLevels());
+
+    [Fact]
+    public void So_are_those_of_Aperio_in_red_green_and_blue() => Compare(SharedData.Require("wsi", "CMU-1-Small-Region.svs"));
+
+    [Fact]
+    public void A_damaged_tile_is_reported_also_when_others_have_agreed()
+    {
+        using var slide = Open(new SlideZoo(Folder).DamagedPixels());
+        var pixels = new byte[SlideZoo.Width * SlideZoo.Height * 4];
+        Assert.Throws<SlideException>(() => slide.Read(0, 0, 0, SlideZoo.Width, SlideZoo.Height, pixels));
+    }
+
+    private static void Compare(string path)
+    {
+        using var direct = Open(path);
+        using var library = OpenSlideSlide.Open(path);
+        byte[] own = new byte[301 * 203 * 4], theirs = new byte[own.Length];
+        for (var y = -7; y < library.Info.Height; y += 250)
+        {
+            for (var x = -5; x < library.Info.Width; x += 400)
+            {
+                Assert.Equal(library.Read(0, x, y, 301, 203, theirs), direct.Read(0, x, y, 301, 203, own));
+                Assert.True(theirs.AsSpan().SequenceEqual(own), $"at {x}, {y}");
+            }
+        }
+
+        Assert.True(direct.IsDirect);
+    }
+
+    private static DirectJpegSlide Open(string path) => LibTiffReader.IsAvailable
+        ? Assert.IsType<DirectJpegSlide>(DirectJpegSlide.Wrap(OpenSlideSlide.Open(path), path))
+        : throw new SkipTestException("it takes Linux with libtiff 4.5");
+}
