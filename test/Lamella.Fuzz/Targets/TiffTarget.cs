@@ -13,5 +13,8 @@ internal sealed class TiffTarget : SlideTarget
     ];
 
     protected override ISlide Open(string path) =>
-        OmeTiff.Open(path) ?? RgbJpegTiff.Open(path) ?? throw SlideException.Unreadable("it is another format");
+        OmeTiff.Open(path, hasAllScenes: false) ?? PlainTiff.Open(path, hasAllScenes: false, OpenFirstImage) ?? OpenFirstImage(path);
+
+    private static ISlide OpenFirstImage(string path) =>
+        RgbJpegTiff.Open(path) ?? throw SlideException.Unreadable("it is another format");
 }
