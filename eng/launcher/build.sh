@@ -8,18 +8,20 @@ stamps=$root/artifacts/stamps
 # What a build depends on besides the sources: moved folders and another tensor engine make another build.
 build_identity() { echo "$root ${TorchRuntime-}"; }
 
-declare -A projects=(
-  [all]=Lamella.slnx
-  [cli]=src/Lamella.Cli/Lamella.Cli.csproj
-  [bench]=bench/Lamella.Bench/Lamella.Bench.csproj
-  [faults]=test/Lamella.Faults/Lamella.Faults.csproj
-  [fuzz]=test/Lamella.Fuzz/Lamella.Fuzz.csproj
-  [bundle]=eng/Lamella.Bundles/Lamella.Bundles.csproj
-)
+project_of() {
+  case $1 in
+    all) echo Lamella.slnx ;;
+    cli) echo src/Lamella.Cli/Lamella.Cli.csproj ;;
+    bench) echo bench/Lamella.Bench/Lamella.Bench.csproj ;;
+    faults) echo test/Lamella.Faults/Lamella.Faults.csproj ;;
+    fuzz) echo test/Lamella.Fuzz/Lamella.Fuzz.csproj ;;
+    bundle) echo eng/Lamella.Bundles/Lamella.Bundles.csproj ;;
+  esac
+}
 
 program_of() {
   local name
-  name=$(basename -- "${projects[$1]}" .csproj)
+  name=$(basename -- "$(project_of "$1")" .csproj)
   echo "$root/artifacts/bin/$name/release/$name.dll"
 }
 
@@ -38,14 +40,10 @@ build_if_changed() {
   local part=$1
   is_current "$part" && return 0
   mkdir -p "$stamps"
-  # Two launchers at once: the second waits, then finds the work done. Children must not inherit the lock, a build server would keep it.
-  exec 9>"$root/artifacts/build.lock"
-  if ! flock -n 9; then
-    echo "Another build is running here; waiting for it ..." >&2
-    flock 9
-  fi
-  is_current "$part" || build "$part" 9>&-
-  exec 9>&-
+  # Two launchers at once: the second waits, then finds the work done.
+  take_lock "$root/artifacts/build.pid" build
+  is_current "$part" || build "$part"
+  release_lock
 }
 
 build() {
@@ -57,14 +55,14 @@ build() {
   [[ -d $root/artifacts/bin ]] || what="Building for the first time; packages that are missing are fetched, about 450 MB"
   echo "$what (log: $log) ..." >&2
   # Build servers outlive this call: they get the log, never the caller's pipe.
-  if ! MSBUILDDISABLENODEREUSE=1 "$dotnet" build "$root/${projects[$part]}" -c Release -nologo -v:minimal </dev/null >"$log" 2>&1; then
+  if ! MSBUILDDISABLENODEREUSE=1 "$dotnet" build "$root/$(project_of "$part")" -c Release -nologo -v:minimal </dev/null >"$log" 2>&1; then
     grep -E '(error|fatal)( [A-Z]+[0-9]+)?:|: error' "$log" | sort -u | head -n 40 >&2 || tail -n 40 "$log" >&2
     echo "The build failed; the whole log: $log" >&2
     exit 1
   fi
   if [[ $part == all ]]; then
     local other
-    for other in "${!projects[@]}"; do [[ $other == all ]] || cp -p -- "$started" "$stamps/$other"; done
+    for other in cli bench faults fuzz bundle; do cp -p -- "$started" "$stamps/$other"; done
   fi
   mv -f -- "$started" "$stamps/$part"
 }

@@ -42,7 +42,6 @@ require_system_packages() {
   [[ $libraries == *libssl.so.3* ]] || missing+=(libssl3)
   [[ $libraries == *libopenslide.so.[01]* ]] || missing+=(libopenslide0)
   [[ -e /etc/ssl/certs/ca-certificates.crt ]] || missing+=(ca-certificates)
-  command -v flock >/dev/null || missing+=(util-linux)
   command -v npm >/dev/null || missing+=(npm) # fetches the viewer of slides
   [[ ${#missing[@]} -eq 0 ]] && return 0
 

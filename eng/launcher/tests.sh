@@ -6,8 +6,7 @@ source "$root/eng/launcher/checks.sh"
 run_all_tests() {
   mkdir -p "$results"
   # One test run at a time: they would share the result files and each other's processors.
-  exec 8>"$root/artifacts/test.lock"
-  flock -n 8 || { echo "Another test run is going on here; waiting for it ..." >&2; flock 8; }
+  take_lock "$root/artifacts/test.pid" "test run"
   rm -f -- "$results"/*.log "$results"/*.exit "$results"/*.xml
 
   keep_temporary_files_in_memory
@@ -28,11 +27,11 @@ run_all_tests() {
   done
 
   # Tests on the cluster mostly wait for its scheduler, so they run beside the others.
-  run_test_program Lamella.EndToEnd.Tests.Cluster Lamella.EndToEnd.Tests -trait Shard=cluster "$@" 8>&- &
+  run_test_program Lamella.EndToEnd.Tests.Cluster Lamella.EndToEnd.Tests -trait Shard=cluster "$@" &
   local cluster=$!
   for name in "${names[@]}"; do
-    while (($(jobs -rp | grep -cvx "$cluster") >= at_once)); do wait -n || true; done
-    run_test_program "$name" "$name" -trait- Shard=cluster "$@" 8>&- &
+    while (($(jobs -rp | grep -cvx "$cluster") >= at_once)); do sleep 0.5; done
+    run_test_program "$name" "$name" -trait- Shard=cluster "$@" &
   done
   wait
   print_slowest

@@ -3,14 +3,15 @@ using System.Text.RegularExpressions;
 namespace Lamella.Commands;
 
 /// <summary>
-/// Gets the command that starts this program. Messages say <c>./lamella</c>, as in a checkout; an installed bundle sets
-/// <c>LAMELLA_COMMAND</c>, and messages use that instead, so that commands work when pasted.
+/// Gets the command that starts this program. Messages say <c>./lamella</c>, as in a checkout. An installed bundle sets
+/// <c>LAMELLA_COMMAND</c>, and the .NET tool runs as <c>lamella</c>; messages use that instead, so that commands work when pasted.
 /// </summary>
 public static partial class CommandName
 {
-    private const string Variable = "LAMELLA_COMMAND", InCheckout = "./lamella";
+    private const string Variable = "LAMELLA_COMMAND", InCheckout = "./lamella", Tool = "lamella";
 
-    public static string Current => Environment.GetEnvironmentVariable(Variable) is { Length: > 0 } set ? set : InCheckout;
+    public static string Current => Environment.GetEnvironmentVariable(Variable) is { Length: > 0 } set ? set
+        : Path.GetFileNameWithoutExtension(Environment.ProcessPath) == Tool ? Tool : InCheckout;
 
     /// <summary>Replaces the command's name in all console output.</summary>
     public static void RenameInConsole()

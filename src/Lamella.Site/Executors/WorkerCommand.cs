@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace Lamella.Site;
 
 /// <summary>Describes how to start the worker's program.</summary>
@@ -15,11 +17,11 @@ public sealed record WorkerCommand(string Program, ImmutableArray<string> Argume
         if (!File.Exists(assembly))
             throw new LamellaException(ErrorCodes.FileMissing, $"The worker's program is missing: '{assembly}'.", "Reinstall Lamella.");
 
-        // If this program includes its own runtime, the worker does too.
-        var host = Environment.ProcessPath!;
-        return Path.GetFileNameWithoutExtension(host) == "dotnet"
-            ? new WorkerCommand(host, ["exec", assembly])
-            : new WorkerCommand(Path.Combine(AppContext.BaseDirectory, OperatingSystem.IsWindows() ? Name + ".exe" : Name), []);
+        // If this program includes its own runtime, the worker does too. A shared runtime is in DOTNET/shared/FRAMEWORK/VERSION.
+        var (runtime, ending) = (RuntimeEnvironment.GetRuntimeDirectory(), OperatingSystem.IsWindows() ? ".exe" : "");
+        return File.Exists(Path.Combine(runtime, Name + ".dll"))
+            ? new WorkerCommand(Path.Combine(AppContext.BaseDirectory, Name + ending), [])
+            : new WorkerCommand(Path.GetFullPath(Path.Combine(runtime, "..", "..", "..", "dotnet" + ending)), ["exec", assembly]);
     }
 
     /// <summary>Gets the folders that the worker is loaded from.</summary>
