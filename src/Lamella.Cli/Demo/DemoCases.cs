@@ -17,7 +17,7 @@ internal static class DemoCases
         var job = StudyExplainer.CreateJob(study, folder.FullName, site, seed: null, folder.Cases) with { Cases = Patients };
 
         // The demo has painted these slides itself, so it also runs where there is no sandbox.
-        await ConfinedWorker.ApplyAsync(job, isUnconfined: true, cancellation);
+        await ConfinedWorker.ApplyAsync(job, isUnconfined: !ConfinedWorker.HasSandbox, cancellation);
         return Path.Combine(job.Output, CasesJob.Page);
     }
 

@@ -21,9 +21,6 @@ internal sealed class DemoFederation : IAsyncDisposable
     private DemoFederation(DemoFolder folder, StudyProtocol protocol, DemoTerminal terminal) =>
         (this.folder, this.protocol, this.terminal) = (folder, protocol, terminal);
 
-    /// <summary>Gets whether this machine has the sandbox that the starting policy requires.</summary>
-    public bool IsConfined { get; } = WorkerSandbox.Detect().IsActive;
-
     private string CoordinatorPlace => Path.Combine(folder.Hosts, "coordinator");
 
     /// <summary>Creates missing folders, starts all processes, and joins the sites.</summary>
@@ -147,7 +144,7 @@ internal sealed class DemoFederation : IAsyncDisposable
             await DemoTerminal.DoAsync(cancellation, "site", "join", place.FullName, "--code-file", code);
             File.Delete(code);
 
-            if (!IsConfined)
+            if (!ConfinedWorker.HasSandbox)
                 DurableFile.ReplaceText(place.Policy,
                     (await File.ReadAllTextAsync(place.Policy, cancellation)).Replace("confinement: required", "confinement: optional"));
         }

@@ -50,7 +50,8 @@ internal sealed class HostProcess : IAsyncDisposable
             return;
         if (!process.HasExited && !OperatingSystem.IsWindows())
         {
-            using var kill = Process.Start("kill", ["-TERM", process.Id.ToString()]);
+            // A minimal system has kill only in its shell.
+            using var kill = Process.Start("/bin/sh", ["-c", $"kill -TERM {process.Id}"]);
             await kill.WaitForExitAsync();
         }
 

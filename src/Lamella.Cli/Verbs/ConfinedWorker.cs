@@ -7,6 +7,14 @@ internal static class ConfinedWorker
 
     private static readonly Lazy<WorkerSandbox> Sandbox = new(WorkerSandbox.Detect);
 
+    /// <summary>Gets whether this machine has a sandbox.</summary>
+    public static bool HasSandbox => Sandbox.Value.IsActive;
+
+    /// <summary>Describes why this machine has no sandbox, with the remedy; null if it has one.</summary>
+    /// <param name="consequence">What happens without it.</param>
+    public static string? DescribeLack(string consequence) =>
+        Sandbox.Value.GetBlockingFault(false, consequence) is { } lack ? $"{Sandbox.Value.Description} {lack.Remedy}" : null;
+
     /// <summary>Creates the option that switches the sandbox off.</summary>
     public static Option<bool> CreateOption() => new("--unconfined") { Description = $"Use no sandbox; {Unconfined}" };
 
@@ -16,9 +24,9 @@ internal static class ConfinedWorker
     public static Task<T> AskAsync<T>(JobSpec job, string what, bool isUnconfined, CancellationToken cancellation)
         where T : class
     {
-        var lack = isUnconfined ? null : Sandbox.Value.GetBlockingFault(false, $"Lamella goes on without it; {Unconfined}");
+        var lack = isUnconfined ? null : DescribeLack($"Lamella continues without it; {Unconfined}");
         if (lack is not null)
-            Console.Error.WriteLine($"{Sandbox.Value.Description} {lack.Remedy}");
+            Console.Error.WriteLine(lack);
         return RunAsync(job, result => result.Slides?.Deserialize<T>(), what, isUnconfined || lack is not null, cancellation);
     }
 

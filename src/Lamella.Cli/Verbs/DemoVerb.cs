@@ -34,8 +34,8 @@ internal static class DemoVerb
         output.WriteLine("3/6  Starting a coordinator and four sites, each in its own process, connected by mutual TLS");
         var protocol = folder.ReadProtocol();
         await using var federation = await DemoFederation.StartAsync(folder, protocol, terminal, cancellation);
-        if (!federation.IsConfined)
-            output.WriteLine("     This machine has no sandbox (bubblewrap), so the hospitals' policies allow work without one.");
+        if (ConfinedWorker.DescribeLack("The demo continues without it, because its data are synthetic.") is { } lack)
+            output.WriteLine($"     {lack}");
 
         output.WriteLine("4/6  Proposing the study; each hospital checks it against its starting policy, and approves it");
         terminal.Show("(Birch's table uses Windows-1252, semicolons, decimal commas, and its own columns and codes; its map.yaml "

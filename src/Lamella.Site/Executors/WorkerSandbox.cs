@@ -11,8 +11,6 @@ namespace Lamella.Site;
 public sealed class WorkerSandbox
 {
     private const string FilterName = "filter.bpf";
-    private const string NotInstalled = "bwrap is not installed.";
-    private const string Remedy = "Install bubblewrap (apt-get install bubblewrap), and allow user namespaces.";
 
     /// <summary>Separate namespaces, no new ones inside, no capabilities, no terminal; the worker ends with its parent.</summary>
     private static readonly string[] Locks =
@@ -30,25 +28,30 @@ public sealed class WorkerSandbox
     private static readonly string[] KernelSettings = ["/proc/sys", "/proc/sysrq-trigger", "/proc/irq", "/proc/bus", "/proc/driver"];
 
     private readonly string? bwrap;
-    private readonly string found;
 
-    private WorkerSandbox(string? bwrap, string found) => (this.bwrap, this.found) = (bwrap, found);
+    /// <summary>Applies while the sandbox is not active.</summary>
+    private readonly SandboxObstacle obstacle;
+
+    private WorkerSandbox(SandboxObstacle obstacle, string? bwrap = null) => (this.obstacle, this.bwrap) = (obstacle, bwrap);
 
     /// <summary>Gets whether workers run in a sandbox, which needs bwrap as long as the site runs.</summary>
     public bool IsActive => File.Exists(bwrap);
 
     /// <summary>Describes the sandbox, or why there is none.</summary>
-    public string Description => bwrap is null || IsActive ? found : None(NotInstalled).Description;
+    public string Description => IsActive
+        ? "The worker runs in a sandbox (bubblewrap): no network, read-only data, no access to the site's keys and ledger, few system "
+            + "calls, limited memory and disk."
+        : $"The worker cannot run in a sandbox: {obstacle.Reason}";
 
     /// <summary>Creates a result without a sandbox.</summary>
-    public static WorkerSandbox None(string reason) => new(null, $"The worker cannot run in a sandbox: {reason}");
+    public static WorkerSandbox None(string reason) => new(new SandboxObstacle(reason));
 
     /// <summary>Gets the error that prevents work; null when work may start.</summary>
     /// <param name="allowsUnconfinedWork">Whether workers may run without a sandbox.</param>
     /// <param name="alternative">How to allow that, as the end of the remedy; null: in the hospital's policy.</param>
     public LamellaException? GetBlockingFault(bool allowsUnconfinedWork, string? alternative = null) => IsActive || allowsUnconfinedWork
         ? null
-        : new LamellaException(ErrorCodes.ConfinementMissing, $"{Description} No work starts.", $"{Remedy} "
+        : new LamellaException(ErrorCodes.ConfinementMissing, $"{Description} No work starts.", $"{obstacle.Remedy} "
             + (alternative ?? "Then restart the site. Or write 'confinement: optional' in policy.yaml; training then has all permissions "
                 + "of the site's account."));
 
@@ -56,7 +59,7 @@ public sealed class WorkerSandbox
     /// <param name="allowsUnconfinedWork">Whether the hospital's policy allows workers without a sandbox.</param>
     public string Describe(bool allowsUnconfinedWork) =>
         GetBlockingFault(allowsUnconfinedWork) is { } fault ? $"{fault.Code}: {fault.Fault} {fault.Remedy}" : IsActive ? Description
-            : $"{Description} The policy allows work without it. {Remedy}";
+            : $"{Description} The policy allows work without it. {obstacle.Remedy}";
 
     /// <summary>Tests the sandbox on this machine.</summary>
     public static WorkerSandbox Detect() =>
@@ -71,7 +74,7 @@ public sealed class WorkerSandbox
         if (RuntimeInformation.ProcessArchitecture != Architecture.X64)
             return None("it requires an x86-64 processor.");
         if (bwrap is null)
-            return None(NotInstalled);
+            return new(SandboxObstacle.NotInstalled);
         var folder = Directory.CreateTempSubdirectory("lamella-confinement-");
         try
         {
@@ -82,9 +85,8 @@ public sealed class WorkerSandbox
             var said = process.StandardError.ReadToEnd();
             process.WaitForExit();
             return process.ExitCode == 0
-                ? new WorkerSandbox(bwrap, "The worker runs in a sandbox (bubblewrap): no network, read-only data, no access to the site's "
-                    + "keys and ledger, few system calls, limited memory and disk.")
-                : None($"bwrap failed ({said.Split('\n')[0].Trim()}).");
+                ? new(SandboxObstacle.NotInstalled, bwrap)
+                : new(SandboxObstacle.Diagnose(said.Split('\n')[0].Trim()));
         }
         finally
         {

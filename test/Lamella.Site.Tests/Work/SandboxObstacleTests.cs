@@ -1,0 +1,24 @@
+namespace Lamella.Site.Tests;
+
+public sealed class SandboxObstacleTests : FolderTests
+{
+    private const string Denied = "bwrap: setting up uid map: Permission denied";
+    private const string AppArmor = "proc/sys/kernel/apparmor_restrict_unprivileged_userns";
+
+    [Theory]
+    [InlineData("bwrap: Unknown option --disable-userns", ".dockerenv", "", "0.8 or newer")]
+    [InlineData(Denied, "run/.containerenv", "", "unmask=/proc/*")]
+    [InlineData(Denied, ".dockerenv", "", "unmask=/proc/*")]
+    [InlineData(Denied, AppArmor, "1\n", "apparmor_parser -r")]
+    [InlineData(Denied, AppArmor, "0\n", "Allow user namespaces")]
+    public void The_remedy_fits_the_cause(string error, string file, string content, string remedy)
+    {
+        Directory.CreateDirectory(Path.GetDirectoryName(PathOf(file))!);
+        File.WriteAllText(PathOf(file), content);
+        Assert.Contains(remedy, SandboxObstacle.Diagnose(error, Folder).Remedy);
+    }
+
+    [Fact]
+    public void The_profile_that_the_remedy_names_is_beside_the_program() =>
+        Assert.Contains("userns,", File.ReadAllText(Path.Combine(AppContext.BaseDirectory, SandboxObstacle.ProfileName)));
+}
