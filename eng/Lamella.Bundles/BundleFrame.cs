@@ -9,12 +9,16 @@ internal static class BundleFrame
     /// <summary>Path of the command.</summary>
     public const string Wrapper = "bin/lamella";
 
-    /// <summary>Writes installer, wrapper and service for a role, and copies the documentation and Lamella's licence.</summary>
+    /// <summary>Writes installer, wrapper, service and container files for a role, and copies documentation and licence.</summary>
     public static void Write(SourceTree tree, BundleRole role, string version, string folder)
     {
         Fill(tree, "install.sh", role, version, Path.Combine(folder, Installer));
         Fill(tree, "lamella.sh", role, version, Path.Combine(folder, Wrapper));
         Fill(tree, $"lamella-{role.Name}.service", role, version, Path.Combine(folder, "systemd", $"lamella-{role.Name}.service"));
+        Fill(tree, "containers/Containerfile", role, version, Path.Combine(folder, "containers", "Containerfile"));
+        Fill(tree, $"containers/{role.Name}.compose.yaml", role, version, Path.Combine(folder, "containers", "compose.yaml"));
+        var quadlet = $"containers/lamella-{role.Name}.container";
+        Fill(tree, quadlet, role, version, Path.Combine(folder, quadlet));
         Copy(Path.Combine(tree.Root, "LICENSE"), Path.Combine(folder, "LICENSE"));
         var docs = Path.Combine(tree.Root, "docs");
         foreach (var page in Directory.EnumerateFiles(docs, "*", SearchOption.AllDirectories))
@@ -35,7 +39,8 @@ internal static class BundleFrame
     {
         Directory.CreateDirectory(Path.GetDirectoryName(to)!);
         var text = File.ReadAllText(Path.Combine(tree.Root, "eng", "bundle", template));
-        File.WriteAllText(to, text.Replace("@ROLE@", role.Name).Replace("@PROGRAM@", role.Project).Replace("@VERSION@", version));
+        File.WriteAllText(to, text.Replace("@ROLE@", role.Name).Replace("@PROGRAM@", role.Project).Replace("@SERVICE@", role.Service)
+            .Replace("@VERSION@", version));
     }
 
     /// <summary>Copies a page and adapts its commands to an installed program.</summary>

@@ -76,7 +76,8 @@ internal static class BundleMaker
         {
             await using (var archive = File.Create(beside))
                 await BundleArchive.WriteAsync(stage, name, [BundleFrame.Installer, BundleFrame.Wrapper, WorkerLock.Place,
-                    $"program/{request.Role.Project}", $"program/{WorkerProgram}"], time, archive, cancellation);
+                    $"program/{request.Role.Project}", $"program/{request.Role.Service}", $"program/{WorkerProgram}"],
+                    time, archive, cancellation);
             await using var written = File.OpenRead(beside);
             var result = (written.Length, Convert.ToHexStringLower(await SHA256.HashDataAsync(written, cancellation)));
             File.Move(beside, request.Output, overwrite: true);

@@ -2,13 +2,14 @@
 # Root is needed for another user and no network; otherwise it is said that both are left out. One to two minutes each after the first build.
 # ./lamella bundle-check federation goes by the install pages instead, on machines of their own (check-federation.sh). They are of the Debian 12 whose root
 # is named, as debootstrap makes one, or else of this system's own.
+# ./lamella bundle-check containers runs a study in the bundles' containers (check-containers.sh), on the named root or on one that debootstrap makes.
 source "$root/eng/bundle/machine.sh"
 source "$root/eng/bundle/pages.sh"
 source "$root/eng/bundle/check-federation.sh"
 
 bundle_check() {
-  [[ $# -le 1 && ${1-site} =~ ^(site|coordinator)$ || ${1-} == federation && $# -le 2 && -d ${2-/}/etc ]] || {
-    echo "Say: ./lamella bundle-check [site|coordinator], or federation [root of a Debian 12]" >&2
+  [[ $# -le 1 && ${1-site} =~ ^(site|coordinator)$ || ${1-} =~ ^(federation|containers)$ && $# -le 2 && -d ${2-/}/etc ]] || {
+    echo "Say: ./lamella bundle-check [site|coordinator], or federation|containers [root of a Debian 12]" >&2
     return 1
   }
   local role
@@ -18,11 +19,28 @@ bundle_check() {
     check_federation "${2-/}"
     return
   fi
+  if [[ ${1-} == containers ]]; then
+    check_containers "${2-}"
+    return
+  fi
   for role in ${1-coordinator site}; do
     make_bundle "$role" "$check/$role"
     run_confined "$role" "$check/$role"
   done
   echo "Every check of the bundle passed."
+}
+
+check_containers() {
+  local base=$1 role
+  [[ $EUID -eq 0 ]] || { echo "it takes root"; return 77; }
+  hash buildah podman podman-compose runc iptables ip debootstrap && [[ -x /usr/lib/podman/netavark ]] ||
+    { echo "it takes Debian's packages buildah podman podman-compose runc netavark aardvark-dns iptables iproute2 debootstrap"; return 77; }
+  if [[ -z $base ]]; then
+    base=$check/base
+    debootstrap --variant=minbase --include=libssl3 bookworm "$base" | tail -n 1
+  fi
+  for role in coordinator site; do make_bundle "$role" "$check/$role"; done
+  "$root/eng/bundle/check-containers.sh" "$check" "$base"
 }
 
 make_bundle() {

@@ -8,4 +8,5 @@ export DOTNET_EnableDiagnostics=0 DOTNET_DbgEnableMiniDump=0 DOTNET_SYSTEM_GLOBA
 export LAMELLA_COMMAND=lamella
 export OMP_NUM_THREADS="${OMP_NUM_THREADS:-1}" OMP_DYNAMIC="${OMP_DYNAMIC:-FALSE}" OMP_WAIT_POLICY="${OMP_WAIT_POLICY:-PASSIVE}"
 export GOMP_SPINCOUNT="${GOMP_SPINCOUNT:-0}" KMP_BLOCKTIME="${KMP_BLOCKTIME:-0}" MKL_DYNAMIC="${MKL_DYNAMIC:-FALSE}"
+[ "${1-}" != @ROLE@ ] || exec "$here/../program/@SERVICE@" "$@"
 exec "$here/../program/@PROGRAM@" "$@"

@@ -14,7 +14,7 @@ keep_temporary_files_in_memory() {
 run_check() {
   local name=$1 status=0 log=$results/$1.log
   shift
-  (cd -- "$root" && "$@") </dev/null >"$log" 2>&1 8>&- || status=$?
+  (cd -- "$root" && "$@") </dev/null >"$log" 2>&1 || status=$?
   case $status in
     0) echo "  $name: passed" >&2 ;;
     77) skipped_checks+="$name"$'\t'"$(tail -n 1 -- "$log")"$'\n' ;;
@@ -31,10 +31,12 @@ run_long_checks() {
   # The bundle checks replace /dev.
   [[ ${TMPDIR-} != /dev/shm ]] || unset TMPDIR
   scratch=$(mktemp -d)
-  mkdir "$scratch/guides"
+  mkdir "$scratch/guides" "$scratch/tool"
   run_check guides "$root/eng/guides.sh" "$scratch/guides"
   run_check bundles "$root/lamella" bundle-check
   run_check install-pages check_install_pages
+  run_check containers "$root/lamella" bundle-check containers
+  run_check tool "$root/eng/launcher/check-tool.sh" "$scratch/tool"
   run_check model-hashes check_model_hashes "$scratch/models"
   rm -rf -- "$scratch"
 }
