@@ -22,7 +22,11 @@ internal sealed class VitBenchmark(string? peer = null) : IBenchmark
         var added = registry.Add(model, "random weights").Encoder;
         var slides = SlidesWork.Build(scratch);
         var (exact, other, fast) = (Measure(added.File), peer is null ? (double?)null : RunPeer(), Measure(registry.FindInt8("vit").File));
-        return [Row("float32", exact, 1.1), Row("int8", fast, 2), BenchmarkRow.Plain("vit/int8 cosine", added.Int8!.Cosine, "")];
+        return
+        [
+            Row("float32", exact, 1.1), Row("int8", fast, 2),
+            BenchmarkRow.Plain("vit/1 - cosine of int8 to float32", (1 - added.Int8!.Cosine) * 1e6, "millionths"),
+        ];
 
         BenchmarkRow Row(string name, double rate, double leastRatio) => other is { } limit
             ? BenchmarkRow.OfLimit($"vit/{name}", new Alternated(rate, limit), "tiles/s", leastRatio)
