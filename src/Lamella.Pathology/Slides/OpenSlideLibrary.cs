@@ -15,7 +15,7 @@ public static class OpenSlideLibrary
     /// <summary>Gets the version; null if the library is missing.</summary>
     public static Version? Version => Loaded.Value.Version;
 
-    /// <summary>Finds a function of the library, or of one that it uses; 0 if there is none.</summary>
+    /// <summary>Gets the address of a function in OpenSlide or its dependencies; 0 if it is missing.</summary>
     internal static nint FindFunction(string name) =>
         Loaded.Value.Handle != 0 && NativeLibrary.TryGetExport(Loaded.Value.Handle, name, out var address) ? address : 0;
 

@@ -11,21 +11,21 @@ internal sealed class DirectJpegSlide : ISlide, ITileLevel
 
     private const int MaxSide = 2048;
 
-    private readonly ISlide library;
+    private readonly ISlide openSlide;
     private readonly TiffImage image;
     private readonly ThreadLocal<LibTiffReader> readers;
     private readonly TileCache cache = new();
     private int proven;
     private volatile bool isDifferent, isDisposed;
 
-    private DirectJpegSlide(ISlide library, TiffImage image, string path) =>
-        (this.library, this.image, readers) = (library, image, new(() => new LibTiffReader(path), trackAllValues: true));
+    private DirectJpegSlide(ISlide openSlide, TiffImage image, string path) =>
+        (this.openSlide, this.image, readers) = (openSlide, image, new(() => new LibTiffReader(path), trackAllValues: true));
 
-    public SlideInfo Info => library.Info;
+    public SlideInfo Info => openSlide.Info;
 
-    public IReadOnlyList<SlideLevel> Levels => library.Levels;
+    public IReadOnlyList<SlideLevel> Levels => openSlide.Levels;
 
-    public IReadOnlyList<IdentifyingInfo> Identifying => library.Identifying;
+    public IReadOnlyList<IdentifyingInfo> Identifying => openSlide.Identifying;
 
     public long Width => image.Width;
 
@@ -39,32 +39,32 @@ internal sealed class DirectJpegSlide : ISlide, ITileLevel
     internal bool IsDirect => !isDifferent && proven >= Proofs;
 
     /// <summary>Wraps a slide that OpenSlide has opened; returns it as it is if its tiles are of another kind.</summary>
-    public static ISlide Wrap(ISlide library, string path)
+    public static ISlide Wrap(ISlide openSlide, string path)
     {
         try
         {
-            using var file = LibTiffReader.IsAvailable && library.Info.Format is "aperio" or "generic-tiff" ? TiffFile.Open(path) : null;
+            using var file = LibTiffReader.IsAvailable && openSlide.Info.Format is "aperio" or "generic-tiff" ? TiffFile.Open(path) : null;
             return file?.FindFirstImage() is { IsJpeg: true, IsDecodable: true, Samples: 3, HasPlanes: false } image
                 && image is { IsTiled: true, TileWidth: <= MaxSide, TileHeight: <= MaxSide }
-                && (image.Width, image.Height) == (library.Info.Width, library.Info.Height)
-                    ? new DirectJpegSlide(library, image, path) : library;
+                && (image.Width, image.Height) == (openSlide.Info.Width, openSlide.Info.Height)
+                    ? new DirectJpegSlide(openSlide, image, path) : openSlide;
         }
         catch (IOException)
         {
-            return library;
+            return openSlide;
         }
     }
 
     public (double X, double Y) Read(int level, long x, long y, int width, int height, Span<byte> bgrx)
     {
         if (level > 0 || isDifferent || x < 0 || y < 0 || x + width > Width || y + height > Height)
-            return library.Read(level, x, y, width, height, bgrx);
+            return openSlide.Read(level, x, y, width, height, bgrx);
         for (var row = y / TileHeight; row * TileHeight < y + height; row++)
         {
             for (var column = x / TileWidth; column * TileWidth < x + width; column++)
             {
                 if (cache.Get(this, column, row) is not { } tile)
-                    return library.Read(level, x, y, width, height, bgrx);
+                    return openSlide.Read(level, x, y, width, height, bgrx);
                 TiledSlide.Copy(tile, (column * TileWidth) - x, (row * TileHeight) - y, width, height, bgrx);
             }
         }
@@ -90,7 +90,7 @@ internal sealed class DirectJpegSlide : ISlide, ITileLevel
 
         isDisposed = true;
         readers.Dispose();
-        library.Dispose();
+        openSlide.Dispose();
     }
 
     private bool Agrees(RgbImage tile, long column, long row)
@@ -99,7 +99,7 @@ internal sealed class DirectJpegSlide : ISlide, ITileLevel
         var (width, height) = ((int)Math.Min(TileWidth, Width - x), (int)Math.Min(TileHeight, Height - y));
         byte[] own = new byte[width * height * 4], theirs = new byte[own.Length];
         TiledSlide.Copy(tile, 0, 0, width, height, own);
-        library.Read(0, x, y, width, height, theirs);
+        openSlide.Read(0, x, y, width, height, theirs);
         if (!own.AsSpan().SequenceEqual(theirs))
             isDifferent = true;
         else if (!own.AsSpan(4).SequenceEqual(own.AsSpan(..^4)))
