@@ -45,6 +45,7 @@ public sealed class SlurmCluster : IDisposable
             KillWait=1
             NodeName={node} NodeAddr=127.0.0.1 CPUs=8 State=UNKNOWN
             PartitionName=main Nodes={node} Default=YES State=UP
+            PartitionName=hidden Nodes={node} Hidden=YES State=UP
 
             """);
         Environment.SetEnvironmentVariable("SLURM_CONF", At("slurm.conf"));

@@ -18,7 +18,7 @@ internal sealed class SlidesWork : IDisposable
     private SlidesWork(string scratch, string slides, ExtractionContract contract, ITileEncoder encoder)
     {
         (this.slides, this.contract, this.encoder) = (slides, contract, encoder);
-        store = Path.Combine(scratch, "store");
+        store = Path.Combine(scratch, $"store-{contract.Encoder}");
         features = new float[encoder.Batch * encoder.Dimension];
         // The first extraction says which tiles there are.
         tilesEncoded = (int)Extract();

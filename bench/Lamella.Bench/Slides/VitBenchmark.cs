@@ -9,7 +9,9 @@ namespace Lamella.Bench;
 internal sealed class VitBenchmark(string? peer = null) : IBenchmark
 {
     /// <summary>Slides have hundreds of tiles or more; with fewer, finding the tissue would weigh too much.</summary>
-    private const int Tiles = 192;
+    private const int Tiles = 128;
+
+    private const int Repeats = 3;
 
     public string Name => "vit";
 
@@ -21,26 +23,24 @@ internal sealed class VitBenchmark(string? peer = null) : IBenchmark
         RandomVit.Write(model);
         var added = registry.Add(model, "random weights").Encoder;
         var slides = SlidesWork.Build(scratch);
-        var (exact, other, fast) = (Measure(added.File), peer is null ? (double?)null : RunPeer(), Measure(registry.FindInt8("vit").File));
+        using var float32 = SlidesWork.WithOnnx(scratch, slides, added.File, Tiles, added.Scaling);
+        using var int8 = SlidesWork.WithOnnx(scratch, slides, registry.FindInt8("vit").File, Tiles, added.Scaling);
+        var turns = Enumerable.Range(0, Repeats)
+            .Select(_ => (Exact: Alternated.Rate(float32.Extract), Other: RunPeer(), Fast: Alternated.Rate(int8.Extract))).ToList();
+        var (exact, fast) = (Alternated.Median(turns.ConvertAll(t => t.Exact)), Alternated.Median(turns.ConvertAll(t => t.Fast)));
         return
         [
             Row("float32", exact, 1.1), Row("int8", fast, 2),
             BenchmarkRow.Plain("vit/1 - cosine of int8 to float32", (1 - added.Int8!.Cosine) * 1e6, "millionths"),
         ];
 
-        BenchmarkRow Row(string name, double rate, double leastRatio) => other is { } limit
-            ? BenchmarkRow.OfLimit($"vit/{name}", new Alternated(rate, limit), "tiles/s", leastRatio)
-            : BenchmarkRow.Plain($"vit/{name}", rate, "tiles/s");
-
-        double Measure(string file)
-        {
-            // The pipeline has run once to list the tiles.
-            using var work = SlidesWork.WithOnnx(scratch, slides, file, Tiles, added.Scaling);
-            return Alternated.Rate(work.Extract);
-        }
+        BenchmarkRow Row(string name, double rate, double leastRatio) => peer is null ? BenchmarkRow.Plain($"vit/{name}", rate, "tiles/s")
+            : BenchmarkRow.OfLimit($"vit/{name}", new(rate, Alternated.Median(turns.ConvertAll(t => t.Other))), "tiles/s", leastRatio);
 
         double RunPeer()
         {
+            if (peer is null)
+                return 0;
             using var process = Process.Start(new ProcessStartInfo(peer, [model, $"{Tiles}"]) { RedirectStandardOutput = true })!;
             return double.Parse(process.StandardOutput.ReadToEnd(), CultureInfo.InvariantCulture);
         }

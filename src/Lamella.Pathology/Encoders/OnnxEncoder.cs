@@ -1,3 +1,4 @@
+using System.Runtime.ExceptionServices;
 using Microsoft.ML.OnnxRuntime;
 using Microsoft.ML.OnnxRuntime.Tensors;
 
@@ -15,9 +16,10 @@ public sealed class OnnxEncoder : ITileEncoder
     private readonly RunOptions run;
     private readonly string path, input, output;
     private readonly float[] pixels;
-    private readonly Float16[]? halves;
+    private readonly bool takesHalves;
     private readonly float[][] scale;
     private readonly TileResizer? resizer;
+    private readonly int runsAtOnce;
     private int tilesPerRun;
 
     /// <summary>Opens an encoder and runs it on white tiles to find the number of features.</summary>
@@ -40,7 +42,11 @@ public sealed class OnnxEncoder : ITileEncoder
         this.path = path;
         Device = options.CardRuntime is not null ? "a GPU" : options.Threads == 1 ? "1 thread" : $"{options.Threads} threads";
         Facts = OnnxGuard.Inspect(model, path, options.Limits);
-        session = OnnxSession.Open(model, path, options);
+
+        // Lamella's own graphs are fastest on processors with one tile for each thread: it fits into the caches, and no thread waits.
+        var isTileByTile = options.CardRuntime is null && TileResizer.IsNamedIn(model);
+        runsAtOnce = isTileByTile ? options.Threads : 1;
+        session = OnnxSession.Open(model, path, isTileByTile ? options with { Threads = 1 } : options);
         run = new RunOptions();
         try
         {
@@ -53,14 +59,10 @@ public sealed class OnnxEncoder : ITileEncoder
             InputSize = resizer is null ? ModelSide : options.TileSize;
             if (OnnxSides.Fault(model, input, ModelSide) is { } fault)
                 throw Refused(path, $"does not take tiles of {ModelSide} px: {fault}");
-            tilesPerRun = Batch = single ? 1 : BatchOf(path, ModelSide, options);
-
-            // Lamella's own graphs are faster on processors while the tiles of a run fit into the caches.
-            if (filter is not null && options.CardRuntime is null)
-                tilesPerRun = Math.Min(Batch, 2 * options.Threads);
+            Batch = single ? 1 : (BatchOf(path, ModelSide, options) + runsAtOnce - 1) / runsAtOnce * runsAtOnce;
+            tilesPerRun = isTileByTile ? 1 : Batch;
             pixels = new float[Batch * 3 * ModelSide * ModelSide];
-            if (session.InputMetadata[input].ElementDataType is TensorElementType.Float16)
-                halves = new Float16[pixels.Length];
+            takesHalves = session.InputMetadata[input].ElementDataType is TensorElementType.Float16;
             scale = [.. Enumerable.Range(0, 3).Select(PixelScale.Of(options.Scaling).Table)];
             Dimension = Probe(1);
             // Some models have a batch axis but support only one tile.
@@ -121,28 +123,18 @@ public sealed class OnnxEncoder : ITileEncoder
     /// <exception cref="LamellaException">The runtime failed, the result has another shape, or a feature is not finite.</exception>
     public void EncodePlanes(Memory<float> planes, int count, Span<float> features)
     {
-        for (var done = 0; done < count;)
+        var found = new float[count * Dimension];
+        try
         {
-            var tiles = Math.Min(tilesPerRun, count - done);
-            try
-            {
-                using var results = Run(planes[(done * 3 * ModelSide * ModelSide)..], tiles);
-                if (DimensionOf(results[0], tiles) != Dimension)
-                    throw Refused(path, $"no longer returns {Dimension} features per tile");
-                CopyFeatures(results[0], features.Slice(done * Dimension, tiles * Dimension));
-                done += tiles;
-            }
-            catch (OnnxRuntimeException) when (tiles > 1)
-            {
-                // The memory of a card, and what a model needs of it, are only known now.
-                tilesPerRun = tiles / 2;
-            }
-            catch (OnnxRuntimeException fault)
-            {
-                throw Refused(path, $"does not run on a tile of {ModelSide} px", fault);
-            }
+            var share = (count + runsAtOnce - 1) / runsAtOnce;
+            Parallel.For(0, runsAtOnce, part => EncodeRange(planes, part * share, Math.Min(count, (part + 1) * share), found));
+        }
+        catch (AggregateException faults)
+        {
+            ExceptionDispatchInfo.Throw(faults.InnerExceptions[0]);
         }
 
+        found.CopyTo(features);
         RequireFinite(features);
     }
 
@@ -187,6 +179,31 @@ public sealed class OnnxEncoder : ITileEncoder
                 + $"px; the limit is {options.MaxMemoryBytes}");
     }
 
+    private void EncodeRange(Memory<float> planes, int first, int end, float[] features)
+    {
+        for (var done = first; done < end;)
+        {
+            var tiles = Math.Min(tilesPerRun, end - done);
+            try
+            {
+                using var results = Run(planes[(done * 3 * ModelSide * ModelSide)..], tiles);
+                if (DimensionOf(results[0], tiles) != Dimension)
+                    throw Refused(path, $"no longer returns {Dimension} features per tile");
+                CopyFeatures(results[0], features.AsSpan(done * Dimension, tiles * Dimension));
+                done += tiles;
+            }
+            catch (OnnxRuntimeException) when (tiles > 1)
+            {
+                // The memory of a card, and what a model needs of it, are only known now.
+                tilesPerRun = tiles / 2;
+            }
+            catch (OnnxRuntimeException fault)
+            {
+                throw Refused(path, $"does not run on a tile of {ModelSide} px", fault);
+            }
+        }
+    }
+
     private int Probe(int count)
     {
         var numbers = count * 3 * ModelSide * ModelSide;
@@ -207,16 +224,17 @@ public sealed class OnnxEncoder : ITileEncoder
     {
         var numbers = planes[..(tiles * 3 * ModelSide * ModelSide)];
         long[] shape = [tiles, 3, ModelSide, ModelSide];
-        using var tensor = halves is null ? OrtValue.CreateTensorValueFromMemory(OrtMemoryInfo.DefaultInstance, numbers, shape)
+        using var tensor = !takesHalves ? OrtValue.CreateTensorValueFromMemory(OrtMemoryInfo.DefaultInstance, numbers, shape)
             : OrtValue.CreateTensorValueFromMemory(OrtMemoryInfo.DefaultInstance, ToHalves(numbers.Span), shape);
         return session.Run(run, [input], [tensor], [output]);
     }
 
-    private Memory<Float16> ToHalves(ReadOnlySpan<float> numbers)
+    private static Memory<Float16> ToHalves(ReadOnlySpan<float> numbers)
     {
+        var halves = new Float16[numbers.Length];
         for (var i = 0; i < numbers.Length; i++)
-            halves![i] = (Float16)numbers[i];
-        return halves.AsMemory(0, numbers.Length);
+            halves[i] = (Float16)numbers[i];
+        return halves;
     }
 
     private static void CopyFeatures(OrtValue result, Span<float> features)

@@ -39,6 +39,9 @@ internal sealed class TileResizer
     public static TileFilter? Find(IReadOnlyDictionary<string, string> metadata) =>
         Enum.GetValues<TileFilter>().Cast<TileFilter?>().FirstOrDefault(filter => metadata.GetValueOrDefault(Key) == NameOf(filter!.Value));
 
+    /// <summary>Gets whether a model's bytes name a filter, as those of every graph that Lamella writes do.</summary>
+    public static bool IsNamedIn(ReadOnlySpan<byte> model) => model.IndexOf(Encoding.UTF8.GetBytes(Key)) >= 0;
+
     /// <returns>The resized tile, valid until the next call.</returns>
     public ReadOnlySpan<byte> Resize(ReadOnlySpan<byte> rgb)
     {

@@ -23,8 +23,9 @@ public sealed class JoinInputTests : FolderTests
         Assert.StartsWith("Warning: other users of this machine can read", told);
 
         await File.WriteAllTextAsync(input, code + "\n");
-        var joined = await LamellaProcess.RunAsAsync(fed, "site", "join", site);
+        var joined = await LamellaProcess.RunAsAsync(["env", "HTTPS_PROXY=http://proxy.invalid", .. fed], "site", "join", site);
         Assert.True(joined.Exit == 0, joined.Errors);
+        Assert.Contains("The site ignores HTTPS_PROXY", joined.Errors);
         await File.WriteAllTextAsync(input, joined.Output.Split('\n').First(line => line.StartsWith("  ", StringComparison.Ordinal)));
         var admitted = await LamellaProcess.RunAsAsync(fed, "coordinator", "admit", hub, "alder");
         Assert.True(admitted.Exit == 0, admitted.Errors);
