@@ -13,9 +13,16 @@ internal static class Benchmarks
         new AveragingBenchmark(16, new KrumSpec { Hostile = 2 }, "krum"),
         new AveragingBenchmark(16, new NormClipSpec(), "norm-clip"), new TcgaStudyBenchmark(),
         new ConsortiaBenchmark(200), new LargeTableBenchmark(),
-        new PoisoningBenchmark(), new VerdictBenchmark(10_000), new MapsBenchmark(), new EmptyRoundsBenchmark(),
-        new LargeRoundsBenchmark(4, rounds: 5), new LargeRoundsBenchmark(32, rounds: 3),
+        new PoisoningBenchmark(), new VerdictBenchmark(10_000), new MapsBenchmark(), .. Rounds(new RealSizeOptions()),
         new SlowLineBenchmark(), new HundredSitesBenchmark(), new HostileFramesBenchmark(), new StrangersBenchmark(),
         new PageBenchmark(), new RealSizeBenchmark(new RealSizeOptions()),
+    ];
+
+    /// <summary>Creates the benchmarks of rounds over the network.</summary>
+    public static IBenchmark[] Rounds(RealSizeOptions options) =>
+    [
+        new EmptyRoundsBenchmark(4, rounds: 600, maxOfOther: 0.3, options),
+        new EmptyRoundsBenchmark(40, rounds: 30, maxOfOther: 0.5, options),
+        new LargeRoundsBenchmark(4, rounds: 5, options), new LargeRoundsBenchmark(32, rounds: 2, options),
     ];
 }

@@ -20,8 +20,10 @@ if (options.ListOnly)
     return 0;
 }
 
-foreach (var configured in new IBenchmark[] { new RealSizeBenchmark(options.RealSize), new VitBenchmark(options.RealSize.Peer) })
-    known[configured.Name] = configured;
+IBenchmark[] configured =
+    [new RealSizeBenchmark(options.RealSize), new VitBenchmark(options.RealSize.Peer), .. Benchmarks.Rounds(options.RealSize)];
+foreach (var benchmark in configured)
+    known[benchmark.Name] = benchmark;
 var scratch = Directory.CreateTempSubdirectory("lamella-bench-").FullName;
 try
 {

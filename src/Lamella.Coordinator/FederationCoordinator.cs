@@ -14,7 +14,7 @@ public sealed class FederationCoordinator
     private readonly EntryPusher pusher;
     private readonly StatementReceiver receiver;
     private readonly Dictionary<RunId, LamellaException> stuck = [];
-    private bool collectDue;
+    private bool collectDue, isGathering;
 
     /// <summary>Opens the ledger. Call <see cref="Tick"/> to start work.</summary>
     public FederationCoordinator(CoordinatorDependencies setup)
@@ -39,6 +39,9 @@ public sealed class FederationCoordinator
 
     /// <summary>Gets the error that pauses everything; null when nothing is paused.</summary>
     public LamellaException? Paused { get; private set; }
+
+    /// <summary>Gets the reply to a statement that was not stored because of <see cref="Paused"/>.</summary>
+    internal StatementReply PausedReply => new(StatementReplyKind.RetryLater, 0, Paused!.Code, Paused.Fault);
 
     /// <summary>Gets when the pause began, milliseconds since 1970 UTC.</summary>
     private long PausedSince { get; set; }
@@ -66,7 +69,7 @@ public sealed class FederationCoordinator
     /// <summary>Queues a run; it starts when enough sites have approved the study.</summary>
     public void Queue(RunId run, string person) => Ask(new RunQueued(run, person));
 
-    /// <summary>Receives a site's statement. If it names an update, the update is already in the blob store.</summary>
+    /// <summary>Receives a site's statement. The files that it names are already in the blob store.</summary>
     public StatementReply Receive(SiteId site, ReadOnlyMemory<byte> body, ReadOnlyMemory<byte> signature)
     {
         StatementReply? reply = null;
@@ -76,7 +79,7 @@ public sealed class FederationCoordinator
             if (reply.Kind == StatementReplyKind.Accepted)
                 progress.RecordContact(site);
         });
-        return isDone ? reply! : new StatementReply(StatementReplyKind.RetryLater, 0, Paused!.Code, Paused.Fault);
+        return isDone ? reply! : PausedReply;
     }
 
     /// <summary>Receives a site's heartbeat.</summary>
@@ -115,7 +118,7 @@ public sealed class FederationCoordinator
         }
 
         // If the result cannot be stored, the job is repeated and has the same result.
-        Do(() => OrHoldBack(job.Run, () => JobResultHandler.Apply(ledger, job, result, setup.Rules, ledger.Now)));
+        Do(() => Apply(job, result));
     }
 
     /// <summary>Checks which sites are silent, and retries what was blocked. Hosts call it about every 30 seconds.</summary>
@@ -131,6 +134,53 @@ public sealed class FederationCoordinator
         pusher.Start(site, head);
         Receive(new SiteReport(site, head, null));
     }
+
+    /// <summary>
+    /// Stores statements, reports and successful jobs that an action passes on, and all that follows from them, in one flush. The replies
+    /// to the statements are valid only if this succeeds, and must not be sent before.
+    /// </summary>
+    /// <returns>Whether everything was stored; otherwise nothing was, and <see cref="Paused"/> has the reason.</returns>
+    public bool InOneFlush(Action receive)
+    {
+        var isDone = OrPause(() =>
+        {
+            ledger.RefreshClock();
+            isGathering = true;
+            try
+            {
+                ledger.AppendInBatch(() =>
+                {
+                    if (Paused is { } before)
+                        ledger.Append(new StorageRecovered(before.Code, PausedSince));
+                    receive();
+                });
+            }
+            catch
+            {
+                jobs.DiscardQueued();
+                throw;
+            }
+            finally
+            {
+                isGathering = false;
+            }
+
+            Paused = null;
+            jobs.StartQueued();
+        });
+
+        // Reading works when the disk is full, but not when the database is unreachable.
+        OrPause(pusher.Push);
+
+        // Deleting large files takes time, so the sites get the next round first.
+        if (isDone)
+            OrPause(Collect);
+        return isDone;
+    }
+
+    /// <summary>Gets whether an error pauses everything.</summary>
+    internal static bool IsPausing(Exception fault) =>
+        fault is LamellaException { Code: ErrorCodes.DiskFull or ErrorCodes.StorageUnavailable };
 
     /// <summary>Appends a request of a person, or throws the reason why it is not allowed.</summary>
     private void Ask(LedgerEvent e)
@@ -160,33 +210,11 @@ public sealed class FederationCoordinator
     /// <returns>Whether the action succeeded.</returns>
     private bool Do(Action action)
     {
-        var isDone = OrPause(() =>
-        {
-            ledger.RefreshClock();
-            try
-            {
-                ledger.AppendInBatch(() =>
-                {
-                    if (Paused is { } before)
-                        ledger.Append(new StorageRecovered(before.Code, PausedSince));
-                    action();
-                    Advance();
-                });
-            }
-            catch
-            {
-                jobs.DiscardQueued();
-                throw;
-            }
-
-            Paused = null;
-            jobs.StartQueued();
-            Collect();
-        });
-
-        // Reading works when the disk is full, but not when the database is unreachable.
-        OrPause(pusher.Push);
-        return isDone;
+        if (!isGathering)
+            return InOneFlush(() => Do(action));
+        action();
+        Advance();
+        return true;
     }
 
     private bool OrPause(Action action)
@@ -196,7 +224,7 @@ public sealed class FederationCoordinator
             action();
             return true;
         }
-        catch (LamellaException fault) when (fault.Code is ErrorCodes.DiskFull or ErrorCodes.StorageUnavailable)
+        catch (LamellaException fault) when (IsPausing(fault))
         {
             Pause(fault);
             return false;
@@ -216,6 +244,9 @@ public sealed class FederationCoordinator
         }
     }
 
+    private void Apply(CoordinatorJob job, CoordinatorJobResult result) =>
+        OrHoldBack(job.Run, () => JobResultHandler.Apply(ledger, job, result, setup.Rules, ledger.Now));
+
     private void OnEventAppended(LedgerEvent e, FederationState state)
     {
         // Only these events make files unnecessary.
@@ -234,6 +265,8 @@ public sealed class FederationCoordinator
             foreach (var run in ledger.State.Runs.Values.Where(
                 r => r.Phase == RunPhase.Ended && !r.LateUpdatesToJudge.IsEmpty && !stuck.ContainsKey(r.Run)))
                 OrHoldBack(run.Run, () => runner.ResolveLateUpdates(run.Run, ledger.Now));
+            foreach (var (job, result) in jobs.RunShortJobs())
+                Apply(job, result);
         }
         while (ledger.State.Head.Index != before);
 

@@ -71,7 +71,7 @@ internal sealed partial class StatementReceiver
         if (StatementRules.IsRepeatable(statement) && paidUntil.GetValueOrDefault(site) > ledger.Now + (MaxBurst * Pause))
             return new StatementReply(StatementReplyKind.RetryLater, next, ErrorCodes.StatementInvalid,
                 "the site sent too many statements in a short time");
-        if (statement is UpdateSubmitted update && !blobs.Contains(update.Update))
+        if (StatementFile.ListOf(statement).Any(file => !blobs.Contains(file.Sha256)))
             return new StatementReply(StatementReplyKind.FileMissing, next);
         try
         {
@@ -98,8 +98,9 @@ internal sealed partial class StatementReceiver
     {
         var kind = Numbers().Replace(reason, "");
         // EventAppended adds it to recordedRejections when the entry is stored.
-        if (!recordedRejections.Contains((site, code, kind)))
-            ledger.Append(new StatementRefused(site, code, kind));
+        var refused = new StatementRefused(site, code, kind);
+        if (!recordedRejections.Contains((site, code, kind)) && !ledger.IsGathered(refused))
+            ledger.Append(refused);
     }
 
     /// <param name="code">Stable code.</param>

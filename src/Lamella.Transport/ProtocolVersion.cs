@@ -8,9 +8,15 @@ namespace Lamella.Transport;
 /// <param name="Program">The program's version, for people.</param>
 public sealed record ProtocolVersion(uint Lowest, uint Highest, string Program)
 {
+    /// <summary>Maximum size of the files that travel with a statement or with entries, in bytes.</summary>
+    public const int MaxSmallFileBytes = 64 << 10;
+
+    /// <summary>The first version that sends files as HTTP bodies, and small ones in the site's stream.</summary>
+    internal const uint WithBodies = 2;
+
     /// <summary>Gets the versions that this program supports.</summary>
     public static ProtocolVersion Current { get; } =
-        new(1, 1, typeof(ProtocolVersion).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion ?? "")
+        new(1, 2, typeof(ProtocolVersion).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion ?? "")
         {
             LedgerFormat = (uint)Federation.LedgerFormat.Current,
         };

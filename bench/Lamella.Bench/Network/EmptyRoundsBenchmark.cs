@@ -2,47 +2,40 @@ using System.Diagnostics;
 
 namespace Lamella.Bench;
 
-/// <summary>The cost of a round itself: a model of 1 KB, no training, 4 sites.</summary>
-internal sealed class EmptyRoundsBenchmark : IBenchmark
+/// <summary>The cost of a round itself: a model of 1 KB and no training.</summary>
+/// <param name="maxOfOther">The target for the median round, as a share of the other build's.</param>
+internal sealed class EmptyRoundsBenchmark(int sites, int rounds, double maxOfOther, RealSizeOptions options) : IBenchmark
 {
-    private const int Sites = 4, Rounds = 300, Warm = 50;
+    private const int FewSites = 4;
 
     /// <summary>
-    /// Flushes one after the other from a round's opening to its record: 3 entries that open it; at the site its copy, update (2: file,
-    /// folder), outbox (2) and two lines of the egress log; at the hub the update's file (2), for each site its statement and the verdict
-    /// on it, the closing, the model (2), and two entries.
+    /// Flushes one after the other in a round. At the site: the worker's state, report and two folders; the update and the outbox, each
+    /// with its folder; the ledger's copy; the egress log. At the coordinator: update and model, each with its folder; the entries.
     /// </summary>
-    private const int FlushesOnPath = 3 + 1 + 2 + 2 + 2 + 2 + (2 * Sites) + 1 + 2 + 2;
+    private const int FlushesOnPath = 4 + 4 + 1 + 1 + 4 + 1;
 
-    public string Name => "empty-rounds";
+    public string Name => sites == FewSites ? "empty-rounds" : $"empty-rounds-{sites}";
 
-    public string Summary => "rounds without training, 1 KB model, 4 sites with mutual TLS on loopback, all durable; against the flushes "
-        + "and signatures on the way";
+    public string Summary => $"rounds without training, 1 KB model, {sites} sites with mutual TLS on loopback, all durable; against the "
+        + "flushes and signatures on the way, and --other COMMAND";
 
     public IReadOnlyList<BenchmarkRow> Run(string scratch)
     {
-        var (federation, seconds) = NetworkRounds.RunAsync(Path.Combine(scratch, "rounds"), Sites, width: 16, isLarge: false, Rounds)
-            .GetAwaiter().GetResult();
-        var entries = federation.EntriesPerRound;
-        federation.DisposeAsync().AsTask().GetAwaiter().GetResult();
-        var steady = seconds.Skip(Warm).Order().ToArray();
-        var (p50, p95) = (1000 * steady[steady.Length / 2], 1000 * steady[steady.Length * 95 / 100]);
-        var (flush, signature) = (1000 * FlushSeconds(scratch), 1000 * SignatureSeconds());
-        // Every entry of the round is signed once and checked by each site and, where a site signed it, by the hub: on two cores half of
-        // that is on the way.
-        var signatures = entries * signature * (1 + Sites) / 2;
-        var limit = (FlushesOnPath * flush) + signatures;
+        var times = RoundsComparison.Measure(Name, scratch, options,
+            () => RoundTimes.MeasureAsync(Path.Combine(scratch, "rounds"), sites, width: 16, isLarge: false, rounds, warm: rounds / 2),
+            () => LimitSeconds(scratch));
         return
         [
-            BenchmarkRow.AtMost("empty-rounds/p50", p50, "ms", most: 25),
-            BenchmarkRow.Plain("empty-rounds/p95", p95, "ms"),
-            BenchmarkRow.Plain("empty-rounds/entries", entries, "entries a round"),
-            BenchmarkRow.Plain("empty-rounds/flush", flush, "ms"),
-            BenchmarkRow.Plain("empty-rounds/flushes-on-path", FlushesOnPath, "flushes"),
-            BenchmarkRow.Plain("empty-rounds/signatures", signatures, "ms"),
-            BenchmarkRow.AtMost("empty-rounds/p50-over-limit", p50 / limit, "times", most: 3),
+            .. times.ToRows(maxOfOther).Select(row => sites == FewSites && row.Name == $"{Name}/median"
+                ? BenchmarkRow.AtMost(row.Name, row.Value, row.Unit, most: 25) : row),
+            BenchmarkRow.Plain($"{Name}/flushes-and-signatures", 1000 * times.Limit, "ms"),
+            BenchmarkRow.AtMost($"{Name}/median-over-limit", times.Ours.Median / times.Limit, "times", most: 3),
         ];
     }
+
+    /// <summary>A round has two entries for each site and six more. Each is signed once and checked by each site, on all cores.</summary>
+    private double LimitSeconds(string scratch) =>
+        (FlushesOnPath * FlushSeconds(scratch)) + (((2 * sites) + 6) * SignatureSeconds() * (1 + sites) / Environment.ProcessorCount);
 
     private static double FlushSeconds(string scratch)
     {

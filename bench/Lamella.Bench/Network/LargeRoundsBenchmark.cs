@@ -2,39 +2,40 @@ using System.Diagnostics;
 
 namespace Lamella.Bench;
 
-/// <summary>Rounds with a model of 100 MB: how fast its bytes move, and how much memory that takes.</summary>
-internal sealed class LargeRoundsBenchmark(int sites, int rounds) : IBenchmark
+/// <summary>Rounds with a model of 105 MB: how fast its bytes move, and how much memory that takes.</summary>
+internal sealed class LargeRoundsBenchmark(int sites, int rounds, RealSizeOptions options) : IBenchmark
 {
-    private const int Width = 6_400, Repeats = 3;
+    private const int Width = 6_400;
     private const double ModelBytes = 4096.0 * Width * sizeof(float);
 
     public string Name => $"large-rounds-{sites}";
 
-    public string Summary => $"rounds without training, {ModelBytes / 1e6:0} MB model, {sites} sites with mutual TLS on loopback; against "
-        + "the same bytes through bare TLS, hashed and written once";
+    public string Summary => $"rounds without training, {ModelBytes / 1e6:0} MB model, {sites} sites with mutual TLS on loopback, workers' "
+        + "files included; against the same bytes through bare TLS, hashed and written once, and --other COMMAND";
 
     public IReadOnlyList<BenchmarkRow> Run(string scratch)
     {
-        var (federation, seconds) = NetworkRounds.RunAsync(Path.Combine(scratch, "rounds"), sites, Width, isLarge: true, rounds)
-            .GetAwaiter().GetResult();
-        federation.DisposeAsync().AsTask().GetAwaiter().GetResult();
-        var round = Alternated.Median(seconds);
-        var bare = new double[Repeats];
-        for (var i = 0; i < Repeats; i++)
+        var times = RoundsComparison.Measure(Name, scratch, options,
+            () => RoundTimes.MeasureAsync(Path.Combine(scratch, "rounds"), sites, Width, isLarge: true, rounds, warm: sites > 4 ? 1 : 3),
+            () => BareSeconds(scratch));
+        var moved = 2 * sites * ModelBytes / 1e6;
+        var rates = new Alternated(moved / times.Ours.Median, moved / times.Limit);
+        return [BenchmarkRow.OfLimit($"{Name}/rate", rates, "MB/s", leastRatio: 0.8), .. times.ToRows(maxOfOther: 0.4)];
+    }
+
+    private double BareSeconds(string scratch)
+    {
+        var folder = Directory.CreateDirectory(Path.Combine(scratch, "bare"));
+        var seconds = new double[Math.Min(rounds, 3)];
+        for (var i = 0; i < seconds.Length; i++)
         {
             var start = Stopwatch.GetTimestamp();
             // Down and up: each site gets the model and sends an update.
-            BareCopy.RunAsync(scratch, sites, 2 * (long)ModelBytes).GetAwaiter().GetResult();
-            bare[i] = Stopwatch.GetElapsedTime(start).TotalSeconds;
+            BareCopy.RunAsync(folder.FullName, sites, 2 * (long)ModelBytes).GetAwaiter().GetResult();
+            seconds[i] = Stopwatch.GetElapsedTime(start).TotalSeconds;
         }
 
-        var moved = 2 * sites * ModelBytes / 1e6;
-        var limit = Alternated.Median(bare);
-        return
-        [
-            new BenchmarkRow($"{Name}/rate", moved / round, "MB/s", moved / limit, limit / round, 0.5, limit / round >= 0.5),
-            BenchmarkRow.Plain($"{Name}/round", round, "s"),
-            BenchmarkRow.Plain($"{Name}/peak-memory", PeakMemory.Mebibytes(), "MiB"),
-        ];
+        folder.Delete(recursive: true);
+        return Alternated.Median(seconds);
     }
 }

@@ -28,15 +28,6 @@ internal sealed class NetworkRounds : IAsyncDisposable
 
     /// <param name="folder">For everything.</param>
     /// <param name="width">Width of the head: the model has about 4096 x width numbers when large.</param>
-    public static async Task<(NetworkRounds Federation, double[] Seconds)> RunAsync(string folder, int siteCount, int width,
-        bool isLarge, int rounds)
-    {
-        var federation = await BeginAsync(folder, siteCount, width, isLarge, rounds);
-        return (federation, await federation.EndAsync());
-    }
-
-    /// <param name="folder">For everything.</param>
-    /// <param name="width">Width of the head: the model has about 2048 x width numbers when large.</param>
     /// <param name="relay">What sites dial in the coordinator's place; null: nothing.</param>
     public static async Task<NetworkRounds> BeginAsync(string folder, int siteCount, int width, bool isLarge, int rounds,
         ShapedRelay? relay = null)
@@ -63,7 +54,7 @@ internal sealed class NetworkRounds : IAsyncDisposable
             Strategies = [new FedAvgSpec { Name = "FedAvg" }],
             Baselines = new BaselineSpec(),
         });
-        await federation.StartAsync(isLarge, relay);
+        await federation.StartAsync(relay);
         return federation;
     }
 
@@ -133,7 +124,7 @@ internal sealed class NetworkRounds : IAsyncDisposable
         await coordinator.DisposeAsync();
     }
 
-    private async Task StartAsync(bool isLarge, ShapedRelay? relay)
+    private async Task StartAsync(ShapedRelay? relay)
     {
         relay?.Target = Port;
         var settings = new CoordinatorSettings
@@ -146,7 +137,7 @@ internal sealed class NetworkRounds : IAsyncDisposable
             CoordinatorFolder.Create(Path.Combine(folder, "hub"), settings, TimeProvider.System), hear: Hear);
         var manifest = ModelShape.Create(protocol.Model, protocol.Inputs, protocol.Task, 0, protocol.Training.KeepLocal).Manifest.Shared();
         for (var i = 0; i < protocol.Sites.Length; i++)
-            await StartSiteAsync(protocol.Sites[i].Id, i, manifest, isLarge);
+            await StartSiteAsync(protocol.Sites[i].Id, i, manifest);
         await coordinator.AskAsync(c =>
         {
             c.Propose(protocol, "bench", "bench");
@@ -169,13 +160,12 @@ internal sealed class NetworkRounds : IAsyncDisposable
         });
     }
 
-    private async Task StartSiteAsync(SiteId site, int number, ParameterManifest manifest, bool isLarge)
+    private async Task StartSiteAsync(SiteId site, int number, ParameterManifest manifest)
     {
         var place = new SiteFolder(Path.Combine(folder, site.Value));
         (await JoinAsync(site)).Dispose();
         Directory.CreateDirectory(place.Jobs);
-        var work = new NoTraining(place.Jobs, manifest, number, isLarge);
-        work.Prepare();
+        var work = new NoTraining(manifest, number);
         sites.Add(new RunningSite(place, (round, job, _, _) => work.Train(round, job), TimeProvider.System));
     }
 

@@ -1,39 +1,45 @@
+using System.Runtime.InteropServices;
+
 namespace Lamella.Bench;
 
 /// <summary>
-/// A site's work without training: an update of the right form, on the disk before it is announced. Small ones are written anew each round,
-/// as training would; large ones are a few files made beforehand that take turns, so that what is measured is the way and not the making.
+/// A worker without training: it reads the whole model, and commits an update of the right form in the real worker's store. Each update
+/// differs from all others.
 /// </summary>
-internal sealed class NoTraining(string folder, ParameterManifest manifest, int number, bool isLarge)
+/// <param name="number">Number of the site.</param>
+internal sealed class NoTraining(ParameterManifest manifest, int number)
 {
-    private const int Variants = 3;
-    private readonly List<(string Path, string Sha256)> variants = [];
+    private const int PieceBytes = 256 << 10;
 
-    /// <summary>Makes the large files.</summary>
-    public void Prepare()
-    {
-        for (var i = 0; isLarge && i < Variants; i++)
-            variants.Add(Write(i));
-    }
+    private readonly byte[] header = Safetensors.Header(manifest, [UpdateLayout.Delta]);
+
+    // One piece in place of the whole model, so that the memory of many sites in one process stays that of the transport.
+    private readonly float[] piece = new float[Math.Min(manifest.TotalCount, PieceBytes / sizeof(float))];
 
     /// <summary>Answers an order.</summary>
     public UpdateMade Train(RoundJob round, JobFolder job)
     {
-        var (path, sha256) = isLarge ? variants[round.Order.Round % Variants] : Write(round.Order.Round);
-        var update = job.UpdateOf(round.Order);
-        Directory.CreateDirectory(Path.GetDirectoryName(update)!);
-        File.Copy(path, update, overwrite: true);
-        return new UpdateMade(sha256, new FileInfo(path).Length, NetworkRounds.Samples, round.Order.Round - 1, 1, null, null, 0,
-            new FileInfo(job.GetInputFile(JobFolder.Model)).Length);
+        var (order, received) = (round.Order, Read(job.GetInputFile(JobFolder.Model)));
+        piece.AsSpan().Fill((number + 1) * 1e-6f);
+        piece[0] = order.Round * 1e-9f;
+        return new SiteStateStore(job.StateOf(order.Run)).Commit(order, new SiteTrainingState(order.Round, [], [], null), Write,
+            (bytes, sha256) => new UpdateMade(sha256, bytes, NetworkRounds.Samples, order.Round - 1, 1, null, null, 0, received)).Update;
     }
 
-    private (string Path, string Sha256) Write(int round)
+    private long Read(string path)
     {
-        var path = Path.Combine(folder, isLarge ? $"update-{round}" : $"update-{round % Variants}");
-        var delta = new float[manifest.TotalCount];
-        delta.AsSpan().Fill((number + 1 + round) * 1e-6f);
-        DurableFile.Replace(path, file => Safetensors.Write(file, manifest, [(UpdateLayout.Delta, delta)]));
-        using var written = File.OpenRead(path);
-        return (path, Convert.ToHexStringLower(SHA256.HashData(written)));
+        using var model = File.OpenRead(path);
+        while (model.Read(MemoryMarshal.AsBytes(piece.AsSpan())) > 0)
+        {
+        }
+
+        return model.Position;
+    }
+
+    private void Write(Stream update)
+    {
+        update.Write(header);
+        for (var left = manifest.TotalCount; left > 0; left -= piece.Length)
+            update.Write(MemoryMarshal.AsBytes(piece.AsSpan(0, Math.Min(left, piece.Length))));
     }
 }

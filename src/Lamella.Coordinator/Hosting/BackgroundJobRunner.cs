@@ -12,6 +12,9 @@ internal sealed class BackgroundJobRunner(IBlobStore blobs, CoordinatorMetrics m
     IHostApplicationLifetime lifetime,
     TimeProvider time) : IJobRunner
 {
+    /// <summary>Maximum number of values in a model whose updates are checked and summed on the coordinator's thread.</summary>
+    private const int MaxShortCount = 16 << 10;
+
     /// <summary>How long jobs may take to end when the program stops; the next start repeats unfinished ones.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(10);
 
@@ -33,6 +36,9 @@ internal sealed class BackgroundJobRunner(IBlobStore blobs, CoordinatorMetrics m
         _ = work.ContinueWith(done => running.TryRemove(done, out _), TaskScheduler.Default);
     }
 
+    public CoordinatorJobResult? RunIfShort(CoordinatorJob job, RunPlan plan, RunState run) =>
+        job is not PrepareRun && plan.Manifest.TotalCount <= MaxShortCount ? Execute(job, plan, run) : null;
+
     /// <summary>Waits up to 10 seconds for running jobs, and accepts no more results.</summary>
     public async Task StopAsync()
     {
@@ -42,19 +48,22 @@ internal sealed class BackgroundJobRunner(IBlobStore blobs, CoordinatorMetrics m
 
     private void Run(CoordinatorJob job, RunPlan plan, RunState run)
     {
-        CoordinatorJobResult result;
+        var result = Execute(job, plan, run);
+        meters.Ended(result);
+        results.Writer.TryWrite((job, result));
+    }
+
+    private CoordinatorJobResult Execute(CoordinatorJob job, RunPlan plan, RunState run)
+    {
         try
         {
-            result = jobs.Execute(job, plan, run);
+            return jobs.Execute(job, plan, run);
         }
         catch (Exception fault)
         {
             // A job without a result would block its run forever.
             faults.Report(fault);
-            result = new JobFailed(ErrorCodes.ProgramFault, fault.GetType().Name);
+            return new JobFailed(ErrorCodes.ProgramFault, fault.GetType().Name);
         }
-
-        meters.Ended(result);
-        results.Writer.TryWrite((job, result));
     }
 }

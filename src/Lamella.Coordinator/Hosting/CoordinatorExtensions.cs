@@ -74,7 +74,7 @@ public static class CoordinatorExtensions
             s.GetRequiredService<CoordinatorMetrics>(), s.GetRequiredService<TimeProvider>()));
         services.AddSingleton<CoordinatorKeys>().AddSingleton<CoordinatorFaults>().AddSingleton<BackgroundJobRunner>();
         services.AddListener<CoordinatorMetrics>().AddListener<RoundSpans>().AddListener<LedgerLog>().AddListener<SiteConnections>()
-            .AddListener<ArrivedUpdates>().AddListener<FormatGuard>();
+            .AddListener<ArrivedFiles>().AddListener<SmallModels>().AddListener<FormatGuard>();
         return services.AddSingleton(s => new CoordinatorDependencies
         {
             Federation = s.GetRequiredService<CoordinatorSettings>().Federation,
@@ -85,7 +85,7 @@ public static class CoordinatorExtensions
             Jobs = s.GetRequiredService<BackgroundJobRunner>(),
             Connections = s.GetRequiredService<SiteConnections>(),
             Time = s.GetRequiredService<TimeProvider>(),
-            GetPendingBlobs = s.GetRequiredService<ArrivedUpdates>().List,
+            GetPendingBlobs = s.GetRequiredService<ArrivedFiles>().List,
             RequireReadable = s.GetRequiredService<FormatGuard>().RequireReadable,
         });
     }
@@ -101,7 +101,7 @@ public static class CoordinatorExtensions
         {
             var (host, blobs) = (s.GetRequiredService<CoordinatorHost>(), s.GetRequiredService<FileBlobStore>());
             var incoming = new IncomingBlobs(blobs, s.GetRequiredService<CoordinatorFolder>().Incoming);
-            return new SiteFiles(() => host.State, blobs, incoming, s.GetRequiredService<ArrivedUpdates>(),
+            return new SiteFiles(() => host.State, blobs, incoming, s.GetRequiredService<ArrivedFiles>(),
                 s.GetRequiredService<CoordinatorMetrics>(), s.GetRequiredService<TimeProvider>());
         });
     }

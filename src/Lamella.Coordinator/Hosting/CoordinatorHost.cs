@@ -32,8 +32,12 @@ internal sealed class CoordinatorHost : BackgroundService, IAsyncDisposable
         coordinator = new FederationCoordinator(setup with { OnEventAppended = NotifyListeners });
         isReplayed = true;
         mailbox = new Mailbox(faults.Report);
+        Inputs = new WaitingInputs(coordinator, mailbox, faults);
         beat = new PeriodicTimer(Beat, setup.Time);
     }
+
+    /// <summary>Gets the queue for what sites send.</summary>
+    public WaitingInputs Inputs { get; }
 
     /// <summary>Gets the current state of the federation.</summary>
     public FederationState State => coordinator.State;
@@ -82,7 +86,13 @@ internal sealed class CoordinatorHost : BackgroundService, IAsyncDisposable
     private async Task ReceiveResultsAsync()
     {
         await foreach (var (job, result) in jobs.ReadResultsAsync())
-            Post(c => c.CompleteJob(job, result));
+        {
+            // A failed job may pause the coordinator, and a successful flush around it would end that pause.
+            if (result is JobFailed)
+                Post(c => c.CompleteJob(job, result));
+            else
+                Inputs.Add(c => c.CompleteJob(job, result));
+        }
     }
 
     private void NotifyListeners(LedgerEvent e, FederationState state)

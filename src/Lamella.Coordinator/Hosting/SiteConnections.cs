@@ -71,6 +71,9 @@ internal sealed class SiteConnections(TimeProvider time, ILogger<SiteConnections
 
     public void Send(SiteId site, IReadOnlyList<LedgerEntry> entries) => streams.GetValueOrDefault(site)?.Send(entries);
 
+    /// <summary>Sends a site a small file that it will need; returns false if its connection cannot carry it.</summary>
+    public bool Offer(SiteId site, ImmutableArray<byte> file) => streams.GetValueOrDefault(site)?.Offer(file) is true;
+
     /// <summary>Closes the connection of a revoked site, and sends it the reason.</summary>
     public void OnEvent(LedgerEvent e, FederationState state, bool isNew)
     {

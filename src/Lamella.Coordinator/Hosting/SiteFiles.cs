@@ -9,7 +9,7 @@ namespace Lamella.Coordinator;
 /// <param name="incoming">Updates that are being received.</param>
 /// <param name="arrived">Remembers updates without a statement.</param>
 /// <param name="meters">Counts bytes.</param>
-internal sealed class SiteFiles(Func<FederationState> state, FileBlobStore blobs, IncomingBlobs incoming, ArrivedUpdates arrived,
+internal sealed class SiteFiles(Func<FederationState> state, FileBlobStore blobs, IncomingBlobs incoming, ArrivedFiles arrived,
     CoordinatorMetrics meters, TimeProvider time) : ISiteFiles
 {
     private readonly ConcurrentDictionary<RunId, long> maxUpdateBytes = [];

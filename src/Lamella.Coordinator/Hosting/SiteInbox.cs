@@ -12,7 +12,7 @@ internal sealed class SiteInbox(CoordinatorHost host, SiteConnections connection
     public void OnConnected(ISiteStream stream, Head head)
     {
         if (connections.Add(stream))
-            host.Post(c => c.OnSiteConnected(stream.Site, head));
+            host.Inputs.Add(c => c.OnSiteConnected(stream.Site, head));
     }
 
     public void OnDisconnected(ISiteStream stream)
@@ -35,7 +35,7 @@ internal sealed class SiteInbox(CoordinatorHost host, SiteConnections connection
                 return;
         }
 
-        host.Post(c =>
+        host.Inputs.Add(c =>
         {
             SiteReport newest;
             lock (reported)
@@ -49,5 +49,5 @@ internal sealed class SiteInbox(CoordinatorHost host, SiteConnections connection
     }
 
     public Task<StatementReply> ReceiveAsync(SiteId site, ReadOnlyMemory<byte> body, ReadOnlyMemory<byte> signature) =>
-        host.AskAsync(c => c.Receive(site, body, signature));
+        host.Inputs.AskAsync(c => c.Receive(site, body, signature));
 }

@@ -95,7 +95,6 @@ internal sealed class SitePort(
     private void Configure(ListenOptions listen)
     {
         var certificate = keys.IssuePortCertificate(settings.PublicAddress, services.GetRequiredService<TimeProvider>().GetUtcNow());
-        listen.Protocols = HttpProtocols.Http2;
         listen.UseHttps(https =>
         {
             https.SslProtocols = SslProtocols.Tls13;
@@ -106,6 +105,7 @@ internal sealed class SitePort(
             https.OnAuthenticate = (_, tls) => tls.CertificateChainPolicy =
                 new X509ChainPolicy { DisableCertificateDownloads = true, RevocationMode = X509RevocationMode.NoCheck };
         });
+        listen.UseCoordinatorProtocols();
         listen.Use(next => connection =>
         {
             limits.AssignToSite(connection,

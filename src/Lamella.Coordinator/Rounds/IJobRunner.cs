@@ -9,4 +9,11 @@ public interface IJobRunner
     /// </summary>
     /// <param name="run">The run's current state; immutable.</param>
     void Start(CoordinatorJob job, RunPlan plan, RunState run);
+
+    /// <summary>
+    /// Runs a job on the caller's thread if it is short, so that its result is stored in the same flush as its cause. A job only adds
+    /// blobs, so it does no harm if that flush fails.
+    /// </summary>
+    /// <returns>The result; null if the job must be started.</returns>
+    CoordinatorJobResult? RunIfShort(CoordinatorJob job, RunPlan plan, RunState run) => null;
 }

@@ -19,6 +19,22 @@ public sealed class JobTracker(IJobRunner starter)
             due.Add((job, plan, run));
     }
 
+    /// <summary>Runs the queued jobs that are short. One that fails stays queued, and reports its failure like any other.</summary>
+    internal List<(CoordinatorJob Job, CoordinatorJobResult Result)> RunShortJobs()
+    {
+        var done = new List<(CoordinatorJob, CoordinatorJobResult)>();
+        foreach (var queued in due.ToList())
+        {
+            if (starter.RunIfShort(queued.Job, queued.Plan, queued.Run) is not { } result || result is JobFailed)
+                continue;
+            due.RemoveAll(other => other.Job == queued.Job);
+            running.Remove(queued.Job);
+            done.Add((queued.Job, result));
+        }
+
+        return done;
+    }
+
     /// <summary>Starts the queued jobs; call it when the events that they depend on are stored.</summary>
     public void StartQueued()
     {

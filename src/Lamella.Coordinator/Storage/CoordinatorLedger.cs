@@ -9,6 +9,10 @@ namespace Lamella.Coordinator;
 /// <param name="initialState">The state before the first entry.</param>
 public sealed class CoordinatorLedger(IEventStore store, ISigner signer, TimeProvider time, FederationState initialState)
 {
+    /// <summary>Number of the newest entries that stay in memory, because every site needs them.</summary>
+    private const int RecentCount = 1024;
+
+    private readonly List<LedgerEntry> recent = [];
     private readonly List<(LedgerEntry Entry, LedgerEvent Event, FederationState State)> batch = [];
     private bool isTogether;
     private long now = time.GetUtcNow().ToUnixTimeMilliseconds();
@@ -83,12 +87,18 @@ public sealed class CoordinatorLedger(IEventStore store, ISigner signer, TimePro
     }
 
     /// <summary>Reads entries for a site's copy.</summary>
-    public IReadOnlyList<LedgerEntry> Read(long from, int maxCount) => [.. store.Read(from, maxCount)];
+    public IReadOnlyList<LedgerEntry> Read(long from, int maxCount) =>
+        recent.Count > 0 && from >= recent[0].Index && from <= recent[^1].Index && maxCount >= 0
+            ? recent.GetRange((int)(from - recent[0].Index), (int)Math.Min(maxCount, recent[^1].Index - from + 1))
+            : [.. store.Read(from, maxCount)];
+
+    /// <summary>Gets whether an equal event waits for the flush of <see cref="AppendInBatch"/>.</summary>
+    internal bool IsGathered(LedgerEvent e) => batch.Exists(gathered => gathered.Event == e);
 
     /// <summary>Gets the hash of an entry; null beyond the end.</summary>
     public string? GetHashAt(long index) =>
         index < 0 ? LedgerHash.Zero
-        : index < store.Count ? store.Read(index, 1).First().Hash
+        : index < store.Count ? Read(index, 1)[0].Hash
         : index - store.Count < batch.Count ? batch[(int)(index - store.Count)].Entry.Hash
         : null;
 
@@ -127,6 +137,9 @@ public sealed class CoordinatorLedger(IEventStore store, ISigner signer, TimePro
             throw;
         }
 
+        recent.AddRange(settled.Select(s => s.Entry));
+        if (recent.Count > 2 * RecentCount)
+            recent.RemoveRange(0, recent.Count - RecentCount);
         foreach (var (_, e, state) in settled)
             EventAppended?.Invoke(e, state);
     }

@@ -37,10 +37,10 @@ public static class EgressAudit
             statements.Add(hash);
             if (!sent.Contains(hash))
                 mismatches.Add($"Entry {entry.Index} of the ledger is a statement of {site} that is missing in the log.");
-            if (EventEncoding.Decode(entry.Body.AsSpan()) is UpdateSubmitted update)
+            foreach (var file in StatementFile.ListOf((SiteStatement)EventEncoding.Decode(entry.Body.AsSpan())))
             {
-                updates[update.Update] = update.Bytes;
-                mismatches.AddRange(FindUploadProblems(entry.Index, update, [.. uploads[update.Update]]));
+                updates[file.Sha256] = file.Bytes;
+                mismatches.AddRange(FindUploadProblems(entry.Index, file, [.. uploads[file.Sha256]]));
             }
         }
 
@@ -52,12 +52,12 @@ public static class EgressAudit
             || r.Kind == EgressRecord.BlockedPrefix + EgressKinds.Statement.Name)
             .Select(r => r.About.Split(": ")[0]).ToHashSet(StringComparer.Ordinal);
         var waiting = unsent.Select(s => HashOf(s.Body.AsSpan())).ToHashSet(StringComparer.Ordinal);
-        var announced = unsent.Select(s => s.Statement).OfType<UpdateSubmitted>().Select(u => u.Update).ToHashSet(StringComparer.Ordinal);
+        var announced = unsent.SelectMany(s => StatementFile.ListOf(s.Statement)).Select(f => f.Sha256).ToHashSet(StringComparer.Ordinal);
         foreach (var record in records.Where(r => r.Kind == EgressKinds.Statement.Name).DistinctBy(r => r.Sha256)
             .Where(r => !statements.Contains(r.Sha256)))
             notes.Add(waiting.Contains(record.Sha256) ? $"{record.About} is being sent."
                 : $"{record.About} left but is not in the ledger: the coordinator rejected it, or it was sent again with another number.");
-        foreach (var upload in uploads.Where(u => !updates.ContainsKey(u.Key)))
+        foreach (var upload in uploads.Where(u => !updates.ContainsKey(u.Key) && u.Any(r => r.Bytes != 0)))
         {
             if (stopped.Contains(upload.First().About))
                 notes.Add($"The update of {upload.First().About} was stopped after at most {upload.Sum(r => r.Bytes)} bytes; it is not in "
@@ -76,12 +76,12 @@ public static class EgressAudit
         return new EgressAuditResult(records.Count, [.. totals], statements.Count, updates.Values.Sum(), mismatches, notes);
     }
 
-    /// <summary>Checks that the log contains every byte of an update in the ledger.</summary>
-    private static IEnumerable<string> FindUploadProblems(long index, UpdateSubmitted update, List<EgressRecord> uploads)
+    /// <summary>Checks that the log contains every byte of an update in the ledger, or that none had to leave.</summary>
+    private static IEnumerable<string> FindUploadProblems(long index, StatementFile update, List<EgressRecord> uploads)
     {
         if (uploads.Count == 0)
             yield return $"Entry {index} of the ledger has an update of {update.Bytes} bytes that is missing in the log.";
-        else if (uploads.TrueForAll(u => u.Offset != 0))
+        else if (uploads.TrueForAll(u => u.Offset != 0) && uploads.Exists(u => u.Bytes != 0))
             yield return $"The log has the update of entry {index} only from byte {uploads.Min(u => u.Offset)} on.";
         foreach (var upload in uploads.Where(u => u.Offset + u.Bytes != update.Bytes))
             yield return $"The update of entry {index} has {update.Bytes} bytes in the ledger and {upload.Offset + upload.Bytes} in "

@@ -30,9 +30,12 @@ public sealed class EgressGate : ICoordinatorConnection, IDisposable
         line = new SiteConnection(identity, time,
             proxy)
         { Versions = versions ?? ProtocolVersion.Current, OnHello = bytes => log.Count(EgressKinds.Hello, "", bytes) };
-        blobs = new BlobTransfer(identity, time,
-            proxy)
-        { OnRequest = bytes => log.Count(EgressKinds.Request, "", bytes), GetMaxBytesPerSecond = policy.GetMaxBytesPerSecond };
+        blobs = new BlobTransfer(identity, time, proxy)
+        {
+            Connection = line,
+            OnRequest = bytes => log.Count(EgressKinds.Request, "", bytes),
+            GetMaxBytesPerSecond = policy.GetMaxBytesPerSecond,
+        };
     }
 
     /// <summary>Gets whether the site is connected.</summary>
@@ -43,6 +46,9 @@ public sealed class EgressGate : ICoordinatorConnection, IDisposable
 
     /// <summary>Gets the versions that the coordinator reported last; null before the first connection.</summary>
     internal ProtocolVersion? CoordinatorVersions => line.CoordinatorVersions;
+
+    /// <summary>Gets whether small files can travel with their statement. Under a bandwidth limit they are uploaded at its pace.</summary>
+    internal bool CanCarryFiles => line.HasBodies && blobs.GetMaxBytesPerSecond() is null;
 
     /// <summary>Joins a federation, and logs it.</summary>
     public static Task<SiteIdentity> JoinAsync(JoinCode code, string folder, EgressLog log, IWebProxy? proxy,
@@ -70,45 +76,61 @@ public sealed class EgressGate : ICoordinatorConnection, IDisposable
 
     /// <exception cref="LamellaException">The statement may not leave (<see cref="ErrorCodes.EgressRefused"/>), or cannot be
     /// logged.</exception>
-    public void Send(SignedStatement statement)
-    {
-        if (!line.IsConnected)
-            return;
-        var bytes = SiteConnection.SizeOf(statement);
-        var about = $"{statement.Statement.GetType().Name} {statement.Statement.Number}";
-        Require(EgressKinds.Statement, about, GetBlockingReason(statement.Statement));
-        RequireLength(EgressKinds.Statement, about, bytes);
-        // A5 log and send
-        log.Append(EgressKinds.Statement.Name, about, bytes, Convert.ToHexStringLower(SHA256.HashData(statement.Body.AsSpan())));
-        line.Send(statement);
-    }
+    public void Send(SignedStatement statement) => Send(statement, []);
 
     public void OnWithdrawn(SignedStatement statement)
     {
-        // If some of its bytes have left, the log explains why no statement follows.
-        if (statement.Statement is UpdateSubmitted update)
-            log.Append(EgressRecord.BlockedPrefix + EgressKinds.Update.Name,
-                $"{update.Run.ToText()} round {update.Round}: withdrawn before it was said", 0, "");
+        // If some bytes of its files have left, the log explains why no statement follows.
+        foreach (var file in StatementFile.ListOf(statement.Statement))
+            log.Append(EgressRecord.BlockedPrefix + EgressKinds.Update.Name, $"{file.About}: withdrawn before it was said", 0, "");
     }
 
     /// <summary>Sends an update's file.</summary>
     /// <exception cref="LamellaException">The update may not leave (<see cref="ErrorCodes.EgressRefused"/>), or the coordinator rejects
     /// it.</exception>
-    public async Task UploadAsync(UpdateSubmitted update, string path, CancellationToken cancellation)
+    public Task UploadAsync(UpdateSubmitted update, string path, CancellationToken cancellation) =>
+        UploadAsync(update, new OutgoingFile(StatementFile.ListOf(update)[0], path), cancellation);
+
+    /// <summary>Sends a statement together with its small files; see <see cref="CanCarryFiles"/>.</summary>
+    /// <exception cref="LamellaException">Something may not leave (<see cref="ErrorCodes.EgressRefused"/>), or cannot be
+    /// logged.</exception>
+    internal void Send(SignedStatement statement, IReadOnlyList<OutgoingFile> files)
     {
-        var about = $"{update.Run.ToText()} round {update.Round}";
-        var length = update.Bytes;
-        Require(EgressKinds.Update, about, GetBlockingReason(update) ?? GetBlockingReason(update, path));
-        await blobs.UploadAsync(update.Update, path, Leaving, StillAllowed, cancellation);
+        if (!line.IsConnected)
+            return;
+        foreach (var file in files)
+            RequireAllowed(statement.Statement, file);
+        var bytes = SiteConnection.SizeOf(statement);
+        var about = $"{statement.Statement.GetType().Name} {statement.Statement.Number}";
+        Require(EgressKinds.Statement, about, GetBlockingReason(statement.Statement));
+        RequireLength(EgressKinds.Statement, about, bytes);
+        var contents = files.Select(file => ImmutableArray.Create(File.ReadAllBytes(file.Path))).ToList();
+        // A5 log and send
+        log.Append(
+        [
+            .. files.Select(file => (EgressKinds.Update.Name, file.Named.About, file.Named.Bytes, file.Named.Sha256, 0L)),
+            (EgressKinds.Statement.Name, about, bytes, Convert.ToHexStringLower(SHA256.HashData(statement.Body.AsSpan())), 0),
+        ]);
+        line.Send(statement, contents);
+    }
+
+    /// <summary>Sends a file ahead of the statement that names it.</summary>
+    /// <exception cref="LamellaException">The file may not leave (<see cref="ErrorCodes.EgressRefused"/>), or the coordinator rejects
+    /// it.</exception>
+    internal async Task UploadAsync(SiteStatement statement, OutgoingFile file, CancellationToken cancellation)
+    {
+        var (sha256, length, about) = file.Named;
+        RequireAllowed(statement, file);
+        await blobs.UploadAsync(sha256, file.Path, Leaving, StillAllowed, cancellation);
 
         void Leaving(long offset)
         {
             StillAllowed();
-            log.Append(EgressKinds.Update.Name, about, length - offset, update.Update, offset);
+            log.Append(EgressKinds.Update.Name, about, length - offset, sha256, offset);
         }
 
         // If the approval ends during the upload, the upload stops.
-        void StillAllowed() => Require(EgressKinds.Update, about, GetBlockingReason(update));
+        void StillAllowed() => Require(EgressKinds.Update, about, GetBlockingReason(statement));
     }
 
     /// <summary>Downloads a file of a round, up to the maximum size of its study; only the file's name leaves the site.</summary>
@@ -144,6 +166,13 @@ public sealed class EgressGate : ICoordinatorConnection, IDisposable
         return releases.Contains(ColumnSums.Read(file, protocol, "The file")) ? null
             : "its sums over patients are not registered as released (releases.json)";
     }
+
+    private void RequireAllowed(SiteStatement statement, OutgoingFile file) => Require(EgressKinds.Update, file.Named.About,
+        GetBlockingReason(statement) ?? statement switch
+        {
+            UpdateSubmitted update => GetBlockingReason(update, file.Path),
+            _ => "no rule allows the file of such a statement",
+        });
 
     private void RequireLength(EgressKind kind, string about, long bytes) =>
         Require(kind, about, bytes > kind.MaxBytes ? $"it has {bytes} bytes; the maximum is {kind.MaxBytes}" : null);

@@ -72,12 +72,18 @@ public sealed class EgressLog : IDisposable
 
     /// <summary>Writes a line. When this method returns, the line is stored and the message may be sent.</summary>
     /// <exception cref="LamellaException">The disk is full (<see cref="ErrorCodes.DiskFull"/>); the message must not be sent.</exception>
-    public void Append(string kind, string about, long bytes, string sha256, long offset = 0)
+    public void Append(string kind, string about, long bytes, string sha256, long offset = 0) =>
+        Append([(kind, about, bytes, sha256, offset)]);
+
+    /// <summary>Writes the lines of messages that leave together, in one flush.</summary>
+    /// <exception cref="LamellaException">The disk is full (<see cref="ErrorCodes.DiskFull"/>); none of them may be sent.</exception>
+    internal void Append(IEnumerable<(string Kind, string About, long Bytes, string Sha256, long Offset)> messages)
     {
         lock (gate)
         {
             var lines = Pending();
-            lines.Add(Next(kind, about, 1, bytes, offset, sha256, lines.LastOrDefault()));
+            foreach (var (kind, about, bytes, sha256, offset) in messages)
+                lines.Add(Next(kind, about, 1, bytes, offset, sha256, lines.LastOrDefault()));
             Write(lines);
         }
     }

@@ -100,7 +100,7 @@ public sealed class WorkerSandbox
     internal ProcessStartInfo StartOf(WorkerCommand command, JobFolder job, string site, int? cores, WorkerLimits limits)
     {
         var start = new ProcessStartInfo { RedirectStandardInput = true, RedirectStandardOutput = true, RedirectStandardError = true };
-        FileStatus.KeepDescriptors();
+        InheritedDescriptors.CloseOnExec();
         var spec = job.ReadJob();
         if (bwrap is null)
         {

@@ -37,7 +37,8 @@ public sealed class SiteHost : BackgroundService, ISiteAccess, ISiteConnectionEv
         mailbox = new Mailbox(fault => Faults.Report(SiteFaults.Program, fault));
         gate = new EgressGate(identity, stores.EgressLog, components.Policies, new ReleaseRegister(folder), time,
             components.Proxy, components.ProtocolVersions);
-        dispatcher = new StatementDispatcher(gate, components.Worker.FileOf, Faults);
+        dispatcher = new StatementDispatcher(gate,
+            (statement, _) => statement is UpdateSubmitted update ? components.Worker.FileOf(update) : null, Faults);
         agent = new SiteAgent(new SiteAgentDependencies
         {
             Site = identity.Site,

@@ -1,22 +1,24 @@
 namespace Lamella.Site;
 
 /// <summary>
-/// Sends statements through the gate: first the file of an update, then the statement that names it. Unsent statements stay in the outbox.
+/// Sends statements through the gate. Small files travel with the statement that names them; others go first. Unsent statements stay in the
+/// outbox.
 /// </summary>
 /// <param name="gate">Sends the messages.</param>
-/// <param name="fileOf">Finds the file of an update; null when it no longer exists.</param>
+/// <param name="pathOf">Finds a statement's file; null when it no longer exists.</param>
 /// <param name="faults">Records errors.</param>
-internal sealed class StatementDispatcher(EgressGate gate, Func<UpdateSubmitted, string?> fileOf, SiteFaults faults)
+internal sealed class StatementDispatcher(EgressGate gate, Func<SiteStatement, StatementFile, string?> pathOf, SiteFaults faults)
     : ICoordinatorConnection, IAsyncDisposable
 {
     private readonly Lock sending = new();
     private readonly CancellationTokenSource stop = new();
-    private readonly HashSet<string> uploaded = new(StringComparer.Ordinal);
+    private ImmutableArray<StatementFile> uploaded = [];
     private Task uploading = Task.CompletedTask;
     private bool isUploading;
     private SignedStatement? next;
     private SignedStatement? sent;
     private SignedStatement? uploadedFor;
+    private SignedStatement? missingFor;
 
     public void Send(SiteReport report) => gate.Send(report);
 
@@ -27,12 +29,16 @@ internal sealed class StatementDispatcher(EgressGate gate, Func<UpdateSubmitted,
             next = statement;
             if (ReferenceEquals(statement, sent))
                 return;
-            if (statement.Statement is not UpdateSubmitted update || uploaded.Contains(update.Update))
-                SendNow(statement);
+            var files = StatementFile.ListOf(statement.Statement);
+            if (files.All(uploaded.Contains))
+                SendNow(statement, []);
+            else if (files.Sum(file => file.Bytes) <= ProtocolVersion.MaxSmallFileBytes && gate.CanCarryFiles
+                && !ReferenceEquals(statement, missingFor))
+                SendNow(statement, files);
             else if (!isUploading)
             {
                 isUploading = true;
-                uploading = UploadAsync(update, statement);
+                uploading = UploadAsync(statement, files);
             }
         }
     }
@@ -47,15 +53,15 @@ internal sealed class StatementDispatcher(EgressGate gate, Func<UpdateSubmitted,
     }
 
     /// <summary>
-    /// Sends a missing file to the coordinator again, at once. If it was already sent for this statement, the next tick sends it, so that a
-    /// coordinator cannot cause endless uploads.
+    /// Uploads files that the coordinator misses, at once. If they were already uploaded for this statement, the next tick does it, so
+    /// that a coordinator cannot cause endless uploads.
     /// </summary>
     public void ResendFile()
     {
         SignedStatement? again;
         lock (sending)
         {
-            uploaded.Clear();
+            (uploaded, missingFor) = ([], next);
             if (ReferenceEquals(sent, uploadedFor))
                 return;
             sent = null;
@@ -73,37 +79,37 @@ internal sealed class StatementDispatcher(EgressGate gate, Func<UpdateSubmitted,
         stop.Dispose();
     }
 
-    private void SendNow(SignedStatement statement)
+    private List<OutgoingFile> Find(SiteStatement statement, ImmutableArray<StatementFile> files) =>
+        [.. files.Select(file => pathOf(statement, file) is { } path ? new OutgoingFile(file, path) : null).OfType<OutgoingFile>()];
+
+    private void SendNow(SignedStatement statement, ImmutableArray<StatementFile> files)
     {
         try
         {
-            gate.Send(statement);
+            gate.Send(statement, Find(statement.Statement, files));
             sent = gate.IsConnected ? statement : null;
             if (sent is not null)
                 faults.Clear(SiteFaults.Sending);
         }
-        catch (LamellaException fault)
+        catch (Exception fault) when (fault is LamellaException or IOException or UnauthorizedAccessException)
         {
             faults.Report(SiteFaults.Sending, fault);
         }
     }
 
-    private async Task UploadAsync(UpdateSubmitted update, SignedStatement statement)
+    private async Task UploadAsync(SignedStatement statement, ImmutableArray<StatementFile> files)
     {
         // The caller holds the lock.
         await Task.Yield();
         try
         {
-            if (fileOf(update) is { } path)
-                await gate.UploadAsync(update, path, stop.Token);
+            foreach (var file in Find(statement.Statement, files))
+                await gate.UploadAsync(statement.Statement, file, stop.Token);
 
             // The statement may have been removed or renumbered in the meantime.
             SignedStatement now;
             lock (sending)
-            {
-                uploaded.Add(update.Update);
-                (uploadedFor, isUploading, now) = (statement, false, next!);
-            }
+                (uploaded, uploadedFor, isUploading, now) = (files, statement, false, next!);
 
             Send(now);
         }

@@ -12,7 +12,8 @@ public abstract class BlobSlices : IDisposable
     public abstract void Read(Span<byte> buffer, long offset);
 
     /// <summary>
-    /// Reads the whole blob and compares it with its hash; throws <see cref="ErrorCodes.BlobCorrupt"/> if they differ.
+    /// Compares the whole blob with its hash; throws <see cref="ErrorCodes.BlobCorrupt"/> if they differ. A file that this process has
+    /// hashed, and that has not changed since, is not read again.
     /// </summary>
     public abstract void Verify(CancellationToken cancellation);
 

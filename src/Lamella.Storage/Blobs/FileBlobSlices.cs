@@ -3,7 +3,7 @@ using Microsoft.Win32.SafeHandles;
 namespace Lamella.Storage;
 
 /// <summary>Reads parts of a file.</summary>
-internal sealed class FileBlobSlices(string sha256, SafeFileHandle file) : BlobSlices
+internal sealed class FileBlobSlices(string sha256, SafeFileHandle file, KnownBlobs known) : BlobSlices
 {
     private const int BlockBytes = 1 << 20;
 
@@ -24,7 +24,14 @@ internal sealed class FileBlobSlices(string sha256, SafeFileHandle file) : BlobS
         }
     }
 
-    public override void Verify(CancellationToken cancellation) => Verify(sha256, file, cancellation);
+    public override void Verify(CancellationToken cancellation)
+    {
+        var status = FileStatus.Of(file);
+        if (known.IsChecked(sha256, status))
+            return;
+        Verify(sha256, file, cancellation);
+        known.AddChecked(sha256, status);
+    }
 
     public override void Dispose() => file.Dispose();
 
@@ -32,6 +39,14 @@ internal sealed class FileBlobSlices(string sha256, SafeFileHandle file) : BlobS
     internal static void Verify(string sha256, SafeFileHandle file, CancellationToken cancellation)
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        Hash(file, hash, cancellation);
+        if (Convert.ToHexStringLower(hash.GetHashAndReset()) != sha256)
+            throw Corrupt(sha256);
+    }
+
+    /// <summary>Adds a whole file to a hash.</summary>
+    internal static void Hash(SafeFileHandle file, IncrementalHash hash, CancellationToken cancellation)
+    {
         var block = GC.AllocateUninitializedArray<byte>((int)Math.Min(BlockBytes, Math.Max(1, RandomAccess.GetLength(file))));
         int read;
         for (long at = 0; (read = RandomAccess.Read(file, block, at)) > 0; at += read)
@@ -39,9 +54,6 @@ internal sealed class FileBlobSlices(string sha256, SafeFileHandle file) : BlobS
             cancellation.ThrowIfCancellationRequested();
             hash.AppendData(block, 0, read);
         }
-
-        if (Convert.ToHexStringLower(hash.GetHashAndReset()) != sha256)
-            throw Corrupt(sha256);
     }
 
     private static LamellaException Corrupt(string sha256) => new(

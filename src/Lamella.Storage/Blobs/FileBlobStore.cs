@@ -4,12 +4,14 @@ namespace Lamella.Storage;
 
 /// <summary>
 /// Stores blobs as files: writes a temporary file, flushes it, renames it and flushes the folder, so that named files are always complete.
-/// Reading checks the hash.
+/// Reading checks the hash. One process at a time may write to the folder.
 /// </summary>
 public sealed class FileBlobStore : IBlobStore
 {
     private readonly string folder;
     private readonly string incoming;
+    private readonly KnownBlobs known = new();
+    private volatile bool isListed;
     private int next;
 
     /// <summary>Opens or creates the store, and deletes what an interrupted writer left.</summary>
@@ -25,7 +27,7 @@ public sealed class FileBlobStore : IBlobStore
         });
     }
 
-    public BlobWriter Create() => new FileBlobWriter(Path.Combine(incoming, Interlocked.Increment(ref next).ToString()), PathOf);
+    public BlobWriter Create() => new FileBlobWriter(Path.Combine(incoming, Interlocked.Increment(ref next).ToString()), this);
 
     public bool Contains(string sha256) => File.Exists(PathOf(sha256));
 
@@ -49,13 +51,28 @@ public sealed class FileBlobStore : IBlobStore
     /// <exception cref="LamellaException">The blob is missing (<see cref="ErrorCodes.FileMissing"/>).</exception>
     public Stream OpenUnchecked(string sha256) => new FileStream(OpenFile(sha256), FileAccess.Read, bufferSize: 0);
 
-    public BlobSlices OpenSlices(string sha256) => new FileBlobSlices(sha256, OpenFile(sha256));
+    public BlobSlices OpenSlices(string sha256) => new FileBlobSlices(sha256, OpenFile(sha256), known);
 
-    public IReadOnlyList<string> List() =>
-        [.. Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories).Select(f => Path.GetFileName(f)).Where(BlobName.IsValid)];
+    /// <summary>Gets the names of all blobs. Only the first call reads the folders.</summary>
+    public IReadOnlyList<string> List()
+    {
+        if (!isListed)
+        {
+            foreach (var path in Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories))
+            {
+                if (Path.GetFileName(path) is var name && BlobName.IsValid(name))
+                    known.AddUnchecked(name);
+            }
+
+            isListed = true;
+        }
+
+        return known.List();
+    }
 
     public void Delete(string sha256)
     {
+        known.Remove(sha256);
         if (Contains(sha256))
             File.Delete(PathOf(sha256));
     }
@@ -63,8 +80,10 @@ public sealed class FileBlobStore : IBlobStore
     /// <summary>Adds a flushed file whose hash the caller has checked.</summary>
     internal void CommitFile(string path, string sha256) => Disk.RunGuarded(path, () =>
     {
-        Disk.CreateFolder(Path.GetDirectoryName(PathOf(sha256))!);
-        Disk.RenameDurably(path, PathOf(sha256));
+        var place = PathOf(sha256);
+        Disk.CreateFolder(Path.GetDirectoryName(place)!);
+        Disk.RenameDurably(path, place);
+        known.AddChecked(sha256, FileStatus.Of(place));
     });
 
     private SafeFileHandle OpenFile(string sha256)

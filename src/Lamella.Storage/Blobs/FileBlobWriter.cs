@@ -1,48 +1,25 @@
 namespace Lamella.Storage;
 
-/// <summary>Writes a blob to a temporary file. It flushes regularly, so that committing a large file is quick.</summary>
+/// <summary>Writes a blob to a temporary file.</summary>
 internal sealed class FileBlobWriter : BlobWriter
 {
-    private const int FlushBytes = 8 << 20;
-
-    private readonly Func<string, string> pathOf;
+    private readonly FileBlobStore store;
     private readonly string temporary;
-    private FileStream? file;
-    private long unflushed;
+    private GrowingFile? file;
 
-    public FileBlobWriter(string temporary, Func<string, string> pathOf)
+    public FileBlobWriter(string temporary, FileBlobStore store)
     {
-        (this.temporary, this.pathOf) = (temporary, pathOf);
-        Disk.RunGuarded(temporary,
-            () => file = new FileStream(temporary, FileMode.Create, FileAccess.Write, FileShare.None, bufferSize: 1));
+        (this.temporary, this.store) = (temporary, store);
+        Disk.RunGuarded(temporary, () => file = new GrowingFile(temporary, FileMode.Create));
     }
 
-    protected override void Append(ReadOnlySpan<byte> buffer)
-    {
-        try
-        {
-            file!.Write(buffer);
-            unflushed += buffer.Length;
-            if (unflushed >= FlushBytes)
-            {
-                file.Flush(flushToDisk: true);
-                unflushed = 0;
-            }
-        }
-        catch (Exception fault) when (Disk.IsFull(fault))
-        {
-            throw Disk.CreateDiskFullException(temporary, fault);
-        }
-    }
+    protected override void Append(ReadOnlySpan<byte> buffer) => file!.Append(buffer);
 
-    protected override void Place(string sha256) => Disk.RunGuarded(temporary, () =>
+    protected override void Place(string sha256)
     {
-        var path = pathOf(sha256);
-        file!.Flush(flushToDisk: true);
-        file.Dispose();
-        Disk.CreateFolder(Path.GetDirectoryName(path)!);
-        Disk.RenameDurably(temporary, path);
-    });
+        file!.FlushAndClose();
+        store.CommitFile(temporary, sha256);
+    }
 
     protected override void Close(bool isCommitted)
     {

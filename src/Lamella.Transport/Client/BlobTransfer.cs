@@ -1,6 +1,6 @@
+using System.Buffers;
 using System.Net;
 using System.Net.Sockets;
-using Google.Protobuf;
 using Grpc.Core;
 
 namespace Lamella.Transport;
@@ -30,6 +30,12 @@ public sealed class BlobTransfer : IDisposable
     /// <summary>Gets the current speed limit in bytes per second, for either direction; null: unlimited.</summary>
     public Func<long?> GetMaxBytesPerSecond { get; init; } = () => null;
 
+    /// <summary>
+    /// Gets the site's stream, which negotiates the version of the protocol and brings small files; null: version 1, which every
+    /// coordinator serves.
+    /// </summary>
+    public SiteConnection? Connection { get; init; }
+
     /// <summary>Downloads a blob into a file, resumes a partial one, and checks the result against its hash.</summary>
     /// <param name="maxBytes">Maximum size in bytes, so that a coordinator cannot fill a site's disk.</param>
     /// <exception cref="LamellaException">The coordinator refuses the blob, or sent other bytes.</exception>
@@ -40,23 +46,18 @@ public sealed class BlobTransfer : IDisposable
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         await using (var file = new FileStream(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.Read, bufferSize: 0))
         {
-            var piece = new byte[BlobService.ChunkBytes];
-            for (int count; (count = file.Read(piece)) > 0;)
-                hash.AppendData(piece, 0, count);
+            await HashAsync(file, hash, cancellation);
             var pace = new BandwidthLimiter(GetMaxBytesPerSecond, time);
             await TryUntilDoneAsync(
-                async () =>
+                async calls =>
                 {
-                    var request = new Wire.DownloadRequest { Blob = WireMapping.HashToWire(sha256), Offset = file.Length };
-                    OnRequest?.Invoke(request.CalculateSize());
-                    using var call = Client().Download(request, cancellationToken: cancellation);
-                    while (await call.ResponseStream.MoveNext(cancellation))
+                    await foreach (var piece in Request(calls, sha256, file.Length, cancellation))
                     {
-                        if (isTooLong = file.Length + call.ResponseStream.Current.Data.Length > maxBytes)
+                        if (isTooLong = file.Length + piece.Length > maxBytes)
                             return;
-                        file.Write(call.ResponseStream.Current.Data.Span);
-                        hash.AppendData(call.ResponseStream.Current.Data.Span);
-                        await pace.WaitAsync(call.ResponseStream.Current.Data.Length, cancellation);
+                        file.Write(piece.Span);
+                        hash.AppendData(piece.Span);
+                        await pace.WaitAsync(piece.Length, cancellation);
                     }
                 },
                 () => file.Length,
@@ -73,52 +74,68 @@ public sealed class BlobTransfer : IDisposable
     }
 
     /// <summary>Uploads a file as a blob; resumes where the last attempt stopped.</summary>
-    /// <param name="onSending">Receives, before each attempt, the byte at which the upload starts.</param>
+    /// <param name="onSending">
+    /// Receives, before each attempt, the byte at which the upload starts; the file's length if the coordinator already has all of it.
+    /// </param>
     /// <param name="onChunkSent">Called before each piece; an exception from it ends the upload.</param>
     /// <exception cref="LamellaException">The coordinator refuses the blob.</exception>
     public async Task UploadAsync(string sha256, string path, Action<long> onSending, Action onChunkSent, CancellationToken cancellation)
     {
-        await using var file = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.Read);
-        var there = 0L;
+        using var file = File.OpenHandle(path);
+        var (blob, length, there) = (WireMapping.HashToWire(sha256), RandomAccess.GetLength(file), 0L);
         var pace = new BandwidthLimiter(GetMaxBytesPerSecond, time);
         await TryUntilDoneAsync(
-            async () =>
+            async calls =>
             {
-                var client = Client();
-                var request = new Wire.FindRequest { Blob = WireMapping.HashToWire(sha256) };
+                var request = new Wire.FindRequest { Blob = blob };
                 OnRequest?.Invoke(request.CalculateSize());
-                var found = await client.FindAsync(request, cancellationToken: cancellation);
-                if (found.Whole)
-                    return;
-                onSending(found.Length);
-                there = file.Seek(found.Length, SeekOrigin.Begin);
-                using var call = client.Upload(cancellationToken: cancellation);
-                await call.RequestStream.WriteAsync(
-                    new Wire.UploadFrame
-                    {
-                        Start = new Wire.UploadStart { Blob = WireMapping.HashToWire(sha256), Offset = there, Length = file.Length }
-                    }, cancellation);
-                var buffer = new byte[BlobService.ChunkBytes];
-                for (int count; (count = await file.ReadAsync(buffer, cancellation)) > 0;)
-                {
-                    onChunkSent();
-                    await call.RequestStream.WriteAsync(
-                        new Wire.UploadFrame { Data = UnsafeByteOperations.UnsafeWrap(buffer.AsMemory(0, count)) }, cancellation);
-                    there += count;
-                    await pace.WaitAsync(count, cancellation);
-                }
-
-                await call.RequestStream.CompleteAsync();
-                await call.ResponseAsync;
+                var found = await calls.FindAsync(request, cancellation);
+                there = found.Whole ? length : found.Length;
+                if (there < 0 || there > length)
+                    throw WireMapping.Malformed("the offset is outside the file");
+                onSending(there);
+                if (!found.Whole)
+                    await calls.UploadAsync(new() { Blob = blob, Offset = there, Length = length }, ReadAsync(), cancellation);
             },
             () => there,
             cancellation);
+
+        async IAsyncEnumerable<ReadOnlyMemory<byte>> ReadAsync()
+        {
+            using var buffer = MemoryPool<byte>.Shared.Rent(PieceBuffer.Bytes);
+            for (int count; (count = RandomAccess.Read(file, buffer.Memory.Span[..PieceBuffer.Bytes], there)) > 0;)
+            {
+                onChunkSent();
+                yield return buffer.Memory[..count];
+                there += count;
+                await pace.WaitAsync(count, cancellation);
+            }
+        }
     }
 
     public void Dispose() => channel.Dispose();
 
+    private static async Task HashAsync(FileStream file, IncrementalHash hash, CancellationToken cancellation)
+    {
+        if (file.Length == 0)
+            return;
+        using var piece = new PieceBuffer();
+        while (await piece.FillAsync(file, cancellation) is { IsEmpty: false } bytes)
+            hash.AppendData(bytes.Span);
+    }
+
+    /// <summary>Gets a blob from an offset on: from the site's stream if it came there, otherwise by a request.</summary>
+    private IAsyncEnumerable<ReadOnlyMemory<byte>> Request(IBlobCalls calls, string sha256, long offset, CancellationToken cancellation)
+    {
+        if (offset == 0 && Connection?.SmallFiles.Remove(sha256) is { } content)
+            return new[] { content }.ToAsyncEnumerable();
+        var request = new Wire.DownloadRequest { Blob = WireMapping.HashToWire(sha256), Offset = offset };
+        OnRequest?.Invoke(request.CalculateSize());
+        return calls.DownloadAsync(request, cancellation);
+    }
+
     /// <summary>Gets a connection with the current certificate; replaces it after a renewal.</summary>
-    private Wire.Blobs.BlobsClient Client()
+    private IBlobCalls Connect(bool isHttp2Only)
     {
         lock (gate)
         {
@@ -128,25 +145,29 @@ public sealed class BlobTransfer : IDisposable
                 (channel, dialledWith) = (CoordinatorChannel.Of(identity, proxy), now);
             }
 
-            return new Wire.Blobs.BlobsClient(channel.Channel);
+            return Connection is { HasBodies: true } && !isHttp2Only ? new BodyBlobCalls(channel) : new GrpcBlobCalls(channel);
         }
     }
+
+    /// <summary>Gets whether the TLS handshake failed or got no answer, as behind a firewall that admits only HTTP/2.</summary>
+    private static bool IsHandshakeFault(RpcException fault) => fault.Status.DebugException
+        is HttpRequestException { HttpRequestError: HttpRequestError.SecureConnectionError } or { InnerException: TimeoutException };
 
     /// <summary>Gets whether a connection ended during a write, which HTTP/2 reports in two ways; a failing disk reports neither.</summary>
     private static bool IsConnectionFault(Exception fault) =>
         fault is HttpRequestException or IOException { InnerException: IOException or SocketException or HttpProtocolException };
 
     /// <summary>Retries when the connection is lost; progress makes the next pause short.</summary>
-    private async Task TryUntilDoneAsync(Func<Task> attempt, Func<long> got, CancellationToken cancellation)
+    private async Task TryUntilDoneAsync(Func<IBlobCalls, Task> attempt, Func<long> got, CancellationToken cancellation)
     {
         var backoff = new RetryBackoff();
-        var wasClosed = false;
+        var (wasClosed, isHttp2Only) = (false, false);
         while (true)
         {
             var before = got();
             try
             {
-                await attempt();
+                await attempt(Connect(isHttp2Only));
                 return;
             }
             catch (RpcException fault) when (!cancellation.IsCancellationRequested)
@@ -154,6 +175,7 @@ public sealed class BlobTransfer : IDisposable
                 var why = channel.Translate(fault);
                 if (!CoordinatorChannel.IsTransient(why) && why.Code != ErrorCodes.ProgramFault)
                     throw why;
+                isHttp2Only |= IsHandshakeFault(fault);
                 if (got() > before)
                     backoff.Reset();
                 await Task.Delay(backoff.GetNextDelay(), time, cancellation);

@@ -9,7 +9,7 @@ using Grpc.Net.Client;
 namespace Lamella.Transport;
 
 /// <summary>
-/// A site's connection to its coordinator: TLS 1.3, HTTP/2, and only the federation's own authority. Pings keep it open through firewalls
+/// A site's connection to its coordinator: TLS 1.3, and only the federation's own authority. Pings keep it open through firewalls
 /// that close idle connections.
 /// </summary>
 public sealed class CoordinatorChannel : IDisposable
@@ -45,22 +45,32 @@ public sealed class CoordinatorChannel : IDisposable
         };
         if (certificate is not null)
             tls.ClientCertificateContext = SslStreamCertificateContext.Create(certificate, null, offline: true);
-        Channel = GrpcChannel.ForAddress($"https://{address}", new GrpcChannelOptions
+        var handler = new SocketsHttpHandler
         {
-            HttpHandler = new SocketsHttpHandler
-            {
-                SslOptions = tls,
-                // The library's own connect does not support proxies.
-                ConnectCallback = ConnectAsync,
-                KeepAlivePingDelay = PingInterval,
-                KeepAlivePingTimeout = PingInterval,
-                KeepAlivePingPolicy = HttpKeepAlivePingPolicy.WithActiveRequests,
-                PooledConnectionIdleTimeout = Timeout.InfiniteTimeSpan,
-                ConnectTimeout = ConnectWait,
-                EnableMultipleHttp2Connections = true,
-                UseProxy = proxy is not null,
-                Proxy = proxy,
-            },
+            SslOptions = tls,
+            // The library's own connect does not support proxies.
+            ConnectCallback = ConnectAsync,
+            KeepAlivePingDelay = PingInterval,
+            KeepAlivePingTimeout = PingInterval,
+            KeepAlivePingPolicy = HttpKeepAlivePingPolicy.WithActiveRequests,
+            PooledConnectionIdleTimeout = Timeout.InfiniteTimeSpan,
+            ConnectTimeout = ConnectWait,
+            EnableMultipleHttp2Connections = true,
+            UseProxy = proxy is not null,
+            Proxy = proxy,
+            AllowAutoRedirect = false,
+            UseCookies = false,
+            // A download that is given up must not go on in the background.
+            MaxResponseDrainSize = 0,
+        };
+        Http = new HttpClient(handler, disposeHandler: false)
+        {
+            BaseAddress = new Uri($"https://{address}"),
+            Timeout = Timeout.InfiniteTimeSpan,
+        };
+        Channel = GrpcChannel.ForAddress(Http.BaseAddress, new GrpcChannelOptions
+        {
+            HttpHandler = handler,
             DisposeHttpClient = true,
             // Not configurable: blobs come in pieces, and entries in limited numbers.
             MaxReceiveMessageSize = MaxMessageBytes,
@@ -69,6 +79,9 @@ public sealed class CoordinatorChannel : IDisposable
     }
 
     internal GrpcChannel Channel { get; }
+
+    /// <summary>Gets the client for files as HTTP/1.1 bodies, with the same certificates and proxy.</summary>
+    internal HttpClient Http { get; }
 
     /// <summary>Creates a connection with a site's certificate.</summary>
     public static CoordinatorChannel Of(SiteIdentity identity, IWebProxy? proxy = null) =>
@@ -118,13 +131,18 @@ public sealed class CoordinatorChannel : IDisposable
             "It may be stopped: ask its people. Otherwise check address, firewall and proxy. A running site keeps trying.", fault);
     }
 
-    public void Dispose() => Channel.Dispose();
+    public void Dispose()
+    {
+        Http.Dispose();
+        Channel.Dispose();
+    }
 
     private static async ValueTask<Stream> ConnectAsync(SocketsHttpConnectionContext context, CancellationToken cancellation)
     {
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try
         {
+            socket.ProbeWhenSilent();
             await socket.ConnectAsync(context.DnsEndPoint, cancellation);
             return new NetworkStream(socket, ownsSocket: true);
         }

@@ -35,6 +35,12 @@ public sealed class SiteConnection(SiteIdentity identity, TimeProvider time, IWe
 
     public bool IsConnected => outgoing is not null;
 
+    /// <summary>Gets whether the last connection agreed on files as HTTP bodies, and on small files in the stream.</summary>
+    public bool HasBodies => CoordinatorVersions?.Highest >= ProtocolVersion.WithBodies;
+
+    /// <summary>Gets the files that came in the stream.</summary>
+    internal SmallFiles SmallFiles { get; } = new();
+
     /// <summary>Gets the size of a status report in bytes, without framing.</summary>
     public static long SizeOf(SiteReport report) => new Wire.SiteFrame { Report = WireMapping.ToWire(report) }.CalculateSize();
 
@@ -60,7 +66,12 @@ public sealed class SiteConnection(SiteIdentity identity, TimeProvider time, IWe
     public void Send(SiteReport report) => outgoing?.TryWrite(new Wire.SiteFrame { Report = WireMapping.ToWire(report) });
 
     /// <summary>Sends a statement if connected.</summary>
-    public void Send(SignedStatement statement) => outgoing?.TryWrite(new Wire.SiteFrame { Statement = WireMapping.ToWire(statement) });
+    public void Send(SignedStatement statement) => Send(statement, []);
+
+    /// <summary>Sends a statement with its files if connected; see <see cref="HasBodies"/>.</summary>
+    /// <param name="files">At most <see cref="ProtocolVersion.MaxSmallFileBytes"/> together.</param>
+    public void Send(SignedStatement statement, IEnumerable<ImmutableArray<byte>> files) =>
+        outgoing?.TryWrite(new Wire.SiteFrame { Statement = WireMapping.ToWire(statement, files) });
 
     /// <summary>Stays connected until it is cancelled or the coordinator rejects this site.</summary>
     /// <exception cref="LamellaException">The coordinator rejected the site (<see cref="ErrorCodes.CallerRefused"/>).</exception>
@@ -182,7 +193,7 @@ public sealed class SiteConnection(SiteIdentity identity, TimeProvider time, IWe
         }
     }
 
-    private static void HandleFrame(Wire.HubFrame frame, ISiteConnectionEvents events)
+    private void HandleFrame(Wire.HubFrame frame, ISiteConnectionEvents events)
     {
         switch (frame.FrameCase)
         {
@@ -192,6 +203,9 @@ public sealed class SiteConnection(SiteIdentity identity, TimeProvider time, IWe
             case Wire.HubFrame.FrameOneofCase.Reply:
                 var (number, reply) = WireMapping.FromWire(frame.Reply);
                 events.Receive(number, reply);
+                break;
+            case Wire.HubFrame.FrameOneofCase.File:
+                SmallFiles.Add(frame.File.Memory);
                 break;
             default:
                 // An unknown frame comes from a newer version; the agreed protocol does not need it.

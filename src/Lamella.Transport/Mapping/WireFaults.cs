@@ -1,3 +1,4 @@
+using System.Buffers.Text;
 using Grpc.Core;
 using Microsoft.AspNetCore.Http;
 
@@ -30,6 +31,37 @@ internal static class WireFaults
             return null;
         string Words(string key) => fault.Trailers.GetValueBytes(key) is { } bytes ? Encoding.UTF8.GetString(bytes) : "";
         return new LamellaException(code, Words(Fault), Words(Remedy), fault);
+    }
+
+    /// <summary>Gets the error in the headers of an HTTP response, in the form of a failed call.</summary>
+    public static RpcException FromWire(HttpResponseMessage response)
+    {
+        var trailers = new Metadata();
+        foreach (var (name, values) in response.Headers.NonValidated)
+        {
+            var text = values.ToString();
+            if (name == Code)
+                trailers.Add(name, text);
+            else if (name is Fault or Remedy && Base64.IsValid(text))
+                trailers.Add(name, Convert.FromBase64String(text));
+        }
+
+        return new RpcException(new Status(StatusCode.Unavailable, $"HTTP {(int)response.StatusCode}"), trailers);
+    }
+
+    /// <summary>Answers an HTTP request with an error.</summary>
+    public static void Write(HttpResponse response, LamellaException fault)
+    {
+        response.Clear();
+        response.StatusCode = fault.Code == ErrorCodes.ProgramFault ? StatusCodes.Status500InternalServerError : StatusOf(fault.Code) switch
+        {
+            StatusCode.Unauthenticated => StatusCodes.Status403Forbidden,
+            StatusCode.NotFound => StatusCodes.Status404NotFound,
+            StatusCode.ResourceExhausted => StatusCodes.Status507InsufficientStorage,
+            _ => StatusCodes.Status400BadRequest,
+        };
+        foreach (var (name, value) in GetTrailers(fault))
+            response.Headers[name] = value;
     }
 
     private static StatusCode StatusOf(string code) => code switch

@@ -26,8 +26,13 @@ internal static class WireMapping
         site, FromWire(report.Head),
         report.Work is { } w ? new WorkProgress(RunOf(w.Run), w.Round, RequireNonNegative(w.Step), RequireNonNegative(w.Steps)) : null);
 
-    public static Wire.Statement ToWire(SignedStatement statement) =>
-        new() { Number = statement.Statement.Number, Body = Share(statement.Body), Signature = Share(statement.Signature) };
+    public static Wire.Statement ToWire(SignedStatement statement, params IEnumerable<ImmutableArray<byte>> files) => new()
+    {
+        Number = statement.Statement.Number,
+        Body = Share(statement.Body),
+        Signature = Share(statement.Signature),
+        Files = { files.Select(Share) },
+    };
 
     public static Wire.StatementReply ToWire(long number, StatementReply reply) => new()
     {
@@ -81,6 +86,6 @@ internal static class WireMapping
     private static RunId RunOf(string text) => RunId.Parse(text) ?? throw Malformed("a run has no ID");
 
     /// <summary>Wraps immutable bytes without a copy.</summary>
-    private static ByteString Share(ImmutableArray<byte> bytes) =>
+    public static ByteString Share(ImmutableArray<byte> bytes) =>
         UnsafeByteOperations.UnsafeWrap(ImmutableCollectionsMarshal.AsArray(bytes));
 }

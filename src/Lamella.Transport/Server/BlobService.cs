@@ -4,24 +4,18 @@ using Grpc.Core;
 
 namespace Lamella.Transport;
 
-/// <summary>Sends and receives blobs in pieces; a transfer resumes where the last attempt stopped.</summary>
+/// <summary>Sends and receives blobs as gRPC messages (version 1); a transfer resumes where the last attempt stopped.</summary>
 internal sealed class BlobService(ISiteFiles blobs, CallerAuthentication callers) : Wire.Blobs.BlobsBase
 {
-    /// <summary>Bytes per piece: large enough to be efficient, small enough to share a slow connection.</summary>
-    public const int ChunkBytes = 256 << 10;
-
     public override async Task Download(Wire.DownloadRequest request, IServerStreamWriter<Wire.Chunk> responseStream,
         ServerCallContext context)
     {
         using var guard = callers.WatchCertificate(context);
-        var buffer = ArrayPool<byte>.Shared.Rent(ChunkBytes);
+        var buffer = ArrayPool<byte>.Shared.Rent(PieceBuffer.Bytes);
         try
         {
-            await using var file = await blobs.OpenAsync(guard.Site, WireMapping.HashFromWire(request.Blob));
-            if (request.Offset < 0 || request.Offset > file.Length)
-                throw WireMapping.Malformed("the offset is outside the file");
-            file.Position = request.Offset;
-            for (int count; (count = await file.ReadAsync(buffer.AsMemory(0, ChunkBytes), guard.Cancellation)) > 0;)
+            await using var file = await blobs.OpenAtAsync(guard.Site, WireMapping.HashFromWire(request.Blob), request.Offset);
+            for (int count; (count = await file.ReadAsync(buffer.AsMemory(0, PieceBuffer.Bytes), guard.Cancellation)) > 0;)
             {
                 // The message has been sent when the call returns, so the buffer can be reused.
                 await responseStream.WriteAsync(new Wire.Chunk { Data = UnsafeByteOperations.UnsafeWrap(buffer.AsMemory(0, count)) },
@@ -65,9 +59,8 @@ internal sealed class BlobService(ISiteFiles blobs, CallerAuthentication callers
             if (!await requestStream.ReadNextAsync(guard.Cancellation)
                 || requestStream.Current.Start is not { Length: >= 0 } start)
                 throw WireMapping.Malformed("an upload must start with the file it sends");
-            await using var update = await blobs.ReceiveAsync(guard.Site, WireMapping.HashFromWire(start.Blob), start.Length);
-            if (start.Offset != update.Length)
-                throw WireMapping.Malformed($"the upload must continue at byte {update.Length}, not {start.Offset}");
+            await using var update =
+                await blobs.ReceiveAtAsync(guard.Site, WireMapping.HashFromWire(start.Blob), start.Offset, start.Length);
             while (await requestStream.ReadNextAsync(guard.Cancellation))
             {
                 var piece = requestStream.Current.Data.Memory;

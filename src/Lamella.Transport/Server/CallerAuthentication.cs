@@ -1,5 +1,6 @@
 using System.Security.Cryptography.X509Certificates;
 using Grpc.Core;
+using Microsoft.AspNetCore.Http;
 
 namespace Lamella.Transport;
 
@@ -10,7 +11,7 @@ internal sealed class CallerAuthentication(IEnrolmentHandler enrolment, ISiteInb
     {
         try
         {
-            return Identify(CertificateOf(context));
+            return Identify(CertificateOf(context.GetHttpContext()));
         }
         catch (LamellaException fault)
         {
@@ -22,11 +23,25 @@ internal sealed class CallerAuthentication(IEnrolmentHandler enrolment, ISiteInb
     /// <param name="refused">Receives the reason when the certificate becomes invalid.</param>
     public CertificateWatch WatchCertificate(ServerCallContext context, Action<LamellaException>? refused = null)
     {
-        var site = RequireSite(context);
-        return new CertificateWatch(site, CertificateOf(context), Identify, refused, time, context.CancellationToken);
+        try
+        {
+            return WatchCertificate(context.GetHttpContext(), refused, context.CancellationToken);
+        }
+        catch (LamellaException fault)
+        {
+            throw WireFaults.ToWire(fault);
+        }
     }
 
-    private static X509Certificate2 CertificateOf(ServerCallContext context) => context.GetHttpContext().Connection.ClientCertificate
+    /// <summary>Identifies the site of a long-running request; the caller disposes the guard with the request.</summary>
+    /// <exception cref="LamellaException">The certificate is missing or invalid.</exception>
+    public CertificateWatch WatchCertificate(HttpContext context, Action<LamellaException>? refused, CancellationToken connection)
+    {
+        var certificate = CertificateOf(context);
+        return new CertificateWatch(Identify(certificate), certificate, Identify, refused, time, connection);
+    }
+
+    private static X509Certificate2 CertificateOf(HttpContext context) => context.Connection.ClientCertificate
         ?? throw new LamellaException(ErrorCodes.CallerRefused, "The call has no certificate.",
             "Join the federation first: ./lamella site join FOLDER");
 

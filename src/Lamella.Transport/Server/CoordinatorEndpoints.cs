@@ -1,15 +1,20 @@
+using System.Buffers;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Connections.Features;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Microsoft.AspNetCore.Server.Kestrel.Core.Features;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Lamella.Transport;
 
-/// <summary>Maps the gRPC services to the coordinator's port.</summary>
+/// <summary>Maps the sites' services to the coordinator's port.</summary>
 public static class CoordinatorEndpoints
 {
     /// <summary>
     /// Maximum message sizes. Anyone who reaches the port can call enrolment, and a message is in memory before it is read.
     /// </summary>
-    private const int EnrolmentBytes = 16 << 10, FrameBytes = 256 << 10, PieceBytes = BlobService.ChunkBytes + (4 << 10);
+    private const int EnrolmentBytes = 16 << 10, FrameBytes = 256 << 10, PieceBytes = PieceBuffer.Bytes + (4 << 10);
 
     /// <summary>
     /// Adds the services; the host adds <see cref="ISiteInbox"/>, <see cref="ISiteFiles"/>, <see cref="IEnrolmentHandler"/> and a
@@ -22,7 +27,8 @@ public static class CoordinatorEndpoints
         Action<Exception> onFault)
     {
         services.AddSingleton(versions);
-        services.AddSingleton<CallerAuthentication>();
+        services.AddSingleton<CallerAuthentication>().AddSingleton<BlobBodies>();
+        services.AddSingleton<IMemoryPoolFactory<byte>, LargeBlockPool>();
         services.AddSingleton(new UnexpectedFaultInterceptor(onFault));
         services
             .AddGrpc(options =>
@@ -42,5 +48,27 @@ public static class CoordinatorEndpoints
         endpoints.MapGrpcService<EnrolmentService>();
         endpoints.MapGrpcService<FederationService>();
         endpoints.MapGrpcService<BlobService>();
+        if (endpoints.Services.GetRequiredService<ProtocolVersion>().Highest >= ProtocolVersion.WithBodies)
+            endpoints.Services.GetRequiredService<BlobBodies>().Map(endpoints);
+    }
+
+    /// <summary>Serves HTTP/2 for calls and HTTP/1.1 for files on a port; call it after TLS is added.</summary>
+    public static void UseCoordinatorProtocols(this ListenOptions listen)
+    {
+        listen.Protocols = HttpProtocols.Http1AndHttp2;
+        listen.Use(next => connection =>
+        {
+            // Every stream of HTTP/2 takes a block, and a stranger may open a hundred.
+            if (connection.Features.Get<ITlsApplicationProtocolFeature>()?.ApplicationProtocol.Span.SequenceEqual("h2"u8) is true)
+                connection.Features.Set<IMemoryPoolFeature>(new SmallBlocks());
+            else
+                connection.Features.Get<IConnectionSocketFeature>()?.Socket.ProbeWhenSilent();
+            return next(connection);
+        });
+    }
+
+    private sealed class SmallBlocks : IMemoryPoolFeature
+    {
+        public MemoryPool<byte> MemoryPool => MemoryPool<byte>.Shared;
     }
 }

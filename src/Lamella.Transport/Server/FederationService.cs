@@ -3,8 +3,8 @@ using Grpc.Core;
 namespace Lamella.Transport;
 
 /// <summary>Serves a site's stream: identifies the site, then exchanges frames until the connection or the certificate ends.</summary>
-internal sealed class FederationService(ISiteInbox lines, CallerAuthentication callers, ProtocolVersion versions, TimeProvider time)
-    : Wire.Federation.FederationBase
+internal sealed class FederationService(ISiteInbox lines, ISiteFiles files, CallerAuthentication callers, ProtocolVersion versions,
+    TimeProvider time) : Wire.Federation.FederationBase
 {
     /// <summary>How long a stream may stay open before the site identifies itself.</summary>
     private static readonly TimeSpan HelloWait = TimeSpan.FromSeconds(20);
@@ -22,6 +22,7 @@ internal sealed class FederationService(ISiteInbox lines, CallerAuthentication c
             var head = WireMapping.FromWire(hello.Head);
             lines.AcceptVersions(site, new(hello.Lowest, hello.Highest, hello.Program) { LedgerFormat = hello.LedgerFormat });
             var welcome = new Wire.Welcome { Protocol = version, Program = versions.Program, LedgerFormat = versions.LedgerFormat };
+            stream.Protocol = version;
             stream.Write(new Wire.HubFrame { Welcome = welcome });
             lines.OnConnected(stream, head);
             while (await requestStream.ReadNextAsync(stream.Cancellation))
@@ -56,6 +57,21 @@ internal sealed class FederationService(ISiteInbox lines, CallerAuthentication c
             : throw late;
     }
 
+    private async Task StoreFilesAsync(SiteId site, Wire.Statement statement)
+    {
+        if (statement.Files.Count > StatementFile.MaxCount || statement.Files.Sum(f => f.Length) > ProtocolVersion.MaxSmallFileBytes)
+            throw WireMapping.Malformed("too many bytes or files come with a statement");
+        try
+        {
+            foreach (var file in statement.Files)
+                await files.StoreAsync(site, file.Memory);
+        }
+        catch (LamellaException)
+        {
+            // The reply asks for the missing file, and its upload gets the error.
+        }
+    }
+
     private async Task AcceptAsync(SiteStream stream, Wire.SiteFrame frame)
     {
         switch (frame.FrameCase)
@@ -64,6 +80,7 @@ internal sealed class FederationService(ISiteInbox lines, CallerAuthentication c
                 lines.Receive(WireMapping.FromWire(stream.Site, frame.Report));
                 break;
             case Wire.SiteFrame.FrameOneofCase.Statement:
+                await StoreFilesAsync(stream.Site, frame.Statement);
                 var reply = await lines.ReceiveAsync(stream.Site, frame.Statement.Body.Memory, frame.Statement.Signature.Memory);
                 stream.Write(new Wire.HubFrame { Reply = WireMapping.ToWire(frame.Statement.Number, reply) });
                 break;

@@ -21,6 +21,6 @@ public interface ISiteInbox
     /// <summary>Accepts a site's status report.</summary>
     void Receive(SiteReport report);
 
-    /// <summary>Accepts a statement; its update, if it names one, has already arrived.</summary>
+    /// <summary>Accepts a statement; the files that it names have already arrived.</summary>
     Task<StatementReply> ReceiveAsync(SiteId site, ReadOnlyMemory<byte> body, ReadOnlyMemory<byte> signature);
 }

@@ -11,6 +11,8 @@ internal sealed class SiteStream : ISiteStream, IAsyncDisposable
     /// <summary>How long the last write may take after the stream has ended, so that the reason still arrives.</summary>
     private static readonly TimeSpan LastWrite = TimeSpan.FromSeconds(2);
 
+    private static readonly WriteOptions Buffered = new(WriteFlags.BufferHint);
+
     private readonly Channel<Wire.HubFrame> queue = Channel.CreateBounded<Wire.HubFrame>(
         new BoundedChannelOptions(MaxQueuedFrames) { SingleReader = true });
     private readonly CancellationTokenSource end;
@@ -30,6 +32,9 @@ internal sealed class SiteStream : ISiteStream, IAsyncDisposable
 
     public SiteId Site { get; }
 
+    /// <summary>Gets or sets the agreed version of the protocol.</summary>
+    public uint Protocol { get; set; }
+
     /// <summary>Gets a token that is cancelled when the stream has ended.</summary>
     public CancellationToken Cancellation { get; }
 
@@ -37,6 +42,9 @@ internal sealed class SiteStream : ISiteStream, IAsyncDisposable
     public LamellaException? CloseReason { get; private set; }
 
     public void Send(IReadOnlyList<LedgerEntry> entries) => Write(new Wire.HubFrame { Entries = WireMapping.ToWire(entries) });
+
+    public bool Offer(ImmutableArray<byte> file) =>
+        Protocol >= ProtocolVersion.WithBodies && queue.Writer.TryWrite(new Wire.HubFrame { File = WireMapping.Share(file) });
 
     /// <summary>Queues a frame, or drops it when the connection is too slow.</summary>
     public void Write(Wire.HubFrame frame) => queue.Writer.TryWrite(frame);
@@ -71,7 +79,11 @@ internal sealed class SiteStream : ISiteStream, IAsyncDisposable
         try
         {
             await foreach (var frame in queue.Reader.ReadAllAsync(Cancellation))
+            {
+                // Frames that wait together leave together.
+                writer.WriteOptions = queue.Reader.TryPeek(out _) ? Buffered : null;
                 await writer.WriteAsync(frame, cut.Token);
+            }
         }
         catch (Exception e) when (e is OperationCanceledException or IOException or InvalidOperationException or RpcException)
         {

@@ -25,6 +25,14 @@ internal sealed class UnexpectedFaultInterceptor(Action<Exception> onFault) : In
         DuplexStreamingServerMethod<TRequest, TResponse> continuation) =>
         GuardAsync(() => DoAsync(continuation(requestStream, responseStream, context)), context);
 
+    /// <summary>Reports an exception, and returns the error for the site.</summary>
+    public LamellaException Report(Exception fault)
+    {
+        onFault(fault);
+        return new LamellaException(ErrorCodes.ProgramFault, "The coordinator failed because of a bug in its program.",
+            "Tell the coordinator's administrator. The site retries.");
+    }
+
     private static async Task<bool> DoAsync(Task call)
     {
         await call;
@@ -44,9 +52,7 @@ internal sealed class UnexpectedFaultInterceptor(Action<Exception> onFault) : In
         }
         catch (Exception fault)
         {
-            onFault(fault);
-            throw WireFaults.ToWire(new LamellaException(ErrorCodes.ProgramFault, "The coordinator failed because of a bug in its program.",
-                "Tell the coordinator's administrator. The site retries."));
+            throw WireFaults.ToWire(Report(fault));
         }
     }
 }

@@ -14,7 +14,7 @@ public sealed class StatementDispatcherTests
         var tries = 0;
         await using var dispatcher = new StatementDispatcher(gate: null!, FileOf, faults);
         var update = new UpdateSubmitted(Me, 1, new Head(-1, LedgerHash.Zero), Run, 1, LedgerBuilder.CreateBlobName("base"),
-            LedgerBuilder.CreateBlobName("update"), 64, 80, 0, 10, null, null, 0, 64);
+            LedgerBuilder.CreateBlobName("update"), 1 << 20, 80, 0, 10, null, null, 0, 64);
         var statement = SignedStatement.Sign(update, SimulatedSignatures.SignerOf("north"));
         using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(1));
         while (!again.Task.IsCompleted)
@@ -25,7 +25,7 @@ public sealed class StatementDispatcherTests
 
         Assert.Equal(ErrorCodes.DiskFull, faults.Judge(SiteFaults.Sending).Code);
 
-        string FileOf(UpdateSubmitted update)
+        string FileOf(SiteStatement naming, StatementFile file)
         {
             if (++tries == 2)
                 again.SetResult();
