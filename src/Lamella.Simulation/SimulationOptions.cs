@@ -18,6 +18,9 @@ public sealed record SimulationOptions
     /// <summary>Gets the folder of the tensor engine for NVIDIA cards (<see cref="TrainingRuntime"/>); null: the processor.</summary>
     public string? CudaRuntime { get; init; }
 
+    /// <summary>Gets the policy of every site; null allows everything. With one, the simulation refuses what hospitals would.</summary>
+    public SitePolicy? Policy { get; init; }
+
     /// <summary>Gets the command line without seeds, for the report; may be empty.</summary>
     public string Command { get; init; } = "";
 

@@ -1,37 +1,33 @@
 namespace Lamella.Site;
 
 /// <summary>
-/// Makes a site's decisions: maintains its copy of the ledger, signs its statements, and executes approved orders, one at a time. Not
-/// thread-safe; the host calls it on one thread.
+/// Makes a site's decisions, each by one of its parts: follows the ledger, signs statements, and schedules approved orders, one at a time.
+/// Not thread-safe; the host calls it on one thread.
 /// </summary>
 public sealed class SiteAgent
 {
-    /// <summary>Time between two progress reports of an order, in milliseconds. The first report is sent at once.</summary>
-    private const long ReportPause = 1000;
-
     private readonly SiteAgentDependencies setup;
     private readonly LedgerCopy copy;
-    private readonly FairQueue queue = new();
-    private readonly RetrySchedule retries = new();
-    private readonly ScoringScheduler scoring;
-    private readonly EgressRules rules;
     private readonly SiteStatements statements;
+    private readonly LedgerFollower ledger;
+    private readonly TrainingScheduler training;
+    private readonly ScoringScheduler scoring;
+    private readonly Heartbeats heartbeats;
+    private readonly EgressRules rules;
     private readonly WorkResults results;
-    private (RoundOrder Order, long Step, long Steps)? current;
-    private long lastEnd = -1;
-    private long reported;
-    private (RunId, int)? reportedOf;
-    private int edition;
 
     /// <summary>Opens and verifies the stored data. Call <see cref="Tick"/> to start work.</summary>
     public SiteAgent(SiteAgentDependencies setup)
     {
         this.setup = setup;
-        scoring = new ScoringScheduler(setup.ScoresModels, setup.Site, order => OnAssigned(order));
         copy = new LedgerCopy(setup.LedgerStore, setup.Coordinator, setup.Site, setup.Signer.PublicKey);
         statements = new SiteStatements(setup, copy);
+        ledger = new LedgerFollower(setup.Site, copy, statements);
+        training = new TrainingScheduler(setup.Site, setup.Policy, order => OnAssigned(order));
+        scoring = new ScoringScheduler(setup.ScoresModels, setup.Site, setup.Policy, order => OnAssigned(order));
+        heartbeats = new Heartbeats(setup, copy, training);
         rules = new EgressRules(setup.Policy, setup.Time);
-        results = new WorkResults(setup, statements, rules, retries, scoring);
+        results = new WorkResults(setup, statements, rules, training.Retries, scoring);
         statements.DropAccepted();
     }
 
@@ -41,7 +37,7 @@ public sealed class SiteAgent
     public Head Head => copy.State.Head;
 
     /// <summary>Gets why the site has stopped: the ledger is invalid or forked. Null while the site works.</summary>
-    public LamellaException? StopReason { get; private set; }
+    public LamellaException? StopReason => ledger.StopReason;
 
     /// <summary>Gets the coordinator's last rejection, until the site makes another statement of the same kind; null for none.</summary>
     public LamellaException? LastRejection => statements.LastRejection;
@@ -53,7 +49,7 @@ public sealed class SiteAgent
     public IReadOnlyList<SignedStatement> Unsent => statements.Unsent;
 
     /// <summary>Gets the current order with its finished and total steps; null for none.</summary>
-    public (RoundOrder Order, long Step, long Steps)? Current => current;
+    public (RoundOrder Order, long Step, long Steps)? Current => training.Current;
 
     /// <summary>
     /// Gets or sets the action that starts an order, or stops work when it gets null. After it has returned, the previous order commits
@@ -76,9 +72,9 @@ public sealed class SiteAgent
         long minSamples, long maxSamples, string? cohort = null)
     {
         // Failed work may succeed with the new data or limits, and running work must start again with them.
-        retries.Clear();
-        if (current?.Order.Run.ProtocolSha256 == study)
-            StopWork();
+        training.Retries.Clear();
+        if (Current?.Order.Run.ProtocolSha256 == study)
+            training.Stop();
         Answer((number, seen) =>
             new StudyApproved(setup.Site, number, seen, study, purpose, metrics, approver, role, expires, minSamples, maxSamples, cohort));
     }
@@ -89,8 +85,11 @@ public sealed class SiteAgent
     /// <summary>Reports the result of checking a study with the site's data.</summary>
     /// <param name="code">Code of the first error; empty when there are no problems.</param>
     /// <param name="patients">Number of training patients in the smallest split; null to keep it secret.</param>
-    public void SubmitCheck(string study, string code, long? patients) =>
-        Submit((number, seen) => new DataChecked(setup.Site, number, seen, study, code, patients));
+    public void SubmitCheck(string study, string code, long? patients)
+    {
+        Append((number, seen) => new DataChecked(setup.Site, number, seen, study, code, patients));
+        Advance();
+    }
 
     /// <summary>Sends what tissue pathologists saw in the tiles that decide a model's results.</summary>
     /// <param name="register">Registers the counts as released, before they leave.</param>
@@ -114,80 +113,42 @@ public sealed class SiteAgent
     {
         if (StopReason is not null)
             return;
-        try
-        {
-            var news = copy.Accept(entries);
-            statements.Refresh();
-            for (var i = 0; i < news.Count; i++)
-            {
-                if (news[i] is RunEnded over && copy.State.StudyOf(over.Run).Answers.ContainsKey(setup.Site))
-                    lastEnd = Head.Index - news.Count + 1 + i;
-            }
 
-            // Request the missing entries now, not at the next tick.
-            if (copy.IsBehind && news.Count > 0)
-                Report();
-        }
-        catch (LamellaException fault) when (fault.Code is ErrorCodes.LedgerBroken or ErrorCodes.LedgerForked or ErrorCodes.SiteReplaced
-            or ErrorCodes.LedgerUnreadable or ErrorCodes.StatementInvalid)
-        {
-            StopReason = fault;
-            StopWork();
-            scoring.Stop();
-            return;
-        }
-        catch (LamellaException fault) when (fault.Code is ErrorCodes.DiskFull)
-        {
-            // No entry was accepted; the coordinator sends them again after the next report.
-        }
-
-        ProcessLedgerChanges();
-        Advance();
+        // Request missing entries now, not at the next tick.
+        if (ledger.Accept(entries))
+            heartbeats.Send();
+        Respond();
     }
 
     /// <summary>Handles the coordinator's reply to a statement.</summary>
     public void Receive(long number, StatementReply reply)
     {
-        if (reply.Kind != StatementReplyKind.Rejected || Unsent.Count == 0 || Unsent[0].Statement.Number != number)
+        if (reply.Kind != StatementReplyKind.Rejected || Unsent is not [var first, ..] || first.Statement.Number != number)
             return;
-        statements.RecordRejection(Unsent[0].Statement, reply.Reason);
-        switch (Unsent[0].Statement)
-        {
-            case StudyRefused or ApprovalRevoked when IsApproved(Unsent[0].Statement):
-                // The statement is valid at this site in any case; the next tick sends it again.
-                return;
-            case ModelScored scored:
-                scoring.RecordFailure(scored.Run, Now());
-                break;
-            case UpdateSubmitted update:
-                retries.RecordFailure(update.Run, update.Round, Now());
-                break;
-        }
+        statements.RecordRejection(first.Statement, reply.Reason);
 
-        var refused = Unsent[0];
-        statements.Remove(s => ReferenceEquals(s, refused));
+        // A hospital's no is valid at this site in any case; the next tick sends it again.
+        if (ledger.EndsApproval(first.Statement))
+            return;
+        results.Drop(first);
         Advance();
     }
 
     /// <summary>Reports progress of the current order.</summary>
     public void ReportProgress(RoundOrder order, long step, long steps)
     {
-        if (current?.Order != order)
-            return;
-        current = (order, step, steps);
-        if (reportedOf != (order.Run, order.Round) || Now() >= reported + ReportPause)
-            Report();
+        if (training.RecordProgress(order, step, steps))
+            heartbeats.SendProgress(order);
     }
 
     public void Complete(RoundOrder order, WorkResult result)
     {
-        if (current?.Order != order)
+        if (!training.Complete(order))
             return;
-        current = null;
-        var hasFailed = SiteRules.IsStillUseful(View, order, setup.Site, Now()) && results.Report(order, result);
+        var hasFailed = SiteRules.IsStillUseful(View, order, setup.Site, setup.Now()) && results.Report(order, result);
         Advance();
         if (hasFailed)
-            retries.RecordFailure(order.Run, order.Round, Now());
+            training.Retries.RecordFailure(order.Run, order.Round, setup.Now());
     }
 
     /// <summary>Reports the scores of the current scoring order, one for each requested arm.</summary>
@@ -195,7 +156,7 @@ public sealed class SiteAgent
     {
         if (!scoring.Complete(order))
             return;
-        if (SiteRules.GetScoreOrders(View, setup.Site, Now()).Any(o => o.Run == order.Run))
+        if (SiteRules.GetScoreOrders(View, setup.Site, setup.Now()).Any(o => o.Run == order.Run))
             results.Report(order, scores);
         Advance();
     }
@@ -205,31 +166,20 @@ public sealed class SiteAgent
     {
         if (!scoring.Complete(order))
             return;
-        scoring.RecordFailure(order.Run, Now());
+        scoring.RecordFailure(order.Run, setup.Now());
         Advance();
     }
 
     /// <summary>Sends a heartbeat and unsent statements. Hosts call it about every 30 seconds, and after each reconnect.</summary>
     public void Tick()
     {
-        Report();
+        heartbeats.Send();
         CommitCopy();
-        if (StopReason is null)
-            ProcessLedgerChanges();
-        Advance();
+        Respond();
     }
 
     /// <summary>Stores accepted ledger entries durably; if the disk is full, the next tick tries again.</summary>
-    public void CommitCopy()
-    {
-        try
-        {
-            copy.Commit();
-        }
-        catch (LamellaException fault) when (fault.Code is ErrorCodes.DiskFull)
-        {
-        }
-    }
+    public void CommitCopy() => ledger.Commit();
 
     /// <summary>Reads the site's copy of the ledger, after storing it durably.</summary>
     /// <param name="from">The first entry.</param>
@@ -250,20 +200,6 @@ public sealed class SiteAgent
             setup.Connection.Send(Unsent[0]);
     }
 
-    private long Now() => setup.Time.GetUtcNow().ToUnixTimeMilliseconds();
-
-    private void Report()
-    {
-        (reported, reportedOf) = (Now(), current is { } at && at.Step > 0 ? (at.Order.Run, at.Order.Round) : null);
-        setup.Connection.Send(
-            new SiteReport(setup.Site, Head, current is { } c ? new WorkProgress(c.Order.Run, c.Order.Round, c.Step, c.Steps) : null));
-    }
-
-    /// <summary>Gets whether the ledger still contains an approval that a statement rejects or revokes.</summary>
-    private bool IsApproved(SiteStatement no) =>
-        copy.State.Studies.GetValueOrDefault((no as StudyRefused)?.Study ?? ((ApprovalRevoked)no).Study)
-            ?.Answers.GetValueOrDefault(setup.Site) is StudyApproved;
-
     /// <summary>Appends a person's decision.</summary>
     /// <exception cref="LamellaException">The ledger would reject the decision.</exception>
     private void Answer(Func<long, Head, SiteStatement> create)
@@ -274,83 +210,37 @@ public sealed class SiteAgent
         Advance();
     }
 
-    private void Submit(Func<long, Head, SiteStatement> create)
-    {
-        Append(create);
-        Advance();
-    }
-
     /// <summary>Signs and stores a statement; returns the reason if the ledger would reject it.</summary>
     private string? Append(Func<long, Head, SiteStatement> create) => StopReason is { } stopped ? throw stopped : statements.Append(create);
 
-    /// <summary>Acts on the ledger's current state; if the disk is full, the next tick tries again.</summary>
-    private void ProcessLedgerChanges()
+    /// <summary>Acts on the ledger's current state.</summary>
+    private void Respond()
     {
-        try
+        if (StopReason is null)
         {
-            statements.DropAccepted();
+            ledger.Respond();
+            Advance();
+            return;
+        }
 
-            // Only once for each ended run: a restored copy finds the earlier statement in the ledger.
-            if (!copy.IsBehind && lastEnd > (View.Sites.GetValueOrDefault(setup.Site)?.LastSeenHead?.Index ?? -1))
-                Submit((number, seen) => new HeadSeen(setup.Site, number, seen));
-            foreach (var (study, partner) in copy.IsBehind ? [] : SiteRules.GetOutdatedApprovals(View, setup.Site))
-                Revoke(study, "the site's program",
-                    $"{partner} has another key since this site approved; ask its people, then approve again");
-        }
-        catch (LamellaException fault) when (fault.Code is ErrorCodes.DiskFull)
-        {
-        }
+        training.Stop();
+        scoring.Stop();
     }
 
+    /// <summary>Starts and stops work, and sends what waits.</summary>
     private void Advance()
     {
         if (StopReason is not null)
             return;
-        var now = Now();
-
-        // A changed policy takes effect at once, also for waiting orders.
-        if (setup.Policy?.Version is { } known && known != edition)
-        {
-            edition = known;
-            retries.Clear();
-        }
-
-        if (current is { } c && !SiteRules.IsStillUseful(View, c.Order, setup.Site, now))
-            StopWork();
-        var mayBegin = !IsPaused && !copy.IsBehind;
-        if (current is null && mayBegin && queue.TakeNext(SiteRules.GetRoundOrders(View, setup.Site, now).Where(o =>
-            retries.CanRetry(o.Run, o.Round, now) && !HasEnded(o.Run) && setup.Policy?.CanTrain(View.StudyOf(o.Run), o.Run) is not false),
-            o => o.Run.ProtocolSha256) is { } next)
+        var (now, mayBegin) = (setup.Now(), !IsPaused && !copy.IsBehind);
+        if (training.ChooseNext(View, mayBegin, now) is { } next)
         {
             scoring.Stop();
-            current = (next, 0, 0);
-            OnAssigned(next);
+            training.Start(next);
         }
 
-        scoring.Advance(View, isTraining: current is not null || !mayBegin, HasEnded,
-            run => setup.Policy?.CanScore(View.StudyOf(run), run) is not false, now);
-        Withdraw(now);
+        scoring.Advance(View, isTraining: Current is not null || !mayBegin, now);
+        results.WithdrawBlocked();
         SendNextStatement();
-    }
-
-    /// <summary>Removes unsent statements that approval or policy no longer allow, and renumbers the others.</summary>
-    private void Withdraw(long now)
-    {
-        foreach (var withdrawn in statements.Remove(s => rules.GetBlockingReason(View, s.Statement) is not null))
-        {
-            setup.Connection.OnWithdrawn(withdrawn);
-            if (withdrawn.Statement is ModelScored scored)
-                scoring.RecordFailure(scored.Run, now);
-        }
-    }
-
-    /// <summary>Gets whether the study of a run was purged.</summary>
-    private bool HasEnded(RunId run) => setup.Policy?.HasEnded(View.StudyOf(run)) is true;
-
-    private void StopWork()
-    {
-        if (current is not null)
-            OnAssigned(null);
-        current = null;
     }
 }

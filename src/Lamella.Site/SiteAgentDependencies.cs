@@ -16,13 +16,16 @@ public sealed record SiteAgentDependencies
     /// <summary>Gets the store of unsent statements.</summary>
     public required IOutbox Outbox { get; init; }
 
-    /// <summary>Gets whether the site scores models after a run; a simulation scores them itself.</summary>
+    /// <summary>Gets whether the site scores models after a run.</summary>
     public bool ScoresModels { get; init; }
 
-    /// <summary>Gets the hospital's policy; null for none, as in a simulation.</summary>
+    /// <summary>Gets the hospital's policy; null allows everything.</summary>
     public IWorkPolicy? Policy { get; init; }
 
     public required ICoordinatorConnection Connection { get; init; }
 
     public required TimeProvider Time { get; init; }
+
+    /// <summary>Gets the site's own clock, in milliseconds since 1970 UTC.</summary>
+    internal long Now() => Time.GetUtcNow().ToUnixTimeMilliseconds();
 }

@@ -52,6 +52,16 @@ public static class DurableFile
     /// <param name="write">Writes the content.</param>
     public static void Write(string path, Action<Stream> write) => Disk.RunGuarded(path, () => WriteFlushed(path, write, isPrivate: false));
 
+    /// <summary>Writes a file that a power failure may damage, so its reader checks it.</summary>
+    /// <param name="path">The file; missing folders are created.</param>
+    /// <param name="write">Writes the content.</param>
+    public static void WriteUnflushed(string path, Action<Stream> write) => Disk.RunGuarded(path, () =>
+    {
+        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+        using var file = File.Create(path);
+        write(file);
+    });
+
     /// <summary>Appends to an open file and flushes it; after an error the file is unchanged.</summary>
     /// <param name="file">The file, at its end.</param>
     public static void Append(FileStream file, ReadOnlySpan<byte> content)

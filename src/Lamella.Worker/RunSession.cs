@@ -38,7 +38,7 @@ internal sealed class RunSession : IDisposable
         using var model = Open(spec, JobFolder.Model)!;
         using var control = Open(spec, JobFolder.Control);
         using var totals = Open(spec, JobFolder.Aggregates);
-        return handler.Handle(spec.Order, new RoundInputs(model, control, totals), progress, cancellation).Update;
+        return handler.Handle(spec.Order, new RoundInputs(model, control, totals) { AreChecked = true }, progress, cancellation).Update;
     }
 
     /// <summary>Tests the final federated model, and the site's own and fine-tuned ones, on the site's test patients.</summary>

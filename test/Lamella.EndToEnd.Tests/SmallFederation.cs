@@ -124,26 +124,29 @@ internal sealed class SmallFederation : IDisposable
     }
 
     /// <summary>A trainer for each hospital; all at the same time or one after the other.</summary>
-    private sealed class Handlers(SmallFederation federation) : ISiteHandlers, IDisposable
+    private sealed class Handlers(SmallFederation federation) : ISimulatedWork, IDisposable
     {
         private readonly ConcurrentDictionary<SiteId, SiteRoundHandler> handlers = [];
         private readonly ConcurrentBag<LocalTrainer> trainers = [];
         private readonly SemaphoreSlim gate = new(federation.Parallel ? 3 : 1);
 
-        public SiteRoundHandler HandlerOf(RunId run, SiteId site) => handlers.GetOrAdd(site, id =>
+        public bool ScoresModels => false;
+
+        public SiteRoundHandler HandlerOf(SiteId site) => handlers.GetOrAdd(site, id =>
         {
             var (handler, _, trainer) = federation.HandlerOf(id, federation.FolderOf(id.Value));
             trainers.Add(trainer);
             return handler;
         });
 
-        public async Task<IDisposable> EnterAsync(CancellationToken cancellation)
-        {
-            await gate.WaitAsync(cancellation);
-            return new Turn(gate);
-        }
+        public Task<(UpdateMade Update, string Path)> TrainAsync(SiteId site, RoundOrder order, RoundInputs inputs,
+            CancellationToken cancellation) => gate.RunAsync(
+            () => HandlerOf(site).Handle(order, inputs, step => federation.Stepped?.Invoke(site, step.Done), cancellation), cancellation);
 
-        public void Stepped(RunId run, SiteId site, long done, long steps) => federation.Stepped?.Invoke(site, done);
+        public SummedPatients DescribeSums(SiteId site, RunId run, byte[] nameKey) => throw new NotSupportedException();
+
+        public Task<ImmutableArray<SiteScore>> ScoreAsync(SiteId site, RunId run, CancellationToken cancellation) =>
+            throw new NotSupportedException();
 
         public void Failed(RunId run, SiteId site, string message)
         {
@@ -154,11 +157,6 @@ internal sealed class SmallFederation : IDisposable
             foreach (var trainer in trainers)
                 trainer.Dispose();
             gate.Dispose();
-        }
-
-        private sealed class Turn(SemaphoreSlim gate) : IDisposable
-        {
-            public void Dispose() => gate.Release();
         }
     }
 }

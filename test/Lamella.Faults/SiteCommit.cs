@@ -5,14 +5,14 @@ namespace Lamella.Faults;
 /// </summary>
 internal static class SiteCommit
 {
-    public static UpdateMade Of(SiteNode site, SimulatedFederation federation, RoundOrder order, byte[] model)
+    public static (UpdateMade Report, byte[] File) Of(SiteNode site, SimulatedFederation federation, RoundOrder order, byte[] model)
     {
         var bug = federation.Bug;
         var commits = site.Disk.Commits;
         var samples = site.Lie is 3 ? site.Samples * 100 : site.Samples;
         if (!bug.CommitsStateApart && commits.FirstOrDefault(
             c => c.Run == order.Run && c.Round == order.Round && c.Base == order.ModelSha256 && c.Says.Samples == samples) is { } before)
-            return before.Says;
+            return (before.Says, before.File);
         var plan = federation.PlanOf(order.Run);
         var last = commits.LastOrDefault(c => c.Run == order.Run && (bug.CommitsStateApart || c.Round < order.Round));
         var firstStep = last?.StepAfter ?? 0;
@@ -40,7 +40,7 @@ internal static class SiteCommit
         if (!bug.CommitsNothing)
             site.Disk.WriteDurably(
                 () => commits.Add(new CommittedRound(order.Run, order.Round, order.ModelSha256, says, file, firstStep + steps)));
-        return says;
+        return (says, file);
     }
 
     private static float[] Lied(SiteNode site, SimulatedFederation federation, float[] delta)

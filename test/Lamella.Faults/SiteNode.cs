@@ -1,17 +1,18 @@
+using Microsoft.Extensions.Logging.Abstractions;
+
 namespace Lamella.Faults;
 
-/// <summary>A site of the simulation: the production agent on a simulated disk, with toy training; it dies and starts again.</summary>
+/// <summary>A simulated site: the production agent and pipeline on a simulated disk, with toy training; it dies and restarts.</summary>
 internal sealed class SiteNode : ICoordinatorConnection
 {
-    private const int Steps = 10;
     private static readonly TimeSpan TickInterval = TimeSpan.FromMinutes(1), FetchAgain = TimeSpan.FromMinutes(2),
         RestartAfter = TimeSpan.FromSeconds(40);
 
     private readonly SimulatedFederation federation;
     private readonly TimeSpan stepTime;
     private SiteAgent? agent;
+    private OrderRunner? runner;
     private long life;
-    private long work;
 
     public SiteNode(SiteId site, long samples, SimulatedFederation federation, TimeSpan stepTime)
     {
@@ -42,7 +43,9 @@ internal sealed class SiteNode : ICoordinatorConnection
     public SiteAgent? Agent => agent;
 
     /// <summary>Whether an order is being worked on.</summary>
-    public bool IsAtWork { get; private set; }
+    public bool IsAtWork => agent?.Current is not null;
+
+    public TimeSpan StepTime => IsSlow ? 20 * stepTime : stepTime;
 
     public void Start()
     {
@@ -59,10 +62,13 @@ internal sealed class SiteNode : ICoordinatorConnection
             Outbox = new DiskOutbox(Disk),
             Connection = this,
             Time = federation.Time.ClockOf(() => Skew),
-        })
-        {
-            OnAssigned = Assign,
-        }, starting: true);
+        }), starting: true);
+        if (agent is null)
+            return;
+        var files = new DiskSiteFiles(Disk);
+        runner = new OrderRunner(new UpdatePipeline(new ReleaseRegister(new SiteFolder(Site.Value), files), files), PrepareAsync,
+            act => federation.Time.After(TimeSpan.Zero, () => RunIn(mine, act)), OnEnded, NullLogger.Instance);
+        runner.Serve(agent);
         DoBeat(mine);
     }
 
@@ -102,8 +108,7 @@ internal sealed class SiteNode : ICoordinatorConnection
 
     public void Send(SignedStatement statement)
     {
-        var file = statement.Statement is Federation.UpdateSubmitted update
-            ? Disk.Commits.FirstOrDefault(c => c.Says.Update == update.Update)?.File : null;
+        var file = statement.Statement is Federation.UpdateSubmitted update ? Disk.Blobs.GetValueOrDefault(update.Update) : null;
         federation.Network.Send(Site, () => federation.Coordinator.Receive(Site, statement, file,
             reply => federation.Network.Send(Site, () => RunGuarded(() => agent!.Receive(statement.Statement.Number, reply)))));
     }
@@ -130,74 +135,33 @@ internal sealed class SiteNode : ICoordinatorConnection
     }
 
     /// <summary>The model comes over the line; what is lost is asked for again.</summary>
-    private void Fetch(RoundOrder order, long turn, long mine)
+    private async Task<IOrderWork> PrepareAsync(SiteOrder order, StudyState study, CancellationToken cancellation)
     {
-        if (mine != life || turn != work)
-            return;
-        var arrived = false;
-        federation.Network.Send(Site, () => federation.Coordinator.Fetch(order.ModelSha256, bytes => federation.Network.Send(Site, () =>
+        var arrival = new TaskCompletionSource<byte[]>();
+        while (!arrival.Task.IsCompleted)
         {
-            if (arrived || mine != life || turn != work)
-                return;
-            arrived = true;
-            Step(order, bytes, 1, turn, mine);
-        })));
-        federation.Time.After(FetchAgain, () =>
-        {
-            if (!arrived)
-                Fetch(order, turn, mine);
-        });
+            federation.Network.Send(Site, () => federation.Coordinator.Fetch(RoundFiles.HashesOf(order).Model,
+                bytes => federation.Network.Send(Site, () => arrival.TrySetResult(bytes))));
+            await Task.WhenAny(arrival.Task, federation.Time.DelayAsync(FetchAgain, cancellation));
+            cancellation.ThrowIfCancellationRequested();
+        }
+
+        return new ToyWork(this, federation, order.Run, await arrival.Task);
     }
 
-    private void Step(RoundOrder order, byte[] model, int step, long turn, long mine) =>
-        federation.Time.After(IsSlow ? 20 * stepTime : stepTime, () =>
-        {
-            if (mine != life || turn != work)
-                return;
-            RunGuarded(() =>
-            {
-                if (step <= Steps)
-                {
-                    agent!.ReportProgress(order, step, Steps);
-                    Step(order, model, step + 1, turn, mine);
-                    return;
-                }
-
-                IsAtWork = false;
-                if (WorkFails)
-                {
-                    federation.Log.Count(FaultKind.WorkFails);
-                    agent!.Complete(order, new WorkFailure("LML6002", IsFinal: false));
-                    return;
-                }
-
-                WorkResult result;
-                try
-                {
-                    result = SiteCommit.Of(this, federation, order, model);
-                }
-                catch (LamellaException fault) when (fault.Code == ErrorCodes.DiskFull)
-                {
-                    result = new WorkFailure(fault.Code, IsFinal: false);
-                }
-
-                agent!.Complete(order, result);
-            });
-        });
-
-    private void Assign(SiteOrder? order)
+    /// <summary>Acts on the agent, if the process that asked for it still lives.</summary>
+    private void RunIn(long process, Action<SiteAgent> act)
     {
-        EndWork();
-        if (order is not RoundOrder round)
-            return;
-        IsAtWork = true;
-        Fetch(round, work, life);
+        if (process == life)
+            RunGuarded(() => act(agent!));
     }
 
-    private void EndWork()
+    private void OnEnded(SiteOrder order, Exception? fault)
     {
-        IsAtWork = false;
-        work++;
+        if (fault is SimulatedCrash)
+            Crash();
+        else if (fault is not (null or LamellaException))
+            federation.Truth.Violations.Add($"the work of {Site} fell over: {fault}");
     }
 
     private void Crash()
@@ -205,7 +169,7 @@ internal sealed class SiteNode : ICoordinatorConnection
         federation.Log.Write($"{Site} dies");
         agent = null;
         life++;
-        EndWork();
+        runner?.Stop();
         federation.Time.After(RestartAfter, () =>
         {
             federation.Log.Write($"{Site} starts again");

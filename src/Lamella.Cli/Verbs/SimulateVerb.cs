@@ -5,6 +5,8 @@ namespace Lamella.Cli;
 /// <summary><c>simulate STUDY --data DIR --out DIR</c>: runs a whole study with all its sites in one process.</summary>
 internal static class SimulateVerb
 {
+    private const string StartingPolicy = "starting";
+
     public static Command Create()
     {
         var study = new Argument<string>("study") { Description = "The study protocol, YAML or JSON." };
@@ -29,6 +31,10 @@ internal static class SimulateVerb
             Description = "Folder with the folders of sites that ran this study. Uses their splits and batches, so the models are "
                 + "identical."
         };
+        var policy = new Option<string?>("--policy")
+        {
+            Description = $"The policy of every hospital: a file, or '{StartingPolicy}'. The simulation then refuses what they would."
+        };
         var parallel = new Option<int>("--parallel")
         {
             Description = "Number of models to train at the same time, one thread each. Does not affect results.",
@@ -46,7 +52,7 @@ internal static class SimulateVerb
                 + "installed. See docs/gpu.md."
         };
         var command = new Command("simulate", "Simulate a study on this machine, and compare federated, "
-            + "local and pooled training.") { study, data, output, seeds, set, sites, parallel, device };
+            + "local and pooled training.") { study, data, output, seeds, set, sites, policy, parallel, device };
         command.SetAction(async (parsed, cancellation) =>
         {
             var options = new SimulationOptions
@@ -54,6 +60,12 @@ internal static class SimulateVerb
                 Output = parsed.GetRequiredValue(output),
                 Seeds = parsed.GetValue(seeds) ?? [],
                 Parallel = parsed.GetValue(parallel),
+                Policy = parsed.GetValue(policy) switch
+                {
+                    null => null,
+                    StartingPolicy => DefaultPolicy.Starting,
+                    var file => PolicyReader.ReadOrThrow(file),
+                },
                 CudaRuntime = TrainingRuntime.Find(parsed.GetValue(device)),
                 Command = CommandLine(parsed.Tokens.Select(t => t.Value)),
             };

@@ -40,6 +40,9 @@ public sealed class DrawSource
         return new DrawKey(cipher);
     }
 
+    /// <summary>Gets the seed of a site's bootstrap intervals; it is secret with the draws, as each interval is an equation.</summary>
+    public ulong GetBootstrapSeed(ulong seed) => secret is null ? seed : Open(seed, Purposes.Bootstrap).NextUInt64();
+
     /// <summary>Opens the stream of a purpose and step at its start.</summary>
     public RandomStream Open(ulong seed, string purpose, ulong step = 0) => KeyOf(seed, purpose).Open(step);
 }

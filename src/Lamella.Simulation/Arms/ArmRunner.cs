@@ -75,7 +75,7 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
         ArmModel model;
         if (strategy is null)
         {
-            model = await RunGatedAsync(() => Central(key).Run(cancellation), cancellation);
+            model = await context.Gate.RunAsync(() => Central(key).Run(cancellation), cancellation);
         }
         else
         {
@@ -138,19 +138,6 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
         var sites = context.Data.Training.Where(s => key.Arm == ArmNames.Pooled || key.Arm == ArmNames.Local(s.Site.Id)).ToList();
         var draws = key.Arm == ArmNames.Pooled ? key.Arm : sites[0].Data.Draws.Named(key.Arm);
         return new CentralArm(context, key, draws, [.. sites.Select(s => s.PatientsOf(key))]);
-    }
-
-    private async Task<T> RunGatedAsync<T>(Func<T> run, CancellationToken cancellation)
-    {
-        await context.Gate.WaitAsync(cancellation);
-        try
-        {
-            return await Task.Run(run, cancellation);
-        }
-        finally
-        {
-            context.Gate.Release();
-        }
     }
 
     private void SavePredictions(ArmKey key, Func<SiteId, IReadOnlyList<Example>, float[]> scores) => PredictionsCsv.Write(

@@ -12,16 +12,23 @@ internal sealed class ArmTrainer(SimulationOptions options, SemaphoreSlim gate, 
     {
         var protocol = study.Protocol;
         var shape = UpdateLayout.ShapeOf(protocol);
-        using var handlers = new StudyHandlers(study, shape, data, folder, gate, bags, options);
-        var samples = protocol.MainSites.ToDictionary(s => s, s => SamplesOf(s, data.Values));
+        using var handlers = new StudyHandlers(study, shape, data, folder, gate, bags, options)
+        {
+            ScoresModels = selection == ArmSelection.All,
+        };
+        var samples = protocol.Sites.ToDictionary(s => s.Id, s => SamplesOf(s.Id, data.Values));
         await using var federation = new InProcessFederation(folder.PathOf("state", "federation"), protocol, samples, handlers,
-            options.Time);
+            options.Time, options.Policy);
         foreach (var file in study.ModelFiles)
             federation.Import(file);
         List<ArmRunner> seeds = [.. data.Select(seed => new ArmRunner(
             new ArmContext(study, shape, seed.Value, folder, gate, bags, options, federation, handlers, selection), seed.Key))];
         seeds.ForEach(seed => seed.ReportPlan());
         await RunSeedsAsync(seeds, cancellation);
+        if (!handlers.ScoresModels)
+            return;
+        handlers.OnTested();
+        await federation.WhenScoredAsync(cancellation);
     }
 
     /// <summary>Counts the rounds and passes of a protocol's arms under one seed, for the progress bar.</summary>

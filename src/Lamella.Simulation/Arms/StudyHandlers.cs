@@ -5,20 +5,41 @@ namespace Lamella.Simulation;
 /// <summary>Does the work of a study's sites, with their patients and one trainer for each site and run.</summary>
 internal sealed class StudyHandlers(Study study, ModelShape shape, IReadOnlyDictionary<ulong, StudyData> data, OutputFolder folder,
     SemaphoreSlim gate, BagCache bags, SimulationOptions options)
-    : ISiteHandlers, IDisposable
+    : ISimulatedWork, IDisposable
 {
+    private readonly TaskCompletionSource tested = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly ConcurrentDictionary<(RunId Run, SiteId Site), (SiteRoundHandler Handler, LocalTrainer Trainer)> handlers = [];
 
+    public bool ScoresModels { get; init; }
+
+    /// <summary>Gets the handler of a run at a site.</summary>
     public SiteRoundHandler HandlerOf(RunId run, SiteId site) => Of(run, site).Handler;
 
-    public async Task<IDisposable> EnterAsync(CancellationToken cancellation)
+    public async Task<(UpdateMade Update, string Path)> TrainAsync(SiteId site, RoundOrder order, RoundInputs inputs,
+        CancellationToken cancellation)
     {
-        await gate.WaitAsync(cancellation);
-        return new Turn(gate);
+        var label = KeyOf(order.Run).Label;
+        return await gate.RunAsync(() => HandlerOf(order.Run, site).Handle(order, inputs,
+            step => options.Progress.OnStepFinished(label, site.Value, step.Done, step.Steps), cancellation), cancellation);
     }
 
-    public void Stepped(RunId run, SiteId site, long done, long steps) =>
-        options.Progress.OnStepFinished(KeyOf(run).Label, site.Value, (int)done, (int)steps);
+    public SummedPatients DescribeSums(SiteId site, RunId run, byte[] nameKey)
+    {
+        var own = SiteOf(run, site);
+        return new SummedPatients(study.Sites[site].Map, [.. own.Cohort.Summed.Select(p => PatientPseudonym.Of(nameKey, p.Id))],
+            own.Data.ReportedCounts.Train);
+    }
+
+    public async Task<ImmutableArray<SiteScore>> ScoreAsync(SiteId site, RunId run, CancellationToken cancellation)
+    {
+        await tested.Task.WaitAsync(cancellation);
+        var jobs = new JobFolder(folder.PathOf("state", "sites", site.Value));
+        var scoring = new SiteScoring(jobs, study.Protocol, run, SiteOf(run, site).Data);
+        return await gate.RunAsync(() => scoring.Score(arm => ReadTested(site, run, arm)), cancellation);
+    }
+
+    /// <summary>Lets the sites score: every arm has its predictions.</summary>
+    public void OnTested() => tested.SetResult();
 
     public void Failed(RunId run, SiteId site, string message) => options.Progress.WriteNote($"{KeyOf(run).Label}, {site}: {message}");
 
@@ -43,19 +64,27 @@ internal sealed class StudyHandlers(Study study, ModelShape shape, IReadOnlyDict
 
     private static ArmKey KeyOf(RunId run) => new(ArmNames.Federated, run.Strategy, run.Seed);
 
+    private StudySite SiteOf(RunId run, SiteId site) => data[run.Seed].Sites.First(s => s.Site.Id == site);
+
+    /// <summary>Reads what an arm predicted for a site. A fine-tuned model has no file, and is named by the model it came from.</summary>
+    private TestedModel ReadTested(SiteId site, RunId run, string arm)
+    {
+        var trained = arm == ArmNames.OwnModels ? new ArmKey(ArmNames.Local(site), null, run.Seed) : KeyOf(run);
+        var record = ArmRecord.Read(folder.PathOf(ArmRunner.RecordFile(trained)))!;
+        var predictions = folder.ReadPredictions(arm == ArmNames.FineTuned ? trained with { Arm = arm } : trained);
+        var rows = predictions.TestRows(ScopeNames.Site(site)).Select(row => row with { Group = null }).ToList();
+        return new TestedModel(record.ModelSha256!, new SeedScores([.. rows.Select(row => row.Id)], PredictionTable.Score(rows)),
+            IsUnfinished: arm == ArmNames.OwnModels && !CurvePoint.IsFinished(record.Curve));
+    }
+
     private (SiteRoundHandler Handler, LocalTrainer Trainer) Of(RunId run, SiteId site) =>
         handlers.GetOrAdd((run, site), key => Make(key.Run, key.Site));
 
     private (SiteRoundHandler Handler, LocalTrainer Trainer) Make(RunId run, SiteId id)
     {
         var protocol = study.Protocol;
-        var plan = SiteRunPlan.Create(protocol, run, data[run.Seed].Sites.First(s => s.Site.Id == id).Data, shape);
+        var plan = SiteRunPlan.Create(protocol, run, SiteOf(run, id).Data, shape);
         var trainer = new LocalTrainer(shape, protocol.Task, protocol.Training, plan.Optimiser, LearningOptions.Default, bags);
         return (new SiteRoundHandler(plan, trainer, new SiteStateStore(Path.Combine(FolderOf(run), "sites", id.Value))), trainer);
-    }
-
-    private sealed class Turn(SemaphoreSlim gate) : IDisposable
-    {
-        public void Dispose() => gate.Release();
     }
 }

@@ -18,19 +18,21 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
     private readonly Dictionary<RunId, Action<RoundOutcome>> listeners = [];
     private readonly SortedDictionary<SiteId, InProcessSite> sites = [];
     private readonly HashSet<string> incoming = [];
-    private readonly CancellationTokenSource stop = new();
+    private readonly TaskCompletionSource scored = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly SqliteEventStore store;
     private readonly RoundJobExecutor jobs;
     private readonly FederationCoordinator coordinator;
     private readonly Task loop;
     private Exception? broken;
+    private bool awaitsScores;
 
     /// <summary>Opens the folder's federation; if it is new, proposes the study and approves it for the sites.</summary>
     /// <param name="folder">Ledger and blobs.</param>
     /// <param name="samples">Minimum and maximum number of training patients of each site over all seeds.</param>
-    /// <param name="handlers">Handles the sites' work.</param>
+    /// <param name="work">Does the sites' work.</param>
+    /// <param name="policy">The policy of every site; null allows everything.</param>
     public InProcessFederation(string folder, StudyProtocol protocol, IReadOnlyDictionary<SiteId, (long Least, long Most)> samples,
-        ISiteHandlers handlers, TimeProvider time)
+        ISimulatedWork work, TimeProvider time, SitePolicy? policy = null)
     {
         Directory.CreateDirectory(folder);
         Blobs = new FileBlobStore(Path.Combine(folder, "blobs"));
@@ -50,9 +52,9 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
             GetPendingBlobs = () => incoming,
         });
         foreach (var site in samples.Keys)
-            sites[site] = new InProcessSite(site, this, handlers, time, stop.Token);
+            sites[site] = new InProcessSite(site, this, work, policy is null ? null : SitePolicies.ForSimulation(policy, time), time);
         loop = Task.Run(LoopAsync);
-        Post(() => Begin(protocol, samples));
+        Post(() => Begin(protocol, samples, [.. SiteMetrics.AskedBy(protocol).Where(m => policy?.Metrics.Contains(m) ?? true)]));
     }
 
     /// <summary>Gets the store of models and updates.</summary>
@@ -93,8 +95,23 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
     /// <summary>Runs an action on the federation's thread.</summary>
     public void Post(Action action) => queue.Writer.TryWrite(action);
 
-    /// <summary>Marks a file as in transfer until a statement names it.</summary>
-    public void ProtectBlob(string sha256) => incoming.Add(sha256);
+    /// <summary>Waits until the sites have scored the models of all ended runs.</summary>
+    public Task WhenScoredAsync(CancellationToken cancellation)
+    {
+        Post(() => awaitsScores = true);
+        return scored.Task.WaitAsync(cancellation);
+    }
+
+    /// <summary>Stores a site's file, which is in transfer until a statement names it.</summary>
+    public void Upload(string sha256, MemoryStream content)
+    {
+        incoming.Add(sha256);
+        if (Blobs.Contains(sha256))
+            return;
+        using var writer = Blobs.Create();
+        content.WriteTo(writer);
+        writer.Commit();
+    }
 
     /// <summary>Marks a file as named by an accepted statement.</summary>
     public void ReleaseBlob(string sha256) => incoming.Remove(sha256);
@@ -124,16 +141,16 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
 
     public async ValueTask DisposeAsync()
     {
-        await stop.CancelAsync();
-        foreach (var site in sites.Values)
-            await site.IdleAsync();
+        var stopping = new TaskCompletionSource<Task>(TaskCreationOptions.RunContinuationsAsynchronously);
+        Post(() => stopping.SetResult(Task.WhenAll(sites.Values.Select(site => site.DisposeAsync().AsTask()))));
+        await await stopping.Task;
         queue.Writer.TryComplete();
         await loop;
         store.Dispose();
-        stop.Dispose();
     }
 
-    private void Begin(StudyProtocol protocol, IReadOnlyDictionary<SiteId, (long Least, long Most)> samples)
+    /// <param name="metrics">The metrics that the sites approve.</param>
+    private void Begin(StudyProtocol protocol, IReadOnlyDictionary<SiteId, (long Least, long Most)> samples, ImmutableArray<string> metrics)
     {
         var study = ProtocolEncoding.Hash(protocol);
         foreach (var site in samples.Keys.Where(s => !coordinator.State.Sites.ContainsKey(s)))
@@ -147,8 +164,9 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
             foreach (var (id, (least, most)) in samples)
             {
                 var approval = coordinator.State.Studies[study].ApprovalOf(id, 0);
-                if (approval is null || approval.LeastSamples > least || approval.MostSamples < most)
-                    sites[id].Agent.Approve(study, Purpose, SiteMetrics.AskedBy(protocol), Purpose, Purpose, null, least, most);
+                if (approval is null || approval.LeastSamples > least || approval.MostSamples < most
+                    || !approval.Metrics.SequenceEqual(metrics))
+                    sites[id].Agent.Approve(study, Purpose, metrics, Purpose, Purpose, null, least, most);
             }
         });
     }
@@ -194,6 +212,16 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
             // A person watches a simulation: a full disk or a damaged file stops it with the reason.
             if ((coordinator.Paused ?? coordinator.StuckRuns.Values.FirstOrDefault()) is { } paused)
                 Fail(paused);
+            if (awaitsScores)
+                CompleteIfScored();
         }
+    }
+
+    private void CompleteIfScored()
+    {
+        if (broken is not null)
+            scored.TrySetException(broken);
+        else if (sites.Keys.All(site => SiteRules.GetScoreOrders(coordinator.State, site, coordinator.State.Time).IsEmpty))
+            scored.TrySetResult();
     }
 }

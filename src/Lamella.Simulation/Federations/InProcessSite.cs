@@ -1,22 +1,23 @@
+using Microsoft.Extensions.Logging.Abstractions;
+
 namespace Lamella.Simulation;
 
-/// <summary>
-/// A site of an <see cref="InProcessFederation"/>: the production agent with a copy of the ledger in memory, and training on a thread.
-/// </summary>
-internal sealed class InProcessSite : ICoordinatorConnection
+/// <summary>A site of an <see cref="InProcessFederation"/>: a hospital's agent, policy, register and pipeline, in memory.</summary>
+internal sealed class InProcessSite : ICoordinatorConnection, IAsyncDisposable
 {
     private readonly SiteId site;
     private readonly InProcessFederation federation;
-    private readonly ISiteHandlers handlers;
-    private readonly CancellationToken stop;
-    private readonly Dictionary<string, string> updates = new();
-    private Task work = Task.CompletedTask;
-    private CancellationTokenSource? working;
+    private readonly ISimulatedWork work;
+    private readonly SiteMemory memory = new();
+    private readonly OrderRunner runner;
 
-    public InProcessSite(SiteId site, InProcessFederation federation, ISiteHandlers handlers, TimeProvider time, CancellationToken stop)
+    /// <param name="policy">The hospital's policy; null allows everything.</param>
+    public InProcessSite(SiteId site, InProcessFederation federation, ISimulatedWork work, IWorkPolicy? policy, TimeProvider time)
     {
-        (this.site, this.federation, this.handlers, this.stop) = (site, federation, handlers, stop);
-        var memory = new MemoryLedger();
+        (this.site, this.federation, this.work) = (site, federation, work);
+        runner = new OrderRunner(new UpdatePipeline(new ReleaseRegister(new SiteFolder(site.Value), memory), memory),
+            (order, _, stop) => Task.Run<IOrderWork>(() => new InProcessWork(site, order, federation.Blobs, work), stop),
+            Post, OnEnded, NullLogger.Instance);
         Agent = new SiteAgent(new SiteAgentDependencies
         {
             Site = site,
@@ -24,83 +25,52 @@ internal sealed class InProcessSite : ICoordinatorConnection
             Coordinator = LedgerOwner.Of(SimulatedSignatures.Scheme, SimulatedSignatures.SignerOf("coordinator")),
             LedgerStore = memory,
             Outbox = memory,
+            ScoresModels = work.ScoresModels,
+            Policy = policy,
             Connection = this,
             Time = time,
-        })
-        {
-            OnAssigned = Assign,
-        };
+        });
+        runner.Serve(Agent);
     }
 
     /// <summary>Gets the agent; use it only on the federation's thread.</summary>
     public SiteAgent Agent { get; }
 
-    /// <summary>Waits until no work is running.</summary>
-    public Task IdleAsync() => work;
-
     public void Send(SiteReport report) => federation.Post(() => federation.Coordinator.Receive(report));
 
     public void Send(SignedStatement statement) => federation.Post(() =>
     {
-        if (statement.Statement is UpdateSubmitted update && !federation.Blobs.Contains(update.Update)
-            && updates.TryGetValue(update.Update, out var path))
-            Upload(update.Update, path);
+        var update = (statement.Statement as UpdateSubmitted)?.Update;
+        if (update is not null && memory.Take(update) is { } content)
+            federation.Upload(update, content);
         var reply = federation.Coordinator.Receive(site, statement.Body.AsMemory(), statement.Signature.AsMemory());
-        if (statement.Statement is UpdateSubmitted { Update: var sent } && reply.Kind == StatementReplyKind.Accepted)
-            federation.ReleaseBlob(sent);
+        if (update is not null && reply.Kind == StatementReplyKind.Accepted)
+            federation.ReleaseBlob(update);
         if (reply.Kind == StatementReplyKind.Rejected)
-            federation.Fail(new LamellaException(reply.Code, $"{site}: {reply.Reason}", "This is a bug in Lamella. Please report it."));
+            Fail(reply.Code, reply.Reason, "This is a bug in Lamella. Please report it.");
     });
 
-    private void Assign(SiteOrder? order)
+    /// <summary>Stops work, and waits for its end.</summary>
+    public ValueTask DisposeAsync() => runner.DisposeAsync();
+
+    /// <summary>Acts for the runner. A hospital would wait for its people when a result may not leave; a simulation stops.</summary>
+    private void Post(Action<SiteAgent> act) => federation.Post(() =>
     {
-        working?.Cancel();
-        if (order is not RoundOrder round)
+        act(Agent);
+        if (Agent.LastBlockedUpdate is { } blocked)
+            Fail(blocked.Code, blocked.Fault, "Change the study, or the policy that --policy names.");
+    });
+
+    /// <summary>Handles the end of an order. A run goes on without a site that gives up; what a hospital would repeat stops it.</summary>
+    private void OnEnded(SiteOrder order, Exception? fault)
+    {
+        if (fault is null)
             return;
-        working = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        work = WorkAsync(round, working.Token);
-    }
-
-    private void Upload(string name, string path)
-    {
-        federation.ProtectBlob(name);
-        federation.Import(path);
-    }
-
-    private async Task WorkAsync(RoundOrder order, CancellationToken cancellation)
-    {
-        try
-        {
-            using (await handlers.EnterAsync(cancellation))
-            {
-                var (made, path) = await Task.Run(() => Handle(order, cancellation), cancellation);
-                federation.Post(() =>
-                {
-                    updates[made.Update] = path;
-                    Agent.Complete(order, made);
-                });
-            }
-        }
-        catch (OperationCanceledException)
-        {
-        }
-        catch (LamellaException fault) when (fault.Code != ErrorCodes.DiskFull)
-        {
-            handlers.Failed(order.Run, site, fault.Message);
-            federation.Post(() => Agent.Complete(order, new WorkFailure(fault.Code, IsFinal: true)));
-        }
-        catch (Exception fault)
-        {
+        if (order is RoundOrder && OrderRunner.ToFailure(fault).IsFinal)
+            work.Failed(order.Run, site, fault.Message);
+        else
             federation.Fail(fault);
-        }
     }
 
-    private (UpdateMade Update, string Path) Handle(RoundOrder order, CancellationToken cancellation)
-    {
-        using var model = federation.Blobs.OpenRead(order.ModelSha256);
-        using var control = order.ControlSha256 is null ? null : federation.Blobs.OpenRead(order.ControlSha256);
-        using var totals = order.AggregatesSha256 is null ? null : federation.Blobs.OpenRead(order.AggregatesSha256);
-        return handlers.HandlerOf(order.Run, site).Handle(order, new RoundInputs(model, control, totals),
-            step => handlers.Stepped(order.Run, site, step.Done, step.Steps), cancellation);
-    }
+    private void Fail(string code, string fault, string remedy) => federation.Fail(new LamellaException(code, $"{site}: {fault}", remedy));
 }

@@ -56,13 +56,13 @@ internal sealed class OutputFolder : IDisposable
         return folder;
     }
 
-    /// <summary>Gets the seeds with finished arms in a folder; none if it does not exist.</summary>
+    /// <summary>Gets the seeds with finished arms or unfinished runs in a folder; none if it does not exist.</summary>
     public static IEnumerable<ulong> SeedsIn(string path)
     {
-        var arms = Path.Combine(path, "state", "arms");
-        if (!Directory.Exists(arms))
-            return [];
-        return Directory.EnumerateFiles(arms, "*-seed*.json").Select(f => Path.GetFileNameWithoutExtension(f).Split("-seed")[^1])
+        IEnumerable<string> Find(string folder, string pattern) =>
+            Path.Combine(path, "state", folder) is var place && Directory.Exists(place)
+                ? Directory.GetFileSystemEntries(place, pattern) : [];
+        return Find("arms", "*-seed*.json").Concat(Find("runs", "*-seed*")).Select(f => f.Split("-seed")[^1].Split('.')[0])
             .Select(s => ulong.TryParse(s, out var seed) ? seed : (ulong?)null).OfType<ulong>();
     }
 

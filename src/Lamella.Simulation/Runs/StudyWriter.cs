@@ -111,9 +111,10 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
 
     /// <summary>Summarises an arm under a seed.</summary>
     /// <param name="records">Its record; in a cross-validation, one for each fold.</param>
-    private static RunResult Run(StudyProtocol protocol, ArmRecord[] records, PredictionTable predictions,
+    private RunResult Run(StudyProtocol protocol, ArmRecord[] records, PredictionTable predictions,
         ImmutableArray<SiteId> counted)
     {
+        var draws = data.Values.First().Sites.ToDictionary(s => ScopeNames.Site(s.Site.Id), s => s.Data.Draws);
         return new RunResult
         {
             Arm = predictions.Arm,
@@ -124,7 +125,8 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
             ModelSha256 = records.Length == 1 ? records[0].ModelSha256 : null,
             Status = records.Max(r => r.Status) is var status and not RunStatus.Completed ? StatusText.ToCode(status) : null,
             Setting = records.Select(r => r.Setting).Distinct().ToArray() is [{ } setting] ? setting : null,
-            Metrics = [.. RunScorer.Evaluate(protocol, predictions, counted), .. records.Length == 1 ? records[0].TileMetrics : []],
+            Metrics = [.. RunScorer.Evaluate(protocol, predictions, counted, draws),
+                .. records.Length == 1 ? records[0].TileMetrics : []],
         };
     }
 

@@ -1,7 +1,7 @@
 namespace Lamella.Site;
 
 /// <summary>Decides whether a statement, and the update that it names, may leave the site.</summary>
-/// <param name="policy">The hospital's policy; null for none, as in a simulation.</param>
+/// <param name="policy">The hospital's policy; null allows everything.</param>
 internal sealed class EgressRules(IWorkPolicy? policy, TimeProvider time)
 {
     /// <summary>

@@ -7,12 +7,16 @@ namespace Lamella.Site;
 /// (<c>studies/PROTOCOLHASH.told</c>), and so are counts of the tiles that decide its results (<c>studies/PROTOCOLHASH.tiles</c>). Counts
 /// for another study are rejected if they are about any of the same patients: the difference could tell what one's tissue shows.
 /// </summary>
-public sealed class ReleaseRegister(SiteFolder folder)
+public sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
 {
-    private static readonly JsonSerializerOptions Json = new() { PropertyNamingPolicy = JsonNamingPolicy.CamelCase };
-
     private readonly Lock writing = new();
     private readonly byte[] newSalt = RandomNumberGenerator.GetBytes(32);
+
+    /// <summary>Opens the register in a site's folder.</summary>
+    public ReleaseRegister(SiteFolder folder)
+        : this(folder, new JsonRecordStore())
+    {
+    }
 
     /// <summary>Gets whether the hospital has released any sums.</summary>
     internal bool HasSums => !Read().Sums.IsEmpty;
@@ -25,8 +29,8 @@ public sealed class ReleaseRegister(SiteFolder folder)
             lock (writing)
             {
                 // Later readers must find the same key.
-                if (!File.Exists(folder.Releases))
-                    JsonFile.Replace(folder.Releases, Read(), Json);
+                if (records.Read<Register>(folder.Releases) is null)
+                    records.Replace(folder.Releases, Read());
                 return Read().Salt;
             }
         }
@@ -61,7 +65,7 @@ public sealed class ReleaseRegister(SiteFolder folder)
                 return stored;
             var columns = numbers.Select((name, i) => (name, Sum: new ReleasedSum(sums.Count[i], sums.Sum[i], sums.SumOfSquares[i])))
                 .DistinctBy(c => c.name).ToImmutableSortedDictionary(c => c.name, c => c.Sum, StringComparer.Ordinal);
-            JsonFile.Replace(folder.Releases, register with { Sums = register.Sums.Add(new ReleasedSums(asked, columns)) }, Json);
+            records.Replace(folder.Releases, register with { Sums = register.Sums.Add(new ReleasedSums(asked, columns)) });
             return Join(numbers.ConvertAll(n => columns[n]));
         }
     }
@@ -85,11 +89,11 @@ public sealed class ReleaseRegister(SiteFolder folder)
     public void Record(RunId run, ImmutableArray<SiteScore> scores)
     {
         var told = ReadScores(run).Append(new ReleasedScores(run.ToText(), scores)).ToList();
-        JsonFile.Replace(GetScoresFile(run), told, Json);
+        records.Replace(GetScoresFile(run), told);
     }
 
     /// <summary>Gets the released counts of decisive tiles of a study; null for none.</summary>
-    public TileCounts? TilesOf(string study) => JsonFile.Read<TileCounts>(GetTilesFile(study), Json);
+    public TileCounts? TilesOf(string study) => records.Read<TileCounts>(GetTilesFile(study));
 
     /// <summary>Registers counts of decisive tiles before they are sent.</summary>
     /// <param name="groups">The patients of each kind of count, as <see cref="PatientPseudonym"/> names them under
@@ -99,10 +103,10 @@ public sealed class ReleaseRegister(SiteFolder folder)
         lock (writing)
         {
             var register = Read();
-            JsonFile.Replace(folder.Releases, register with { Tissues = register.Tissues.Add(SetsOf(groups)) }, Json);
+            records.Replace(folder.Releases, register with { Tissues = register.Tissues.Add(SetsOf(groups)) });
         }
 
-        JsonFile.Replace(GetTilesFile(study), counts, Json);
+        records.Replace(GetTilesFile(study), counts);
     }
 
     /// <summary>Checks that counts are about other patients than all earlier ones.</summary>
@@ -165,9 +169,9 @@ public sealed class ReleaseRegister(SiteFolder folder)
     private static ColumnSums Join(List<ReleasedSum> columns) =>
         new([.. columns.Select(c => c.Count)], [.. columns.Select(c => c.Sum)], [.. columns.Select(c => c.SumOfSquares)]);
 
-    private Register Read() => JsonFile.Read<Register>(folder.Releases, Json) ?? new Register(newSalt, []);
+    private Register Read() => records.Read<Register>(folder.Releases) ?? new Register(newSalt, []);
 
-    private List<ReleasedScores> ReadScores(RunId run) => JsonFile.Read<List<ReleasedScores>>(GetScoresFile(run), Json) ?? [];
+    private List<ReleasedScores> ReadScores(RunId run) => records.Read<List<ReleasedScores>>(GetScoresFile(run)) ?? [];
 
     private string GetScoresFile(RunId run) => Path.Combine(folder.Studies, run.ProtocolSha256 + ".told");
 

@@ -8,7 +8,8 @@ internal static class WorkerResultValidator
 
     /// <summary>Gets whether an update contains exactly what the order requests.</summary>
     public static bool IsValid(RoundOrder order, UpdateMade update, long received) =>
-        update.BytesReceived == received && update is { Samples: >= 0, FirstStep: >= 0, Steps: >= 0, HoldoutSamples: >= 0 }
+        IsHash(update.Update) && update.BytesReceived == received
+        && update is { Samples: >= 0, FirstStep: >= 0, Steps: >= 0, HoldoutSamples: >= 0 }
         && (update.Loss is null || (order.Metrics.Contains(SiteMetrics.TrainingLoss) && double.IsFinite(update.Loss.Value)))
         && (update.HoldoutLoss is null ? update.HoldoutSamples == 0
             : order.Metrics.Contains(SiteMetrics.HoldoutLoss) && double.IsFinite(update.HoldoutLoss.Value));

@@ -41,6 +41,15 @@ public sealed class SiteFaults(ILogger log)
             log.Bug(ErrorCodes.ProgramFault, ExceptionMapper.DescribeBug(fault));
     }
 
+    /// <summary>Records an error, or with null a success.</summary>
+    internal void Record(string kind, Exception? fault)
+    {
+        if (fault is null)
+            Clear(kind);
+        else
+            Report(kind, fault);
+    }
+
     /// <summary>Runs an action, and records its error or its success.</summary>
     public async Task RunAsync(string kind, Func<Task> action)
     {

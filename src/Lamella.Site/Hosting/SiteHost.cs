@@ -53,8 +53,11 @@ public sealed class SiteHost : BackgroundService, ISiteAccess, ISiteConnectionEv
         {
             IsPaused = folder.IsPaused,
         };
-        runner = new OrderRunner(folder, components.Worker, gate, Post, Faults, log);
-        agent.OnAssigned = order => runner.Assign(order, order is null ? null : agent.View.StudyOf(order.Run));
+        var inbox = new Inbox(folder.Inbox, gate);
+        runner = new OrderRunner(components.Worker.Pipeline,
+            async (order, study, stop) => components.Worker.Prepare(order, study, await inbox.FetchAsync(order, study.Protocol, stop)),
+            Post, (_, fault) => Faults.Record(SiteFaults.Worker, fault), log);
+        runner.Serve(agent);
         StudyPurger = new StudyPurger(this, identity.Site, folder, components.Worker, time);
         upkeep = new SiteMaintenance(this, identity, gate, components.Policies, StudyPurger, Faults, time, log);
         var meter = new Meter(MeterName);

@@ -1,32 +1,38 @@
-using System.Collections.Concurrent;
-
 namespace Lamella.Site;
 
 /// <summary>
-/// Reads a site's policy. Each call checks the file, so changes take effect at once. If it is missing or invalid, everything is forbidden.
-/// Thread-safe.
+/// Applies a site's policy. Changes of its file take effect at once. If it is missing or invalid, everything is forbidden. Thread-safe.
 /// </summary>
-/// <param name="coordinator">The coordinator's address, host:port.</param>
-/// <param name="purges">The purged studies; null for none.</param>
-public sealed class SitePolicies(string path, string coordinator, TimeProvider time, PurgeRecords? purges = null) : IWorkPolicy
+public sealed class SitePolicies : IWorkPolicy
 {
-    private volatile LoadedPolicy? last;
-    private int edition;
-    private volatile bool wasBroken;
+    private readonly PolicyFile file;
+    private readonly TimeProvider time;
+    private readonly PurgeRecords? purges;
+
+    /// <param name="coordinator">The coordinator's address, host:port.</param>
+    /// <param name="purges">The purged studies; null for none.</param>
+    public SitePolicies(string path, string coordinator, TimeProvider time, PurgeRecords? purges = null) =>
+        (file, Coordinator, this.time, this.purges) = (new PolicyFile(path), coordinator, time, purges);
+
+    private SitePolicies(SitePolicy policy, TimeProvider time) => (file, Coordinator, this.time) = (new PolicyFile(policy), "", time);
 
     /// <summary>Gets the coordinator's address, host:port.</summary>
-    public string Coordinator => coordinator;
+    public string Coordinator { get; }
+
+    /// <summary>Applies a policy's limits to a simulation, which has no address, purpose or working hours.</summary>
+    public static SitePolicies ForSimulation(SitePolicy policy, TimeProvider time) =>
+        new(policy with { Coordinators = ["*"], Studies = ["*"], Purposes = ["*"], WorkFrom = null, WorkUntil = null }, time);
 
     /// <summary>Gets the text of the valid policy.</summary>
     /// <exception cref="LamellaException">See <see cref="Read"/>.</exception>
-    public string ReadText() => Current().Text;
+    public string ReadText() => file.Read().Text;
 
     /// <exception cref="LamellaException">The policy is missing (<see cref="ErrorCodes.PolicyRefused"/>) or invalid (<see
     /// cref="ErrorCodes.PolicyInvalid"/>).</exception>
-    public SitePolicy Read() => Current().Policy;
+    public SitePolicy Read() => file.Read().Policy;
 
     /// <summary>Gets the maximum bytes per second for files; null for no limit. While the file is invalid, the last valid value.</summary>
-    public long? GetMaxBytesPerSecond() => LastGood()?.MaxBytesPerSecond;
+    public long? GetMaxBytesPerSecond() => file.ReadLastValid()?.MaxBytesPerSecond;
 
     /// <summary>
     /// Gets how many days after a study's end its data are deleted; null for never. While the file is invalid, null, because deleted data
@@ -45,18 +51,18 @@ public sealed class SitePolicies(string path, string coordinator, TimeProvider t
     }
 
     /// <summary>Gets the maximum number of processors for work; null for all. While the file is invalid, the last valid value.</summary>
-    public int? GetMaxCores() => LastGood()?.MaxCores;
+    public int? GetMaxCores() => file.ReadLastValid()?.MaxCores;
 
     /// <summary>Gets whether work may start without a sandbox. While the file is invalid, the last valid value.</summary>
-    public bool AllowsUnconfinedWork() => LastGood()?.AllowsUnconfinedWork is true;
+    public bool AllowsUnconfinedWork() => file.ReadLastValid()?.AllowsUnconfinedWork is true;
 
     /// <summary>Gets the reason why the policy forbids a study; null when it allows it.</summary>
     public string? GetBlockingReason(StudyState study)
     {
         try
         {
-            var reading = Current();
-            var against = reading.ObjectionsByStudy.GetOrAdd(study.Study, _ => PolicyRules.OfStudy(reading.Policy, coordinator, study));
+            var reading = file.Read();
+            var against = reading.ObjectionsByStudy.GetOrAdd(study.Study, _ => PolicyRules.OfStudy(reading.Policy, Coordinator, study));
             return against.Count > 0 ? string.Join("; ", against) : null;
         }
         catch (LamellaException fault)
@@ -72,14 +78,7 @@ public sealed class SitePolicies(string path, string coordinator, TimeProvider t
 
     public bool HasEnded(StudyState study) => purges?.Contains(study.Study) is true;
 
-    public int Version
-    {
-        get
-        {
-            _ = LastGood();
-            return Volatile.Read(ref edition);
-        }
-    }
+    public int Version => file.Edition;
 
     public bool CanScore(StudyState study, RunId run) => CanTrain(study, run) && Read().Metrics.Contains(SiteMetrics.TestMetrics);
 
@@ -116,61 +115,11 @@ public sealed class SitePolicies(string path, string coordinator, TimeProvider t
         int? rebuiltPatients)
     {
         var policy = Read();
-        var against = PolicyRules.OfStudy(policy, coordinator, study)
+        var against = PolicyRules.OfStudy(policy, Coordinator, study)
             .Concat(PolicyRules.OfApproval(policy, study.Protocol, person, account, metrics, minPatients, rebuiltPatients)).ToList();
         if (against.Count > 0)
             throw new LamellaException(ErrorCodes.PolicyRefused,
                 $"This hospital's policy forbids the approval: {string.Join("; ", against)}.",
-                $"Reject the study, or ask the people responsible for the policy to change '{path}'.");
+                $"Reject the study, or ask the people responsible for the policy to change '{file.Path}'.");
     }
-
-    private SitePolicy? LastGood()
-    {
-        try
-        {
-            return Read();
-        }
-        catch (LamellaException)
-        {
-            wasBroken = true;
-            return last?.Policy;
-        }
-    }
-
-    private LoadedPolicy Current()
-    {
-        if (!File.Exists(path))
-            throw new LamellaException(ErrorCodes.PolicyRefused, $"There is no policy at '{path}', so all studies are forbidden.",
-                "Create the file (docs/policy.md), then check it: ./lamella site policy FOLDER");
-        var text = ReadFile();
-        if (last is { } known && known.Text == text)
-        {
-            // An invalid file was changed back. Count that as a new edition, so that work that it blocked resumes.
-            if (wasBroken)
-                Interlocked.Increment(ref edition);
-            wasBroken = false;
-            return known;
-        }
-
-        var policy = PolicyReader.ReadOrThrow(path);
-        wasBroken = false;
-        Interlocked.Increment(ref edition);
-        return last = new LoadedPolicy(text, policy, []);
-    }
-
-    private string ReadFile()
-    {
-        try
-        {
-            return TextBytes.Decode(File.ReadAllBytes(path));
-        }
-        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
-        {
-            throw new LamellaException(ErrorCodes.PolicyRefused, $"Reading the policy '{path}' failed ({fault.Message}), so all studies "
-                + "are forbidden.", "Give the site's account permission to read the file.", fault);
-        }
-    }
-
-    private sealed record LoadedPolicy(string Text, SitePolicy Policy,
-        ConcurrentDictionary<string, IReadOnlyList<string>> ObjectionsByStudy);
 }

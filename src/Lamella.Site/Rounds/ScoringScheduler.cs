@@ -3,7 +3,7 @@ namespace Lamella.Site;
 /// <summary>Schedules scoring orders, one at a time. Training comes first; failed orders are repeated later.</summary>
 /// <param name="scores">Whether this site scores models.</param>
 /// <param name="assign">Called with the order to start, and with null to stop it.</param>
-internal sealed class ScoringScheduler(bool scores, SiteId site, Action<SiteOrder?> assign)
+internal sealed class ScoringScheduler(bool scores, SiteId site, IWorkPolicy? policy, Action<SiteOrder?> assign)
 {
     /// <summary>Scoring starts only after this pause of training, in milliseconds, so that the next round need not stop it.</summary>
     private const long TrainingPause = 60_000;
@@ -13,21 +13,19 @@ internal sealed class ScoringScheduler(bool scores, SiteId site, Action<SiteOrde
     private ScoreOrder? current;
 
     /// <summary>Starts the next order unless the site is training, and stops orders that are no longer requested.</summary>
-    /// <param name="hasEnded">Gets whether the study of a run was purged.</param>
-    /// <param name="canScore">Gets whether the policy allows scoring of a run now; running work continues.</param>
     /// <param name="now">The site's own clock, milliseconds since 1970 UTC.</param>
-    public void Advance(FederationState view, bool isTraining, Predicate<RunId> hasEnded, Predicate<RunId> canScore, long now)
+    public void Advance(FederationState view, bool isTraining, long now)
     {
         if (!scores)
             return;
-        var asked = SiteRules.GetScoreOrders(view, site, now).RemoveAll(o => hasEnded(o.Run));
+        var asked = SiteRules.GetScoreOrders(view, site, now).RemoveAll(o => policy?.HasEnded(view.StudyOf(o.Run)) is true);
         if (isTraining || !asked.Any(o => o.Run == current?.Run))
             Stop();
         if (isTraining)
             trained = now;
         if (isTraining || current is not null || (now < trained + TrainingPause && CanTrainSoon(view, now)))
             return;
-        current = asked.FirstOrDefault(o => retries.CanRetry(o.Run, 0, now) && canScore(o.Run));
+        current = asked.FirstOrDefault(o => retries.CanRetry(o.Run, 0, now) && policy?.CanScore(view.StudyOf(o.Run), o.Run) is not false);
         if (current is not null)
             assign(current);
     }

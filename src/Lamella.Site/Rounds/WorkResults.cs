@@ -8,7 +8,7 @@ namespace Lamella.Site;
 internal sealed class WorkResults(SiteAgentDependencies setup, SiteStatements statements, EgressRules rules, RetrySchedule retries,
     ScoringScheduler scoring)
 {
-    /// <summary>Gets why approval or policy blocked the last update; null for none.</summary>
+    /// <summary>Gets why approval or policy blocked the last update or score; null for none.</summary>
     public LamellaException? HeldBack { get; private set; }
 
     /// <summary>Reports the scores of an order's models.</summary>
@@ -19,27 +19,22 @@ internal sealed class WorkResults(SiteAgentDependencies setup, SiteStatements st
         {
             foreach (var score in order.Arms.Select(arm => scores.FirstOrDefault(s => s.Arm == arm)).OfType<SiteScore>()
                 .Select(s => s.ToReleasable(minimum)))
-                statements.Append((number, seen) =>
-                {
-                    var all = new ModelScored(setup.Site, number, seen, order.Run, score.Arm, score.Model, score.Patients, score.Withheld,
-                        score.Metrics, score.Difference, score.Calibration)
-                    {
-                        OverClinical = score.OverClinical,
-                    };
-
-                    // A hospital may allow metrics without the calibration.
-                    return rules.GetBlockingReason(statements.View, all) is null ? all : all with { Calibration = null };
-                });
+            {
+                if (statements.Append((number, seen) => ToStatement(order, score, number, seen)) is { } reason)
+                    throw new LamellaException(ErrorCodes.StatementInvalid,
+                        $"The figures of {Readable.Run(order.Run)} were not sent: {reason}.", "Please report it.");
+            }
         }
         catch (LamellaException fault) when (fault.Code is ErrorCodes.DiskFull or ErrorCodes.StatementInvalid)
         {
             // Rejected scores do not leave; the order is repeated later.
-            scoring.RecordFailure(order.Run, Now());
+            HeldBack = fault.Code is ErrorCodes.StatementInvalid ? fault : HeldBack;
+            scoring.RecordFailure(order.Run, setup.Now());
         }
 
         // If the scores of an arm are missing, the order is repeated later.
         if (order.Arms.Any(arm => scores.All(s => s.Arm != arm)))
-            scoring.RecordFailure(order.Run, Now());
+            scoring.RecordFailure(order.Run, setup.Now());
     }
 
     /// <summary>
@@ -68,8 +63,29 @@ internal sealed class WorkResults(SiteAgentDependencies setup, SiteStatements st
         catch (LamellaException fault) when (fault.Code is ErrorCodes.DiskFull)
         {
             // The order stays open; repeated later, it creates the same bytes.
-            retries.RecordFailure(order.Run, order.Round, Now());
+            retries.RecordFailure(order.Run, order.Round, setup.Now());
             return false;
+        }
+    }
+
+    /// <summary>Removes a statement that the coordinator rejected; its work is repeated later.</summary>
+    public void Drop(SignedStatement rejected)
+    {
+        if (rejected.Statement is ModelScored scored)
+            scoring.RecordFailure(scored.Run, setup.Now());
+        if (rejected.Statement is UpdateSubmitted update)
+            retries.RecordFailure(update.Run, update.Round, setup.Now());
+        statements.Remove(s => ReferenceEquals(s, rejected));
+    }
+
+    /// <summary>Removes unsent statements that approval or policy no longer allow, and renumbers the others.</summary>
+    public void WithdrawBlocked()
+    {
+        foreach (var withdrawn in statements.Remove(s => rules.GetBlockingReason(statements.View, s.Statement) is not null))
+        {
+            setup.Connection.OnWithdrawn(withdrawn);
+            if (withdrawn.Statement is ModelScored scored)
+                scoring.RecordFailure(scored.Run, setup.Now());
         }
     }
 
@@ -79,6 +95,18 @@ internal sealed class WorkResults(SiteAgentDependencies setup, SiteStatements st
             code == ErrorCodes.PolicyRefused ? "To allow it, change policy.yaml in the site's folder."
                 : "Approve the study again with the current data, or restore the approved data.");
 
+    private ModelScored ToStatement(ScoreOrder order, SiteScore score, long number, Head seen)
+    {
+        var all = new ModelScored(setup.Site, number, seen, order.Run, score.Arm, score.Model, score.Patients, score.Withheld,
+            score.Metrics, score.Difference, score.Calibration)
+        {
+            OverClinical = score.OverClinical,
+        };
+
+        // A hospital may allow metrics without the calibration.
+        return rules.GetBlockingReason(statements.View, all) is null ? all : all with { Calibration = null };
+    }
+
     private SiteStatement ToStatement(RoundOrder order, WorkResult result, long number, Head seen) => result switch
     {
         UpdateMade u => new UpdateSubmitted(
@@ -87,6 +115,4 @@ internal sealed class WorkResults(SiteAgentDependencies setup, SiteStatements st
         WorkFailure w => new WorkFailed(setup.Site, number, seen, order.Run, order.Round, w.Code, w.IsFinal),
         _ => throw new ArgumentException($"Unknown result: {result.GetType().Name}.", nameof(result)),
     };
-
-    private long Now() => setup.Time.GetUtcNow().ToUnixTimeMilliseconds();
 }

@@ -12,6 +12,27 @@ public sealed record RoundFiles(string Model, string? Control, string? Aggregate
     /// <summary>Gets the path of each input of a job.</summary>
     public ImmutableDictionary<string, string> ByName() => All().ToImmutableDictionary(f => f.Name, f => f.Path, StringComparer.Ordinal);
 
+    /// <summary>Gets the hashes of the files that an order needs.</summary>
+    public static (string Model, string? Control, string? Aggregates) HashesOf(SiteOrder order) => order switch
+    {
+        RoundOrder round => (round.ModelSha256, round.ControlSha256, round.AggregatesSha256),
+        ScoreOrder score => (score.ModelSha256, null, score.AggregatesSha256),
+        _ => throw new ArgumentException($"Unknown order: {order.GetType().Name}.", nameof(order)),
+    };
+
+    /// <summary>Gets the inputs of an order's job.</summary>
+    internal static ImmutableArray<JobInput> InputsOf(SiteOrder order)
+    {
+        var (model, control, totals) = HashesOf(order);
+        return [.. new RoundFiles(model, control, totals).All().Select(file => new JobInput(file.Name, file.Path))];
+    }
+
+    /// <summary>Checks the hashes of files that did not come through the <see cref="Inbox"/>.</summary>
+    internal RoundFiles Require(SiteOrder order) =>
+        InputsOf(order).FirstOrDefault(input => !JobFolder.HasHash(ByName()[input.Name], input.Sha256)) is not { } wrong ? this
+        : throw new LamellaException(ErrorCodes.BlobCorrupt, $"The round's {wrong.Name} does not have the hash {wrong.Sha256}.",
+            "Download the file again.");
+
     private IEnumerable<(string Name, string Path)> All() =>
         new[] { (JobFolder.Model, Model), (JobFolder.Control, Control),
             (JobFolder.Aggregates, Aggregates) }.Where(f => f.Item2 is not null).Select(f => (f.Item1, f.Item2!));

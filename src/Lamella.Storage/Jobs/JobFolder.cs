@@ -94,7 +94,7 @@ public sealed partial class JobFolder(string folder)
     public string GetInputFile(string name) => Path.Combine(InFolder, name);
 
     /// <summary>Replaces the current job and its files.</summary>
-    /// <param name="files">Current path of each input.</param>
+    /// <param name="files">Current path of each input. On the same disk it is linked, so nobody may change it in place.</param>
     public void WriteJob(JobSpec spec, IReadOnlyDictionary<string, string> files)
     {
         DurableFile.CreatePrivateFolder(InFolder);
@@ -118,7 +118,7 @@ public sealed partial class JobFolder(string folder)
         foreach (var old in Directory.EnumerateFiles(InFolder))
             File.Delete(old);
         foreach (var input in spec.Inputs)
-            File.Copy(files[input.Name], GetInputFile(input.Name));
+            HardLink.CreateOrCopy(files[input.Name], GetInputFile(input.Name));
 
         // It contains the site's secret for the study.
         DurableFile.ReplacePrivate(SpecFile, stream => stream.Write(json));
@@ -130,8 +130,12 @@ public sealed partial class JobFolder(string folder)
     /// <summary>Reads the current job.</summary>
     public JobSpec ReadJob() => FormatVersion.Deserialize<JobSpec>(SpecFile, File.ReadAllBytes(SpecFile), Json);
 
-    /// <summary>Writes the worker's result of a job.</summary>
-    public void WriteResult(JobResult result) => DurableFile.Replace(ResultFile, stream => JsonSerializer.Serialize(stream, result, Json));
+    /// <summary>Writes the worker's result of a job. It needs no flush: without it, the job is repeated.</summary>
+    public void WriteResult(JobResult result) => Disk.RunGuarded(ResultFile, () =>
+    {
+        File.WriteAllBytes(ResultFile + DurableFile.TemporaryExtension, JsonSerializer.SerializeToUtf8Bytes(result, Json));
+        File.Move(ResultFile + DurableFile.TemporaryExtension, ResultFile, overwrite: true);
+    });
 
     /// <summary>Reads the result of a job; null if there is no valid one.</summary>
     public JobResult? ReadResult(string job)
@@ -159,6 +163,13 @@ public sealed partial class JobFolder(string folder)
     public static FileStream? OpenRegularFile(string path) =>
         new FileInfo(path) is { Exists: true, LinkTarget: null, Length: > 0 }
             ? new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.Read | FileShare.Delete) : null;
+
+    /// <summary>Gets whether a regular file exists and has a hash.</summary>
+    public static bool HasHash(string path, string sha256)
+    {
+        using var file = OpenRegularFile(path);
+        return file is not null && Convert.ToHexStringLower(SHA256.HashData(file)) == sha256;
+    }
 
     /// <summary>Gets unexpected files in <c>out</c>: links, names that no job writes, and unreadable folders.</summary>
     public IReadOnlyList<FileSystemInfo> FindUnexpectedFiles() =>
@@ -216,12 +227,6 @@ public sealed partial class JobFolder(string folder)
                     yield return stray;
             }
         }
-    }
-
-    private static bool HasHash(string path, string sha256)
-    {
-        using var file = OpenRegularFile(path);
-        return file is not null && Convert.ToHexStringLower(SHA256.HashData(file)) == sha256;
     }
 
     /// <summary>Gets whether a name belongs to a job's files, including temporary ones that a crash leaves.</summary>

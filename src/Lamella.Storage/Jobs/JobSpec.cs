@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Text.Json.Serialization;
 
 namespace Lamella.Storage;
@@ -90,6 +91,15 @@ public abstract record RunJob : JobSpec
 /// <summary>Trains a round, or sums what a preparation round asks for.</summary>
 public sealed record RoundJob : RunJob
 {
+    public RoundJob()
+    {
+    }
+
+    /// <summary>Creates a round's job for the study and data of another job.</summary>
+    [SetsRequiredMembers]
+    public RoundJob(RunJob job, RoundOrder order)
+        : base(job) => Order = order;
+
     /// <summary>Gets what the ledger asks of the site.</summary>
     public required RoundOrder Order { get; init; }
 }

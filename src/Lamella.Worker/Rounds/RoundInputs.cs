@@ -6,6 +6,9 @@ namespace Lamella.Worker;
 /// <param name="Aggregates">Totals of the preparation round; null without one.</param>
 public sealed record RoundInputs(Stream Model, Stream? ServerControl = null, Stream? Aggregates = null)
 {
+    /// <summary>Gets whether the caller has checked the files' hashes.</summary>
+    public bool AreChecked { get; init; }
+
     /// <summary>Gets the number of bytes received.</summary>
     public long Bytes => Model.Length + (ServerControl?.Length ?? 0) + (Aggregates?.Length ?? 0);
 }

@@ -23,9 +23,12 @@ public sealed class SiteRoundHandler(SiteRunPlan plan, LocalTrainer trainer, Sit
         CancellationToken cancellation)
     {
         // R3 publish model
-        RequireHash(inputs.Model, order.ModelSha256);
-        RequireHash(inputs.ServerControl, order.ControlSha256);
-        RequireHash(inputs.Aggregates, order.AggregatesSha256);
+        if (!inputs.AreChecked)
+        {
+            RequireHash(inputs.Model, order.ModelSha256);
+            RequireHash(inputs.ServerControl, order.ControlSha256);
+            RequireHash(inputs.Aggregates, order.AggregatesSha256);
+        }
 
         // R4 train at site
         var patients = order.Kind == RoundKind.Preparation ? null : plan.Patients(Totals(inputs));

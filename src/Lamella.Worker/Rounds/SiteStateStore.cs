@@ -18,8 +18,8 @@ public sealed class SiteStateStore(string folder)
         var committed = FolderOf(order);
         if (!Directory.Exists(committed))
             return null;
-        return (JsonSerializer.Deserialize<UpdateMade>(File.ReadAllBytes(Path.Combine(committed, ReportFile)))!,
-            Path.Combine(committed, JobFolder.Update));
+        var report = JsonSerializer.Deserialize<UpdateMade>(File.ReadAllBytes(Path.Combine(committed, ReportFile)))!;
+        return Path.Combine(committed, JobFolder.Update) is var path && JobFolder.HasHash(path, report.Update) ? (report, path) : null;
     }
 
     /// <summary>Gets the state after the last committed round before <paramref name="round"/>, or null.</summary>
@@ -43,8 +43,16 @@ public sealed class SiteStateStore(string folder)
         var temporary = Path.Combine(folder, "committing");
         if (Directory.Exists(temporary))
             Directory.Delete(temporary, recursive: true);
-        DurableFile.CreateFolder(temporary);
-        DurableFile.Write(Path.Combine(temporary, JobFolder.Update), writeUpdate);
+        DurableFile.CreateFolder(folder);
+        UpdateMade? report = null;
+
+        // The update is not flushed: the site makes its own copy durable before it sends it, and a lost one is made again.
+        DurableFile.WriteUnflushed(Path.Combine(temporary, JobFolder.Update), file =>
+        {
+            using var hashed = new HashingStream(file);
+            writeUpdate(hashed);
+            report = makeReport(hashed.Length, hashed.Sha256);
+        });
         DurableFile.Write(Path.Combine(temporary, StateFile), stream =>
         {
             using var writer = new BinaryWriter(stream, System.Text.Encoding.UTF8, leaveOpen: true);
@@ -58,8 +66,6 @@ public sealed class SiteStateStore(string folder)
             WriteArray(writer, optimiser.First);
             WriteArray(writer, optimiser.Second);
         });
-        var report = makeReport(new FileInfo(Path.Combine(temporary, JobFolder.Update)).Length,
-            HashOf(Path.Combine(temporary, JobFolder.Update)));
         DurableFile.Write(Path.Combine(temporary, ReportFile), stream => JsonSerializer.Serialize(stream, report));
         var committed = FolderOf(order);
         if (Directory.Exists(committed))
@@ -67,13 +73,7 @@ public sealed class SiteStateStore(string folder)
         DurableFile.PlaceFolder(temporary, committed);
         foreach (var old in Committed().OrderByDescending(c => c.Round).Skip(2).ToList())
             Directory.Delete(old.Path, recursive: true);
-        return (report, Path.Combine(committed, JobFolder.Update));
-    }
-
-    private static string HashOf(string path)
-    {
-        using var file = File.OpenRead(path);
-        return Convert.ToHexStringLower(SHA256.HashData(file));
+        return (report!, Path.Combine(committed, JobFolder.Update));
     }
 
     private static void WriteArray(BinaryWriter writer, float[] values)

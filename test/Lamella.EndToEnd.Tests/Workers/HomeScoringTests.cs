@@ -45,16 +45,17 @@ public class HomeScoringTests
                 var metrics = run1.Metrics.Where(m => m.Scope == ScopeNames.Site(site)).ToList();
 
                 // Four decimals, and bootstrap draws that nobody else can repeat.
-                Assert.Equal(metrics.Select(m => (m.Name, Math.Round(m.Value!.Value, 4))),
-                    score.Metrics.Select(m => (m.Name, m.Value!.Value)));
-                Assert.Equal((Math.Round(metrics[0].Low!.Value, 4), Math.Round(metrics[0].High!.Value, 4)),
-                    (score.Metrics[0].Low!.Value, score.Metrics[0].High!.Value));
-                Assert.NotEqual(metrics.Select(m => m.Low is { } low ? Math.Round(low, 4) : (double?)null),
-                    score.Metrics.Select(m => m.Low));
+                Assert.Equal(metrics.Select(m => new ScoredMetric(m.Name, Short(m.Value), Short(m.Low), Short(m.High))), score.Metrics);
+                var table = PredictionsCsv.Read(Path.Combine(outcome.Folder, PredictionsCsv.FolderName,
+                    PredictionsCsv.FileName(run1.Arm, run1.Strategy, run1.Seed)), run1.Strategy);
+                var publicly = RunScorer.Evaluate(study.Protocol, table, []).Where(m => m.Scope == ScopeNames.Site(site));
+                Assert.NotEqual(publicly.Select(m => Short(m.Low)), score.Metrics.Select(m => m.Low));
                 Assert.Equal(metrics[0].N, score.Patients);
             }
         }
     }
+
+    private static double? Short(double? value) => value is { } known ? Math.Round(known, 4) : null;
 
     private static string HashOf(string path) => Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(path)));
 }

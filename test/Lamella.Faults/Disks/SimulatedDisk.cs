@@ -37,6 +37,9 @@ internal sealed class SimulatedDisk(Action<bool>? dying = null)
     /// <summary>A site's committed rounds.</summary>
     public List<CommittedRound> Commits { get; } = [];
 
+    /// <summary>A site's records by their paths.</summary>
+    public Dictionary<string, object> Records { get; } = [];
+
     /// <summary>Whether there is no room.</summary>
     public bool IsFull { get; set; }
 

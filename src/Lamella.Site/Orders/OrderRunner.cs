@@ -3,12 +3,12 @@ using Microsoft.Extensions.Logging;
 
 namespace Lamella.Site;
 
-/// <summary>Runs the agent's current order: downloads its files, starts the worker, and reports the result. One order at a time.</summary>
-/// <param name="gate">Downloads the files.</param>
+/// <summary>Runs the agent's current order through the pipeline, and reports the result to the agent. One order at a time.</summary>
+/// <param name="prepare">Gets the files of an order, and its work.</param>
 /// <param name="post">Queues an action for the agent's thread.</param>
-/// <param name="faults">Records errors.</param>
-internal sealed class OrderRunner(SiteFolder folder, SiteWorker worker, EgressGate gate, Action<Action<SiteAgent>> post, SiteFaults faults,
-    ILogger log) : IAsyncDisposable
+/// <param name="onEnded">Receives each order that was not stopped, with its error if it has one.</param>
+public sealed class OrderRunner(UpdatePipeline pipeline, Func<SiteOrder, StudyState, CancellationToken, Task<IOrderWork>> prepare,
+    Action<Action<SiteAgent>> post, Action<SiteOrder, Exception?> onEnded, ILogger log) : IAsyncDisposable
 {
     /// <summary>Errors that may not occur again when the order is repeated.</summary>
     private static readonly HashSet<string> Passing =
@@ -21,18 +21,25 @@ internal sealed class OrderRunner(SiteFolder folder, SiteWorker worker, EgressGa
     private readonly ConcurrentDictionary<string, Task> busy = new(StringComparer.Ordinal);
     private Task working = Task.CompletedTask;
     private CancellationTokenSource? current;
+    private bool isDisposed;
 
-    /// <summary>Stops the current order, and starts another.</summary>
-    /// <param name="order">The new order; null for none.</param>
-    public void Assign(SiteOrder? order, StudyState? study)
+    /// <summary>Gets how the ledger learns of an error; its text stays at the site.</summary>
+    public static WorkFailure ToFailure(Exception fault)
+    {
+        var code = (fault as LamellaException)?.Code ?? ErrorCodes.ProgramFault;
+        return new WorkFailure(code, IsFinal: !Passing.Contains(code));
+    }
+
+    /// <summary>Runs the orders of an agent from now on; each stops the one before.</summary>
+    public void Serve(SiteAgent agent) => agent.OnAssigned = order =>
     {
         Stop();
-        if (order is null)
+        if (order is null || isDisposed)
             return;
         current = new CancellationTokenSource();
-        working = RunAsync(working, order, study!, current.Token);
-        busy.AddOrUpdate(order.Run.ProtocolSha256, working, (_, before) => Task.WhenAll(before, working));
-    }
+        working = RunAsync(working, order, agent.View.StudyOf(order.Run), current.Token);
+        busy[order.Run.ProtocolSha256] = working;
+    };
 
     /// <summary>Stops the current order.</summary>
     public void Stop() => current?.Cancel();
@@ -40,11 +47,12 @@ internal sealed class OrderRunner(SiteFolder folder, SiteWorker worker, EgressGa
     /// <summary>Waits until no work for a study is running.</summary>
     public Task WhenIdleAsync(string study) => busy.GetValueOrDefault(study, Task.CompletedTask);
 
+    /// <summary>Stops work and waits for its end; call it on the agent's thread, or after that has ended.</summary>
     public async ValueTask DisposeAsync()
     {
+        isDisposed = true;
         Stop();
         await working;
-        current?.Dispose();
     }
 
     private async Task RunAsync(Task before, SiteOrder order, StudyState study, CancellationToken cancellation)
@@ -54,12 +62,14 @@ internal sealed class OrderRunner(SiteFolder folder, SiteWorker worker, EgressGa
         {
             // The previous order is stopping.
             await before;
+            cancellation.ThrowIfCancellationRequested();
             result = order switch
             {
                 RoundOrder round => await TrainAsync(round, study, cancellation),
                 ScoreOrder score => await ScoreAsync(score, study, cancellation),
                 _ => throw new ArgumentException($"Unknown order: {order.GetType().Name}.", nameof(order)),
             };
+            onEnded(order, null);
         }
         catch (OperationCanceledException)
         {
@@ -68,10 +78,9 @@ internal sealed class OrderRunner(SiteFolder folder, SiteWorker worker, EgressGa
         }
         catch (Exception fault)
         {
-            // Report unexpected errors too: otherwise the site would wait for this work forever. The text stays at the site.
-            faults.Report(SiteFaults.Worker, fault);
-            var code = (fault as LamellaException)?.Code ?? ErrorCodes.ProgramFault;
-            result = order is RoundOrder round ? agent => agent.Complete(round, new WorkFailure(code, IsFinal: !Passing.Contains(code)))
+            // Report unexpected errors too: otherwise the site would wait for this work forever.
+            onEnded(order, fault);
+            result = order is RoundOrder round ? agent => agent.Complete(round, ToFailure(fault))
                 : agent => agent.FailScoring((ScoreOrder)order);
         }
 
@@ -81,11 +90,8 @@ internal sealed class OrderRunner(SiteFolder folder, SiteWorker worker, EgressGa
     private async Task<Action<SiteAgent>> TrainAsync(RoundOrder order, StudyState study, CancellationToken cancellation)
     {
         log.RoundStarted(study.Protocol.Study, Readable.Run(order.Run), order.Round);
-        var files = await FetchAsync(study.Protocol, order.ModelSha256, order.ControlSha256, order.AggregatesSha256, cancellation);
-        var update = await worker.TrainAsync(order, study, files,
+        var update = await pipeline.TrainAsync(order, study, await prepare(order, study, cancellation),
             step => post(agent => agent.ReportProgress(order, step.Done, step.Steps)), cancellation);
-        Sweep(files);
-        faults.Clear(SiteFaults.Worker);
         log.RoundFinished(study.Protocol.Study, Readable.Run(order.Run), order.Round, update.Samples);
         return agent => agent.Complete(order, update);
     }
@@ -93,38 +99,8 @@ internal sealed class OrderRunner(SiteFolder folder, SiteWorker worker, EgressGa
     private async Task<Action<SiteAgent>> ScoreAsync(ScoreOrder order, StudyState study, CancellationToken cancellation)
     {
         log.ScoringStarted(study.Protocol.Study, Readable.Run(order.Run));
-        var files = await FetchAsync(study.Protocol, order.ModelSha256, null, order.AggregatesSha256, cancellation);
-        var scores = await worker.ScoreAsync(order, study, files, cancellation);
-        Sweep(files);
-        faults.Clear(SiteFaults.Worker);
+        var scores = await pipeline.ScoreAsync(order, study, await prepare(order, study, cancellation), cancellation);
         log.ScoringFinished(study.Protocol.Study, Readable.Run(order.Run));
         return agent => agent.SubmitScores(order, scores);
-    }
-
-    private async Task<RoundFiles> FetchAsync(StudyProtocol protocol, string model, string? control, string? aggregates,
-        CancellationToken cancellation)
-    {
-        return new RoundFiles(
-            await FetchAsync(model),
-            control is null ? null : await FetchAsync(control),
-            aggregates is null ? null : await FetchAsync(aggregates));
-
-        async Task<string> FetchAsync(string sha256)
-        {
-            var path = Path.Combine(folder.Inbox, sha256);
-            if (File.Exists(path))
-                return path;
-            await gate.DownloadAsync(sha256, path + ".part", UpdateLayout.GetMaxModelBytes(protocol), cancellation);
-            File.Move(path + ".part", path, overwrite: true);
-            return path;
-        }
-    }
-
-    /// <summary>Deletes the files of earlier orders; if they are needed again, the site downloads them again.</summary>
-    private void Sweep(RoundFiles files)
-    {
-        var kept = files.ByName().Values.ToHashSet(StringComparer.Ordinal);
-        foreach (var old in Directory.EnumerateFiles(folder.Inbox).Where(f => !kept.Contains(f)))
-            File.Delete(old);
     }
 }

@@ -1,0 +1,42 @@
+using System.Collections.Concurrent;
+
+namespace Lamella.Simulation;
+
+/// <summary>Stores in memory what a hospital has on disk. A simulation resumes from the coordinator's ledger and committed rounds.</summary>
+internal sealed class SiteMemory : IEventStore, IOutbox, IUpdateStore, IRecordStore
+{
+    private readonly List<LedgerEntry> entries = [];
+    private readonly ConcurrentDictionary<string, object> records = [];
+    private readonly ConcurrentDictionary<string, MemoryStream> updates = [];
+    private IReadOnlyList<SignedStatement> outbox = [];
+
+    public long Count => entries.Count;
+
+    public void Append(IReadOnlyList<LedgerEntry> added) => entries.AddRange(added);
+
+    public IEnumerable<LedgerEntry> Read(long from, int maxCount = int.MaxValue) => entries.Skip((int)from).Take(maxCount);
+
+    public IReadOnlyList<SignedStatement> Load() => outbox;
+
+    public void Save(IReadOnlyList<SignedStatement> statements) => outbox = [.. statements];
+
+    public void Save(RunId run, string sha256, Action<Stream> write)
+    {
+        var content = new MemoryStream();
+        write(content);
+        updates[sha256] = content;
+    }
+
+    /// <summary>Gets an update and forgets it; null if it was taken before.</summary>
+    public MemoryStream? Take(string sha256) => updates.TryRemove(sha256, out var content) ? content : null;
+
+    public T? Read<T>(string path)
+        where T : class => (T?)records.GetValueOrDefault(path);
+
+    public void Replace<T>(string path, T record)
+        where T : class => records[path] = record;
+
+    public void Dispose()
+    {
+    }
+}

@@ -1,0 +1,103 @@
+namespace Lamella.Site;
+
+/// <summary>
+/// The one way from an order to what a site may sign, for hospitals and simulations alike: the work is done, its result is checked, numbers
+/// about patients are registered as released, and the update is stored.
+/// </summary>
+public sealed class UpdatePipeline(ReleaseRegister releases, IUpdateStore updates)
+{
+    private const int BufferBytes = 1 << 18;
+
+    /// <summary>Executes a round's order; a repeated order gives the same bytes.</summary>
+    /// <exception cref="LamellaException">The work failed, or its sums may not be released.</exception>
+    public async Task<UpdateMade> TrainAsync(RoundOrder order, StudyState study, IOrderWork work, Action<JobProgress> progress,
+        CancellationToken cancellation)
+    {
+        var protocol = study.Protocol.ForModel(order.Run.Strategy);
+        var made = order.Kind == RoundKind.Preparation
+            ? await SumAsync(order, protocol, work, progress, cancellation)
+            : await RunAsync(order, work, (report, file) => Import(order.Run, protocol, report, file), progress, cancellation);
+        await work.AcceptAsync([made.Update], cancellation);
+        return made;
+    }
+
+    /// <summary>Scores a run's models; asked again, it gives the scores that were released.</summary>
+    /// <exception cref="LamellaException">Scoring failed.</exception>
+    public async Task<ImmutableArray<SiteScore>> ScoreAsync(ScoreOrder order, StudyState study, IOrderWork work,
+        CancellationToken cancellation)
+    {
+        if (releases.ScoresOf(order.Run, order.ModelSha256) is { } released)
+            return released;
+        var scores = await work.ScoreAsync(order, cancellation);
+        if (scores.IsDefault || !WorkerResultValidator.IsValid(study.Protocol, order.Run.Seed, scores, order.ModelSha256))
+            throw work.Reject();
+        await work.AcceptAsync(scores.Select(s => s.Model), cancellation);
+        releases.Record(order.Run, scores);
+        return scores;
+    }
+
+    /// <summary>Gets the registered sums: they are made only once for the same patients, even after exclusions.</summary>
+    private async Task<UpdateMade> SumAsync(RoundOrder order, StudyProtocol protocol, IOrderWork work, Action<JobProgress> progress,
+        CancellationToken cancellation)
+    {
+        var (map, patients, trained) = await work.DescribeSumsAsync(releases.NameKey, cancellation);
+        return releases.Find(protocol, map, patients) is { } released
+            ? Save(order.Run, released, new UpdateMade("", 0, trained, 0, 0, null, null, 0, work.ReceivedBytes))
+            : await RunAsync(order, work, Release, progress, cancellation);
+
+        UpdateMade Release(UpdateMade report, Stream file) =>
+            Save(order.Run, releases.Release(protocol, map, patients, ColumnSums.Read(file, protocol, "The worker's file")), report);
+    }
+
+    /// <param name="store">Stores the update; returns null if it is invalid.</param>
+    private static async Task<UpdateMade> RunAsync(RoundOrder order, IOrderWork work, Func<UpdateMade, Stream, UpdateMade?> store,
+        Action<JobProgress> progress, CancellationToken cancellation)
+    {
+        var (report, file) = await work.TrainAsync(order, progress, cancellation);
+        using (file)
+        {
+            return report is not null && file?.Length == report.Bytes && WorkerResultValidator.IsValid(order, report, work.ReceivedBytes)
+                && store(report, file) is { } stored ? stored : throw work.Reject();
+        }
+    }
+
+    /// <summary>Copies an update and hashes it in the same pass, so that the worker cannot change what was checked.</summary>
+    private UpdateMade? Import(RunId run, StudyProtocol protocol, UpdateMade report, Stream file)
+    {
+        if (UpdateLayout.GetFormatError(file, protocol, run.Strategy) is not null)
+            return null;
+        try
+        {
+            updates.Save(run, report.Update, Copy);
+            return report;
+        }
+        catch (Exception fault) when (fault is InvalidDataException or EndOfStreamException)
+        {
+            return null;
+        }
+
+        void Copy(Stream target)
+        {
+            using var hashed = new HashingStream(target);
+            var buffer = new byte[Math.Min(BufferBytes, report.Bytes)];
+            file.Position = 0;
+            while (Math.Min(buffer.Length, report.Bytes - hashed.Length) is > 0 and var count)
+            {
+                file.ReadExactly(buffer, 0, (int)count);
+                hashed.Write(buffer, 0, (int)count);
+            }
+
+            if (hashed.Sha256 != report.Update)
+                throw new InvalidDataException();
+        }
+    }
+
+    private UpdateMade Save(RunId run, ColumnSums sums, UpdateMade report)
+    {
+        using var content = new MemoryStream();
+        sums.Write(content);
+        report = report with { Update = Convert.ToHexStringLower(SHA256.HashData(content.ToArray())), Bytes = content.Length };
+        updates.Save(run, report.Update, content.WriteTo);
+        return report;
+    }
+}

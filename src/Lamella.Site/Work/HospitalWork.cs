@@ -1,0 +1,84 @@
+namespace Lamella.Site;
+
+/// <summary>The work of an order at a hospital: a job for a worker, on the cohort that the study was approved with.</summary>
+internal sealed class HospitalWork(SiteFolder folder, SiteId site, CohortService cohorts, WorkerJobs jobs, SiteOrder asked,
+    StudyState study, RoundFiles files) : IOrderWork
+{
+    private (SiteCohort Cohort, string Fingerprint)? approved;
+
+    /// <summary>Gets the folder of the tensor engine for NVIDIA cards; null: the processor.</summary>
+    public string? CudaRuntime { get; init; }
+
+    public long ReceivedBytes => files.Length;
+
+    public async Task<SummedPatients> DescribeSumsAsync(byte[] nameKey, CancellationToken cancellation)
+    {
+        var (cohort, _) = await RequireApprovedAsync(cancellation);
+        var description = await cohorts.DescribeAsync(cohort, nameKey, cohorts.UseOf(study, site), cancellation);
+        var split = description.Splits.Single(s => s.Seed == asked.Run.Seed);
+        return new SummedPatients(cohort.ToMap(), [.. split.Summed.Select(p => description.Patients[p])], split.Trained);
+    }
+
+    public async Task<(UpdateMade? Report, Stream? File)> TrainAsync(RoundOrder order, Action<JobProgress> progress,
+        CancellationToken cancellation)
+    {
+        var result = await jobs.RunAsync(order, new RoundJob(await CreateJobAsync(cancellation), order), files, progress, cancellation);
+        return (result.Update, JobFolder.OpenRegularFile(new JobFolder(folder.JobsOf(study.Study)).UpdateOf(order)));
+    }
+
+    public async Task<ImmutableArray<SiteScore>> ScoreAsync(ScoreOrder order, CancellationToken cancellation) =>
+        (await jobs.RunAsync(order, await CreateJobAsync(cancellation), files, _ => { }, cancellation)).Scores ?? default;
+
+    /// <summary>Records which patients an update or score is based on.</summary>
+    public async Task AcceptAsync(IEnumerable<string> hashes, CancellationToken cancellation)
+    {
+        jobs.RecordSuccess(asked.Run);
+        var (cohort, fingerprint) = await RequireApprovedAsync(cancellation);
+        var origins = new UpdateOrigins(folder);
+        if (!origins.HasDrawnPatients(asked.Run, fingerprint))
+        {
+            var description = await cohorts.DescribeAsync(cohort, cohort.NameKey, cohorts.UseOf(study, site), cancellation);
+            if (description.Fingerprint != fingerprint)
+                throw new LamellaException(ErrorCodes.CohortChanged, $"Cohort '{cohort.Name}' changed while the worker read it.",
+                    "Restore the earlier files, or approve the study again.");
+            origins.NoteDrawn(study.Study, description);
+        }
+
+        foreach (var what in hashes)
+            origins.Note(study.Study, new UpdateOrigin(what, cohort.Name, fingerprint, cohort.Exclusions.Length));
+    }
+
+    public LamellaException Reject() =>
+        jobs.RecordCrash(asked, study.Protocol, new WorkerCrashed("it returned an invalid result", null, ""));
+
+    /// <summary>Gets what the jobs of all orders have.</summary>
+    private async Task<ScoreJob> CreateJobAsync(CancellationToken cancellation)
+    {
+        var (cohort, fingerprint) = await RequireApprovedAsync(cancellation);
+        var use = cohorts.UseOf(study, site);
+        return new ScoreJob
+        {
+            Protocol = use.Protocol,
+            Site = site,
+            Run = asked.Run,
+            Map = cohort.ToMap(),
+            MapFile = cohort.MapFile,
+            Data = Convert.ToHexStringLower(
+                SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', cohort.Exclusions.Select(e => e.Patient).Prepend(fingerprint))))),
+            Cohort = fingerprint,
+            Secret = use.Secret,
+            Trained = use.Trained,
+            Inputs = RoundFiles.InputsOf(asked),
+            CudaRuntime = CudaRuntime,
+        };
+    }
+
+    private async Task<(SiteCohort Cohort, string Fingerprint)> RequireApprovedAsync(CancellationToken cancellation)
+    {
+        if (approved is { } known)
+            return known;
+        _ = folder.RequirePrivateJobs();
+        approved = await cohorts.ApprovedAsync(study, (study.Answers.GetValueOrDefault(site) as StudyApproved)?.Cohort, cancellation);
+        return approved.Value;
+    }
+}
