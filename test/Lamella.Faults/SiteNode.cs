@@ -11,7 +11,7 @@ internal sealed class SiteNode : ICoordinatorConnection
     private readonly SimulatedFederation federation;
     private readonly TimeSpan stepTime;
     private SiteAgent? agent;
-    private OrderRunner? runner;
+    private Action? stopWork;
     private long life;
 
     public SiteNode(SiteId site, long samples, SimulatedFederation federation, TimeSpan stepTime)
@@ -66,9 +66,10 @@ internal sealed class SiteNode : ICoordinatorConnection
         if (agent is null)
             return;
         var files = new DiskSiteFiles(Disk);
-        runner = new OrderRunner(new UpdatePipeline(new ReleaseRegister(new SiteFolder(Site.Value), files), files), PrepareAsync,
+        var runner = new OrderRunner(new UpdatePipeline(new ReleaseRegister(new SiteFolder(Site.Value), files), files), PrepareAsync,
             act => federation.Time.After(TimeSpan.Zero, () => RunIn(mine, act)), OnEnded, NullLogger.Instance);
         runner.Serve(agent);
+        stopWork = runner.Stop;
         DoBeat(mine);
     }
 
@@ -169,7 +170,7 @@ internal sealed class SiteNode : ICoordinatorConnection
         federation.Log.Write($"{Site} dies");
         agent = null;
         life++;
-        runner?.Stop();
+        stopWork?.Invoke();
         federation.Time.After(RestartAfter, () =>
         {
             federation.Log.Write($"{Site} starts again");

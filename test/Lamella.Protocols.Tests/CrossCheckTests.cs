@@ -40,6 +40,7 @@ public sealed class CrossCheckTests
     [InlineData("quorum: {sites: 2}", "aggregation: {kind: norm-clip, norm: 0}", "aggregation.norm", "does not fit")]
     [InlineData("batch: 8", "batch: 8\n  keepLocal: [head.bias]", "training.keepLocal", "external site")]
     [InlineData("batch: 8", "batch: 8\n  classWeights: [1, 2, 3]", "training.classWeights", "3 weights are given for 2 classes")]
+    [InlineData("batch: 8", "batch: 8\n  updatePrecision: int8", "training.updatePrecision", "int8")]
     [InlineData("batch: 8", "batch: 8\n  tilesPerStep: 5", "training.tilesPerStep", "not the tiles")]
     [InlineData("batch: 8", "batch: 8\n  roundEpochs: 1", "training", "Both roundSteps and roundEpochs")]
     [InlineData("batch: 8", "batch: 8\n  earlyStopping: {share: .5, patience: 2}", "training.earlyStopping.share", "does not fit")]

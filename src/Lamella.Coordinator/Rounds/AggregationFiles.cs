@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace Lamella.Coordinator;
 
 /// <summary>Reads the input files of an aggregation in slices, and checks their hashes at the same time.</summary>
@@ -7,65 +5,57 @@ internal sealed class AggregationFiles : IDisposable
 {
     private readonly IBlobStore blobs;
     private readonly ParameterManifest manifest;
-    private readonly IReadOnlyList<string> parts;
-    private readonly List<Opened> all = [];
-    private readonly Opened model;
-    private readonly List<Opened> updates;
-    private readonly List<Opened> state;
+    private readonly VectorFormat updateFormat;
+    private readonly List<BlobSlices> all = [];
+    private readonly VectorFile model;
+    private readonly List<VectorFile> updates;
+    private readonly List<VectorFile> state;
     private readonly CancellationTokenSource stop = new();
     private readonly Task verification;
 
     public AggregationFiles(IBlobStore blobs, ParameterManifest manifest, string model, ImmutableArray<string> serverState,
-        IEnumerable<string> updates, IReadOnlyList<string> parts)
+        IEnumerable<string> updates, VectorFormat updateFormat)
     {
-        (this.blobs, this.manifest, this.parts) = (blobs, manifest, parts);
+        (this.blobs, this.manifest, this.updateFormat) = (blobs, manifest, updateFormat);
+        var modelFormat = new VectorFormat(manifest, [""]);
         try
         {
-            this.model = Open(model, [""]);
-            this.updates = [.. updates.Select(u => Open(u, parts))];
-            state = [.. serverState.Select(s => Open(s, [""]))];
+            this.model = Open(model, modelFormat);
+            this.updates = [.. updates.Select(u => Open(u, updateFormat))];
+            state = [.. serverState.Select(s => Open(s, modelFormat))];
         }
         catch
         {
-            all.ForEach(f => f.Slices.Dispose());
+            all.ForEach(f => f.Dispose());
             throw;
         }
 
         var two = new ParallelOptions { MaxDegreeOfParallelism = 2, CancellationToken = stop.Token };
         verification = Parallel.ForEachAsync(all, two, (file, cancellation) =>
         {
-            file.Slices.Verify(cancellation);
+            file.Verify(cancellation);
             return ValueTask.CompletedTask;
         });
     }
 
+    /// <summary>Gets the number of values of a vector.</summary>
+    public long Count => manifest.TotalCount;
+
+    /// <summary>Gets the number of values of a slice.</summary>
+    public int SliceLength => Math.Min(ModelAggregator.SliceLength, manifest.TotalCount);
+
     /// <summary>Lists the reads of a pass over the deltas only: slice by slice, for each update.</summary>
-    public IEnumerable<Action<float[]>> Deltas(int length)
-    {
-        for (long from = 0; from < manifest.TotalCount; from += length)
-        {
-            foreach (var update in updates)
-                yield return ReadOf(update, from, length);
-        }
-    }
+    public IEnumerable<Action<float[]>> ReadDeltas() => ListReads(Count);
 
-    /// <summary>
-    /// Lists the reads of the last pass, in the order in which they are summed: slice by slice, each update's parts, the model, then the
-    /// server's state.
-    /// </summary>
-    public IEnumerable<Action<float[]>> InOrder(int length)
-    {
-        for (long from = 0; from < manifest.TotalCount; from += length)
-        {
-            foreach (var update in updates)
-            {
-                for (var part = 0; part < parts.Count; part++)
-                    yield return ReadOf(update, from, length, (long)part * manifest.TotalCount);
-            }
+    /// <summary>Lists the reads in the order in which they are summed: slice by slice, each update's parts.</summary>
+    public IEnumerable<Action<float[]>> ReadUpdates() => ListReads(updateFormat.Count);
 
-            foreach (var file in state.Prepend(model))
-                yield return ReadOf(file, from, length);
-        }
+    /// <summary>Reads a slice of the model and of each vector of the server's state.</summary>
+    public void ReadServer(long from, Span<float> weights, Memory<float>[] vectors)
+    {
+        model.Read(weights, from);
+        foreach (var (file, vector) in state.Zip(vectors))
+            file.Read(vector.Span, from);
     }
 
     /// <summary>Creates a blob with the manifest's layout.</summary>
@@ -85,23 +75,29 @@ internal sealed class AggregationFiles : IDisposable
         // RequireVerified has thrown the error, or it no longer matters.
         verification.ContinueWith(static task => task.Exception, TaskScheduler.Default).GetAwaiter().GetResult();
         stop.Dispose();
-        all.ForEach(f => f.Slices.Dispose());
+        all.ForEach(f => f.Dispose());
     }
 
-    private Action<float[]> ReadOf(Opened file, long from, int length, long offset = 0)
+    /// <param name="end">How many values of each update are read.</param>
+    private IEnumerable<Action<float[]>> ListReads(long end)
     {
-        var count = (int)Math.Min(length, manifest.TotalCount - from);
-        return buffer => file.Slices.Read(MemoryMarshal.AsBytes(buffer.AsSpan(0, count)), file.Data + ((offset + from) * sizeof(float)));
+        for (long from = 0; from < Count; from += SliceLength)
+        {
+            var count = (int)Math.Min(SliceLength, Count - from);
+            foreach (var update in updates)
+            {
+                for (var next = from; next < end; next += Count)
+                {
+                    var first = next;
+                    yield return buffer => update.Read(buffer.AsSpan(0, count), first);
+                }
+            }
+        }
     }
 
-    private Opened Open(string blob, IReadOnlyList<string> parts)
+    private VectorFile Open(string blob, VectorFormat format)
     {
-        var slices = blobs.OpenSlices(blob);
-        all.Add(new Opened(slices, 0));
-        var header = SafetensorsBlob.ReadHeader(slices, blob);
-        Safetensors.RequireLayout(header, manifest, parts, blob);
-        return new Opened(slices, header.DataStart);
+        all.Add(blobs.OpenSlices(blob));
+        return new VectorFile(all[^1], format, blob);
     }
-
-    private sealed record Opened(BlobSlices Slices, long Data);
 }

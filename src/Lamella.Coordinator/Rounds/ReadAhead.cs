@@ -5,6 +5,9 @@ namespace Lamella.Coordinator;
 /// <summary>Reads ahead in a separate thread into a few reused buffers. Memory does not depend on the number of reads.</summary>
 internal sealed class ReadAhead : IDisposable
 {
+    /// <summary>Number of slices that are read ahead.</summary>
+    public const int Slices = 4;
+
     private readonly BlockingCollection<float[]> free = [];
     private readonly BlockingCollection<float[]> ready = [];
     private readonly CancellationTokenSource stop = new();

@@ -49,8 +49,7 @@ public sealed class RoundJobExecutor(IBlobStore blobs)
             }
 
             if (job.Round > 0)
-                return new UpdateValid(
-                    new UpdateValidator(plan.Manifest, UpdateLayout.Parts(plan.Strategy)).Measure(blobs, job.Update, what));
+                return new UpdateValid(ValidatorOf(plan).Measure(blobs, job.Update, what));
             ReadSums(plan, job.Update, what);
             return new UpdateValid(0);
         }
@@ -86,6 +85,12 @@ public sealed class RoundJobExecutor(IBlobStore blobs)
         return ColumnSums.Read(file, plan.Protocol, what);
     }
 
+    private static UpdateValidator ValidatorOf(RunPlan plan) =>
+        new(plan.Manifest, UpdateLayout.Parts(plan.Strategy)) { Precision = plan.Protocol.Training.UpdatePrecision };
+
     private ModelAggregator AggregatorOf(RunPlan plan) =>
-        new(plan.Strategy, AggregationRules.Create(plan.Protocol.Aggregation), plan.Manifest, blobs);
+        new(plan.Strategy, AggregationRules.Create(plan.Protocol.Aggregation), plan.Manifest, blobs)
+        {
+            Precision = plan.Protocol.Training.UpdatePrecision,
+        };
 }

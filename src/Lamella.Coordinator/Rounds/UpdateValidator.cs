@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace Lamella.Coordinator;
 
 /// <summary>
@@ -10,7 +8,10 @@ namespace Lamella.Coordinator;
 /// <param name="parts">Vectors of the file; the first is the delta.</param>
 public sealed class UpdateValidator(ParameterManifest manifest, IReadOnlyList<string> parts)
 {
-    private const int SliceLength = 1 << 18;
+    private const int SliceLength = 1 << 16;
+
+    /// <summary>Gets the numbers of the file; null: float32.</summary>
+    public UpdatePrecision? Precision { get; init; }
 
     /// <summary>
     /// Validates a file and gets the Euclidean norm of all its vectors, so that an extreme control variate is detected like an extreme
@@ -21,22 +22,21 @@ public sealed class UpdateValidator(ParameterManifest manifest, IReadOnlyList<st
     {
         using var file = blobs.OpenSlices(update);
         file.Verify(CancellationToken.None);
-        var header = SafetensorsBlob.ReadHeader(file, what);
-        Safetensors.RequireLayout(header, manifest, parts, what);
+        var format = new VectorFormat(manifest, parts, Precision);
+        var values = new VectorFile(file, format, what);
         double squares = 0;
-        var buffer = new float[Math.Min(SliceLength, manifest.TotalCount)];
-        var total = (long)manifest.TotalCount * parts.Count;
-        for (long from = 0; from < total; from += buffer.Length)
+        var buffer = new float[Math.Min(SliceLength, format.Count)];
+        for (long from = 0; from < format.Count; from += buffer.Length)
         {
-            var slice = buffer.AsSpan(0, (int)Math.Min(buffer.Length, total - from));
-            file.Read(MemoryMarshal.AsBytes(slice), header.DataStart + (from * sizeof(float)));
-            for (var i = 0; i < slice.Length; i++)
-            {
-                if (!float.IsFinite(slice[i]))
-                    throw new LamellaException(ErrorCodes.UpdateRefused, $"{what} is refused: it holds {slice[i]}.",
-                        "The round continues without it if the quorum allows. Check worker.log at the site.");
-                squares += (double)slice[i] * slice[i];
-            }
+            var slice = buffer.AsSpan(0, (int)Math.Min(buffer.Length, format.Count - from));
+            values.Read(slice, from);
+
+            // Squares of finite float32 cannot overflow a float64.
+            squares += SquaredDistance.Of(slice);
+            if (!double.IsFinite(squares))
+                throw new LamellaException(ErrorCodes.UpdateRefused,
+                    $"{what} is refused: it holds {Array.Find(buffer, value => !float.IsFinite(value))}.",
+                    "The round continues without it if the quorum allows. Check worker.log at the site.");
         }
 
         return Math.Sqrt(squares);

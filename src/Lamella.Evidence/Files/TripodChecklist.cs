@@ -18,7 +18,7 @@ internal static class TripodChecklist
         var text = new StringBuilder($"# TRIPOD+AI checklist: {Plain(model.Protocol.Title)}\n\n"
             + "Items after Collins et al., BMJ 2024;385:e078378, in short words. \"Report\" is report.html; its sections are in quotes.\n\n"
             + "| item | asks for | answered in | to be written by the authors |\n|---|---|---|---|\n");
-        var items = Texts(model.Protocol).Concat(model.Deployment is null ? Simulated() : Deployed()).Concat(Results(model));
+        var items = Texts(model.Protocol).Concat(ReportBasis.Of(model).ChecklistItems).Concat(Results(model));
         foreach (var (item, asks, place, authors) in items.OrderBy(i => int.Parse(i.Item.TrimEnd('a', 'b', 'c', 'd', 'e', 'f', 'g')))
             .ThenBy(i => i.Item, StringComparer.Ordinal))
             text.Append($"| {item} | {asks} | {Plain(place)} | {authors} |\n");
@@ -74,7 +74,7 @@ internal static class TripodChecklist
         ("27c", "next steps", "", "what must be shown before use; the model is not a medical device"),
     ];
 
-    private static IEnumerable<(string Item, string Asks, string Place, string Authors)> Simulated() =>
+    internal static IEnumerable<(string Item, string Asks, string Place, string Authors)> Simulated() =>
     [
         ("6b", "eligibility", $"{People} (exclusions)", "criteria of inclusion"),
         ("11", "missing data", $"{Methods} (how gaps were filled); patients.csv (numbers)", "why values are missing"),
@@ -87,7 +87,7 @@ internal static class TripodChecklist
     ];
 
     /// <summary>Gets the items that need patients' data, which only the hospitals have.</summary>
-    private static IEnumerable<(string Item, string Asks, string Place, string Authors)> Deployed() =>
+    internal static IEnumerable<(string Item, string Asks, string Place, string Authors)> Deployed() =>
     [
         ("6b", "eligibility", "", "criteria of inclusion, and exclusions at each hospital"),
         ("11", "missing data", $"{Methods} (how gaps were filled)", "numbers of missing values at each hospital"),
@@ -115,7 +115,7 @@ internal static class TripodChecklist
         }, ""),
         ("18c", "protocol", $"protocol.yaml, SHA-256 {model.Results.ProtocolSha256}", "where readers find it"),
         ("18f", "code sharing",
-            $"Lamella (Apache-2.0); the command is in the report, \"{(model.Deployment is null ? "Run it again" : "Origin")}\"", ""),
+            $"Lamella (Apache-2.0); the command is in the report, \"{ReportBasis.Of(model).Words.OriginTitle}\"", ""),
     ];
 
     /// <summary>Keeps a text within its cell of the table.</summary>

@@ -82,9 +82,9 @@ public sealed record ModelPassport
     /// <param name="results">How well it did.</param>
     public static ModelPassport Of(ReportModel model, FederatedRun run, ImmutableArray<MetricResult> results)
     {
-        var (protocol, view, deployment) = (model.Protocol, new ReportView(model), model.Deployment);
-        var limits = deployment is null ? StudyLimits.Of(view).Prepend(SimulationNotice) : DeployedLimits.Of(view);
-        return new ModelPassport
+        var (protocol, view) = (model.Protocol, new ReportView(model));
+        var limits = view.Basis.GetLimits(view);
+        var passport = new ModelPassport
         {
             Study = protocol.Study,
             Title = protocol.Title,
@@ -98,9 +98,9 @@ public sealed record ModelPassport
             ProtocolSha256 = model.Results.ProtocolSha256,
             Strategy = run.Strategy,
             Seed = run.Seed,
-            Federation = deployment?.Federation ?? "",
-            IsSimulated = deployment is null,
-            Ledger = deployment?.Head ?? Lamella.Federation.Head.Empty,
+            Federation = "",
+            IsSimulated = false,
+            Ledger = Lamella.Federation.Head.Empty,
             Hospitals = [.. protocol.Sites.Select(s => new PassportHospital(s.Id.Value, s.Name, RoleOf(s.Id, run, results)))],
             Rounds = [.. run.Rounds.Where(r => r.Round > 0).Select(r => new PassportRound(r.Round,
                 r.Sites.Where(s => s.Kind == ParticipationKind.Contributed)
@@ -109,9 +109,6 @@ public sealed record ModelPassport
             Answer = AnswerOf(view),
             Privacy =
             [
-                deployment is null ? "One computer read the data of all hospitals. No hospital's approval or policy was checked."
-                    : "Slides, tables and names stayed at the hospitals. Their updates of the model left, and the coordinator saw "
-                        + "each one.",
                 "Differential privacy: none. No noise was added and no budget was spent. The model may reveal information about single "
                     + "patients.",
                 $"Results on fewer than {protocol.Reporting.MinimumCell} patients of an outcome were withheld.",
@@ -119,6 +116,7 @@ public sealed record ModelPassport
             Limits = LeakWarning.Of(model) is { } leak ? [leak, .. limits] : [.. limits],
             Written = model.Written,
         };
+        return view.Basis.AddOrigin(passport);
     }
 
     /// <summary>Gets what a hospital did for this model, whatever its role in the protocol.</summary>

@@ -3,7 +3,7 @@ namespace Lamella.Evidence;
 /// <summary>Compares all arms on the pooled test patients.</summary>
 internal static class ArmsSection
 {
-    public static XElement Build(ReportView view) => view.Deployment is not null ? DeployedArms.Build(view) : Section(
+    public static XElement Build(ReportView view) => Section(
         "arms",
         view.Protocol.IsEvaluation ? "Results of the model" : "Results of each way of training",
         El(

@@ -7,7 +7,7 @@ internal static class DeployedSites
         "Hospitals and their patients, as signed by each hospital. Training patients: in the last accepted update. Test patients: "
             + "largest number in any one run.",
         ["Hospital", "Role", "Training patients", "Test patients", "Models tested"],
-        view.Deployment!.ScoringStatuses.Select(told =>
+        view.Basis.ScoringStatuses.Select(told =>
         {
             var site = view.Model.Sites.First(s => s.Site == told.Site);
             return (object?[])[

@@ -31,9 +31,7 @@ internal static class DifferencePlot
                 + (rows.Any(r => r.Low is not null)
                     ? "Line: interval, which covers chance in training and in the choice of patients. If that of the mean "
                         + "crosses zero, the study does not show a difference. " + DescribeHospitals(view)
-                    : "Faint marks: single seeds. There are no intervals"
-                        + (view.Deployment is null ? ", because the models do not differ, or few patients were tested."
-                            : ", because the hospitals did not sign what these need.")));
+                    : $"Faint marks: single seeds. There are no intervals, because {view.Basis.Words.WhyNoIntervals}."));
     }
 
     /// <summary>Names the hospitals with an answer of their own, since a single line beside zero may be due to chance.</summary>

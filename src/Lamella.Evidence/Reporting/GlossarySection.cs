@@ -12,14 +12,8 @@ internal static class GlossarySection
         yield return ("Federated", "Hospitals train one model together. Each hospital trains it on its own patients and sends changed "
             + "weights, counts and test results. Patient data stay at the hospital.");
         yield return ("Alone (local)", "A model trained on one hospital's patients only.");
-        if (view.Deployment is not null)
-            yield return ("Mean of the hospitals", "The average of the hospitals\u2019 results, each on its own test patients. Every "
-                + "hospital has the same weight.");
-        else
-            yield return ("Ensemble", "The average of the local models' predictions. It needs no federated training, so federated "
-                + "training is only worthwhile if it does better.");
-        if (view.Deployment is null)
-            yield return ("Pooled", "One model trained on all data in one place. Only a simulation can do this.");
+        foreach (var term in view.Basis.Terms)
+            yield return term;
         yield return ("Strategy", "The rule for combining the hospitals' weights.");
         yield return ("Round", "One cycle of training: hospitals receive the model, train it, and send updates, which are "
             + "combined into a new model.");

@@ -18,9 +18,7 @@ internal static class LearningSection
             validation is null ? null : Figure(validation, El("b", "Loss on validation patients."), " Thin lines: single seeds; thick "
                 + "line: their mean. These patients decided when training stopped; test patients take no part in it."),
             loss is null ? null : Figure(loss, El("b", "Training loss of each round."), " Thin lines: single seeds; thick line: their "
-                + "mean. " + (view.Deployment is null
-                ? "Each arm's loss is measured on its own training patients, so do not compare its level between arms."
-                : "Mean over the hospitals of the round, weighted by their training patients.")));
+                + "mean. " + view.Basis.Words.TrainingLoss));
     }
 
     private static XElement? Panels(ReportView view, string id, string what, Func<LearningCurvePoint, double?> value)

@@ -27,14 +27,11 @@ internal static class MeasuredLimits
     {
         var protocol = view.Protocol;
         var runs = TestedRuns(view).Where(r => r.Strategy == StrategyOf(view)).ToList();
-
-        // A simulation joins the folds of a seed into one result; hospitals report each fold.
-        var isJoined = view.Deployment is null;
-        var planned = isJoined ? protocol.Seeds.DistinctBy(protocol.Split.RepetitionOf).Count() : protocol.Seeds.Length;
+        var planned = view.Basis.CountPlannedRuns(protocol);
         if (runs.Count < planned)
             yield return $"The federated model has results for {runs.Count} of {ReportFormat.Count(planned, "planned run")}. "
                 + "The others failed or have not been tested yet.";
-        if (runs.DistinctBy(r => isJoined ? r.Seed : protocol.Split.RepetitionOf(r.Seed)).Count() == 1)
+        if (runs.DistinctBy(r => view.Basis.GetRepetition(protocol, r)).Count() == 1)
             yield return "The study used one seed. It does not show how much the result depends on chance in training.";
         if (runs.Count(r => r.Status == StatusText.ToCode(RunStatus.CompletedDegraded)) is > 0 and var degraded)
             yield return $"In {ReportFormat.Count(degraded, "run")}, a hospital missed rounds of training.";

@@ -6,7 +6,7 @@ namespace Lamella.Evidence;
 internal static partial class ParticipationSection
 {
     public static XElement Build(ReportView view) => Section("participation", "Who took part",
-        view.Deployment is null ? Sites(view) : DeployedSites.Build(view), PatientFlow.Build(view), Notes(view), Characteristics(view),
+        view.Basis.BuildSites(view), PatientFlow.Build(view), Notes(view), Characteristics(view),
         Endings(view), Rounds(view), Reasons(view));
 
     /// <summary>Shows the table of patients. With many predictors it is closed at first.</summary>
@@ -27,7 +27,7 @@ internal static partial class ParticipationSection
             : El("details", El("summary", $"Characteristics of the patients ({rows.Count} rows)"), table);
     }
 
-    private static XElement Sites(ReportView view)
+    public static XElement Sites(ReportView view)
     {
         var sites = view.Model.Sites.OrderBy(s => s.Site).ToArray();
         var minimum = view.Protocol.Reporting.MinimumCell;

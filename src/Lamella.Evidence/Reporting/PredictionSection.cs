@@ -8,8 +8,6 @@ internal static class PredictionSection
 {
     public static XElement Build(ReportView view)
     {
-        if (view.Deployment is not null)
-            return DeployedPredictions.Build(view);
         var rows = view.MainPredictions()?.TestRows(ScopeNames.Pooled) ?? [];
         var patients = PredictionTable.Score(rows);
         if (rows.Length == 0 || !patients.AllFinite)

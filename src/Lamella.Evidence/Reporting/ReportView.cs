@@ -7,7 +7,7 @@ internal sealed class ReportView
 
     public ReportView(ReportModel model)
     {
-        Model = model;
+        (Model, Basis) = (model, ReportBasis.Of(model));
         siteNames = model.Protocol.Sites.ToDictionary(s => s.Id.Value, s => s.Name.Length > 0 ? s.Name : s.Id.Value);
         Arms = [.. model.Comparisons.Summaries
             .Where(s => s.Scope == MainScope)
@@ -18,11 +18,10 @@ internal sealed class ReportView
 
     public ReportModel Model { get; }
 
-    /// <summary>Gets where a deployed study was run; null for a simulation.</summary>
-    public Deployment? Deployment => Model.Deployment;
+    public ReportBasis Basis { get; }
 
     /// <summary>Gets the scope on which arms are compared: the mean over hospitals, unless only one trains.</summary>
-    public string MainScope => Deployment is null ? RunScorer.MainScope(Protocol) : ScopeNames.MeanOfSites;
+    public string MainScope => Basis.GetMainScope(Protocol);
 
     public StudyProtocol Protocol => Model.Protocol;
 
@@ -77,9 +76,7 @@ internal sealed class ReportView
     public IReadOnlyList<(string Name, SiteCalibration Calibration)> Calibrations =>
     [
         .. from site in Protocol.Sites.OrderBy(s => s.Id)
-           let calibration = Deployment is { } deployed
-               ? deployed.Calibrations.FirstOrDefault(c => c.Strategy == Main && c.Site == site.Id).Calibration
-               : Calibrate(PredictionTable.Score(MainPredictions()!.TestRows(ScopeNames.Site(site.Id))))
+           let calibration = Basis.GetCalibration(this, site.Id)
            where calibration is not null
            select (ScopeName(site), calibration),
     ];
@@ -125,10 +122,6 @@ internal sealed class ReportView
     public IEnumerable<(string Scope, string Name)> Scopes() =>
         [(MainScope, MainScope == ScopeNames.Pooled ? "All test patients" : "Mean of the hospitals"),
             .. Protocol.Sites.OrderBy(s => s.Id).Select(s => (ScopeNames.Site(s.Id), ScopeName(s)))];
-
-    private SiteCalibration? Calibrate(ScoredPatients patients) => patients.Count == 0
-        || MinimumCell.GetSuppressionReason(Protocol.Task, patients, Protocol.Reporting.MinimumCell) is not null
-        ? null : SiteCalibration.Of(patients, 1, 1);
 
     private string ScopeName(SiteSpec site) => SiteName(site.Id.Value)
         + (site.Role == SiteRole.External && !Protocol.IsEvaluation ? " (external)" : "");

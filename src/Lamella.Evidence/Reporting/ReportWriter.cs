@@ -10,8 +10,7 @@ public static class ReportWriter
         ("summary", "Summary"), ("participation", "Who took part"), ("arms", "Results"), ("sites", "By hospital"),
         ("tissue", "What drives the model"),
         ("shortcuts", "Disease or hospital?"), ("learning", "Learning"), ("predictions", "Predictions"), ("traffic", "Network"),
-        ("methods", "Methods"), ("glossary", "Terms"),
-        ("provenance", "Run it again")];
+        ("methods", "Methods"), ("glossary", "Terms")];
 
     /// <summary>Writes the report atomically.</summary>
     /// <param name="path">The file; an existing report is replaced.</param>
@@ -31,18 +30,18 @@ public static class ReportWriter
             "body",
             El("a", At("href", "#summary"), Class("skip"), "Skip to the summary"),
             Header(view),
-            El("nav", At("aria-label", "Contents"), Contents.Where(c => IsShown(view, c.Id)).Select(
-                c => El("a", At("href", "#" + c.Id), c.Id == "provenance" && view.Deployment is not null ? "Origin" : c.Title))),
+            El("nav", At("aria-label", "Contents"), Contents.Where(c => IsShown(view, c.Id))
+                .Append((Id: "provenance", Title: view.Basis.Words.OriginTitle)).Select(c => El("a", At("href", "#" + c.Id), c.Title))),
             El(
                 "main",
                 SummarySection.Build(view),
                 ParticipationSection.Build(view),
-                ArmsSection.Build(view),
+                view.Basis.BuildArms(view),
                 SitesSection.Build(view),
                 TissueSection.Build(view),
                 IsShown(view, "shortcuts") ? ShortcutSection.Build(view) : null,
                 IsShown(view, "learning") ? LearningSection.Build(view) : null,
-                PredictionSection.Build(view),
+                view.Basis.BuildPredictions(view),
                 TrafficSection.Build(view),
                 MethodsSection.Build(view),
                 GlossarySection.Build(view),
@@ -52,21 +51,17 @@ public static class ReportWriter
     private static bool IsShown(ReportView view, string section) => section switch
     {
         "tissue" => !view.Model.TileReviews.IsEmpty,
-        "shortcuts" => view.Deployment is null && !view.Protocol.IsEvaluation,
+        "shortcuts" => view.Basis.HasShortcuts && !view.Protocol.IsEvaluation,
         "learning" => !view.Protocol.IsEvaluation,
         _ => true,
     };
 
     private static XElement Header(ReportView view) => El(
         "header",
-        El("p", Class("kicker"),
-            $"{(view.Deployment is null ? "Federated" : "Deployed federated")} study report \u00B7 {view.Protocol.Study}"),
+        El("p", Class("kicker"), $"{view.Basis.Words.Kicker} \u00B7 {view.Protocol.Study}"),
         El("h1", view.Protocol.Title),
         El("p", Class("byline"), Byline(view)),
-        view.Deployment is { ProvesIdentity: false }
-            ? El("p", Class("notice"), El("b", "Signatures prove nothing. "), "This ledger uses the signatures of simulations, which "
-                + "anyone can forge.")
-            : null,
+        view.Basis.Notice,
         view.Model.SyntheticData ? El("p", Class("notice"), El("b", "Synthetic data. "), "The patients or tissue in this report are "
             + "computer-generated.") : null,
         view.Protocol.Caution.Length > 0 ? El("p", Class("notice"), El("b", "Caution. "), view.Protocol.Caution) : null);
@@ -77,8 +72,7 @@ public static class ReportWriter
         var parts = new List<string>
         {
             ReportFormat.Count(view.Protocol.Sites.Length, "hospital"),
-            view.Deployment is { } deployed ? $"federation {deployed.Federation}"
-                : ReportFormat.Count(model.Sites.Sum(s => s.TrainPatients + s.TestPatients), "patient"),
+            view.Basis.DescribeSize(view),
             ReportFormat.Count(view.Protocol.Seeds.Length, "seed"),
         };
         if (model.Written.Length > 0)

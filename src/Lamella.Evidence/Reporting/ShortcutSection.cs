@@ -4,10 +4,8 @@ namespace Lamella.Evidence;
 internal static class ShortcutSection
 {
     /// <summary>Builds the section; null for a deployed study, where nobody has all patients.</summary>
-    public static XElement? Build(ReportView view)
+    public static XElement Build(ReportView view)
     {
-        if (view.Deployment is not null)
-            return null;
         var shortcuts = view.Model.Comparisons.Shortcuts ?? [];
         var federated = view.Summary(ArmNames.Federated, view.Main, ScopeNames.Pooled);
         (string Name, ArmSummary? Summary)[] rows =

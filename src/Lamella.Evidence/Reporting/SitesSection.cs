@@ -38,11 +38,7 @@ internal static class SitesSection
     }
 
     private static string Legend(ReportView view) =>
-        " Mark: mean over seeds; line: 95 % interval over patients" + (view.Deployment is null
-            ? ". \u201CIts own model\u201D was trained on that hospital alone. Hospitals with few patients have long lines. Compare "
-                + "hospitals by their lines, not only by their marks."
-            : ", shown only if the study used one seed. \u201CIts own model\u201D was trained on that hospital alone. Each hospital used "
-                + "its own test patients, so differences between hospitals may come from their patients.");
+        " Mark: mean over seeds; line: 95 % interval over patients" + view.Basis.Words.SitesLegend;
 
     private static IEnumerable<(string Label, ArmSummary Summary)> Rows(ReportView view, string scope)
     {

@@ -18,7 +18,7 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
         if (view.Protocol.IsEvaluation)
             return EvaluationResult.Of(view, [.. Next(view), .. Others(view), .. Open(view)]);
         if (view.OwnModels.FirstOrDefault(c => c.Scope == ScopeNames.MeanOfSites) is not { Mean: not null } mean)
-            return new StudyVerdict(VerdictKind.Unknown, IsComplete(view)
+            return new StudyVerdict(VerdictKind.Unknown, view.Basis.IsComplete(view)
                 ? GetHeadline(VerdictKind.Unknown) : "It is too early to say whether training together helps.",
                 [GetUnknownReason(view), .. Others(view), .. External(view), .. Open(view)]);
         var kind = mean.Verdict ?? VerdictKind.NotShown;
@@ -69,10 +69,7 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
     {
         VerdictKind.Better or VerdictKind.Worse =>
             "By the protocol\u2019s rule the interval, which covers chance in training and in the choice of patients, must not include 0.",
-        _ when mean.Verdict is null && view.Deployment is null =>
-            "There is no interval, because too few patients were tested, or because the models never differ.",
-        _ when mean.Verdict is null => "The hospitals did not sign what an interval needs, so this report cannot tell a real difference "
-            + "from chance. Propose the next study with \u201Creporting: verdict\u201D.",
+        _ when mean.Verdict is null => view.Basis.Words.NoInterval,
         _ when mean.IsUnfinished is true && view.Model.Curves.All(p => p.Loss is null) =>
             "No hospital reported its training loss, so nobody can tell whether training had come to its end. "
                 + "Allow the metric training-loss in the hospitals\u2019 policies.",
@@ -203,14 +200,10 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
         }
     }
 
-    private static bool IsComplete(ReportView view) => view.Deployment is null
-        || (view.Deployment.ScoringStatuses.All(t => t.ReportedModels == t.RequestedModels)
-            && view.Model.Results.Runs.Any(r => r.Arm == ArmNames.Federated));
-
     /// <summary>Lists hospitals whose results are missing or incomplete, and why.</summary>
     private static IEnumerable<string> Open(ReportView view)
     {
-        var open = (view.Deployment?.ScoringStatuses ?? []).Where(
+        var open = view.Basis.ScoringStatuses.Where(
             t => t.RequestedModels > 0 && (t.ReportedModels < t.RequestedModels || t.Withheld.Length > 0)).ToList();
         if (open.Count > 0)
             yield return "Missing or incomplete results: "
@@ -220,7 +213,7 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
     private static string GetUnknownReason(ReportView view)
     {
         if (view.Model.Results.Runs.All(r => r.Arm != ArmNames.Federated))
-            return view.Deployment is null ? "No federated model was trained, so there is nothing to compare." : "No run has finished yet.";
+            return view.Basis.Words.NoRun;
         if (OwnModelComparer.GetBlockingReason(view.Protocol) is { } reason)
             return reason;
         if (!view.Protocol.Baselines.Local)

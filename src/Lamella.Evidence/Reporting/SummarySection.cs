@@ -28,7 +28,7 @@ internal static class SummarySection
             DifferencePlot.Build(view),
             verdict.Sentences.Skip(2).Select(s => El("p", s)),
             El("h3", "What cannot be concluded"),
-            El("ul", (view.Deployment is null ? StudyLimits.Of(view) : DeployedLimits.Of(view)).Select(l => El("li", l))));
+            El("ul", view.Basis.GetLimits(view).Select(l => El("li", l))));
     }
 
     /// <summary>Warns of overfitting, unless the answer already gives it as its reason.</summary>
@@ -52,7 +52,6 @@ internal static class SummarySection
                 "dd",
                 El("span", Class("figure"), a.Withheld is null ? ReportFormat.Value(a.Mean) : "\u2013"),
                 El("span", Class("unit"), a.Withheld is { } reason ? "withheld: " + reason
-                    : view.Deployment is null ? $"{view.MetricName}, {ReportFormat.Range(a.Low, a.High)}"
-                    : $"{view.MetricName}, mean of {ReportFormat.Count(a.Sites ?? 0, "hospital")}")))));
+                    : $"{view.MetricName}, {view.Basis.DescribeFigure(a)}")))));
     }
 }

@@ -38,7 +38,7 @@ public static class ModelComparer
     private static ArmComparison? OverClinical(ModelReport model, ModelReport clinical, bool isAtChance)
     {
         var protocol = model.Report.Protocol;
-        var hospitals = model.Report.Deployment is null ? [.. Measure(model.Report, clinical.Report)] : model.SignedOverClinical;
+        var hospitals = ReportBasis.Of(model.Report).CompareWithClinical(model, clinical);
         if (hospitals.Count == 0)
             return null;
         var mean = MeanDifference.Of([.. hospitals.Select(h => h.Difference)]);
@@ -71,7 +71,7 @@ public static class ModelComparer
     }
 
     /// <summary>Computes from a simulation's predictions what each hospital would sign.</summary>
-    private static IEnumerable<(int Patients, SiteDifference Difference)> Measure(ReportModel model, ReportModel clinical)
+    internal static IEnumerable<(int Patients, SiteDifference Difference)> Measure(ReportModel model, ReportModel clinical)
     {
         var comparer = new ArmComparer(model.Protocol, model.Predictions);
         foreach (var site in model.Sites.Where(s => model.Protocol.MainSites.Contains(s.Site)))

@@ -49,12 +49,16 @@ public static class Safetensors
     }
 
     /// <summary>Checks that the file contains exactly the manifest's tensors in its order, once per part.</summary>
-    public static void RequireLayout(SafetensorsHeader header, ParameterManifest manifest, IEnumerable<string> parts, string what)
+    public static void RequireLayout(SafetensorsHeader header, ParameterManifest manifest, IEnumerable<string> parts, string what) =>
+        RequireLayout(header, manifest, parts, "F32", what);
+
+    internal static void RequireLayout(SafetensorsHeader header, ParameterManifest manifest, IEnumerable<string> parts, string type,
+        string what)
     {
         var expected = Layout(manifest, parts).ToList();
         for (var i = 0; i < Math.Max(expected.Count, header.Tensors.Length); i++)
         {
-            var due = i < expected.Count ? $"{expected[i].Name} F32[{string.Join(',', expected[i].Shape)}]" : "nothing more";
+            var due = i < expected.Count ? $"{expected[i].Name} {type}[{string.Join(',', expected[i].Shape)}]" : "nothing more";
             var found = i < header.Tensors.Length
                 ? $"{header.Tensors[i].Name} {header.Tensors[i].Dtype}[{string.Join(',', header.Tensors[i].Shape)}]" : "nothing more";
             if (due != found)
@@ -99,6 +103,6 @@ public static class Safetensors
         }
     }
 
-    private static IEnumerable<(string Name, ImmutableArray<int> Shape)> Layout(ParameterManifest manifest, IEnumerable<string> parts) =>
+    internal static IEnumerable<(string Name, ImmutableArray<int> Shape)> Layout(ParameterManifest manifest, IEnumerable<string> parts) =>
         parts.SelectMany(part => manifest.Parameters.Select(p => (part.Length == 0 ? p.Name : $"{part}/{p.Name}", p.Shape)));
 }

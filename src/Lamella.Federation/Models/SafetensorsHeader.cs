@@ -23,8 +23,12 @@ public sealed record SafetensorsHeader(ImmutableArray<TensorEntry> Tensors, Immu
 
     /// <summary>Encodes a header for consecutive float32 tensors; pads it with spaces so that data start at a multiple of 8.</summary>
     public static byte[] Encode(IEnumerable<(string Name, ImmutableArray<int> Shape)> tensors,
-        IReadOnlyDictionary<string, string>? metadata = null)
+        IReadOnlyDictionary<string, string>? metadata = null) => Encode(tensors, UpdatePrecision.Float32, metadata);
+
+    internal static byte[] Encode(IEnumerable<(string Name, ImmutableArray<int> Shape)> tensors, UpdatePrecision precision,
+        IReadOnlyDictionary<string, string>? metadata)
     {
+        var (type, valueBytes) = TypeOf(precision);
         using var stream = new MemoryStream();
         using (var json = new Utf8JsonWriter(stream))
         {
@@ -41,7 +45,7 @@ public sealed record SafetensorsHeader(ImmutableArray<TensorEntry> Tensors, Immu
             foreach (var (name, shape) in tensors)
             {
                 json.WriteStartObject(name);
-                json.WriteString("dtype", "F32");
+                json.WriteString("dtype", type);
                 json.WriteStartArray("shape");
                 long count = 1;
                 foreach (var extent in shape)
@@ -53,7 +57,7 @@ public sealed record SafetensorsHeader(ImmutableArray<TensorEntry> Tensors, Immu
                 json.WriteEndArray();
                 json.WriteStartArray("data_offsets");
                 json.WriteNumberValue(offset);
-                offset += count * sizeof(float);
+                offset += count * valueBytes;
                 json.WriteNumberValue(offset);
                 json.WriteEndArray();
                 json.WriteEndObject();
@@ -135,6 +139,10 @@ public sealed record SafetensorsHeader(ImmutableArray<TensorEntry> Tensors, Immu
             throw Corrupt(what, "a tensor's name appears twice");
         return new(ordered, metadata.ToImmutable(), dataStart);
     }
+
+    /// <summary>Gets the name and size of a precision's numbers.</summary>
+    internal static (string Name, int Bytes) TypeOf(UpdatePrecision precision) =>
+        precision == UpdatePrecision.Bfloat16 ? ("BF16", sizeof(ushort)) : ("F32", sizeof(float));
 
     private static long? ByteCount(TensorEntry tensor)
     {

@@ -22,7 +22,7 @@ public static class UpdateLayout
     /// <param name="file">The file, seekable.</param>
     public static string? GetFormatError(Stream file, StudyProtocol protocol, string strategy)
     {
-        if (file.Length != LengthOf(ShapeOf(protocol.ForModel(strategy)).Manifest.Shared(), PartsOf(protocol, strategy), out var due))
+        if (file.Length != LengthOf(protocol, strategy, out var due))
             return "its length does not match the study's model";
         var header = new byte[due.Length];
         file.Position = 0;
@@ -34,8 +34,7 @@ public static class UpdateLayout
     public static long Parameters(StudyProtocol protocol) => protocol.EachModel().Sum(m => (long)ShapeOf(m).Manifest.Shared().TotalCount);
 
     /// <summary>Gets the exact size of a strategy's update files, in bytes.</summary>
-    public static long Length(StudyProtocol protocol, string strategy) =>
-        LengthOf(ShapeOf(protocol.ForModel(strategy)).Manifest.Shared(), PartsOf(protocol, strategy), out _);
+    public static long Length(StudyProtocol protocol, string strategy) => LengthOf(protocol, strategy, out _);
 
     /// <summary>Gets the maximum size of a strategy's updates, in bytes, header included.</summary>
     public static long GetMaxUpdateBytes(StudyProtocol protocol, string strategy) =>
@@ -48,10 +47,12 @@ public static class UpdateLayout
     public static long GetMaxModelBytes(StudyProtocol protocol) =>
         HeaderBytes + Math.Max(RunLength.SumsBytes(protocol), Parameters(protocol) * sizeof(float));
 
-    private static long LengthOf(ParameterManifest manifest, IReadOnlyList<string> parts, out byte[] header)
+    private static long LengthOf(StudyProtocol protocol, string strategy, out byte[] header)
     {
-        header = Safetensors.Header(manifest, parts);
-        return header.Length + ((long)manifest.TotalCount * sizeof(float) * parts.Count);
+        var model = protocol.ForModel(strategy);
+        var format = new VectorFormat(ShapeOf(model).Manifest.Shared(), PartsOf(protocol, strategy), model.Training.UpdatePrecision);
+        header = format.CreateHeader();
+        return header.Length + (format.Count * format.ValueBytes);
     }
 
     private static IReadOnlyList<string> PartsOf(StudyProtocol protocol, string strategy) =>

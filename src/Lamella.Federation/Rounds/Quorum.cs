@@ -18,16 +18,24 @@ public static class Quorum
     /// <param name="contributing">Contributing sites and their training patients.</param>
     /// <param name="populationSamples">Training patients at all approved sites that the strategy selects.</param>
     public static string? GetShortfall(StudyProtocol protocol, IReadOnlyCollection<SiteId> invited,
-        IReadOnlyDictionary<SiteId, long> contributing, long populationSamples)
+        IReadOnlyDictionary<SiteId, long> contributing, long populationSamples) =>
+        GetShortfall(protocol, invited, new RoundTotals([.. contributing.Keys], contributing.Values.Sum()), populationSamples);
+
+    /// <summary>Gets what is missing to close a run's round; null if nothing is.</summary>
+    internal static string? GetShortfall(StudyState study, RunState run, RoundState round) =>
+        GetShortfall(study.Protocol, [.. round.Sites.Keys], round.GetTotals(), CountInvitedSamples(study, run, round));
+
+    private static string? GetShortfall(StudyProtocol protocol, IReadOnlyCollection<SiteId> invited, RoundTotals totals,
+        long populationSamples)
     {
         var needed = Math.Max(0, invited.Count - (protocol.MainSites.Length - GetRequiredSites(protocol)));
         if (protocol.Aggregation is KrumSpec krum)
             needed = Math.Max(needed, (2 * krum.Hostile) + 3);
-        if (contributing.Count < needed)
-            return $"{contributing.Count} of at least {needed} sites";
-        if (protocol.Quorum.SampleShare is { } share && contributing.Values.Sum() < share * populationSamples)
-            return $"{contributing.Values.Sum()} of {populationSamples} training patients, at least {share:P0}";
-        var absent = (protocol.Quorum.Required ?? []).Where(s => invited.Contains(s) && !contributing.ContainsKey(s)).ToList();
+        if (totals.Sites.Count < needed)
+            return $"{totals.Sites.Count} of at least {needed} sites";
+        if (protocol.Quorum.SampleShare is { } share && totals.Samples < share * populationSamples)
+            return $"{totals.Samples} of {populationSamples} training patients, at least {share:P0}";
+        var absent = (protocol.Quorum.Required ?? []).Where(s => invited.Contains(s) && !totals.Sites.Contains(s)).ToList();
         return absent.Count > 0 ? $"without {string.Join(", ", absent)}, which must take part" : null;
     }
 

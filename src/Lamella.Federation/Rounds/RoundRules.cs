@@ -58,13 +58,11 @@ public sealed class RoundRules : IRoundRules
         if (NormLimits.FindOutliers(study.Protocol.ForModel(run.Run.Strategy), run, round) is { } outliers)
             return outliers;
 
-        var contributing = round.Accepted.ToDictionary(s => s.Site, s => s.Update!.Samples);
-        var missing = Quorum.GetShortfall(study.Protocol, [.. round.Sites.Keys], contributing,
-            Quorum.CountInvitedSamples(study, run, round));
+        var missing = Quorum.GetShortfall(study, run, round);
         if (missing is null && !run.LateUpdatesToJudge.IsEmpty)
             return new KeepCollecting();
         if (missing is null)
-            return new CloseRound(contributing.Count == round.Sites.Count ? RoundResult.Complete : RoundResult.Degraded);
+            return new CloseRound(round.Accepted.Count() == round.Sites.Count ? RoundResult.Complete : RoundResult.Degraded);
 
         var couldReturn = round.Sites.Values.Where(s => s.Stage is SiteStage.Invited or SiteStage.Started or SiteStage.Failed).ToList();
         if (couldReturn.Count == 0)

@@ -22,19 +22,15 @@ public sealed record RoundState(int Round, RoundKind Kind, string Base, Immutabl
     /// <summary>Gets the sites whose update was accepted so far.</summary>
     public IEnumerable<SiteInRound> Accepted => Sites.Values.Where(s => s.Stage == SiteStage.Accepted);
 
+    /// <summary>Gets the totals of the accepted updates.</summary>
+    internal RoundTotals GetTotals() => RoundTotals.Of([.. Accepted.Select(s => s.Update!)]);
+
     /// <summary>Gets the finished round.</summary>
     /// <param name="model">Its final model.</param>
     internal RoundOutcome Outcome(string model)
     {
-        var told = Accepted.Where(s => s.Update!.Loss is not null).Select(s => s.Update!).ToList();
-        var judged = Accepted.Where(s => s.Update!.HoldoutLoss is not null).Select(s => s.Update!).ToList();
-        return new RoundOutcome(
-            Round,
-            Result!.Value,
-            Base,
-            model,
-            [.. Sites.Values.Select(s => s.ToParticipation())],
-            told.Count == 0 ? null : told.Sum(u => u.Loss!.Value * u.Samples) / told.Sum(u => u.Samples),
-            judged.Count == 0 ? null : judged.Sum(u => u.HoldoutLoss!.Value * u.HoldoutSamples) / judged.Sum(u => u.HoldoutSamples));
+        var totals = GetTotals();
+        return new RoundOutcome(Round, Result!.Value, Base, model, [.. Sites.Values.Select(s => s.ToParticipation())], totals.Loss,
+            totals.HoldoutLoss);
     }
 }

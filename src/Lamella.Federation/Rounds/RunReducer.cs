@@ -130,9 +130,7 @@ internal static class RunReducer
             "An accepted update is not aggregated.");
         Require((e.Result == RoundResult.Complete) == round.Sites.Values.All(s => s.Stage == SiteStage.Accepted),
             $"The round is not {e.Result}.");
-        var contributing = round.Accepted.ToDictionary(s => s.Site, s => s.Update!.Samples);
-        Require(Quorum.GetShortfall(study.Protocol, [.. round.Sites.Keys], contributing,
-            Quorum.CountInvitedSamples(study, run, round)) is null, "The round closes below its quorum.");
+        Require(Quorum.GetShortfall(study, run, round) is null, "The round closes below its quorum.");
         return run with
         {
             CurrentRound =

@@ -12,18 +12,24 @@ namespace Lamella.Federation;
 public sealed record StudyTraffic(long ParameterCount, long MaxUpdateBytes, long UpdateCount, long BytesUp, long BytesDown)
 {
     /// <summary>
-    /// Computes the volume of a study. In each round the site receives as much as it sends, and after each run the final model.
+    /// Computes the volume of a study. The site receives as many numbers as it sends, in float32, and each run's final model.
     /// </summary>
     public static StudyTraffic Of(StudyProtocol protocol)
     {
         var lengths = protocol.Strategies.Select(s => UpdateLayout.Length(protocol, s.Name)).ToList();
         var up = RunLength.BytesOfSite(protocol);
+        var received = protocol with
+        {
+            Training = protocol.Training with { UpdatePrecision = null },
+            Models = protocol.Models?.Select(m => m with { Training = m.Training with { UpdatePrecision = null } }).ToImmutableArray(),
+        };
         return new StudyTraffic(
             UpdateLayout.Parameters(protocol),
             Math.Max(lengths.Max(), RunLength.SumsBytes(protocol)),
             protocol.Seeds.Length
                 * protocol.Strategies.Sum(s => RunLength.RoundsOfSite(protocol, s) + (protocol.ForModel(s.Name).NeedsSums ? 1 : 0)),
             up,
-            up + (protocol.Seeds.Length * lengths.Sum()));
+            RunLength.BytesOfSite(received)
+                + (protocol.Seeds.Length * protocol.Strategies.Sum(s => UpdateLayout.Length(received, s.Name))));
     }
 }

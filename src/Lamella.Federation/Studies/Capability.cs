@@ -31,6 +31,10 @@ public sealed record Capability(string Key, string What, string? Remedy)
     /// <summary>Gets the comparisons of a study that are left out between hospitals.</summary>
     public static IEnumerable<Capability> Skipped(StudyProtocol protocol) => UsedBy(protocol).Where(c => c.Remedy is null);
 
+    /// <summary>Gets the baselines that hospitals train: those that are not <see cref="Skipped"/>.</summary>
+    public static BaselineSpec WithoutSkipped(BaselineSpec baselines) =>
+        baselines with { Ensemble = false, Pooled = false, LeftOut = null };
+
     private static IEnumerable<Capability> UsedBy(StudyProtocol protocol) =>
         SimulatedOnly.Where(row => row.IsUsed(protocol)).Select(row => row.Capability);
 

@@ -106,6 +106,9 @@ public sealed record TrainingSpec
     /// <summary>Gets the maximum number of a patient's tiles in a training step, drawn again at each; null: all.</summary>
     public int? TilesPerStep { get; init; }
 
+    /// <summary>Gets the numbers in which sites send their updates; null: float32.</summary>
+    public UpdatePrecision? UpdatePrecision { get; init; }
+
     /// <summary>Gets the number of mini-batches whose gradients are averaged before a step; 1: no averaging.</summary>
     public int Accumulate { get; init; } = 1;
 

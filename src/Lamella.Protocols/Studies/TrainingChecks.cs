@@ -89,6 +89,9 @@ internal static class TrainingChecks
                 $"Allowed with lbfgs: up to {MaxRounds} rounds; 24 are enough for most studies.");
         if (strategy["kind"]?.Text == "lbfgs" && root["model"]?["head"]?.Text is not ("linear" or "logistic" or "cox"))
             faults.Add(strategy, path, "L-BFGS fits linear heads only.", "Allowed with lbfgs: head linear, logistic or cox.");
+        if (strategy["kind"]?.Text == "lbfgs" && root["training"]?["updatePrecision"] is { Text: "bfloat16" } precision)
+            faults.Add(precision, "training.updatePrecision", "L-BFGS learns from small differences between gradients, which rounding "
+                + "would hide.", "Allowed with lbfgs: float32.");
         if (strategy["kind"]?.Text == "lbfgs" && root["inputs"]?["fusion"]?.Text == "late")
             faults.Add(strategy, path, "L-BFGS needs bags and clinical variables in one row.", "Allowed with lbfgs: fusion early.");
     }

@@ -17,6 +17,8 @@ internal static class TrainingShapes
         new("accumulate", Count(10_000), "Mini-batches whose gradients are averaged before a step (default 1)."),
         new("tilesPerStep", Count(1_000_000), "At most this many tiles of a patient in a training step, drawn again at each; left out: "
             + "all."),
+        new("updatePrecision", ChoiceShape.Of<UpdatePrecision>(), "The numbers of sites' updates: float32 (default), or bfloat16 with "
+            + "error feedback, which halves their size."),
         new("optimiser", Optimiser(whole: true), "The sites' optimiser.", true),
         new("classWeights", new ListShape(new NumberShape(0, 1e6, isMinExclusive: true), 2, 1000),
             "Loss weight per class (binary: negative, positive)."),

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 
 namespace Lamella.Simulation;
 
-/// <summary>Stores in memory what a hospital has on disk. A simulation resumes from the coordinator's ledger and committed rounds.</summary>
+/// <summary>Stores in memory what a hospital has on disk. A simulation resumes from the ledger and committed rounds.</summary>
 internal sealed class SiteMemory : IEventStore, IOutbox, IUpdateStore, IRecordStore
 {
     private readonly List<LedgerEntry> entries = [];

@@ -15,6 +15,7 @@ namespace Lamella.Worker;
 public sealed class SiteRoundHandler(SiteRunPlan plan, LocalTrainer trainer, SiteStateStore store)
 {
     private readonly ParameterManifest shared = plan.Manifest.Shared();
+    private readonly VectorFormat format = new(plan.Manifest.Shared(), UpdateLayout.Parts(plan.Strategy), plan.Training.UpdatePrecision);
 
     /// <summary>Executes an order. A repeated order returns the same update, unless the number of patients has changed.</summary>
     /// <param name="progress">Receives progress after every step.</param>
@@ -113,7 +114,7 @@ public sealed class SiteRoundHandler(SiteRunPlan plan, LocalTrainer trainer, Sit
         {
             var (mean, gradient) = trainer.Gradient(published, patients.Train, plan.Ridge / patients.Train.Count);
             return (before with { Step = before.Step + 1 }, new CreatedUpdate(
-                stream => Safetensors.Write(stream, shared, Parts(Array.ConvertAll(gradient, g => (float)-g), [])),
+                stream => format.Write(stream, Array.ConvertAll(gradient, g => (float)-g)),
                 new UpdateMade("", 0, patients.Train.Count, before.Step, 1,
                     order.Metrics.Contains(SiteMetrics.TrainingLoss) ? mean : null,
                     holdoutLoss, judged, 0)));
@@ -148,7 +149,14 @@ public sealed class SiteRoundHandler(SiteRunPlan plan, LocalTrainer trainer, Sit
             plan.Optimiser.KeepState ? result.State : null);
         double? loss = order.Metrics.Contains(SiteMetrics.TrainingLoss) ? result.MeanLoss : null;
         var says = new UpdateMade("", 0, patients.Train.Count, before.Step, result.Steps, loss, holdoutLoss, judged, 0);
-        return (state, new CreatedUpdate(stream => Safetensors.Write(stream, shared, Parts(delta, change)), says));
+        float[] update = plan.Strategy.HasControl ? [.. delta, .. change] : delta;
+        if (plan.Training.UpdatePrecision == UpdatePrecision.Bfloat16)
+        {
+            state = state with { Lost = before.Lost.Length > 0 ? before.Lost : new float[update.Length] };
+            Bfloat16.RoundWithFeedback(update, state.Lost);
+        }
+
+        return (state, new CreatedUpdate(stream => format.Write(stream, update), says));
     }
 
     /// <summary>
@@ -164,9 +172,6 @@ public sealed class SiteRoundHandler(SiteRunPlan plan, LocalTrainer trainer, Sit
         return new SiteTrainingState(0, initial[plan.Manifest.SharedCount..],
             plan.Strategy.HasControl ? new float[plan.Manifest.SharedCount] : [], null);
     }
-
-    private List<(string, ReadOnlyMemory<float>)> Parts(float[] delta, float[] change) =>
-        plan.Strategy.HasControl ? [(UpdateLayout.Delta, delta), (UpdateLayout.Control, change)] : [(UpdateLayout.Delta, delta)];
 
     private sealed record CreatedUpdate(Action<Stream> Write, UpdateMade Report);
 }

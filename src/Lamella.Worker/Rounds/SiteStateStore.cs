@@ -30,8 +30,9 @@ public sealed class SiteStateStore(string folder)
             return null;
         using var reader = new BinaryReader(File.OpenRead(Path.Combine(last, StateFile)));
         var state = new SiteTrainingState(reader.ReadInt64(), ReadArray(reader), ReadArray(reader), null);
-        return reader.ReadBoolean()
-            ? state with { Optimiser = new OptimiserState(reader.ReadInt64(), ReadArray(reader), ReadArray(reader)) } : state;
+        if (reader.ReadBoolean())
+            state = state with { Optimiser = new OptimiserState(reader.ReadInt64(), ReadArray(reader), ReadArray(reader)) };
+        return reader.BaseStream.Position < reader.BaseStream.Length ? state with { Lost = ReadArray(reader) } : state;
     }
 
     /// <summary>Commits update, state and report together, replacing an earlier result of the same order.</summary>
@@ -60,11 +61,15 @@ public sealed class SiteStateStore(string folder)
             WriteArray(writer, state.LocalWeights);
             WriteArray(writer, state.Control);
             writer.Write(state.Optimiser is not null);
-            if (state.Optimiser is not { } optimiser)
-                return;
-            writer.Write(optimiser.Steps);
-            WriteArray(writer, optimiser.First);
-            WriteArray(writer, optimiser.Second);
+            if (state.Optimiser is { } optimiser)
+            {
+                writer.Write(optimiser.Steps);
+                WriteArray(writer, optimiser.First);
+                WriteArray(writer, optimiser.Second);
+            }
+
+            if (state.Lost.Length > 0)
+                WriteArray(writer, state.Lost);
         });
         DurableFile.Write(Path.Combine(temporary, ReportFile), stream => JsonSerializer.Serialize(stream, report));
         var committed = FolderOf(order);

@@ -15,10 +15,11 @@ public sealed class DeployedDraftTests : DraftTests
         await ApproveAsync("small");
 
         var models = await consortium.FetchAsync();
-        var simulated = await consortium.SimulateAsync();
+        var simulated = await consortium.SimulateAsync(policy: "starting");
 
         Assert.Equal(6, models.Count);
         Assert.All(simulated, model => Assert.Equal(model.Value, models[model.Key]));
+        consortium.AssertSameFigures();
         var (here, there) = (StudyFiles.Read(consortium.PathOf("simulated"))!, StudyFiles.Read(consortium.PathOf("fetched"))!);
         Assert.Equal(here.Comparisons.Model, there.Comparisons.Model);
         using var ledger = LedgerSource.Open(consortium.PathOf("fetched", StudyDownload.Ledger));

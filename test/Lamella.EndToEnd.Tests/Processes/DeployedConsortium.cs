@@ -150,11 +150,32 @@ internal sealed class DeployedConsortium(string study, string data) : IAsyncDisp
 
     /// <summary>The models of a simulated study with the same changes and the sites' draws, by the same names.</summary>
     /// <param name="other">Other data than the sites'; null: theirs.</param>
-    public async Task<IReadOnlyDictionary<string, string>> SimulateAsync(string? other = null)
+    /// <param name="policy">The value of <c>--policy</c>; null for none.</param>
+    public async Task<IReadOnlyDictionary<string, string>> SimulateAsync(string? other = null, string? policy = null)
     {
         await DoAsync(["simulate", study, "--data", other ?? data, "--out", folder.File("simulated"), "--draws-of", folder.FullName,
+            .. policy is null ? Array.Empty<string>() : ["--policy", policy],
             .. Set.SelectMany(s => new[] { "--set", s })]);
         return Models(folder.File("simulated"));
+    }
+
+    /// <summary>Checks that the simulation reports for each hospital what it signed, withheld figures included.</summary>
+    public void AssertSameFigures()
+    {
+        var (signed, simulated) = (Figures("fetched"), Figures("simulated"));
+        Assert.NotEmpty(signed);
+        Assert.Empty(signed.Except(simulated));
+
+        List<string> Figures(string results) =>
+        [
+            .. from run in StudyFiles.Read(folder.File(results))!.Results.Runs
+               from metric in run.Metrics
+               where ScopeNames.SiteOf(metric.Scope) is not null
+               select $"{run.Arm} {run.Strategy} {run.Seed} {metric.Scope} {metric.Name} {Short(metric.Value)} {Short(metric.Low)} "
+                   + $"{Short(metric.High)} {metric.Withheld}",
+        ];
+
+        static double? Short(double? value) => value is { } known ? Math.Round(known, 4) : null;
     }
 
     public static Task<string> DoAsync(params string[] arguments) => DoThroughAsync([], arguments);

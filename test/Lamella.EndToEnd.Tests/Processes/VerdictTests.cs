@@ -30,6 +30,7 @@ public class VerdictTests
         Assert.Contains("(standardise: harmonised), which only simulated studies can do", refusal.Message);
         var models = await consortium.FetchAsync();
         Assert.Equal(await consortium.SimulateAsync(), models);
+        consortium.AssertSameFigures();
 
         Assert.Equal(["mean-of-sites", "site:north", "site:south", "site:west"], AssertSameAnswers(consortium).Select(c => c.Scope));
 

@@ -57,6 +57,19 @@ public class SiteRoundHandlerTests
     }
 
     [Fact]
+    public void An_update_that_a_power_failure_damaged_is_made_again_with_the_same_bytes()
+    {
+        using var site = new Hospital();
+        site.Answer(1, [0.1f, 0.2f, 0.3f]);
+        var (report, update) = site.Answer(2, [0.2f, 0.1f, 0.1f]);
+        foreach (var file in Directory.GetFiles(site.Folder, JobFolder.Update, SearchOption.AllDirectories))
+            File.WriteAllBytes(file, new byte[update.Length]);
+        var again = site.Answer(2, [0.2f, 0.1f, 0.1f]);
+        Assert.Equal(report, again.Report);
+        Assert.Equal(update, again.Update);
+    }
+
+    [Fact]
     public void A_round_asked_again_after_the_data_changed_is_trained_on_the_data_as_they_are_now()
     {
         using var undisturbed = new Hospital { HasPatients = 5 };

@@ -20,7 +20,7 @@ internal static class MethodsSection
         ModelsSection.Methods(view),
         El("h3", "Statistical analysis"),
         El("p", Verdict(view)),
-        El("p", view.Deployment is null ? Simulated(view.Protocol) : Deployed(view.Protocol)),
+        El("p", view.Basis.DescribeStatistics(view.Protocol)),
         El("p", $"Software: Lamella {typeof(MethodsSection).Assembly.GetName().Version?.ToString(3)}. SHA-256 of the protocol: "
             + $"{Readable.Hash(view.Model.Results.ProtocolSha256)}."));
 
@@ -29,10 +29,9 @@ internal static class MethodsSection
         var (sites, p) = (view.Model.Sites, view.Protocol);
         int train = sites.Sum(s => s.TrainPatients), test = sites.Sum(s => s.TestPatients);
         var external = p.Sites.Count(s => s.Role == SiteRole.External);
-        return (view.Deployment is null ? $"The study included {train + test:#,0} patients" : "The study included patients")
+        return $"The study included {view.Basis.DescribePatients(train + test)}"
             + $" of {ReportFormat.Count(p.Sites.Length, "hospital")}"
-            + (p.Split is FoldSplit ? ". " : $": {train:#,0} for training and {test:#,0} for testing"
-                + (view.Deployment is null ? ". " : " under one seed, as signed by the hospitals. "))
+            + (p.Split is FoldSplit ? ". " : $": {train:#,0} for training and {test:#,0} for testing{view.Basis.Words.Counted}. ")
             + (p.Include is { } criteria ? $"Inclusion criteria: {string.Join("; ", criteria.Select(c => c.Describe()))}. Patients in whom "
                 + "one of these was unknown were excluded. " : "")
             + (external > 0 && !p.IsEvaluation ? $"{ReportFormat.Count(external, "hospital")} only tested the models. " : "") + Split(p)
@@ -65,7 +64,7 @@ internal static class MethodsSection
             return "The study does not compare federated models with those of single hospitals.";
         var question = $"The main comparison is the difference in {view.MetricName} between the federated model ({p.Strategies[0].Name}) "
             + "and each hospital\u2019s own model on that hospital\u2019s test patients, averaged over hospitals with equal weight. ";
-        if (view.Deployment is not null && p.Reporting.Verdict is null)
+        if (!view.Basis.CanHaveInterval(p))
             return question + "The hospitals did not sign what its interval needs.";
         return question + "Its interval covers chance in training (variance over seeds) and in the choice of patients (DeLong or "
             + "infinitesimal jackknife, enlarged for overlapping training sets after Nadeau and Bengio), combined as in reader studies "
@@ -76,23 +75,4 @@ internal static class MethodsSection
             + (p.Reporting.Verdict?.Margin is { } margin ? $", and not inferior if the interval lies above \u2212{margin}" : "")
             + ". Results of single hospitals are corrected for their number (Holm).";
     }
-
-    private static string Simulated(StudyProtocol p) =>
-        (MetricSet.For(p.Task).Primary.Name != MetricNames.Auc ? "Other intervals"
-            : "The 95 % interval of an AUC is a score interval (Newcombe 2006) with the variance of Hanley and McNeil (1982) or, where it "
-                + "is larger, of DeLong et al. (1988). Other intervals")
-            + $" are 95 % percentile bootstrap intervals ({p.Reporting.Bootstrap:#,0} replicates) over patients, stratified by outcome "
-            + "group. For means and differences, each resampled patient is used for all seeds and both models, so testing the "
-            + "same patients under several seeds does not narrow the interval. They are not corrected for multiple comparisons."
-            + (p.Reporting.MinimumCell > 1
-                ? $" Results on outcome groups of fewer than {p.Reporting.MinimumCell} patients are withheld." : "");
-
-    private static string Deployed(StudyProtocol p) =>
-        (p.IsEvaluation ? "Each hospital tested the model on its own patients and signed the results."
-            : "After each run, each hospital tested the federated model and its own model on its own test patients and signed the results. "
-                + "Means include only hospitals with results for every model.")
-            + " A hospital\u2019s own interval is one over its patients: of an AUC after Newcombe (2006), otherwise by bootstrap "
-            + $"({p.Reporting.Bootstrap:#,0} replicates)."
-            + (p.Reporting.MinimumCell > 1 ? " Hospitals withhold results on outcome groups of fewer than "
-                + $"{p.Reporting.MinimumCell} patients." : "");
 }

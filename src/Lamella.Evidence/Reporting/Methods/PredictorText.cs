@@ -42,11 +42,8 @@ internal static class PredictorText
                 yield return "Codes were one-hot encoded.";
             if (p.Inputs.SmallestGroup is > 1 and var smallest)
                 yield return $"In training, a code (or a 0 or 1) that fewer than {smallest} training patients of a hospital had was hidden "
-                    + "there, since a model would describe these patients." + (!p.Baselines.Local ? ""
-                        : view.Deployment is null || view.Model.Comparisons.Models is not null
-                            ? " Hospitals\u2019 own models never leave, and saw all values."
-                        : " Hospitals\u2019 own models see all values, except at sites whose Lamella is too old for studies with several "
-                            + "models.");
+                    + "there, since a model would describe these patients."
+                    + (p.Baselines.Local ? " " + view.Basis.DescribeOwnModels(view) : "");
             if (variables.Exists(v => v.Type == VariableType.Number))
                 yield return Scaling(p, p.Inputs.Standardise, "Numbers");
         }

@@ -19,7 +19,8 @@ internal static class TrainingText
                 + $"of {ReportFormat.Count(t.Batch, "patient")}{(t.Accumulate > 1 ? $", {t.Accumulate} batches a step" : "")}. "
                 + (t.TilesPerStep is { } tiles ? $"A step saw at most {tiles:#,0} tiles of a patient, drawn at random. " : "")
                 + $"Optimiser: {Optimiser(t.Optimiser)}; its state is {(t.Optimiser.KeepState ? "kept" : "reset")} between rounds."
-                + (t.ClipGradient > 0 ? $" Gradients were clipped to norm {t.ClipGradient}." : "");
+                + (t.ClipGradient > 0 ? $" Gradients were clipped to norm {t.ClipGradient}." : "")
+                + (t.UpdatePrecision == UpdatePrecision.Bfloat16 ? " Updates were sent in bfloat16, with error feedback." : "");
             if (t.EarlyStopping is { } stopping)
                 yield return (stopping.Share > 0 ? $"Each hospital set aside {100 * stopping.Share:0.#} % of its training patients. " : "")
                     + $"Training stopped when the mean loss on the validation patients had not improved for "
@@ -52,11 +53,11 @@ internal static class TrainingText
     /// <summary>Describes the other models with their own budget.</summary>
     public static IEnumerable<string> Baselines(ReportView view)
     {
-        var (p, b) = (view.Protocol, view.Protocol.Baselines);
+        var (p, b) = (view.Protocol, view.Basis.GetBaselines(view.Protocol));
         if (p.IsEvaluation)
             yield break;
         string[] names = [.. b.Local || b.Ensemble ? ["each hospital\u2019s own model"] : Array.Empty<string>(),
-            .. b.Pooled && view.Deployment is null ? ["a model of all hospitals\u2019 pooled patients"] : Array.Empty<string>()];
+            .. b.Pooled ? ["a model of all hospitals\u2019 pooled patients"] : Array.Empty<string>()];
         if (names.Length > 0)
         {
             var start = $"For comparison, {string.Join(" and ", names)} {(names.Length > 1 ? "were" : "was")} ";
@@ -68,7 +69,7 @@ internal static class TrainingText
                     + (p.Training.EarlyStopping is null ? "." : "; stopped by the same rule.");
         }
 
-        if (b.Ensemble && view.Deployment is null)
+        if (b.Ensemble)
             yield return "The ensemble is the mean of the predictions of the hospitals\u2019 own models"
                 + (p.Task is SurvivalTask ? ", each standardised on the patients on whom it was trained." : ".");
         if (b.FineTuned is true)
@@ -76,7 +77,7 @@ internal static class TrainingText
                 + "patients. " + (p.Strategies.Any(s => s is LbfgsSpec)
                     ? "A regression was fitted to them, with the same penalty on the distance from the federated weights."
                     : $"It took {BaselineSpec.FineTuningPasses} passes at {BaselineSpec.FineTuningRate} times the learning rate.");
-        if (b.LeftOut is true && view.Deployment is null)
+        if (b.LeftOut is true)
             yield return "For each hospital, a federated model was also trained without it, and tested on its test patients.";
         yield return p.Strategies.All(s => s is LbfgsSpec)
             ? "Such a fit has no chance in it; seeds differ only where the split does."

@@ -27,6 +27,7 @@ internal static class FormatNames
             "model-scored.overClinical",
             "bags.standardise: reusable", "earlyStopping.minPatients", "earlyStopping.minRounds", "include", "inputs.standardise: reusable",
             "model.clinicalSpeed", "model.head: attention", "model.outcomeScale", "models", "primary", "split.validationShare",
+            "training.updatePrecision",
         ]),
     ];
 

@@ -1,0 +1,34 @@
+namespace Lamella.Evidence;
+
+/// <summary>The fixed texts of a <see cref="ReportBasis"/>.</summary>
+internal sealed record BasisWords
+{
+    public required string Kicker { get; init; }
+
+    public required string OriginTitle { get; init; }
+
+    /// <summary>Gets the text above the command that repeats the report.</summary>
+    public required string Rerun { get; init; }
+
+    public required string TrafficTitle { get; init; }
+
+    public required string Traffic { get; init; }
+
+    /// <summary>Gets what the curve of the training loss shows.</summary>
+    public required string TrainingLoss { get; init; }
+
+    /// <summary>Gets the end of the legend of the plot by hospital.</summary>
+    public required string SitesLegend { get; init; }
+
+    /// <summary>Gets what follows the numbers of training and test patients in Methods.</summary>
+    public required string Counted { get; init; }
+
+    /// <summary>Gets why a plot of differences has no intervals.</summary>
+    public required string WhyNoIntervals { get; init; }
+
+    /// <summary>Gets why the verdict has no interval.</summary>
+    public required string NoInterval { get; init; }
+
+    /// <summary>Gets the answer of a study without a federated run.</summary>
+    public required string NoRun { get; init; }
+}

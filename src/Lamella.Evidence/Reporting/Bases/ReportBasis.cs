@@ -1,0 +1,80 @@
+namespace Lamella.Evidence;
+
+/// <summary>
+/// What a report rests on: every patient's predictions, or the figures that hospitals signed. All that differs between the two is here.
+/// </summary>
+internal abstract class ReportBasis
+{
+    public abstract BasisWords Words { get; }
+
+    /// <summary>Gets the terms that only such a report uses.</summary>
+    public abstract IEnumerable<(string Term, string Meaning)> Terms { get; }
+
+    /// <summary>Gets how many models each hospital has tested; empty if nobody is waited for.</summary>
+    public virtual ImmutableArray<SiteScoringStatus> ScoringStatuses => [];
+
+    /// <summary>Gets whether models of known shortcuts were fitted.</summary>
+    public virtual bool HasShortcuts => false;
+
+    /// <summary>Gets a warning for the top of the report; null for none.</summary>
+    public virtual XElement? Notice => null;
+
+    /// <summary>Gets the items of TRIPOD+AI whose answers differ.</summary>
+    public abstract IEnumerable<(string Item, string Asks, string Place, string Authors)> ChecklistItems { get; }
+
+    public static ReportBasis Of(ReportModel model) => model.Deployment is { } ledger ? new SignedBasis(ledger) : new SimulatedBasis();
+
+    /// <summary>Gets the scope on which arms are compared.</summary>
+    public abstract string GetMainScope(StudyProtocol protocol);
+
+    /// <summary>Gets the baselines that were trained.</summary>
+    public abstract BaselineSpec GetBaselines(StudyProtocol protocol);
+
+    /// <summary>Counts the results that a complete study has for one strategy.</summary>
+    public abstract int CountPlannedRuns(StudyProtocol protocol);
+
+    /// <summary>Gets the seed that a result stands for; all folds of a cross-validation have the same.</summary>
+    public abstract ulong GetRepetition(StudyProtocol protocol, RunResult run);
+
+    /// <summary>Gets whether all results are there.</summary>
+    public abstract bool IsComplete(ReportView view);
+
+    /// <summary>Gets whether the mean difference from the hospitals' own models can have an interval.</summary>
+    public abstract bool CanHaveInterval(StudyProtocol protocol);
+
+    /// <summary>Gets the calibration of the main strategy at a hospital; null for none.</summary>
+    public abstract SiteCalibration? GetCalibration(ReportView view, SiteId site);
+
+    /// <summary>Gets each hospital's difference between a model and the one on clinical variables.</summary>
+    public abstract IReadOnlyList<(int Patients, SiteDifference Difference)> CompareWithClinical(ModelReport model, ModelReport clinical);
+
+    /// <summary>Gets what cannot be concluded.</summary>
+    public abstract IEnumerable<string> GetLimits(ReportView view);
+
+    /// <summary>Describes the study in the byline.</summary>
+    public abstract string DescribeSize(ReportView view);
+
+    /// <summary>Describes how exact an arm's figure is.</summary>
+    public abstract string DescribeFigure(ArmSummary arm);
+
+    /// <summary>Counts the included patients, for Methods.</summary>
+    public abstract string DescribePatients(int patients);
+
+    /// <summary>Describes how figures and their intervals were calculated.</summary>
+    public abstract string DescribeStatistics(StudyProtocol protocol);
+
+    /// <summary>Says what the hospitals' own models saw of hidden values.</summary>
+    public virtual string DescribeOwnModels(ReportView view) => "Hospitals\u2019 own models never leave, and saw all values.";
+
+    public abstract XElement BuildSites(ReportView view);
+
+    public abstract XElement BuildArms(ReportView view);
+
+    public abstract XElement BuildPredictions(ReportView view);
+
+    /// <summary>Builds what follows the command that repeats the report.</summary>
+    public abstract IEnumerable<XElement?> BuildOrigin(ReportView view);
+
+    /// <summary>Fills in where a passport's model comes from.</summary>
+    public abstract ModelPassport AddOrigin(ModelPassport passport);
+}

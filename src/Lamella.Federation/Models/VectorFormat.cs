@@ -1,0 +1,45 @@
+using System.Runtime.InteropServices;
+
+namespace Lamella.Federation;
+
+/// <summary>The format of a safetensors file with one or more flat vectors of a model, such as an update.</summary>
+/// <param name="manifest">Names and shapes of each vector's tensors.</param>
+/// <param name="parts">Names of the vectors; an empty name adds no prefix.</param>
+public sealed class VectorFormat(ParameterManifest manifest, IReadOnlyList<string> parts, UpdatePrecision? precision = null)
+{
+    private readonly UpdatePrecision numbers = precision ?? UpdatePrecision.Float32;
+
+    /// <summary>Gets the size of a value, in bytes.</summary>
+    public int ValueBytes => SafetensorsHeader.TypeOf(numbers).Bytes;
+
+    /// <summary>Gets the number of values of all vectors.</summary>
+    public long Count => (long)manifest.TotalCount * parts.Count;
+
+    /// <summary>Creates the bytes before the values.</summary>
+    public byte[] CreateHeader() => SafetensorsHeader.Encode(Safetensors.Layout(manifest, parts), numbers, null);
+
+    /// <summary>Checks that a file has this format.</summary>
+    /// <param name="what">Its name, for error messages.</param>
+    public void Require(SafetensorsHeader header, string what) =>
+        Safetensors.RequireLayout(header, manifest, parts, SafetensorsHeader.TypeOf(numbers).Name, what);
+
+    /// <summary>Writes a file.</summary>
+    /// <param name="values">All vectors, one after the other.</param>
+    public void Write(Stream stream, float[] values)
+    {
+        ArgumentOutOfRangeException.ThrowIfNotEqual(values.Length, Count);
+        stream.Write(CreateHeader());
+        stream.Write(numbers == UpdatePrecision.Float32 ? MemoryMarshal.AsBytes(values.AsSpan())
+            : MemoryMarshal.AsBytes(Array.ConvertAll(values, Bfloat16.Round).AsSpan()));
+    }
+
+    /// <summary>Converts values in place, whose stored bytes are at the start of their buffer.</summary>
+    public void Widen(Span<float> values)
+    {
+        if (numbers == UpdatePrecision.Float32)
+            return;
+        var stored = MemoryMarshal.Cast<float, ushort>(values);
+        for (var i = values.Length - 1; i >= 0; i--)
+            values[i] = Bfloat16.Widen(stored[i]);
+    }
+}
