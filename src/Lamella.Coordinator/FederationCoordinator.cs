@@ -41,7 +41,7 @@ public sealed class FederationCoordinator
     public LamellaException? Paused { get; private set; }
 
     /// <summary>Gets the reply to a statement that was not stored because of <see cref="Paused"/>.</summary>
-    internal StatementReply PausedReply => new(StatementReplyKind.RetryLater, 0, Paused!.Code, Paused.Fault);
+    public StatementReply PausedReply => new(StatementReplyKind.RetryLater, 0, Paused!.Code, Paused.Fault);
 
     /// <summary>Gets when the pause began, milliseconds since 1970 UTC.</summary>
     private long PausedSince { get; set; }

@@ -6,24 +6,15 @@ public sealed class DatabaseAwayTests : FolderTests, IEventStore, IJobRunner, IS
     private static readonly SiteId A = new("a"), B = new("b");
 
     private readonly SqliteEventStore store;
-    private readonly FederationCoordinator coordinator;
+    private FederationCoordinator coordinator;
     private readonly List<(SiteId Site, long Index)> sent = [];
     private bool isAway, isReadAway;
+    private int flushes;
 
     public DatabaseAwayTests()
     {
         store = new SqliteEventStore(PathOf("ledger.db"));
-        coordinator = new FederationCoordinator(new CoordinatorDependencies
-        {
-            Federation = "test",
-            Store = this,
-            Blobs = new FileBlobStore(PathOf("blobs")),
-            Signer = SimulatedSignatures.SignerOf("coordinator"),
-            Scheme = SimulatedSignatures.Scheme,
-            Jobs = this,
-            Connections = this,
-            Time = TimeProvider.System,
-        });
+        coordinator = Start();
         coordinator.Enrol(A, SimulatedSignatures.SignerOf("a").PublicKey);
     }
 
@@ -53,6 +44,8 @@ public sealed class DatabaseAwayTests : FolderTests, IEventStore, IJobRunner, IS
     [Fact]
     public void What_could_not_be_read_for_a_site_is_sent_when_the_database_is_back()
     {
+        // A restarted coordinator has no entries in memory.
+        coordinator = Start();
         isReadAway = true;
         coordinator.OnSiteConnected(A, Head.Empty);
         Assert.Equal(ErrorCodes.StorageUnavailable, coordinator.Paused?.Code);
@@ -63,8 +56,31 @@ public sealed class DatabaseAwayTests : FolderTests, IEventStore, IJobRunner, IS
         Assert.Equal([(A, 0L), (A, 1L), (A, 2L)], sent);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Statements_that_wait_together_are_stored_in_one_flush_and_answered_by_its_outcome(bool fails)
+    {
+        coordinator.Enrol(B, SimulatedSignatures.SignerOf("b").PublicKey);
+        using var busy = new ManualResetEventSlim();
+        await using var mailbox = new Mailbox(fault => Assert.Fail(fault.Message));
+        var inputs = new WaitingInputs(coordinator, mailbox, fault => Assert.Fail(fault.Message));
+        (isAway, flushes) = (fails, 0);
+        mailbox.Post(busy.Wait);
+
+        // Each site's invalid statement is recorded, but only once.
+        var replies = new[] { A, B, A }.Select(site => inputs.AskAsync(c => c.Receive(site, new byte[1], new byte[1]))).ToList();
+        busy.Set();
+
+        var kind = fails ? StatementReplyKind.RetryLater : StatementReplyKind.Rejected;
+        Assert.All(await Task.WhenAll(replies), reply => Assert.Equal(kind, reply.Kind));
+        Assert.Equal((1, fails ? 3 : 5), (flushes, store.Count));
+        Assert.Equal(store.Count - 1, coordinator.State.Head.Index);
+    }
+
     void IEventStore.Append(IReadOnlyList<LedgerEntry> entries)
     {
+        flushes++;
         Reach(isAway);
         store.Append(entries);
     }
@@ -84,6 +100,18 @@ public sealed class DatabaseAwayTests : FolderTests, IEventStore, IJobRunner, IS
         store.Dispose();
         base.Dispose();
     }
+
+    private FederationCoordinator Start() => new(new CoordinatorDependencies
+    {
+        Federation = "test",
+        Store = this,
+        Blobs = new FileBlobStore(PathOf("blobs")),
+        Signer = SimulatedSignatures.SignerOf("coordinator"),
+        Scheme = SimulatedSignatures.Scheme,
+        Jobs = this,
+        Connections = this,
+        Time = TimeProvider.System,
+    });
 
     private static void Reach(bool isAway)
     {

@@ -42,7 +42,7 @@ public sealed class ScoreTests
         using var meters = new CoordinatorMetrics();
         var blobs = new FileBlobStore(federation.BlobFolder);
         var hub = new SiteFiles(() => coordinator.State, blobs, new IncomingBlobs(blobs, federation.BlobFolder + "-incoming"),
-            new ArrivedUpdates(), meters, TimeProvider.System);
+            new ArrivedFiles(), meters, TimeProvider.System);
         var model = coordinator.State.RunOf(federation.Run).Model;
         Refused(() => hub.OpenAsync(Tester, model));
 

@@ -4,10 +4,11 @@ namespace Lamella.Faults;
 internal sealed class CoordinatorNode : IJobRunner, ISiteConnections
 {
     private static readonly TimeSpan TickInterval = TimeSpan.FromMinutes(1), JobTime = TimeSpan.FromSeconds(3),
-        RestartAfter = TimeSpan.FromMinutes(2);
+        RestartAfter = TimeSpan.FromMinutes(2), BusyTime = TimeSpan.FromSeconds(2);
 
     private readonly SimulatedFederation federation;
     private readonly HashSet<string> incoming = [];
+    private readonly List<(SiteId Site, SignedStatement Statement, Action<StatementReply> Answer)> waiting = [];
     private FederationCoordinator? coordinator;
     private DiskBlobStore? blobs;
     private long life;
@@ -21,6 +22,9 @@ internal sealed class CoordinatorNode : IJobRunner, ISiteConnections
     }
 
     public SimulatedDisk Disk { get; }
+
+    /// <summary>Whether statements that arrive close together share a flush, and updates are judged and summed within it.</summary>
+    public bool IsGathering { get; init; }
 
     public TimeSpan Skew { get; set; }
 
@@ -84,10 +88,11 @@ internal sealed class CoordinatorNode : IJobRunner, ISiteConnections
             incoming.Add(writer.Commit());
         }
 
-        var reply = coordinator!.Receive(site, statement.Body.AsMemory(), statement.Signature.AsMemory());
-        if (update is not null && reply.Kind == StatementReplyKind.Accepted)
-            incoming.Remove(update.Update);
-        answer(reply);
+        waiting.Add((site, statement, answer));
+        if (IsGathering)
+            federation.Time.After(BusyTime, () => Guard(Flush));
+        else
+            Flush();
     });
 
     /// <summary>Receives bytes that an attacker sends in a site's name.</summary>
@@ -110,8 +115,28 @@ internal sealed class CoordinatorNode : IJobRunner, ISiteConnections
         });
     }
 
+    public CoordinatorJobResult? RunIfShort(CoordinatorJob job, RunPlan plan, RunState run) =>
+        IsGathering && job is not PrepareRun ? federation.Bug.Do(new RoundJobExecutor(blobs!), job, plan, run, life > 1) : null;
+
     public void Send(SiteId site, IReadOnlyList<LedgerEntry> entries) =>
         federation.Network.Send(site, () => federation.SiteOf(site).Receive(entries));
+
+    private void Flush()
+    {
+        var (taken, replies) = (waiting.ToList(), new List<StatementReply>());
+        waiting.Clear();
+        if (taken.Count == 0)
+            return;
+        var isStored = coordinator!.InOneFlush(() => replies.AddRange(
+            taken.Select(t => coordinator.Receive(t.Site, t.Statement.Body.AsMemory(), t.Statement.Signature.AsMemory()))));
+        foreach (var (i, (_, statement, answer)) in taken.Index())
+        {
+            var reply = isStored ? replies[i] : coordinator.PausedReply;
+            if (reply.Kind == StatementReplyKind.Accepted)
+                incoming.ExceptWith(StatementFile.ListOf(statement.Statement).Select(file => file.Sha256));
+            answer(reply);
+        }
+    }
 
     private void DoBeat(long mine) => federation.Time.After(TickInterval, () =>
     {
@@ -145,6 +170,7 @@ internal sealed class CoordinatorNode : IJobRunner, ISiteConnections
         federation.Log.Write("the coordinator dies");
         coordinator = null;
         incoming.Clear();
+        waiting.Clear();
         Disk.Crash();
         life++;
         federation.Time.After(RestartAfter, () =>

@@ -22,7 +22,7 @@ internal sealed class SimulatedFederation
         Machine = new RoundStateMachine(Bug.Machine.Transitions, (phase, step) => taken = (phase, step));
         Log = new FaultLog(Time, tell);
         Network = new SimulatedNetwork(Time, scenario.Seed, Log);
-        Coordinator = new CoordinatorNode(this);
+        Coordinator = new CoordinatorNode(this) { IsGathering = scenario.Seed % 2 == 1 };
         foreach (var (site, samples) in scenario.Sites)
             sites[site] = new SiteNode(site, samples, this, TimeSpan.FromSeconds(3 + (samples % 9)));
         foreach (var protocol in scenario.Studies)

@@ -32,7 +32,7 @@ internal sealed class CoordinatorHost : BackgroundService, IAsyncDisposable
         coordinator = new FederationCoordinator(setup with { OnEventAppended = NotifyListeners });
         isReplayed = true;
         mailbox = new Mailbox(faults.Report);
-        Inputs = new WaitingInputs(coordinator, mailbox, faults);
+        Inputs = new WaitingInputs(coordinator, mailbox, faults.Report);
         beat = new PeriodicTimer(Beat, setup.Time);
     }
 

@@ -5,8 +5,8 @@ namespace Lamella.Coordinator;
 /// them. Thread-safe.
 /// </summary>
 /// <param name="mailbox">The coordinator's thread.</param>
-/// <param name="faults">Reports bugs.</param>
-internal sealed class WaitingInputs(FederationCoordinator coordinator, Mailbox mailbox, CoordinatorFaults faults)
+/// <param name="onFault">Reports bugs.</param>
+internal sealed class WaitingInputs(FederationCoordinator coordinator, Mailbox mailbox, Action<Exception> onFault)
 {
     private readonly Lock gate = new();
     private List<Action<FederationCoordinator>> inputs = [];
@@ -55,7 +55,7 @@ internal sealed class WaitingInputs(FederationCoordinator coordinator, Mailbox m
         }
         catch (Exception fault) when (!FederationCoordinator.IsPausing(fault))
         {
-            faults.Report(fault);
+            onFault(fault);
         }
     }
 }

@@ -18,12 +18,13 @@ public static class FirewallTicket
         Line("From", $"{machine} (this machine; the program is 'lamella site run FOLDER')");
         Line("To", $"{host}, port {port}");
         Line("Direction", "outbound only; no inbound access is needed, and the machine listens on no port");
-        Line("Protocol", "TCP with TLS 1.3 and HTTP/2 (ALPN h2); both sides have certificates");
+        Line("Protocol", "TCP with TLS 1.3 and HTTP/2 (ALPN h2); both sides have certificates. Large files use HTTP/1.1 on the same port, "
+            + "or the slower HTTP/2 if that is blocked");
         Line("Through", proxy is null ? "a direct connection, no proxy"
             : $"the proxy {proxy}, by CONNECT {coordinator} (HTTP/1.1; basic authentication is possible)");
         text.AppendLine();
         Line("Not wanted", $"TLS inspection of {coordinator}. Both sides accept only the federation's certificates. A device that presents "
-            + "another certificate or uses HTTP/1.1 breaks the connection (LML9005, LML9009). Please exclude this address.");
+            + "another certificate or blocks HTTP/2 breaks the connection (LML9005, LML9009). Please exclude this address.");
         Line("Idle", "One connection stays open for days, kept alive by an HTTP/2 ping every 20 seconds. Please do not limit the duration "
             + "of connections, and allow at least 60 seconds without traffic. The site reconnects after an interruption.");
         Line("Volume", studies.Count > 0

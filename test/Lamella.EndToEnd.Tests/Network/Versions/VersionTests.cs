@@ -5,6 +5,30 @@ namespace Lamella.EndToEnd.Tests;
 /// <summary>Programs too far apart in age: both ends say so at once, and which of the two is to be upgraded.</summary>
 public class VersionTests
 {
+    [Theory]
+    [InlineData(1, 2, true)]
+    [InlineData(2, 1, true)]
+    [InlineData(1, 2, false)]
+    [InlineData(2, 1, false)]
+    [InlineData(2, 2, false)]
+    public async Task Sites_and_coordinator_of_either_version_end_in_the_same_model(uint coordinator, uint sites, bool isLarge)
+    {
+        using var study = isLarge ? SmallFederation.OfLargeModel() : new SmallFederation { Training = SmallFederation.Sgd(2, 1) };
+        var simulated = await study.RunAsync();
+        await using var federation = new NetworkFederation(study)
+        {
+            CoordinatorVersion = ProtocolVersion.Current with { Highest = coordinator },
+            SitesSpeak = ProtocolVersion.Current with { Highest = sites },
+        };
+        await federation.BeginAsync();
+        await federation.EndWithAsync(simulated.Result.Model);
+
+        // Only in version 2 do small files travel without a request.
+        var audit = await federation.HostOf("alpha").CheckEgressAsync();
+        Assert.Empty(audit.Mismatches);
+        Assert.Equal(coordinator == 1 || sites == 1, audit.Kinds.Any(k => k.Kind == EgressKinds.Request.Name));
+    }
+
     [Fact]
     public async Task A_site_facing_a_newer_hub_says_that_its_own_program_is_to_be_upgraded_and_comes_up_by_itself_once_they_fit()
     {
@@ -12,7 +36,7 @@ public class VersionTests
         await federation.StartCoordinatorAsync();
         (await federation.IdentityOfAsync("beta")).Dispose();
         await federation.StopCoordinatorAsync();
-        federation.CoordinatorVersion = new ProtocolVersion(2, 3, "9.1");
+        federation.CoordinatorVersion = new ProtocolVersion(3, 4, "9.1");
         await federation.StartCoordinatorAsync();
         await federation.StartSiteAsync("beta");
 

@@ -66,7 +66,7 @@ internal sealed class TappedLine(string target, string coordinator, Func<string,
             await using var to = new SslStream(hub.GetStream());
             await from.AuthenticateAsServerAsync(AsCoordinator(), end.Token);
             var site = (from.RemoteCertificate as X509Certificate2)?.GetNameInfo(X509NameType.SimpleName, forIssuer: false);
-            await to.AuthenticateAsClientAsync(AsSite(site), end.Token);
+            await to.AuthenticateAsClientAsync(AsSite(site, from.NegotiatedApplicationProtocol == SslApplicationProtocol.Http2), end.Token);
             await Task.WhenAny(CopyAsync(from, to, Keep), CopyAsync(to, from, _ => { }));
         }
         catch (Exception e) when (e is IOException or SocketException or OperationCanceledException)
@@ -87,13 +87,13 @@ internal sealed class TappedLine(string target, string coordinator, Func<string,
         EnabledSslProtocols = SslProtocols.Tls13,
     };
 
-    private SslClientAuthenticationOptions AsSite(string? site)
+    private SslClientAuthenticationOptions AsSite(string? site, bool isHttp2)
     {
         var options = new SslClientAuthenticationOptions
         {
             TargetHost = "127.0.0.1",
             RemoteCertificateValidationCallback = (_, certificate, _, _) => certificate is not null,
-            ApplicationProtocols = [SslApplicationProtocol.Http2],
+            ApplicationProtocols = [isHttp2 ? SslApplicationProtocol.Http2 : SslApplicationProtocol.Http11],
             EnabledSslProtocols = SslProtocols.Tls13,
         };
         if (site is not null)
