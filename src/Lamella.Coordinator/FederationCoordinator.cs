@@ -251,6 +251,7 @@ public sealed class FederationCoordinator
     {
         // Only these events make files unnecessary.
         collectDue |= e is RoundRecorded or RunEnded;
+        pusher.Record(e, state.Head.Index);
         setup.OnEventAppended?.Invoke(e, state);
     }
 
