@@ -95,10 +95,10 @@ public sealed class CoordinatorLedger(IEventStore store, ISigner signer, TimePro
     /// <summary>Gets whether an equal event waits for the flush of <see cref="AppendInBatch"/>.</summary>
     internal bool IsGathered(LedgerEvent e) => batch.Exists(gathered => gathered.Event == e);
 
-    /// <summary>Gets the hash of an entry; null beyond the end.</summary>
+    /// <summary>Gets the hash of an entry; null beyond the end. It reads the store, so a heartbeat finds a lost database.</summary>
     public string? GetHashAt(long index) =>
         index < 0 ? LedgerHash.Zero
-        : index < store.Count ? Read(index, 1)[0].Hash
+        : index < store.Count ? store.Read(index, 1).First().Hash
         : index - store.Count < batch.Count ? batch[(int)(index - store.Count)].Entry.Hash
         : null;
 

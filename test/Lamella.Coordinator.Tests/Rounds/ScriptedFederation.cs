@@ -55,6 +55,12 @@ internal sealed class ScriptedFederation : IJobRunner, ISiteConnections, IDispos
 
     public ParameterManifest Manifest => RunPlan.Of(Protocol, Run).Manifest;
 
+    /// <summary>The messages to sites that have connected.</summary>
+    public List<(SiteId Site, IReadOnlyList<LedgerEntry> Entries)> Sent { get; } = [];
+
+    /// <summary>Called before the first tick.</summary>
+    public Action<FederationCoordinator> AtStart { get; set; } = _ => { };
+
     /// <summary>The rounds on record, each once.</summary>
     public IReadOnlyList<RoundOutcome> Recorded => rounds;
 
@@ -87,6 +93,7 @@ internal sealed class ScriptedFederation : IJobRunner, ISiteConnections, IDispos
         });
         if (coordinator.State.Studies.IsEmpty)
             Begin(coordinator);
+        AtStart(coordinator);
         coordinator.Tick();
         long before;
         do
@@ -134,9 +141,7 @@ internal sealed class ScriptedFederation : IJobRunner, ISiteConnections, IDispos
 
     public void Start(CoordinatorJob job, RunPlan plan, RunState run) => jobs.Enqueue((job, plan, run));
 
-    public void Send(SiteId site, IReadOnlyList<LedgerEntry> entries)
-    {
-    }
+    public void Send(SiteId site, IReadOnlyList<LedgerEntry> entries) => Sent.Add((site, entries));
 
     public void Dispose() => folder.Dispose();
 

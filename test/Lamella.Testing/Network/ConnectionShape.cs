@@ -14,4 +14,7 @@ public sealed record ConnectionShape
     /// often on a busy machine.
     /// </summary>
     public long BytesBetweenCuts { get; init; }
+
+    /// <summary>Whether connections are closed unless their TLS handshake offers HTTP/2, as by a strict firewall.</summary>
+    public bool IsHttp2Only { get; init; }
 }

@@ -101,6 +101,8 @@ public sealed class ShapedRelay : IAsyncDisposable
             open[site] = hub;
             try
             {
+                if (shape.IsHttp2Only && !await OffersHttp2Async(site))
+                    return;
                 await hub.ConnectAsync(IPAddress.Loopback, Target, stop.Token);
                 await Task.WhenAny(
                     PumpAsync(site, hub, isUp: true, n => Interlocked.Add(ref bytesUp, n)),
@@ -115,6 +117,14 @@ public sealed class ShapedRelay : IAsyncDisposable
                 open.TryRemove(site, out _);
             }
         }
+    }
+
+    /// <summary>Looks for the list of protocols with only h2 in a ClientHello (RFC 7301).</summary>
+    private async Task<bool> OffersHttp2Async(Socket site)
+    {
+        var hello = new byte[Packet];
+        var count = await site.ReceiveAsync(hello, SocketFlags.Peek, stop.Token);
+        return hello.AsSpan(0, count).IndexOf("\0\u0003\u0002h2"u8) >= 0;
     }
 
     private async Task PumpAsync(Socket from, Socket to, bool isUp, Action<long> count)

@@ -30,6 +30,16 @@ public class VersionTests
     }
 
     [Fact]
+    public async Task Behind_a_firewall_that_admits_only_http2_files_travel_as_in_version_1()
+    {
+        using var study = SmallFederation.OfLargeModel();
+        await using var relay = new ShapedRelay(new ConnectionShape { IsHttp2Only = true });
+        await using var federation = new NetworkFederation(study).Behind(relay);
+        await federation.BeginAsync();
+        Assert.Equal(RunStatus.Completed, (await federation.EndAsync()).Status);
+    }
+
+    [Fact]
     public async Task A_site_facing_a_newer_hub_says_that_its_own_program_is_to_be_upgraded_and_comes_up_by_itself_once_they_fit()
     {
         await using var federation = new NetworkFederation();
