@@ -6,7 +6,7 @@ public sealed class DatabaseAwayTests : FolderTests, IEventStore, IJobRunner, IS
     private static readonly SiteId A = new("a"), B = new("b");
 
     private readonly SqliteEventStore store;
-    private readonly FederationCoordinator coordinator;
+    private FederationCoordinator coordinator;
     private readonly List<(SiteId Site, long Index)> sent = [];
     private bool isAway, isReadAway;
     private int flushes;
@@ -14,17 +14,7 @@ public sealed class DatabaseAwayTests : FolderTests, IEventStore, IJobRunner, IS
     public DatabaseAwayTests()
     {
         store = new SqliteEventStore(PathOf("ledger.db"));
-        coordinator = new FederationCoordinator(new CoordinatorDependencies
-        {
-            Federation = "test",
-            Store = this,
-            Blobs = new FileBlobStore(PathOf("blobs")),
-            Signer = SimulatedSignatures.SignerOf("coordinator"),
-            Scheme = SimulatedSignatures.Scheme,
-            Jobs = this,
-            Connections = this,
-            Time = TimeProvider.System,
-        });
+        coordinator = Start();
         coordinator.Enrol(A, SimulatedSignatures.SignerOf("a").PublicKey);
     }
 
@@ -54,6 +44,8 @@ public sealed class DatabaseAwayTests : FolderTests, IEventStore, IJobRunner, IS
     [Fact]
     public void What_could_not_be_read_for_a_site_is_sent_when_the_database_is_back()
     {
+        // A restarted coordinator has no entries in memory.
+        coordinator = Start();
         isReadAway = true;
         coordinator.OnSiteConnected(A, Head.Empty);
         Assert.Equal(ErrorCodes.StorageUnavailable, coordinator.Paused?.Code);
@@ -108,6 +100,18 @@ public sealed class DatabaseAwayTests : FolderTests, IEventStore, IJobRunner, IS
         store.Dispose();
         base.Dispose();
     }
+
+    private FederationCoordinator Start() => new(new CoordinatorDependencies
+    {
+        Federation = "test",
+        Store = this,
+        Blobs = new FileBlobStore(PathOf("blobs")),
+        Signer = SimulatedSignatures.SignerOf("coordinator"),
+        Scheme = SimulatedSignatures.Scheme,
+        Jobs = this,
+        Connections = this,
+        Time = TimeProvider.System,
+    });
 
     private static void Reach(bool isAway)
     {

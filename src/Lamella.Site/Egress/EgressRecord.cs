@@ -8,7 +8,7 @@ namespace Lamella.Site;
 /// <param name="Kind">Kind of message; see <see cref="EgressKinds"/>. The prefix <c>refused:</c> marks a blocked message.</param>
 /// <param name="About">Subject: a run and round, a statement's type, or why a message was blocked.</param>
 /// <param name="Count">Number of messages; more than 1 in a summary.</param>
-/// <param name="Bytes">Bytes of the messages, without the framing of HTTP/2 and TLS.</param>
+/// <param name="Bytes">Bytes of the messages, without the framing of HTTP and TLS.</param>
 /// <param name="Offset">First byte of an update in this message; not 0 when an upload resumes. If the coordinator already has
 /// the same file, it is the length, and no bytes leave.</param>
 /// <param name="Sha256">Hash of an update, or of a statement's body; empty otherwise.</param>

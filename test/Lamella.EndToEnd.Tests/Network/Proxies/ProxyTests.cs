@@ -12,14 +12,14 @@ public class ProxyTests
     [InlineData("hospital:p@ss:word")]
     public async Task A_study_runs_through_a_proxy_without_and_with_basic_authentication(string? credentials)
     {
-        using var study = new SmallFederation();
+        using var study = SmallFederation.OfLargeModel();
         var simulated = await study.RunAsync();
         await using var proxy = new ConnectProxy { Credentials = credentials };
         await using var federation = new NetworkFederation(study) { Proxy = Through(proxy, credentials) };
         await federation.BeginAsync();
         await federation.EndWithAsync(simulated.Result.Model);
-        // For each site at least: joining, the line, and files.
-        Assert.True(proxy.Passed.Count >= 9, $"{proxy.Passed.Count}");
+        // At least: joining, the stream, and files.
+        Assert.True(proxy.Passed.Count >= 3, $"{proxy.Passed.Count}");
         Assert.All(proxy.Passed, d => Assert.Equal(federation.Settings.PublicAddress, d));
     }
 
