@@ -78,6 +78,24 @@ public sealed class DatabaseAwayTests : FolderTests, IEventStore, IJobRunner, IS
         Assert.Equal(store.Count - 1, coordinator.State.Head.Index);
     }
 
+    [Fact]
+    public async Task An_input_that_finds_the_database_away_does_not_lose_those_behind_it()
+    {
+        using var busy = new ManualResetEventSlim();
+        await using var mailbox = new Mailbox(fault => Assert.Fail(fault.Message));
+        var inputs = new WaitingInputs(coordinator, mailbox, fault => Assert.Fail(fault.Message));
+        var hasRun = false;
+        isReadAway = true;
+        mailbox.Post(busy.Wait);
+        inputs.Add(c => c.Receive(new SiteReport(A, c.State.Head, null)));
+        inputs.Add(_ => hasRun = true);
+        var reply = inputs.AskAsync(c => c.Receive(A, new byte[1], new byte[1]));
+        busy.Set();
+
+        Assert.Equal(ErrorCodes.StorageUnavailable, (await reply).Code);
+        Assert.True(hasRun);
+    }
+
     void IEventStore.Append(IReadOnlyList<LedgerEntry> entries)
     {
         flushes++;

@@ -40,22 +40,38 @@ internal sealed class WaitingInputs(FederationCoordinator coordinator, Mailbox m
         List<Action<FederationCoordinator>> taken;
         lock (gate)
             (taken, inputs, flush) = (inputs, [], null);
-        StatementReply? failure = BugReply;
-        Guard(() => failure = coordinator.InOneFlush(() => taken.ForEach(input => Guard(() => input(coordinator)))) ? null
-            : coordinator.PausedReply);
-        return failure;
-    }
-
-    /// <summary>Keeps a bug in one input from stopping the others.</summary>
-    private void Guard(Action action)
-    {
         try
         {
-            action();
+            return coordinator.InOneFlush(() => RunAll(taken)) ? null : coordinator.PausedReply;
         }
-        catch (Exception fault) when (!FederationCoordinator.IsPausing(fault))
+        catch (Exception fault)
         {
             onFault(fault);
+            return BugReply;
         }
+    }
+
+    /// <summary>Runs every input, also after one has failed: nobody would repeat the result of a job.</summary>
+    private void RunAll(List<Action<FederationCoordinator>> taken)
+    {
+        Exception? pausing = null;
+        foreach (var input in taken)
+        {
+            try
+            {
+                input(coordinator);
+            }
+            catch (Exception fault) when (FederationCoordinator.IsPausing(fault))
+            {
+                pausing = fault;
+            }
+            catch (Exception fault)
+            {
+                onFault(fault);
+            }
+        }
+
+        if (pausing is not null)
+            throw pausing;
     }
 }
