@@ -3,7 +3,9 @@ namespace Lamella.Simulation;
 /// <summary>Finds what is needed to show what the models of a simulated study look at.</summary>
 public static class StudyExplainer
 {
-    /// <summary>Creates the job that shows them on a hospital's test patients.</summary>
+    /// <summary>
+    /// Finds them for a hospital's test patients, without opening any patient's data. <see cref="ExplainJobBuilder.From"/> continues.
+    /// </summary>
     /// <param name="results">The study's output folder.</param>
     /// <param name="seed">The seed of the models; null: the first that was trained.</param>
     /// <param name="output">The folder of the page.</param>
@@ -15,20 +17,28 @@ public static class StudyExplainer
         if (study.Protocol.Inputs.Bags is not { Kind: BagKind.Tiles })
             throw new LamellaException(ErrorCodes.UsageWrong, "There is nothing to show: the models of this study do not read tiles.",
                 "Choose a study of slides.");
-        var (source, drawn) = (study.Sites[site], seed ?? SeedOf(study.Protocol, results));
+        var (protocol, drawn, hospital) = (study.Protocol, seed ?? SeedOf(study.Protocol, results), Locate(site, study.Sites[site]));
+        var totals = study.ReadScaling() ?? ResultsModels.ReadTotals(results, protocol);
+        var isComputed = protocol.Inputs.IsHarmonised || (protocol.Inputs.UsesSums && totals is null);
         return new ArmsJob
         {
-            Study =
-                new StudyUse(JsonElement.Parse(ProtocolEncoding.Encode(whole)), site, source.Secret, TriesLeak: false) { Model = model },
-            Map = MapReader.WithFullPaths(source.Map, Path.GetFullPath(source.Folder)),
-            MapFile = Path.GetFullPath(source.MapFile),
+            Study = new StudyUse(JsonElement.Parse(ProtocolEncoding.Encode(whole)), site, hospital.Secret, TriesLeak: false)
+            {
+                Model = model,
+            },
+            Map = hospital.Map,
+            MapFile = hospital.MapFile,
             Models = ModelsOf(study, Path.GetFullPath(results), drawn),
             Results = Path.GetFullPath(Path.Combine(results, ResultsFile.ResultsName)),
             Seed = drawn,
-            Totals = new StudyDataLoader(study).Load(drawn).Sites.First(s => s.Site.Id == site).Totals,
+            Totals = isComputed ? null : totals,
+            ScaledBy = isComputed ? [.. study.Sites.Select(s => Locate(s.Key, s.Value))] : [],
             Output = Path.GetFullPath(output),
         };
     }
+
+    private static SimulatedHospital Locate(SiteId site, SiteSource source) =>
+        new(site, MapReader.WithFullPaths(source.Map, Path.GetFullPath(source.Folder)), Path.GetFullPath(source.MapFile), source.Secret);
 
     /// <summary>Gets the main federated model, then the hospitals' own.</summary>
     private static ImmutableArray<ArmFile> ModelsOf(Study study, string results, ulong seed)

@@ -22,8 +22,10 @@ public sealed class JobRunner : IDisposable
                 InspectJob slide => Answer(job, SlideInspection.Of(slide.Slide, slide.MicronsPerPixel, cancellation)),
                 BagsJob bags => Answer(job, BagsHandler.Run(bags, progress, cancellation)),
                 EncoderJob encoder => Answer(job, Import(encoder)),
-                ModelJob model => new JobResult(job) { Applied = ModelHandler.Run(model, progress, cancellation) },
-                ArmsJob arms => new JobResult(job) { Applied = CasesHandler.Run(arms, progress, cancellation) },
+                CasesJob cases => new JobResult(job)
+                {
+                    Applied = ExplainHandler.Run(cases as ExplainJob ?? ExplainJobBuilder.From(cases).Build(), progress, cancellation),
+                },
                 TilesJob tiles => new JobResult(job) { Tiles = TilesHandler.Run(tiles, progress, cancellation) },
                 SelfTestJob test => new JobResult(job) { SelfTest = Test(test) },
                 _ => throw new ArgumentException($"Unknown job: {spec.GetType().Name}.", nameof(folder)),

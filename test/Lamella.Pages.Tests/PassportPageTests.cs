@@ -63,16 +63,9 @@ public sealed class PassportPageTests : FolderTests
         Assert.Equal(1, tiles.Count * (Logit(Without(-1)) - Logit(Without(strongest))) / added, 0.01);
     }
 
-    private ModelApplied Apply(PaintedPatients painted, StudyProtocol protocol, PageChoices choices, int cases = 1) => ModelHandler.Run(
-        new ModelJob
-        {
-            Passport = WritePassport(protocol),
-            Map = new SiteMap { Tables = [], Bags = painted.Store.BagFolder },
-            MapFile = "",
-            Output = PathOf("cases"),
-            Cases = cases,
-            Choices = choices,
-        }, _ => { }, CancellationToken.None);
+    private ModelApplied Apply(PaintedPatients painted, StudyProtocol protocol, PageChoices choices, int cases = 1) => ExplainHandler.Run(
+        new ExplainJobBuilder(new PassportModel(WritePassport(protocol)), new SiteMap { Tables = [], Bags = painted.Store.BagFolder }, "",
+            PathOf("cases")).WithPage(cases, regions: null, choices).Build(), _ => { }, CancellationToken.None);
 
     private JsonElement Read(string script)
     {

@@ -14,7 +14,8 @@ internal static class DemoCases
     {
         KeepOwnModels(folder);
         var study = Study.LoadResults(folder.FullName, folder.Data);
-        var job = StudyExplainer.CreateJob(study, folder.FullName, site, seed: null, folder.Cases) with { Cases = Patients };
+        var job = ExplainJobBuilder.From(StudyExplainer.CreateJob(study, folder.FullName, site, seed: null, folder.Cases))
+            .WithPage(Patients, regions: null, new PageChoices()).Build();
 
         // The demo has painted these slides itself, so it also runs where there is no sandbox.
         await ConfinedWorker.ApplyAsync(job, isUnconfined: !ConfinedWorker.HasSandbox, cancellation);
@@ -39,9 +40,8 @@ internal static class DemoCases
         foreach (var site in study.TrainingSites)
         {
             var own = new SiteFolder(Path.Combine(folder.Hosts, site.Value));
-            var model = Path.ChangeExtension(PredictionsCsv.FileName(ArmNames.Local(site), null, run.Seed), ".safetensors");
             File.Copy(Path.Combine(new JobFolder(own.JobsOf(study.ProtocolSha256)).LocalOf(study.Protocol, run), JobFolder.LocalModel),
-                Path.Combine(results, "models", model), overwrite: true);
+                ResultsModels.FileOf(results, ArmNames.Local(site), null, run.Seed), overwrite: true);
             var draws = Path.Combine(results, Study.DrawsName, site.Value, SiteFolder.StudiesName);
             Directory.CreateDirectory(draws);
             File.Copy(StudySecrets.FileOf(own.Studies, study.ProtocolSha256), StudySecrets.FileOf(draws, study.ProtocolSha256),

@@ -27,14 +27,14 @@ internal static class ExplainVerb
             if (hospital is null ? data is not null && !arguments.HasMap(parsed) : data is null)
                 throw new LamellaException(ErrorCodes.UsageWrong, "--data and --site belong together.",
                     "For the test patients of a simulation give both; for other patients, --map FILE or --bags FOLDER.");
-            CasesJob job = hospital is not null && Study.LoadResults(folder, data!) is var study
-                ? StudyExplainer.CreateJob(study, folder, study.FindSite(hospital), parsed.GetValue(seed),
-                    parsed.GetRequiredValue(arguments.Output))
-                : arguments.CreateJob(parsed, folder);
+            var builder = hospital is not null && Study.LoadResults(folder, data!) is var study
+                ? ExplainJobBuilder.From(StudyExplainer.CreateJob(study, folder, study.FindSite(hospital), parsed.GetValue(seed),
+                    parsed.GetRequiredValue(arguments.Output)))
+                : arguments.StartJob(parsed, folder);
             var (cases, regions, choices) = page.Read(parsed);
-            var applied = await ConfinedWorker.ApplyAsync(job with { Cases = cases, Regions = regions, Choices = choices },
-                parsed.GetValue(arguments.Unconfined), cancellation);
-            if (job is ModelJob)
+            var job = builder.WithPage(cases, regions, choices).Build();
+            var applied = await ConfinedWorker.ApplyAsync(job, parsed.GetValue(arguments.Unconfined), cancellation);
+            if (job.Models is PassportModel)
                 ModelSummary.Write(applied, job.Output, Console.Out);
             else
                 ModelSummary.WritePage(applied, job.Output, Console.Out);

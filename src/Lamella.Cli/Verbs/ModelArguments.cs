@@ -30,18 +30,13 @@ internal sealed class ModelArguments
 
     public bool HasMap(ParseResult parsed) => parsed.GetValue(map) is not null;
 
-    /// <summary>Creates the job that applies a model.</summary>
+    /// <summary>Starts the job that applies a model.</summary>
     /// <exception cref="LamellaException">The map is missing or invalid.</exception>
-    public ModelJob CreateJob(ParseResult parsed, string passport)
+    public ExplainJobBuilder StartJob(ParseResult parsed, string passport)
     {
         var (patients, file) = ReadMap(parsed);
-        return new ModelJob
-        {
-            Passport = Path.GetFullPath(ResultsPassport.Find(passport)),
-            Map = patients,
-            MapFile = file,
-            Output = Path.GetFullPath(parsed.GetRequiredValue(Output)),
-        };
+        return new ExplainJobBuilder(new PassportModel(Path.GetFullPath(ResultsPassport.Find(passport))), patients, file,
+            parsed.GetRequiredValue(Output));
     }
 
     /// <summary>Reads a map, with paths in full.</summary>

@@ -11,7 +11,7 @@ internal static class PredictVerb
         arguments.AddTo(command);
         command.SetAction(async (parsed, cancellation) =>
         {
-            var job = arguments.CreateJob(parsed, parsed.GetRequiredValue(model));
+            var job = arguments.StartJob(parsed, parsed.GetRequiredValue(model)).Build();
             var applied = await ConfinedWorker.ApplyAsync(job, parsed.GetValue(arguments.Unconfined), cancellation);
             ModelSummary.Write(applied, job.Output, Console.Out);
         });

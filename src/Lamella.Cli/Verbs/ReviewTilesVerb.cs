@@ -38,7 +38,7 @@ internal static class ReviewTilesVerb
                     "Choose an empty folder with --out.");
             var source = new StudyTiles(Path.GetFullPath(parsed.GetRequiredValue(results)), FullPath(data), parsed.GetValue(site),
                 FullPath(deployed));
-            var job = source.CreateJob(Path.GetFullPath(place)) with
+            var job = await source.CreateJobAsync(Path.GetFullPath(place), cancellation) with
             {
                 Patients = parsed.GetValue(patients),
                 TilesPerPatient = parsed.GetValue(tiles),
@@ -79,7 +79,8 @@ internal static class ReviewTilesVerb
                     + $"{imported.Answers.Count(a => a is not null)} of {imported.Answers.Length} tiles");
             }
 
-            await RunAsync(StudyTiles.Read(place).CreateJob(place) with { HasAnswers = true }, parsed.GetValue(unconfined), cancellation);
+            var job = await StudyTiles.Read(place).CreateJobAsync(place, cancellation);
+            await RunAsync(job with { HasAnswers = true }, parsed.GetValue(unconfined), cancellation);
         }, cancellation));
         return command;
     }

@@ -32,8 +32,13 @@ internal static class SlidesExtractVerb
         command.SetAction(async (parsed, cancellation) =>
         {
             var folder = parsed.GetRequiredValue(output);
-            var shared = new SlideWorkers(parsed.GetValue(workers), parsed.GetValue(cluster), parsed.GetValue(arguments.Unconfined));
-            var report = await shared.ExtractAsync(arguments.Job(parsed, folder), cancellation);
+            var report = await JobProgressBar.ShowAsync("slides", progress => new SlideExtraction(
+                ConfinedWorker.CreateJobs(parsed.GetValue(arguments.Unconfined)), parsed.GetValue(workers),
+                ReadCluster(parsed.GetValue(cluster)), TimeProvider.System)
+            {
+                OnProgress = progress,
+                OnWorkerFailed = fault => Console.Error.WriteLine($"A worker has ended early. {fault.Code}: {fault.Fault}"),
+            }.ExtractAsync(arguments.Job(parsed, folder), cancellation));
             using var store = SlideStore.OpenForReading(folder);
             var slides = store.Catalogue.Slides();
             if (parsed.GetValue(json))
@@ -45,7 +50,12 @@ internal static class SlidesExtractVerb
         return command;
     }
 
-    private static void PrintReport(ExtractionReport report, IReadOnlyList<SlideRecord> slides, SlideStore store)
+    /// <exception cref="LamellaException">The file has no settings of a cluster.</exception>
+    private static ClusterSettings? ReadCluster(string? file) => file is null ? null : SiteSettings.Read(file).Cluster
+        ?? throw new LamellaException(ErrorCodes.UsageWrong, $"'{file}' does not exist or has no part 'cluster'.",
+            "Write the settings of the cluster there; docs/cluster.md has examples.");
+
+    private static void PrintReport(SlidesExtracted report, IReadOnlyList<SlideRecord> slides, SlideStore store)
     {
         var summary = report.Summary;
         foreach (var slide in slides.Where(slide => slide.Verdict == SlideVerdict.Refused))
@@ -64,7 +74,8 @@ internal static class SlidesExtractVerb
 
         if (BadTiles.Sum(slides.Select(slide => slide.Measures.BadTiles)) is { Count: > 0 } bad)
             Console.WriteLine($"Bad tiles: {bad}. Left out of the bags: {bad.LeftOut:N0}.");
-        SlideVerdictWriter.WritePatients(report.Owners,
+        SlideVerdictWriter.WritePatients(
+            report.Owners is { } table ? new SlideOwners(table.Patients, table.PatientColumn, table.SlideColumn) : null,
             slides.Where(slide => slide.BagSha256.Length > 0).Select(slide => slide.Patient), "a feature bag");
         if (summary.Gone > 0)
             Console.WriteLine($"Slides in the catalogue that were moved or deleted: {summary.Gone:N0}. Their bags are kept. To remove a "
@@ -76,5 +87,5 @@ internal static class SlidesExtractVerb
     }
 
     /// <summary>What <c>--json</c> prints.</summary>
-    private sealed record Output(ExtractionSummary Summary, string Store, string ContractSha256, IReadOnlyList<SlideRecord> Slides);
+    private sealed record Output(ExtractionCounts Summary, string Store, string ContractSha256, IReadOnlyList<SlideRecord> Slides);
 }

@@ -61,7 +61,7 @@ internal static class StudyDraftVerbs
         {
             table, sheet, header, bags, output, outcome, time, start, seen, patient, site, include, head, encoder, force,
         };
-        command.SetAction(parsed => StudyDrafter.Run(
+        command.SetAction(parsed => Draft(
             new StudyDraftRequest(
                 parsed.GetRequiredValue(table), parsed.GetValue(bags) ?? [], parsed.GetValue(output) ?? "", parsed.GetValue(outcome) ?? "",
                 parsed.GetValue(time)?.FirstOrDefault() ?? "", parsed.GetValue(seen) ?? "", parsed.GetValue(patient) ?? [],
@@ -78,6 +78,36 @@ internal static class StudyDraftVerbs
         return command;
     }
 
+    private static void Draft(StudyDraftRequest request, TextWriter output, TextWriter notes)
+    {
+        var drafted = StudyDrafter.Draft(request, (request.Output.Length > 0 ? output : notes).WriteLine);
+        if (drafted.MapFolder is not null)
+        {
+            WriteNextSteps(drafted, request.Output, output);
+            return;
+        }
+
+        output.Write(drafted.Draft.Protocol);
+        notes.WriteLine("A study also needs a map for each hospital. To write the protocol and the maps, add: --out study.yaml");
+    }
+
+    private static void WriteNextSteps(DraftedStudy drafted, string protocol, TextWriter output)
+    {
+        var (draft, data, maps, isEncoderUnnamed) = drafted;
+        output.WriteLine($"Drafted {protocol}, with {draft.Maps.Count} site map{(draft.Maps.Count == 1 ? "" : "s")} in {maps}.");
+        foreach (var note in draft.ColumnNotes.Concat(draft.SiteNotes))
+            output.WriteLine(note);
+        if (isEncoderUnnamed)
+            output.WriteLine("The bags do not name their encoder, so Lamella cannot check that all hospitals used the same one. If they "
+                + "did, name it in every map: add --encoder NAME --force");
+        if (draft.Maps.Count == 1)
+            output.WriteLine("The study has one hospital only. If a column names the hospital, add: --site COLUMN --force");
+        foreach (var doubt in draft.Doubts)
+            output.WriteLine($"{doubt} If another column names the patients, add: --id COLUMN --force");
+        output.WriteLine("Complete the lines marked WRITE, and confirm the guesses marked CHECK. Then run:");
+        output.WriteLine($"  ./lamella study check {ShellWord.Quote(protocol)} --data {ShellWord.Quote(data)}");
+    }
+
     private static Command Check()
     {
         var study = new Argument<string>("study") { Description = "The study protocol, YAML or JSON." };
@@ -91,8 +121,14 @@ internal static class StudyDraftVerbs
         var verbose = new Option<bool>("--verbose") { Description = "Print the table of predictors by hospitals, also if it is long." };
         var command = new Command("check", "Check a protocol and, with --data, every site's tables "
             + "and bags. Lists all errors.") { study, data, set, policy, verbose };
-        command.SetAction(parsed => StudyChecker.Run(parsed.GetRequiredValue(study), parsed.GetValue(data), parsed.GetValue(set) ?? [],
-            parsed.GetValue(policy), parsed.GetValue(verbose), parsed.InvocationConfiguration.Output));
+        command.SetAction(parsed =>
+        {
+            var file = parsed.GetRequiredValue(study);
+            var found = StudyChecker.Check(file, parsed.GetValue(data), parsed.GetValue(set) ?? [], parsed.GetValue(policy));
+            StudyFindingsWriter.Write(found, file, parsed.GetValue(policy), parsed.GetValue(verbose),
+                parsed.InvocationConfiguration.Output);
+            return found.IsPassed ? 0 : 1;
+        });
         return command;
     }
 

@@ -13,21 +13,12 @@ internal static class VariableTable
     /// <summary>More lines do not fit a screen.</summary>
     private const int MaxLines = 40;
 
-    /// <summary>Writes the warning of predictors that give away the outcome; without cohorts, by their names.</summary>
-    public static void WriteWarning(StudyProtocol protocol, IEnumerable<Cohort> cohorts, TextWriter output)
-    {
-        var patients = cohorts.SelectMany(c => c.Train.Concat(c.Test));
-        if (LeakWarning.Of(protocol, [.. patients.Select(p => (p.Values, p.OutcomeValue, p.OutcomeTime))]) is { } warning)
-            output.WriteLine(warning);
-    }
-
     /// <summary>Writes the table; of a long one only the findings, unless <paramref name="isVerbose"/>.</summary>
-    public static void Write(StudyProtocol protocol, IReadOnlyList<Cohort> cohorts, bool isVerbose, TextWriter output)
+    public static void Write(IReadOnlyList<VariableReview> rows, IReadOnlyList<Cohort> cohorts, bool isVerbose, TextWriter output)
     {
-        if (cohorts.Count == 0 || protocol.Inputs.Clinical.IsEmpty)
+        if (rows.Count == 0)
             return;
-        var rows = protocol.Inputs.Clinical.Select((name, i) => (Name: name, Review: new VariableReview(protocol, cohorts, i))).ToList();
-        var findings = rows.SelectMany(r => r.Review.Find()).ToList();
+        var findings = rows.SelectMany(row => row.Find()).ToList();
         using var text = new StringWriter();
         var console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(text), Ansi = AnsiSupport.No });
         console.Profile.Width = Width;
@@ -36,8 +27,12 @@ internal static class VariableTable
             // A finding about all hospitals is in the first table.
             var shown = findings.Where(f => some.Any(c => c.Site == (f.Site ?? cohorts[0].Site))).ToLookup(f => f.Variable, f => f.Words);
             var table = new Table().AddColumns(["variable", .. some.Select(c => Markup.Escape(c.Site.Value)), "check"]);
-            foreach (var (name, review) in rows)
-                table.AddRow([new Text(name), .. some.Select(c => new Text(review.Summary(c))), new Text(string.Join("\n", shown[name]))]);
+            foreach (var row in rows)
+            {
+                table.AddRow([new Text(row.Name), .. some.Select(c => new Text(row.Summary(c))),
+                    new Text(string.Join("\n", shown[row.Name]))]);
+            }
+
             console.Write(table);
             if (!isVerbose && text.ToString().Count(c => c == '\n') > MaxLines)
             {

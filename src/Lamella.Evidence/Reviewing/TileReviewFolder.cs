@@ -1,31 +1,44 @@
 using System.Text.Json.Serialization;
+using System.Text.RegularExpressions;
 
 namespace Lamella.Evidence;
 
 /// <summary>
 /// The folder of a blinded reading of tiles. Readers get the folder <c>readers</c> and nothing else: the key and the answers lie beside it.
 /// </summary>
-public sealed class TileReviewFolder(string folder)
+public sealed partial class TileReviewFolder(string folder)
 {
+    /// <summary>Name of the list of tiles in the readers' folder.</summary>
+    public const string Index = "tiles.js";
+
+    /// <summary>Name of the file that says where the tiles come from.</summary>
+    public const string SourceName = "source.json";
+
+    private const string ReadersName = "readers", PageName = "review.html", KeyName = "key.json", FeaturesName = "features.json",
+        TissuesName = "tissues.json", AnswersName = "answers.json";
+
     private static readonly JsonSerializerOptions Json = new()
     {
         PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
         Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
     };
 
+    /// <summary>Gets the names of the files in the readers' folder that do not depend on the tiles.</summary>
+    public static ImmutableArray<string> Viewer { get; } = [PageName, "review.css", "review.js"];
+
     /// <summary>Gets the folder that readers open.</summary>
-    public string Readers => Path.Combine(folder, "readers");
+    public string Readers => Path.Combine(folder, ReadersName);
 
     /// <summary>Gets the path of their page.</summary>
-    public string Page => Path.Combine(Readers, "review.html");
+    public string Page => Path.Combine(Readers, PageName);
 
-    private string KeyFile => Path.Combine(folder, "key.json");
+    private string KeyFile => Path.Combine(folder, KeyName);
 
-    private string FeaturesFile => Path.Combine(folder, "features.json");
+    private string FeaturesFile => Path.Combine(folder, FeaturesName);
 
-    private string TissuesFile => Path.Combine(folder, "tissues.json");
+    private string TissuesFile => Path.Combine(folder, TissuesName);
 
-    private string AnswersFile => Path.Combine(folder, "answers.json");
+    private string AnswersFile => Path.Combine(folder, AnswersName);
 
     /// <summary>Saves the key.</summary>
     public void Save(TileKey key) => JsonFile.Replace(KeyFile, key, Json);
@@ -84,5 +97,25 @@ public sealed class TileReviewFolder(string folder)
     public IReadOnlyList<float[]> ReadFeatures() => JsonFile.Read<List<float[]>>(FeaturesFile, Json)
         ?? throw new LamellaException(ErrorCodes.FileMissing, $"'{folder}' has no features of tiles.", "Draw the tiles again.");
 
+    /// <summary>
+    /// Lists all that Lamella wrote, unless the tiles are of another study. The files that readers saved are theirs, and not among them.
+    /// The key comes last, so that an interrupted deletion can resume.
+    /// </summary>
+    /// <exception cref="LamellaException">The key is damaged.</exception>
+    public IReadOnlyList<string> ListFor(string study)
+    {
+        // The pictures are written before the key, so an interrupted draw leaves them alone.
+        var pictures = PageFiles.List(folder).Where(name => Picture().IsMatch(name));
+        using var key = JobFolder.OpenRegularFile(KeyFile);
+        if (key is null)
+            return [.. pictures];
+        string[] others = [.. Viewer.Add(Index).Select(name => $"{ReadersName}/{name}"), FeaturesName, TissuesName, AnswersName,
+            SourceName, KeyName];
+        return ReadKey().Study == study ? [.. pictures, .. PageFiles.Find(folder, others)] : [];
+    }
+
     private List<TileAnswers> ReadAnswers() => JsonFile.Read<List<TileAnswers>>(AnswersFile, Json) ?? [];
+
+    [GeneratedRegex(@"\Areaders/tiles/\d{4,}(-around)?\.jpg(\.part)?\z")]
+    private static partial Regex Picture();
 }

@@ -9,45 +9,27 @@ namespace Lamella.Pathology;
 /// <param name="name">The queue's name; the same command has the same queue.</param>
 public sealed class SlideQueue(string store, string name)
 {
-    private const string RowsName = "rows", HeartbeatName = "heartbeat";
+    private const string RowsName = "rows";
 
-    private readonly string folder = Path.Combine(QueuesOf(store), name);
+    private readonly SlideQueueFolder files = new(store, name);
 
-    private string Tickets => Path.Combine(folder, "tickets");
+    /// <inheritdoc cref="SlideQueueFolder.CountSlides"/>
+    public int CountSlides() => files.CountSlides();
 
-    /// <summary>Counts the slides that are not finished.</summary>
-    public int CountSlides() => List().Count;
+    /// <inheritdoc cref="SlideQueueFolder.ListTaken"/>
+    public IReadOnlyList<string> ListTaken(string worker) => files.ListTaken(worker);
 
-    /// <summary>Lists the slides that a worker has taken and not finished, for a message.</summary>
-    public IReadOnlyList<string> ListTaken(string worker) =>
-        [.. List().Where(ticket => ticket.Worker == worker).Select(ticket => PrintableText.Of(Read(ticket)))];
-
-    /// <summary>Gives back the slides of a worker whose process has ended.</summary>
-    public void End(string worker)
-    {
-        if (Directory.Exists(FolderOf(worker)))
-            File.Delete(HeartbeatFileOf(worker));
-    }
+    /// <inheritdoc cref="SlideQueueFolder.End"/>
+    public void End(string worker) => files.End(worker);
 
     /// <summary>Lists the tickets, large slides first.</summary>
-    internal IReadOnlyList<SlideTicket> List()
-    {
-        try
-        {
-            return [.. Directory.GetFiles(Tickets).Where(file => !file.EndsWith(DurableFile.TemporaryExtension, StringComparison.Ordinal))
-                .Select(file => SlideTicket.Parse(Path.GetFileName(file))).OrderBy(ticket => ticket.Slide, StringComparer.Ordinal)];
-        }
-        catch (DirectoryNotFoundException)
-        {
-            return [];
-        }
-    }
+    internal IReadOnlyList<SlideTicket> List() => files.List();
 
     /// <summary>Adds a slide.</summary>
     internal void Add(SlideTicket ticket, string file)
     {
-        Directory.CreateDirectory(Tickets);
-        var path = PathOf(ticket);
+        Directory.CreateDirectory(files.Tickets);
+        var path = files.PathOf(ticket);
         File.WriteAllText(path + DurableFile.TemporaryExtension, file);
         File.Move(path + DurableFile.TemporaryExtension, path, overwrite: true);
     }
@@ -58,43 +40,43 @@ public sealed class SlideQueue(string store, string name)
         var taken = ticket with { Worker = worker };
         try
         {
-            File.Move(PathOf(ticket), PathOf(taken), overwrite: true);
+            File.Move(files.PathOf(ticket), files.PathOf(taken), overwrite: true);
             return taken;
         }
         catch (IOException)
         {
             // A network share may rename the file and lose the answer.
-            return File.Exists(PathOf(taken)) ? taken : null;
+            return File.Exists(files.PathOf(taken)) ? taken : null;
         }
     }
 
     /// <summary>Reads the slide's path, relative to the folder of slides; empty if a power failure has damaged the ticket.</summary>
-    internal string Read(SlideTicket ticket) => File.ReadAllText(PathOf(ticket));
+    internal string Read(SlideTicket ticket) => files.Read(ticket);
 
     /// <summary>Saves a slide's row and deletes its ticket, unless the slide was given to another worker meanwhile.</summary>
     internal void Finish(SlideTicket ticket, SlideRecord? record)
     {
-        if (!File.Exists(PathOf(ticket)))
+        if (!File.Exists(files.PathOf(ticket)))
             return;
         if (record is not null)
             JsonFile.Replace(Path.Combine(FolderOf(ticket.Worker!), RowsName, ticket.Slide + ".json"), record);
-        File.Delete(PathOf(ticket));
+        File.Delete(files.PathOf(ticket));
     }
 
     /// <summary>Gets the folder in which a worker writes.</summary>
-    internal string FolderOf(string worker) => Path.Combine(folder, worker);
+    internal string FolderOf(string worker) => files.FolderOf(worker);
 
     /// <summary>Gets the file with a worker's heartbeat, which changes while the worker runs.</summary>
-    internal string HeartbeatFileOf(string worker) => Path.Combine(FolderOf(worker), HeartbeatName);
+    internal string HeartbeatFileOf(string worker) => files.HeartbeatFileOf(worker);
 
     /// <summary>Moves what workers have finished into the store, and deletes queues without tickets.</summary>
     /// <returns>The rows, by file.</returns>
     internal static IReadOnlyDictionary<string, SlideRecord> Collect(SlideStore store, BagCommitter committer)
     {
         var collected = new Dictionary<string, SlideRecord>();
-        if (!Directory.Exists(QueuesOf(store.Folder)))
+        if (!Directory.Exists(SlideQueueFolder.QueuesOf(store.Folder)))
             return collected;
-        foreach (var folder in Directory.GetDirectories(QueuesOf(store.Folder)))
+        foreach (var folder in Directory.GetDirectories(SlideQueueFolder.QueuesOf(store.Folder)))
         {
             var isFinished = new SlideQueue(store.Folder, Path.GetFileName(folder)).CountSlides() == 0;
             foreach (var worker in Directory.GetDirectories(folder).Where(inner => Directory.Exists(Path.Combine(inner, RowsName))))
@@ -115,8 +97,4 @@ public sealed class SlideQueue(string store, string name)
 
         return collected;
     }
-
-    private static string QueuesOf(string store) => Path.Combine(store, "private", "queues");
-
-    private string PathOf(SlideTicket ticket) => Path.Combine(Tickets, ticket.FileName);
 }

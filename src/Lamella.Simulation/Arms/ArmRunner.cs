@@ -24,7 +24,7 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
     public static string RecordFile(ArmKey key) => Path.Combine("state", "arms", key.FileName + ".json");
 
     /// <summary>Gets the path of an arm's model.</summary>
-    public static string ModelFile(ArmKey key) => Path.Combine("models", key.FileName + ".safetensors");
+    public static string ModelFile(ArmKey key) => ResultsModels.FileOf(results: "", key.Arm, key.Strategy, key.Seed);
 
     /// <summary>Reports the expected work of the arms.</summary>
     public void ReportPlan()

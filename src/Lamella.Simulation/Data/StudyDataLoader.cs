@@ -27,7 +27,7 @@ internal sealed class StudyDataLoader(Study study, ISimulationProgress? progress
         RequireOneContract();
 
         var sites = LoadEach($"Loading hospitals, seed {seed}", cohorts, c => c.Loader.Load(c.Cohort, seed));
-        List<ColumnSums>? harmonised = protocol.Inputs.IsHarmonised ? [.. TotalsOf(sites)] : null;
+        List<ColumnSums>? harmonised = protocol.Inputs.IsHarmonised ? [.. Harmoniser.TotalsOf(protocol, sites)] : null;
         if (harmonised is not null)
             sites = [.. sites.Zip(harmonised, (site, own) =>
             {
@@ -73,15 +73,6 @@ internal sealed class StudyDataLoader(Study study, ISimulationProgress? progress
                 progress?.OnLoading(stage, ++done, items.Count);
             return loaded;
         });
-    }
-
-    /// <summary>Gets the sums that harmonise each site's inputs: clinical numbers and features of tiles are two sets of columns.</summary>
-    private IEnumerable<ColumnSums> TotalsOf(List<SiteData> sites)
-    {
-        var numbers = protocol.Inputs.Standardise == Standardisation.Harmonised ? CovariateLayout.Numbers(protocol).Length : 0;
-        IReadOnlyList<ColumnSums> Of(Range columns) =>
-            Harmoniser.TotalsOf(sites.ConvertAll(s => s.SumsByOutcome.Select(o => o.Slice(columns)).ToImmutableArray()));
-        return Of(..numbers).Zip(Of(numbers..), (clinical, tiles) => clinical.Append(tiles));
     }
 
     /// <summary>

@@ -14,6 +14,7 @@ public sealed class SiteAdministration(
 {
     private readonly StudyApprovals approvals = new(folder, id, policies, cohorts, time);
     private readonly TileReleases tiles = new(folder, id);
+    private readonly TileReviews reviews = new(folder, id, cohorts);
 
     /// <summary>Gets the information that an approval of a study depends on now.</summary>
     /// <exception cref="LamellaException">The study or cohort does not exist, or the data do not fit the study.</exception>
@@ -71,12 +72,12 @@ public sealed class SiteAdministration(
     /// <exception cref="LamellaException">Model or cohort are invalid, or another coordinator signed the model.</exception>
     public async Task<ModelApplied> ExplainAsync(ExplainRequest request, string account, CancellationToken cancellation)
     {
-        var (passport, study) = await OpenAsync(request.Model);
-        List<string> studies = [passport.Study];
-        foreach (var other in request.Choices.Passports)
-            studies.Add((await OpenAsync(other)).Passport.Study);
-        var applied = await cohorts.ApplyAsync(request, passport, study, id, cancellation);
-        log.ModelApplied(account, string.Join(", ", studies), request.Cohort, request.Output);
+        List<(ModelPassport Passport, StudyState? Study)> models = [];
+        foreach (var place in request.Choices.Passports.Prepend(request.Model))
+            models.Add(await OpenAsync(place));
+        var applied = await cohorts.ApplyAsync(request, models[0].Passport, models[0].Study, id,
+            [.. models.Skip(1).Select(m => m.Study).OfType<StudyState>()], cancellation);
+        log.ModelApplied(account, string.Join(", ", models.Select(m => m.Passport.Study)), request.Cohort, request.Output);
         return applied;
 
         async Task<(ModelPassport Passport, StudyState? Study)> OpenAsync(string place)
@@ -104,6 +105,11 @@ public sealed class SiteAdministration(
         log.Paused(request.Pause);
         return request.Pause;
     }
+
+    /// <summary>Creates the job that draws or tests the tiles of a blinded reading. It contains the study's secret.</summary>
+    /// <exception cref="LamellaException">The site has no data of the study, or its tiles cannot be reviewed.</exception>
+    public Task<TilesJob> CreateTilesJobAsync(TileReviewRequest request) =>
+        site.RunAsync(agent => reviews.CreateJob(agent.View.Studies.GetValueOrDefault(request.Study), request));
 
     /// <summary>Gets the counts of decisive tiles that a study would get.</summary>
     /// <exception cref="LamellaException">The study is unknown, or the answers are about other tiles.</exception>

@@ -155,29 +155,28 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
     /// <param name="study">The model's study, if this federation had it.</param>
     /// <exception cref="LamellaException">The model or the data are invalid, or the worker cannot run.</exception>
     public Task<ModelApplied> ApplyAsync(ExplainRequest request, ModelPassport model, StudyState? study, SiteId site,
-        CancellationToken cancellation)
+        CancellationToken cancellation) => ApplyAsync(request, model, study, site, [], cancellation);
+
+    /// <param name="beside">This federation's studies of the models that are shown beside it.</param>
+    internal Task<ModelApplied> ApplyAsync(ExplainRequest request, ModelPassport model, StudyState? study, SiteId site,
+        IEnumerable<StudyState> beside, CancellationToken cancellation)
     {
         var cohort = store.Require(request.Cohort);
         var hasPart = study is not null && bindings.Find(study.Study)?.Cohort == cohort.Name;
         var own = study is null ? "" : Path.Combine(
             new JobFolder(folder.JobsOf(study.Study)).LocalOf(study.Protocol, new RunId(study.Study, model.Strategy, model.Seed)),
             JobFolder.LocalModel);
-        DurableFile.CreatePrivateFolder(request.Output);
-        return Questions.AskAsync(
-            new ModelJob
-            {
-                Passport = request.Model,
-                Map = cohort.ToMap(),
-                MapFile = cohort.MapFile,
-                Output = request.Output,
-                Slides = request.Slides is { } slides ? [slides] : [],
-                Regions = request.Regions,
-                Cases = request.Cases,
-                Choices = request.Choices,
-                OwnModel = hasPart && File.Exists(own) ? own : null,
-                Study = hasPart ? UseOf(study!, site) : null,
-            },
-            result => result.Applied, null, cancellation);
+        var models = new PassportModel(request.Model, hasPart && File.Exists(own) ? own : null);
+        var job = new ExplainJobBuilder(models, cohort.ToMap(), cohort.MapFile, request.Output)
+            .ForTestPatients(hasPart ? UseOf(study!, site) : null)
+            .WithPage(request.Cases, request.Regions, request.Choices)
+            .WithSlides(request.Slides is { } slides ? [slides] : [])
+            .PurgedWith([.. beside.Prepend(study).OfType<StudyState>().Select(s => s.Study).Distinct()])
+            .Build();
+        DurableFile.CreatePrivateFolder(job.Output);
+        foreach (var hash in job.PurgedWith)
+            new PageRecords(folder).Add(hash, new TissuePage(job.Output, TissuePageKind.Cases));
+        return Questions.AskAsync(job, result => result.Applied, null, cancellation);
     }
 
     /// <summary>

@@ -25,6 +25,7 @@ public static class SiteExtensions
         services.AddSingleton<SiteHost>().AddHostedService(s => s.GetRequiredService<SiteHost>());
         services.AddSingleton<ISiteAccess>(s => s.GetRequiredService<SiteHost>())
             .AddSingleton(s => s.GetRequiredService<SiteHost>().StudyPurger);
+        services.AddSingleton<SiteDossiers>();
         services.AddHealthChecks().AddCheck<SiteHealthCheck>("site");
         return services;
     }
@@ -46,12 +47,15 @@ public static class SiteExtensions
         routes.MapPost("/pause", (PauseRequest request, SiteAdministration people) => people.PauseAsync(request));
         routes.MapPost("/reviews", (ReviewRequest request, SiteAdministration people, CancellationToken cancellation) =>
             people.ReviewAsync(request, cancellation));
+        routes.MapPost("/dossiers", (ReviewRequest request, SiteDossiers dossiers, CancellationToken cancellation) =>
+            dossiers.CreateAsync(request, cancellation));
         routes.MapPost("/checks",
             (CheckRequest request, SiteAdministration people, CancellationToken cancellation) => people.CheckAsync(request, cancellation));
         routes.MapPost("/answers", (StudyAnswer answer, SiteAdministration people, HttpContext call) =>
             people.AnswerAsync(answer, LocalCaller.AccountOf(call), call.RequestAborted));
         routes.MapPost("/explanations", (ExplainRequest request, SiteAdministration people, HttpContext call) =>
             people.ExplainAsync(request, LocalCaller.AccountOf(call), call.RequestAborted));
+        routes.MapPost("/tile-jobs", (TileReviewRequest request, SiteAdministration people) => people.CreateTilesJobAsync(request));
         routes.MapPost("/tile-counts", (TileCountsRequest request, SiteAdministration people) => people.GetTileCountsAsync(request));
         routes.MapPost("/tile-releases", (TileCountsRequest request, SiteAdministration people, HttpContext call) =>
             people.SendTileCountsAsync(request, LocalCaller.AccountOf(call)));

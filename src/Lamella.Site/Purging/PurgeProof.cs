@@ -29,6 +29,9 @@ public sealed record PurgeProof
     /// <summary>Gets the deleted files by kind.</summary>
     public IReadOnlyList<PurgedKind> Deleted { get; init; } = [];
 
+    /// <summary>Gets the study's tissue pages. Those that could not be deleted are also in <see cref="Found"/>.</summary>
+    public IReadOnlyList<TissuePage> Pages { get; init; } = [];
+
     /// <summary>Gets how many names the check searched for: hashes of the protocol, models, updates and other files of the study.</summary>
     public int SearchedFor { get; init; }
 
@@ -50,6 +53,11 @@ public sealed record PurgeProof
     /// <summary>Gets the description that was stored with the proof.</summary>
     public IReadOnlyList<string> Words { get; init; } = [];
 
+    /// <summary>Deletes what this process still finds of the pages. The site's service cannot see or change every folder.</summary>
+    /// <returns>The pages that were deleted.</returns>
+    internal IReadOnlyList<TissuePage> DeleteRemainingPages() =>
+        [.. Pages.Select(page => new TissuePage(page.Folder, page.Kind).Count(Study)).Where(p => p.Files > 0 && p.TryDelete(Study))];
+
     /// <summary>Describes the purge in sentences.</summary>
     internal IEnumerable<string> Describe()
     {
@@ -62,6 +70,13 @@ public sealed record PurgeProof
         {
             yield return "The deletion is not complete yet.";
             yield break;
+        }
+
+        foreach (var page in Pages)
+        {
+            yield return Found.Contains(page.Folder) ? $"Deleting the tissue page in {page.Folder} failed. Check its permissions."
+                : page.Files > 0 ? $"Deleted the tissue page in {page.Folder} ({page.Files:N0}, {page.Bytes:N0} bytes)."
+                : $"The site sees no files of the study in {page.Folder}. If the tissue page was moved, delete it yourself.";
         }
 
         yield return $"Then {SearchedFiles:N0} files of the site's folder ({SearchedBytes:N0} bytes) were searched for "

@@ -50,8 +50,13 @@ public sealed class StudyDataDeletion(SiteFolder folder, WorkerIncidentLog log, 
         {
             PurgedKind[] noted = lines.Count > 0 ? [new PurgedKind("lines of worker.log", lines.Count, lines.Bytes)] : [];
             proof = proof with { Deleted = [.. parts.Select(p => new PurgedKind(p.Kind, p.Files.Count, p.Files.Sum(LengthOf))), .. noted] };
-            purges.Save(proof);
         }
+
+        // The proof takes over the list of pages, whose own file is deleted with the others.
+        var pages = proof.Pages.UnionBy(new PageRecords(folder).List(proof.Study), page => (page.Folder, page.Kind));
+        proof = proof with { Pages = [.. pages.Select(page => page.Count(proof.Study))] };
+        purges.Save(proof);
+        List<string> remaining = [.. proof.Pages.Where(page => !page.TryDelete(proof.Study)).Select(page => page.Folder)];
 
         // Deleting the job folder deletes everything in it.
         var jobs = folder.JobsOf(proof.Study);
@@ -59,7 +64,7 @@ public sealed class StudyDataDeletion(SiteFolder folder, WorkerIncidentLog log, 
             .Where(f => !f.StartsWith(jobs + Path.DirectorySeparatorChar, StringComparison.Ordinal)).Append(jobs))
             DurableFile.Delete(file);
         log.DeleteStudy(proof.Study);
-        proof = SearchForTraces(proof, hashes);
+        proof = SearchForTraces(proof, hashes, remaining);
         purges.Save(proof);
         return proof;
     }
@@ -93,7 +98,8 @@ public sealed class StudyDataDeletion(SiteFolder folder, WorkerIncidentLog log, 
         new DirectoryInfo(folder.Inbox) is { Exists: true } inbox
             ? inbox.EnumerateFiles().Where(f => hashes.Contains(f.Name.Split('.')[0])) : [];
 
-    private PurgeProof SearchForTraces(PurgeProof proof, IReadOnlySet<string> hashes)
+    /// <param name="remainingPages">The folders of pages that could not be deleted.</param>
+    private PurgeProof SearchForTraces(PurgeProof proof, IReadOnlySet<string> hashes, List<string> remainingPages)
     {
         var search = new TraceSearch(hashes);
         var (kept, found, files, bytes) = (new List<KeptFile>(), new List<string>(), 0, 0L);
@@ -127,7 +133,7 @@ public sealed class StudyDataDeletion(SiteFolder folder, WorkerIncidentLog log, 
             SearchedFiles = files,
             SearchedBytes = bytes,
             Kept = kept,
-            Found = found
+            Found = [.. remainingPages, .. found]
         };
         return looked with { Words = [.. looked.Describe()] };
     }

@@ -12,19 +12,28 @@ internal static class SitePurgeVerb
         var folder = SiteVerb.Folder();
         var study = SiteVerb.Study();
         var json = VerbJson.CreateOption();
-        var command = new Command("purge", "Delete an ended study's data here: models, states, updates and logs. This cannot be undone. "
-            + "The command saves a proof.") { folder, study, json };
+        var command = new Command("purge", "Delete an ended study's data here: models, states, updates, logs and tissue pages. "
+            + "This cannot be undone. The command saves a proof.") { folder, study, json };
         command.SetAction(async (parsed, cancellation) =>
         {
             var (place, output) = (parsed.GetRequiredValue(folder), parsed.InvocationConfiguration.Output);
             var request = new PurgeRequest((await SiteVerb.FindStudyAsync(place, parsed.GetRequiredValue(study), cancellation)).Hash);
-            var proof = await SiteVerb.DoAsync(place, "purges", request,
-                people => people.PurgeAsync(request, Environment.UserName, cancellation), cancellation);
+            var proof = await PurgeAsync();
+            if (proof.DeleteRemainingPages() is { Count: > 0 } pages)
+            {
+                foreach (var page in pages)
+                    parsed.InvocationConfiguration.Error.WriteLine($"Deleted with your account: the tissue page in {page.Folder}.");
+                proof = await PurgeAsync();
+            }
+
             if (parsed.GetValue(json))
                 VerbJson.Write(proof, output);
             else
                 Show(proof, SiteVerb.Open(place), output);
             return proof.IsComplete ? 0 : 1;
+
+            Task<PurgeProof> PurgeAsync() => SiteVerb.DoAsync(place, "purges", request,
+                people => people.PurgeAsync(request, Environment.UserName, cancellation), cancellation);
         });
         return command;
     }

@@ -58,6 +58,11 @@ public static class SiteVerb
     public static LocalClient Ask(string folder) => new(Open(folder).Socket,
         $"./lamella site run {ShellWord.Quote(folder)}. If that fails: ./lamella site doctor {ShellWord.Quote(folder)}");
 
+    /// <summary>Gets the job of a blinded tile review from a site, which may be stopped.</summary>
+    /// <exception cref="LamellaException">The site has no data of the study, or its tiles cannot be reviewed.</exception>
+    public static Task<TilesJob> CreateTilesJobAsync(string folder, TileReviewRequest request, CancellationToken cancellation) =>
+        DoAsync(folder, "tile-jobs", request, people => people.CreateTilesJobAsync(request), cancellation);
+
     /// <summary>Sends a command to the running site, or runs it in this process if the site is stopped.</summary>
     /// <param name="route">The route of a running site.</param>
     /// <param name="action">The same command for a stopped site.</param>

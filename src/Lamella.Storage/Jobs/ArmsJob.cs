@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Lamella.Storage;
 
-/// <summary>Shows what the models of a simulated study's arms look at, on one hospital's test patients.</summary>
+/// <summary>Shows what a simulation's models look at. The worker runs it as an <see cref="ExplainJob"/>.</summary>
 public sealed record ArmsJob : CasesJob
 {
     /// <summary>Gets the hospital's part in the study.</summary>
@@ -14,6 +14,9 @@ public sealed record ArmsJob : CasesJob
     /// <summary>Gets the sums that scale the models' inputs; null if they need none.</summary>
     public ColumnSums? Totals { get; init; }
 
+    /// <summary>Gets the hospitals from whose data the worker computes those sums; empty if they are given or not needed.</summary>
+    public ImmutableArray<SimulatedHospital> ScaledBy { get; init; } = [];
+
     /// <summary>Gets the models; the first is the federated one.</summary>
     public required ImmutableArray<ArmFile> Models { get; init; }
 
@@ -21,7 +24,9 @@ public sealed record ArmsJob : CasesJob
     public required string Results { get; init; }
 
     [JsonIgnore]
-    public override IEnumerable<string> Reads => [.. base.Reads, Results, .. Models.Select(m => m.File)];
+    public override IEnumerable<string> Reads => [.. base.Reads, .. ToModels().Reads];
+
+    internal ResultModels ToModels() => new(Results, Seed, Models, Totals, ScaledBy);
 }
 
 /// <summary>The file of an arm's model.</summary>

@@ -13,6 +13,7 @@ namespace Lamella.Storage;
 [JsonDerivedType(typeof(InspectJob), "inspect")]
 [JsonDerivedType(typeof(BagsJob), "bags")]
 [JsonDerivedType(typeof(EncoderJob), "encoder")]
+[JsonDerivedType(typeof(ExplainJob), "explain")]
 [JsonDerivedType(typeof(ModelJob), "model")]
 [JsonDerivedType(typeof(ArmsJob), "arms")]
 [JsonDerivedType(typeof(TilesJob), "tiles")]
@@ -46,7 +47,9 @@ public abstract record JobSpec
     public bool UsesCard => UsesCuda || CardRuntime is not null;
 
     /// <summary>Gets the files and folders that a cohort's map names.</summary>
-    protected static IEnumerable<string> FilesOf(SiteMap map) =>
+    protected static IEnumerable<string> FilesOf(SiteMap map) => ListFiles(map);
+
+    internal static IEnumerable<string> ListFiles(SiteMap map) =>
         map.Tables.Select(t => t.File).Concat(map.Slides is { } slides ? [slides.File] : []).Concat(map.Bags.Length > 0 ? [map.Bags] : [])
             .Distinct();
 }

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Lamella.Storage;
 
-/// <summary>Applies a trained model to patients, and shows on request what its results rest on. Paths are in full.</summary>
+/// <summary>Applies a model with its passport to patients. The worker runs it as an <see cref="ExplainJob"/>.</summary>
 public sealed record ModelJob : CasesJob
 {
     /// <summary>Name of the table of results in the output folder.</summary>

@@ -20,6 +20,9 @@ public sealed record TilesJob : PatientsJob
     /// <summary>Gets the sums that scale the model's inputs; null if it needs none.</summary>
     public ColumnSums? Totals { get; init; }
 
+    /// <summary>Gets the hospitals from whose data the worker computes those sums; empty if they are given or not needed.</summary>
+    public ImmutableArray<SimulatedHospital> ScaledBy { get; init; } = [];
+
     /// <summary>Gets the key for the pseudonyms by which the hospital's site recognises excluded patients.</summary>
     public required byte[] NameKey { get; init; }
 
@@ -33,7 +36,19 @@ public sealed record TilesJob : PatientsJob
     public int TilesPerPatient { get; init; }
 
     [JsonIgnore]
-    public override IEnumerable<string> Reads => base.Reads.Append(Model);
+    public override IEnumerable<string> Reads => [.. base.Reads, Model, .. ScaledBy.SelectMany(h => h.Reads)];
+
+    /// <summary>Gets the job, if readers can review its tiles.</summary>
+    /// <exception cref="LamellaException">The model has several results, or the tiles come without slides.</exception>
+    public TilesJob RequireReviewable()
+    {
+        if (Study.ReadProtocol().Task is MulticlassTask)
+            throw new LamellaException(ErrorCodes.UsageWrong, "Tiles are reviewed for one result, and this model has one for each class.",
+                "Choose a study that predicts one class against the others.");
+        return Store is not null ? this : throw new LamellaException(ErrorCodes.UsageWrong,
+            "There is nothing to show: the tiles come without slides.",
+            "Extract them from slides: ./lamella slides extract SLIDES --out STORE");
+    }
 }
 
 /// <summary>The result of a <see cref="TilesJob"/>.</summary>

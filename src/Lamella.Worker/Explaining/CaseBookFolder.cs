@@ -1,12 +1,11 @@
 using System.Text.Encodings.Web;
-using System.Text.RegularExpressions;
 
 namespace Lamella.Worker;
 
 /// <summary>Writes the files of a case book, names them, and deletes those of earlier patients.</summary>
-internal sealed partial class CaseBookFolder(string folder, SlideFiles slides)
+internal sealed class CaseBookFolder(string folder, SlideFiles slides)
 {
-    private const string Index = "cases.js", QuPath = "qupath";
+    private const string Index = CaseBookFiles.Index, QuPath = CaseBookFiles.QuPath;
 
     /// <summary>um/px of slides that are not shown at full size.</summary>
     private const double PictureResolution = 1;
@@ -31,8 +30,7 @@ internal sealed partial class CaseBookFolder(string folder, SlideFiles slides)
     /// <exception cref="LamellaException">It has other files.</exception>
     public static void Require(string folder)
     {
-        if (Directory.Exists(folder) && Directory.EnumerateFileSystemEntries(folder).Any()
-            && !File.Exists(Path.Combine(folder, Index)) && !File.Exists(Path.Combine(folder, ModelJob.Predictions)))
+        if (Directory.Exists(folder) && Directory.EnumerateFileSystemEntries(folder).Any() && !new CaseBookFiles(folder).IsUsed)
             throw new LamellaException(ErrorCodes.OutputNotEmpty, $"'{folder}' contains other files.",
                 "Choose an empty folder with --out.");
     }
@@ -91,9 +89,9 @@ internal sealed partial class CaseBookFolder(string folder, SlideFiles slides)
         foreach (var (name, map) in maps)
             map.Write(Path.Combine(folder, name), index.Range[0]);
         if (maps.Count > 0)
-            ViewerFiles.WriteTo(Path.Combine(folder, QuPath), [QuPathMap.Script]);
-        ViewerFiles.WriteTo(folder);
-        DeleteEarlier();
+            ViewerFiles.WriteTo(Path.Combine(folder, QuPath), [CaseBookFiles.QuPathScript]);
+        ViewerFiles.WriteTo(folder, CaseBookFiles.Viewer);
+        new CaseBookFiles(folder).DeletePatientsExcept(current);
         return Path.Combine(folder, CasesJob.Page);
     }
 
@@ -119,35 +117,4 @@ internal sealed partial class CaseBookFolder(string folder, SlideFiles slides)
             }
         }
     }
-
-    /// <summary>Deletes files that only a case book has and this one does not name, and the folders that are empty without them.</summary>
-    private void DeleteEarlier()
-    {
-        var all = new EnumerationOptions { RecurseSubdirectories = true, AttributesToSkip = FileAttributes.ReparsePoint };
-        string[] earlier = [.. Directory.EnumerateFiles(folder, "*", all).Where(IsEarlier)];
-        foreach (var file in earlier)
-        {
-            File.Delete(file);
-            for (var inner = Path.GetDirectoryName(file)!; !Directory.EnumerateFileSystemEntries(inner).Any();
-                inner = Path.GetDirectoryName(inner)!)
-                Directory.Delete(inner);
-        }
-    }
-
-    private bool IsEarlier(string file)
-    {
-        var match = OwnFile().Match(Path.GetRelativePath(folder, file).Replace(Path.DirectorySeparatorChar, '/'));
-        return match.Success && !current.Contains(match.Groups["name"].Value)
-            && (!match.Groups["map"].Success || QuPathMap.Exists(Path.Combine(folder, match.Groups["name"].Value)));
-    }
-
-    /// <summary>Gets the pattern of names of files about patients, unfinished ones among them.</summary>
-    [GeneratedRegex("""
-        \A(
-            (?<name>case-\d+\.js | tiles/[^/]+/\d+-\d+\.jpg)
-            | (?<name>slides/[^/]+)/\d+/\d+_\d+\.jpg
-            | (?<name>(?<map>qupath)/.+)\.(png|pgw|geojson)
-        )(\.part)?\z
-        """, RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture)]
-    private static partial Regex OwnFile();
 }

@@ -13,20 +13,11 @@ namespace Lamella.Worker;
 internal sealed class QuPathMap(double side, string output, IReadOnlyList<(double X, double Y, double Contribution)> tiles,
     IReadOnlyList<int> decisive)
 {
-    /// <summary>Name of the script that shows the pictures in QuPath.</summary>
-    public const string Script = "show-map.groovy";
-
-    private const string WorldFile = ".pgw";
-
     /// <summary>Pixels on each side of a tile, because tiles need not lie on one grid.</summary>
     private const int Detail = 4;
 
     /// <summary>Opacity of the strongest colour; QuPath can make it weaker.</summary>
     private const int MaxOpacity = 200;
-
-    /// <summary>Gets whether a map was written: nobody else has world files.</summary>
-    /// <param name="path">Path of its files without their extensions.</param>
-    public static bool Exists(string path) => File.Exists(path + WorldFile);
 
     /// <summary>Writes the files, the world file first.</summary>
     /// <param name="path">Their path without their extensions.</param>
@@ -49,7 +40,7 @@ internal sealed class QuPathMap(double side, string output, IReadOnlyList<(doubl
         using var raw = Image.NewFromMemory(pixels, width, height, 4, Enums.BandFormat.Uchar);
         using var image = raw.Copy(interpretation: Enums.Interpretation.Srgb);
         var png = image.PngsaveBuffer(keep: Enums.ForeignKeep.None);
-        DurableFile.ReplaceText(path + WorldFile,
+        DurableFile.ReplaceText(path + CaseBookFiles.WorldFile,
             string.Concat(new[] { pixel, 0, 0, pixel, left + (pixel / 2), top + (pixel / 2) }.Select(value => $"{value:R}\n")));
         DurableFile.Replace(path + ".png", stream => stream.Write(png));
         QuPathTiles.Write(path + ".geojson", side, output, decisive.Select(tile => tiles[tile]));

@@ -19,8 +19,6 @@ public sealed class TileReview(StudyProtocol protocol, ExplainedModel model, Sli
     /// <summary>Sides of a tile across the picture of its surroundings.</summary>
     private const int Surroundings = 6;
 
-    private static readonly ImmutableArray<string> PageFiles = ["review.html", "review.css", "review.js"];
-
     private readonly SlideFiles slides = new(store.Catalogue.SlidesByName());
 
     /// <summary>Writes the folder.</summary>
@@ -65,8 +63,8 @@ public sealed class TileReview(StudyProtocol protocol, ExplainedModel model, Sli
         folder.Save(key);
         folder.Save(tiles.Select(t => t.Features));
         var script = JsonSerializer.Serialize(new ReviewPage(key.Id, protocol.Title, categories, marks), ReviewPage.Format);
-        DurableFile.ReplaceText(Path.Combine(folder.Readers, "tiles.js"), $"review.open({script});\n");
-        ViewerFiles.WriteTo(folder.Readers, PageFiles);
+        DurableFile.ReplaceText(Path.Combine(folder.Readers, TileReviewFolder.Index), $"review.open({script});\n");
+        ViewerFiles.WriteTo(folder.Readers, TileReviewFolder.Viewer);
         return folder.Page;
     }
 

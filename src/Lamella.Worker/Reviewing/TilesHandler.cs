@@ -10,7 +10,8 @@ internal static class TilesHandler
     public static TilesRead Run(TilesJob job, Action<JobProgress> progress, CancellationToken cancellation)
     {
         var (protocol, folder) = (job.Study.ReadModelProtocol(), new TileReviewFolder(job.Output));
-        var patients = StudyPatients.Read(job, job.Study, protocol, job.Seed, job.Totals).Test;
+        var totals = job.Totals ?? SimulatedTotals.Compute(protocol, job.Seed, job.Study.Site, job.ScaledBy);
+        var patients = StudyPatients.Read(job, job.Study, protocol, job.Seed, totals).Test;
         var weights = ModelFile.Read(UpdateLayout.ShapeOf(protocol), job.Model, isShared: true, job.Seed);
         var count = Math.Min(job.HasAnswers ? MaxTested : job.Patients, patients.Count);
         void Report(int done) => progress(new JobProgress(done, count));

@@ -22,9 +22,7 @@ public static class StudyDownload
         var models = new List<(string, string)>();
         foreach (var run in view.Runs.Where(r => r.Status is RunStatus.Completed or RunStatus.CompletedDegraded))
         {
-            // Named as in a simulated study, because a strategy's name may contain characters that paths cannot.
-            var file = Path.Combine(folder, "models",
-                Path.ChangeExtension(PredictionsCsv.FileName(ArmNames.Federated, run.Strategy, run.Seed), ".safetensors"));
+            var file = ResultsModels.FileOf(folder, ArmNames.Federated, run.Strategy, run.Seed);
             await CopyAsync(client, $"models/{run.Model}", file, cancellation);
             RequireHash(file, run.Model);
             models.Add((file, run.Model));

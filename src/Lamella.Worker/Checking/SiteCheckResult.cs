@@ -1,10 +1,10 @@
-namespace Lamella.Cli;
+namespace Lamella.Worker;
 
 /// <summary>What <c>study check</c> found at a site.</summary>
 /// <param name="Cohort">Its cohort under the study's first seed; null if it is unreadable.</param>
 /// <param name="Contract">The contract of its bags; null without bags.</param>
 /// <param name="Fault">The error; null if the site has none.</param>
-internal sealed record SiteCheckResult(SiteSpec Site, Cohort? Cohort, FeatureContract? Contract, LamellaException? Fault)
+public sealed record SiteCheckResult(SiteSpec Site, Cohort? Cohort, FeatureContract? Contract, LamellaException? Fault)
 {
     /// <summary>Gets what a trial attack recovered from the site's updates; null if none was run.</summary>
     public UpdateLeak? Leak { get; init; }
@@ -15,6 +15,9 @@ internal sealed record SiteCheckResult(SiteSpec Site, Cohort? Cohort, FeatureCon
     /// <summary>Gets the signs that its bags were made in different ways.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
+    /// <summary>Reads a site's map, tables and bags as a study would.</summary>
+    /// <param name="file">The protocol's file.</param>
+    /// <param name="data">The folder with the sites' data.</param>
     public static SiteCheckResult Of(string file, StudyProtocol protocol, SiteSpec site, string data)
     {
         Cohort? cohort = null;

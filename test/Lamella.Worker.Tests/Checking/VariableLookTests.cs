@@ -1,4 +1,4 @@
-namespace Lamella.Cli.Tests;
+namespace Lamella.Worker.Tests;
 
 /// <summary>Columns that mislead a study, each with its fault, and plain ones without any.</summary>
 public class VariableLookTests

@@ -1,4 +1,4 @@
-namespace Lamella.Pathology;
+namespace Lamella.Storage;
 
 /// <summary>Makes text from files and libraries safe for messages: one line, no control characters, limited length.</summary>
 internal static class PrintableText

@@ -1,4 +1,4 @@
-namespace Lamella.Simulation;
+namespace Lamella.Worker;
 
 /// <summary>
 /// A column of the training sites, taken apart: what the outcome explains within sites, and what is left of each site's mean and variance.

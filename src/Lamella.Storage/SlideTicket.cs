@@ -1,6 +1,6 @@
-namespace Lamella.Pathology;
+namespace Lamella.Storage;
 
-/// <summary>The ticket of a slide in a <see cref="SlideQueue"/>: a small file that contains the slide's path.</summary>
+/// <summary>The ticket of a slide in a <see cref="SlideQueueFolder"/>: a small file that contains the slide's path.</summary>
 /// <param name="Slide">Its name, which sorts large slides first.</param>
 /// <param name="Worker">The worker that has taken it; null if it waits.</param>
 internal readonly record struct SlideTicket(string Slide, string? Worker)

@@ -1,7 +1,7 @@
-namespace Lamella.Cli;
+namespace Lamella.Worker;
 
 /// <summary>A problem with a predictor.</summary>
-internal enum VariableFault
+public enum VariableFault
 {
     /// <summary>All patients, or all of one site, have the same value.</summary>
     Constant,
@@ -26,4 +26,4 @@ internal enum VariableFault
 /// <param name="Variable">The predictor.</param>
 /// <param name="Fault">The kind of problem.</param>
 /// <param name="Words">The description, with numbers.</param>
-internal sealed record VariableFinding(string Variable, VariableFault Fault, SiteId? Site, string Words);
+public sealed record VariableFinding(string Variable, VariableFault Fault, SiteId? Site, string Words);

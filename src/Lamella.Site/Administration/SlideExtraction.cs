@@ -1,46 +1,37 @@
-namespace Lamella.Cli;
+namespace Lamella.Site;
 
 /// <summary>Extracts slides with one worker, or with several that share them, on this machine or on the hospital's cluster.</summary>
-internal sealed class SlideWorkers
+/// <param name="count">The number of workers.</param>
+/// <param name="cluster">The cluster that runs them; null: this machine.</param>
+/// <exception cref="LamellaException">The number is out of range.</exception>
+public sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSettings? cluster, TimeProvider time)
 {
     private const int MaxWorkers = 1000;
 
     /// <summary>How often in a row a worker is started again although no slide was finished meanwhile.</summary>
     private const int MaxFailures = 3;
 
-    private const string Counted = "slides";
-
     private static readonly TimeSpan QueueInterval = TimeSpan.FromSeconds(2);
 
-    private readonly int count;
-    private readonly ClusterSettings? cluster;
-    private readonly bool isUnconfined;
+    private readonly int count = count is >= 1 and <= MaxWorkers ? count
+        : throw new LamellaException(ErrorCodes.UsageWrong, $"--workers {count} is out of range.", $"Use a value from 1 to {MaxWorkers}.");
 
-    /// <param name="clusterFile">File with a site's settings; null: the workers run here.</param>
-    /// <param name="isUnconfined">Whether workers run without a sandbox.</param>
-    /// <exception cref="LamellaException">The number is out of range, or the file has no settings of a cluster.</exception>
-    public SlideWorkers(int count, string? clusterFile, bool isUnconfined)
-    {
-        if (count is < 1 or > MaxWorkers)
-            throw new LamellaException(ErrorCodes.UsageWrong, $"--workers {count} is out of range.",
-                $"Use a value from 1 to {MaxWorkers}.");
-        (this.count, this.isUnconfined) = (count, isUnconfined);
-        if (clusterFile is not null)
-            cluster = SiteSettings.Read(clusterFile).Cluster ?? throw new LamellaException(ErrorCodes.UsageWrong,
-                $"'{clusterFile}' does not exist or has no part 'cluster'.", "Write the settings of the cluster there; docs/cluster.md has "
-                    + "examples.");
-    }
+    /// <summary>Gets what receives the progress of all workers together.</summary>
+    public Action<JobProgress> OnProgress { get; init; } = _ => { };
+
+    /// <summary>Gets what receives the error of a worker that has ended early; the extraction may still finish.</summary>
+    public Action<LamellaException> OnWorkerFailed { get; init; } = _ => { };
 
     /// <summary>Extracts the slides of a job into its store.</summary>
     /// <exception cref="LamellaException">The job failed; what was finished is kept.</exception>
-    public async Task<ExtractionReport> ExtractAsync(SlidesJob job, CancellationToken cancellation)
+    public async Task<SlidesExtracted> ExtractAsync(SlidesJob job, CancellationToken cancellation)
     {
-        var started = TimeProvider.System.GetTimestamp();
+        var started = time.GetTimestamp();
         var report = await (count > 1 || cluster is not null ? ShareAsync(job, cancellation) : ExtractAloneAsync(job, cancellation));
-        return report with { Summary = report.Summary with { Elapsed = TimeProvider.System.GetElapsedTime(started) } };
+        return report with { Summary = report.Summary with { Elapsed = time.GetElapsedTime(started) } };
     }
 
-    private async Task<ExtractionReport> ExtractAloneAsync(SlidesJob job, CancellationToken cancellation)
+    private async Task<SlidesExtracted> ExtractAloneAsync(SlidesJob job, CancellationToken cancellation)
     {
         try
         {
@@ -49,19 +40,19 @@ internal sealed class SlideWorkers
         catch (LamellaException fault) when (fault.Code == ErrorCodes.WorkerDied)
         {
             // As for several workers: the others are extracted first, and a slide that ends its worker again and again is named.
-            Report(fault);
+            OnWorkerFailed(fault);
             return await ShareAsync(job, cancellation);
         }
     }
 
-    private Task<ExtractionReport> RunAsync(SlidesJob job, CancellationToken cancellation) => ConfinedWorker.RunAsync(
-        job, result => result.Slides?.Deserialize<ExtractionReport>(), Counted, isUnconfined, cancellation);
+    private Task<SlidesExtracted> RunAsync(SlidesJob job, CancellationToken cancellation) =>
+        jobs.AskAsync(job, result => result.Slides?.Deserialize<SlidesExtracted>(), OnProgress, cancellation);
 
     /// <summary>Gets the queue of a command. However many threads a worker has, the same slides are the same queue.</summary>
     private static string NameQueue(SlidesJob job) => Convert.ToHexStringLower(
         SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(job with { Readers = null, Threads = 1 })))[..16];
 
-    private async Task<ExtractionReport> ShareAsync(SlidesJob job, CancellationToken cancellation)
+    private async Task<SlidesExtracted> ShareAsync(SlidesJob job, CancellationToken cancellation)
     {
         job = job with { WaitsForStore = true };
         await WorkAsync(job with { Queue = NameQueue(job) }, cancellation);
@@ -70,20 +61,20 @@ internal sealed class SlideWorkers
 
     private async Task WorkAsync(SlidesJob job, CancellationToken cancellation)
     {
-        _ = await ConfinedWorker.RunAsync(job, IsDone, Counted, isUnconfined, cancellation);
-        var queue = new SlideQueue(job.Store!, job.Queue!);
+        _ = await jobs.AskAsync(job, IsDone, OnProgress, cancellation);
+        var queue = new SlideQueueFolder(job.Store!, job.Queue!);
         if (queue.CountSlides() is not (> 0 and var total))
             return;
         if (cluster is null)
             job = job with { Readers = job.Readers ?? Math.Max(1, Environment.ProcessorCount / count) };
-        var faults = await ConfinedWorker.RunAsync(job.Store, Counted, isUnconfined, cluster, async (workers, progress) =>
+        var faults = await jobs.RunAsync(job.Store, cluster, async workers =>
         {
-            var all = new SharedProgress(total, progress);
+            var all = new SharedProgress(total, OnProgress);
             using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
             var running = Task.WhenAll(Enumerable.Range(0, Math.Min(count, total)).Select(place =>
                 RunWorkerAsync(job with { Place = place }, queue, workers, all, stop.Token)));
             while (!running.IsCompleted && queue.CountSlides() > 0)
-                await Task.WhenAny(running, Task.Delay(QueueInterval, TimeProvider.System, CancellationToken.None));
+                await Task.WhenAny(running, Task.Delay(QueueInterval, time, CancellationToken.None));
 
             // Jobs that still wait for a node have nothing left to do.
             await stop.CancelAsync();
@@ -91,14 +82,14 @@ internal sealed class SlideWorkers
         });
         cancellation.ThrowIfCancellationRequested();
         foreach (var fault in faults.OfType<LamellaException>())
-            Report(fault);
+            OnWorkerFailed(fault);
         if (queue.CountSlides() > 0 && faults.OfType<LamellaException>().FirstOrDefault() is { } first)
             throw first;
     }
 
     /// <summary>Runs a worker until all slides are finished, and starts it again when it was killed.</summary>
     /// <returns>Why it has failed; null if it has finished or was cancelled.</returns>
-    private static async Task<LamellaException?> RunWorkerAsync(SlidesJob job, SlideQueue queue, WorkerQuestions workers,
+    private static async Task<LamellaException?> RunWorkerAsync(SlidesJob job, SlideQueueFolder queue, WorkerQuestions workers,
         SharedProgress progress, CancellationToken cancellation)
     {
         var failures = 0;
@@ -130,9 +121,6 @@ internal sealed class SlideWorkers
 
         return null;
     }
-
-    private static void Report(LamellaException fault) =>
-        Console.Error.WriteLine($"A worker has ended early. {fault.Code}: {fault.Fault}");
 
     private static LamellaException WithSlides(LamellaException fault, IReadOnlyList<string> slides) =>
         new(fault.Code, $"{fault.Fault} It was reading {string.Join(", ", slides)}.",

@@ -1,31 +1,28 @@
 namespace Lamella.Cli;
 
-/// <summary>
-/// <c>study check</c>: checks a protocol and, with data, every site's map, cohort and bags. Reports all errors; exits with 1 if there are
-/// any.
-/// </summary>
-internal static class StudyChecker
+/// <summary>Writes what <c>study check</c> found.</summary>
+internal static class StudyFindingsWriter
 {
-    public static int Run(string file, string? data, IReadOnlyList<string> settings, string? policy, bool isVerbose, TextWriter output)
+    /// <param name="file">The protocol's file.</param>
+    /// <param name="policyFile">The policy's file; null for the starting policy.</param>
+    public static void Write(StudyFindings found, string file, string? policyFile, bool isVerbose, TextWriter output)
     {
-        var reading = ProtocolReader.ReadFile(file, settings);
-        if (reading.Protocol is not { } protocol)
+        if (found.Reading.Protocol is not { } protocol)
         {
-            output.WriteLine($"{file}: {reading.Faults.Length} error{(reading.Faults.Length == 1 ? "" : "s")}");
-            foreach (var fault in reading.Faults)
+            var faults = found.Reading.Faults;
+            output.WriteLine($"{file}: {faults.Length} error{(faults.Length == 1 ? "" : "s")}");
+            foreach (var fault in faults)
                 output.WriteLine($"  {fault}");
-            return 1;
+            return;
         }
 
-        if (data is not null && !Directory.Exists(data))
-            throw new LamellaException(ErrorCodes.FileMissing, $"The folder '{data}' does not exist.", "Check the path given with --data.");
-        var hospitals = HospitalCheck.For(reading, policy);
         Describe(protocol, output);
-        var sites = data is null ? [] : protocol.Sites.Select(site => SiteCheckResult.Of(file, protocol, site, data)).ToList();
-        var cohorts = sites.Select(s => s.Cohort).OfType<Cohort>().ToList();
-        var isAllowed = hospitals?.Write(protocol, sites, output) ?? true;
-        VariableTable.WriteWarning(protocol, cohorts, output);
-        return (data is null || WriteSites(protocol, sites, cohorts, isVerbose, output)) && isAllowed ? 0 : 1;
+        if (found.Policy is { } policy)
+            PolicyFindingsWriter.Write(policy, protocol, found.Sites, policyFile, output);
+        if (found.OutcomeWarning is { } warning)
+            output.WriteLine(warning);
+        if (found.Sites.Count > 0)
+            WriteSites(protocol, found, isVerbose, output);
     }
 
     private static void Describe(StudyProtocol protocol, TextWriter output)
@@ -67,17 +64,16 @@ internal static class StudyChecker
         output.WriteLine($"  strategies  {string.Join(", ", protocol.Strategies.Select(s => s.Name))}");
     }
 
-    /// <summary>Writes what was found in the sites' data; returns whether they have no error.</summary>
-    private static bool WriteSites(StudyProtocol protocol, List<SiteCheckResult> sites, List<Cohort> cohorts, bool isVerbose,
-        TextWriter output)
+    private static void WriteSites(StudyProtocol protocol, StudyFindings found, bool isVerbose, TextWriter output)
     {
+        var (sites, cohorts) = (found.Sites, found.Sites.Select(s => s.Cohort).OfType<Cohort>().ToList());
         SiteTable.Write(protocol, sites, output);
         CohortNotes.Write(cohorts, isVerbose, output);
         foreach (var note in sites.SelectMany(site => site.Notes, (site, note) => $"{site.Site.Id}: {note}"))
             output.WriteLine(note);
-        VariableTable.Write(protocol, cohorts, isVerbose, output);
+        VariableTable.Write(found.Variables, cohorts, isVerbose, output);
 
-        if (sites.Exists(s => s.Leak is not null))
+        if (sites.Any(s => s.Leak is not null))
         {
             var rebuilt = sites.Where(s => s.Leak is { Rebuilt: > 0 })
                 .Select(s => $"{s.Leak!.Value.Rebuilt} of {s.Leak.Value.Patients} patients of {s.Site.Id}").ToList();
@@ -86,23 +82,7 @@ internal static class StudyChecker
                 : $"Trial attack on the updates that hospitals would send: it reconstructed {string.Join(", ", rebuilt)}.");
         }
 
-        var faults = sites.Where(s => s.Fault is not null).Select(s => (s.Site.Id, Fault: s.Fault!))
-            .Concat(ContractFaults(protocol, sites)).ToList();
-        foreach (var (site, fault) in faults)
+        foreach (var (site, fault) in found.Faults)
             output.WriteLine($"{site}: {fault.Code}: {fault.Fault}\n  {fault.Remedy}");
-        return faults.Count == 0;
-    }
-
-    private static IEnumerable<(SiteId Site, LamellaException Fault)> ContractFaults(StudyProtocol protocol, List<SiteCheckResult> sites)
-    {
-        var with = sites.Where(s => s.Contract is not null).ToList();
-        foreach (var site in with)
-        {
-            var fault = protocol.Inputs.Bags!.GetContractFault(site.Contract!)
-                ?? (with[0].Contract!.FirstDifference(site.Contract!) is { } field
-                    ? $"The bags differ from those of site '{with[0].Site.Id}' in {field}." : null);
-            if (fault is not null)
-                yield return (site.Site.Id, SiteDataLoader.CreateMismatchException(fault));
-        }
     }
 }

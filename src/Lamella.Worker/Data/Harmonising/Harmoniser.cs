@@ -1,13 +1,22 @@
-namespace Lamella.Simulation;
+namespace Lamella.Worker;
 
 /// <summary>
 /// Finds how sites measure the same patients differently, as ComBat does (Johnson, Li and Rabinovic 2007). What the outcome explains is set
 /// aside first, so that sites with more severe cases keep their higher values. It needs counts, sums and sums of squares by site and
 /// outcome.
 /// </summary>
-internal static class Harmoniser
+public static class Harmoniser
 {
     private const int MaxSteps = 200;
+
+    /// <summary>Gets the sums that harmonise each site's inputs: clinical numbers and features of tiles are two sets of columns.</summary>
+    public static IEnumerable<ColumnSums> TotalsOf(StudyProtocol protocol, IReadOnlyList<SiteData> sites)
+    {
+        var numbers = protocol.Inputs.Standardise == Standardisation.Harmonised ? CovariateLayout.Numbers(protocol).Length : 0;
+        IReadOnlyList<ColumnSums> Of(Range columns) =>
+            TotalsOf([.. sites.Select(s => s.SumsByOutcome.Select(o => o.Slice(columns)).ToImmutableArray())]);
+        return Of(..numbers).Zip(Of(numbers..), (clinical, tiles) => clinical.Append(tiles));
+    }
 
     /// <summary>Gets the sums that all patients would have if they had been measured at each site; they scale the site's columns.</summary>
     /// <param name="sites">

@@ -1,8 +1,8 @@
-namespace Lamella.Cli;
+namespace Lamella.Worker;
 
 /// <summary>Checks one predictor at all sites for problems that would mislead a model.</summary>
 /// <param name="input">Index of the clinical input.</param>
-internal sealed class VariableReview(StudyProtocol protocol, IReadOnlyList<Cohort> cohorts, int input)
+public sealed class VariableReview(StudyProtocol protocol, IReadOnlyList<Cohort> cohorts, int input)
 {
     /// <summary>Minimum number of patients for a finding.</summary>
     private const int MinPatients = 10;
@@ -23,6 +23,9 @@ internal sealed class VariableReview(StudyProtocol protocol, IReadOnlyList<Cohor
         [.. cohorts.Select(c => (c.Site, PatientsOf(c).Select(p => p.Values[input]).Where(v => !double.IsNaN(v)).Order().ToList()))];
 
     private bool IsNumber => variable.Type == VariableType.Number;
+
+    /// <summary>Gets the predictor's name.</summary>
+    public string Name => variable.Name;
 
     /// <summary>Finds all problems.</summary>
     public IEnumerable<VariableFinding> Find()

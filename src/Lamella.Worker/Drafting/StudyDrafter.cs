@@ -1,12 +1,15 @@
-namespace Lamella.Cli;
+namespace Lamella.Worker;
 
-/// <summary><c>study new</c>: drafts a protocol and the sites' maps from tables and, optionally, bags.</summary>
-internal static class StudyDrafter
+/// <summary>Drafts a protocol and the sites' maps from tables and, optionally, bags.</summary>
+public static class StudyDrafter
 {
     /// <summary>What maps say of an encoder that neither the bags nor the command name.</summary>
     private const string Unnamed = "unnamed";
 
-    public static int Run(StudyDraftRequest request, TextWriter output, TextWriter notes)
+    /// <summary>Drafts the study, and writes its files if the request names an output.</summary>
+    /// <param name="onNote">Receives how each table was read, which may explain an error that follows.</param>
+    /// <exception cref="LamellaException">A table or the bags are missing or invalid, or the files exist.</exception>
+    public static DraftedStudy Draft(StudyDraftRequest request, Action<string> onNote)
     {
         if (request.Bags.Count > 1 && request.Bags.Count != request.Tables.Count)
             throw new LamellaException(ErrorCodes.UsageWrong, $"There are {request.Tables.Count} tables and {request.Bags.Count} folders "
@@ -18,7 +21,7 @@ internal static class StudyDrafter
         foreach (var (i, table) in request.Tables.Select((_, i) => Read(request, data, i)).Index())
         {
             foreach (var note in table.Notes)
-                (request.Output.Length > 0 ? output : notes).WriteLine(note);
+                onNote(note);
             tables.Add(WithBags(ColumnsOf(table, sites[i]), FolderOf(request, i), data, request.Encoder));
         }
 
@@ -39,15 +42,8 @@ internal static class StudyDrafter
                 Head = request.Head,
                 BagContract = bag is { Layout: BagLayout.Lamella } ? bag.Contract?.Hash() : null,
             });
-        if (request.Output.Length > 0)
-        {
-            WriteFiles(request, data, draft, tables.Exists(t => t.Declared?.EncoderSha256 == Unnamed), output);
-            return 0;
-        }
-
-        output.Write(draft.Protocol);
-        notes.WriteLine("A study also needs a map for each hospital. To write the protocol and the maps, add: --out study.yaml");
-        return 0;
+        return new DraftedStudy(draft, data, request.Output.Length > 0 ? WriteFiles(request, draft) : null,
+            tables.Exists(t => t.Declared?.EncoderSha256 == Unnamed));
     }
 
     private static string? FolderOf(StudyDraftRequest request, int table) =>
@@ -97,7 +93,8 @@ internal static class StudyDrafter
             : tables.Select(t => Path.GetFileName(Path.GetDirectoryName(Path.GetFullPath(t))) ?? "");
     }
 
-    private static void WriteFiles(StudyDraftRequest request, string data, ProtocolDraft draft, bool isEncoderUnnamed, TextWriter output)
+    /// <returns>The folder of the maps.</returns>
+    private static string WriteFiles(StudyDraftRequest request, ProtocolDraft draft)
     {
         var protocol = request.Output;
         var maps = Path.Combine(Path.GetDirectoryName(Path.GetFullPath(protocol))!, StudyName(request));
@@ -108,18 +105,7 @@ internal static class StudyDrafter
                 "Add --force to replace them, or choose another file with --out.");
         foreach (var (path, text) in files)
             DurableFile.ReplaceText(path, text);
-        output.WriteLine($"Drafted {protocol}, with {draft.Maps.Count} site map{(draft.Maps.Count == 1 ? "" : "s")} in {maps}.");
-        foreach (var note in draft.ColumnNotes.Concat(draft.SiteNotes))
-            output.WriteLine(note);
-        if (isEncoderUnnamed)
-            output.WriteLine("The bags do not name their encoder, so Lamella cannot check that all hospitals used the same one. If they "
-                + "did, name it in every map: add --encoder NAME --force");
-        if (draft.Maps.Count == 1)
-            output.WriteLine("The study has one hospital only. If a column names the hospital, add: --site COLUMN --force");
-        foreach (var doubt in draft.Doubts)
-            output.WriteLine($"{doubt} If another column names the patients, add: --id COLUMN --force");
-        output.WriteLine("Complete the lines marked WRITE, and confirm the guesses marked CHECK. Then run:");
-        output.WriteLine($"  ./lamella study check {ShellWord.Quote(protocol)} --data {ShellWord.Quote(data)}");
+        return maps;
     }
 
     /// <summary>Gets the nearest folder that contains all tables and the bags; paths in the maps are relative to it.</summary>

@@ -1,30 +1,14 @@
 namespace Lamella.Worker;
 
 /// <summary>Writes the page of cases that a job asks for.</summary>
-internal static class CasesHandler
+internal static class CasePage
 {
-    /// <summary>Shows the models of a simulated study.</summary>
-    /// <exception cref="LamellaException">A model, the patients' data or the reader's choices are invalid.</exception>
-    public static ModelApplied Run(ArmsJob job, Action<JobProgress> progress, CancellationToken cancellation)
-    {
-        CaseBook.RequireFolder(job.Output);
-        var protocol = job.Study.ReadModelProtocol();
-        var (shape, accuracies) = (UpdateLayout.ShapeOf(protocol), new StudyAccuracies(protocol, job.Results, job.Seed));
-        var models = job.Models.Select(m => new ExplainedModel(
-            ArmNames.SiteOf(m.Arm) is { } site ? $"{NameOf(protocol, new SiteId(site))} alone" : "Federated",
-            ModelFile.Read(shape, m.File, isShared: m.Arm == ArmNames.Federated, job.Seed))
-        { InStudy = accuracies.Find(m.Arm) });
-        var patients = StudyPatients.Read(job, job.Study, protocol, job.Seed, job.Totals);
-        var cautions = WritePage(job, protocol, models, patients, job.Study.Site, progress, cancellation);
-        return new ModelApplied(patients.Test.Count, Unlike: null, HasPage: true) { Cautions = [.. cautions] };
-    }
-
     /// <param name="models">The models of the study; the first is the main one.</param>
     /// <param name="patients">The hospital's patients, of whom the test patients can be shown.</param>
     /// <param name="site">The hospital's name in the study; null if it is not known who trained the model.</param>
     /// <returns>What readers should know.</returns>
     /// <exception cref="LamellaException">The reader's choices are invalid.</exception>
-    public static List<string> WritePage(CasesJob job, StudyProtocol protocol, IEnumerable<ExplainedModel> models, SiteExamples patients,
+    public static List<string> Write(ExplainJob job, StudyProtocol protocol, IEnumerable<ExplainedModel> models, SiteExamples patients,
         SiteId? site, Action<JobProgress> progress, CancellationToken cancellation)
     {
         Example[] test = [.. patients.Test.OrderBy(p => p.PatientId, StringComparer.Ordinal)];
@@ -61,7 +45,7 @@ internal static class CasesHandler
     }
 
     /// <summary>Opens a model of another study. It gets the same tiles as the main one, and prepares them in its own way.</summary>
-    private static ExplainedModel OpenOther(string folder, CasesJob job, StudyProtocol main, List<string> cautions)
+    private static ExplainedModel OpenOther(string folder, ExplainJob job, StudyProtocol main, List<string> cautions)
     {
         var model = TrainedModel.Open(PassportFolder.Open(folder));
         if (model.Protocol.Inputs.Bags is not { Kind: BagKind.Tiles } || !IsSameOutcome(model.Protocol.Task, main.Task))
@@ -88,6 +72,7 @@ internal static class CasesHandler
         _ => a.GetType() == b.GetType(),
     };
 
-    private static string NameOf(StudyProtocol protocol, SiteId site) =>
+    /// <summary>Gets a hospital's name for readers.</summary>
+    public static string NameOf(StudyProtocol protocol, SiteId site) =>
         protocol.Sites.First(s => s.Id == site).Name is { Length: > 0 } name ? name : site.Value;
 }

@@ -1,0 +1,27 @@
+namespace Lamella.Simulation;
+
+/// <summary>Says whether a coordinator and hospitals with a given policy would accept a study.</summary>
+/// <param name="Refusals">The reasons why they would not, each with a remedy.</param>
+/// <param name="IsBinding">Whether a refusal fails the check; otherwise the study may be meant only for simulation.</param>
+/// <param name="LeavesNoTraining">Whether the remedies would leave no hospital that trains.</param>
+/// <param name="SimulatedOnly">The settings that only a simulation trains.</param>
+/// <param name="ForbiddenMetrics">The optional figures that the policy does not allow.</param>
+public sealed record PolicyFindings(IReadOnlyList<PolicyObjection> Refusals, bool IsBinding, bool LeavesNoTraining,
+    IReadOnlyList<string> SimulatedOnly, IReadOnlyList<string> ForbiddenMetrics)
+{
+    internal static PolicyFindings Of(SitePolicy policy, StudyProtocol protocol, IReadOnlyList<SiteCheckResult> sites, bool isBinding)
+    {
+        List<PolicyObjection> refusals =
+        [
+            .. Capability.Refused(protocol).Select(c => new PolicyObjection(c.Reason, c.Remedy!)),
+            .. PolicyLimits.OfProtocol(policy, protocol),
+            .. from site in sites.OrderByDescending(s => s.MinTrained)
+               from objection in PolicyLimits.OfHospital(policy, protocol, site.Site.Id, site.MinTrained, site.Leak?.Rebuilt)
+               select objection with { Reason = $"{site.Site.Id}: {objection.Reason}" },
+        ];
+        return new PolicyFindings(refusals, isBinding,
+            !protocol.IsEvaluation && protocol.MainSites.All(s => refusals.Exists(r => r.Remedy.Contains($"sites.{s}.role"))),
+            [.. Capability.Skipped(protocol).Select(c => c.Key)],
+            [.. SiteMetrics.AskedBy(protocol).Except(SiteMetrics.NeededBy(protocol)).Except(policy.Metrics)]);
+    }
+}

@@ -1,0 +1,46 @@
+namespace Lamella.Simulation;
+
+/// <summary>Checks a protocol and, with data, every site's map, cohort and bags, without training. It reports all errors at once.</summary>
+public static class StudyChecker
+{
+    /// <param name="file">The protocol, YAML or JSON.</param>
+    /// <param name="data">The folder with the sites' data; null: only the protocol is checked.</param>
+    /// <param name="settings"><c>key=value</c> pairs that replace parts of the protocol.</param>
+    /// <param name="policyFile">A hospital's policy; null: the starting policy.</param>
+    /// <exception cref="LamellaException">A file or the folder is missing, or the policy is invalid.</exception>
+    public static StudyFindings Check(string file, string? data, IReadOnlyList<string> settings, string? policyFile)
+    {
+        var reading = ProtocolReader.ReadFile(file, settings);
+        if (reading.Protocol is not { } protocol)
+            return new StudyFindings(reading);
+        if (data is not null && !Directory.Exists(data))
+            throw new LamellaException(ErrorCodes.FileMissing, $"The folder '{data}' does not exist.", "Check the path given with --data.");
+        var policy = policyFile is not null ? PolicyReader.ReadOrThrow(policyFile)
+            : reading.IsDeployed is false ? null : DefaultPolicy.Starting;
+        var sites = data is null ? [] : protocol.Sites.Select(site => SiteCheckResult.Of(file, protocol, site, data)).ToList();
+        List<Cohort> cohorts = [.. sites.Select(s => s.Cohort).OfType<Cohort>()];
+        var patients = cohorts.SelectMany(c => c.Train.Concat(c.Test));
+        return new StudyFindings(reading)
+        {
+            Sites = sites,
+            Policy = policy is null ? null
+                : PolicyFindings.Of(policy, protocol, sites, isBinding: policyFile is not null || reading.IsDeployed is true),
+            OutcomeWarning = LeakWarning.Of(protocol, [.. patients.Select(p => (p.Values, p.OutcomeValue, p.OutcomeTime))]),
+            Variables = cohorts.Count == 0 ? [] : [.. protocol.Inputs.Clinical.Select((_, i) => new VariableReview(protocol, cohorts, i))],
+            Faults = [.. sites.Where(s => s.Fault is not null).Select(s => (s.Site.Id, s.Fault!)), .. ContractFaults(protocol, sites)],
+        };
+    }
+
+    private static IEnumerable<(SiteId Site, LamellaException Fault)> ContractFaults(StudyProtocol protocol, List<SiteCheckResult> sites)
+    {
+        var with = sites.Where(s => s.Contract is not null).ToList();
+        foreach (var site in with)
+        {
+            var fault = protocol.Inputs.Bags!.GetContractFault(site.Contract!)
+                ?? (with[0].Contract!.FirstDifference(site.Contract!) is { } field
+                    ? $"The bags differ from those of site '{with[0].Site.Id}' in {field}." : null);
+            if (fault is not null)
+                yield return (site.Site.Id, SiteDataLoader.CreateMismatchException(fault));
+        }
+    }
+}

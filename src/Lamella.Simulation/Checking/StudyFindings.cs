@@ -1,0 +1,24 @@
+namespace Lamella.Simulation;
+
+/// <summary>What <see cref="StudyChecker"/> found.</summary>
+/// <param name="Reading">The protocol, or its errors.</param>
+public sealed record StudyFindings(ProtocolReading Reading)
+{
+    /// <summary>Gets what was found in each site's data; empty without data.</summary>
+    public IReadOnlyList<SiteCheckResult> Sites { get; init; } = [];
+
+    /// <summary>Gets whether hospitals would accept the study; null if it is meant only for simulation.</summary>
+    public PolicyFindings? Policy { get; init; }
+
+    /// <summary>Gets the warning of predictors that give away the outcome; null for none.</summary>
+    public string? OutcomeWarning { get; init; }
+
+    /// <summary>Gets the review of each clinical predictor; empty without data.</summary>
+    public IReadOnlyList<VariableReview> Variables { get; init; } = [];
+
+    /// <summary>Gets the errors in the sites' data.</summary>
+    public IReadOnlyList<(SiteId Site, LamellaException Fault)> Faults { get; init; } = [];
+
+    /// <summary>Gets whether the study can run.</summary>
+    public bool IsPassed => Reading.Protocol is not null && Faults.Count == 0 && Policy is not { IsBinding: true, Refusals.Count: > 0 };
+}

@@ -1,0 +1,54 @@
+namespace Lamella.Site;
+
+/// <summary>Contains what a hospital's people read before they approve a study.</summary>
+/// <param name="Review">What the approval depends on, with the hash that it names.</param>
+/// <param name="Worker">Where the site runs its jobs, and how they are isolated.</param>
+/// <param name="IsConfined">Whether they run in a sandbox.</param>
+public sealed record SiteDossier(SiteId Site, SiteStudy Study, StudyReview Review, string Worker, bool IsConfined)
+{
+    /// <summary>Writes the dossier as a page and as data, and returns their paths.</summary>
+    public (string Page, string Document) Write(string folder, DateTimeOffset now)
+    {
+        var (page, document) = DossierWriter.Write(ToSubject(now), Path.GetFullPath(folder));
+        if (!OperatingSystem.IsWindows())
+        {
+            // It has numbers of patients, which other accounts of this machine need not know.
+            File.SetUnixFileMode(page, UnixFileMode.UserRead | UnixFileMode.UserWrite);
+            File.SetUnixFileMode(document, UnixFileMode.UserRead | UnixFileMode.UserWrite);
+        }
+
+        return (page, document);
+    }
+
+    /// <summary>Lists why an approval will be refused, and what helps; empty if it will be accepted.</summary>
+    public IEnumerable<string> ListObstacles()
+    {
+        var (protocol, policy) = (ReadProtocol(), ReadPolicy());
+        var own = PolicyLimits.OfHospital(policy, protocol, Site, Review.MinTrained ?? Review.MinPatients, Review.Leak?.Rebuilt).ToList();
+        if (string.Join("; ", own.Select(o => o.Reason).Prepend(Study.Against).OfType<string>()) is { Length: > 0 } against)
+            yield return $"This hospital's policy forbids the study, so an approval will be refused: {against}";
+        foreach (var remedy in PolicyLimits.OfProtocol(policy, protocol).Concat(own).Select(o => o.Remedy).Distinct())
+            yield return $"For the researcher: {remedy}";
+        if (Review.ReleaseConflict is { } conflict)
+            yield return $"An approval will be refused ({conflict.Code}). {conflict.Fault} {conflict.Remedy}";
+    }
+
+    /// <summary>Lists the requested figures that the policy does not allow; an approval must leave them out.</summary>
+    public IEnumerable<string> ListForbiddenMetrics() => Study.Metrics.Except(ReadPolicy().Metrics);
+
+    private StudyProtocol ReadProtocol() => ProtocolEncoding.Decode(Encoding.UTF8.GetBytes(Study.Protocol));
+
+    private SitePolicy ReadPolicy() => PolicyReader.ParseOrThrow(Review.Policy, SiteFolder.PolicyName);
+
+    private DossierSubject ToSubject(DateTimeOffset now) => new()
+    {
+        Protocol = ReadProtocol(),
+        Purpose = Review.Purpose,
+        ProposedBy = Study.ProposedBy,
+        Metrics = [.. Study.Metrics],
+        Status = $"{StatusText.Of(Study.Status)}, at {Site}",
+        Hospital = new DossierHospital(Site, Review.Coordinator, ReadPolicy(), Review.Cohort, StudySummary.DescribePatients(Review),
+            Review.Leak?.Description, Review.Hash, Study.Against, Study.WhyNot, Worker, IsConfined),
+        WrittenAt = now,
+    };
+}

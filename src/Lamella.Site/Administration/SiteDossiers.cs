@@ -1,0 +1,16 @@
+namespace Lamella.Site;
+
+/// <summary>Creates a running site's dossiers of studies.</summary>
+/// <param name="executor">Runs the site's jobs; a dossier describes its sandbox, whoever asks.</param>
+public sealed class SiteDossiers(SiteAdministration administration, SiteHost host, IExecutor executor)
+{
+    /// <summary>Creates the dossier of a study with a cohort.</summary>
+    /// <exception cref="LamellaException">The study or cohort does not exist, or the data do not fit the study.</exception>
+    public async Task<SiteDossier> CreateAsync(ReviewRequest request, CancellationToken cancellation)
+    {
+        var review = await administration.ReviewAsync(request, cancellation);
+        var status = await host.GetStatusAsync();
+        return new SiteDossier(new SiteId(status.Site), status.Studies.Single(s => s.Study == review.Study), review, executor.Description,
+            IsConfined: executor.JudgeSandbox().Verdict == HealthVerdict.Pass);
+    }
+}

@@ -1,0 +1,32 @@
+using System.Text.Json.Serialization;
+
+namespace Lamella.Storage;
+
+/// <summary>Locates the models of an <see cref="ExplainJob"/>. Paths are in full.</summary>
+[JsonPolymorphic(TypeDiscriminatorPropertyName = "kind")]
+[JsonDerivedType(typeof(PassportModel), "passport")]
+[JsonDerivedType(typeof(ResultModels), "results")]
+public abstract record ModelSource
+{
+    internal abstract IEnumerable<string> Reads { get; }
+}
+
+/// <summary>A model with its passport.</summary>
+/// <param name="Folder">The passport's folder.</param>
+/// <param name="OwnModel">The file of the hospital's own model, to show beside it; null for none.</param>
+public sealed record PassportModel(string Folder, string? OwnModel = null) : ModelSource
+{
+    internal override IEnumerable<string> Reads => new[] { Folder, OwnModel }.OfType<string>();
+}
+
+/// <summary>The models in a simulation's results.</summary>
+/// <param name="Results">The file of the study's results.</param>
+/// <param name="Seed">The seed of the training, which also drew the test patients.</param>
+/// <param name="Arms">The models; the first is the federated one.</param>
+/// <param name="Totals">The sums that scale their inputs; null if they need none, or if the results do not contain them.</param>
+/// <param name="ScaledBy">The hospitals from whose data the worker computes these sums; otherwise empty.</param>
+public sealed record ResultModels(string Results, ulong Seed, ImmutableArray<ArmFile> Arms, ColumnSums? Totals,
+    ImmutableArray<SimulatedHospital> ScaledBy) : ModelSource
+{
+    internal override IEnumerable<string> Reads => [Results, .. Arms.Select(a => a.File), .. ScaledBy.SelectMany(h => h.Reads)];
+}

@@ -1,0 +1,120 @@
+namespace Lamella.Worker;
+
+/// <summary>Writes the study in which hospitals test a finished model.</summary>
+public static class EvaluationDrafter
+{
+    /// <param name="model">The folder of a model with its passport, or a file of weights.</param>
+    /// <param name="protocolFile">The protocol that describes a file of weights; null for a folder.</param>
+    /// <param name="sites">The short names of the hospitals that test it.</param>
+    /// <param name="output">The file for the protocol; the model's files go to the folder with its name.</param>
+    /// <param name="replaces">Whether an existing protocol is replaced.</param>
+    /// <exception cref="LamellaException">The model or a name is invalid, or the file exists.</exception>
+    public static DraftedEvaluation Draft(string model, string? protocolFile, IReadOnlyList<string> sites, string output, bool replaces)
+    {
+        var file = Path.GetFullPath(output);
+        if (Path.GetExtension(file) is not (".yaml" or ".yml"))
+            throw new LamellaException(ErrorCodes.UsageWrong, $"'{file}' does not end like a protocol.",
+                "Add .yaml to the name that you give with --out.");
+        if (File.Exists(file) && !replaces)
+            throw new LamellaException(ErrorCodes.OutputNotEmpty, $"'{file}' exists.",
+                "Add --force to replace it, or choose another file with --out.");
+        return Write(Read(model, protocolFile), sites, file);
+    }
+
+    private static GivenModel Read(string path, string? protocolFile)
+    {
+        if (!Path.Exists(path))
+            throw new LamellaException(ErrorCodes.FileMissing, $"'{path}' does not exist.", "Check the path of the model.");
+        if (Directory.Exists(path))
+        {
+            var passport = PassportFolder.Open(ResultsPassport.Find(path));
+            return new GivenModel(TrainedModel.Open(passport), passport.Passport.Strategy, !passport.ProvesIdentity);
+        }
+
+        if (protocolFile is null)
+            throw new LamellaException(ErrorCodes.UsageWrong, $"'{path}' is no folder with a passport, so it does not say what it reads.",
+                "Describe the model in a protocol, and add: --protocol FILE");
+        var protocol = ProtocolReader.ReadOrThrow(protocolFile);
+        if (protocol.Models is not null)
+            throw new LamellaException(ErrorCodes.UsageWrong,
+                $"'{protocolFile}' has several models, and '{path}' does not say which it is.",
+                $"Give the folder of the results instead of the file: RESULTS for the primary model, or "
+                    + $"RESULTS/{StudyFiles.ByModelName}/NAME.");
+        using var file = File.OpenRead(path);
+        var weights = PublishedWeights.Read(file, UpdateLayout.ShapeOf(protocol).Manifest, $"'{path}'");
+        return new GivenModel(new TrainedModel(protocol, protocol.Seeds[0], weights, ReadScaling(path, protocol)),
+            protocol.Strategies[0].Name, IsSimulated: false);
+    }
+
+    /// <summary>Reads the sums that scale the model's inputs, from beside its weights.</summary>
+    private static ColumnSums? ReadScaling(string weights, StudyProtocol protocol)
+    {
+        if (!protocol.Inputs.UsesSums)
+            return null;
+        var path = Path.Combine(Path.GetDirectoryName(Path.GetFullPath(weights))!, StartSpec.ScalingName);
+        if (!File.Exists(path))
+            throw new LamellaException(ErrorCodes.FileMissing, "The protocol scales inputs by sums over the patients of the "
+                + $"model's study, but '{path}' is missing.",
+                "Give the folder 'passport' of the study's results in place of the file of weights.");
+        using var file = File.OpenRead(path);
+        return ColumnSums.Read(file, protocol, $"'{path}'");
+    }
+
+    private static DraftedEvaluation Write(GivenModel given, IReadOnlyList<string> sites, string file)
+    {
+        var name = Path.GetFileNameWithoutExtension(file);
+        foreach (var wrong in sites.Append(name).Where(n => !SiteId.IsValid(n)))
+            throw new LamellaException(ErrorCodes.UsageWrong, $"Invalid short name: '{wrong}'.",
+                "Use lower-case letters, digits and hyphens for sites and for the protocol's file.");
+        var (model, manifest) = (given.Model, UpdateLayout.ShapeOf(given.Model.Protocol).Manifest);
+        var folder = Path.Combine(Path.GetDirectoryName(file)!, name);
+        var start = new StartSpec(
+            Save(Path.Combine(folder, StartSpec.ModelName), stream => Safetensors.Write(stream, manifest, model.Weights)),
+            model.Totals is null ? null : Save(Path.Combine(folder, StartSpec.ScalingName), model.Totals.Write));
+        var protocol = EvaluationOf(model.Protocol, given.Strategy, name, sites, start);
+        DurableFile.ReplaceText(file, ProtocolYaml.Write(protocol, protocol.Seeds));
+
+        // What cannot be tested is said now, with its line.
+        ProtocolReader.ReadOrThrow(file);
+        return new DraftedEvaluation(file, folder, given.IsSimulated, WarningOf(model.Protocol, sites));
+    }
+
+    private static string Save(string path, Action<Stream> write)
+    {
+        DurableFile.Replace(path, write);
+        return Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(path)));
+    }
+
+    /// <summary>Warns of hospitals that trained the model; empty without any.</summary>
+    private static string WarningOf(StudyProtocol trained, IEnumerable<string> sites) =>
+        string.Join(", ", sites.Where(s => trained.Sites.Any(t => t.Id.Value == s && t.Role == SiteRole.Train))) is { Length: > 0 } names
+            ? $"The model was trained at {names}: results on its training patients are too high. Sites leave out those whom "
+                + "their records name; a simulation cannot." : "";
+
+    /// <summary>Keeps what describes the model and its patients, and leaves out what trained it.</summary>
+    private static StudyProtocol EvaluationOf(StudyProtocol trained, string strategy, string name, IEnumerable<string> sites,
+        StartSpec start) => trained with
+        {
+            Study = name,
+            Title = $"Test of a finished model: {trained.Title}",
+            Caution = $"{trained.Caution} {WarningOf(trained, sites)}".Trim(),
+            Question = "How well does the model work for the patients of these hospitals?",
+            Seeds = [trained.Seeds[0]],
+            Sites = [.. sites.Distinct().Select(id => new SiteId(id)).Order().Select(id =>
+                new SiteSpec(id, SiteRole.External, trained.Sites.FirstOrDefault(s => s.Id == id)?.Name ?? ""))],
+            Split = trained.Split is FoldSplit folds ? new SeededSplit(1.0 / folds.Folds) : trained.Split,
+            Training = trained.Training with { Rounds = 0, EarlyStopping = null },
+            Strategies = [trained.Strategies.First(s => s.Name == strategy) with { Rounds = null }],
+            Baselines = new BaselineSpec { Local = false, Ensemble = false, Pooled = false },
+            Tune = null,
+            Quorum = new QuorumSpec(),
+            Aggregation = null,
+            Late = null,
+            NormFactor = null,
+            Reporting = trained.Reporting with { Verdict = null, TileCategories = null },
+            Start = start,
+        };
+
+    /// <param name="Strategy">The strategy that trained it.</param>
+    private sealed record GivenModel(TrainedModel Model, string Strategy, bool IsSimulated);
+}
