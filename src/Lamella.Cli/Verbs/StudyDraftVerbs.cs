@@ -91,7 +91,7 @@ internal static class StudyDraftVerbs
         notes.WriteLine("A study also needs a map for each hospital. To write the protocol and the maps, add: --out study.yaml");
     }
 
-    private static void WriteNextSteps(DraftedStudy drafted, string protocol, TextWriter output)
+    private static void WriteNextSteps(StudyDraftResult drafted, string protocol, TextWriter output)
     {
         var (draft, data, maps, isEncoderUnnamed) = drafted;
         output.WriteLine($"Drafted {protocol}, with {draft.Maps.Count} site map{(draft.Maps.Count == 1 ? "" : "s")} in {maps}.");

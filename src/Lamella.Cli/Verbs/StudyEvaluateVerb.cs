@@ -40,7 +40,7 @@ internal static class StudyEvaluateVerb
         return command;
     }
 
-    private static void Print(DraftedEvaluation drafted, string[] sites, TextWriter output)
+    private static void Print(EvaluationDraftResult drafted, string[] sites, TextWriter output)
     {
         var (file, folder, isSimulated, warning) = drafted;
         if (isSimulated)

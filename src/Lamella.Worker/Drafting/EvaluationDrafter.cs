@@ -9,7 +9,8 @@ public static class EvaluationDrafter
     /// <param name="output">The file for the protocol; the model's files go to the folder with its name.</param>
     /// <param name="replaces">Whether an existing protocol is replaced.</param>
     /// <exception cref="LamellaException">The model or a name is invalid, or the file exists.</exception>
-    public static DraftedEvaluation Draft(string model, string? protocolFile, IReadOnlyList<string> sites, string output, bool replaces)
+    public static EvaluationDraftResult Draft(string model, string? protocolFile, IReadOnlyList<string> sites, string output,
+        bool replaces)
     {
         var file = Path.GetFullPath(output);
         if (Path.GetExtension(file) is not (".yaml" or ".yml"))
@@ -60,7 +61,7 @@ public static class EvaluationDrafter
         return ColumnSums.Read(file, protocol, $"'{path}'");
     }
 
-    private static DraftedEvaluation Write(GivenModel given, IReadOnlyList<string> sites, string file)
+    private static EvaluationDraftResult Write(GivenModel given, IReadOnlyList<string> sites, string file)
     {
         var name = Path.GetFileNameWithoutExtension(file);
         foreach (var wrong in sites.Append(name).Where(n => !SiteId.IsValid(n)))
@@ -76,7 +77,7 @@ public static class EvaluationDrafter
 
         // What cannot be tested is said now, with its line.
         ProtocolReader.ReadOrThrow(file);
-        return new DraftedEvaluation(file, folder, given.IsSimulated, WarningOf(model.Protocol, sites));
+        return new EvaluationDraftResult(file, folder, given.IsSimulated, WarningOf(model.Protocol, sites));
     }
 
     private static string Save(string path, Action<Stream> write)

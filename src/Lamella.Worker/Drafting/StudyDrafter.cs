@@ -9,7 +9,7 @@ public static class StudyDrafter
     /// <summary>Drafts the study, and writes its files if the request names an output.</summary>
     /// <param name="onNote">Receives how each table was read, which may explain an error that follows.</param>
     /// <exception cref="LamellaException">A table or the bags are missing or invalid, or the files exist.</exception>
-    public static DraftedStudy Draft(StudyDraftRequest request, Action<string> onNote)
+    public static StudyDraftResult Draft(StudyDraftRequest request, Action<string> onNote)
     {
         if (request.Bags.Count > 1 && request.Bags.Count != request.Tables.Count)
             throw new LamellaException(ErrorCodes.UsageWrong, $"There are {request.Tables.Count} tables and {request.Bags.Count} folders "
@@ -42,7 +42,7 @@ public static class StudyDrafter
                 Head = request.Head,
                 BagContract = bag is { Layout: BagLayout.Lamella } ? bag.Contract?.Hash() : null,
             });
-        return new DraftedStudy(draft, data, request.Output.Length > 0 ? WriteFiles(request, draft) : null,
+        return new StudyDraftResult(draft, data, request.Output.Length > 0 ? WriteFiles(request, draft) : null,
             tables.Exists(t => t.Declared?.EncoderSha256 == Unnamed));
     }
 

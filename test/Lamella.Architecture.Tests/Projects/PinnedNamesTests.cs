@@ -31,7 +31,8 @@ public sealed class PinnedNamesTests
         "Evidence.TestedTissue", "Simulation.StudyTiles",
 
         // Output of --json.
-        "Pathology.SlideScan", "Worker.ExtractionReport", "Pathology.SlideRecord", "Pathology.CohortSnapshot", "Pathology.SlideInspection",
+        "Pathology.SlideScan", "Worker.ExtractionReport", "Storage.SlidesExtracted", "Pathology.SlideRecord",
+        "Pathology.CohortSnapshot", "Pathology.SlideInspection",
         "Commands.HealthReport", "Site.SiteStatus", "Site.EgressAuditResult", "Coordinator.FederationView", "Coordinator.StudyView",
         "Commands.VerifyOutput", "Commands.LedgerShowVerb+Output", "Cli.SlidesReportVerb+Output", "Cli.SlidesExtractVerb+Output",
 

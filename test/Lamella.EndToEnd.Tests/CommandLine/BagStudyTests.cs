@@ -60,6 +60,69 @@ public sealed class BagStudyTests : FolderTests
         Assert.Equal(12, run.Metrics.First(m => m.Name == MetricNames.Auc).N);
     }
 
+    [Theory]
+    [InlineData("federated", "", 0)]
+    [InlineData("federated", "models", 0)]
+    [InlineData("federated", "models passport", 2)]
+    [InlineData("harmonised", "", 2)]
+    public async Task Only_the_worker_reads_patients_and_its_page_has_the_simulations_results(string scaling, string without, int computed)
+    {
+        await DeployedConsortium.DoAsync("simulate", PathOf("study.yaml"), "--data", PathOf("data"), "--out", PathOf("out"), "--set",
+            $"inputs.bags.standardise={scaling}", "reporting.minimumCell=2");
+        foreach (var folder in without.Split(' ', StringSplitOptions.RemoveEmptyEntries))
+            File.Delete(PathOf("out", folder, StartSpec.ScalingName));
+        var study = Study.LoadResults(PathOf("out"), PathOf("data"));
+
+        Directory.Move(PathOf("data"), PathOf("away"));
+        var arms = StudyExplainer.CreateJob(study, PathOf("out"), new SiteId("south"), seed: null, PathOf("cases")) with { Cases = 12 };
+        Directory.Move(PathOf("away"), PathOf("data"));
+        Assert.Equal(computed, arms.ScaledBy.Length);
+        Assert.Equal(computed > 0, ExplainJobBuilder.From(arms).Build().Reads.Contains(PathOf("data", "north", "table.csv")));
+        await using var worker = new InProcessExecutor();
+        await new WorkerQuestions(worker, PathOf("jobs")).AskAsync(arms, result => result.Applied, null, CancellationToken.None);
+
+        var rows = File.ReadLines(Directory.GetFiles(PathOf("out", PredictionsCsv.FolderName), "federated-*").Single())
+            .Select(line => line.Split(',')).Where(cells => cells.Contains("south"));
+        var cases = JsonElement.Parse(File.ReadAllText(PathOf("cases", CaseBookFiles.Index))["book.open(".Length..^3]).GetProperty("cases");
+        Assert.NotEqual(0, cases.GetArrayLength());
+        Assert.Equal(rows.Select(cells => double.Parse(cells[^1])).Order(),
+            cases.EnumerateArray().Select(entry => entry.GetProperty("scores")[0].GetDouble()).Order(), (a, b) => Math.Abs(a - b) < 1e-4);
+    }
+
+    [Fact]
+    public async Task A_folder_is_marked_for_the_studies_whose_files_it_contains()
+    {
+        Assert.Equal(0, (await SimulateAsync("out")).Exit);
+        await using var worker = new InProcessExecutor();
+
+        Assert.Equal(["first"], await ExplainAsync(cases: 0, "first"));
+        Assert.Equal(["second"], await ExplainAsync(cases: 1, "second"));
+        Assert.Equal(["second", "third"], await ExplainAsync(cases: 0, "third"));
+        Assert.Empty(await ExplainAsync(cases: 1));
+
+        async Task<IReadOnlyList<string>> ExplainAsync(int cases, params ImmutableArray<string> studies)
+        {
+            var job = new ExplainJobBuilder(new PassportModel(ResultsPassport.Find(PathOf("out"))),
+                new SiteMap { Tables = [], Bags = PathOf("data", "south", "bags") }, "", PathOf("cases"))
+                .WithPage(cases, regions: null, new PageChoices()).PurgedWith(studies).Build();
+            await new WorkerQuestions(worker, PathOf("jobs")).AskAsync(job, result => result.Applied, null, CancellationToken.None);
+            return new CaseBookFiles(job.Output).ReadStudies();
+        }
+    }
+
+    [Fact]
+    public async Task A_check_returns_the_error_of_each_site_without_printing()
+    {
+        Assert.True(StudyChecker.Check(PathOf("study.yaml"), PathOf("data"), [], policyFile: null).IsPassed);
+        await File.WriteAllTextAsync(PathOf("data", "south", "map.yaml"), "tables:\n  - {file: table.csv, patient: id}\n",
+            TestContext.Current.CancellationToken);
+
+        var found = StudyChecker.Check(PathOf("study.yaml"), PathOf("data"), [], policyFile: null);
+
+        Assert.False(found.IsPassed);
+        Assert.Equal([("south", ErrorCodes.MapInvalid)], found.Faults.Select(f => (f.Site.Value, f.Fault.Code)));
+    }
+
     [Fact]
     public async Task A_cut_off_bag_is_refused_with_its_code()
     {

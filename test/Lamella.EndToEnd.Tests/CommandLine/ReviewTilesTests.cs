@@ -45,6 +45,10 @@ public sealed class ReviewTilesTests : FolderTests
         foreach (var hospital in Hospitals)
         {
             var site = consortium.PlaceOf(hospital);
+            Assert.Contains("own process", await File.ReadAllTextAsync(consortium.PathOf("dossiers", hospital, DossierWriter.PageName)));
+
+            // The site's own records say who the test patients are, whatever its last job was.
+            File.Delete(Assert.Single(Directory.GetFiles(new SiteFolder(site).Jobs, "job.json", SearchOption.AllDirectories)));
             await DoAsync("review-tiles", "make", consortium.PathOf("fetched"), "--site-folder", site, "--out", PathOf(hospital),
                 LamellaCommand.Unconfined);
             AssertPageTellsNothing(PathOf(hospital));
@@ -63,8 +67,35 @@ public sealed class ReviewTilesTests : FolderTests
         });
         Assert.DoesNotContain(Canary, Report());
         Assert.DoesNotContain(Canary, await File.ReadAllTextAsync(consortium.PathOf("fetched", "ledger.txt")));
+        await AssertPurgeDeletesPagesAsync(consortium);
 
         string Report() => File.ReadAllText(consortium.PathOf("fetched", ReportWriter.FileName));
+    }
+
+    /// <summary>Page and review show the same test patients, and go with the study, at a running and at a stopped site.</summary>
+    private async Task AssertPurgeDeletesPagesAsync(DeployedConsortium consortium)
+    {
+        var (alder, birch) = (consortium.PlaceOf("alder"), consortium.PlaceOf("birch"));
+        await DoAsync("site", "explain", alder, consortium.PathOf("fetched", StudyDownload.Passport), "--cohort", "all", "--slides",
+            PathOf("data", "alder", "slides"), "--cases", "1", "--out", PathOf("cases"));
+        var key = new ReleaseRegister(new SiteFolder(alder)).NameKey;
+        var tested = File.ReadLines(PathOf("cases", ModelJob.Predictions)).Skip(1).Select(row => row.Split(',')[0]);
+        Assert.Equal(tested.Select(id => PatientPseudonym.Of(key, id)).Order(),
+            new TileReviewFolder(PathOf("alder")).ReadKey().Patients.Order());
+        Assert.NotEmpty(Directory.GetFiles(PathOf("cases", "slides"), "*.jpg", SearchOption.AllDirectories));
+        File.Copy(PathOf("alder.json"), PathOf("alder", "tiles-Dr-Silva.json"));
+
+        Assert.Contains($"Deleted the tissue page in {PathOf("cases")}", await DoAsync("site", "purge", alder, "study"));
+        Assert.Empty(Directory.GetFileSystemEntries(PathOf("cases")));
+        Assert.Equal([PathOf("alder", "tiles-Dr-Silva.json")], Directory.GetFileSystemEntries(PathOf("alder")));
+
+        await consortium.EndSitesAsync();
+        StudyTiles SourceAt(string site) => new(consortium.PathOf("fetched"), null, null, site);
+        Assert.ThrowsCode(ErrorCodes.FileMissing, () => SourceAt(alder).CreateJob(PathOf("late")));
+        var job = SourceAt(birch).CreateJob(PathOf("birch"));
+        Assert.Equal(File.ReadAllBytes(Assert.Single(Directory.GetFiles(new SiteFolder(birch).Studies, "*.secret"))), job.Study.Secret);
+        await DoAsync("site", "purge", birch, "study");
+        Assert.Empty(Directory.GetFileSystemEntries(PathOf("birch")));
     }
 
     /// <summary>Two hospitals with painted slides, whose own names are in their tables and in the names of the slides.</summary>

@@ -34,7 +34,8 @@ public sealed class ClusterExecutorConformance(SlurmCluster cluster) : ExecutorC
     [Fact]
     public void A_job_in_a_hidden_partition_is_found_by_an_account_without_privileges()
     {
-        var (submit, state, cancel) = (cluster.Settings.Slurm! with { Partition = "hidden" }).GetCommands();
+        var (submit, state, cancel) = (cluster.Settings with { Slurm = cluster.Settings.Slurm! with { Partition = "hidden" } })
+            .GetCommands();
         static string Run(string command, params string[] through) =>
             ProgramRun.Of("setpriv", [.. through, "sh", "-c", command.Replace("{name}", "out-of-sight")]).Output.Trim();
         Run(submit.Replace("{script}", "--hold --wrap=true"));
