@@ -83,7 +83,6 @@ public sealed record ModelPassport
     public static ModelPassport Of(ReportModel model, FederatedRun run, ImmutableArray<MetricResult> results)
     {
         var (protocol, view) = (model.Protocol, new ReportView(model));
-        var limits = view.Basis.GetLimits(view);
         var passport = new ModelPassport
         {
             Study = protocol.Study,
@@ -113,10 +112,11 @@ public sealed record ModelPassport
                     + "patients.",
                 $"Results on fewer than {protocol.Reporting.MinimumCell} patients of an outcome were withheld.",
             ],
-            Limits = LeakWarning.Of(model) is { } leak ? [leak, .. limits] : [.. limits],
+            Limits = [.. view.Basis.GetLimits(view)],
             Written = model.Written,
         };
-        return view.Basis.AddOrigin(passport);
+        passport = view.Basis.AddOrigin(passport);
+        return LeakWarning.Of(model) is { } leak ? passport with { Limits = [leak, .. passport.Limits] } : passport;
     }
 
     /// <summary>Gets what a hospital did for this model, whatever its role in the protocol.</summary>

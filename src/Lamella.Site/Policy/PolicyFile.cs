@@ -22,7 +22,7 @@ internal sealed class PolicyFile(string path)
 
     public string Path => path;
 
-    /// <summary>Gets a number that changes with the policy, and when an invalid file is mended, so that blocked work resumes.</summary>
+    /// <summary>Gets a number that changes with the policy, and when an invalid file is corrected, so that blocked work resumes.</summary>
     public int Edition
     {
         get
