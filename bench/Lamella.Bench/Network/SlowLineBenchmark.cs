@@ -7,8 +7,8 @@ namespace Lamella.Bench;
 /// </summary>
 internal sealed class SlowLineBenchmark : IBenchmark
 {
-    private const int Width = 2441;
-    private const double ModelBytes = 2048.0 * Width * sizeof(float);
+    private const int Width = 1220;
+    private const double ModelBytes = 4096.0 * Width * sizeof(float);
 
     public string Name => "slow-line";
 
