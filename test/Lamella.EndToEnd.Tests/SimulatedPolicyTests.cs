@@ -59,6 +59,7 @@ public sealed class SimulatedPolicyTests : IDisposable
         MinBatchSize = null,
         MaxRebuiltPatients = null,
         MaxWidth = null,
+        MaxDropout = null,
         MinCellSize = 1,
         MinPatients = 1,
     };

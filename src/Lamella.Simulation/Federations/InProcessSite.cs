@@ -40,14 +40,15 @@ internal sealed class InProcessSite : ICoordinatorConnection, IAsyncDisposable
 
     public void Send(SignedStatement statement) => federation.Post(() =>
     {
-        var update = (statement.Statement as UpdateSubmitted)?.Update;
-        if (update is not null && memory.Take(update) is { } content)
-            federation.Upload(update, content);
+        var update = statement.Statement as UpdateSubmitted;
+        if (update is not null && memory.Find(update) is { } content)
+            federation.Upload(update.Update, content);
+        memory.KeepUpdatesOf(Agent.View.OpenRuns);
         var reply = federation.Coordinator.Receive(site, statement.Body.AsMemory(), statement.Signature.AsMemory());
         if (update is not null && reply.Kind == StatementReplyKind.Accepted)
-            federation.ReleaseBlob(update);
-        if (reply.Kind == StatementReplyKind.Rejected)
-            Fail(reply.Code, reply.Reason, "This is a bug in Lamella. Please report it.");
+            federation.ReleaseBlob(update.Update);
+        if (reply.Kind is StatementReplyKind.Rejected or StatementReplyKind.FileMissing)
+            Fail(ErrorCodes.StatementInvalid, $"{reply.Kind}: {reply.Reason}", "This is a bug in Lamella. Please report it.");
     });
 
     /// <summary>Stops work, and waits for its end.</summary>

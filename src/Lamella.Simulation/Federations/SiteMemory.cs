@@ -7,7 +7,7 @@ internal sealed class SiteMemory : IEventStore, IOutbox, IUpdateStore, IRecordSt
 {
     private readonly List<LedgerEntry> entries = [];
     private readonly ConcurrentDictionary<string, object> records = [];
-    private readonly ConcurrentDictionary<string, MemoryStream> updates = [];
+    private readonly ConcurrentDictionary<RunId, (string Sha256, MemoryStream Content)> updates = [];
     private IReadOnlyList<SignedStatement> outbox = [];
 
     public long Count => entries.Count;
@@ -24,11 +24,19 @@ internal sealed class SiteMemory : IEventStore, IOutbox, IUpdateStore, IRecordSt
     {
         var content = new MemoryStream();
         write(content);
-        updates[sha256] = content;
+        updates[run] = (sha256, content);
     }
 
-    /// <summary>Gets an update and forgets it; null if it was taken before.</summary>
-    public MemoryStream? Take(string sha256) => updates.TryRemove(sha256, out var content) ? content : null;
+    /// <summary>Gets the file of a run's last update; null for an earlier one.</summary>
+    public MemoryStream? Find(UpdateSubmitted update) =>
+        updates.TryGetValue(update.Run, out var last) && last.Sha256 == update.Update ? last.Content : null;
+
+    /// <summary>Forgets the updates of runs that have ended.</summary>
+    public void KeepUpdatesOf(IEnumerable<RunId> openRuns)
+    {
+        foreach (var run in updates.Keys.Except(openRuns))
+            updates.TryRemove(run, out _);
+    }
 
     public T? Read<T>(string path)
         where T : class => (T?)records.GetValueOrDefault(path);
