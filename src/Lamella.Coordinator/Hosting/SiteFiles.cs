@@ -40,6 +40,8 @@ internal sealed class SiteFiles(Func<FederationState> state, FileBlobStore blobs
         if (length > most)
             throw new LamellaException(ErrorCodes.UpdateRefused, $"The update has {length} bytes; at most {most} are allowed.",
                 "Install the same version of Lamella at the site and the coordinator.");
+
+        // U5 receive
         return Task.Run<IUpdateUpload>(
             () => new Incoming(incoming.OpenOrResume(site.Value, sha256), () => arrived.Add(site, sha256), meters));
     }

@@ -29,6 +29,8 @@ internal sealed class StatementDispatcher(EgressGate gate, Func<SiteStatement, S
             next = statement;
             if (ReferenceEquals(statement, sent))
                 return;
+
+            // U4 send
             var files = StatementFile.ListOf(statement.Statement);
             if (files.All(uploaded.Contains))
                 SendNow(statement, []);

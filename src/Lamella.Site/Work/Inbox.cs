@@ -22,6 +22,8 @@ internal sealed class Inbox(string folder, EgressGate gate)
             var path = Path.Combine(folder, sha256);
             if (checkedFiles.Contains(path) ? File.Exists(path) : JobFolder.HasHash(path, sha256))
                 return path;
+
+            // U1 download
             var part = path + DurableFile.TemporaryExtension;
             await gate.DownloadAsync(sha256, part, UpdateLayout.GetMaxModelBytes(protocol), cancellation);
             File.Move(part, path, overwrite: true);

@@ -22,6 +22,7 @@ internal sealed class WorkerJobs(SiteFolder folder, IExecutor executor, TimeProv
         await turn.WaitAsync(cancellation);
         try
         {
+            // U2 work
             job.WriteJob(spec, files.ByName());
             return await executor.RunAsync(job, progress, cancellation) switch
             {

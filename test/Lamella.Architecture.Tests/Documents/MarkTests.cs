@@ -10,11 +10,13 @@ public sealed partial class MarkTests
     private static readonly string Root = SharedData.RepositoryRoot;
 
     [Theory]
-    [InlineData("one-round.md", 'R')]
-    [InlineData("one-approval.md", 'A')]
-    public void The_page_names_the_eight_marks_in_order(string page, char letter)
+    [InlineData("one-round.md", 'R', 8)]
+    [InlineData("one-round.md", 'U', 6)]
+    [InlineData("one-approval.md", 'A', 8)]
+    public void The_page_names_its_marks_in_order(string page, char letter, int count)
     {
-        Assert.Equal(Enumerable.Range(1, 8).Select(i => $"{letter}{i}"), Page(page).Select(row => row.Mark));
+        Assert.Equal(Enumerable.Range(1, count).Select(i => $"{letter}{i}"),
+            Page(page).Select(row => row.Mark).Where(mark => mark[0] == letter));
     }
 
     [Fact]
@@ -32,6 +34,19 @@ public sealed partial class MarkTests
         Assert.All(Code().GroupBy(mark => mark.File), file => Assert.Equal(file.Select(m => m.Mark).Order(), file.Select(m => m.Mark)));
     }
 
+    [Theory]
+    [InlineData("gent.Complete(", "OrderRunner.cs")]
+    [InlineData("gent.SubmitScores(", "OrderRunner.cs")]
+    [InlineData("releases.Release(", "UpdatePipeline.cs")]
+    [InlineData("updates.Save(", "UpdatePipeline.cs")]
+    public void Results_have_no_other_path(string call, string file)
+    {
+        var sources = ((string[])["src", "test/Lamella.Faults"])
+            .SelectMany(folder => Directory.EnumerateFiles(Path.Combine(Root, folder), "*.cs", SearchOption.AllDirectories));
+        Assert.Equal([file],
+            sources.Where(path => File.ReadAllText(path).Contains(call, StringComparison.Ordinal)).Select(Path.GetFileName));
+    }
+
     /// <summary>Rows of the table: mark, the words before the colon, the files.</summary>
     private static List<(string Mark, string Title, string[] Files)> Page(string name) =>
         [.. PageRow().Matches(File.ReadAllText(Path.Combine(Root, "docs", name)))
@@ -43,10 +58,10 @@ public sealed partial class MarkTests
             .SelectMany(path => CodeMark().Matches(File.ReadAllText(path))
                 .Select(m => (m.Groups[1].Value, m.Groups[2].Value.Trim(), Path.GetRelativePath(Root, path).Replace('\\', '/'))))];
 
-    [GeneratedRegex(@"^\| ([RA]\d) \| ([^|]+) \| ([^|]+) \|\r?$", RegexOptions.Multiline)]
+    [GeneratedRegex(@"^\| ([RUA]\d) \| ([^|]+) \| ([^|]+) \|\r?$", RegexOptions.Multiline)]
     private static partial Regex PageRow();
 
     /// <summary>A mark opens an ordinary comment; documentation comments may speak of the marks.</summary>
-    [GeneratedRegex(@"^\s*// ([RA]\d)\b(.*)$", RegexOptions.Multiline)]
+    [GeneratedRegex(@"^\s*// ([RUA]\d)\b(.*)$", RegexOptions.Multiline)]
     private static partial Regex CodeMark();
 }
