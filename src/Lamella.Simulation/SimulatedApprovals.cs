@@ -4,31 +4,27 @@ namespace Lamella.Simulation;
 internal static class SimulatedApprovals
 {
     /// <param name="seeds">The seeds to run.</param>
+    /// <returns>A note for each figure that hospitals would not send.</returns>
     /// <exception cref="LamellaException">The study would not be proposed, or not be approved.</exception>
-    public static void Require(Study study, IEnumerable<ulong> seeds, SitePolicy policy)
+    public static IEnumerable<string> Require(Study study, IEnumerable<ulong> seeds, SitePolicy policy)
     {
         var protocol = study.Protocol;
         if (Capability.Refused(protocol).FirstOrDefault() is { } simulated)
             throw new LamellaException(ErrorCodes.UsageWrong, simulated.Reason, $"Simulate it without --policy. {simulated.Remedy}");
-        Refuse("Every hospital's", [.. PolicyLimits.OfProtocol(policy, protocol), .. seeds.Except(protocol.Seeds).Select(seed =>
-            new PolicyObjection($"the seed {seed} is not in the protocol", "Add it to 'seeds', or simulate into an empty folder."))]);
-        foreach (var site in protocol.Sites)
-        {
-            var source = study.Sites[site.Id];
-            var loader = new SiteDataLoader(protocol, site, source);
-            var trained = protocol.Seeds.Min(seed => loader.GetReportedCounts(loader.ReadCohort(seed)).Train);
-
-            // As in a review, the attack draws publicly.
-            var leak = UpdateAttack.TryMeasure(protocol, site, source with { Secret = null });
-            Refuse($"{site.Id}: this hospital's", [.. PolicyLimits.OfHospital(policy, protocol, site.Id, trained, leak?.Rebuilt)]);
-        }
-    }
-
-    private static void Refuse(string whose, List<PolicyObjection> objections)
-    {
-        if (objections.Count > 0)
+        if (seeds.Except(protocol.Seeds).ToList() is [_, ..] others)
             throw new LamellaException(ErrorCodes.PolicyRefused,
-                $"{whose} policy forbids the approval: {string.Join("; ", objections.Select(o => o.Reason).Distinct())}.",
-                string.Join(" ", objections.Select(o => o.Remedy).Distinct()));
+                $"Hospitals approve only the protocol's seeds, and not {string.Join(", ", others)}.",
+                "List the seeds in the protocol's 'seeds', and simulate into a new folder without --seed.");
+        var found = PolicyFindings.Of(policy, protocol, [.. protocol.Sites.Select(site => Review(study, site))], isBinding: true);
+        if (found.Refusals.Count > 0)
+            throw new LamellaException(ErrorCodes.PolicyRefused,
+                $"The hospitals' policy forbids the approval: {string.Join("; ", found.Refusals.Select(o => o.Reason).Distinct())}.",
+                string.Join('\n', found.Refusals.Select(o => o.Remedy).Distinct()));
+        return found.ForbiddenMetrics.Select(metric =>
+            $"The policy does not allow {metric}. The simulation's report shows what a report between hospitals would then lack.");
     }
+
+    /// <summary>Counts a site's patients and attacks its updates; as in a hospital's review, the attack draws publicly.</summary>
+    private static SiteCheckResult Review(Study study, SiteSpec site) =>
+        SiteCheckResult.Review(study.Protocol, site, study.Sites[site.Id] with { Secret = null });
 }

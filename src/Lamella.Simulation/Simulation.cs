@@ -23,9 +23,8 @@ public static class Simulation
             : protocol.Split is FoldSplit { Seed: null } folds ? folds.RunsOf(options.Seeds) : options.Seeds;
         var seeds = OutputFolder.SeedsIn(Path.Combine(options.Output, PlaceOf(protocol))).Concat(asked).Distinct().Order().ToList();
         var models = study.EachModel().Select(model => new SimulatedModel(model, seeds, options)).ToList();
-        if (options.Policy is { } policy)
-            SimulatedApprovals.Require(study, seeds, policy);
-        foreach (var note in models.SelectMany(m => m.Notes).Distinct())
+        var ofPolicy = options.Policy is { } policy ? SimulatedApprovals.Require(study, seeds, policy) : [];
+        foreach (var note in models.SelectMany(m => m.Notes).Concat(ofPolicy).Distinct())
             options.Progress.WriteNote(note);
 
         // Every model reads the tables, so one that reads bags covers all data.

@@ -4,6 +4,7 @@ namespace Lamella.EndToEnd.Tests;
 public sealed class SimulatedPolicyTests : IDisposable
 {
     private readonly TableConsortium consortium = new(patients: 100);
+    private readonly Notes notes = new();
 
     private string Output => consortium.Output("out");
 
@@ -31,6 +32,7 @@ public sealed class SimulatedPolicyTests : IDisposable
         var policy = OpenPolicy();
         await RunAsync(policy with { Metrics = policy.Metrics.Remove(SiteMetrics.TestMetrics) });
         Assert.Empty(ReadScores());
+        Assert.Contains(notes.Lines, note => note.Contains("does not allow test-metrics", StringComparison.Ordinal));
     }
 
     [Theory]
@@ -49,7 +51,7 @@ public sealed class SimulatedPolicyTests : IDisposable
     public async Task A_seed_that_hospitals_have_not_approved_is_refused()
     {
         var fault = await Assert.ThrowsAsync<LamellaException>(() => RunAsync(OpenPolicy(), 77));
-        Assert.Contains("the seed 77 is not in the protocol", fault.Fault);
+        Assert.Contains("and not 77.", fault.Fault);
     }
 
     public void Dispose() => consortium.Dispose();
@@ -67,11 +69,19 @@ public sealed class SimulatedPolicyTests : IDisposable
     private static double? Short(double? value) => value is { } known ? Math.Round(known, 4) : null;
 
     private Task<StudyOutcome> RunAsync(SitePolicy policy, params ulong[] seeds) => Simulation.Simulation.RunAsync(
-        Study.Load(consortium.StudyFile, consortium.Data), new SimulationOptions { Output = Output, Policy = policy, Seeds = seeds });
+        Study.Load(consortium.StudyFile, consortium.Data),
+        new SimulationOptions { Output = Output, Policy = policy, Seeds = seeds, Progress = notes });
 
     private List<ModelScored> ReadScores()
     {
         using var ledger = new SqliteEventStore(Path.Combine(Output, "state", "federation", "ledger.db"));
         return [.. ledger.Read(0).Select(entry => EventEncoding.Decode(entry.Body.AsSpan())).OfType<ModelScored>()];
+    }
+
+    private sealed class Notes : ISimulationProgress
+    {
+        public List<string> Lines { get; } = [];
+
+        public void WriteNote(string text) => Lines.Add(text);
     }
 }

@@ -8,7 +8,8 @@ internal static class PolicyFindingsWriter
     public static void Write(PolicyFindings found, StudyProtocol protocol, IReadOnlyList<SiteCheckResult> sites, string? policyFile,
         TextWriter output)
     {
-        var (refusals, name) = (found.Refusals, policyFile is null ? "the starting policy" : $"the policy {policyFile}");
+        var refusals = found.Refusals;
+        var name = policyFile is null or DefaultPolicy.Name ? "the starting policy" : $"the policy {policyFile}";
         output.WriteLine(refusals.Count > 0 ? $"{(found.IsBinding ? "REFUSED" : "WARNING")}: hospitals under {name} cannot run this study."
             : sites.Count == 0 ? $"Hospitals under {name} allow this protocol. To check their patients too, add --data FOLDER."
             : sites.Any(s => s.Fault is not null) ? $"Hospitals under {name} allow this protocol, but its data have errors."

@@ -5,8 +5,6 @@ namespace Lamella.Cli;
 /// <summary><c>simulate STUDY --data DIR --out DIR</c>: runs a whole study with all its sites in one process.</summary>
 internal static class SimulateVerb
 {
-    private const string StartingPolicy = "starting";
-
     public static Command Create()
     {
         var study = new Argument<string>("study") { Description = "The study protocol, YAML or JSON." };
@@ -33,7 +31,7 @@ internal static class SimulateVerb
         };
         var policy = new Option<string?>("--policy")
         {
-            Description = $"The policy of every hospital: a file, or '{StartingPolicy}'. The simulation then refuses what they would."
+            Description = $"The policy of every hospital: a file, or '{DefaultPolicy.Name}'. The simulation then refuses what they would."
         };
         var parallel = new Option<int>("--parallel")
         {
@@ -60,12 +58,7 @@ internal static class SimulateVerb
                 Output = parsed.GetRequiredValue(output),
                 Seeds = parsed.GetValue(seeds) ?? [],
                 Parallel = parsed.GetValue(parallel),
-                Policy = parsed.GetValue(policy) switch
-                {
-                    null => null,
-                    StartingPolicy => DefaultPolicy.Starting,
-                    var file => PolicyReader.ReadOrThrow(file),
-                },
+                Policy = parsed.GetValue(policy) is { } name ? DefaultPolicy.Read(name) : null,
                 CudaRuntime = TrainingRuntime.Find(parsed.GetValue(device)),
                 Command = CommandLine(parsed.Tokens.Select(t => t.Value)),
             };

@@ -15,7 +15,7 @@ public static class StudyChecker
             return new StudyFindings(reading);
         if (data is not null && !Directory.Exists(data))
             throw new LamellaException(ErrorCodes.FileMissing, $"The folder '{data}' does not exist.", "Check the path given with --data.");
-        var policy = policyFile is not null ? PolicyReader.ReadOrThrow(policyFile)
+        var policy = policyFile is not null ? DefaultPolicy.Read(policyFile)
             : reading.IsDeployed is false ? null : DefaultPolicy.Starting;
         var sites = data is null ? [] : protocol.Sites.Select(site => SiteCheckResult.Of(file, protocol, site, data)).ToList();
         List<Cohort> cohorts = [.. sites.Select(s => s.Cohort).OfType<Cohort>()];

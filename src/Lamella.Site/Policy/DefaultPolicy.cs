@@ -3,8 +3,15 @@ namespace Lamella.Site;
 /// <summary>Creates a new site's policy: one coordinator, strict limits, all metrics. The hospital can restrict it further.</summary>
 public static class DefaultPolicy
 {
+    /// <summary>The word for <see cref="Starting"/> in place of a policy's file.</summary>
+    public const string Name = "starting";
+
     /// <summary>Gets the policy with which every site starts, for any coordinator.</summary>
     public static SitePolicy Starting { get; } = PolicyReader.ParseOrThrow(CreateText("*"), SiteFolder.PolicyName);
+
+    /// <summary>Reads the policy that a person names: a file, or <see cref="Name"/>.</summary>
+    /// <exception cref="LamellaException">The file is missing or invalid.</exception>
+    public static SitePolicy Read(string name) => name == Name ? Starting : PolicyReader.ReadOrThrow(name);
 
     /// <summary>Writes the policy if the file is missing.</summary>
     /// <param name="coordinator">The coordinator's address, host:port.</param>

@@ -29,19 +29,29 @@ public sealed record SiteCheckResult(SiteSpec Site, Cohort? Cohort, FeatureContr
             var bags = protocol.Inputs.Bags is null ? null : OpenBags(protocol, site, map, folder);
             string[] patients = [.. cohort.Train.Concat(cohort.Test).Select(p => p.Id)];
             var contract = bags?.RequireOneContract(patients);
-            var source = new SiteSource(map, mapFile, folder);
-            var loader = new SiteDataLoader(protocol, site, source);
-            return new SiteCheckResult(site, cohort, contract, null)
+            return Review(protocol, site, new SiteSource(map, mapFile, folder)) with
             {
+                Cohort = cohort,
+                Contract = contract,
                 Notes = bags is null ? [] : [.. BagNotes.Of([.. patients.SelectMany(bags.Headers)])],
-                Leak = UpdateAttack.TryMeasure(protocol, site, source),
-                MinTrained = protocol.Seeds.Min(seed => loader.GetReportedCounts(loader.ReadCohort(seed)).Train),
             };
         }
         catch (LamellaException fault)
         {
             return new SiteCheckResult(site, cohort, null, fault);
         }
+    }
+
+    /// <summary>Finds only what a policy judges: the number of training patients, and what an attack recovers.</summary>
+    /// <exception cref="LamellaException">The data are missing or invalid.</exception>
+    public static SiteCheckResult Review(StudyProtocol protocol, SiteSpec site, SiteSource source)
+    {
+        var loader = new SiteDataLoader(protocol, site, source);
+        return new SiteCheckResult(site, null, null, null)
+        {
+            Leak = UpdateAttack.TryMeasure(protocol, site, source),
+            MinTrained = protocol.Seeds.Min(seed => loader.GetReportedCounts(loader.ReadCohort(seed)).Train),
+        };
     }
 
     private static BagStore OpenBags(StudyProtocol protocol, SiteSpec site, SiteMap map, string folder)

@@ -87,7 +87,7 @@ internal static class StudyTrial
     private static TimeSpan TimeStep(StudyProtocol protocol, SiteData data)
     {
         var (training, shape) = (protocol.Training, UpdateLayout.ShapeOf(protocol));
-        var patients = data.WithTotals(data.Sums);
+        var patients = data.WithOwnSums();
         using var trainer = new LocalTrainer(shape, protocol.Task, training, training.Optimiser, LearningOptions.Default);
         var start = 0L;
         trainer.Train(

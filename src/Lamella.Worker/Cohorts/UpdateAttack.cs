@@ -62,14 +62,14 @@ public static class UpdateAttack
         var seeds = model.Seeds.Take(model.Inputs.Bags is null ? MaxSeeds : 1).Select(loader.Load).ToList();
         var leak = Measure(model, seeds);
         var exposed = !model.Strategies.Any(s => s is LbfgsSpec) ? 0
-            : GradientExposure.Count(study, seeds.ConvertAll(s => s.WithTotals(s.Sums).Train));
+            : GradientExposure.Count(study, seeds.ConvertAll(s => s.WithOwnSums().Train));
         return leak with { Rebuilt = Math.Max(leak.Rebuilt, exposed) };
     }
 
     /// <summary>Moves each clinical value of the training patients at random.</summary>
     private static SiteData Move(SiteData data, int turn)
     {
-        var (patients, stream) = (data.WithTotals(data.Sums), new RandomStream((ulong)turn, data.Site.Id, Purposes.Synthetic, 0));
+        var (patients, stream) = (data.WithOwnSums(), new RandomStream((ulong)turn, data.Site.Id, Purposes.Synthetic, 0));
         var spreads = Enumerable.Range(0, patients.Train[0].Covariates.Length)
             .Select(c => Spread.Of(patients.Train.Select(p => (double?)p.Covariates.Span[c])).Deviation ?? 0).ToArray();
         Example[] moved = [.. patients.Train.Select(p => p with
@@ -88,7 +88,7 @@ public static class UpdateAttack
         var findings = new AttackFindings();
         foreach (var (index, data) in seeds.Index())
         {
-            var patients = data.WithTotals(data.Sums).Train;
+            var patients = data.WithOwnSums().Train;
             findings.Begin(patients, shape);
             foreach (var strategy in strategies)
                 Attack(protocol, shape, strategy, protocol.Seeds[index], data, patients, most, findings);

@@ -34,6 +34,19 @@ public sealed class HospitalCheckTests : DraftTests
     }
 
     [Fact]
+    public void A_simulation_with_harmonised_inputs_passes_the_check() => Assert.Equal(0,
+        Draft(WithSlides(4, 60, 60)).Check("--set", "inputs.standardise=harmonised", "inputs.bags.standardise=harmonised", "runs=simulated")
+            .Exit);
+
+    [Fact]
+    public void The_starting_policy_can_be_named_and_is_then_binding()
+    {
+        var check = Draft(WithSlides(4, 60)).Check("--policy", "starting", "--set", "reporting.minimumCell=2", "runs=simulated");
+        Assert.Equal(1, check.Exit);
+        Assert.Contains("REFUSED: hospitals under the starting policy", check.Output);
+    }
+
+    [Fact]
     public void A_hospitals_own_policy_counts_what_all_models_send()
     {
         var study = Draft(WithSlides(4, 60));

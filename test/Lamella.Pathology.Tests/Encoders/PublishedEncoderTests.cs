@@ -37,6 +37,22 @@ public sealed class PublishedEncoderTests : FolderTests
     }
 
     [Fact]
+    public void A_chosen_scaling_replaces_the_figures_of_the_configuration()
+    {
+        var source = PublishedModel.Dinov2().Save(PathOf("model"));
+        RegisteredEncoder Import(string figures, InputScaling? scaling)
+        {
+            File.WriteAllText(Path.Combine(source, "preprocessor_config.json"), figures);
+            return EncoderImport.Run(source, Directory.CreateDirectory(PathOf($"{figures.Length}{scaling}")).FullName, scaling, null);
+        }
+
+        const string Own = """{"image_mean": [0.4, 0.5, 0.6], "image_std": [0.5, 0.5, 0.5]}""";
+        var (plain, own, chosen) = (Import("{}", null), Import(Own, null), Import(Own, InputScaling.ImageNet));
+        Assert.NotEqual(plain.Sha256, own.Sha256);
+        Assert.Equal((plain.Sha256, plain.Int8!.Sha256, InputScaling.ImageNet), (chosen.Sha256, chosen.Int8!.Sha256, chosen.Scaling));
+    }
+
+    [Fact]
     public void The_graph_that_identifies_an_encoder_never_changes()
     {
         // Sines may differ between machines in their last digit, and the graph does not contain them.

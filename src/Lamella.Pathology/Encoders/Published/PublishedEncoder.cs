@@ -9,9 +9,11 @@ internal sealed record PublishedEncoder(byte[] Model, InputScaling Scaling, int 
 {
     /// <summary>Converts published weights. Nothing in them is executed.</summary>
     /// <param name="like">The model that they are; null: their configuration says it.</param>
+    /// <param name="scaling">How to scale pixels instead of what <paramref name="like"/> or the configuration says; null: that.</param>
     /// <param name="folder">Receives the file of weights that the graph names.</param>
     /// <exception cref="LamellaException">The files are invalid, or not of a known architecture.</exception>
-    public static PublishedEncoder Write(PublishedFiles files, KnownEncoder? like, EncoderPrecision precision, string folder)
+    public static PublishedEncoder Write(PublishedFiles files, KnownEncoder? like, InputScaling? scaling, EncoderPrecision precision,
+        string folder)
     {
         using var tensors = PublishedTensors.Open(files.Weights);
         using var weights = File.Create(Path.Combine(folder, precision == EncoderPrecision.Int8 ? Int8Variant.WeightsName : "weights.bin"));
@@ -26,11 +28,12 @@ internal sealed record PublishedEncoder(byte[] Model, InputScaling Scaling, int 
             throw tensors.Refused($"it {(names is null ? "lacks" : "has")} the tensor {(names ?? new()).Class} of a vision transformer");
 
         var vit = names is null ? null : new VitGraph(encoder, tensors, names, settings);
-        var (tiles, scaling) = AddInput(encoder, vit?.Side ?? ResNetGraph.Side, settings.Scale);
+        var scale = scaling is { } chosen ? PixelScale.Of(chosen) : settings.Scale;
+        var (tiles, expected) = AddInput(encoder, vit?.Side ?? ResNetGraph.Side, scale);
         var features = vit?.Apply(tiles) ?? resNet!.Apply(tiles);
         tensors.RequireAllTaken();
         weights.Flush(flushToDisk: true);
-        return new PublishedEncoder(encoder.ToModel(features, vit?.Dimension ?? ResNetGraph.Dimension, settings.Resize), scaling,
+        return new PublishedEncoder(encoder.ToModel(features, vit?.Dimension ?? ResNetGraph.Dimension, settings.Resize), expected,
             vit?.Blocks ?? resNet!.Blocks, HasInt8: vit is not null);
     }
 

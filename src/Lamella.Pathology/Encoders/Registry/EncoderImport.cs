@@ -36,7 +36,7 @@ public static class EncoderImport
     public static RegisteredEncoder Run(string path, string folder, InputScaling? scaling, KnownEncoder? like)
     {
         var files = PublishedFiles.Is(path) ? PublishedFiles.Find(path) : null;
-        var published = files is null ? null : PublishedEncoder.Write(files, like, EncoderPrecision.Float32, folder);
+        var published = files is null ? null : PublishedEncoder.Write(files, like, scaling, EncoderPrecision.Float32, folder);
         var (model, source) = published is null ? (OnnxGuard.Read(path), path) : (published.Model, Path.Combine(folder, "model"));
         var options = new OnnxEncoderOptions
         {
@@ -61,7 +61,7 @@ public static class EncoderImport
         }
 
         DurableFile.Replace(Path.Combine(folder, added.FileNames.First()), stream => stream.Write(model));
-        return exact is null ? added : added with { Int8 = AddInt8(files!, like, folder, options, exact.Value) };
+        return exact is null ? added : added with { Int8 = AddInt8(files!, like, scaling, folder, options, exact.Value) };
     }
 
     private static RegisteredEncoder Describe(OnnxEncoder encoder, byte[] model, string source) => new()
@@ -79,10 +79,10 @@ public static class EncoderImport
         AddedAt = default,
     };
 
-    private static Int8Variant AddInt8(PublishedFiles files, KnownEncoder? like, string folder, OnnxEncoderOptions options,
-        (float[][] Features, TimeSpan Time) exact)
+    private static Int8Variant AddInt8(PublishedFiles files, KnownEncoder? like, InputScaling? scaling, string folder,
+        OnnxEncoderOptions options, (float[][] Features, TimeSpan Time) exact)
     {
-        var model = PublishedEncoder.Write(files, like, EncoderPrecision.Int8, folder).Model;
+        var model = PublishedEncoder.Write(files, like, scaling, EncoderPrecision.Int8, folder).Model;
         var path = Path.Combine(folder, Int8Variant.ModelName);
         DurableFile.Replace(path, stream => stream.Write(model));
         using var encoder = new OnnxEncoder(model, path, options);
