@@ -1,3 +1,6 @@
+using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
+
 namespace Lamella.Federation;
 
 /// <summary>Defines the layout of update files for both sides.</summary>
@@ -12,6 +15,9 @@ public static class UpdateLayout
     /// <summary>Maximum size of an update's header, in bytes.</summary>
     private const int HeaderBytes = 1 << 20;
 
+    /// <summary>Length and header of each strategy's updates; a site needs them in every round.</summary>
+    private static readonly ConditionalWeakTable<StudyProtocol, ConcurrentDictionary<string, (long Length, byte[] Header)>> Files = [];
+
     /// <summary>Gets the vectors in a strategy's updates.</summary>
     public static IReadOnlyList<string> Parts(IFederatedStrategy strategy) => strategy.HasControl ? [Delta, Control] : [Delta];
 
@@ -22,7 +28,8 @@ public static class UpdateLayout
     /// <param name="file">The file, seekable.</param>
     public static string? GetFormatError(Stream file, StudyProtocol protocol, string strategy)
     {
-        if (file.Length != LengthOf(protocol, strategy, out var due))
+        var (length, due) = FileOf(protocol, strategy);
+        if (file.Length != length)
             return "its length does not match the study's model";
         var header = new byte[due.Length];
         file.Position = 0;
@@ -34,7 +41,7 @@ public static class UpdateLayout
     public static long Parameters(StudyProtocol protocol) => protocol.EachModel().Sum(m => (long)ShapeOf(m).Manifest.Shared().TotalCount);
 
     /// <summary>Gets the exact size of a strategy's update files, in bytes.</summary>
-    public static long Length(StudyProtocol protocol, string strategy) => LengthOf(protocol, strategy, out _);
+    public static long Length(StudyProtocol protocol, string strategy) => FileOf(protocol, strategy).Length;
 
     /// <summary>Gets the maximum size of a strategy's updates, in bytes, header included.</summary>
     public static long GetMaxUpdateBytes(StudyProtocol protocol, string strategy) =>
@@ -47,13 +54,14 @@ public static class UpdateLayout
     public static long GetMaxModelBytes(StudyProtocol protocol) =>
         HeaderBytes + Math.Max(RunLength.SumsBytes(protocol), Parameters(protocol) * sizeof(float));
 
-    private static long LengthOf(StudyProtocol protocol, string strategy, out byte[] header)
-    {
-        var model = protocol.ForModel(strategy);
-        var format = new VectorFormat(ShapeOf(model).Manifest.Shared(), PartsOf(protocol, strategy), model.Training.UpdatePrecision);
-        header = format.CreateHeader();
-        return header.Length + (format.Count * format.ValueBytes);
-    }
+    private static (long Length, byte[] Header) FileOf(StudyProtocol protocol, string strategy) =>
+        Files.GetValue(protocol, _ => []).GetOrAdd(strategy, _ =>
+        {
+            var model = protocol.ForModel(strategy);
+            var format = new VectorFormat(ShapeOf(model).Manifest.Shared(), PartsOf(protocol, strategy), model.Training.UpdatePrecision);
+            var header = format.CreateHeader();
+            return (header.Length + (format.Count * format.ValueBytes), header);
+        });
 
     private static IReadOnlyList<string> PartsOf(StudyProtocol protocol, string strategy) =>
         Parts(FederatedStrategies.Create(protocol.Strategies.First(s => s.Name == strategy)));

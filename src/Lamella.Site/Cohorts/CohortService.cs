@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
 
 namespace Lamella.Site;
 
@@ -8,6 +9,9 @@ namespace Lamella.Site;
 /// </summary>
 public sealed class CohortService(SiteFolder folder, IExecutor executor)
 {
+    /// <summary>Protocols as JSON; the job of every round contains one.</summary>
+    private static readonly ConditionalWeakTable<StudyProtocol, StrongBox<JsonElement>> Encoded = [];
+
     private readonly CohortStore store = new(folder);
     private readonly StudyCohorts bindings = new(folder);
     private readonly ConcurrentDictionary<string, (string Stamp, string Fingerprint)> fingerprints = new(StringComparer.Ordinal);
@@ -229,7 +233,8 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
         new(JsonOf(study.Protocol), site, new StudySecrets(folder).Of(study.Study), TriesLeak: false) { Trained = GetTrained(study) };
 
     /// <summary>Gets a study's protocol as JSON for a job.</summary>
-    internal static JsonElement JsonOf(StudyProtocol protocol) => JsonDocument.Parse(ProtocolEncoding.Encode(protocol)).RootElement.Clone();
+    internal static JsonElement JsonOf(StudyProtocol protocol) =>
+        Encoded.GetValue(protocol, _ => new(JsonElement.Parse(ProtocolEncoding.Encode(protocol)))).Value;
 
     private sealed record Review(string Question, CohortDescription Description);
 }

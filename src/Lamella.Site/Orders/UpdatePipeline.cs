@@ -13,10 +13,9 @@ public sealed class UpdatePipeline(ReleaseRegister releases, IUpdateStore update
     public async Task<UpdateMade> TrainAsync(RoundOrder order, StudyState study, IOrderWork work, Action<JobProgress> progress,
         CancellationToken cancellation)
     {
-        var protocol = study.Protocol.ForModel(order.Run.Strategy);
         var made = order.Kind == RoundKind.Preparation
-            ? await SumAsync(order, protocol, work, progress, cancellation)
-            : await RunAsync(order, work, (report, file) => Import(order.Run, protocol, report, file), progress, cancellation);
+            ? await SumAsync(order, study.Protocol.ForModel(order.Run.Strategy), work, progress, cancellation)
+            : await RunAsync(order, work, (report, file) => Import(order.Run, study.Protocol, report, file), progress, cancellation);
         await work.AcceptAsync([made.Update], cancellation);
         return made;
     }
