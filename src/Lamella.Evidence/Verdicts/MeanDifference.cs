@@ -35,7 +35,10 @@ public sealed record MeanDifference(double Mean, double Error, double Freedom, d
     public double Detectable => (Quantile((1 + Level) / 2) + Quantile(0.8)) * Error;
 
     /// <summary>Gets the two-sided p value of the difference.</summary>
-    public double Probability => Error == 0 ? Mean == 0 ? 1 : 0 : 2 * StudentT.CDF(0, 1, Freedom, -Math.Abs(Mean) / Error);
+    public double Probability => Error == 0 ? Mean == 0 ? 1 : 0 : 2 * StudentT.CDF(0, 1, UsableFreedom, -Math.Abs(Mean) / Error);
+
+    /// <summary>Seeds that differ only by rounding give so many degrees of freedom that t cannot be computed, and is normal.</summary>
+    private double UsableFreedom => Freedom <= 1e6 ? Freedom : double.PositiveInfinity;
 
     /// <summary>Averages the differences of one or more hospitals; all have the same seeds.</summary>
     public static MeanDifference Of(IReadOnlyList<SiteDifference> sites)
@@ -79,5 +82,5 @@ public sealed record MeanDifference(double Mean, double Error, double Freedom, d
         return [.. verdicts];
     }
 
-    private double Quantile(double share) => Error == 0 ? 0 : StudentT.InvCDF(0, 1, Freedom, share);
+    private double Quantile(double share) => Error == 0 ? 0 : StudentT.InvCDF(0, 1, UsableFreedom, share);
 }

@@ -21,6 +21,7 @@ public sealed record SiteScore(string Arm, string Model, int Patients, string Wi
     /// </summary>
     /// <param name="minimumCell">The protocol's smallest cell.</param>
     public SiteScore ToReleasable(int minimumCell) =>
-        Withheld.Length == 0 ? this
-            : new SiteScore(Arm, Model, Patients < minimumCell ? 0 : Patients, Withheld, []);
+        Withheld.Length > 0 ? new SiteScore(Arm, Model, Patients < minimumCell ? 0 : Patients, Withheld, [])
+        : Patients == 0 ? new SiteScore(Arm, Model, 0, "no test patients", [])
+        : this;
 }

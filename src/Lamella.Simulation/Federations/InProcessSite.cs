@@ -59,7 +59,8 @@ internal sealed class InProcessSite : ICoordinatorConnection, IAsyncDisposable
     {
         act(Agent);
         if (Agent.LastBlockedUpdate is { } blocked)
-            Fail(blocked.Code, blocked.Fault, "Change the study, or the policy that --policy names.");
+            Fail(blocked.Code, blocked.Fault,
+                blocked.Code == ErrorCodes.PolicyRefused ? "Change the study, or the policy that --policy names." : blocked.Remedy);
     });
 
     /// <summary>Handles the end of an order. A run goes on without a site that gives up; what a hospital would repeat stops it.</summary>

@@ -3,6 +3,18 @@ namespace Lamella.Evidence.Tests;
 /// <summary>The rule of docs/verdicts.md; its error rates over 10,000 studies: <c>./lamella bench verdicts</c>.</summary>
 public class MeanDifferenceTests
 {
+    [Theory]
+    [InlineData(1e7)]
+    [InlineData(1e20)]
+    [InlineData(1e62)]
+    [InlineData(double.NaN)]
+    public void Seeds_that_differ_only_by_rounding_give_the_normal_interval(double freedom)
+    {
+        var mean = new MeanDifference(0.02, 0.01, freedom, 0.95, Sites: 2, Seeds: 2);
+        Assert.Equal(0.02 - 0.0195996, mean.Interval.Low, 1e-7);
+        Assert.Equal(0.0455, mean.Probability, 1e-4);
+    }
+
     [Fact]
     public void Error_and_freedom_are_those_of_a_reader_study_worked_by_hand()
     {

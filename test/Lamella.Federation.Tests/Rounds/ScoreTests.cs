@@ -11,6 +11,13 @@ public sealed class ScoreTests
         [.. MetricSet.For(new BinaryTask("y", "yes")).Metrics.Select(m => new ScoredMetric(m.Name, 0.75, 0.5, 0.875))];
 
     [Fact]
+    public void A_site_without_test_patients_withholds_its_figures_whatever_the_smallest_cell()
+    {
+        var score = new SiteScore(ArmNames.Federated, new string('a', 64), 0, "", [new("auc", null, null, null)]).ToReleasable(1);
+        Assert.Equal(("no test patients", 0, true), (score.Withheld, score.Patients, score.Metrics.IsEmpty));
+    }
+
+    [Fact]
     public void A_site_that_trained_is_asked_for_both_models_and_one_that_tests_for_the_joint_one()
     {
         var told = Ended();
