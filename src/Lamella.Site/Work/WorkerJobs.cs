@@ -23,7 +23,7 @@ internal sealed class WorkerJobs(SiteFolder folder, IExecutor executor, TimeProv
         try
         {
             // U2 work
-            job.WriteJob(spec, files.ByName());
+            job.LinkJob(spec, files.ByName());
             return await executor.RunAsync(job, progress, cancellation) switch
             {
                 JobCompleted done => done.Result,

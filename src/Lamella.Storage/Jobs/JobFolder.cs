@@ -94,8 +94,14 @@ public sealed partial class JobFolder(string folder)
     public string GetInputFile(string name) => Path.Combine(InFolder, name);
 
     /// <summary>Replaces the current job and its files.</summary>
-    /// <param name="files">Current path of each input. On the same disk it is linked, so nobody may change it in place.</param>
-    public void WriteJob(JobSpec spec, IReadOnlyDictionary<string, string> files)
+    /// <param name="files">Current path of each input.</param>
+    public void WriteJob(JobSpec spec, IReadOnlyDictionary<string, string> files) => WriteJob(spec, files, File.Copy);
+
+    /// <summary>Replaces the current job, and links its files instead of copying them where the disk allows it.</summary>
+    /// <param name="files">Current path of each input; nobody may change it in place.</param>
+    public void LinkJob(JobSpec spec, IReadOnlyDictionary<string, string> files) => WriteJob(spec, files, HardLink.CreateOrCopy);
+
+    private void WriteJob(JobSpec spec, IReadOnlyDictionary<string, string> files, Action<string, string> place)
     {
         DurableFile.CreatePrivateFolder(InFolder);
         DurableFile.CreatePrivateFolder(OutFolder);
@@ -118,7 +124,7 @@ public sealed partial class JobFolder(string folder)
         foreach (var old in Directory.EnumerateFiles(InFolder))
             File.Delete(old);
         foreach (var input in spec.Inputs)
-            HardLink.CreateOrCopy(files[input.Name], GetInputFile(input.Name));
+            place(files[input.Name], GetInputFile(input.Name));
 
         // It contains the site's secret for the study.
         DurableFile.ReplacePrivate(SpecFile, stream => stream.Write(json));

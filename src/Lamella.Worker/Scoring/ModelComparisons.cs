@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Worker;
 
 /// <summary>
@@ -6,12 +8,15 @@ namespace Lamella.Worker;
 /// </summary>
 internal sealed class ModelComparisons(JobFolder folder, StudyProtocol study, RunId run, double testShare)
 {
+    /// <summary>A model that cannot be fitted to a site's patients may give scores that are not finite.</summary>
+    private static readonly JsonSerializerOptions Json = new() { NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals };
+
     /// <summary>Saves the scores of a run's test patients, and adds the differences once every seed was scored.</summary>
     public SiteScore AddTo(SiteScore score, TestedPatients tested)
     {
         if (study.Reporting.Verdict is null)
             return score;
-        DurableFile.Replace(FileOf(run), stream => JsonSerializer.Serialize(stream, tested));
+        DurableFile.Replace(FileOf(run), stream => JsonSerializer.Serialize(stream, tested, Json));
         if (Read(run.Strategy) is not { } seeds)
             return score;
         var own = study.Baselines.Local ? Compare(seeds) : null;
@@ -43,7 +48,7 @@ internal sealed class ModelComparisons(JobFolder folder, StudyProtocol study, Ru
     {
         var files = study.Seeds.ToDictionary(seed => seed, seed => FileOf(run with { Strategy = strategy, Seed = seed }));
         return files.Values.All(File.Exists)
-            ? files.ToDictionary(f => f.Key, f => JsonSerializer.Deserialize<TestedPatients>(File.ReadAllBytes(f.Value))!) : null;
+            ? files.ToDictionary(f => f.Key, f => JsonSerializer.Deserialize<TestedPatients>(File.ReadAllBytes(f.Value), Json)!) : null;
     }
 
     private string FileOf(RunId scored) => Path.Combine(folder.StateOf(scored), JobFolder.Tested);
