@@ -77,7 +77,7 @@ internal sealed class CutLine : IDisposable
             while (true)
                 Connect(await listener.AcceptSocketAsync());
         }
-        catch (Exception fault) when (fault is SocketException or ObjectDisposedException)
+        catch (Exception fault) when (fault is SocketException or InvalidOperationException)
         {
         }
     }

@@ -24,6 +24,7 @@ public class DrainTests : FolderTests
         var clock = Stopwatch.StartNew();
         await federation.StopCoordinatorAsync();
         Assert.InRange(clock.Elapsed, TimeSpan.Zero, Bound);
+        await Eventually.HoldsAsync(() => study.Hospitals.All(h => federation.HostOf(h.Site).Disconnection is not null));
         Assert.All(study.Hospitals, h => Assert.Equal(ErrorCodes.Unreachable, federation.HostOf(h.Site).Disconnection?.Code));
 
         await federation.StartCoordinatorAsync();

@@ -85,7 +85,7 @@ public sealed class ShapedRelay : IAsyncDisposable
             while (true)
                 _ = RelayAsync(await listener.AcceptSocketAsync(stop.Token));
         }
-        catch (Exception e) when (e is OperationCanceledException or SocketException or ObjectDisposedException)
+        catch (Exception e) when (e is OperationCanceledException or SocketException or InvalidOperationException)
         {
             // The relay is over.
         }

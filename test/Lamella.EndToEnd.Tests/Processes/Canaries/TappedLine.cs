@@ -50,7 +50,7 @@ internal sealed class TappedLine(string target, string coordinator, Func<string,
             while (true)
                 _ = CarryAsync(await listener.AcceptTcpClientAsync(end.Token));
         }
-        catch (Exception e) when (e is OperationCanceledException or ObjectDisposedException or SocketException)
+        catch (Exception e) when (e is OperationCanceledException or InvalidOperationException or SocketException)
         {
         }
     }
