@@ -61,6 +61,8 @@ public static class SiteExtensions
             people.SendTileCountsAsync(request, LocalCaller.AccountOf(call)));
         routes.MapPost("/purges", (PurgeRequest request, SiteAdministration people, HttpContext call) =>
             people.PurgeAsync(request, LocalCaller.AccountOf(call), CancellationToken.None));
+        routes.MapPost("/roll-calls", (RollCallRequest request, SiteRollCalls calls, HttpContext call) =>
+            calls.CallAsync(request, LocalCaller.AccountOf(call)));
         routes.MapPost("/cohorts", (CohortRequest request, SiteAdministration people, CancellationToken cancellation) =>
             people.AddCohortAsync(request, cancellation));
         routes.MapPost("/exclusions", (ExclusionRequest request, SiteAdministration people, CancellationToken cancellation) =>
@@ -78,6 +80,7 @@ public static class SiteExtensions
             new PurgeRecords(s.GetRequiredService<SiteFolder>())));
         services.TryAddSingleton<IExecutor>(CreateExecutor);
         services.AddSingleton<CohortService>();
+        services.AddSingleton<SiteRollCalls>();
         services.AddSingleton(s => new SiteWorker(
             s.GetRequiredService<SiteFolder>(), s.GetRequiredService<SiteIdentity>().Site, s.GetRequiredService<IExecutor>(),
             s.GetRequiredService<CohortService>(), s.GetRequiredService<TimeProvider>())

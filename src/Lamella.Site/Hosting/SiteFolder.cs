@@ -98,6 +98,9 @@ public sealed class SiteFolder
     /// <summary>Gets the register of released sums over patients.</summary>
     public string Releases => Path.Combine(folder, "releases.json");
 
+    /// <summary>Gets the file with the keys that the last roll call confirmed.</summary>
+    internal string RollCall => Path.Combine(folder, "roll-call.json");
+
     /// <summary>Gets the folder with the site's files about studies.</summary>
     public string Studies => Path.Combine(folder, StudiesName);
 

@@ -61,4 +61,7 @@ internal static partial class SiteLog
 
     [LoggerMessage(1027, LogLevel.Information, "Account {Account} applied the models of {Study} to cohort {Cohort}, into {Output}.")]
     public static partial void ModelApplied(this ILogger log, LogText account, LogText study, LogText cohort, LogText output);
+
+    [LoggerMessage(1028, LogLevel.Information, "Roll call: the keys of {Count} members were confirmed by {Person} (account {Account}).")]
+    public static partial void KeysConfirmed(this ILogger log, int count, LogText person, LogText account);
 }

@@ -16,6 +16,7 @@ public static class SiteVerb
         SiteRunVerb.Create(),
         SiteStatusVerb.Create(),
         SiteHealthVerb.Create(),
+        SiteRollCallVerb.Create(),
         SitePolicyVerb.Create(),
         SiteCohortVerb.Create(),
         SiteCheckVerb.Create(),
@@ -66,13 +67,18 @@ public static class SiteVerb
     /// <summary>Sends a command to the running site, or runs it in this process if the site is stopped.</summary>
     /// <param name="route">The route of a running site.</param>
     /// <param name="action">The same command for a stopped site.</param>
-    internal static async Task<T> DoAsync<T>(string folder, string route, object request, Func<SiteAdministration, Task<T>> action,
+    internal static Task<T> DoAsync<T>(string folder, string route, object request, Func<SiteAdministration, Task<T>> action,
+        CancellationToken cancellation) => DoAsync<SiteAdministration, T>(folder, route, request, action, cancellation);
+
+    /// <summary>Sends a command to the running site, or runs it with a service in this process if the site is stopped.</summary>
+    internal static async Task<T> DoAsync<TService, T>(string folder, string route, object request, Func<TService, Task<T>> action,
         CancellationToken cancellation)
+        where TService : notnull
     {
         using var client = Ask(folder);
         var answer = await client.IsRunningAsync(cancellation)
             ? client.PostAsync<T>(route, request, cancellation)
-            : WithStoppedAsync(folder, services => action(services.GetRequiredService<SiteAdministration>()));
+            : WithStoppedAsync(folder, services => action(services.GetRequiredService<TService>()));
         if (await Task.WhenAny(answer, Task.Delay(Patience, cancellation)) != answer)
             await Console.Error.WriteLineAsync("Still waiting. Large data take a while, and on a cluster the job may wait in the queue.");
         return await answer;

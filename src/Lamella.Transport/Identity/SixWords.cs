@@ -12,11 +12,12 @@ public static class SixWords
     /// <summary>Gets the words for a site's key in a federation.</summary>
     /// <param name="publicKey">The site's public key, SubjectPublicKeyInfo.</param>
     /// <param name="authority">The authority's certificate, DER.</param>
-    public static string Of(ReadOnlySpan<byte> publicKey, ReadOnlySpan<byte> authority)
-    {
-        var hash = SHA256.HashData([.. SHA256.HashData(publicKey), .. SHA256.HashData(authority)]);
-        return string.Join(' ', Enumerable.Range(0, Words).Select(i => Word((hash[2 * i] << 8) | hash[(2 * i) + 1])));
-    }
+    public static string Of(ReadOnlySpan<byte> publicKey, ReadOnlySpan<byte> authority) =>
+        Spell(SHA256.HashData([.. SHA256.HashData(publicKey), .. SHA256.HashData(authority)]), Words);
+
+    /// <summary>Spells the start of a hash as words of 16 bits each, separated by spaces.</summary>
+    public static string Spell(byte[] hash, int wordCount) =>
+        string.Join(' ', Enumerable.Range(0, wordCount).Select(i => Word((hash[2 * i] << 8) | hash[(2 * i) + 1])));
 
     private static string Word(int bits) => new(
         [Consonants[(bits >> 12) & 15], Vowels[(bits >> 10) & 3], Consonants[(bits >> 6) & 15], Vowels[(bits >> 4) & 3],

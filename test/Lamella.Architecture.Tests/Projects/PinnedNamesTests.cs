@@ -22,7 +22,7 @@ public sealed class PinnedNamesTests
         "Site.ReleaseRegister+ReleasedScores", "Site.SiteSettings", "Site.WorkerIncident", "Site.StudyApprovals+FirstApproval",
         "Site.StudyApprovals+AnswerLogEntry", "Coordinator.CoordinatorSettings", "Coordinator.Invitations+Entry",
         "Pathology.RegisteredEncoder", "Pathology.Finding", "Pathology.SlideMeasures", "Site.ClusterWorker+Asked",
-        "Worker.TestedPatients", "Coordinator.KnownProgram",
+        "Worker.TestedPatients", "Coordinator.KnownProgram", "Site.KeyConfirmation",
 
         // Results.
         "Simulation.ArmRecord", "Simulation.OutputFolder+Identity", "Evidence.StudyResults", "Evidence.StudyComparisons",
@@ -32,7 +32,7 @@ public sealed class PinnedNamesTests
 
         // Output of --json.
         "Pathology.SlideScan", "Worker.ExtractionReport", "Storage.SlidesExtracted", "Pathology.SlideRecord",
-        "Pathology.CohortSnapshot", "Pathology.SlideInspection",
+        "Pathology.CohortSnapshot", "Pathology.SlideInspection", "Site.RollCall",
         "Commands.HealthReport", "Site.SiteStatus", "Site.EgressAuditResult", "Coordinator.FederationView", "Coordinator.StudyView",
         "Commands.VerifyOutput", "Commands.LedgerShowVerb+Output", "Cli.SlidesReportVerb+Output", "Cli.SlidesExtractVerb+Output",
 
