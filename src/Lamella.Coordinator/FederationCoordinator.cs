@@ -110,7 +110,7 @@ public sealed class FederationCoordinator
             return;
         }
 
-        if (result is JobFailed { Code: not (ErrorCodes.TooFewUpdates or ErrorCodes.TrainingDiverged) } failed)
+        if (result is JobFailed { Code: not (ErrorCodes.TooFewUpdates or ErrorCodes.TrainingDiverged or ErrorCodes.SumInvalid) } failed)
         {
             // Only this run is blocked; the next tick tries it again.
             stuck[job.Run] = new LamellaException(failed.Code, failed.Reason, "The run continues when the problem is solved.");

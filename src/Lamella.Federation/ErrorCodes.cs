@@ -179,6 +179,15 @@ public static class ErrorCodes
     /// <summary>Exact sums of these patients have been released before.</summary>
     public const string SumsReleased = "LML8013";
 
+    /// <summary>The masks of a round do not cancel, or the coordinator's step does not follow from the sum.</summary>
+    public const string SumInvalid = "LML8014";
+
+    /// <summary>A site cannot continue an attempt of a masked study, so a new one begins.</summary>
+    public const string AttemptEnded = "LML8015";
+
+    /// <summary>A patient's privacy budget does not cover a study.</summary>
+    public const string BudgetSpent = "LML8016";
+
     /// <summary>The study changed after the review.</summary>
     public const string ReviewOutdated = "LML8021";
 

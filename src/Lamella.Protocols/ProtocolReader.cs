@@ -23,6 +23,9 @@ public static class ProtocolReader
         var protocol = root["models"] is null ? ReadOneModel(root, faults) : SeveralModelsReader.Read(root, faults);
         if (protocol is not null && root["tune"] is { } tune)
             protocol = TuneChecks.AddSettings(protocol, tune, setting => Read(text, [.. overrides ?? [], .. setting]), faults);
+        protocol = protocol is null ? null : NoiseSettings.Apply(protocol, root);
+        foreach (var (key, fault, allowed) in protocol is null ? [] : MaskRequirements.FindConflicts(protocol))
+            faults.Add(key.Split('.').Aggregate(root, (node, part) => node[part] ?? node), key, fault, $"Allowed: {allowed}.");
         return new ProtocolReading(faults.Count > 0 ? null : protocol, faults.Sorted())
         {
             IsDeployed = root["runs"] is { } runs ? runs.Text == "deployed" : null,

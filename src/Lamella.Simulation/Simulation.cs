@@ -22,6 +22,8 @@ public static class Simulation
         var asked = options.Seeds.Count == 0 ? protocol.Seeds
             : protocol.Split is FoldSplit { Seed: null } folds ? folds.RunsOf(options.Seeds) : options.Seeds;
         var seeds = OutputFolder.SeedsIn(Path.Combine(options.Output, PlaceOf(protocol))).Concat(asked).Distinct().Order().ToList();
+        if (NeedsOwnSeeds(protocol, seeds))
+            study = study.With(protocol = protocol with { Seeds = [.. seeds] });
         var models = study.EachModel().Select(model => new SimulatedModel(model, seeds, options)).ToList();
         var ofPolicy = options.Policy is { } policy ? SimulatedApprovals.Require(study, seeds, policy) : [];
         foreach (var note in models.SelectMany(m => m.Notes).Concat(ofPolicy).Distinct())
@@ -60,4 +62,9 @@ public static class Simulation
         string PlaceOf(StudyProtocol model) =>
             protocol.Models is null ? "" : Path.Combine(StudyFiles.ByModelName, model.Strategies[0].Name);
     }
+
+    /// <summary>Gets whether other seeds make another study: one run trains the fits of all.</summary>
+    private static bool NeedsOwnSeeds(StudyProtocol protocol, List<ulong> seeds) =>
+        (protocol.Split is CrossValidation && seeds.Except(protocol.Seeds).Any()) || protocol.Strategies.Any(strategy =>
+            FoldFits.FindLeader(protocol, new RunId("", strategy.Name, seeds[0])) is not null);
 }

@@ -15,6 +15,7 @@ public sealed class SiteAgent
     private readonly Heartbeats heartbeats;
     private readonly EgressRules rules;
     private readonly WorkResults results;
+    private readonly AttemptFollower attempts;
 
     /// <summary>Opens and verifies the stored data. Call <see cref="Tick"/> to start work.</summary>
     public SiteAgent(SiteAgentDependencies setup)
@@ -28,6 +29,7 @@ public sealed class SiteAgent
         heartbeats = new Heartbeats(setup, copy, training);
         rules = new EgressRules(setup.Policy, setup.Time);
         results = new WorkResults(setup, statements, rules, training.Retries, scoring);
+        attempts = new AttemptFollower(setup, statements, training.Retries);
         statements.DropAccepted();
     }
 
@@ -232,6 +234,8 @@ public sealed class SiteAgent
     {
         if (StopReason is not null)
             return;
+        if (!copy.IsBehind)
+            attempts.Respond();
         var (now, mayBegin) = (setup.Now(), !IsPaused && !copy.IsBehind);
         if (training.ChooseNext(View, mayBegin, now) is { } next)
         {

@@ -22,6 +22,12 @@ public sealed record SiteAgentDependencies
     /// <summary>Gets the hospital's policy; null allows everything.</summary>
     public IWorkPolicy? Policy { get; init; }
 
+    /// <summary>Gets the mask keys of the site's pipeline; null: it enters no attempt of a masked study.</summary>
+    public SiteMasks? Masks { get; init; }
+
+    /// <summary>Gets the privacy budget of the site's pipeline, which catches up from the ledger; null for none.</summary>
+    public PrivacyBudget? Budget { get; init; }
+
     public required ICoordinatorConnection Connection { get; init; }
 
     public required TimeProvider Time { get; init; }

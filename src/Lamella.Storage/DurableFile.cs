@@ -19,7 +19,23 @@ public static class DurableFile
     /// <param name="write">Writes the content.</param>
     public static void ReplacePrivate(string path, Action<Stream> write) => Replace(path, write, isPrivate: true);
 
-    private static void Replace(string path, Action<Stream> write, bool isPrivate)
+    /// <summary>Writes a file whose name is the SHA-256 of its content, and returns that.</summary>
+    /// <param name="folder">Its folder, which is created if missing. Only one writer at a time.</param>
+    /// <param name="write">Writes the content.</param>
+    public static string CreateByHash(string folder, Action<Stream> write)
+    {
+        var sha256 = "";
+        Replace(Path.Combine(folder, "new"), file =>
+        {
+            using var hashed = new HashingStream(file);
+            write(hashed);
+            sha256 = hashed.Sha256;
+        }, isPrivate: false, () => Path.GetFullPath(Path.Combine(folder, sha256)));
+        return sha256;
+    }
+
+    /// <param name="getPlace">Gets the file's path after it was written; null: <paramref name="path"/>.</param>
+    private static void Replace(string path, Action<Stream> write, bool isPrivate, Func<string>? getPlace = null)
     {
         var full = Path.GetFullPath(path);
         var temporary = full + TemporaryExtension;
@@ -30,7 +46,7 @@ public static class DurableFile
                 Disk.CreateFolder(Path.GetDirectoryName(full)!);
                 File.Delete(temporary);
                 WriteFlushed(temporary, write, isPrivate);
-                Disk.RenameDurably(temporary, full);
+                Disk.RenameDurably(temporary, getPlace?.Invoke() ?? full);
             });
         }
         catch (Exception fault)

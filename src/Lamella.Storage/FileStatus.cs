@@ -9,8 +9,8 @@ namespace Lamella.Storage;
 /// <param name="Changed">Time of the last change of content or attributes.</param>
 public readonly record struct FileStatus(uint Owner, ulong Place, long Length, (long Seconds, uint Nanoseconds) Changed)
 {
-    private const int AtWorkingFolder = -100, EmptyPath = 0x1000, Basic = 0x7ff, Bytes = 256;
-    private const int OwnerAt = 20, PlaceAt = 32, LengthAt = 40, ChangedAt = 96;
+    private const int AtWorkingFolder = -100, EmptyPath = 0x1000, Basic = 0x7ff, Birth = 0x800, Bytes = 256;
+    private const int OwnerAt = 20, PlaceAt = 32, LengthAt = 40, BirthAt = 80, ChangedAt = 96;
 
     /// <summary>Gets the status of a file or folder, with links resolved; null when it is unreadable.</summary>
     public static FileStatus? Of(string path)
@@ -23,6 +23,15 @@ public readonly record struct FileStatus(uint Owner, ulong Place, long Length, (
     /// <summary>Gets the status of an open file; null when it is unreadable.</summary>
     internal static FileStatus? Of(SafeFileHandle file) => OperatingSystem.IsLinux() ? Of((int)file.DangerousGetHandle(), "", EmptyPath)
         : new FileStatus(0, 0, RandomAccess.GetLength(file), (File.GetLastWriteTimeUtc(file).Ticks, 0));
+
+    /// <summary>Gets a text that stays with a file through renaming and restarts, and that a copy of it does not have.</summary>
+    public static string GetIdentity(SafeFileHandle file)
+    {
+        var status = new byte[Bytes];
+        return OperatingSystem.IsLinux() && ReadStatus((int)file.DangerousGetHandle(), "", EmptyPath, Basic | Birth, status) == 0
+            ? Convert.ToHexStringLower([.. status.AsSpan(PlaceAt, sizeof(ulong)), .. status.AsSpan(BirthAt, sizeof(long) + sizeof(uint))])
+            : "";
+    }
 
     private static FileStatus? Of(int start, string path, int flags)
     {

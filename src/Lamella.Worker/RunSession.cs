@@ -48,7 +48,9 @@ internal sealed class RunSession : IDisposable
         var patients = data.WithTotals(StudyPatients.ReadTotals(folder, spec, protocol));
         using var file = Open(spec, JobFolder.Model)!;
         var published = Safetensors.Read(file, shape.Manifest.Shared(), "The final model");
-        var weights = handler.WithLocalWeights(published, shape.Manifest.InitialWeights(Run.Seed));
+        using var fits = Open(spec, JobFolder.Control);
+        var weights = fits is null ? handler.WithLocalWeights(published, shape.Manifest.InitialWeights(Run.Seed))
+            : FoldModels.Read(protocol, Run, fits);
         return new ModelScoring(folder, study, Run, data, shape, trainer, bags).Score(
             weights, spec.Inputs.Single(i => i.Name == JobFolder.Model).Sha256, patients, progress, cancellation);
     }

@@ -9,14 +9,17 @@ internal static class RunWaitingReason
     {
         if (stuck is not null)
             return $"{stuck.Code}: {stuck.Fault} {stuck.Remedy}";
+        var attempt = AttemptRules.DescribeWait(state, run, now);
         return run.Phase switch
         {
+            RunPhase.Queued when FoldFits.FindLeader(state.StudyOf(run.Run).Protocol, run.Run) is { } leader =>
+                $"its fits are trained with seed {leader.Seed}",
             RunPhase.Queued when Quorum.GetApprovalShortfall(state, state.StudyOf(run.Run), now) is { } missing =>
                 $"{missing} have approved",
             RunPhase.Collecting => Outstanding(run),
-            RunPhase.Waiting => $"{run.WaitingReason}: {Outstanding(run)}",
+            RunPhase.Waiting => $"{attempt ?? run.WaitingReason}: {Outstanding(run)}",
             RunPhase.Closed => "the coordinator combines the updates",
-            _ => "",
+            _ => attempt ?? "",
         };
 
         string Outstanding(RunState current) => string.Join("; ",

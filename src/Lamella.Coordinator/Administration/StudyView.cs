@@ -12,6 +12,12 @@ public sealed record StudyView(string Study, string Name, string Purpose, string
     /// <summary>Gets the names of the models of a study with several; empty in a study with one.</summary>
     public IReadOnlyList<string> Models { get; init; } = [];
 
+    /// <summary>Gets what the coordinator sees of the hospitals' updates.</summary>
+    public string Disclosure { get; init; } = Federation.Disclosure.ForEveryone;
+
+    /// <summary>Describes the current attempt of a masked study; null for none.</summary>
+    public string? Attempt { get; init; }
+
     /// <summary>Gets whether every run has ended.</summary>
     public bool IsOver => Status is not (StudyStatus.Proposed or StudyStatus.Approved or StudyStatus.Running);
 

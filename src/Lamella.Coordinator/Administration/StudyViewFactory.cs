@@ -19,6 +19,8 @@ internal sealed class StudyViewFactory(
         [.. study.Runs.Select(state.RunOf).Select(run => RunIn(study, run))])
     {
         Models = [.. (study.Protocol.Models ?? []).Select(m => m.Name)],
+        Disclosure = Disclosure.Describe(study.Protocol, Disclosure.ForEveryone),
+        Attempt = AttemptRules.Describe(study, study.TrainingSites),
     };
 
     private StudySiteView SiteIn(StudyState study, SiteId site)
@@ -36,7 +38,9 @@ internal sealed class StudyViewFactory(
         run.Run.Seed,
         run.Status,
         Math.Max(0, run.Round),
-        RunLength.Rounds(study.Protocol, study.Protocol.Strategies.First(s => s.Name == run.Run.Strategy)),
+        FoldFits.FindLeader(study.Protocol, run.Run) is not null ? 0
+            : run is { IsScorable: true, Masks.IsConverged: true } ? run.Round
+            : RunLength.Rounds(study.Protocol, study.Protocol.Strategies.First(s => s.Name == run.Run.Strategy)),
         run.LastOutcome?.Loss,
         run.Model,
         run.Phase == RunPhase.Ended ? run.Reason

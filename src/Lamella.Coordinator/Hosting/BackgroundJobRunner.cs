@@ -37,7 +37,8 @@ internal sealed class BackgroundJobRunner(IBlobStore blobs, CoordinatorMetrics m
     }
 
     public CoordinatorJobResult? RunIfShort(CoordinatorJob job, RunPlan plan, RunState run) =>
-        job is not PrepareRun && plan.Manifest.TotalCount <= MaxShortCount ? Execute(job, plan, run) : null;
+        job is not PrepareRun && (long)plan.Manifest.TotalCount * FoldFits.Count(plan.Protocol) <= MaxShortCount
+            ? Execute(job, plan, run) : null;
 
     /// <summary>Waits up to 10 seconds for running jobs, and accepts no more results.</summary>
     public async Task StopAsync()

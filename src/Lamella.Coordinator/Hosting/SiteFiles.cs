@@ -50,9 +50,10 @@ internal sealed class SiteFiles(Func<FederationState> state, FileBlobStore blobs
         new(ErrorCodes.CallerRefused, $"Site {site} may not read this file now.", "No action needed if a round has just ended.");
 
     private static IEnumerable<string?> Published(RunState run) =>
-        [run.Model, run.Aggregates, run.CurrentRound?.Base, .. run.CurrentRound?.ServerState ?? [], run.BestModel?.Model];
+        [run.Model, run.Aggregates, run.CurrentRound?.Base, .. run.CurrentRound?.ServerState ?? [], run.BestModel?.Model,
+            .. run.Masks?.GetPreviousFiles() ?? []];
 
-    private static IEnumerable<string?> ToScore(RunState run) => [run.Model, run.Aggregates];
+    private static IEnumerable<string?> ToScore(RunState run) => [run.Model, run.Aggregates, run.Masks?.Fits];
 
     private long Now => time.GetUtcNow().ToUnixTimeMilliseconds();
 

@@ -39,7 +39,11 @@ public abstract record CoordinatorJobResult
 /// <param name="Model">Blob of the model.</param>
 /// <param name="ServerState">Blobs of the server state.</param>
 /// <param name="Aggregates">Blob of a preparation round's totals; null otherwise.</param>
-public sealed record ModelCreated(string Model, ImmutableArray<string> ServerState, string? Aggregates = null) : CoordinatorJobResult;
+public sealed record ModelCreated(string Model, ImmutableArray<string> ServerState, string? Aggregates = null) : CoordinatorJobResult
+{
+    /// <summary>Gets what else the sum of a masked round tells; null without masks.</summary>
+    public MaskedTotals? Totals { get; init; }
+}
 
 /// <param name="Norm">Euclidean norm of its delta.</param>
 public sealed record UpdateValid(double Norm) : CoordinatorJobResult;

@@ -35,7 +35,8 @@ internal static class JobResultHandler
                 break;
             case (AggregateRound aggregate, ModelCreated made) when run.Phase == RunPhase.Closed
                 && run.CurrentRound!.Round == aggregate.Round:
-                ledger.Append(new RoundAggregated(run.Run, aggregate.Round, made.Model, made.ServerState, made.Aggregates));
+                ledger.Append(
+                    new RoundAggregated(run.Run, aggregate.Round, made.Model, made.ServerState, made.Aggregates) { Totals = made.Totals });
                 break;
             case (AggregateRound aggregate, JobFailed failed) when run.Phase == RunPhase.Closed
                 && run.CurrentRound!.Round == aggregate.Round:

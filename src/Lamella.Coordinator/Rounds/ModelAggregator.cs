@@ -49,9 +49,17 @@ public sealed class ModelAggregator(IFederatedStrategy strategy, IAggregationRul
         if (strategy.HasControl && (rule.IsPerCoordinate || rule.RequiredMeasures != UpdateMeasures.None))
             throw new ArgumentException($"{strategy.Spec.Name} sends a control variate, which a robust rule cannot combine.",
                 nameof(updates));
-        using var files = new AggregationFiles(blobs, manifest, model, serverState, updates.Select(u => u.Update),
+        return Aggregate(model, serverState, updates.Select(u => u.Update), files => new UpdateSum(strategy, rule, files, updates, population));
+    }
+
+    /// <param name="updates">Blobs of the updates that are not masked.</param>
+    /// <param name="combine">Combines the updates.</param>
+    internal (string Model, ImmutableArray<string> ServerState) Aggregate(string model, ImmutableArray<string> serverState,
+        IEnumerable<string> updates, Func<AggregationFiles, IUpdateMean> combine)
+    {
+        using var files = new AggregationFiles(blobs, manifest, model, serverState, updates,
             new VectorFormat(manifest, UpdateLayout.Parts(strategy), Precision));
-        using var sum = new UpdateSum(strategy, rule, files, updates, population);
+        using var sum = combine(files);
         using var outputs = new AggregationOutputs(files, strategy.ServerStateVectors, length);
         var baseModel = new float[length];
         for (long from = 0; from < manifest.TotalCount; from += length)

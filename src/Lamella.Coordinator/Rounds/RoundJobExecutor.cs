@@ -8,10 +8,12 @@ public sealed class RoundJobExecutor(IBlobStore blobs)
     {
         try
         {
+            var masked = MaskedLayout.Of(plan.Protocol, plan.Run.Strategy) is { } layout ? new MaskedJobs(blobs, plan, layout) : null;
             return job switch
             {
-                PrepareRun prepare => Prepare(prepare, plan),
-                JudgeUpdate judge => Judge(judge, plan, run),
+                PrepareRun prepare => masked?.Prepare() ?? Prepare(prepare, plan),
+                JudgeUpdate judge => Judge(judge, plan, run, masked),
+                AggregateRound when masked is not null => masked.Aggregate(run, AggregatorOf(plan)),
                 AggregateRound => run.CurrentRound!.Kind == RoundKind.Preparation ? Total(plan, run) : Aggregate(plan, run),
                 _ => throw new ArgumentException($"Unknown job: {job.GetType().Name}.", nameof(job)),
             };
@@ -35,7 +37,7 @@ public sealed class RoundJobExecutor(IBlobStore blobs)
         return new ModelCreated(writer.Commit(), AggregatorOf(plan).InitialServerState());
     }
 
-    private CoordinatorJobResult Judge(JudgeUpdate job, RunPlan plan, RunState run)
+    private CoordinatorJobResult Judge(JudgeUpdate job, RunPlan plan, RunState run, MaskedJobs? masked)
     {
         var what = $"The update of {job.Site} for round {job.Round}";
         try
@@ -48,6 +50,8 @@ public sealed class RoundJobExecutor(IBlobStore blobs)
                     return new UpdateInvalid(ErrorCodes.UpdateRefused, $"it is said to have {said} bytes, and has {file.Length}");
             }
 
+            if (masked is not null)
+                return masked.Judge(job);
             if (job.Round > 0)
                 return new UpdateValid(ValidatorOf(plan).Measure(blobs, job.Update, what));
             ReadSums(plan, job.Update, what);

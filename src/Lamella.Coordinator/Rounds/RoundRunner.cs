@@ -18,6 +18,8 @@ namespace Lamella.Coordinator;
 /// <param name="rules">Makes the decisions.</param>
 public sealed class RoundRunner(CoordinatorLedger ledger, IRoundRules rules, IBlobStore blobs, JobTracker jobs)
 {
+    private readonly AttemptRunner attempts = new(ledger);
+
     /// <summary>Advances a run as far as possible without new input.</summary>
     /// <param name="now">Milliseconds since 1970 UTC.</param>
     public void Advance(RunId id, long now)
@@ -28,16 +30,22 @@ public sealed class RoundRunner(CoordinatorLedger ledger, IRoundRules rules, IBl
         if (EndIfDue(plan, Run(), now))
             return;
 
+        if (Stands(RunPhase.Queued) && FoldFits.FindLeader(ledger.State.StudyOf(id).Protocol, id) is { } leader)
+        {
+            attempts.Follow(id, leader);
+            return;
+        }
+
+        attempts.KeepCurrent(id, now);
         if (Stands(RunPhase.Queued) && rules.CanOpen(ledger.State, Run(), now))
             jobs.Enqueue(new PrepareRun(id), plan, Run());
 
         // R1 open
-        if (Stands(RunPhase.Ready))
+        if (Stands(RunPhase.Ready) && ledger.State.StudyOf(id).Attempt?.HasAllKeys is not false)
         {
             var (next, run) = (Run().Round + 1, Run());
             var heads = ledger.State.Sites.Values.Where(s => s.LastSeenHead is not null).Select(s => new SiteHead(s.Site, s.LastSeenHead!));
-            ledger.Append(
-                new RoundOpened(id, next, next > 0 ? RoundKind.Training : RoundKind.Preparation, run.Model, run.ServerState, [.. heads]));
+            ledger.Append(new RoundOpened(id, next, RunLength.KindOf(plan.Protocol, next), run.Model, run.ServerState, [.. heads]));
         }
 
         // R2 select sites
@@ -59,6 +67,7 @@ public sealed class RoundRunner(CoordinatorLedger ledger, IRoundRules rules, IBl
         JudgeUpdates(plan, Run(), now);
 
         // R6 close on quorum
+        attempts.KeepCurrent(id, now);
         if (Stands(RunPhase.Collecting) || Stands(RunPhase.Waiting))
             CloseOrWait(Run());
 

@@ -4,7 +4,7 @@ namespace Lamella.Coordinator;
 /// Combines a round's updates into one, slice by slice; it knows nothing of the model. A weighted sum needs one pass. Clipping needs a pass
 /// before for norms, Krum one for distances. Krum, median and trimmed mean need a slice of every update at once.
 /// </summary>
-internal sealed class UpdateSum : IDisposable
+internal sealed class UpdateSum : IUpdateMean
 {
     private readonly IAggregationRule rule;
     private readonly int updates, length;
@@ -26,7 +26,6 @@ internal sealed class UpdateSum : IDisposable
         reads = new ReadAhead(files.ReadUpdates(), length, ReadAhead.Slices + (rule.IsPerCoordinate ? updates : 0));
     }
 
-    /// <summary>Gets the next slice of the combined delta, and of the control if there is one; valid until the next call.</summary>
     public (ReadOnlyMemory<double> Delta, ReadOnlyMemory<double> Control) Next(int count)
     {
         if (rule.IsPerCoordinate)

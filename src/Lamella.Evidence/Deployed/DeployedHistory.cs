@@ -77,7 +77,7 @@ internal sealed class DeployedHistory
             case RoundRecorded x:
                 if (!rounds.TryGetValue(x.Run, out var told))
                     rounds[x.Run] = told = [];
-                told.Add(State.RunOf(x.Run).LastOutcome!);
+                State.RunOf(x.Run).LastOutcome!.AddTo(told);
                 break;
         }
     }

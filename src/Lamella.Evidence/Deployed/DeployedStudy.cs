@@ -74,6 +74,8 @@ public static class DeployedStudy
                 .Select(o => new LearningCurvePoint(ArmNames.Federated, r.Strategy, r.Seed, o.Round, o.Loss, o.HoldoutLoss)))],
             TileReviews = [.. history.Study.TileReviews.Values.Select(r => new SiteTiles(r.Site, r.Counts))],
             RerunCommand = command,
+            DroppedColumns = [.. history.Runs.SelectMany(r => r.State.Masks?.Dropped ?? []).Distinct()],
+            Attempts = history.Study.Attempt?.Number ?? 0,
             Deployment = Deployment(history, figures, provesIdentity),
             Written = history.Runs.Max(r => r.Ended) is { } last ? Date(last) : "",
         };

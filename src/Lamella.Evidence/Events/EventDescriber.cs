@@ -19,6 +19,9 @@ public static class EventDescriber
         SiteStatement x => Statement(x),
         RunQueued or RunOpened or RunWaiting or RunContinued or RunEnded => Run(e),
         SiteSuspected x => $"{x.Site} makes no progress, so the coordinator no longer waits for it: {x.Reason}",
+        AttemptOpened x => $"Attempt {Number(x.Attempt)} of study {Short(x.Study)} begins with {Sites(x.Sites)}"
+            + (x.Reason.Length > 0 ? $": {x.Reason}." : "."),
+        RunRestarted x => $"Run {Name(x.Run)} enters attempt {Number(x.Attempt)}.",
         SiteReturned x => $"{x.Site} responds again.",
         _ => Round(e),
     });
@@ -49,6 +52,7 @@ public static class EventDescriber
         ApprovalRevoked x => $"{x.Site} revokes its approval of study {Short(x.Study)} ({x.RevokedBy}): {x.Reason}",
         UpdateSubmitted x => $"{x.Site} submits update {Short(x.Update)} for round {Number(x.Round)} of {Name(x.Run)}: {Number(x.Samples)} "
             + $"patients, {Number(x.Steps)} steps{(x.Loss is { } loss ? $", loss {loss.ToString("0.####")}" : "")}.",
+        MaskKeyOffered x => $"{x.Site} enters attempt {Number(x.Attempt)} of study {Short(x.Study)} with mask key {Tail(x.PublicKey)}.",
         WorkFailed x => $"{x.Site} fails in round {Number(x.Round)} of {Name(x.Run)} ({x.Code}){(x.Final ? " and will not retry" : "")}.",
         ModelScored x => $"{x.Site} tests {Model(x.Arm)} {Short(x.Model)} of "
             + $"{Name(x.Run)} on its own patients: {Scores(x)}.",
@@ -82,7 +86,7 @@ public static class EventDescriber
 
     private static string Round(LedgerEvent e) => e switch
     {
-        RoundOpened x => $"{(x.Kind == RoundKind.Preparation ? "Preparation round" : "Round")} {Of(x.Round, x.Run)} starts "
+        RoundOpened x => $"{(x.Kind != RoundKind.Training ? "Preparation round" : "Round")} {Of(x.Round, x.Run)} starts "
             + $"from model {Short(x.Model)}.",
         SitesSelected x => $"Round {Of(x.Round, x.Run)} invites "
             + $"{Sites(x.Invited)}"
@@ -99,7 +103,8 @@ public static class EventDescriber
         RoundClosed x => $"Round {Of(x.Round, x.Run)} closes "
             + $"{(x.Result == RoundResult.Complete ? "with every site" : "without some sites")}; "
             + $"updates used: {(x.Contributions.IsEmpty ? "none" : Sites(x.Contributions.Select(c => c.Site)))}.",
-        RoundAggregated x => $"Round {Of(x.Round, x.Run)} produces model {Short(x.Model)}.",
+        RoundAggregated x => $"Round {Of(x.Round, x.Run)} produces model {Short(x.Model)}."
+            + (x.Totals?.Dropped is { IsEmpty: false } dropped ? $" Too few patients have: {List(dropped)}." : ""),
         RoundRecorded x => $"Round {Of(x.Round, x.Run)} is complete.",
         _ => throw Unknown(e),
     };

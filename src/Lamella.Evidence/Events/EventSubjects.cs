@@ -16,7 +16,7 @@ public sealed record EventSubjects(string? Run, string? Study, IReadOnlyList<str
         var sites = new List<string>();
         if (Word(e, "site") is { } site)
             sites.Add(site);
-        foreach (var name in (string[])["invited", "excluded", "contributions"])
+        foreach (var name in (string[])["invited", "excluded", "contributions", "sites"])
         {
             if (!e.TryGetProperty(name, out var list) || list.ValueKind != JsonValueKind.Array)
                 continue;

@@ -10,9 +10,8 @@ internal static class DeployedLimits
             yield return limit;
         yield return "Each hospital calculated and signed the results on its own patients. Nobody outside the hospital can check them "
             + "against the patients\u2019 data.";
-        if (!protocol.IsEvaluation)
-            yield return $"{char.ToUpperInvariant(Disclosure.ForEveryone[0])}"
-                + $"{Disclosure.ForEveryone[1..].TrimEnd('.').Replace('\'', '\u2019')}.";
+        if (!protocol.IsEvaluation && Disclosure.Describe(protocol, Disclosure.ForEveryone) is var seen)
+            yield return $"{char.ToUpperInvariant(seen[0])}{seen[1..].Replace('\'', '\u2019')}.";
         yield return "Hospitals differ in their patients: a higher value at one hospital does not mean that the model serves it better. "
             + "Only differences within a hospital compare like with like.";
         var pooled = view.Calibrations.Count > 0 ? ""

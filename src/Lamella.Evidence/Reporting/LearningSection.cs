@@ -13,7 +13,10 @@ internal static class LearningSection
         return Section(
             "learning",
             "How the models learned",
-            validation is null && loss is null ? El("p", "No learning curves were recorded.") : null,
+            validation is not null || loss is not null ? null
+                : El("p", SiteMetrics.AskedInRounds(view.Protocol).Contains(SiteMetrics.TrainingLoss) || view.Protocol.IsEvaluation
+                    ? "No learning curves were recorded."
+                    : "There is no learning curve: hospitals send no training loss, which would tell more about their patients."),
             TrainingAdvice.Describe(view) is { } kept ? El("p", kept) : null,
             validation is null ? null : Figure(validation, El("b", "Loss on validation patients."), " Thin lines: single seeds; thick "
                 + "line: their mean. These patients decided when training stopped; test patients take no part in it."),

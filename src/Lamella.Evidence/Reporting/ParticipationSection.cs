@@ -37,7 +37,7 @@ internal static partial class ParticipationSection
         };
         void AddCount(string head, Func<SiteSummary, int> count) =>
             columns.Add((head, s => count(s).ToString("#,0"), sites.Sum(count).ToString("#,0")));
-        columns.AddRange(Exclusions(sites, minimum));
+        columns.AddRange(Exclusions(sites, view.Protocol));
         AddCount("Training patients", s => s.TrainPatients);
         if (sites.Any(s => s.ValidationPatients > 0))
             AddCount("of them validation", s => s.ValidationPatients);
@@ -50,21 +50,25 @@ internal static partial class ParticipationSection
         if (sites.Length > 1)
             rows.Add(["Total", .. columns.Select(c => c.Total)]);
         var withheldNote = minimum > 1 ? $" Withheld: a group has fewer than {minimum} patients." : "";
-        var seeded = HasOneSplit(view.Protocol) ? "" : $" Splits differ by seed; counts are those of seed {view.Protocol.Seeds[0]}.";
+        var seeded = view.Protocol.Split is CrossValidation ? " In a cross-validation every patient trains and is tested."
+            : HasOneSplit(view.Protocol) ? "" : $" Splits differ by seed; counts are those of seed {view.Protocol.Seeds[0]}.";
         return Table($"Hospitals and their patients.{seeded}{withheldNote}", ["Hospital", .. columns.Select(c => c.Head)], rows);
     }
 
-    private static bool HasOneSplit(StudyProtocol protocol) => protocol.Split.IsSameForAllSeeds || protocol.Seeds.Length == 1;
+    private static bool HasOneSplit(StudyProtocol protocol) =>
+        protocol.Split is CrossValidation or { IsSameForAllSeeds: true } || protocol.Seeds.Length == 1;
 
     /// <summary>Shows who was found and excluded. The number found would reveal a small exclusion.</summary>
-    private static IEnumerable<(string Head, Func<SiteSummary, object> Cell, string Total)> Exclusions(SiteSummary[] sites, int minimum)
+    private static IEnumerable<(string Head, Func<SiteSummary, object> Cell, string Total)> Exclusions(SiteSummary[] sites,
+        StudyProtocol protocol)
     {
+        var minimum = protocol.Reporting.MinimumCell;
         var reasons = sites.SelectMany(s => s.Excluded.Select(e => e.Reason)).Distinct().ToArray();
         if (reasons.Length == 0)
             yield break;
         object Cell(SiteSummary site, int count) => site.Excluded.Any(e => e.Patients < minimum)
             ? El("span", Class("withheld"), "withheld") : count.ToString("#,0");
-        yield return ("Found", s => Cell(s, s.TrainPatients + s.TestPatients + s.Excluded.Sum(e => e.Patients)), "");
+        yield return ("Found", s => Cell(s, s.CountPatients(protocol) + s.Excluded.Sum(e => e.Patients)), "");
         foreach (var reason in reasons)
             yield return ($"Excluded: {reason}", s => Cell(s, s.Excluded.FirstOrDefault(e => e.Reason == reason).Patients), "");
     }

@@ -21,12 +21,14 @@ internal static class PatientFlow
         int Count(IEnumerable<SiteSummary> of, string reason) => of.Sum(s => s.Excluded.FirstOrDefault(e => e.Reason == reason).Patients);
         bool IsSmall(string reason) => Count(withholding, reason) is var count && count > 0 && count < minimum;
         int train = sites.Sum(s => s.TrainPatients), test = sites.Sum(s => s.TestPatients);
-        var found = reasons.Exists(IsSmall) ? "number withheld" : $"{train + test + reasons.Sum(r => Count(sites, r)):#,0}";
+        var analysed = sites.Sum(s => s.CountPatients(view.Protocol));
+        var found = reasons.Exists(IsSmall) ? "number withheld" : $"{analysed + reasons.Sum(r => Count(sites, r)):#,0}";
         (double Left, string Head, string Text)[] boxes =
         [
             (0, $"Patients found: {found}", $"in the tables of {ReportFormat.Count(sites.Length, "hospital")}"),
             .. reasons.Select(r => (Indent, $"Excluded: {(IsSmall(r) ? "number withheld" : $"{Count(sites, r):#,0}")}", r)),
-            (0, $"Analysed: {train + test:#,0}", $"{train:#,0} for training, {test:#,0} for testing"),
+            (0, $"Analysed: {analysed:#,0}",
+                view.Protocol.Split is CrossValidation ? "each tested in cross-validation" : $"{train:#,0} for training, {test:#,0} for testing"),
         ];
         var (shapes, y, stemTop) = (new List<XElement>(), 1.0, 0.0);
         foreach (var (left, head, text) in boxes)

@@ -65,4 +65,10 @@ public sealed record ReportModel
 
     /// <summary>Gets the path from the report to the folder with the results of each model.</summary>
     internal string ModelsLink { get; init; } = StudyFiles.ByModelName;
+
+    /// <summary>Gets the clinical columns that masked runs have left out, because too few patients have them.</summary>
+    public ImmutableArray<string> DroppedColumns { get; init; } = [];
+
+    /// <summary>Gets the number of attempts of a masked study; 0 without masks.</summary>
+    public int Attempts { get; init; }
 }

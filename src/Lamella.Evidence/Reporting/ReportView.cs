@@ -35,7 +35,8 @@ internal sealed class ReportView
     public string? Main { get; }
 
     /// <summary>Gets whether all seeds gave the same federated model, because neither split nor fit has chance in it.</summary>
-    public bool IsOneModel => Model.Results.Runs.Where(r => r.Arm == ArmNames.Federated && r.Strategy == Main)
+    public bool IsOneModel => Protocol.Split is not CrossValidation && Model.Results.Runs
+        .Where(r => r.Arm == ArmNames.Federated && r.Strategy == Main)
         .Select(r => r.ModelSha256).ToList() is [{ } first, _, ..] models && models.TrueForAll(m => m == first);
 
     /// <summary>Gets whether the main strategy's model may tell the outcomes apart no better than chance.</summary>

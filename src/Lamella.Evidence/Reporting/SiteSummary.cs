@@ -11,6 +11,10 @@ public sealed record SiteSummary(SiteId Site, int TrainPatients, int TestPatient
     /// <summary>Gets the share of patients that are tested at a time.</summary>
     public double TestShare { get; init; }
 
+    /// <summary>Counts the site's patients; in a <see cref="CrossValidation"/> each is in both sets.</summary>
+    internal int CountPatients(StudyProtocol protocol) =>
+        protocol.Split is CrossValidation ? Math.Max(TrainPatients, TestPatients) : TrainPatients + TestPatients;
+
     /// <summary>Gets the training patients of the validation set, which decides about early stopping.</summary>
     public int ValidationPatients { get; init; }
 

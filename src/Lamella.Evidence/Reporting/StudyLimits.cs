@@ -21,8 +21,9 @@ public static class StudyLimits
         if (Small(view) is { } small)
             yield return small;
         if (view.IsOneModel)
-            yield return "All seeds gave the same federated model: the split is fixed, and the fit has no chance in it. The seeds are one "
-                + "look at the data, not several.";
+            yield return "All seeds gave the same federated model: the split is fixed, and "
+                + $"{(view.Protocol.SecureAggregation is { Blur: true } ? "they share one fit" : "the fit has no chance in it")}. The seeds are "
+                + "one look at the data, not several.";
         if (!view.IsAtChance && Calibration(view) is { } calibration)
             yield return calibration;
         if (MeasuredLimits.OfStrategies(view) is { } strategies)

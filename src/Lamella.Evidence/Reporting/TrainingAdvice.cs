@@ -56,6 +56,7 @@ internal static class TrainingAdvice
                 + "learningRate.";
         return $"Training had not come to its end: the regression had not converged after {rounds} rounds. "
             + (rounds >= LbfgsSpec.MaxRounds ? "Check the scale of its numbers (typical and spread), or raise the strategy\u2019s ridge."
+                : study.SecureAggregation is { Blur: true } ? $"Raise {setting}, up to {LbfgsSpec.MaxRounds}."
                 : $"Raise {setting}, up to {LbfgsSpec.MaxRounds}. A hospital needs more training patients than all regressions have "
                     + "rounds; if that leaves no room, raise the strategy\u2019s ridge, or give the smallest hospital role: external.");
     }

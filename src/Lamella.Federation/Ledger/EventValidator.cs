@@ -39,6 +39,8 @@ public static class EventValidator
         RunOpened x => Run(x.Run) ?? Hash(x.Model) ?? Each(x.ServerState, s => Hash(s)),
         RunWaiting x => Run(x.Run) ?? Text(x.Reason),
         RunContinued x => Run(x.Run),
+        AttemptOpened x => Hash(x.Study) ?? Number(x.Attempt, 1) ?? Each(x.Sites, s => Site(s)) ?? Whole(x.Reason),
+        RunRestarted x => Run(x.Run) ?? Number(x.Attempt, 1),
         // A run that never opened ends without a model.
         RunEnded x => Run(x.Run) ?? Named(x.Status) ?? (x.Model is "" ? null : Hash(x.Model)) ?? Whole(x.Reason),
         _ => InRound(e),
@@ -60,6 +62,8 @@ public static class EventValidator
             Run(x.Run) ?? Hash(x.Base) ?? Hash(x.Update) ?? Number(x.Bytes) ?? Number(x.Samples) ?? Number(x.FirstStep) ?? Number(x.Steps)
             ?? Finite(x.Loss ?? 0) ?? Finite(x.HoldoutLoss ?? 0) ?? Number(x.HoldoutSamples) ?? Number(x.BytesReceived),
         WorkFailed x => Run(x.Run) ?? Text(x.Code),
+        MaskKeyOffered x => Hash(x.Study) ?? Number(x.Attempt, 1) ?? Text(x.PublicKey)
+            ?? (MaskKey.IsPublicKey(x.PublicKey) ? null : Wrong(nameof(x.PublicKey), "is not a key on P-256")),
         ModelScored x =>
             Run(x.Run) ?? (ArmNames.IsScoredBySites(x.Arm) ? null : Wrong(nameof(x.Arm), "is unknown"))
                 ?? Hash(x.Model) ?? Number(x.Patients)
@@ -86,7 +90,8 @@ public static class EventValidator
         RoundClosed x => Run(x.Run) ?? Named(x.Result)
             ?? Each(x.Contributions, c => Present(c) ?? Site(c.Site) ?? Hash(c.Update) ?? Number(c.Samples) ?? Norm(c.Weight)),
         RoundAggregated x =>
-            Run(x.Run) ?? Hash(x.Model) ?? Each(x.ServerState, s => Hash(s)) ?? (x.Aggregates is null ? null : Hash(x.Aggregates)),
+            Run(x.Run) ?? Hash(x.Model) ?? Each(x.ServerState, s => Hash(s)) ?? (x.Aggregates is null ? null : Hash(x.Aggregates))
+            ?? Finite(x.Totals?.Loss ?? 0) ?? Finite(x.Totals?.HoldoutLoss ?? 0) ?? Each(x.Totals?.Dropped ?? [], name => Text(name)),
         RoundRecorded x => Run(x.Run),
         _ => Unknown(e),
     };

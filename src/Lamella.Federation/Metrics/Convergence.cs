@@ -19,6 +19,8 @@ public static class Convergence
     /// <summary>Gets whether a federated run had converged; null if no hospital reported a loss.</summary>
     public static bool? IsReached(StrategySpec strategy, IReadOnlyList<RoundOutcome> rounds)
     {
+        if (rounds is [.., { IsConverged: { } hasEnded }])
+            return hasEnded;
         if (strategy is not LbfgsSpec)
             return IsReached([.. rounds.Select(r => r.Loss)], [.. rounds.Select(r => r.HoldoutLoss)]);
 

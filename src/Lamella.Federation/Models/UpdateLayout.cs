@@ -15,52 +15,43 @@ public static class UpdateLayout
     /// <summary>Maximum size of an update's header, in bytes.</summary>
     private const int HeaderBytes = 1 << 20;
 
-    /// <summary>Length and header of each strategy's updates; a site needs them in every round.</summary>
-    private static readonly ConditionalWeakTable<StudyProtocol, ConcurrentDictionary<string, (long Length, byte[] Header)>> Files = [];
+    /// <summary>The format of each strategy's updates; a site needs them in every round.</summary>
+    private static readonly ConditionalWeakTable<StudyProtocol, ConcurrentDictionary<string, VectorFormat>> Files = [];
 
     /// <summary>Gets the vectors in a strategy's updates.</summary>
     public static IReadOnlyList<string> Parts(IFederatedStrategy strategy) => strategy.HasControl ? [Delta, Control] : [Delta];
 
-    /// <summary>
-    /// Validates a training update's file: returns the fault, or null. Everything before the weights has a fixed content, so that an update
-    /// cannot carry other data.
-    /// </summary>
+    /// <summary>Validates the file of a training update without masks: returns the fault, or null.</summary>
     /// <param name="file">The file, seekable.</param>
-    public static string? GetFormatError(Stream file, StudyProtocol protocol, string strategy)
-    {
-        var (length, due) = FileOf(protocol, strategy);
-        if (file.Length != length)
-            return "its length does not match the study's model";
-        var header = new byte[due.Length];
-        file.Position = 0;
-        file.ReadExactly(header);
-        return header.AsSpan().SequenceEqual(due) ? null : "its header does not match the study's model";
-    }
+    public static string? GetFormatError(Stream file, StudyProtocol protocol, string strategy) =>
+        FileOf(protocol, strategy).GetFormatError(file);
 
     /// <summary>Gets the number of shared parameters of all models together.</summary>
     public static long Parameters(StudyProtocol protocol) => protocol.EachModel().Sum(m => (long)ShapeOf(m).Manifest.Shared().TotalCount);
 
     /// <summary>Gets the exact size of a strategy's update files, in bytes.</summary>
-    public static long Length(StudyProtocol protocol, string strategy) => FileOf(protocol, strategy).Length;
+    public static long Length(StudyProtocol protocol, string strategy) =>
+        MaskedLayout.Of(protocol, strategy)?.LengthOf(RoundKind.Training) ?? FileOf(protocol, strategy).Length;
 
     /// <summary>Gets the maximum size of a strategy's updates, in bytes, header included.</summary>
     public static long GetMaxUpdateBytes(StudyProtocol protocol, string strategy) =>
-        HeaderBytes + Math.Max(RunLength.SumsBytes(protocol),
+        protocol.SecureAggregation is not null ? Math.Max(Length(protocol, strategy), RunLength.PreparationBytes(protocol, strategy))
+        : HeaderBytes + Math.Max(RunLength.SumsBytes(protocol),
             Parameters(protocol.ForModel(strategy)) * sizeof(float) * PartsOf(protocol, strategy).Count);
 
     /// <summary>
-    /// Gets the maximum size of a file that a site receives in a round (model, control or totals), in bytes, header included.
+    /// Gets the maximum size of a file that a site receives in a round (model, control, totals or fits), in bytes, header included.
     /// </summary>
     public static long GetMaxModelBytes(StudyProtocol protocol) =>
-        HeaderBytes + Math.Max(RunLength.SumsBytes(protocol), Parameters(protocol) * sizeof(float));
+        HeaderBytes + Math.Max(RunLength.SumsBytes(protocol), Parameters(protocol) * sizeof(float))
+        + protocol.Strategies.Max(s => MaskedLayout.Of(protocol, s.Name)?.Fits is not { } fits ? 0
+            : (fits.MaxStateValues * sizeof(float)) + GetMaxUpdateBytes(protocol, s.Name));
 
-    private static (long Length, byte[] Header) FileOf(StudyProtocol protocol, string strategy) =>
+    private static VectorFormat FileOf(StudyProtocol protocol, string strategy) =>
         Files.GetValue(protocol, _ => []).GetOrAdd(strategy, _ =>
         {
             var model = protocol.ForModel(strategy);
-            var format = new VectorFormat(ShapeOf(model).Manifest.Shared(), PartsOf(protocol, strategy), model.Training.UpdatePrecision);
-            var header = format.CreateHeader();
-            return (header.Length + (format.Count * format.ValueBytes), header);
+            return new VectorFormat(ShapeOf(model).Manifest.Shared(), PartsOf(protocol, strategy), model.Training.UpdatePrecision);
         });
 
     private static IReadOnlyList<string> PartsOf(StudyProtocol protocol, string strategy) =>

@@ -8,6 +8,8 @@ namespace Lamella.Federation;
 public sealed class VectorFormat(ParameterManifest manifest, IReadOnlyList<string> parts, UpdatePrecision? precision = null)
 {
     private readonly UpdatePrecision numbers = precision ?? UpdatePrecision.Float32;
+    private readonly Lazy<byte[]> header =
+        new(() => SafetensorsHeader.Encode(Safetensors.Layout(manifest, parts), precision ?? UpdatePrecision.Float32, null));
 
     /// <summary>Gets the size of a value, in bytes.</summary>
     public int ValueBytes => SafetensorsHeader.TypeOf(numbers).Bytes;
@@ -15,13 +17,31 @@ public sealed class VectorFormat(ParameterManifest manifest, IReadOnlyList<strin
     /// <summary>Gets the number of values of all vectors.</summary>
     public long Count => (long)manifest.TotalCount * parts.Count;
 
+    /// <summary>Gets the length of a file, in bytes.</summary>
+    public long Length => header.Value.Length + (Count * ValueBytes);
+
     /// <summary>Creates the bytes before the values.</summary>
-    public byte[] CreateHeader() => SafetensorsHeader.Encode(Safetensors.Layout(manifest, parts), numbers, null);
+    public byte[] CreateHeader() => [.. header.Value];
 
     /// <summary>Checks that a file has this format.</summary>
     /// <param name="what">Its name, for error messages.</param>
     public void Require(SafetensorsHeader header, string what) =>
         Safetensors.RequireLayout(header, manifest, parts, SafetensorsHeader.TypeOf(numbers).Name, what);
+
+    /// <summary>
+    /// Validates a file: returns the fault, or null with the file at its first value. Everything before the values has a fixed content, so
+    /// that an update cannot carry other data.
+    /// </summary>
+    public string? GetFormatError(Stream file)
+    {
+        var due = header.Value;
+        if (file.Length != Length)
+            return "its length does not match the study's model";
+        var found = new byte[due.Length];
+        file.Position = 0;
+        file.ReadExactly(found);
+        return found.AsSpan().SequenceEqual(due) ? null : "its header does not match the study's model";
+    }
 
     /// <summary>Writes a file.</summary>
     /// <param name="values">All vectors, one after the other.</param>

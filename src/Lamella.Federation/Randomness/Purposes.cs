@@ -38,4 +38,13 @@ public static class Purposes
 
     /// <summary>Synthetic slides and patients.</summary>
     public const string Synthetic = "synthetic";
+
+    /// <summary>The weight of each patient in a blurred regression.</summary>
+    public const string SecretWeights = "secret-weights";
+
+    /// <summary>Noise on the counts of codes.</summary>
+    public const string CountNoise = "count-noise";
+
+    /// <summary>Jitter, or the noise of differential privacy; step is the round.</summary>
+    public const string GradientNoise = "gradient-noise";
 }

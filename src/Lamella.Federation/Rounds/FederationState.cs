@@ -51,7 +51,7 @@ public sealed record FederationState
 
     /// <param name="time">Its time, milliseconds since 1970 UTC.</param>
     /// <param name="head">The head after it.</param>
-    public FederationState Apply(LedgerEvent e, long time, Head head) => Fold(e, time) with { Head = head, Time = time };
+    public FederationState Apply(LedgerEvent e, long time, Head head) => Fold(e, time, head) with { Head = head, Time = time };
 
     /// <summary>
     /// Reads the next entry for a site. If this program cannot read a study that does not name the site, the study's events are replaced:
@@ -89,7 +89,7 @@ public sealed record FederationState
     private static LamellaException Invalid(string what) =>
         new(ErrorCodes.StatementInvalid, what, "Restart the site; it then reads from the ledger which statements it has made.");
 
-    private FederationState Fold(LedgerEvent e, long time)
+    private FederationState Fold(LedgerEvent e, long time, Head head)
     {
         if (e is not LedgerOpened && Head.Index < 0)
             throw Broken("A ledger must start with ledger-opened.");
@@ -108,16 +108,18 @@ public sealed record FederationState
             StudyCancelled cancelled => WithStudy(StudyNamed(cancelled.Study) is { Cancellation: null } study
                 ? study with { Cancellation = cancelled } : throw Broken("The study is already cancelled.")),
             RunQueued queued => Queue(queued),
-            _ => FoldRun(e, time),
+            AttemptOpened attempt => WithStudy(AttemptReducer.Open(StudyNamed(attempt.Study), attempt, this, time)),
+            _ => FoldRun(e, time, head),
         };
     }
 
-    private FederationState FoldRun(LedgerEvent e, long time) => e switch
+    private FederationState FoldRun(LedgerEvent e, long time, Head head) => e switch
     {
         RunOpened o => WithRun(RunReducer.Open(Step(o.Run, RunStep.Open), o, this, time)),
         RoundOpened o => WithRun(RunReducer.OpenRound(Step(o.Run, RunStep.OpenRound), o, StudyOf(o.Run))),
         SitesSelected o => WithRun(RunReducer.Select(Step(o.Run, RunStep.SelectSites), o, this, time)),
-        ModelPublished o => WithRun(RunReducer.Same(Step(o.Run, RunStep.PublishModel), o.Round)),
+        ModelPublished o => WithRun(RunReducer.Publish(Step(o.Run, RunStep.PublishModel), o, head, time)),
+        RunRestarted o => WithRun(AttemptReducer.Restart(Step(o.Run, RunStep.Restart), o, StudyOf(o.Run))),
         SiteStarted o => WithRun(RunReducer.Move(Step(o.Run, RunStep.StartSite), o.Round, o.Site, RunStep.StartSite, "")),
         SiteExcluded o => WithRun(RunReducer.Move(Step(o.Run, RunStep.ExcludeSite), o.Round, o.Site, RunStep.ExcludeSite, o.Reason)),
         UpdateAccepted o => WithRun(RunReducer.Accept(Step(o.Run, RunStep.AcceptUpdate), o, StudyOf(o.Run), time)),
@@ -127,7 +129,7 @@ public sealed record FederationState
         RunContinued o => WithRun(Step(o.Run, RunStep.Continue) with { WaitingReason = "", Status = RunStatus.Running }),
         RoundClosed o => WithRun(RunReducer.Close(Step(o.Run, RunStep.Close), o, this, time)),
         RoundAggregated o => WithRun(RunReducer.Aggregate(Step(o.Run, RunStep.Aggregate), o)),
-        RoundRecorded o => WithRun(RunReducer.Record(Step(o.Run, RunStep.Record), o)),
+        RoundRecorded o => WithRun(RunReducer.Record(Step(o.Run, RunStep.Record), o, StudyOf(o.Run))),
         RunEnded o => WithRun(RunReducer.End(Step(o.Run, RunStep.End), o,
             StudyOf(o.Run)) with
         { EndIndex = Head.Index + 1 }) with
@@ -159,11 +161,13 @@ public sealed record FederationState
                     throw Invalid($"{approved.Site} approves a purpose that was not proposed.");
                 if (approved.LeastSamples < 1 || approved.MostSamples < approved.LeastSamples || approved.MostSamples > MaxPatients)
                     throw Invalid($"{approved.Site} approves {approved.LeastSamples} to {approved.MostSamples} samples.");
-                return Answer(approved.Study, approved);
+                return Answer(approved.Study, approved, time);
             case StudyRefused refused:
-                return Answer(refused.Study, refused);
+                return Answer(refused.Study, refused, time);
             case ApprovalRevoked revoked:
-                return Answer(revoked.Study, revoked);
+                return Answer(revoked.Study, revoked, time);
+            case MaskKeyOffered key:
+                return WithStudy(AttemptReducer.Offer(StudyNamed(key.Study), key, SiteOf(key.Site).PublicKey));
             case DataChecked tried:
                 var study = StudyNamed(tried.Study);
                 if (study.Protocol.Sites.All(s => s.Id != tried.Site) || tried.TrainingPatients > MaxPatients)
@@ -174,8 +178,10 @@ public sealed record FederationState
             case UpdateSubmitted update:
                 if (!IsPossible(update))
                     throw Invalid($"{update.Site}'s update contains an invalid count.");
-                return ApplyRoundStatement(update.Run, update.Round, update.Site, RunStep.SubmitUpdate,
+                var submitted = ApplyRoundStatement(update.Run, update.Round, update.Site, RunStep.SubmitUpdate,
                     run => RunReducer.Submit(run, update), run => RunReducer.SubmitLate(run, update));
+                return update.Round > 0 && StudyOf(update.Run) is { Protocol.Privacy: not null } noised
+                    ? submitted.WithStudy(AttemptReducer.Count(noised, update)) : submitted;
             case WorkFailed failed:
                 var step = failed.Final ? RunStep.ExcludeSite : RunStep.FailSite;
                 return ApplyRoundStatement(failed.Run, failed.Round, failed.Site, step, run =>
@@ -251,6 +257,8 @@ public sealed record FederationState
 
         if (!StudyModels.AreValid(protocol))
             throw Broken("The proposed protocol's models do not match its strategies, or it names no primary model.");
+        if (MaskRequirements.FindConflicts(protocol).FirstOrDefault() is { } conflict)
+            throw Broken($"The proposed protocol is invalid: {conflict.Fault}");
         if (protocol.Start?.Files.All(EventValidator.IsHash) is false)
             throw Broken("The proposed protocol does not name its model by a hash.");
 
@@ -282,11 +290,13 @@ public sealed record FederationState
         { Runs = Runs.Add(queued.Run, new RunState(queued.Run)), OpenRuns = OpenRuns.Add(queued.Run) };
     }
 
-    private FederationState Answer(string study, SiteStatement answer)
+    private FederationState Answer(string study, SiteStatement answer, long time)
     {
         var state = StudyNamed(study);
         if (state.Protocol.Sites.All(s => s.Id != answer.Site))
             throw Invalid($"The study does not name {answer.Site}.");
+        if (state.Protocol.SecureAggregation is not null)
+            state = AttemptReducer.Answer(state, answer, time);
         return WithStudy(state with { Answers = state.Answers.SetItem(answer.Site, answer) });
     }
 

@@ -22,8 +22,10 @@ public static class Quorum
         GetShortfall(protocol, invited, new RoundTotals([.. contributing.Keys], contributing.Values.Sum()), populationSamples);
 
     /// <summary>Gets what is missing to close a run's round; null if nothing is.</summary>
-    internal static string? GetShortfall(StudyState study, RunState run, RoundState round) =>
-        GetShortfall(study.Protocol, [.. round.Sites.Keys], round.GetTotals(), CountInvitedSamples(study, run, round));
+    internal static string? GetShortfall(StudyState study, RunState run, RoundState round) => study.Attempt is not { } attempt
+        ? GetShortfall(study.Protocol, [.. round.Sites.Keys], round.GetTotals(), CountInvitedSamples(study, run, round))
+        : round.Accepted.Count() is var masked && masked < attempt.Sites.Count
+            ? $"{masked} of the {attempt.Sites.Count} sites whose masks must cancel" : null;
 
     private static string? GetShortfall(StudyProtocol protocol, IReadOnlyCollection<SiteId> invited, RoundTotals totals,
         long populationSamples)
@@ -46,7 +48,8 @@ public static class Quorum
         var sites = study.Protocol.MainSites;
         var allowed = sites.Where(s => study.GetBlockingReason(state.Sites.GetValueOrDefault(s), time) is null)
             .ToDictionary(s => s, s => study.ApprovalOf(s, time)!.MostSamples);
-        return GetShortfall(study.Protocol, sites, allowed, allowed.Values.Sum());
+        return study.Protocol.SecureAggregation is null ? GetShortfall(study.Protocol, sites, allowed, allowed.Values.Sum())
+            : AttemptRules.GetShortfall(study, [.. allowed.Keys], time);
     }
 
     /// <summary>

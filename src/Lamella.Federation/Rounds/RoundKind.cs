@@ -8,4 +8,7 @@ public enum RoundKind
 
     /// <summary>Send counts, sums and sums of squares of the training patients, over at least the smallest cell.</summary>
     Preparation,
+
+    /// <summary>Send capped counts of the patients with each code; see <see cref="RareCodes"/>.</summary>
+    Counting,
 }

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Federation;
 
 /// <summary>How a round ended. A round below its quorum does not end: its run waits, or fails.</summary>
@@ -19,4 +21,24 @@ public enum RoundResult
 /// <param name="HoldoutLoss">Validation loss of the base model, weighted by patients; null without early stopping.</param>
 public sealed record RoundOutcome(
     int Round, RoundResult Result, string BaseModelSha256, string ModelSha256, ImmutableArray<Participation> Sites, double? Loss,
-    double? HoldoutLoss);
+    double? HoldoutLoss)
+{
+    /// <summary>Gets whether all fits of a blurred regression had ended; null for other models.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? IsConverged { get; init; }
+
+    /// <summary>Gets the attempt of a masked round; null without masks.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Attempt { get; init; }
+
+    /// <summary>Gets the clinical columns that a masked round did not use; null without masks.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<string>? Dropped { get; init; }
+
+    /// <summary>Adds a round to those of its run, in place of the rounds that an earlier attempt has lost.</summary>
+    public void AddTo(List<RoundOutcome> rounds)
+    {
+        rounds.RemoveAll(earlier => earlier.Round == Round || (Round > 0 && earlier.Round > Round));
+        rounds.Insert(rounds.FindLastIndex(earlier => earlier.Round < Round) + 1, this);
+    }
+}

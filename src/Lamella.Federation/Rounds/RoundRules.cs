@@ -11,16 +11,18 @@ public sealed class RoundRules : IRoundRules
 
     public bool CanOpen(FederationState state, RunState run, long time)
     {
-        return Quorum.GetApprovalShortfall(state, state.StudyOf(run.Run), time) is null;
+        var study = state.StudyOf(run.Run);
+        return Quorum.GetApprovalShortfall(state, study, time) is null
+            && (study.Protocol.SecureAggregation is null || study.Attempt is not null);
     }
 
     public SitesSelected SelectSites(FederationState state, RunState run, IFederatedStrategy strategy, long time)
     {
         var study = state.StudyOf(run.Run);
-        var asked = run.CurrentRound!.Kind == RoundKind.Preparation ? study.TrainingSites
+        var asked = run.CurrentRound!.Kind != RoundKind.Training ? study.TrainingSites
             : strategy.Select(run.CurrentRound.Round, study.TrainingSites);
         var reasons = asked.Order()
-            .Select(s => (Site: s, Reason: study.GetBlockingReason(state.Sites.GetValueOrDefault(s), time))).ToList();
+            .Select(s => (Site: s, Reason: study.GetExclusionReason(state.Sites.GetValueOrDefault(s), time))).ToList();
         return new SitesSelected(
             run.Run,
             run.CurrentRound.Round,
@@ -55,7 +57,7 @@ public sealed class RoundRules : IRoundRules
             return new KeepCollecting();
         if (round.Sites.Values.Any(s => s.Stage is SiteStage.Invited or SiteStage.Started && state.Sites[s.Site].SuspicionReason is null))
             return new KeepCollecting();
-        if (NormLimits.FindOutliers(study.Protocol.ForModel(run.Run.Strategy), run, round) is { } outliers)
+        if (run.Masks is null && NormLimits.FindOutliers(study.Protocol.ForModel(run.Run.Strategy), run, round) is { } outliers)
             return outliers;
 
         var missing = Quorum.GetShortfall(study, run, round);
@@ -76,7 +78,7 @@ public sealed class RoundRules : IRoundRules
     public ImmutableArray<CountedUpdate> SelectContributions(StudyState study, RunState run)
     {
         var round = run.CurrentRound!;
-        var late = round.Kind == RoundKind.Preparation ? [] : run.LateUpdatesToCount.Select(
+        var late = round.Kind != RoundKind.Training ? [] : run.LateUpdatesToCount.Select(
             l => new CountedUpdate(l.Update.Site, l.Update.Round, l.Update.Update, l.Update.Samples, study.Protocol.Late!.Weight));
         var own = round.Accepted.Select(s => new CountedUpdate(s.Site, round.Round, s.Update!.Update, s.Update.Samples, 1));
         return [.. late.Concat(own).OrderBy(c => c.Site).ThenBy(c => c.Round)];
@@ -117,7 +119,8 @@ public sealed class RoundRules : IRoundRules
         if (run.Round < totalRounds && !RunLength.IsStopped(study.Protocol, run))
             return null;
         var stopping = study.Protocol.ForModel(run.Run.Strategy).Training.EarlyStopping;
-        var model = stopping is null || run.BestModel is null ? run.Model : run.BestModel.Model;
+        var model = stopping is null || run.BestModel is null || run.Masks is { FirstFiles.IsEmpty: false } ? run.Model
+            : run.BestModel.Model;
         return run.DegradedRoundCount == 0
             ? new RunEnded(run.Run, RunStatus.Completed, model, "")
             : new RunEnded(run.Run, RunStatus.CompletedDegraded, model, $"{run.DegradedRoundCount} rounds lacked a site");

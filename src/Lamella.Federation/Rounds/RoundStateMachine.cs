@@ -89,6 +89,9 @@ public enum RunStep
 
     /// <summary>Completed, failed or cancelled.</summary>
     End,
+
+    /// <summary>A masked run enters a new attempt.</summary>
+    Restart,
 }
 
 /// <summary>The transition table of a run and its rounds. Other transitions are errors. Preparation rounds use the same rows.</summary>
@@ -118,6 +121,7 @@ public sealed class RoundStateMachine
         (RunPhase.Ready, RunStep.OpenRound, RunPhase.Opened),
         (RunPhase.Ready, RunStep.SubmitLate, RunPhase.Ready),
         (RunPhase.Ready, RunStep.ResolveLate, RunPhase.Ready),
+        (RunPhase.Ready, RunStep.Restart, RunPhase.Ready),
         (RunPhase.Ready, RunStep.End, RunPhase.Ended),
 
         (RunPhase.Opened, RunStep.SelectSites, RunPhase.Selected),
@@ -140,6 +144,7 @@ public sealed class RoundStateMachine
         (RunPhase.Collecting, RunStep.ResolveLate, RunPhase.Collecting),
         (RunPhase.Collecting, RunStep.Wait, RunPhase.Waiting),
         (RunPhase.Collecting, RunStep.Close, RunPhase.Closed),
+        (RunPhase.Collecting, RunStep.Restart, RunPhase.Ready),
         (RunPhase.Collecting, RunStep.End, RunPhase.Ended),
 
         (RunPhase.Waiting, RunStep.StartSite, RunPhase.Waiting),
@@ -151,6 +156,7 @@ public sealed class RoundStateMachine
         (RunPhase.Waiting, RunStep.SubmitLate, RunPhase.Waiting),
         (RunPhase.Waiting, RunStep.ResolveLate, RunPhase.Waiting),
         (RunPhase.Waiting, RunStep.Continue, RunPhase.Collecting),
+        (RunPhase.Waiting, RunStep.Restart, RunPhase.Ready),
         (RunPhase.Waiting, RunStep.End, RunPhase.Ended),
 
         (RunPhase.Closed, RunStep.SubmitLate, RunPhase.Closed),

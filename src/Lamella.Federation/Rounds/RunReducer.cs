@@ -6,7 +6,10 @@ internal static class RunReducer
     public static RunState Open(RunState run, RunOpened e, FederationState state, long time)
     {
         var study = state.StudyOf(e.Run);
+        if (FoldFits.FindLeader(study.Protocol, e.Run) is { } leader)
+            return Follow(run, e, state.RunOf(leader));
         Require(Quorum.GetApprovalShortfall(state, study, time) is null, "The run starts without the necessary approvals.");
+        Require(study.Protocol.SecureAggregation is null || study.Attempt is not null, "The masked run starts outside an attempt.");
         var start = study.Protocol.Start;
         Require(start is null || e.Model == start.Model, "The run does not start from the protocol's model.");
         return run with
@@ -14,13 +17,30 @@ internal static class RunReducer
             Model = e.Model,
             ServerState = e.ServerState,
             Aggregates = start?.Scaling,
-            Round = -PreparationRounds(study.Protocol.ForModel(e.Run.Strategy)),
+            Round = -RunLength.PreparationRounds(study.Protocol.ForModel(e.Run.Strategy)),
             Status = RunStatus.Running,
+            Masks = study.Attempt is null ? null : new MaskedRun(study.Attempt.Number)
+            {
+                FirstFiles = study.Protocol.Privacy is null && SpecOf(study, e.Run) is LbfgsSpec ? [e.Model, .. e.ServerState] : [],
+            },
         };
     }
 
-    /// <summary>Gets the number of rounds before training: one if numbers are standardised over all sites.</summary>
-    public static int PreparationRounds(StudyProtocol protocol) => protocol.NeedsSums ? 1 : 0;
+    /// <summary>Opens a run whose fits another has trained; it needs no round.</summary>
+    private static RunState Follow(RunState run, RunOpened e, RunState leader)
+    {
+        Require(leader.IsScorable && e.Model == leader.Model, "The run does not start from the finished fits of its study.");
+        return run with
+        {
+            Model = leader.Model,
+            Aggregates = leader.Aggregates,
+            Samples = leader.Samples,
+            BestModel = leader.BestModel,
+            DegradedRoundCount = leader.DegradedRoundCount,
+            Status = RunStatus.Running,
+            Masks = leader.Masks! with { IsConverged = true },
+        };
+    }
 
     public static RunState OpenRound(RunState run, RoundOpened e, StudyState study)
     {
@@ -29,7 +49,9 @@ internal static class RunReducer
         var rounds = RunLength.Rounds(study.Protocol, SpecOf(study, e.Run));
         Require(e.Round <= rounds, $"Round {e.Round} exceeds the protocol's {rounds} rounds.");
         Require(e.Model == run.Model && e.ServerState.SequenceEqual(run.ServerState), "The round does not start from the run's model.");
-        Require((e.Kind == RoundKind.Training) == (e.Round > 0), $"Round {e.Round} cannot be a {e.Kind} round.");
+        Require(e.Kind == RunLength.KindOf(study.Protocol.ForModel(e.Run.Strategy), e.Round), $"Round {e.Round} cannot be a {e.Kind} round.");
+        RequireCurrentAttempt(run, study);
+        Require(study.Attempt?.HasAllKeys is not false && run.Masks?.IsConverged is not true, "The attempt lacks a key, or the fits have ended.");
         return run with { CurrentRound = new RoundState(e.Round, e.Kind, e.Model, e.ServerState) };
     }
 
@@ -39,14 +61,14 @@ internal static class RunReducer
         var study = state.StudyOf(e.Run);
         foreach (var site in e.Invited)
         {
-            if (study.GetBlockingReason(state.Sites.GetValueOrDefault(site), time) is { } reason)
+            if (study.GetExclusionReason(state.Sites.GetValueOrDefault(site), time) is { } reason)
                 throw Fault($"{site} was invited, but {reason}.");
         }
 
         foreach (var excluded in e.Excluded)
-            Require(study.GetBlockingReason(state.Sites.GetValueOrDefault(excluded.Site), time) is not null,
+            Require(study.GetExclusionReason(state.Sites.GetValueOrDefault(excluded.Site), time) is not null,
                 $"{excluded.Site} was excluded without a reason.");
-        var asked = round.Kind == RoundKind.Preparation ? study.TrainingSites
+        var asked = round.Kind != RoundKind.Training ? study.TrainingSites
             : FederatedStrategies.Create(SpecOf(study, e.Run)).Select(e.Round, study.TrainingSites);
         Require(asked.Order().SequenceEqual(e.Invited.Concat(e.Excluded.Select(x => x.Site)).Order()),
             "The selected sites are not those of the strategy.");
@@ -55,10 +77,10 @@ internal static class RunReducer
         return run with { CurrentRound = round with { Sites = round.Sites.AddRange(sites.Select(s => KeyValuePair.Create(s.Site, s))) } };
     }
 
-    public static RunState Same(RunState run, int round)
+    public static RunState Publish(RunState run, ModelPublished e, Head head, long time)
     {
-        RoundOf(run, round);
-        return run;
+        var round = RoundOf(run, e.Round);
+        return run.Masks is null ? run : run with { CurrentRound = round with { Context = head, PublishedAt = time } };
     }
 
     public static RunState Move(RunState run, int number, SiteId id, RunStep step, string reason)
@@ -114,6 +136,8 @@ internal static class RunReducer
     {
         var (round, study) = (RoundOf(run, e.Round), state.StudyOf(e.Run));
         Require(study.Cancellation is null, "The study was cancelled.");
+        RequireCurrentAttempt(run, study);
+        Require(run.Masks is null || e.Contributions.All(c => c.Round == e.Round), "A masked round includes a late update.");
         Require(e.Contributions.Distinct().Count() == e.Contributions.Length, "An update is aggregated twice.");
         foreach (var c in e.Contributions)
         {
@@ -137,9 +161,9 @@ internal static class RunReducer
                 round with { Result = e.Result, Contributions = e.Contributions, Population = PopulationOf(run, round, state, time) },
             LateUpdatesToCount = run.LateUpdatesToCount.RemoveAll(
                 l => e.Contributions.Any(c => c.Site == l.Update.Site && c.Round == l.Update.Round && c.Update == l.Update.Update)),
-            FirstNorms = round.Kind == RoundKind.Preparation ? run.FirstNorms : run.FirstNorms.AddRange(
+            FirstNorms = round.Kind != RoundKind.Training ? run.FirstNorms : run.FirstNorms.AddRange(
                 round.Accepted.Where(s => !run.FirstNorms.ContainsKey(s.Site)).Select(s => KeyValuePair.Create(s.Site, s.Norm))),
-            Samples = round.Kind == RoundKind.Preparation ? run.Samples
+            Samples = round.Kind != RoundKind.Training ? run.Samples
                 : run.Samples.SetItems(round.Accepted.Select(s => KeyValuePair.Create(s.Site, s.Update!.Samples))),
         };
     }
@@ -149,18 +173,39 @@ internal static class RunReducer
         var round = RoundOf(run, e.Round);
         Require((e.Aggregates is not null) == (round.Kind == RoundKind.Preparation), "Preparation rounds must have totals, and only they.");
         Require(round.Kind == RoundKind.Training || e.Model == round.Base, "A preparation round must not change the model.");
-        return run with { Model = e.Model, ServerState = e.ServerState, Aggregates = e.Aggregates ?? run.Aggregates };
+        Require((e.Totals is null) == (run.Masks is null) && (e.Totals?.Dropped is not null) == (round.Kind == RoundKind.Counting),
+            "Masked rounds must have totals, and only counts drop columns.");
+        Require(run.Masks is null || round.Kind == RoundKind.Training || e.ServerState.SequenceEqual(round.ServerState),
+            "A preparation round must not change the server's state.");
+        return run with
+        {
+            Model = e.Model,
+            ServerState = e.ServerState,
+            Aggregates = e.Aggregates ?? run.Aggregates,
+            CurrentRound = round with { Totals = e.Totals },
+            Masks = run.Masks is not { } masks ? null
+                : masks with { Dropped = e.Totals!.Dropped ?? masks.Dropped, IsConverged = e.Totals.IsConverged is true },
+        };
     }
 
-    public static RunState Record(RunState run, RoundRecorded e)
+    public static RunState Record(RunState run, RoundRecorded e, StudyState study)
     {
-        var round = RoundOf(run, e.Round);
-        var outcome = round.Outcome(run.Model);
-        var best = outcome.HoldoutLoss is { } loss && double.IsFinite(loss) && (run.BestModel is null || loss < run.BestModel.Loss)
+        var (round, masks) = (RoundOf(run, e.Round), run.Masks);
+        var isRegression = masks is { FirstFiles.IsEmpty: false };
+        var outcome = round.Outcome(run.Model) with
+        {
+            Attempt = masks?.Attempt,
+            Dropped = masks?.Dropped,
+            IsConverged = isRegression && study.Protocol.SecureAggregation!.Blur ? masks!.IsConverged : null,
+        };
+
+        // The validation loss of a regression is that of its last weights.
+        var best = outcome.HoldoutLoss is { } loss && double.IsFinite(loss) && (isRegression || !(loss >= run.BestModel?.Loss))
             ? new BestModel(round.Base, round.Round, loss) : run.BestModel;
         return run with
         {
-            Round = round.Round,
+            Round = round.Kind == RoundKind.Counting ? masks!.ContinuesAfter : round.Round,
+            Masks = isRegression ? masks! with { Previous = round } : masks,
             CurrentRound = null,
             LastOutcome = outcome,
             BestModel = best,
@@ -182,8 +227,16 @@ internal static class RunReducer
             $"The run cannot be complete after round {run.Round}.");
         Require(run.LateUpdatesToCount.IsEmpty, "The use of a late update is undecided.");
         Require(e.Model == run.Model || e.Model == run.BestModel?.Model, "The run ends with an unknown model.");
-        return run with { Status = e.Status, Reason = e.Reason, Model = e.Model, WaitingReason = "" };
+        var masks = run.Masks is not { } open ? null : open with
+        {
+            Previous = null,
+            Fits = open.Fits ?? (study.Protocol.Split is CrossValidation ? run.ServerState.FirstOrDefault() : null),
+        };
+        return run with { Status = e.Status, Reason = e.Reason, Model = e.Model, WaitingReason = "", Masks = masks };
     }
+
+    private static void RequireCurrentAttempt(RunState run, StudyState study) =>
+        Require(run.Masks?.Attempt == study.Attempt?.Number, "The run's attempt has ended.");
 
     /// <summary>
     /// Gets the sites that may take part, with the training patients of their last update, or before the first the maximum of their
@@ -193,7 +246,7 @@ internal static class RunReducer
     {
         var study = state.StudyOf(run.Run);
         var population = new Population(0, 0);
-        foreach (var site in study.TrainingSites.Where(s => study.GetBlockingReason(state.Sites.GetValueOrDefault(s), time) is null
+        foreach (var site in study.TrainingSites.Where(s => study.GetExclusionReason(state.Sites.GetValueOrDefault(s), time) is null
             || round.Sites.GetValueOrDefault(s)?.Stage == SiteStage.Accepted))
         {
             var now = round.Sites.GetValueOrDefault(site) is { Stage: SiteStage.Accepted } accepted ? accepted.Update!.Samples
@@ -216,7 +269,7 @@ internal static class RunReducer
     private static SiteInRound SiteOf(RunState run, int round, SiteId site) =>
         RoundOf(run, round).Sites.GetValueOrDefault(site) ?? throw Fault($"{site} takes no part in round {round}.");
 
-    private static void Require(bool holds, string what)
+    public static void Require(bool holds, string what)
     {
         if (!holds)
             throw Fault(what);

@@ -23,6 +23,9 @@ public sealed record RunState(RunId Run)
     /// <summary>Gets the current round; null between rounds.</summary>
     public RoundState? CurrentRound { get; init; }
 
+    /// <summary>Gets what the run has only under masks; null without, and before it opens.</summary>
+    public MaskedRun? Masks { get; init; }
+
     /// <summary>Gets the late updates whose use is undecided, in the order of their arrival.</summary>
     public ImmutableArray<UpdateSubmitted> LateUpdatesToJudge { get; init; } = [];
 
@@ -91,9 +94,9 @@ public sealed record RunState(RunId Run)
     {
         IEnumerable<string?> names = [Model, Aggregates, BestModel?.Model];
         if (Phase == RunPhase.Ended)
-            names = [Model, Aggregates];
+            names = [Model, Aggregates, Masks?.Fits];
         else
-            names = names.Concat(ServerState);
+            names = [.. names, .. ServerState, .. Masks?.FirstFiles ?? [], .. Masks?.GetPreviousFiles() ?? []];
         if (CurrentRound is not null && Phase != RunPhase.Ended)
             names = [.. names, CurrentRound.Base, .. CurrentRound.ServerState, .. CurrentRound.Sites.Values.Select(s => s.Update?.Update),
                 .. CurrentRound.Contributions.Select(c => c.Update)];

@@ -15,7 +15,7 @@ public static class SiteRules
         if (view.Runs.GetValueOrDefault(order.Run) is not { Phase: not RunPhase.Ended } run
             || view.StudyOf(order.Run).GetBlockingReason(view.Sites.GetValueOrDefault(me), time) is not null)
             return false;
-        if (OrderOf(view, run, me, time) is { } now && now.Round == order.Round)
+        if (OrderOf(view, run, me, time) is { } now && (now.Round, now.Attempt?.Context) == (order.Round, order.Attempt?.Context))
             return true;
         return view.StudyOf(order.Run).Protocol.Late is not null && order.Kind == RoundKind.Training && LastRound(run) - order.Round <= 1
             && !(run.CurrentRound is { } current && current.Round == order.Round
@@ -35,8 +35,15 @@ public static class SiteRules
            where run.IsScorable && !AwaitsBaseline(view, study, run.Run, me)
            let arms = ArmsToScore(view, study, run, me)
            where !arms.IsEmpty
-           select new ScoreOrder(run.Run, run.Model, run.Aggregates, arms),
+           select new ScoreOrder(run.Run, run.Model, run.Aggregates, arms) { FitsSha256 = run.Masks?.Fits },
     ];
+
+    /// <summary>Gets the running studies whose current attempt includes a site that may take part.</summary>
+    /// <param name="view">The federation as the site sees it, including its unsent statements.</param>
+    /// <param name="time">The site's own clock, milliseconds since 1970 UTC.</param>
+    public static ImmutableArray<StudyState> GetAttempts(FederationState view, SiteId me, long time) =>
+        [.. view.OpenRuns.Select(view.StudyOf).DistinctBy(study => study.Study)
+            .Where(study => study.Attempt is not null && study.GetExclusionReason(view.Sites.GetValueOrDefault(me), time) is null)];
 
     /// <summary>
     /// Gets the approvals of a site that are no longer valid, each with the partner whose key has changed: the new key may belong to
@@ -82,14 +89,23 @@ public static class SiteRules
             return null;
         var study = view.StudyOf(run.Run);
         if (study.GetBlockingReason(view.Sites.GetValueOrDefault(me), time) is not null
-            || study.ApprovalOf(me, time) is not { } approval)
+            || study.ApprovalOf(me, time) is not { } approval || run.Masks?.Attempt != study.Attempt?.Number)
             return null;
         var spec = study.Protocol.Strategies.First(s => s.Name == run.Run.Strategy);
-        var control = FederatedStrategies.Create(spec).HasControl && run.CurrentRound.Kind == RoundKind.Training
-            ? run.CurrentRound.ServerState[0] : null;
+        var (isTraining, hasFits) = (run.CurrentRound.Kind == RoundKind.Training, MaskedLayout.Of(study.Protocol, spec.Name)?.Fits is not null);
+        var control = isTraining && (hasFits || FederatedStrategies.Create(spec).HasControl)
+            ? run.CurrentRound.ServerState.FirstOrDefault() : null;
         return new RoundOrder(
             run.Run, run.CurrentRound.Round, run.CurrentRound.Kind, run.CurrentRound.Base, control, run.Aggregates,
             RunLength.Visits(study.Protocol, spec),
-            [.. SiteMetrics.AskedInRounds(study.Protocol.ForModel(spec.Name)).Where(approval.Metrics.Contains)]);
+            [.. SiteMetrics.AskedInRounds(study.Protocol.ForModel(spec.Name)).Where(approval.Metrics.Contains)])
+        {
+            Attempt = run.Masks is not { } masks ? null
+                : new AttemptOrder(masks.Attempt, study.Attempt!.Sites.Count, masks.Dropped, KeepsState: isTraining && !hasFits)
+                {
+                    Context = run.CurrentRound.Context!,
+                    Run = run,
+                },
+        };
     }
 }

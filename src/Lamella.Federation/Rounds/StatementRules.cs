@@ -42,7 +42,7 @@ public static class StatementRules
         if (run.CurrentRound is { } current && current.Round == round && current.Sites.TryGetValue(site, out var open)
             && open.Stage is SiteStage.Invited or SiteStage.Started or SiteStage.Failed)
             return null;
-        return round > (run.CurrentRound?.Round ?? run.Round) ? "the round does not exist"
+        return round > Math.Max(run.CurrentRound?.Round ?? run.Round, run.Masks?.HighestRound ?? int.MinValue) ? "the round does not exist"
             : run.LastLateRounds.TryGetValue(site,
                 out var last) && round <= last ? "the site has already made a statement about that round" : null;
     }

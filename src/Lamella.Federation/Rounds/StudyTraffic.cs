@@ -20,16 +20,23 @@ public sealed record StudyTraffic(long ParameterCount, long MaxUpdateBytes, long
         var up = RunLength.BytesOfSite(protocol);
         var received = protocol with
         {
+            SecureAggregation = null,
             Training = protocol.Training with { UpdatePrecision = null },
             Models = protocol.Models?.Select(m => m with { Training = m.Training with { UpdatePrecision = null } }).ToImmutableArray(),
         };
         return new StudyTraffic(
             UpdateLayout.Parameters(protocol),
-            Math.Max(lengths.Max(), RunLength.SumsBytes(protocol)),
-            protocol.Seeds.Length
-                * protocol.Strategies.Sum(s => RunLength.RoundsOfSite(protocol, s) + (protocol.ForModel(s.Name).NeedsSums ? 1 : 0)),
+            Math.Max(lengths.Max(), protocol.Strategies.Max(s => RunLength.PreparationBytes(protocol, s.Name))),
+            protocol.Strategies.Sum(s => FoldFits.CountTrainedRuns(protocol, s.Name)
+                * (RunLength.RoundsOfSite(protocol, s) + RunLength.PreparationRounds(protocol.ForModel(s.Name)))),
             up,
-            RunLength.BytesOfSite(received)
+            RunLength.BytesOfSite(received) + protocol.Strategies.OfType<LbfgsSpec>().Sum(s => CountRepeatedBytes(protocol, s))
                 + (protocol.Seeds.Length * protocol.Strategies.Sum(s => UpdateLayout.Length(received, s.Name))));
     }
+
+    /// <summary>Counts what a site downloads to repeat the steps of a masked regression: the files of all sites, and the fits.</summary>
+    private static long CountRepeatedBytes(StudyProtocol protocol, LbfgsSpec spec) => protocol.SecureAggregation is null ? 0
+        : FoldFits.CountTrainedRuns(protocol, spec.Name) * (protocol.MainSites.Length + 1L)
+            * ((UpdateLayout.Length(protocol, spec.Name) * RunLength.RoundsOfSite(protocol, spec))
+                + RunLength.PreparationBytes(protocol, spec.Name));
 }

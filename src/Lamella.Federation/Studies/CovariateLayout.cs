@@ -40,6 +40,10 @@ public static class CovariateLayout
             statistic => Enumerable.Range(0, bags.Dimension).Select(i => $"{TilePrefix}{i}{statistic}"))];
     }
 
+    /// <summary>Gets whether a model's weights of clinical columns start at 0, so that one that is not trained has no effect.</summary>
+    public static bool StartsAtZero(StudyProtocol model) =>
+        model.Strategies.All(s => s is LbfgsSpec) || model is { Inputs.Fusion: Fusion.Late, Model.ClinicalSpeed: not null };
+
     private static IEnumerable<string> ColumnsOf(Variable variable) => variable.Type switch
     {
         VariableType.Number => [variable.Name],

@@ -3,8 +3,26 @@ namespace Lamella.Federation;
 /// <summary>Describes what the coordinator sees of hospitals' updates, in the same words everywhere.</summary>
 public static class Disclosure
 {
+    /// <summary>For a hospital, in a study without masks.</summary>
     public const string ForHospital = "the coordinator sees this hospital's model updates individually";
 
-    /// <summary>For everyone else.</summary>
+    /// <summary>For everyone else, in a study without masks.</summary>
     public const string ForEveryone = "the coordinator sees each hospital's model updates individually";
+
+    /// <summary>Describes what others see of the updates of a study.</summary>
+    /// <param name="unmasked">The words for a study without masks.</param>
+    public static string Describe(StudyProtocol protocol, string unmasked) =>
+        (protocol.SecureAggregation is null ? 0 : SecureAggregationSpec.GetMinSites(protocol)) switch
+        {
+            0 => unmasked,
+            1 => "the coordinator sees the one hospital's model updates, with noise",
+            2 => "the coordinator sees only sums over both hospitals; each hospital can subtract its own part and read the other's updates",
+            var sites => $"updates are masked: the coordinator and the hospitals see only sums over at least {sites} hospitals",
+        };
+
+    /// <summary>Describes what the differential privacy of a study promises, and what it leaves out.</summary>
+    public static string DescribeGuarantee(StudyProtocol protocol) =>
+        $"Whoever holds patients' data can recognise at most {100 * PrivacyAccountant.GetMembersFound(protocol.Privacy!.GetCost()):0} % of "
+        + $"the training patients, at {100 * PrivacyAccountant.FalseAlarms:0} % false alarms, if half of the hospitals are real and honest. "
+        + $"The guarantee does not cover the results on test patients{(protocol.NeedsSums ? ", nor the masked sums that scale inputs" : "")}.";
 }

@@ -68,6 +68,18 @@ public sealed record SitePolicy
     /// </summary>
     public int MinSites { get; init; } = 1;
 
+    /// <summary>Gets whether only hospitals whose keys were confirmed at a roll call count towards <see cref="MinSites"/>.</summary>
+    public bool CountsConfirmedSites { get; init; }
+
+    /// <summary>Gets whether a regression may send exact gradients although <see cref="MinSites"/> demands masks.</summary>
+    public bool AllowsExactSums { get; init; }
+
+    /// <summary>Gets the highest epsilon of a study; null: studies need no differential privacy.</summary>
+    public double? MaxEpsilon { get; init; }
+
+    /// <summary>Gets the epsilon that all studies with differential privacy together may spend of one patient.</summary>
+    public double Budget { get; init; } = 10;
+
     /// <summary>Gets whether the coordinator may learn how many patients a check found.</summary>
     public bool SharesPatientCounts { get; init; }
 

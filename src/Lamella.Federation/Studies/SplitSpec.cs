@@ -7,6 +7,7 @@ namespace Lamella.Federation;
 [JsonDerivedType(typeof(ColumnSplit), "column")]
 [JsonDerivedType(typeof(SeededSplit), "seeded")]
 [JsonDerivedType(typeof(FoldSplit), "folds")]
+[JsonDerivedType(typeof(CrossValidation), "cross-validation")]
 public abstract record SplitSpec
 {
     private protected SplitSpec()
@@ -56,6 +57,13 @@ public sealed record FoldSplit(int Folds, ulong? Seed = null, OuterSplit? Within
     public IEnumerable<ulong> RunsOf(IEnumerable<ulong> repetitions) =>
         repetitions.SelectMany(r => Enumerable.Range(0, Folds).Select(fold => checked((r * (ulong)Folds) + (ulong)fold)));
 }
+
+/// <summary>
+/// Every patient is tested under every seed, by a regression that was fitted on the other folds. The study's model is a final fit on all
+/// patients. The run of the lowest seed trains all these fits at once.
+/// </summary>
+/// <param name="Folds">Number of folds, at least 2.</param>
+public sealed record CrossValidation(int Folds = 5) : SplitSpec;
 
 /// <summary>A split under a seed. Its test patients take no part in what is chosen within it.</summary>
 public sealed record OuterSplit(SplitSpec Split, ulong Seed);

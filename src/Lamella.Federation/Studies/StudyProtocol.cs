@@ -71,6 +71,12 @@ public sealed record StudyProtocol
     /// <summary>Gets the rule that combines the sites' deltas; null: the strategy's weighted mean.</summary>
     public AggregationSpec? Aggregation { get; init; }
 
+    /// <summary>Gets how updates are masked; null: the coordinator sees each hospital's update.</summary>
+    public SecureAggregationSpec? SecureAggregation { get; init; }
+
+    /// <summary>Gets the guarantee of differential privacy; null for none.</summary>
+    public PrivacySpec? Privacy { get; init; }
+
     /// <summary>Gets the use of late updates; null: they are set aside.</summary>
     public LateSpec? Late { get; init; }
 

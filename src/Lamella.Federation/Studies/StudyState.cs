@@ -24,9 +24,25 @@ public sealed record StudyState(string Study, StudyProtocol Protocol, StudyPropo
 
     public StudyCancelled? Cancellation { get; init; }
 
+    /// <summary>Gets the current attempt; null before the first, and without masks.</summary>
+    public AttemptState? Attempt { get; init; }
+
+    /// <summary>Gets what each site has done in a masked study.</summary>
+    internal ImmutableSortedDictionary<SiteId, AttemptUse> Uses { get; init; } = ImmutableSortedDictionary<SiteId, AttemptUse>.Empty;
+
+    /// <summary>Gets when a site last answered a masked study, milliseconds since 1970 UTC.</summary>
+    internal long AnsweredAt { get; init; }
+
     /// <summary>Gets the sites that train, in site-id order.</summary>
     public ImmutableArray<SiteId> TrainingSites { get; } =
         [.. Protocol.Sites.Where(s => s.Role == SiteRole.Train).Select(s => s.Id).Order()];
+
+    /// <summary>Gets what a site has done in a masked study.</summary>
+    public AttemptUse UseOf(SiteId site) => Uses.GetValueOrDefault(site, AttemptUse.None);
+
+    /// <summary>Gets the reason why a site is excluded from rounds at a time; null if it takes part.</summary>
+    internal string? GetExclusionReason(SiteState? site, long time) => GetBlockingReason(site, time)
+        ?? (Attempt?.Sites.ContainsKey(site!.Site) is false ? $"is not in attempt {Attempt.Number}" : null);
 
     /// <summary>Gets a site's approval that is valid at a time; null if there is none.</summary>
     public StudyApproved? ApprovalOf(SiteId site, long time) =>

@@ -149,11 +149,39 @@ public sealed class LocalTrainer : IDisposable
     /// Computes the mean loss per patient and its gradient [total count] for a linear head, in double precision over all patients at once.
     /// </summary>
     /// <param name="ridge">Weight of half the squared weights, per patient.</param>
-    public (double Loss, double[] Gradient) Gradient(ReadOnlySpan<float> weights, IReadOnlyList<Example> examples, double ridge)
+    public (double Loss, double[] Gradient) Gradient(ReadOnlySpan<float> weights, IReadOnlyList<Example> examples, double ridge) =>
+        RegressionOf(examples).At(weights, ridge);
+
+    /// <summary>Gets the gradients of a linear head on some patients; those of the last call are kept.</summary>
+    public RegressionGradient RegressionOf(IReadOnlyList<Example> examples)
     {
         if (regression?.Examples != examples)
             regression = (examples, new RegressionGradient(shape, task, training.ClassWeights, examples));
-        return regression.Value.Gradient.At(weights, ridge);
+        return regression.Value.Gradient;
+    }
+
+    /// <summary>Computes the sum of the patients' gradients, each clipped to <see cref="PrivacySpec.Clip"/>.</summary>
+    /// <param name="step">The step, for dropout and the draw of tiles.</param>
+    public double[] SumClipped(ReadOnlySpan<float> weights, IReadOnlyList<Example> examples, DrawSource draws, ulong seed, long step,
+        CancellationToken cancellation)
+    {
+        Load(weights);
+        var masks = new DropoutMasks(draws.KeyOf(seed, Purposes.Dropout));
+        var tiles = training.TilesPerStep is { } most ? new TileDraws(draws.KeyOf(seed, Purposes.StepTiles), most) : null;
+        using var inputs = new ExampleTensors(examples, [.. Enumerable.Range(0, examples.Count)], 1, shape, bags, options.ReadAhead, tiles);
+        using var gradient = new BatchGradient(network, loss, inputs, new ForwardPass { Masks = masks }, shape.Outputs, 1);
+        masks.Begin(step);
+        tiles?.Begin(step);
+        var sum = new double[weights.Length];
+        for (var patient = 0; patient < examples.Count; patient++)
+        {
+            parameters.ClearGradients();
+            gradient.Add([patient], 1, cancellation);
+            parameters.CollectGradients();
+            WeightedSum.Add(sum, parameters.Gradients, Math.Min(1, PrivacySpec.Clip / Math.Sqrt(SquaredDistance.Of(parameters.Gradients))));
+        }
+
+        return sum;
     }
 
     public void Dispose()

@@ -42,24 +42,9 @@ public sealed class RegressionGradient
     public (double Loss, double[] Gradient) At(ReadOnlySpan<float> weights, double ridge, ReadOnlySpan<float> towards = default)
     {
         var (patients, bias) = (outcomes.Length, outputs * width);
-        var scores = new float[patients * outputs];
-        for (var output = 0; output < outputs; output++)
-            Score(weights.Slice(output * width, width), weights[bias + output], scores, output);
-
-        var slopes = new float[scores.Length];
-        var mean = loss.Evaluate(scores, outcomes, patients, slopes);
-        var gradient = new double[weights.Length];
-        for (var patient = 0; patient < patients; patient++)
-        {
-            var row = rows.AsSpan(patient * width, width);
-            for (var output = 0; output < outputs; output++)
-            {
-                double slope = slopes[(patient * outputs) + output];
-                gradient[bias + output] += slope;
-                AddMultiple(slope, row, gradient.AsSpan(output * width, width));
-            }
-        }
-
+        var slopes = new float[patients * outputs];
+        var mean = loss.Evaluate(Score(weights), outcomes, patients, slopes);
+        var gradient = Sum(Array.ConvertAll(slopes, slope => (double)slope));
         for (var i = 0; i < bias; i++)
         {
             var distance = towards.IsEmpty ? weights[i] : weights[i] - towards[i];
@@ -68,6 +53,67 @@ public sealed class RegressionGradient
         }
 
         return (mean, gradient);
+    }
+
+    /// <summary>Computes the gradient of the sum of the patients' weighted losses, without a penalty.</summary>
+    /// <param name="patientWeights">The weight of each patient; 0 leaves the patient out.</param>
+    public double[] SumWeighted(ReadOnlySpan<float> weights, double[] patientWeights) => Sum(loss.IsSeparable
+        ? [.. GetSlopes(weights).Select((slope, i) => slope * patientWeights[i / outputs])]
+        : SurvivalSlopes.OfWeightedCox(Score(weights), outcomes, patientWeights));
+
+    /// <summary>Computes the sum of the patients' gradients, each divided by a unit and then clipped to <see cref="PrivacySpec.Clip"/>.</summary>
+    /// <param name="weights">The model's parameters; in a survival study, followed by the baseline of each interval.</param>
+    /// <param name="cuts">The times between the intervals of a survival study; null for other tasks.</param>
+    public double[] SumClipped(ReadOnlySpan<float> weights, double unit, ImmutableArray<double>? cuts)
+    {
+        var size = outputs * (width + 1);
+        var slopes = cuts is null ? Array.ConvertAll(GetSlopes(weights), slope => slope / unit) : new double[outcomes.Length];
+        var (scores, baselines) = (cuts is null ? [] : Score(weights), new double[weights.Length - size]);
+        for (var patient = 0; patient < outcomes.Length; patient++)
+        {
+            var own = slopes.AsSpan(patient * outputs, outputs);
+            var intervals = cuts is null ? [] : SurvivalSlopes.OfIntervals(scores[patient], outcomes[patient], cuts.Value, weights[size..]);
+            own[0] += intervals.Sum();
+            var squares = (own.ToArray().Sum(s => s * s) * (1 + SquaredDistance.Of(rows.AsSpan(patient * width, width))))
+                + intervals.Sum(s => s * s);
+            var factor = Math.Min(1, PrivacySpec.Clip / Math.Sqrt(squares));
+            foreach (ref var slope in own)
+                slope *= factor;
+            for (var interval = 0; interval < intervals.Length; interval++)
+                baselines[interval] += factor * intervals[interval];
+        }
+
+        return [.. Sum(slopes), .. baselines];
+    }
+
+    private float[] Score(ReadOnlySpan<float> weights)
+    {
+        var scores = new float[outcomes.Length * outputs];
+        for (var output = 0; output < outputs; output++)
+            Score(weights.Slice(output * width, width), weights[(outputs * width) + output], scores, output);
+        return scores;
+    }
+
+    /// <summary>Gets the derivative of each patient's own loss by each output.</summary>
+    private double[] GetSlopes(ReadOnlySpan<float> weights)
+    {
+        var slopes = new float[outcomes.Length * outputs];
+        loss.Evaluate(Score(weights), outcomes, 1, slopes);
+        return Array.ConvertAll(slopes, slope => (double)slope);
+    }
+
+    /// <summary>Gets the gradient that follows from the slopes of all patients' outputs.</summary>
+    private double[] Sum(double[] slopes)
+    {
+        var gradient = new double[outputs * (width + 1)];
+        for (var i = 0; i < slopes.Length; i++)
+        {
+            var (patient, output) = Math.DivRem(i, outputs);
+            gradient[(outputs * width) + output] += slopes[i];
+            AddMultiple(slopes[i], rows.AsSpan(patient * width, width), gradient.AsSpan(output * width, width));
+        }
+
+        return gradient;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]

@@ -21,6 +21,15 @@ public sealed record Cohort(SiteId Site, ImmutableArray<CohortPatient> Train, Im
     /// <summary>Gets the ids of all original test patients, including those excluded since.</summary>
     public required ImmutableArray<string> DrawnTests { get; init; }
 
+    /// <summary>
+    /// Gets the function that deals the patients into folds under a seed; null without <see cref="CrossValidation"/>. With it, every patient
+    /// of a training site is in both sets.
+    /// </summary>
+    public Func<ulong, IReadOnlyDictionary<string, int>>? DealFolds { get; init; }
+
+    /// <summary>Gets every patient once: the training set, then the others.</summary>
+    public IEnumerable<CohortPatient> Patients => Train.UnionBy(Test, p => p.Id);
+
     /// <summary>Gets the share of patients that are tested at a time. Seeds may draw training patients from more than they use.</summary>
     public double TestShare { get; init; }
 

@@ -6,7 +6,7 @@ public static class CohortOverlap
     /// <summary>Describes each pair of hospitals with patients who agree in id, values and outcome.</summary>
     public static IEnumerable<string> Describe(IReadOnlyList<Cohort> cohorts)
     {
-        var patients = cohorts.Select(c => c.Train.Concat(c.Test).Select(Key).ToHashSet()).ToList();
+        var patients = cohorts.Select(c => c.Patients.Select(Key).ToHashSet()).ToList();
         for (var second = 1; second < cohorts.Count; second++)
         {
             for (var first = 0; first < second; first++)

@@ -25,7 +25,7 @@ public static class CohortReader
         var patients = ReadPatients(protocol, map, joined, eligible.Ids, problems, notes, gaps);       // (2)
         var external = protocol.Sites.First(s => s.Id == site).Role == SiteRole.External;
         var outer = (protocol.Split as FoldSplit)?.Within ?? new OuterSplit(protocol.Split, seed);
-        var (train, test) = Split(outer, protocol.Task, draws, map, external, patients, joined, problems, notes); // (3)
+        var (train, test) = Split(outer, protocol, draws, map, external, patients, joined, problems, notes); // (3)
         var validation = PatientSplit.DrawValidation(protocol, site, draws, patients, train);
         if (!validation.IsEmpty && outer.Split is not ColumnSplit)
             (train, test) = Divide(patients, PatientSplit.DrawBeside(validation, patients, outer, protocol.Task, draws));
@@ -36,12 +36,13 @@ public static class CohortReader
             test = others;
         }
 
-        var (found, split) = (eligible.Ids.Count, train.Length + test.Length);
+        var (found, split) = (eligible.Ids.Count, train.Union(test).Count());
+        var folds = external ? 0 : FoldFits.FoldsOf(protocol);
         ImmutableArray<CohortPatient> summed = outer.Split.IsSameForAllSeeds ? train : [.. patients];
         train = Limit(train, map.Limit, site, draws, outer.Seed, notes);                                            // (4)
         (string Reason, int Patients)[] excluded = [
             .. eligible.Excluded, ("no outcome", found - patients.Count), ("in neither set of the split", patients.Count - split),
-            ("beyond the map's limit", split - train.Length - test.Length)];
+            ("beyond the map's limit", split - train.Union(test).Count())];
         if (protocol.Reporting.PermuteOutcome)
             train = Permute(train, draws, outer.Seed);
         if (protocol.Split is FoldSplit { Within: not null } inner)
@@ -60,7 +61,8 @@ public static class CohortReader
             DrawnTests = drawnTests,
             Validation = validation.Intersect(drawn),
             Summed = summed,
-            TestShare = (double)drawnTests.Length / split,
+            TestShare = folds > 0 ? 1.0 / folds : (double)drawnTests.Length / split,
+            DealFolds = folds > 0 ? deal => PatientSplit.Deal(patients, folds, protocol.Task, draws, deal) : null,
             Gaps = [.. gaps],
             Excluded = [.. excluded.Where(e => e.Patients > 0)],
         };
@@ -134,8 +136,8 @@ public static class CohortReader
     }
 
     private static (ImmutableArray<CohortPatient> Train, ImmutableArray<CohortPatient> Test) Split(
-        OuterSplit split, TaskSpec task, DrawSource draws, SiteMap map, bool external, List<CohortPatient> patients, JoinedTables joined,
-        CohortProblems problems, List<string> notes)
+        OuterSplit split, StudyProtocol protocol, DrawSource draws, SiteMap map, bool external, List<CohortPatient> patients,
+        JoinedTables joined, CohortProblems problems, List<string> notes)
     {
         if (external && (split.Split is not ColumnSplit || map.Split is null))
             return ([], [.. patients]);
@@ -154,7 +156,9 @@ public static class CohortReader
             return ([.. patients.Where(p => !external && train.Contains(p.Id))], [.. patients.Where(p => test.Contains(p.Id))]);
         }
 
-        return Divide(patients, PatientSplit.DrawBeside([], patients, split, task, draws));
+        return split.Split is CrossValidation ? ([.. patients], [.. patients])
+            : Divide(patients, protocol.Privacy is null ? PatientSplit.DrawBeside([], patients, split, protocol.Task, draws)
+                : PatientSplit.DrawEach(patients, (SeededSplit)split.Split, draws, split.Seed));
     }
 
     private static (ImmutableArray<CohortPatient> Train, ImmutableArray<CohortPatient> Test) Divide(

@@ -44,9 +44,17 @@ internal static class PatientSplit
     public static HashSet<string> Fold(IReadOnlyList<CohortPatient> patients, FoldSplit split, TaskSpec task, DrawSource draws, ulong seed)
     {
         var fold = (int)(seed % (ulong)split.Folds);
-        var strata = Strata(patients, task, draws, split.Seed ?? split.RepetitionOf(seed));
-        return [.. strata.SelectMany(s => s).Where((_, dealt) => dealt % split.Folds == fold)];
+        return [.. Deal(patients, split.Folds, task, draws, split.Seed ?? split.RepetitionOf(seed)).Where(p => p.Value == fold)
+            .Select(p => p.Key)];
     }
+
+    /// <summary>Gets the fold of each patient.</summary>
+    public static Dictionary<string, int> Deal(IReadOnlyList<CohortPatient> patients, int folds, TaskSpec task, DrawSource draws, ulong seed) =>
+        Strata(patients, task, draws, seed).SelectMany(s => s).Index().ToDictionary(p => p.Item, p => p.Index % folds);
+
+    /// <summary>Draws a test set by one lot for each patient: differential privacy needs that no patient moves another.</summary>
+    public static HashSet<string> DrawEach(IReadOnlyList<CohortPatient> patients, SeededSplit split, DrawSource draws, ulong seed) =>
+        [.. patients.Select(p => p.Id).Where(id => draws.Open(split.Seed ?? seed, $"{Purposes.Split}:{id}").NextDouble() < split.TestShare)];
 
     /// <summary>Splits patients by the site's split column; notes the number of those in neither set.</summary>
     public static (HashSet<string> Train, HashSet<string> Test) ByColumn(IEnumerable<CohortPatient> patients, SplitColumn split,

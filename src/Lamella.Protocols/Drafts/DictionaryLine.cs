@@ -18,8 +18,8 @@ internal static class DictionaryLine
         if (type == "code")
             keys.Add($"codes: {YamlText.ListOf(codes)}");
 
-        // Other numbers than predictors get a scale too, so that one edit makes them predictors.
-        if (type == "number" && use.Role != ColumnRole.Outcome)
+        // Other numbers than predictors get a scale too, so that one edit makes them predictors; that of an outcome scales noise.
+        if (type == "number" && column != plan.Event)
         {
             var (typical, spread, isKnown) = DraftScale.Of(column);
             keys.Add($"typical: {typical}, spread: {spread}");

@@ -7,8 +7,6 @@ internal sealed class DraftModels
     private const int PooledRounds = 20, BaseRounds = 12, MaxTableRounds = 36;
 
     private const string Steps = "roundEpochs: 1, batch: 16, optimiser: {kind: adam, learningRate: 0.001}";
-    private const string RoundsRemark =
-        "# lbfgs reads only the rounds; a hospital needs more training patients than all regressions have rounds";
 
     private readonly DraftPlan plan;
     private readonly DraftOptions options;
@@ -28,7 +26,8 @@ internal sealed class DraftModels
 
         isSingle = !hasBags || isRegressionOnly || !(hasNetwork || hasClinical);
         var table = Math.Min(MaxTableRounds, BaseRounds + (columns * (Head == "logistic" && IsBinary ? 1 : 2)));
-        Sizes = new DraftSizes(plan, !hasBags ? [table] : hasClinical && !isSingle ? [table, PooledRounds] : [PooledRounds], hasNetwork);
+        Sizes = new DraftSizes(plan, !hasBags ? [table] : hasClinical && !isSingle ? [table, PooledRounds] : [PooledRounds],
+            hasBags && options.HasTiles, hasNetwork);
     }
 
     /// <summary>Gets what the hospitals' sizes allow.</summary>
@@ -38,15 +37,20 @@ internal sealed class DraftModels
 
     private bool IsBinary => DraftGuess.TypeOf(plan.Outcome!).Codes.Length == 2;
 
+    private string RoundsRemark => "# lbfgs reads only the rounds; " + (Sizes.IsMasked ? "a fit ends earlier when it has converged"
+        : "a hospital needs more training patients than all regressions have rounds");
+
     private string Pool => options.HasTiles ? "pool: [mean, spread, quartiles]" : "pool: [mean]";
 
     /// <summary>Gets the lines from <c>inputs</c> to <c>reporting</c>.</summary>
     public IEnumerable<string> Lines() =>
     [
         Inputs(),
-        $"split: {{{(plan.Split is null ? $"kind: seeded, testShare: {DraftSizes.TestShare}" : "kind: column")}"
-            + $"{(Sizes.Chooses ? $", validationShare: {DraftSizes.ValidationShare}" : "")}}}",
+        Sizes.CrossValidates ? "split: {kind: cross-validation, folds: 5}   # every patient is tested; the model is a final fit on all"
+            : $"split: {{{(plan.Split is null ? $"kind: seeded, testShare: {DraftSizes.TestShare}" : "kind: column")}"
+                + $"{(Sizes.Chooses ? $", validationShare: {DraftSizes.ValidationShare}" : "")}}}",
         .. isSingle ? One() : Several(),
+        .. Protection(),
         $"reporting: {{minimumCell: {DraftSizes.MinimumCell}, verdict: {{margin: 0.05}}}}   # margin: a difference that does not matter",
     ];
 
@@ -57,11 +61,24 @@ internal sealed class DraftModels
             ? YamlText.ListOf(plan.Variables.Where(plan.IsPredictor).Select(c => c.Name)) : "all";
         string?[] parts =
         [
-            hasClinical ? $"clinical: {clinical}, standardise: declared, smallestGroup: {InputSpec.UsualSmallestGroup}" : null,
+            hasClinical ? $"clinical: {clinical}, standardise: declared"
+                + (Sizes.IsMasked ? "" : $", smallestGroup: {InputSpec.UsualSmallestGroup}") : null,
             hasBags ? $"bags: {{dimension: {options.BagDimension}, standardise: reusable{(isSingle ? ", " + Pool : "")}{contract}}}" : null,
             hasClinical && hasBags && isSingle ? "fusion: early" : null,
         ];
         return $"inputs: {{{string.Join(", ", parts.OfType<string>())}}}{(hasClinical ? "   # clinical: all, or a list of names" : "")}";
+    }
+
+    private IEnumerable<string> Protection()
+    {
+        if (Sizes.IsMasked)
+            yield return "secureAggregation: {blur: on, deadlineHours: 72, attempts: 3}   # only sums over hospitals can be read";
+        else if (Sizes.TrainingCount == 2)
+            yield return "# No masks, which need three training hospitals: the coordinator sees each hospital's updates, and each hospital "
+                + "can compute the other's from the model. Rare codes are hidden instead.";
+        if (Sizes is { IsMasked: true, TrainingCount: > SecureAggregationSpec.UsualMinSites })
+            yield return $"quorum: {{sites: {Sizes.TrainingCount - 1}}}   # after the deadline, the study continues without one absent hospital";
+        yield return "# privacy: {epsilon: 5}   # a guarantee for each patient, at a cost in accuracy that 'study check' states";
     }
 
     private string[] One() =>

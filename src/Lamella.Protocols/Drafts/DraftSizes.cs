@@ -1,8 +1,9 @@
 namespace Lamella.Protocols;
 
 /// <summary>
-/// Fits a draft to the sizes of its hospitals. Each round of a regression sends an exact gradient, and a hospital may send fewer of these
-/// than it has training patients: so the smallest hospital that trains sets the rounds, and one that is smaller still only tests.
+/// Fits a draft to the sizes of its hospitals. Where three of them can train, updates are masked and blurred. Otherwise each round of a
+/// regression sends an exact gradient, and a hospital may send fewer of these than it has training patients: so the smallest hospital that
+/// trains sets the rounds, and one that is smaller still only tests.
 /// </summary>
 internal sealed class DraftSizes
 {
@@ -17,19 +18,26 @@ internal sealed class DraftSizes
     /// </summary>
     private const int UsualRounds = 18, UsualRoundsOfTwo = 28, MinRounds = LbfgsSpec.MinUsefulRounds;
 
-    /// <summary>The most rounds, over all regressions, that each hospital can take part in.</summary>
+    /// <summary>The fewest training patients of a hospital under the starting policy.</summary>
+    private const int MinTrained = 10;
+
+    /// <summary>The most rounds, over all regressions, that each hospital can take part in without masks.</summary>
     private readonly Dictionary<string, int> allowed;
 
     /// <summary>The gradients that further seeds add on a fixed split, and the rounds that a hospital must afford to train.</summary>
     private readonly int repeated, needed;
+
+    /// <summary>The hospitals that are large enough to train under masks.</summary>
+    private readonly List<string> masked;
 
     private readonly string patient;
 
     /// <summary>Decides which hospitals train, and for how many rounds.</summary>
     /// <param name="plan">The tables.</param>
     /// <param name="wanted">The rounds in which each regression is sure to converge.</param>
+    /// <param name="hasTiles">Whether the study reads tiles, whose maps are checked on patients that the model has not seen.</param>
     /// <param name="hasNetwork">Whether a network competes with the regression on slides.</param>
-    public DraftSizes(DraftPlan plan, int[] wanted, bool hasNetwork)
+    public DraftSizes(DraftPlan plan, int[] wanted, bool hasTiles, bool hasNetwork)
     {
         patient = plan.Criteria.ToLine() is null ? "patient" : "included patient";
         var counts = plan.Sites.ToDictionary(s => s.Id, s => Count(plan, s.Table, s.Cell));
@@ -44,12 +52,16 @@ internal sealed class DraftSizes
         var usual = Math.Min(wanted.Sum(), wanted.Length > 1 ? UsualRoundsOfTwo : UsualRounds);
         var fewest = Math.Max(MinRounds * wanted.Length, MinRounds + (hasNetwork && !Chooses ? MinimumCell : 0));
         needed = Enumerable.Range(fewest, usual - fewest + 1).LastOrDefault(LeavesAFederation, fewest);
-        CanDeploy = allowed.Values.Any(rounds => rounds >= needed);
+        CrossValidates = plan.Split is null && !hasTiles;
+        masked = [.. allowed.Keys.Where(site => MinTrained <= (CrossValidates ? counts[site].All : counts[site].Train
+            - (hasNetwork && !Chooses ? MinimumCell : split.CountValidation(counts[site].All, MinimumCell))))];
+        CrossValidates &= IsMasked;
+        CanDeploy = IsMasked || allowed.Values.Any(rounds => rounds >= needed);
         var total = allowed.Values.Where(rounds => rounds >= needed).Append(wanted.Sum()).Min();
 
         // Both get half, and what one does not need goes to the other.
         var first = wanted.Length == 1 ? total : Math.Min(wanted[0], Math.Max(total / 2, total - wanted[1]));
-        Rounds = wanted.Length == 1 ? [total] : [first, total - first];
+        Rounds = IsMasked ? [.. wanted.Select(_ => LbfgsSpec.MaxRounds)] : wanted.Length == 1 ? [total] : [first, total - first];
 
         bool LeavesAFederation(int rounds)
         {
@@ -61,6 +73,15 @@ internal sealed class DraftSizes
     /// <summary>Gets whether there are enough patients to choose the primary model on a validation set.</summary>
     public bool Chooses { get; }
 
+    /// <summary>Gets whether enough hospitals train to hide each among the others.</summary>
+    public bool IsMasked => masked.Count is >= SecureAggregationSpec.UsualMinSites and <= FixedPoint.MaxSites;
+
+    /// <summary>Gets whether every patient is tested.</summary>
+    public bool CrossValidates { get; }
+
+    /// <summary>Gets the number of hospitals that train.</summary>
+    public int TrainingCount => allowed.Keys.Count(site => !IsTestOnly(site));
+
     /// <summary>Gets whether any hospital is large enough to train under the starting policy.</summary>
     public bool CanDeploy { get; }
 
@@ -71,12 +92,12 @@ internal sealed class DraftSizes
     public ImmutableArray<string> Empty { get; }
 
     /// <summary>Gets whether a hospital is too small to train.</summary>
-    public bool IsTestOnly(string site) => CanDeploy && allowed[site] < needed;
+    public bool IsTestOnly(string site) => IsMasked ? !masked.Contains(site) : CanDeploy && allowed[site] < needed;
 
     /// <summary>Names the hospitals that cannot take part in full, and says why.</summary>
     public IEnumerable<string> Describe()
     {
-        var size = $"{needed + repeated + 1} training patients";
+        var size = $"{(IsMasked ? MinTrained : needed + repeated + 1)} training patients";
         if (!Empty.IsEmpty)
             yield return $"Left out, because no {patient} has an outcome: {string.Join(", ", Empty)}.";
         if (!CanDeploy)

@@ -23,6 +23,7 @@ internal static class PolicyShape
             "Figures about patients that may leave beside weights."),
         new("smallestCell", Count(1_000_000), "Fewest patients that a figure may rest on."),
         new("updates", UpdatesShape(), "What one update may reveal."),
+        new("privacy", PrivacyShape(), "Differential privacy."),
         new("tellCounts", Flag, "Whether the coordinator may be told how many patients a check found."),
         new("hours", HoursShape(), "Local time of day in which work may begin; left out: any."),
         new("retention", Count(36_500), "Days after a study's end after which its data are purged; left out: never by itself."),
@@ -47,7 +48,13 @@ internal static class PolicyShape
         new("maximumParameters", Count(10_000_000_000), "Most numbers of the model that travels."),
         new("roundBytes", Count(MaxBytes), "Most bytes of one update."),
         new("studyBytes", Count(MaxBytes), "Most bytes of all updates of a study."),
-        new("minimumSites", Count(10_000), "Fewest sites that the coordinator may see an update together with."));
+        new("minimumSites", Count(10_000), "Fewest sites that the coordinator may see an update together with."),
+        new("confirmedSites", Flag, "Whether only hospitals that a roll call has confirmed count towards minimumSites."),
+        new("exactSums", Flag, "Whether a regression may run without blur although minimumSites demands masks."));
+
+    private static GroupShape PrivacyShape() => new(
+        new("epsilon", RoundShapes.Epsilon, "Demands differential privacy of every study, with at most this epsilon."),
+        new("budget", RoundShapes.Epsilon, "The epsilon that all such studies together may spend of one patient; left out: 10."));
 
     private static GroupShape MachineShape() => new(
         new("cores", new IntegerShape(1, 1_024), "Most processors that work uses at once."),

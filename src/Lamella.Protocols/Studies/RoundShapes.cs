@@ -36,6 +36,24 @@ internal static class RoundShapes
     public static readonly GroupShape Late = new(
         new Field("weight", new NumberShape(0, 1, isMinExclusive: true), "Factor on the weight of a late update.", true));
 
+    /// <summary>How updates are masked.</summary>
+    public static readonly GroupShape SecureAggregation = new(
+        new("blur", new SwitchShape(),
+            "on (default): regressions use secret weights and jitter, and rare codes are counted over all hospitals; off: exact sums."),
+        new("deadlineHours", new NumberShape(0, 1e5, isMinExclusive: true),
+            "How long an absent hospital is waited for before an attempt begins without it; left out: 72."),
+        new("attempts", Count(1000), "Attempts that one approval covers; a withdrawal, a restore or a lost hospital ends one; left out: 3."));
+
+    /// <summary>The epsilon of differential privacy.</summary>
+    public static readonly NumberShape Epsilon = new(0, 1000, isMinExclusive: true);
+
+    /// <summary>Differential privacy.</summary>
+    public static readonly GroupShape Privacy = new(
+        new("epsilon", Epsilon, "The guarantee for each training patient, at delta 1e-5; smaller is stronger.", true),
+        new("cuts", new ListShape(new NumberShape(0, 1e12, isMinExclusive: true), 1, 50),
+            "Survival: rising times that divide the follow-up into intervals; left out: multiples of the time's typical value."),
+        new("sharedBy", Count(1000), "The number of models that share epsilon; left out: those of the study."));
+
     /// <summary>How far from the median norm an update may be.</summary>
     public static readonly NumberShape NormFactor = new(1, 1e9, isMinExclusive: true);
 }

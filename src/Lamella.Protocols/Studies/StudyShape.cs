@@ -30,6 +30,9 @@ internal static class StudyShape
         new("baselines", TrainingShapes.Baselines, "The arms they are compared with."),
         new("tune", TrainingShapes.Tune, "Settings among which every arm chooses on its training patients; left out: no choice."),
         new("quorum", RoundShapes.Quorum, "What it takes to close a round; all of it must hold."),
+        new("secureAggregation", RoundShapes.SecureAggregation, "Masks updates, so that only their sum can be read; left out: no masks."),
+        new("privacy", RoundShapes.Privacy,
+            "Differential privacy. It sets masks, the first seed, one split and 40 steps, whatever other keys say; left out: none."),
         new("aggregation", RoundShapes.Aggregation, "How the sites' updates become one; left out: the strategy's weighted mean."),
         new("late", RoundShapes.Late, "Updates that come after their round count in the next one; left out: they are set aside."),
         new("normFactor", RoundShapes.NormFactor,
@@ -138,6 +141,8 @@ internal static class StudyShape
             new("seed", Seed, "Fixed seed of the draw; left out: the run's seed, so every seed has its own split."),
             ValidationField(),
         ]),
+        ("cross-validation", "For masked regressions: every seed tests every patient, and the model is a final fit on all patients.",
+            [new("folds", new IntegerShape(2, MaskRequirements.MaxFits - 1), "Number of folds; left out: 5.")]),
         ("folds", "Cross-validation: each seed deals the patients into folds, and tests each with a model of the others.",
         [
             new("folds", new IntegerShape(2, 1000), "Number of folds.", true),

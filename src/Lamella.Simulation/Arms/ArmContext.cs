@@ -49,7 +49,10 @@ internal sealed record ArmContext(
 
     /// <summary>Gets a patient with the scores of a model.</summary>
     public static PredictionRow Row(TaskSpec task, SiteId site, string split, Example patient, float[] scores) => new(
-        patient.PatientId, site, split, patient.Outcome.Value, task is SurvivalTask ? patient.Outcome.Time : null, [.. scores]);
+        patient.PatientId, site, split, patient.Outcome.Value, task is SurvivalTask ? patient.Outcome.Time : null, [.. scores])
+    {
+        Group = patient.Fold,
+    };
 
     /// <summary>Saves a checkpoint.</summary>
     public void Checkpoint(string file, TrainingCheckpoint state) => Folder.Write(Path.GetRelativePath(Folder.FullName, file), state.Write);

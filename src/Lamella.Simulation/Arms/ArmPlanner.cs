@@ -25,6 +25,7 @@ internal static class ArmPlanner
         var validated = sites.SelectMany(s => s.Validation).Sum(e => (long)(e.Bag?.Count ?? 1));
         return new PlannedArm(key.Label, $"{key.Arm} {key.Strategy}",
             strategy is null ? CountCentralUnits(protocol) : RunLength.Rounds(protocol, strategy),
-            Math.Max(1, (visits * rows.DefaultIfEmpty().Average()) + (PredictionCost * validated)), training.EarlyStopping is not null);
+            Math.Max(1, (visits * rows.DefaultIfEmpty().Average()) + (PredictionCost * validated)),
+            training.EarlyStopping is not null || (strategy is LbfgsSpec && protocol.SecureAggregation is { Blur: true }));
     }
 }

@@ -84,8 +84,7 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
         }
 
         using var trainer = context.CreateTrainer(protocol.Training.Optimiser, protocol.Training.Batch);
-        SavePredictions(key,
-            (site, examples) => OutputScores.Of(protocol.Task, trainer.Predict(model.Weights(site), examples, cancellation)));
+        SavePredictions(key, (site, examples) => FoldModels.Score(protocol, trainer, model.Weights(site), examples, cancellation));
         var sha256 = SaveModel(key, strategy is null ? context.Shape.Manifest : context.Shape.Manifest.Shared(), model.Weights(default));
         if (strategy is not null && protocol.Baselines.FineTuned is true)
             FineTune(key with { Arm = ArmNames.FineTuned }, strategy, model, trainer, cancellation);
@@ -101,9 +100,9 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
         var rows = context.Data.Training.SelectMany((s, place) =>
         {
             var weights = tuning.Run(federated.Weights(s.Site.Id), s.Train, s.Site.Id, s.Data.Draws, seed, cancellation);
-            var scores = OutputScores.Of(protocol.Task, trainer.Predict(weights, s.Test, cancellation)).Chunk(protocol.Task.Outputs);
+            var scores = FoldModels.Score(protocol, trainer, weights, s.Test, cancellation).Chunk(protocol.Task.Outputs);
             return s.Test.Zip(scores, (patient, own) =>
-                ArmContext.Row(protocol.Task, s.Site.Id, PredictionTable.Test, patient, own) with { Group = place });
+                ArmContext.Row(protocol.Task, s.Site.Id, PredictionTable.Test, patient, own) with { Group = context.Data.GroupOf(place, patient.Fold) });
         });
         PredictionsCsv.Write(Path.Combine(context.Folder.FullName, PredictionsCsv.FolderName),
             new PredictionTable(key.Arm, key.Strategy, seed, [.. rows]), protocol.Task);
@@ -120,9 +119,9 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
         var isAttention = protocol.Model.Blocks.Any(b => b is GatedAttentionBlock or ClassTokenBlock);
         foreach (var site in context.Data.Sites)
         {
-            var weights = model.Weights(site.Site.Id);
             foreach (var patient in site.Test)
             {
+                var weights = FoldModels.Select(protocol, model.Weights(site.Site.Id), patient.Fold);
                 if ((patient.Bag as PatientBag)?.TileLabels() is not { } truth || trainer.TileScores(weights, patient) is not { } scores)
                     return [];
                 evidence.Add(new TileEvidence(site.Site.Id, [.. scores.Select(s => isAttention ? s * scores.Length : s)],

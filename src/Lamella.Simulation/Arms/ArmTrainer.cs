@@ -70,7 +70,7 @@ internal sealed class ArmTrainer(SimulationOptions options, SemaphoreSlim gate, 
     private static (long Least, long Most) SamplesOf(SiteId site, IEnumerable<StudyData> seeds)
     {
         var counts = seeds.Select(d => d.Sites.First(s => s.Site.Id == site))
-            .Select(s => (long)(s.Train.Count + s.Validation.Count)).ToList();
+            .Select(s => (long)Math.Max(s.Train.Count + s.Validation.Count, s.Data.ReportedCounts.Train)).ToList();
         return (1, Math.Max(1, counts.Max()));
     }
 }

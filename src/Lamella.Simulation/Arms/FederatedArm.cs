@@ -23,8 +23,15 @@ internal sealed class FederatedArm(ArmContext context, ArmKey key, StrategySpec 
             if (result.Status is RunStatus.Failed or RunStatus.Cancelled)
                 throw Failed(result.Reason);
 
-            var final = ModelOf(result.Model);
             var points = result.Rounds.Select(r => new CurvePoint(r.Round, r.Loss ?? double.NaN, r.HoldoutLoss)).ToList();
+            if (result.Fits is { } fits)
+            {
+                using var file = context.Federation.Blobs.OpenRead(fits);
+                var models = FoldModels.Read(protocol, run, file);
+                return (new ArmModel(result.Rounds.Count, _ => models, points), result);
+            }
+
+            var final = ModelOf(result.Model);
             var perSite = sites.ToImmutableDictionary(s => s, s => AtSite(final, initial, sites, s));
             var elsewhere = AtSite(final, initial, sites, default);
             return (new ArmModel(result.Rounds.Count, site => perSite.GetValueOrDefault(site, elsewhere), points), result);

@@ -39,7 +39,7 @@ internal sealed class LeftOutArm(Study study, OutputFolder folder, ArmTrainer tr
                     cancellation);
                 var tested = hospital.Test.Select(e => e.PatientId).ToHashSet();
                 rows.AddRange(part.ReadPredictions(trained).TestRows(ScopeNames.Site(hospital.Site.Id)).Where(r => tested.Contains(r.Id))
-                    .Select(r => r with { Group = place }));
+                    .Select(r => r with { Group = data.GroupOf(place, r.Group) }));
                 rounds = Math.Max(rounds, ArmRecord.Read(part.PathOf(ArmRunner.RecordFile(trained)))!.Rounds);
             }
 
@@ -56,5 +56,6 @@ internal sealed class LeftOutArm(Study study, OutputFolder folder, ArmTrainer tr
         Sites = [.. protocol.Sites.Select(s => s.Id == hospital ? s with { Role = SiteRole.External } : s)],
         Baselines = setting.Baselines with { Pooled = true, FineTuned = null },
         Quorum = new QuorumSpec(),
+        SecureAggregation = protocol.MainSites.Length < SecureAggregationSpec.UsualMinSites ? null : protocol.SecureAggregation,
     };
 }

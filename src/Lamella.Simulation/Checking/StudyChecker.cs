@@ -19,7 +19,7 @@ public static class StudyChecker
             : reading.IsDeployed is false ? null : DefaultPolicy.Starting;
         var sites = data is null ? [] : protocol.Sites.Select(site => SiteCheckResult.Of(file, protocol, site, data)).ToList();
         List<Cohort> cohorts = [.. sites.Select(s => s.Cohort).OfType<Cohort>()];
-        var patients = cohorts.SelectMany(c => c.Train.Concat(c.Test));
+        var patients = cohorts.SelectMany(c => c.Patients);
         return new StudyFindings(reading)
         {
             Sites = sites,

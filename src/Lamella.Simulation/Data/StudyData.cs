@@ -9,4 +9,21 @@ internal sealed record StudyData(ImmutableArray<StudySite> Sites, Standardiser? 
     public ColumnSums? Totals { get; init; }
 
     public IEnumerable<StudySite> Training => Sites.Where(s => s.Site.Role == SiteRole.Train);
+
+    /// <summary>Gets the group of a hospital's fold, whose patients one model has scored.</summary>
+    /// <param name="place">The hospital's place among those that train.</param>
+    public int GroupOf(int place, int? fold) => place + ((fold ?? 0) * Sites.Length);
+
+    /// <summary>Fits and tests a model once for each fold of a cross-validation; just once for other splits.</summary>
+    public PredictionTable PredictByFold(Func<StudyData, PredictionTable> predict)
+    {
+        var tables = Sites.SelectMany(s => s.Test).Select(p => p.Fold).Distinct().Order().Select(fold => predict(this with
+        {
+            Sites = [.. Sites.Select(s => s with
+            {
+                Patients = new SiteExamples(FoldModels.Without(s.Train, fold), s.Validation) { Test = [.. s.Test.Where(p => p.Fold == fold)] },
+            })],
+        })).ToList();
+        return tables[0] with { Rows = [.. tables.SelectMany(t => t.Rows)] };
+    }
 }

@@ -137,7 +137,7 @@ internal sealed class StudyDataLoader(Study study, ISimulationProgress? progress
             c => Path.GetFullPath(Path.Combine(c.Loader.Source.Folder, c.Loader.Source.Map.Tables[0].File))))
         {
             var seen = new Dictionary<string, SiteId>();
-            foreach (var (site, patient) in shared.SelectMany(c => c.Cohort.Train.Concat(c.Cohort.Test),
+            foreach (var (site, patient) in shared.SelectMany(c => c.Cohort.Patients,
                 (c, p) => (c.Loader.Site.Id, p.Id)))
             {
                 if (!seen.TryAdd(patient, site) && seen[patient] != site)

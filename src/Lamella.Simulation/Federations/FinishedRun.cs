@@ -4,4 +4,5 @@ namespace Lamella.Simulation;
 /// <param name="Reason">The reason if it did not complete.</param>
 /// <param name="Model">Blob of its model.</param>
 /// <param name="Rounds">Its training rounds.</param>
-internal sealed record FinishedRun(RunStatus Status, string Reason, string Model, IReadOnlyList<RoundOutcome> Rounds);
+/// <param name="Fits">Blob with the fits of a cross-validation; null without one.</param>
+internal sealed record FinishedRun(RunStatus Status, string Reason, string Model, IReadOnlyList<RoundOutcome> Rounds, string? Fits);

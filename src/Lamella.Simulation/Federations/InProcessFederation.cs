@@ -178,7 +178,7 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
             case RoundRecorded { Round: > 0 } recorded when state.RunOf(recorded.Run).LastOutcome is { } outcome:
                 if (!outcomes.TryGetValue(recorded.Run, out var list))
                     outcomes[recorded.Run] = list = [];
-                list.Add(outcome);
+                outcome.AddTo(list);
                 listeners.GetValueOrDefault(recorded.Run)?.Invoke(outcome);
                 break;
             case RunEnded ended:
@@ -192,8 +192,8 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
         if (broken is not null)
             waiting.GetValueOrDefault(run)?.TrySetException(broken);
         if (coordinator.State.Runs.GetValueOrDefault(run) is { Phase: RunPhase.Ended } ended)
-            waiting.GetValueOrDefault(run)
-                ?.TrySetResult(new FinishedRun(ended.Status, ended.Reason, ended.Model, outcomes.GetValueOrDefault(run) ?? []));
+            waiting.GetValueOrDefault(run)?.TrySetResult(
+                new FinishedRun(ended.Status, ended.Reason, ended.Model, outcomes.GetValueOrDefault(run) ?? [], ended.Masks?.Fits));
     }
 
     private async Task LoopAsync()

@@ -8,14 +8,16 @@ internal sealed class InProcessSite : ICoordinatorConnection, IAsyncDisposable
     private readonly SiteId site;
     private readonly InProcessFederation federation;
     private readonly ISimulatedWork work;
-    private readonly SiteMemory memory = new();
+    private readonly SiteMemory memory;
     private readonly OrderRunner runner;
 
     /// <param name="policy">The hospital's policy; null allows everything.</param>
     public InProcessSite(SiteId site, InProcessFederation federation, ISimulatedWork work, IWorkPolicy? policy, TimeProvider time)
     {
         (this.site, this.federation, this.work) = (site, federation, work);
-        runner = new OrderRunner(new UpdatePipeline(new ReleaseRegister(new SiteFolder(site.Value), memory), memory),
+        memory = new SiteMemory(site);
+        var masks = new SiteMasks(site, memory);
+        runner = new OrderRunner(new UpdatePipeline(new ReleaseRegister(new SiteFolder(site.Value), memory), memory) { Masks = masks },
             (order, _, stop) => Task.Run<IOrderWork>(() => new InProcessWork(site, order, federation.Blobs, work), stop),
             Post, OnEnded, NullLogger.Instance);
         Agent = new SiteAgent(new SiteAgentDependencies
@@ -27,6 +29,7 @@ internal sealed class InProcessSite : ICoordinatorConnection, IAsyncDisposable
             Outbox = memory,
             ScoresModels = work.ScoresModels,
             Policy = policy,
+            Masks = masks,
             Connection = this,
             Time = time,
         });

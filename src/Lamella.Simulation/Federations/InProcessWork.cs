@@ -8,6 +8,11 @@ internal sealed class InProcessWork(SiteId site, SiteOrder asked, IBlobStore blo
     public Task<SummedPatients> DescribeSumsAsync(byte[] nameKey, CancellationToken cancellation) =>
         Task.FromResult(work.DescribeSums(site, asked.Run, nameKey));
 
+    /// <summary>A simulation's folder belongs to one set of data.</summary>
+    public Task<string> DescribeDataAsync(CancellationToken cancellation) => Task.FromResult("");
+
+    public Stream OpenPrevious(string sha256) => blobs.OpenRead(sha256);
+
     public async Task<(UpdateMade? Report, Stream? File)> TrainAsync(RoundOrder order, Action<JobProgress> progress,
         CancellationToken cancellation)
     {

@@ -3,7 +3,7 @@ using System.Collections.Concurrent;
 namespace Lamella.Simulation;
 
 /// <summary>Stores in memory what a hospital has on disk. A simulation resumes from the ledger and committed rounds.</summary>
-internal sealed class SiteMemory : IEventStore, IOutbox, IUpdateStore, IRecordStore
+internal sealed class SiteMemory(SiteId site) : IEventStore, IOutbox, IUpdateStore, IRecordStore, IMaskStore
 {
     private readonly List<LedgerEntry> entries = [];
     private readonly ConcurrentDictionary<string, object> records = [];
@@ -25,6 +25,25 @@ internal sealed class SiteMemory : IEventStore, IOutbox, IUpdateStore, IRecordSt
         var content = new MemoryStream();
         write(content);
         updates[run] = (sha256, content);
+    }
+
+    public string Save(RunId run, Action<Stream> write)
+    {
+        var content = new MemoryStream();
+        using var hashed = new HashingStream(content);
+        write(hashed);
+        updates[run] = (hashed.Sha256, content);
+        return hashed.Sha256;
+    }
+
+    /// <summary>A simulated key is public like a simulated signature, so that a resumed simulation stays in its attempt.</summary>
+    public MaskRecord Read(string study, int attempt) => Read<MaskRecord>(study) is { } known && known.Attempt == attempt ? known
+        : new MaskRecord(attempt, MaskKey.ToSecret(SHA256.HashData(Encoding.UTF8.GetBytes($"{site} {study} {attempt}"))));
+
+    public void Save(string study, MaskRecord record) => Replace(study, record);
+
+    public void KeepOnly(IReadOnlyCollection<string> studies)
+    {
     }
 
     /// <summary>Gets the file of a run's last update; null for an earlier one.</summary>

@@ -30,11 +30,14 @@ internal sealed class ShortcutModels(StudyProtocol protocol, IReadOnlyDictionary
             return summaries;
         var task = new MulticlassTask("hospital", [.. hospitals.Select(h => h.Value)]);
         return [.. summaries, .. new ArmComparer(protocol with { Task = task }, PredictionTable.JoinFolds(protocol.Split,
-            data.Select(d => HospitalSignature.Predict(d.Key, d.Value, hospitals)))).Summarise()];
+            data.Select(d => d.Value.PredictByFold(fold => HospitalSignature.Predict(d.Key, fold, hospitals))))).Summarise()];
     }
 
     /// <summary>Fits a regression on a few columns, scaled over all training patients, and scores the test patients.</summary>
-    private PredictionTable Fit(string name, ulong seed, StudyData sites, Func<SiteId, Example, float[]> columnsOf)
+    private PredictionTable Fit(string name, ulong seed, StudyData sites, Func<SiteId, Example, float[]> columnsOf) =>
+        sites.PredictByFold(fold => FitOnce(name, seed, fold, columnsOf));
+
+    private PredictionTable FitOnce(string name, ulong seed, StudyData sites, Func<SiteId, Example, float[]> columnsOf)
     {
         var rows = sites.Training.SelectMany(s => s.Train.Select(e => (Example: e, Columns: columnsOf(s.Site.Id, e)))).ToList();
         var width = rows[0].Columns.Length;

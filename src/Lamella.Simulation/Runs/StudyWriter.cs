@@ -61,7 +61,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
                 : CovariateLayout.Numbers(protocol).Select((name, i) => (name, (scale.Mean[i], scale.Deviation[i])))
                     .ToImmutableDictionary(s => s.name, s => s.Item2),
             Features = data.Values.First().Features,
-            Patients = [.. data.Values.First().Sites.SelectMany(s => s.Cohort.Train.Concat(s.Cohort.Test).Select((p, i) =>
+            Patients = [.. data.Values.First().Sites.SelectMany(s => s.Cohort.Patients.Select((p, i) =>
                 new StudyPatient(s.Site.Id, p.Id, i >= s.Cohort.Train.Length, p.Values, p.OutcomeValue, p.OutcomeTime)))],
             Curves = [.. records.SelectMany(r =>
                 r.Curve.Select(p => new LearningCurvePoint(r.Key.Arm, r.Key.Strategy, r.Key.Seed, p.Unit, Finite(p.Loss), p.HoldoutLoss)))],
@@ -69,6 +69,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
                 : $" --seed {string.Join(' ', data.Keys)}"),
             Environment = Machine(),
             DataSha256 = dataSha256,
+            DroppedColumns = [.. records.SelectMany(r => r.Outcomes.LastOrDefault()?.Dropped ?? []).Distinct()],
             SyntheticData = options.SyntheticData,
             Written = options.Time.GetUtcNow().ToString("d MMMM yyyy"),
         };
@@ -93,8 +94,8 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
     }
 
     private bool IsFinished(ArmRecord arm) => arm.Key.Arm != ArmNames.Federated ? CurvePoint.IsFinished(arm.Curve)
-        : Convergence.IsReached(SettingTuner.SettingsOf(study.Protocol).First(s => arm.Setting is null || s.Name == arm.Setting).Strategies
-            .First(s => s.Name == arm.Key.Strategy), arm.Outcomes) is not false;
+        : study.Protocol.Privacy is not null || Convergence.IsReached(SettingTuner.SettingsOf(study.Protocol).First(s => arm.Setting is null || s.Name == arm.Setting)
+            .Strategies.First(s => s.Name == arm.Key.Strategy), arm.Outcomes) is not false;
 
     private static IEnumerable<ArmKey> Keys(StudyProtocol protocol, ulong seed)
     {

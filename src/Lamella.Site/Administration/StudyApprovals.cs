@@ -88,7 +88,8 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
                 // Bind the cohort before the first order can arrive. The ledger gets both approvers.
                 cohorts.Bind(answer.Study, review.Cohort, review.Fingerprint);
                 var (by, role) = first is null ? (answer.By, answer.Role) : ($"{first.By}; {answer.By}", $"{first.Role}; {answer.Role}");
-                var (least, most) = PolicyRules.GetReportedPatients(policies.Read(), review.MaxPatients);
+                var (least, most) = PolicyRules.GetReportedPatients(policies.Read(),
+                    study.Protocol.Privacy is null ? review.MaxPatients : PrivacySpec.RoundUp(review.MaxPatients));
                 agent.Approve(answer.Study, review.Purpose, answer.Metrics, by, role, answer.Expires, least, most, review.Fingerprint);
                 break;
             case StudyAnswerKind.Refuse:
@@ -106,20 +107,23 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
         return true;
     }
 
-    /// <summary>Gets the reason why earlier releases forbid the sums that a study needs; null if they do not.</summary>
+    /// <summary>Gets the reason why earlier releases or the privacy budget forbid a study; null if they do not.</summary>
     internal async Task<JobRefusal?> FindReleaseConflictAsync(StudyState study, SiteCohort cohort, CancellationToken cancellation)
     {
         var releases = new ReleaseRegister(folder);
-        if (!study.Protocol.NeedsSums || !study.TrainingSites.Contains(site) || !releases.HasSums)
+        if (!study.TrainingSites.Contains(site) || (study.Protocol.Privacy is null && !(study.Protocol.NeedsSums && releases.HasSums)))
             return null;
         var found = await cohortService.DescribeAsync(cohort, releases.NameKey, cohortService.UseOf(study, site), cancellation);
+        var patients = found.Splits[0].Summed.Select(p => found.Patients[p]);
         try
         {
             foreach (var model in study.Protocol.EachModel().Where(m => m.NeedsSums))
-                releases.Find(model, cohort.ToMap(), found.Splits[0].Summed.Select(p => found.Patients[p]));
+                releases.Find(model, cohort.ToMap(), patients);
+            if (study.Protocol.Privacy is not null)
+                new PrivacyBudget(folder) { GetLimit = () => policies.Read().Budget }.RequireCovered(study, patients);
             return null;
         }
-        catch (LamellaException fault) when (fault.Code == ErrorCodes.SumsReleased)
+        catch (LamellaException fault) when (fault.Code is ErrorCodes.SumsReleased or ErrorCodes.BudgetSpent)
         {
             return new JobRefusal(fault.Code, fault.Fault, fault.Remedy);
         }

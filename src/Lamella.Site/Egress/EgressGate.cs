@@ -157,7 +157,10 @@ public sealed class EgressGate : ICoordinatorConnection, IDisposable
         using var file = File.OpenRead(path);
         if (file.Length != update.Bytes)
             return $"the file has {file.Length} bytes instead of {update.Bytes}";
-        var protocol = Volatile.Read(ref allowed).StudyOf(update.Run).Protocol.ForModel(update.Run.Strategy);
+        var study = Volatile.Read(ref allowed).StudyOf(update.Run).Protocol;
+        var protocol = study.ForModel(update.Run.Strategy);
+        if (MaskedLayout.Of(study, update.Run.Strategy) is { } masked)
+            return file.Length == masked.LengthOf(RunLength.KindOf(protocol, update.Round)) ? null : "it is not a masked file of its round";
         if (update.Round > 0)
             return UpdateLayout.GetFormatError(file, protocol, update.Run.Strategy);
         if (ColumnSums.GetFormatError(file, protocol) is { } whyNot)

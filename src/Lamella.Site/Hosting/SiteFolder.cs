@@ -98,6 +98,9 @@ public sealed class SiteFolder
     /// <summary>Gets the register of released sums over patients.</summary>
     public string Releases => Path.Combine(folder, "releases.json");
 
+    /// <summary>Gets the file with what studies with differential privacy have spent of each patient.</summary>
+    public string Budget => Path.Combine(folder, "budget.json");
+
     /// <summary>Gets the file with the keys that the last roll call confirmed.</summary>
     internal string RollCall => Path.Combine(folder, "roll-call.json");
 

@@ -48,12 +48,15 @@ public sealed class SiteHost : BackgroundService, ISiteAccess, ISiteConnectionEv
             Outbox = new FileOutbox(folder.Outbox),
             ScoresModels = true,
             Policy = components.Policies,
+            Masks = components.Worker.Pipeline.Masks,
+            Budget = components.Worker.Pipeline.Budget,
             Connection = dispatcher,
             Time = time,
         })
         {
             IsPaused = folder.IsPaused,
         };
+        components.Worker.Pipeline.Budget!.GetLimit = () => components.Policies.Read().Budget;
         var inbox = new Inbox(folder.Inbox, gate);
         runner = new OrderRunner(components.Worker.Pipeline,
             async (order, study, stop) => components.Worker.Prepare(order, study, await inbox.FetchAsync(order, study.Protocol, stop)),

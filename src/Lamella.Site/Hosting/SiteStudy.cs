@@ -15,6 +15,15 @@ public sealed record SiteStudy(
     string Study, string Name, string Purpose, string ProposedBy, IReadOnlyList<string> Metrics, string Protocol, StudyStatus Status,
     string? WhyNot, string? Against, DateTimeOffset? Expires, DateTimeOffset? Purged)
 {
+    /// <summary>Gets what others see of this hospital's updates.</summary>
+    public string Disclosure { get; init; } = Federation.Disclosure.ForHospital;
+
+    /// <summary>Describes the current attempt of a running masked study; null for none.</summary>
+    public string? Attempt { get; init; }
+
+    /// <summary>Gets whether the current attempt waits for another approval of this hospital.</summary>
+    public bool NeedsNewApproval { get; init; }
+
     internal static SiteStudy Of(SiteComponents site, SiteAgent agent, StudyState study, DateTimeOffset now) => new(
         study.Study,
         study.Protocol.Study,
@@ -29,5 +38,10 @@ public sealed record SiteStudy(
         site.Policies.GetBlockingReason(study),
         study.Answers.GetValueOrDefault(site.Identity.Site) is StudyApproved { Expires: { } end }
             ? DateTimeOffset.FromUnixTimeMilliseconds(end) : null,
-        new PurgeRecords(site.Folder).Find(study.Study)?.Asked);
+        new PurgeRecords(site.Folder).Find(study.Study)?.Asked)
+    {
+        Disclosure = Federation.Disclosure.Describe(study.Protocol, Federation.Disclosure.ForHospital),
+        Attempt = study.Runs.Any(agent.View.OpenRuns.Contains) ? AttemptRules.Describe(study, [site.Identity.Site]) : null,
+        NeedsNewApproval = AttemptRules.GetUncoveredReason(study, site.Identity.Site) is not null,
+    };
 }

@@ -13,6 +13,12 @@ public interface IOrderWork
     /// <param name="nameKey">The key of their pseudonyms.</param>
     Task<SummedPatients> DescribeSumsAsync(byte[] nameKey, CancellationToken cancellation);
 
+    /// <summary>Gets a hash of the site's data, which changes when a patient withdraws consent.</summary>
+    Task<string> DescribeDataAsync(CancellationToken cancellation);
+
+    /// <summary>Opens a file of the round before, whose step a masked regression repeats.</summary>
+    Stream OpenPrevious(string sha256);
+
     /// <summary>Trains, or sums in a preparation round; a repeated order creates the same bytes.</summary>
     /// <returns>The report, and the update, which the caller disposes; null for what is missing.</returns>
     Task<(UpdateMade? Report, Stream? File)> TrainAsync(RoundOrder order, Action<JobProgress> progress, CancellationToken cancellation);

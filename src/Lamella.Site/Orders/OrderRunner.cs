@@ -14,7 +14,7 @@ public sealed class OrderRunner(UpdatePipeline pipeline, Func<SiteOrder, StudySt
     private static readonly HashSet<string> Passing =
     [
         ErrorCodes.DiskFull, ErrorCodes.BlobCorrupt, ErrorCodes.CallerRefused, ErrorCodes.MessageUnreadable, ErrorCodes.Unreachable,
-        ErrorCodes.WorkerDied,
+        ErrorCodes.WorkerDied, ErrorCodes.BudgetSpent,
         ErrorCodes.ConfinementMissing, ErrorCodes.JobsExposed, ErrorCodes.CohortChanged, ErrorCodes.UsageWrong, ErrorCodes.ProgramFault,
     ];
 

@@ -2,20 +2,29 @@ namespace Lamella.Site;
 
 /// <summary>
 /// The one way from an order to what a site may sign, for hospitals and simulations alike: the work is done, its result is checked, numbers
-/// about patients are registered as released, and the update is stored.
+/// about patients are registered as released, and the update is masked and stored.
 /// </summary>
 public sealed class UpdatePipeline(ReleaseRegister releases, IUpdateStore updates)
 {
     private const int BufferBytes = 1 << 18;
+
+    /// <summary>Gets the site's mask keys; null if it cannot work for masked studies.</summary>
+    public SiteMasks? Masks { get; init; }
+
+    /// <summary>Gets the hospital's privacy budget; null if none is kept.</summary>
+    public PrivacyBudget? Budget { get; init; }
 
     /// <summary>Executes a round's order; a repeated order gives the same bytes.</summary>
     /// <exception cref="LamellaException">The work failed, or its sums may not be released.</exception>
     public async Task<UpdateMade> TrainAsync(RoundOrder order, StudyState study, IOrderWork work, Action<JobProgress> progress,
         CancellationToken cancellation)
     {
+        var masker = order.Attempt is null ? null : await BeginMaskedAsync(order, study, work, cancellation);
         var made = order.Kind == RoundKind.Preparation
-            ? await SumAsync(order, study.Protocol.ForModel(order.Run.Strategy), work, progress, cancellation)
-            : await RunAsync(order, work, (report, file) => Import(order.Run, study.Protocol, report, file), progress, cancellation);
+            ? await SumAsync(order, study.Protocol.ForModel(order.Run.Strategy), work,
+                masker is null ? (sums, report) => Save(order.Run, sums, report) : masker.Save, progress, cancellation)
+            : await RunAsync(order, work, masker is null ? (report, file) => Import(order.Run, study.Protocol, report, file) : masker.Import,
+                progress, cancellation);
         await work.AcceptAsync([made.Update], cancellation);
         return made;
     }
@@ -35,17 +44,27 @@ public sealed class UpdatePipeline(ReleaseRegister releases, IUpdateStore update
         return scores;
     }
 
+    /// <summary>Checks that the attempt holds and that the order follows from the last sum, and books a step with noise.</summary>
+    private async Task<UpdateMasker> BeginMaskedAsync(RoundOrder order, StudyState study, IOrderWork work, CancellationToken cancellation)
+    {
+        var masker = new UpdateMasker(Masks!, updates, order, study, await work.DescribeDataAsync(cancellation));
+        StepChecker.Require(order, study.Protocol, work.OpenPrevious);
+        if (study.Protocol.Privacy is not null && order.Kind == RoundKind.Training && Budget is not null)
+            await Budget.BookAsync(study, order, () => work.DescribeSumsAsync(releases.NameKey, cancellation));
+        return masker;
+    }
+
     /// <summary>Gets the registered sums: they are made only once for the same patients, even after exclusions.</summary>
-    private async Task<UpdateMade> SumAsync(RoundOrder order, StudyProtocol protocol, IOrderWork work, Action<JobProgress> progress,
-        CancellationToken cancellation)
+    private async Task<UpdateMade> SumAsync(RoundOrder order, StudyProtocol protocol, IOrderWork work,
+        Func<ColumnSums, UpdateMade, UpdateMade> save, Action<JobProgress> progress, CancellationToken cancellation)
     {
         var (map, patients, trained) = await work.DescribeSumsAsync(releases.NameKey, cancellation);
         return releases.Find(protocol, map, patients) is { } released
-            ? Save(order.Run, released, new UpdateMade("", 0, trained, 0, 0, null, null, 0, work.ReceivedBytes))
+            ? save(released, new UpdateMade("", 0, trained, 0, 0, null, null, 0, work.ReceivedBytes))
             : await RunAsync(order, work, Release, progress, cancellation);
 
         UpdateMade Release(UpdateMade report, Stream file) =>
-            Save(order.Run, releases.Release(protocol, map, patients, ColumnSums.Read(file, protocol, "The worker's file")), report);
+            save(releases.Release(protocol, map, patients, ColumnSums.Read(file, protocol, "The worker's file")), report);
     }
 
     /// <param name="store">Stores the update; returns null if it is invalid.</param>

@@ -48,7 +48,10 @@ public static class DefaultPolicy
           maximumParameters: 10000000
           roundBytes: 100000000
           studyBytes: 10000000000
-          minimumSites: 1           # 1: {{Disclosure.ForHospital}}; higher numbers are not supported yet and forbid all studies
+          minimumSites: 1           # 3: only masked studies, with sums over at least three hospitals; 1: also studies without masks
+
+        privacy:                    # differential privacy; add 'epsilon: 5' to demand it of every study
+          budget: 10                # the epsilon that all such studies together may spend of one patient
 
         confinement: required       # optional: work also starts without a sandbox
 

@@ -35,9 +35,8 @@ public static class PolicyLimits
         if (protocol.Seeds.Length > policy.MaxSeeds)
             yield return new(CheckMax("updates.maxSeeds", "the study has", protocol.Seeds.Length, policy.MaxSeeds.Value, "seeds"),
                 FewerSeeds(protocol, policy.MaxSeeds.Value));
-        if (policy.MinSites > 1)
-            yield return new("updates.minimumSites: the coordinator sees this hospital's model updates individually; the policy "
-                + $"requires sums over {policy.MinSites:N0} sites", "No study meets this limit: remove the hospital from 'sites'.");
+        foreach (var objection in PrivacyLimits.Of(policy, protocol))
+            yield return objection;
     }
 
     /// <summary>Gets the objections that follow from a hospital's patients.</summary>

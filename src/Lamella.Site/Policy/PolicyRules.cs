@@ -65,13 +65,15 @@ public static class PolicyRules
     {
         if (policy.SharesPatientCounts)
             return (1, Math.Max(1, patients));
-
-        // 10, 20, 50, 100, 200 and so on.
-        var step = 10L;
-        for (var turn = 0; step < patients; turn++)
-            step = turn % 3 == 1 ? step / 2 * 5 : step * 2;
+        var step = PrivacySpec.RoundUp(patients);
         return (Math.Clamp(policy.MinPatients, 1, step), step);
     }
+
+    /// <summary>Gets the reason why too few of an attempt's hospitals are confirmed; null if the policy is met.</summary>
+    internal static string? OfAttempt(SitePolicy policy, AttemptState? attempt, ConfirmedKeys confirmed) =>
+        policy.CountsConfirmedSites && attempt?.Sites.Count(s => confirmed.IsConfirmed(s.Key, s.Value)) is { } count && count < policy.MinSites
+            ? CheckMin("updates.confirmedSites", "a roll call has confirmed", count, policy.MinSites, "hospitals of the sum")
+                + ". Hold one: ./lamella site roll-call FOLDER" : null;
 
     /// <summary>Gets the reason why a run does not belong to the approved protocol; null when it does.</summary>
     public static string? OfRun(StudyState study, RunId run) =>
@@ -94,8 +96,8 @@ public static class PolicyRules
     /// large part of the earlier ones, only the last step counts.
     /// </summary>
     private static long PatientsOf(StudyProtocol protocol, long steps, long patients) =>
-        // A regression sends the gradient of all training patients.
-        protocol.Strategies.All(s => s is LbfgsSpec) ? patients
+        // A regression, and a model with noise, send the gradient of all training patients.
+        protocol.Privacy is not null || protocol.Strategies.All(s => s is LbfgsSpec) ? patients
         : protocol.Strategies.Any(s => ForgottenShare(protocol, s) > MaxForgottenShare)
             ? BatchSchedule.GetMinRows(patients, protocol.Training.Batch, protocol.Training.Accumulate)
         : steps == 0 ? patients

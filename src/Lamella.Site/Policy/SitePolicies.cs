@@ -8,11 +8,15 @@ public sealed class SitePolicies : IWorkPolicy
     private readonly PolicyFile file;
     private readonly TimeProvider time;
     private readonly PurgeRecords? purges;
+    private readonly ConfirmedKeys? confirmed;
 
     /// <param name="coordinator">The coordinator's address, host:port.</param>
     /// <param name="purges">The purged studies; null for none.</param>
-    public SitePolicies(string path, string coordinator, TimeProvider time, PurgeRecords? purges = null) =>
+    public SitePolicies(string path, string coordinator, TimeProvider time, PurgeRecords? purges = null)
+    {
         (file, Coordinator, this.time, this.purges) = (new PolicyFile(path), coordinator, time, purges);
+        confirmed = new ConfirmedKeys(new SiteFolder(Path.GetDirectoryName(Path.GetFullPath(path))!));
+    }
 
     private SitePolicies(SitePolicy policy, TimeProvider time) => (file, Coordinator, this.time) = (new PolicyFile(policy), "", time);
 
@@ -63,7 +67,8 @@ public sealed class SitePolicies : IWorkPolicy
         {
             var reading = file.Read();
             var against = reading.ObjectionsByStudy.GetOrAdd(study.Study, _ => PolicyRules.OfStudy(reading.Policy, Coordinator, study));
-            return against.Count > 0 ? string.Join("; ", against) : null;
+            return against.Count > 0 ? string.Join("; ", against)
+                : confirmed is null ? null : PolicyRules.OfAttempt(reading.Policy, study.Attempt, confirmed);
         }
         catch (LamellaException fault)
         {
@@ -95,6 +100,7 @@ public sealed class SitePolicies : IWorkPolicy
             ?? GetBlockingReason(SiteMetrics.TestMetrics)
             ?? (m.Calibration is null ? null : GetBlockingReason(SiteMetrics.TestCalibration)),
         TilesReviewed t => PolicyRules.OfRun(study, t.Run) ?? GetBlockingReason(study) ?? GetBlockingReason(SiteMetrics.TileCounts),
+        MaskKeyOffered => GetBlockingReason(study),
         DataChecked { Code.Length: > 0 } check when !KnownCodes.Contains(check.Code) => "its error code is unknown",
         DataChecked { TrainingPatients: not null } => GetBlockingReason(study)
             ?? (Read().SharesPatientCounts ? null : "tellCounts: the coordinator may not get the number of patients"),

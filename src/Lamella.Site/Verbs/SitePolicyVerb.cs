@@ -32,8 +32,12 @@ internal static class SitePolicyVerb
                 + $"values as input of at most {Bound(policy.MaxWidth)} units, with dropout of at most {Bound(policy.MaxDropout)}; at most "
                 + $"{Bound(policy.MaxRebuiltPatients)} reconstructed rows and {Bound(policy.MaxSeeds)} seeds");
             output.WriteLine(policy.MinSites > 1
-                ? $"  ALL STUDIES ARE FORBIDDEN: updates.minimumSites is {Number(policy.MinSites)}, but only 1 is supported yet"
-                : $"  {Disclosure.ForHospital}");
+                ? $"  only masked studies, with sums over at least {Number(policy.MinSites)} hospitals"
+                    + (policy.CountsConfirmedSites ? " that a roll call has confirmed" : "")
+                : $"  studies without masks are allowed too; in these, {Disclosure.ForHospital}");
+            output.WriteLine($"  differential privacy: {(policy.MaxEpsilon is { } most ? $"demanded, epsilon at most {most:0.##}" : "optional")}; "
+                + $"each patient has a budget of epsilon {policy.Budget:0.##}, and the most that one has spent is "
+                + $"{new PrivacyBudget(new SiteFolder(parsed.GetRequiredValue(folder))).GetSpent():0.##}");
             output.WriteLine("  work starts "
                 + $"{(policy is { WorkFrom: { } from, WorkUntil: { } until } ? $"from {from:HH:mm} until {until:HH:mm}, local time"
                     : "at any time of day")}");

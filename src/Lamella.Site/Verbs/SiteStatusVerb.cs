@@ -45,7 +45,9 @@ internal static class SiteStatusVerb
             output.WriteLine(
                 $"  this site {study.WhyNot ?? (study.Expires is { } end ? $"takes part until {end:yyyy-MM-dd}" : "takes part")}");
             if (study.WhyNot is null)
-                output.WriteLine($"  {Disclosure.ForHospital}");
+                output.WriteLine($"  {study.Disclosure}");
+            if (study.Attempt is { } attempt)
+                output.WriteLine($"  {EventDescriber.Plain(attempt)}");
             if (study.Purged is { } purged)
             {
                 output.WriteLine($"  what the study left here was deleted on {purged:yyyy-MM-dd}; your tables and slides are untouched");
@@ -54,7 +56,8 @@ internal static class SiteStatusVerb
 
             if (study.Against is { } against)
                 output.WriteLine($"  this hospital's policy forbids it: {against}");
-            if (study.WhyNot is not null && study.Status is StudyStatus.Proposed or StudyStatus.Approved or StudyStatus.Running)
+            if ((study.WhyNot is not null || study.NeedsNewApproval)
+                && study.Status is StudyStatus.Proposed or StudyStatus.Approved or StudyStatus.Running)
                 output.WriteLine($"  check: ./lamella site check FOLDER {study.Name} --cohort NAME; review: ./lamella site "
                     + $"review FOLDER {study.Name} --cohort NAME --out dossier; approve: ./lamella site approve FOLDER {study.Name} "
                     + $"--cohort NAME --by NAME --role ROLE; reject: ./lamella site reject FOLDER {study.Name} --by NAME --reason WHY");

@@ -50,7 +50,7 @@ internal static class StudySummary
         if (!protocol.IsEvaluation)
         {
             Line("", DescribeReportedPatients(review));
-            Line("sees it", Disclosure.ForHospital);
+            Line("sees it", Disclosure.Describe(protocol, Disclosure.ForHospital));
         }
 
         if (review.Leak is { } leak)

@@ -19,6 +19,15 @@ internal sealed class HospitalWork(SiteFolder folder, SiteId site, CohortService
         return new SummedPatients(cohort.ToMap(), [.. split.Summed.Select(p => description.Patients[p])], split.Trained);
     }
 
+    public async Task<string> DescribeDataAsync(CancellationToken cancellation)
+    {
+        var (cohort, fingerprint) = await RequireApprovedAsync(cancellation);
+        return Convert.ToHexStringLower(
+            SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', cohort.Exclusions.Select(e => e.Patient).Prepend(fingerprint)))));
+    }
+
+    public Stream OpenPrevious(string sha256) => File.OpenRead(files.Previous[sha256]);
+
     public async Task<(UpdateMade? Report, Stream? File)> TrainAsync(RoundOrder order, Action<JobProgress> progress,
         CancellationToken cancellation)
     {
@@ -63,8 +72,7 @@ internal sealed class HospitalWork(SiteFolder folder, SiteId site, CohortService
             Run = asked.Run,
             Map = cohort.ToMap(),
             MapFile = cohort.MapFile,
-            Data = Convert.ToHexStringLower(
-                SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', cohort.Exclusions.Select(e => e.Patient).Prepend(fingerprint))))),
+            Data = await DescribeDataAsync(cancellation),
             Cohort = fingerprint,
             Secret = use.Secret,
             Trained = use.Trained,

@@ -10,9 +10,15 @@ internal sealed class Inbox(string folder, EgressGate gate)
     public async Task<RoundFiles> FetchAsync(SiteOrder order, StudyProtocol protocol, CancellationToken cancellation)
     {
         var (model, control, totals) = RoundFiles.HashesOf(order);
+        var previous = new Dictionary<string, string>();
+        foreach (var sha256 in (order as RoundOrder)?.Attempt?.Run?.Masks?.GetPreviousFiles() ?? [])
+            previous[sha256] = await GetAsync(sha256);
         var files = new RoundFiles(await GetAsync(model), control is null ? null : await GetAsync(control),
-            totals is null ? null : await GetAsync(totals));
-        checkedFiles = [.. files.ByName().Values];
+            totals is null ? null : await GetAsync(totals))
+        {
+            Previous = previous,
+        };
+        checkedFiles = [.. files.ByName().Values, .. previous.Values];
         foreach (var old in Directory.GetFiles(folder).Except(checkedFiles))
             File.Delete(old);
         return files;

@@ -6,6 +6,9 @@ namespace Lamella.Site;
 /// <param name="Aggregates">Totals of the preparation round; null for none.</param>
 public sealed record RoundFiles(string Model, string? Control, string? Aggregates)
 {
+    /// <summary>Gets the path of each file of the round before, by its hash; the worker does not get them.</summary>
+    internal IReadOnlyDictionary<string, string> Previous { get; init; } = ImmutableDictionary<string, string>.Empty;
+
     /// <summary>Gets the bytes of all files.</summary>
     public long Length => All().Sum(f => new FileInfo(f.Path).Length);
 
@@ -16,7 +19,7 @@ public sealed record RoundFiles(string Model, string? Control, string? Aggregate
     public static (string Model, string? Control, string? Aggregates) HashesOf(SiteOrder order) => order switch
     {
         RoundOrder round => (round.ModelSha256, round.ControlSha256, round.AggregatesSha256),
-        ScoreOrder score => (score.ModelSha256, null, score.AggregatesSha256),
+        ScoreOrder score => (score.ModelSha256, score.FitsSha256, score.AggregatesSha256),
         _ => throw new ArgumentException($"Unknown order: {order.GetType().Name}.", nameof(order)),
     };
 

@@ -16,7 +16,11 @@ public sealed class SiteWorker : IDisposable
         (this.folder, this.site, this.executor, this.cohorts) = (folder, site, executor, cohorts);
         updates = new UpdateStore(folder);
         jobs = new WorkerJobs(folder, executor, time);
-        Pipeline = new UpdatePipeline(new ReleaseRegister(folder), updates);
+        Pipeline = new UpdatePipeline(new ReleaseRegister(folder), updates)
+        {
+            Masks = new SiteMasks(site, new MaskFiles(folder)),
+            Budget = new PrivacyBudget(folder),
+        };
     }
 
     /// <summary>Gets the folder of the tensor engine for NVIDIA cards; null: models are trained on the processor.</summary>

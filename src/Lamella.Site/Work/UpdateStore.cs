@@ -14,6 +14,18 @@ internal sealed class UpdateStore(SiteFolder site) : IUpdateStore
         if (Find(run, sha256) is not null)
             return;
         DurableFile.Replace(Path.Combine(FolderOf(run), sha256), write);
+        DeleteOlder(run, sha256);
+    }
+
+    public string Save(RunId run, Action<Stream> write)
+    {
+        var sha256 = DurableFile.CreateByHash(FolderOf(run), write);
+        DeleteOlder(run, sha256);
+        return sha256;
+    }
+
+    private void DeleteOlder(RunId run, string sha256)
+    {
         var others = new DirectoryInfo(FolderOf(run)).GetFiles().Where(file => file.Name != sha256)
             .OrderBy(file => file.Extension == DurableFile.TemporaryExtension).ThenByDescending(file => file.LastWriteTimeUtc);
         foreach (var old in others.Skip(MaxUpdates - 1))

@@ -80,8 +80,12 @@ public sealed partial class JobFolder(string folder)
     /// <summary>Gets the folder name of a committed round.</summary>
     public static string NameOf(int round, string modelSha256) => $"round-{round}-{modelSha256[..16]}";
 
+    /// <summary>Gets the folder name of an order's result. Mere sums of a masked round replace each other.</summary>
+    public static string NameOf(RoundOrder order) => order.Attempt is not { } attempt ? NameOf(order.Round, order.ModelSha256)
+        : attempt.KeepsState ? $"{NameOf(order.Round, order.ModelSha256)}-{attempt.Number}" : "sums";
+
     /// <summary>Gets the path of the update for an order, which may not exist yet.</summary>
-    public string UpdateOf(RoundOrder order) => Path.Combine(StateOf(order.Run), NameOf(order.Round, order.ModelSha256), Update);
+    public string UpdateOf(RoundOrder order) => Path.Combine(StateOf(order.Run), NameOf(order), Update);
 
     /// <summary>Gets the folder of the site's own model of a seed, which never leaves the site.</summary>
     public string LocalOf(ulong seed) => Path.Combine(LocalFolder, seed.ToString());

@@ -27,7 +27,7 @@ public sealed record SiteCheckResult(SiteSpec Site, Cohort? Cohort, FeatureContr
             var map = MapReader.ReadOrThrow(mapFile);
             cohort = CohortReader.Read(protocol, site.Id, map, folder, protocol.Seeds[0]);
             var bags = protocol.Inputs.Bags is null ? null : OpenBags(protocol, site, map, folder);
-            string[] patients = [.. cohort.Train.Concat(cohort.Test).Select(p => p.Id)];
+            string[] patients = [.. cohort.Patients.Select(p => p.Id)];
             var contract = bags?.RequireOneContract(patients);
             return Review(protocol, site, new SiteSource(map, mapFile, folder)) with
             {

@@ -84,7 +84,7 @@ public sealed class VariableReview(StudyProtocol protocol, IReadOnlyList<Cohort>
     private static bool IsConstant(List<double> known, List<double> all) => known.Count > 0 && known[0] == known[^1]
         && Math.Pow((double)(all.Count(v => v == known[0]) - known.Count) / (all.Count - known.Count), known.Count) < ByChance;
 
-    private static IEnumerable<CohortPatient> PatientsOf(Cohort cohort) => cohort.Train.Concat(cohort.Test);
+    private static IEnumerable<CohortPatient> PatientsOf(Cohort cohort) => cohort.Patients;
 
     private VariableFinding Found(VariableFault fault, SiteId? site, string words) => new(variable.Name, fault, site, words);
 

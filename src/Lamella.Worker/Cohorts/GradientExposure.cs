@@ -14,8 +14,9 @@ internal static class GradientExposure
     public static int Count(StudyProtocol protocol, IReadOnlyList<IReadOnlyList<Example>> seeds)
     {
         var gradients = RunLength.GradientsOfSite(protocol);
-        return seeds.SelectMany(patients => gradients >= patients.Count ? patients.Select(p => p.PatientId) : InSmallGroups(patients))
-            .Distinct().Count();
+        return gradients == 0 ? 0
+            : seeds.SelectMany(patients => gradients >= patients.Count ? patients.Select(p => p.PatientId) : InSmallGroups(patients))
+                .Distinct().Count();
     }
 
     /// <summary>Gets the patients who, among few, differ from all others in a column, or in whether two columns agree.</summary>

@@ -19,11 +19,11 @@ public static class UpdateAttack
     private const int Confirmations = 3;
     private const double Movement = 0.1;
 
-    /// <summary>Attacks a site's own updates; returns null if the site only tests, or if training diverges.</summary>
+    /// <summary>Attacks a site's own updates; returns null if the site only tests or adds noise, or if training diverges.</summary>
     /// <exception cref="LamellaException">The data are missing or invalid.</exception>
     public static UpdateLeak? TryMeasure(StudyProtocol protocol, SiteSpec site, SiteSource source)
     {
-        if (site.Role != SiteRole.Train)
+        if (site.Role != SiteRole.Train || protocol.Privacy is not null)
             return null;
         try
         {
@@ -110,10 +110,13 @@ public static class UpdateAttack
         {
             // A gradient over all patients is attacked like an update; so is the change from one to the next.
             var (last, sent) = (new float[control.Length], 0);
-            RegressionFit.Run(protocol, regression, shape, [patients], seed, CancellationToken.None, gradient =>
+            var blur = new Blur(data.Draws, data.Site.Id, 1, []);
+            var jitter = protocol.SecureAggregation is { Blur: true } ? Blur.Jitter / patients.Count : 0;
+            RegressionFit.Run(protocol, regression, shape, [patients], seed, CancellationToken.None, exact =>
             {
                 if (sent++ >= RunLength.Visits(protocol, regression))
                     return;
+                var gradient = blur.AddToGradients(Array.ConvertAll(exact, g => (double)g), jitter, new RunId("", strategy.Name, seed), sent);
                 foreach (var row in PatientLayer.Of(shape).SelectMany(l => Candidates(shape.Manifest, l, control, gradient)
                     .Concat(Candidates(shape.Manifest, l, last, gradient))))
                     findings.Match(isTile: false, row);

@@ -11,6 +11,9 @@ public sealed record SiteData(SiteSpec Site, DrawSource Draws, PatientCounts Rep
     /// <summary>Gets the share of the site's patients that are tested at a time.</summary>
     public double TestShare { get; init; }
 
+    /// <summary>Gets the patients as they were read; null for data that were made in memory.</summary>
+    public Cohort? Cohort { get; init; }
+
     /// <summary>Gets the sums of each outcome's patients, by which simulations harmonise inputs; they never leave a site.</summary>
     public ImmutableArray<ColumnSums> SumsByOutcome { get; init; } = [];
 

@@ -33,7 +33,8 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
 
     /// <summary>Gets the numbers of patients that the site reports.</summary>
     public PatientCounts GetReportedCounts(Cohort cohort) =>
-        new(cohort.Drawn.Length - Aside(cohort), Aside(cohort), cohort.DrawnTests.Length);
+        new(protocol.Privacy is null || cohort.Drawn.IsEmpty ? cohort.Drawn.Length - Aside(cohort) : (int)PrivacySpec.RoundUp(cohort.Drawn.Length),
+            Aside(cohort), cohort.DrawnTests.Length);
 
     /// <summary>Opens the bags on the first call, if the study uses any. All seeds share them.</summary>
     /// <param name="cohort">The patients whose bags to open; null for all bags.</param>
@@ -45,7 +46,7 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
         (bags, summedBags) = (Open(input), Open(input.AsSummed()));
 
         SiteBags Open(BagInput pooled) => open.GetOrAdd(string.Join(',', pooled.Pool ?? []), _ => SiteBags.Open(site.Id, source, pooled,
-            protocol.Seeds[0], cohort is null ? null : [.. cohort.Train.Concat(cohort.Test).Select(p => p.Id)]));
+            protocol.Seeds[0], cohort is null ? null : [.. cohort.Patients.Select(p => p.Id)]));
     }
 
     /// <summary>Checks that the bags match the protocol.</summary>
@@ -62,8 +63,11 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
     /// </summary>
     public SiteData Load(Cohort cohort, ulong seed)
     {
-        // A finished model is tested as others will use it: nothing is learned from these patients.
-        var encoder = protocol.IsEvaluation ? CovariateEncoder.ForOthers(protocol) : CovariateEncoder.Fit(protocol, cohort);
+        // A finished model is tested as others will use it: nothing is learned from these patients. With noise, no patient's
+        // value may fill the gap of another.
+        var encoder = protocol.IsEvaluation || protocol.Privacy is not null ? CovariateEncoder.ForOthers(protocol)
+            : CovariateEncoder.Fit(protocol, cohort);
+        var folds = cohort.DealFolds?.Invoke(seed);
         var validation = DrawValidation(cohort, seed);
         var (clinical, tiles) = (protocol.Inputs.Standardise, protocol.Inputs.Bags?.Standardise);
         var numbers = clinical is Standardisation.Federated or Standardisation.Harmonised ? encoder.Numbers : 0;
@@ -78,7 +82,10 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
                 _ => null,
             };
             Example ToExample(CohortPatient p, bool isTested) =>
-                new(p.Id, encoder.Encode(p, scale, isTested), bags?.Of(p.Id, tileScale), new Outcome(p.OutcomeValue, p.OutcomeTime));
+                new(p.Id, encoder.Encode(p, scale, isTested), bags?.Of(p.Id, tileScale), new Outcome(p.OutcomeValue, p.OutcomeTime))
+                {
+                    Fold = folds?[p.Id],
+                };
 
             SiteExamples Encode(bool showsTraining, bool showsOthers) => new(
                 [.. cohort.Train.Where(p => !validation.Contains(p.Id)).Select(p => ToExample(p, showsTraining))],
@@ -88,9 +95,7 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
             };
 
             // The weight of a column that is hidden in training stays as it starts; one that was drawn must not see the column later.
-            var startsAtZero = protocol.Strategies.All(s => s is LbfgsSpec)
-                || protocol is { Inputs.Fusion: Fusion.Late, Model.ClinicalSpeed: not null };
-            return Encode(showsTraining: false, protocol.IsEvaluation || startsAtZero) with
+            return Encode(showsTraining: false, protocol.IsEvaluation || CovariateLayout.StartsAtZero(protocol)) with
             {
                 Unhidden = protocol.Inputs.SmallestGroup is null ? null : Encode(showsTraining: true, showsOthers: true),
             };
@@ -114,6 +119,7 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
         return new SiteData(site, draws, GetReportedCounts(cohort), cohort.Notes,
             protocol.Inputs.UsesSums && site.Role == SiteRole.Train ? SumsOf(cohort, encoder) : null, WithTotals)
         {
+            Cohort = cohort,
             TestShare = cohort.TestShare,
             SumsByOutcome = protocol.Inputs.IsHarmonised ? SumsByOutcome(cohort, encoder) : [],
         };

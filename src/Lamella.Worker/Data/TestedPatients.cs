@@ -8,6 +8,9 @@ namespace Lamella.Worker;
 internal sealed record TestedPatients(ImmutableArray<string> Patients, float[] Outcome, float[] Time, float[] Federated, float[] Own,
     bool OwnIsUnfinished = false)
 {
-    public PairedScores ToPairs(int outputs) =>
-        new(Patients, new ScoredPatients(Outcome, Federated, outputs, Time), new ScoredPatients(Outcome, Own, outputs, Time));
+    /// <summary>Gets the fold of each patient; empty without <see cref="CrossValidation"/>.</summary>
+    public int[] Folds { get; init; } = [];
+
+    public PairedScores ToPairs(int outputs) => new(Patients, new ScoredPatients(Outcome, Federated, outputs, Time) { Groups = Folds },
+        new ScoredPatients(Outcome, Own, outputs, Time) { Groups = Folds });
 }

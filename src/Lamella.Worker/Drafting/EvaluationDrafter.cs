@@ -103,7 +103,10 @@ public static class EvaluationDrafter
             Seeds = [trained.Seeds[0]],
             Sites = [.. sites.Distinct().Select(id => new SiteId(id)).Order().Select(id =>
                 new SiteSpec(id, SiteRole.External, trained.Sites.FirstOrDefault(s => s.Id == id)?.Name ?? ""))],
-            Split = trained.Split is FoldSplit folds ? new SeededSplit(1.0 / folds.Folds) : trained.Split,
+            Split = ((trained.Split as FoldSplit)?.Folds ?? (trained.Split as CrossValidation)?.Folds) is { } folds
+                ? new SeededSplit(1.0 / folds) : trained.Split,
+            SecureAggregation = null,
+            Privacy = null,
             Training = trained.Training with { Rounds = 0, EarlyStopping = null },
             Strategies = [trained.Strategies.First(s => s.Name == strategy) with { Rounds = null }],
             Baselines = new BaselineSpec { Local = false, Ensemble = false, Pooled = false },

@@ -16,16 +16,23 @@ public sealed class CentralTraining(StudyProtocol protocol, ModelShape shape, Dr
     /// <summary>Trains the remaining passes.</summary>
     /// <param name="checkpointFile">The checkpoint, written after every pass.</param>
     /// <param name="watch">Receives progress.</param>
-    /// <returns>Weights [total count], number of passes, and the learning curve; a regression has none.</returns>
+    /// <returns>Weights (see <see cref="FoldModels"/>), number of passes, and the learning curve; a regression has none.</returns>
     public (float[] Weights, int Units, IReadOnlyList<CurvePoint> Curve) Run(string checkpointFile, ICentralTrainingObserver watch,
         CancellationToken cancellation)
     {
         // A linear head is fitted to its end, whatever the budget of the federated runs.
         if (protocol.Strategies.OfType<LbfgsSpec>().FirstOrDefault() is { } regression)
         {
-            var fit = RegressionFit.Run(protocol, regression, shape, hospitals.Select(h => h.Train), seed, cancellation);
+            int? steps = null;
+            var models = FoldModels.Fit(protocol, fold =>
+            {
+                var fit = RegressionFit.Run(protocol, regression, shape, hospitals.Select(h => FoldModels.Without(h.Train, fold)), seed,
+                    cancellation);
+                steps ??= fit.Steps;
+                return fit.Weights;
+            });
             watch.OnUnitFinished(1, 1);
-            return (fit.Weights, fit.Steps, []);
+            return (models, steps!.Value, []);
         }
 
         List<Example> train = [.. hospitals.SelectMany(h => h.Train)], holdout = [.. hospitals.SelectMany(h => h.Validation)];

@@ -15,7 +15,11 @@ public sealed class FineTuning(StudyProtocol protocol, StrategySpec strategy, Mo
         CancellationToken cancellation)
     {
         if (strategy is LbfgsSpec regression)
-            return RegressionFit.Run(protocol, regression, shape, [patients], seed, cancellation, towards: federated).Weights;
+        {
+            return FoldModels.Fit(protocol, fold => RegressionFit.Run(protocol, regression, shape, [FoldModels.Without(patients, fold)], seed,
+                cancellation, towards: FoldModels.Select(protocol, federated, fold)).Weights);
+        }
+
         var own = draws.Named($"{ArmNames.FineTuned}:{site}");
         var schedule = new BatchSchedule(seed, own, patients.Count, protocol.Training.Batch);
         var optimiser = strategy.Optimiser ?? protocol.Training.Optimiser;

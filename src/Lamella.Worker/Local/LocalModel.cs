@@ -9,20 +9,25 @@ internal sealed class LocalModel(string folder, Action<StepProgress> progress) :
         checkpoint = Path.Combine(folder, JobFolder.LocalCheckpoint), unfinished = Path.Combine(folder, JobFolder.LocalUnfinished);
 
     /// <summary>Gets whether the training had not come to its end; known once there is a model.</summary>
-    public bool IsUnfinished => System.IO.File.Exists(unfinished);
+    public bool IsUnfinished => File.Exists(unfinished);
 
-    /// <summary>Gets the model's file and trains it first if missing. It equals the local arm of a simulation with this seed.</summary>
-    public string File(StudyProtocol protocol, ModelShape shape, DrawSource draws, ulong seed, SiteExamples patients, BagCache bags,
+    /// <summary>Gets the weights, and trains them first if missing. They equal the local arm of a simulation with this seed.</summary>
+    public float[] Train(StudyProtocol protocol, ModelShape shape, DrawSource draws, ulong seed, SiteExamples patients, BagCache bags,
         CancellationToken cancellation)
     {
-        if (System.IO.File.Exists(model))
-            return model;
+        // The file has no room for the models of folds, which are fitted in moments.
+        if (File.Exists(model) && protocol.Split is not CrossValidation)
+        {
+            using var file = File.OpenRead(model);
+            return Safetensors.Read(file, shape.Manifest, model);
+        }
+
         var (weights, _, curve) = new CentralTraining(protocol, shape, draws, seed, [patients], bags).Run(checkpoint, this, cancellation);
         if (!CurvePoint.IsFinished(curve))
             DurableFile.Replace(unfinished, _ => { });
-        DurableFile.Replace(model, stream => Safetensors.Write(stream, shape.Manifest, weights));
-        System.IO.File.Delete(checkpoint);
-        return model;
+        DurableFile.Replace(model, stream => Safetensors.Write(stream, shape.Manifest, FoldModels.Select(protocol, weights, null)));
+        File.Delete(checkpoint);
+        return weights;
     }
 
     public void OnStep(StepProgress step, int before, int total) => progress(new StepProgress(before + step.Done, total, step.Loss));

@@ -14,5 +14,5 @@ public sealed record SiteExamples(IReadOnlyList<Example> Train, IReadOnlyList<Ex
     internal SiteExamples? Unhidden { get; init; }
 
     /// <summary>Gets everybody.</summary>
-    public IReadOnlyList<Example> All => [.. Train, .. Validation, .. Test];
+    public IReadOnlyList<Example> All => [.. Train.Concat(Validation).UnionBy(Test, p => p.PatientId)];
 }

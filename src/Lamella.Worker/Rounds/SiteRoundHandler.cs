@@ -32,7 +32,15 @@ public sealed class SiteRoundHandler(SiteRunPlan plan, LocalTrainer trainer, Sit
         }
 
         // R4 train at site
-        var patients = order.Kind == RoundKind.Preparation ? null : plan.Patients(Totals(inputs));
+        var patients = order.Kind != RoundKind.Training ? null : plan.Patients(Totals(inputs));
+        if (patients is not null && order.Attempt is { } attempt)
+            patients = plan.Summands!.Hide(patients, attempt);
+        if (order.Attempt is { KeepsState: false })
+        {
+            var sum = SumMasked(order, inputs, patients, cancellation);
+            return WithReportedCounts(store.Put(order, sum.Write, sum.Report with { BytesReceived = inputs.Bytes }));
+        }
+
         var samples = patients?.Train.Count ?? Sums(order).Count.DefaultIfEmpty(0).Max();
         if (store.FindAnswer(order) is { } answered && answered.Update.Samples == samples)
             return WithReportedCounts((Approved(answered.Update, order), answered.Path));
@@ -94,12 +102,38 @@ public sealed class SiteRoundHandler(SiteRunPlan plan, LocalTrainer trainer, Sit
         (store.StateBefore(order.Round) ?? FirstState(),
             new CreatedUpdate(Sums(order).Write, new UpdateMade("", 0, samples, 0, 0, null, null, 0, 0)));
 
+    /// <summary>Sums over the patients for a masked round that needs no state of the site.</summary>
+    private CreatedUpdate SumMasked(RoundOrder order, RoundInputs inputs, SiteExamples? patients, CancellationToken cancellation)
+    {
+        var (summands, report) = (plan.Summands!, new UpdateMade("", 0, 0, 0, 0, null, null, 0, 0));
+        CreatedUpdate Create(float[] values) => new(stream => summands.Layout.FormatOf(order.Kind).Write(stream, values), report);
+        if (patients is null)
+            return order.Kind == RoundKind.Counting ? Create(summands.Count(order.Attempt!)) : new(Sums(order).Write, report);
+
+        // A blurred fit may end in any round, so each reports the validation loss.
+        var state = summands.Layout.Fits!.Read(inputs.ServerControl!);
+        var model = state.Weights[..shared.TotalCount];
+        var isJudged = patients.Validation.Count > 0 && order.Metrics.Contains(SiteMetrics.HoldoutLoss);
+        report = report with
+        {
+            FirstStep = order.Round - 1,
+            Steps = 1,
+            Loss = order.Metrics.Contains(SiteMetrics.TrainingLoss)
+                ? trainer.Gradient(model, patients.Train, plan.Ridge / patients.Train.Count).Loss : null,
+            HoldoutLoss = isJudged ? trainer.Loss(model, patients.Validation, cancellation) : null,
+            HoldoutSamples = isJudged ? patients.Validation.Count : 0,
+        };
+        return Create(summands.SumGradients(order, state, patients.Train, trainer, cancellation));
+    }
+
     private (SiteTrainingState State, CreatedUpdate Made) Train(RoundOrder order, RoundInputs inputs, SiteExamples patients,
         Action<StepProgress>? progress, CancellationToken cancellation)
     {
         var published = Safetensors.Read(inputs.Model, shared, "The published model");
         var serverControl = inputs.ServerControl is null ? [] : Safetensors.Read(inputs.ServerControl, shared, "The server's control");
         var draws = plan.Draws ?? plan.Site;
+        if (order.Attempt is { Number: > 1 } attempt)
+            draws = draws.Named($"{plan.Site}:{attempt.Number}");
         var schedule = plan.Schedule ?? new BatchSchedule(plan.Run.Seed, draws, patients.Train.Count, plan.Training.Batch);
 
         // The number of steps is also reported, so withdrawals must not change it.

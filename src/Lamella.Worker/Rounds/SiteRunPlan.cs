@@ -45,6 +45,9 @@ public sealed record SiteRunPlan
     /// </summary>
     public IBatchSchedule? Schedule { get; init; }
 
+    /// <summary>Gets what the site adds to the sums of a masked run; null without masks.</summary>
+    internal MaskedSummands? Summands { get; init; }
+
     /// <summary>Creates a site's settings from the protocol.</summary>
     public static SiteRunPlan Create(StudyProtocol protocol, RunId run, SiteData data, ModelShape shape)
     {
@@ -61,6 +64,7 @@ public sealed record SiteRunPlan
             Draws = data.Draws,
             ReportedCounts = data.ReportedCounts,
             Sums = data.Sums,
+            Summands = MaskedLayout.Of(protocol, run.Strategy) is { } layout ? new MaskedSummands(protocol, run, data, layout) : null,
             MinimumCell = protocol.Reporting.MinimumCell,
             Ridge = spec is not LbfgsSpec regression ? 0 : regression.RidgeFor(shape) / protocol.Sites.Count(s => s.Role == SiteRole.Train),
         };

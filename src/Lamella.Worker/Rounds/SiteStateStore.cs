@@ -35,6 +35,13 @@ public sealed class SiteStateStore(string folder)
         return reader.BaseStream.Position < reader.BaseStream.Length ? state with { Lost = ReadArray(reader) } : state;
     }
 
+    /// <summary>Writes a result that depends on no state. It is not flushed: a repeated order computes it again.</summary>
+    internal (UpdateMade Update, string Path) Put(RoundOrder order, Action<Stream> write, UpdateMade report)
+    {
+        var path = Path.Combine(FolderOf(order), JobFolder.Update);
+        return (WriteUpdate(path, write, (bytes, sha256) => report with { Update = sha256, Bytes = bytes }), path);
+    }
+
     /// <summary>Commits update, state and report together, replacing an earlier result of the same order.</summary>
     /// <param name="state">The site's state after the round.</param>
     /// <param name="makeReport">Creates the report from the update's size and hash.</param>
@@ -45,15 +52,9 @@ public sealed class SiteStateStore(string folder)
         if (Directory.Exists(temporary))
             Directory.Delete(temporary, recursive: true);
         DurableFile.CreateFolder(folder);
-        UpdateMade? report = null;
 
         // The update is not flushed: the site makes its own copy durable before it sends it, and a lost one is made again.
-        DurableFile.WriteUnflushed(Path.Combine(temporary, JobFolder.Update), file =>
-        {
-            using var hashed = new HashingStream(file);
-            writeUpdate(hashed);
-            report = makeReport(hashed.Length, hashed.Sha256);
-        });
+        var report = WriteUpdate(Path.Combine(temporary, JobFolder.Update), writeUpdate, makeReport);
         DurableFile.Write(Path.Combine(temporary, StateFile), stream =>
         {
             using var writer = new BinaryWriter(stream, System.Text.Encoding.UTF8, leaveOpen: true);
@@ -73,12 +74,26 @@ public sealed class SiteStateStore(string folder)
         });
         DurableFile.Write(Path.Combine(temporary, ReportFile), stream => JsonSerializer.Serialize(stream, report));
         var committed = FolderOf(order);
-        if (Directory.Exists(committed))
-            Directory.Delete(committed, recursive: true);
+
+        // An earlier attempt may have committed the same round.
+        foreach (var (_, replaced) in Committed().Where(c => c.Path == committed || (order.Attempt is not null && c.Round == order.Round)).ToList())
+            Directory.Delete(replaced, recursive: true);
         DurableFile.PlaceFolder(temporary, committed);
         foreach (var old in Committed().OrderByDescending(c => c.Round).Skip(2).ToList())
             Directory.Delete(old.Path, recursive: true);
-        return (report!, Path.Combine(committed, JobFolder.Update));
+        return (report, Path.Combine(committed, JobFolder.Update));
+    }
+
+    private static UpdateMade WriteUpdate(string path, Action<Stream> write, Func<long, string, UpdateMade> makeReport)
+    {
+        UpdateMade? report = null;
+        DurableFile.WriteUnflushed(path, file =>
+        {
+            using var hashed = new HashingStream(file);
+            write(hashed);
+            report = makeReport(hashed.Length, hashed.Sha256);
+        });
+        return report!;
     }
 
     private static void WriteArray(BinaryWriter writer, float[] values)
@@ -102,7 +117,5 @@ public sealed class SiteStateStore(string folder)
             yield return (int.Parse(Path.GetFileName(path).Split('-')[1]), path);
     }
 
-    private string FolderOf(RoundOrder order) => FolderOf(order.Round, order.ModelSha256);
-
-    private string FolderOf(int round, string model) => Path.Combine(folder, JobFolder.NameOf(round, model));
+    private string FolderOf(RoundOrder order) => Path.Combine(folder, JobFolder.NameOf(order));
 }

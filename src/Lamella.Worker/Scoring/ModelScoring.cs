@@ -25,30 +25,36 @@ internal sealed class ModelScoring(JobFolder folder, StudyProtocol study, RunId 
     private TestedModel TestOwn(SiteExamples patients, Action<StepProgress> progress, CancellationToken cancellation)
     {
         var model = new LocalModel(folder.LocalOf(study, run), progress);
-        var path = model.File(protocol, shape, data.Draws.Named(ArmNames.Local(data.Site.Id)), run.Seed, patients, bags, cancellation);
-        using var file = File.OpenRead(path);
-        return new TestedModel(Convert.ToHexStringLower(SHA256.HashData(file)),
-            Predict(Safetensors.Read(file, shape.Manifest, path), patients, cancellation), model.IsUnfinished);
+        var own = model.Train(protocol, shape, data.Draws.Named(ArmNames.Local(data.Site.Id)), run.Seed, patients, bags, cancellation);
+        return new TestedModel(Hash(own), Predict(own, patients, cancellation), model.IsUnfinished);
     }
 
     private TestedModel TestFineTuned(float[] weights, SiteExamples patients, CancellationToken cancellation)
     {
         var tuned = new FineTuning(protocol, protocol.Strategies.First(s => s.Name == run.Strategy), shape, bags)
             .Run(weights, patients.Train, data.Site.Id, data.Draws, run.Seed, cancellation);
+        return new TestedModel(Hash(tuned), Predict(tuned, patients, cancellation));
+    }
+
+    private string Hash(float[] models)
+    {
         using var hashed = new HashingStream(Stream.Null);
-        Safetensors.Write(hashed, shape.Manifest, tuned);
-        return new TestedModel(hashed.Sha256, Predict(tuned, patients, cancellation));
+        Safetensors.Write(hashed, shape.Manifest, FoldModels.Select(protocol, models, null));
+        return hashed.Sha256;
     }
 
     private SeedScores Predict(float[] weights, SiteExamples patients, CancellationToken cancellation)
     {
         // Predict in reading order: the last bits of a product depend on its neighbours in the batch.
         var width = protocol.Task.Outputs;
-        var all = OutputScores.Of(protocol.Task, trainer.Predict(weights, patients.Test, cancellation));
+        var all = FoldModels.Score(protocol, trainer, weights, patients.Test, cancellation);
         var rows = patients.Test.Select((e, i) => (Patient: e, Scores: all[(i * width)..((i + 1) * width)]))
             .OrderBy(r => r.Patient.PatientId, StringComparer.Ordinal).ToList();
         return new SeedScores([.. rows.Select(r => r.Patient.PatientId)], new ScoredPatients(
             [.. rows.Select(r => r.Patient.Outcome.Value)], [.. rows.SelectMany(r => r.Scores)], width,
-            protocol.Task is SurvivalTask ? [.. rows.Select(r => r.Patient.Outcome.Time)] : null));
+            protocol.Task is SurvivalTask ? [.. rows.Select(r => r.Patient.Outcome.Time)] : null)
+        {
+            Groups = [.. rows.Select(r => r.Patient.Fold).OfType<int>()],
+        });
     }
 }

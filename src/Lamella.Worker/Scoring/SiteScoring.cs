@@ -18,7 +18,10 @@ public sealed class SiteScoring(JobFolder folder, StudyProtocol study, RunId run
             var (federated, own) = (models[0].Model.Patients, models.Find(m => m.Arm == ArmNames.OwnModels).Model);
             scores[0] = new ModelComparisons(folder, study, run, data.TestShare).AddTo(scores[0], new TestedPatients(federated.Patients,
                 federated.Scored.Outcome, federated.Scored.Time, federated.Scored.Scores, own?.Patients.Scored.Scores ?? [],
-                own?.IsUnfinished is true));
+                own?.IsUnfinished is true)
+            {
+                Folds = federated.Scored.Groups,
+            });
         }
 
         return [.. scores];

@@ -8,7 +8,9 @@ internal static class StudyStatusWriter
         output.WriteLine($"Study {study.Name} ({Readable.Hash(study.Study)}): {StatusText.Of(study.Status)}. "
             + $"Proposed by {EventDescriber.Plain(study.By)}. Purpose: {EventDescriber.Plain(study.Purpose)}");
         if (study.Runs.Any(r => r.Rounds > 0))
-            output.WriteLine($"  {Disclosure.ForEveryone}");
+            output.WriteLine($"  {study.Disclosure}");
+        if (study is { IsOver: false, Attempt: { } attempt })
+            output.WriteLine($"  {EventDescriber.Plain(attempt)}");
         var width = study.Sites.Max(s => s.Site.Length);
         foreach (var site in study.Sites)
             output.WriteLine(

@@ -55,7 +55,7 @@ internal sealed class SimulatedBasis : ReportBasis
     public override IEnumerable<string> GetLimits(ReportView view) => StudyLimits.Of(view);
 
     public override string DescribeSize(ReportView view) =>
-        ReportFormat.Count(view.Model.Sites.Sum(s => s.TrainPatients + s.TestPatients), "patient");
+        ReportFormat.Count(view.Model.Sites.Sum(s => s.CountPatients(view.Protocol)), "patient");
 
     public override string DescribeFigure(ArmSummary arm) => ReportFormat.Range(arm.Low, arm.High);
 

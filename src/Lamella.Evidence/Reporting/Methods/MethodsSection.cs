@@ -18,6 +18,7 @@ internal static class MethodsSection
         El("p", string.Join(' ', TrainingText.Federated(view))),
         El("p", string.Join(' ', TrainingText.Baselines(view))),
         ModelsSection.Methods(view),
+        view.Protocol.SecureAggregation is null ? null : new[] { El("h3", "Privacy"), El("p", string.Join(' ', PrivacyText.Describe(view))) },
         El("h3", "Statistical analysis"),
         El("p", Verdict(view)),
         El("p", view.Basis.DescribeStatistics(view.Protocol)),
@@ -29,9 +30,10 @@ internal static class MethodsSection
         var (sites, p) = (view.Model.Sites, view.Protocol);
         int train = sites.Sum(s => s.TrainPatients), test = sites.Sum(s => s.TestPatients);
         var external = p.Sites.Count(s => s.Role == SiteRole.External);
-        return $"The study included {view.Basis.DescribePatients(train + test)}"
+        return $"The study included {view.Basis.DescribePatients(sites.Sum(s => s.CountPatients(p)))}"
             + $" of {ReportFormat.Count(p.Sites.Length, "hospital")}"
-            + (p.Split is FoldSplit ? ". " : $": {train:#,0} for training and {test:#,0} for testing{view.Basis.Words.Counted}. ")
+            + (p.Split is FoldSplit or CrossValidation || p.Privacy is not null ? ". "
+                : $": {train:#,0} for training and {test:#,0} for testing{view.Basis.Words.Counted}. ")
             + (p.Include is { } criteria ? $"Inclusion criteria: {string.Join("; ", criteria.Select(c => c.Describe()))}. Patients in whom "
                 + "one of these was unknown were excluded. " : "")
             + (external > 0 && !p.IsEvaluation ? $"{ReportFormat.Count(external, "hospital")} only tested the models. " : "") + Split(p)
@@ -42,7 +44,8 @@ internal static class MethodsSection
 
     private static string Split(StudyProtocol p)
     {
-        var strata = p.Task is RegressionTask ? "" : $", stratified by {(p.Task is SurvivalTask ? "event" : "class")}";
+        var strata = p.Privacy is not null ? ", by one lot for each patient" : p.Task is RegressionTask ? ""
+            : $", stratified by {(p.Task is SurvivalTask ? "event" : "class")}";
         return p.Split switch
         {
             _ when p.IsEvaluation => "Each hospital tested the model on all its patients.",
@@ -51,6 +54,9 @@ internal static class MethodsSection
             FoldSplit f => $"Each hospital divided its patients at random into {f.Folds} folds{strata}, "
                 + (f.Seed is null ? "again for each seed, and tested each fold with a model of the others."
                     : "the same for every run; each run tested one fold with a model of the others."),
+            CrossValidation c => $"Each hospital divided its patients at random into {c.Folds} folds{strata}, again for each seed, and "
+                + "tested each fold with a model of the others; a result is the mean over folds. The released model was fitted to all "
+                + "patients, and was not tested itself.",
             _ => "The hospitals\u2019 tables say who is in the test set; it is the same for every seed.",
         };
     }
@@ -64,6 +70,8 @@ internal static class MethodsSection
             return "The study does not compare federated models with those of single hospitals.";
         var question = $"The main comparison is the difference in {view.MetricName} between the federated model ({p.Strategies[0].Name}) "
             + "and each hospital\u2019s own model on that hospital\u2019s test patients, averaged over hospitals with equal weight. ";
+        if (p.Privacy is not null)
+            return question + "With differential privacy there is one fit on one split, so the study gives no verdict on it.";
         if (!view.Basis.CanHaveInterval(p))
             return question + "The hospitals did not sign what its interval needs.";
         return question + "Its interval covers chance in training (variance over seeds) and in the choice of patients (DeLong or "

@@ -10,7 +10,9 @@ internal static class TrainingText
         if (p.Start is { } start)
             yield return $"{(p.IsEvaluation ? "The study trained nothing: it tested" : "Training started from")} a finished model, whose "
                 + $"weights have the SHA-256 {start.Model}.";
-        if (p.IsEvaluation)
+        if (p.Privacy is not null)
+            yield return "The federated model was trained with noise; see Privacy.";
+        if (p.IsEvaluation || p.Privacy is not null)
             yield break;
         if (p.Strategies.Any(s => s is not LbfgsSpec))
         {
@@ -62,7 +64,9 @@ internal static class TrainingText
         {
             var start = $"For comparison, {string.Join(" and ", names)} {(names.Length > 1 ? "were" : "was")} ";
             yield return p.Strategies.Any(s => s is LbfgsSpec)
-                ? start + "fitted as the same regression with the same penalty, until no weight changed by more than 1e-7."
+                ? start + (p.Privacy is null ? "fitted as the same regression with the same penalty" : "fitted as a ridge regression")
+                    + (p.SecureAggregation is { Blur: true } ? ", on all columns and without secret weights or jitter" : "")
+                    + ", until no weight changed by more than 1e-7."
                 : start + $"trained from the same initial weights with the same loss: {Budget(p)}, with batches of "
                     + $"{ReportFormat.Count(b.Batch > 0 ? b.Batch : p.Training.Batch, "patient")}; optimiser: "
                     + $"{Optimiser(b.Optimiser ?? p.Training.Optimiser)}"
@@ -79,7 +83,10 @@ internal static class TrainingText
                     : $"It took {BaselineSpec.FineTuningPasses} passes at {BaselineSpec.FineTuningRate} times the learning rate.");
         if (b.LeftOut is true)
             yield return "For each hospital, a federated model was also trained without it, and tested on its test patients.";
-        yield return p.Strategies.All(s => s is LbfgsSpec)
+        yield return p.Privacy is not null ? "Only the federated model was trained with noise."
+            : p.Strategies.All(s => s is LbfgsSpec) && p.SecureAggregation is { Blur: true }
+            ? "A seed decides who is in the test set, unless the tables do; secret weights are the same under all seeds."
+            : p.Strategies.All(s => s is LbfgsSpec)
             ? "Such a fit has no chance in it; seeds differ only where the split does."
             : "A seed decides the initial weights, the order of the patients and dropout"
                 + (p.Split is SeededSplit { Seed: null } or FoldSplit ? ", and who is in the test set." : ".");
@@ -122,6 +129,7 @@ internal static class TrainingText
         FedAvgMSpec s => $"server momentum {s.Momentum} (Hsu et al. 2019), server learning rate {s.ServerLearningRate}",
         CyclicSpec => "the hospitals train one after the other on the same model (Chang et al. 2018)",
         LbfgsSpec s => "a regression fitted with L-BFGS (Liu and Nocedal 1989) on the gradient over all training patients, "
+            + (p.SecureAggregation is { Blur: true } ? "at most " : "")
             + $"{ReportFormat.Count(s.Rounds ?? p.Training.Rounds, "round")} of one gradient each, without batches or a learning rate"
             + (p.Training.EarlyStopping is null ? "" : "; patients of the validation sets were left out")
             + $"; ridge penalty {s.RidgeFor(UpdateLayout.ShapeOf(p)):0.#####} on half the sum of squared weights, "

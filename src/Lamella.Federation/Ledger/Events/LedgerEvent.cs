@@ -40,6 +40,9 @@ namespace Lamella.Federation;
 [JsonDerivedType(typeof(RoundClosed), "round-closed")]
 [JsonDerivedType(typeof(RoundAggregated), "round-aggregated")]
 [JsonDerivedType(typeof(RoundRecorded), "round-recorded")]
+[JsonDerivedType(typeof(AttemptOpened), "attempt-opened")]
+[JsonDerivedType(typeof(MaskKeyOffered), "mask-key-offered")]
+[JsonDerivedType(typeof(RunRestarted), "run-restarted")]
 public abstract record LedgerEvent
 {
     private protected LedgerEvent()

@@ -86,7 +86,11 @@ public sealed record CountedUpdate(SiteId Site, int Round, string Update, long S
 /// <param name="ServerState">Blobs of the next server state.</param>
 /// <param name="Aggregates">Blob of the totals; preparation rounds only.</param>
 public sealed record RoundAggregated(RunId Run, int Round, string Model, ImmutableArray<string> ServerState, string? Aggregates)
-    : LedgerEvent;
+    : LedgerEvent
+{
+    /// <summary>Gets what else the sum of a masked round tells; null without masks.</summary>
+    public MaskedTotals? Totals { get; init; }
+}
 
 /// <summary>R8: the round is complete.</summary>
 public sealed record RoundRecorded(RunId Run, int Round) : LedgerEvent;

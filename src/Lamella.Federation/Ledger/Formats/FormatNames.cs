@@ -24,10 +24,11 @@ internal static class FormatNames
         ]),
         (3,
         [
-            "model-scored.overClinical",
+            "attempt-opened", "mask-key-offered", "model-scored.overClinical", "round-aggregated.totals", "round-opened.kind: counting",
+            "run-restarted",
             "bags.standardise: reusable", "earlyStopping.minPatients", "earlyStopping.minRounds", "include", "inputs.standardise: reusable",
-            "model.clinicalSpeed", "model.head: attention", "model.outcomeScale", "models", "primary", "split.validationShare",
-            "training.updatePrecision",
+            "model.clinicalSpeed", "model.head: attention", "model.outcomeScale", "models", "primary", "privacy", "secureAggregation",
+            "split.kind: cross-validation", "split.validationShare", "training.updatePrecision",
         ]),
     ];
 

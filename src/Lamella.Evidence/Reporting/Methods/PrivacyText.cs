@@ -1,0 +1,36 @@
+namespace Lamella.Evidence;
+
+/// <summary>Describes masks, blur and differential privacy for the methods of a paper.</summary>
+internal static class PrivacyText
+{
+    public static IEnumerable<string> Describe(ReportView view)
+    {
+        var p = view.Protocol;
+        if (p.SecureAggregation is not { } masks)
+            yield break;
+        yield return "Hospitals masked their updates in pairs (ECDH on P-256, AES-256 in counter mode), so that only the sum over all of them "
+            + "could be read. Results on each hospital\u2019s test patients were not masked.";
+        if (p.Privacy is null && p.Strategies.Any(s => s is LbfgsSpec))
+            yield return "Every hospital repeated each step of a regression from the signed sums.";
+        if (masks.Blur && p.Strategies.Any(s => s is LbfgsSpec))
+            yield return $"Each patient had a secret weight between {Blur.MinWeight} and {Blur.MinWeight + 1} in the fit, and each sum of "
+                + $"gradients carried Gaussian jitter of standard deviation {Blur.Jitter}; a fit ended when its gradient was shorter than "
+                + "twice the jitter\u2019s expected length. Weights and jitter are measured heuristics, not a guarantee of privacy.";
+        if (RareCodes.AreCounted(p))
+            yield return $"Columns that fewer than about {RareCodes.MinCount} patients had, counting at most {RareCodes.Cap} of a hospital, "
+                + "were left out of the federated model, as were columns that nearly repeat an earlier one or reveal a rare rest: "
+                + (view.Model.DroppedColumns.IsEmpty ? "none" : string.Join("; ", view.Model.DroppedColumns)) + ".";
+        if (view.Model.Attempts > 1)
+            yield return $"Training took {view.Model.Attempts} attempts, because hospitals or patients changed; regressions started again "
+                + "each time, other models continued.";
+        if (p.Privacy is not { } privacy)
+            yield break;
+        yield return $"Training had differential privacy for each training patient (epsilon {privacy.Epsilon}, delta 1e-5"
+            + $"{(privacy.SharedBy > 1 ? $", shared by {privacy.SharedBy} models" : "")}): {PrivacySpec.Steps} steps of gradient descent with "
+            + $"momentum on all patients\u2019 gradients, each clipped to norm {PrivacySpec.Clip}, with Gaussian noise of multiplier "
+            + $"{1 / Math.Sqrt(privacy.GetStepCost()):0.#} from every half of the hospitals; the last {PrivacySpec.Steps / 2} models were "
+            + $"averaged. {Disclosure.DescribeGuarantee(p).Replace('\'', '\u2019')}";
+        if (privacy.Cuts is { } cuts)
+            yield return $"Survival was modelled as a discrete-time hazard with one baseline, with cuts at {string.Join(", ", cuts)}.";
+    }
+}

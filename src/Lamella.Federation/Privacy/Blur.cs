@@ -1,0 +1,40 @@
+namespace Lamella.Federation;
+
+/// <summary>
+/// Draws a hospital's secret weights and noise for one attempt. They also depend on who its patients are, so that two sums never differ by
+/// one patient alone. Weights and jitter are measured heuristics; only the noise of differential privacy gives a guarantee.
+/// </summary>
+public sealed class Blur
+{
+    /// <summary>Standard deviation of the noise on each gradient sum, over all hospitals.</summary>
+    public const double Jitter = 0.1;
+
+    /// <summary>The lowest weight of a patient; the highest is 1 more.</summary>
+    public const double MinWeight = 0.5;
+
+    private readonly DrawSource draws;
+    private readonly Dictionary<string, double> weights;
+
+    /// <param name="patients">The ids of all of the hospital's patients in the study.</param>
+    public Blur(DrawSource source, SiteId site, int attempt, IEnumerable<string> patients)
+    {
+        var ids = patients.Distinct().Order(StringComparer.Ordinal).ToList();
+        draws = source.Named($"{site}:{attempt}:{Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(ids)))}");
+        var stream = draws.Open(0, Purposes.SecretWeights);
+        weights = ids.ToDictionary(id => id, _ => MinWeight + stream.NextDouble());
+    }
+
+    /// <summary>Gets a patient's weight, the same in all fits and counts of the attempt.</summary>
+    public double WeightOf(string patient) => weights[patient];
+
+    /// <summary>Adds the noise of the counts, which is the same for all runs: asking again must not average it away.</summary>
+    public float[] AddToCounts(double[] counts, int sites) =>
+        Add(counts, RareCodes.Noise / Math.Sqrt(sites), draws.Open(0, Purposes.CountNoise));
+
+    /// <summary>Adds fresh Gaussian noise to the gradients of a round.</summary>
+    public float[] AddToGradients(double[] sums, double deviation, RunId run, int round) =>
+        Add(sums, deviation, draws.Open(run.Seed, $"{Purposes.GradientNoise}:{run.Strategy}", (ulong)round));
+
+    private static float[] Add(double[] values, double deviation, RandomStream stream) =>
+        Array.ConvertAll(values, value => (float)(value + (deviation * stream.NextGaussian())));
+}

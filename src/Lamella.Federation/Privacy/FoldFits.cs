@@ -1,0 +1,30 @@
+namespace Lamella.Federation;
+
+/// <summary>
+/// Numbers the fits of a masked regression: first the fit on all training patients, then the folds of each seed of a cross-validation.
+/// </summary>
+public static class FoldFits
+{
+    /// <summary>Gets the number of folds of a seed; 0 without cross-validation.</summary>
+    public static int FoldsOf(StudyProtocol protocol) => (protocol.Split as CrossValidation)?.Folds ?? 0;
+
+    /// <summary>Gets the number of fits.</summary>
+    public static int Count(StudyProtocol protocol) => 1 + (protocol.Seeds.Length * FoldsOf(protocol));
+
+    /// <summary>Gets the fit that leaves out a fold of a seed.</summary>
+    public static int IndexOf(StudyProtocol protocol, ulong seed, int fold) =>
+        1 + (protocol.Seeds.IndexOf(seed) * FoldsOf(protocol)) + fold;
+
+    /// <summary>
+    /// Gets the run that trains the fits of another; null if the run trains its own. Seeds with the same training patients share their
+    /// fits, since repeated ones would average the jitter away.
+    /// </summary>
+    public static RunId? FindLeader(StudyProtocol study, RunId run) =>
+        AreShared(study, run.Strategy) && study.Seeds.Min() is var first && first != run.Seed ? run with { Seed = first } : null;
+
+    /// <summary>Gets the number of a strategy's runs that have rounds.</summary>
+    public static int CountTrainedRuns(StudyProtocol study, string strategy) => AreShared(study, strategy) ? 1 : study.Seeds.Length;
+
+    private static bool AreShared(StudyProtocol study, string strategy) => study.SecureAggregation is { Blur: true }
+        && (study.Split is CrossValidation || study.Split.IsSameForAllSeeds) && study.Strategies.First(s => s.Name == strategy) is LbfgsSpec;
+}

@@ -1,0 +1,76 @@
+namespace Lamella.Federation;
+
+/// <summary>Lists what masks, blur, cross-validation and noise need of a protocol. Readers of files and of the ledger both apply it.</summary>
+public static class MaskRequirements
+{
+    /// <summary>Maximum number of fits in one vector: each further one averages jitter away.</summary>
+    public const int MaxFits = 51;
+
+    private const string WithoutMasks = "or remove secureAggregation";
+
+    /// <summary>Gets the settings of a study that contradict each other.</summary>
+    public static IEnumerable<MaskConflict> FindConflicts(StudyProtocol study) => study.EachModel()
+        .SelectMany(model => OfMasks(model).Concat(OfFolds(model)).Concat(OfNoise(model, study.Strategies.Length))).Where(row => row.Applies).Select(row => row.Conflict)
+        .Distinct();
+
+    private static (bool Applies, MaskConflict Conflict)[] OfMasks(StudyProtocol p) => p.SecureAggregation is not { } masks ? [] :
+    [
+        (masks is not { DeadlineHours: > 0 and <= 1e5, Attempts: > 0 }, new("secureAggregation", "Its limits are invalid.", "positive limits")),
+        (p.IsEvaluation, new("secureAggregation", "The study trains nothing.", "without secureAggregation")),
+        (p.MainSites.Length > FixedPoint.MaxSites || (p.MainSites.Length < 2 && p.Privacy is null),
+            new("secureAggregation", "Masks hide a hospital among others.", $"2 to {FixedPoint.MaxSites} training sites; {WithoutMasks}")),
+        (p.Aggregation is not null || p.NormFactor is not null, new(p.Aggregation is null ? "normFactor" : "aggregation",
+            "It needs each hospital's update, which masks hide.", $"the weighted mean; {WithoutMasks}")),
+        (p.Late is not null, new("late", "The masks of a round cancel only in that round.", $"without late; {WithoutMasks}")),
+        (p.Strategies.Any(s => s is CyclicSpec), new("strategies", "A round of cyclic has one update.", $"another strategy; {WithoutMasks}")),
+        (p.Training.UpdatePrecision == UpdatePrecision.Bfloat16,
+            new("training.updatePrecision", "Masked updates are exact integers.", $"float32; {WithoutMasks}")),
+        (p.Start is not null && !p.IsEvaluation && (p.Privacy is not null || p.Strategies.Any(s => s is LbfgsSpec)),
+            new("start", "Masked regressions and models with noise begin at fixed weights.", $"without start; {WithoutMasks}")),
+        (masks.Blur && p.Strategies.Any(s => s is LbfgsSpec) && p.Task is SurvivalTask { Loss: not CoxLoss.Breslow },
+            new("task.loss", "Secret weights need Breslow's loss.", "breslow; or secureAggregation: {blur: off}")),
+        (masks.Blur && p.Strategies.Any(s => s is LbfgsSpec) && p.Inputs.Standardise == Standardisation.None && HasNumbers(p),
+            new("inputs.standardise", "Jitter is measured in each number's spread.", "declared, site or federated")),
+    ];
+
+    private static (bool Applies, MaskConflict Conflict)[] OfFolds(StudyProtocol p) => p.Split is not CrossValidation folds ? [] :
+    [
+        (p.SecureAggregation is not { Blur: true }, new("split", "The exact gradients of all folds together reveal patients.",
+            "cross-validation with secureAggregation and its blur; or split: {kind: seeded, testShare: 0.3}")),
+        (p.Strategies.Any(s => s is not LbfgsSpec) || folds.ValidationShare is not null || p.Training.EarlyStopping is not null,
+            new("split", "Only regressions are cross-validated in one run.", "lbfgs alone; or split: {kind: seeded, testShare: 0.3}")),
+        (p.Tune is not null || p.Inputs.IsHarmonised, new("split", "Settings and scales would be chosen on tested patients.",
+            "without tune and harmonised inputs; or split: {kind: folds, folds: 5}")),
+        (p.Baselines.LeftOut is true && p.MainSites.Length < SecureAggregationSpec.UsualMinSites,
+            new("baselines.leftOut", "Without one of two hospitals there is no masked sum.", "three training sites or more")),
+        (folds.Folds < 2 || (long)folds.Folds * p.Seeds.Length >= MaxFits,
+            new("split", "Each further fit averages jitter away.", $"seeds times folds of at most {MaxFits - 1}")),
+    ];
+
+    private static (bool Applies, MaskConflict Conflict)[] OfNoise(StudyProtocol p, int models) => p.Privacy is not { } privacy ? [] :
+    [
+        (privacy.Epsilon is not (> 0 and <= 1000) || p.SecureAggregation is not { Blur: false } || p.Seeds.Length != 1
+            || p.Split is not ((ColumnSplit or SeededSplit) and { ValidationShare: null }) || p.Inputs.SmallestGroup is not null
+            || p.Training is not { Rounds: PrivacySpec.Steps, EarlyStopping: null } || p.Strategies.Any(s => s.Rounds is not null),
+            new("privacy", $"Noise covers one fit of {PrivacySpec.Steps} steps on one split.", "the settings that a protocol's file gets")),
+        (privacy.SharedBy < models, new("privacy.sharedBy", "Every model spends its part of epsilon.", $"{models} or more")),
+        (p.Tune is not null || !p.Training.KeepLocal.IsEmpty || p.Baselines.LeftOut is true,
+            new("privacy", "Noise covers one shared model with fixed settings.", "without tune, keepLocal and baselines.leftOut")),
+        ((HasNumbers(p) && p.Inputs.Standardise is Standardisation.Site or Standardisation.Harmonised)
+            || p.Inputs.Bags?.Standardise is Standardisation.Site or Standardisation.Harmonised,
+            new("inputs", "A hospital's own scale lets one patient change the rows of all others.", "standardise: declared; for bags, reusable")),
+        (p.Task is SurvivalTask && p.Strategies.Any(s => s is not LbfgsSpec), new("privacy",
+            "Cox's loss mixes patients, so a network cannot learn survival with noise.", "a regression; draft it with --head linear")),
+        (p.Task is SurvivalTask
+            ? privacy.Cuts is not { IsEmpty: false } cuts || cuts.Prepend(0).Zip(cuts).Any(c => c.First >= c.Second) : privacy.Cuts is not null,
+            new("privacy", "Survival with noise needs rising times that divide the follow-up; other tasks have none.",
+                "privacy: {epsilon: 5, cuts: [365, 730, 1095, 1825, 2920]}, in the unit of the time")),
+    ];
+
+    private static bool HasNumbers(StudyProtocol p) => !CovariateLayout.Numbers(p).IsEmpty;
+}
+
+/// <summary>A setting that contradicts another.</summary>
+/// <param name="Key">Its path in the protocol.</param>
+/// <param name="Allowed">What would be valid.</param>
+public sealed record MaskConflict(string Key, string Fault, string Allowed);

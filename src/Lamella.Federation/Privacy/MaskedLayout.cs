@@ -1,0 +1,84 @@
+using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
+
+namespace Lamella.Federation;
+
+/// <summary>
+/// Defines what the sites of a masked run add up in each kind of round. Every value is a sum over patients; a training round ends in the
+/// sums behind its losses.
+/// </summary>
+public sealed class MaskedLayout
+{
+    /// <summary>Values behind the two losses of a round: each a split sum, and its patients.</summary>
+    public const int LossValues = 6;
+
+    /// <summary>Values of each summed column: its count, and its sum and sum of squares, both split.</summary>
+    private const int ColumnValues = 5;
+
+    private static readonly ConditionalWeakTable<StudyProtocol, ConcurrentDictionary<string, MaskedLayout>> Known = [];
+
+    private readonly StrategySpec spec;
+    private readonly VectorFormat update;
+    private readonly int columns;
+
+    private MaskedLayout(StudyProtocol study, string strategy)
+    {
+        var model = study.ForModel(strategy);
+        spec = model.Strategies.First(s => s.Name == strategy);
+        var shape = UpdateLayout.ShapeOf(model);
+        Codes = RareCodes.AreCounted(model) ? new RareCodes(model) : null;
+        Fits = FitPlan.Create(study, spec, shape);
+        update = Fits?.Format ?? new VectorFormat(shape.Manifest.Shared(), UpdateLayout.Parts(FederatedStrategies.Create(spec)));
+        columns = CovariateLayout.Summed(model).Length;
+    }
+
+    /// <summary>Gets how rare codes are counted; null if the run does not count them.</summary>
+    public RareCodes? Codes { get; }
+
+    /// <summary>Gets the fits that the run steps by summed gradients; null if sites train the model themselves.</summary>
+    public FitPlan? Fits { get; }
+
+    /// <summary>Gets the layout of a strategy's runs; null in a study without masks.</summary>
+    public static MaskedLayout? Of(StudyProtocol study, string strategy) => study.SecureAggregation is null ? null
+        : Known.GetValue(study, _ => []).GetOrAdd(strategy, _ => new MaskedLayout(study, strategy));
+
+    /// <summary>Gets the format in which the worker writes its part of a counting or training round.</summary>
+    public VectorFormat FormatOf(RoundKind kind) => kind == RoundKind.Counting ? Codes!.Format : update;
+
+    /// <summary>Gets the number of values of a round.</summary>
+    public long CountOf(RoundKind kind) => kind == RoundKind.Preparation ? (long)ColumnValues * columns
+        : FormatOf(kind).Count + (kind == RoundKind.Training ? LossValues : 0);
+
+    /// <summary>Gets the length of a round's masked files, in bytes.</summary>
+    public long LengthOf(RoundKind kind) => MaskedWriter.GetLength(CountOf(kind));
+
+    /// <summary>Gets the factor that turns what a worker wrote into a sum: the change of a network counts once for each patient.</summary>
+    public long FactorOf(RoundKind kind, long samples) =>
+        kind != RoundKind.Training || Fits is not null || spec is ScaffoldSpec { Weighting: ScaffoldWeighting.Uniform } ? 1 : samples;
+
+    /// <summary>Gets the values of a site's losses.</summary>
+    public static double[] Encode(UpdateMade update) =>
+    [
+        .. FixedPoint.Split((update.Loss ?? 0) * update.Samples), update.Loss is null ? 0 : update.Samples,
+        .. FixedPoint.Split((update.HoldoutLoss ?? 0) * update.HoldoutSamples), update.HoldoutSamples,
+    ];
+
+    /// <summary>Gets the values of a site's sums for scaling.</summary>
+    public static double[] Encode(ColumnSums sums) => [.. sums.Count.SelectMany((count, c) =>
+        (double[])[count, .. FixedPoint.Split(sums.Sum[c]), .. FixedPoint.Split(sums.SumOfSquares[c])])];
+
+    /// <summary>Gets the mean losses of a training round from its last <see cref="LossValues"/> sums.</summary>
+    public static MaskedTotals DecodeLosses(ReadOnlySpan<double> sums)
+    {
+        static double? Mean(ReadOnlySpan<double> loss) => loss[2] > 0 ? FixedPoint.Join(loss) / loss[2] : null;
+        return new MaskedTotals { Loss = Mean(sums), HoldoutLoss = Mean(sums[(LossValues / 2)..]) };
+    }
+
+    /// <summary>Gets the totals for scaling from the sums of a preparation round.</summary>
+    internal static ColumnSums DecodeColumns(double[] sums)
+    {
+        var each = sums.Chunk(ColumnValues).ToList();
+        return new ColumnSums([.. each.Select(c => (long)c[0])], [.. each.Select(c => FixedPoint.Join(c.AsSpan(1)))],
+            [.. each.Select(c => Math.Max(0, FixedPoint.Join(c.AsSpan(3))))]);
+    }
+}

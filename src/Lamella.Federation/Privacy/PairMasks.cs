@@ -1,0 +1,23 @@
+namespace Lamella.Federation;
+
+/// <summary>A site's secrets with all other sites of an attempt. Of each pair, the lower id adds the mask and the other subtracts it.</summary>
+public sealed class PairMasks
+{
+    private const int KeyBytes = 32;
+
+    private readonly Pair[] pairs;
+
+    internal PairMasks(Pair[] pairs) => this.pairs = pairs;
+
+    /// <summary>Opens a masked file. Two different files of one context give their difference away.</summary>
+    /// <param name="context">Hash of the ledger entry that published the round.</param>
+    /// <param name="count">The number of values that will be written.</param>
+    public MaskedWriter Open(Stream target, string context, long count) => new(target, count, Array.ConvertAll(pairs, pair =>
+    {
+        var cipher = Aes.Create();
+        cipher.Key = HKDF.DeriveKey(HashAlgorithmName.SHA256, pair.Secret, KeyBytes, Convert.FromHexString(context), pair.Info);
+        return (cipher, pair.Adds);
+    }));
+
+    internal sealed record Pair(byte[] Secret, byte[] Info, bool Adds);
+}

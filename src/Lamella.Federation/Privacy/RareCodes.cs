@@ -1,0 +1,92 @@
+namespace Lamella.Federation;
+
+/// <summary>
+/// Finds the clinical columns that describe few patients of the whole federation, by one masked sum of capped counts. A gradient's entry
+/// for such a column is a sum over those few; so is the difference of two columns that nearly agree, and what a variable's other codes
+/// leave over. This is a measured heuristic, not a guarantee.
+/// </summary>
+public sealed class RareCodes
+{
+    /// <summary>What one hospital adds to a count at most, so that no column stays on the strength of a single hospital.</summary>
+    public const double Cap = 10;
+
+    /// <summary>The smallest count of a column that stays.</summary>
+    public const double MinCount = 15;
+
+    /// <summary>Standard deviation of the noise on each count, over all hospitals.</summary>
+    public const double Noise = 1;
+
+    /// <summary>Maximum number of columns that are compared in pairs.</summary>
+    private const int MaxPaired = 512;
+
+    private readonly (string Name, Variable Variable)[] columns;
+    private readonly (int First, int Second)[] pairs;
+
+    public RareCodes(StudyProtocol model)
+    {
+        var variables = model.Inputs.Clinical.Select(name => model.Dictionary.First(v => v.Name == name));
+        columns = [.. variables.SelectMany(v => CovariateLayout.Columns([v], [v.Name]).Select(name => (name, v)))];
+        var paired = Enumerable.Range(0, columns.Length).Where(c => columns[c].Variable.Typical is null or (>= 0 and <= 1))
+            .Take(MaxPaired).ToList();
+        pairs = [.. from second in paired
+                    from first in paired
+                    where first < second && columns[first].Variable.Name != columns[second].Variable.Name
+                    select (first, second)];
+        Format = new VectorFormat(new ParameterManifest([new("counts", [columns.Length + pairs.Length, 2], InitLaw.Zeros, 0)]), [""]);
+    }
+
+    /// <summary>Gets the format of a hospital's counts.</summary>
+    public VectorFormat Format { get; }
+
+    /// <summary>Gets whether a model's runs count codes: under blur, if a dropped column's weight stays 0.</summary>
+    public static bool AreCounted(StudyProtocol model) =>
+        model is { SecureAggregation.Blur: true, Inputs.Clinical.IsEmpty: false } && CovariateLayout.StartsAtZero(model);
+
+    /// <summary>Counts a hospital's patients: who has each code and who has not, then where two columns agree and differ.</summary>
+    /// <param name="rows">The columns of each patient, not scaled.</param>
+    /// <param name="weights">The secret weight of each patient.</param>
+    public double[] Count(IReadOnlyList<double[]> rows, IReadOnlyList<double> weights)
+    {
+        var isBinary = Enumerable.Range(0, columns.Length).Select(c => rows.All(row => row[c] is 0 or 1)).ToArray();
+        var counts = new List<double>();
+        for (var c = 0; c < columns.Length; c++)
+        {
+            var usual = isBinary[c] ? 0 : rows.CountBy(row => row[c]).MaxBy(value => value.Value).Key;
+            counts.AddRange(Sum(row => row[c] != usual), Sum(row => !isBinary[c] || row[c] == 0));
+        }
+
+        foreach (var (first, second) in pairs)
+        {
+            var areBinary = isBinary[first] && isBinary[second];
+            counts.AddRange(Sum(row => !areBinary || row[first] == row[second]), Sum(row => row[first] != row[second]));
+        }
+
+        return [.. counts];
+
+        double Sum(Func<double[], bool> isCounted)
+        {
+            var sum = 0.0;
+            for (var patient = 0; patient < rows.Count && sum < Cap; patient++)
+                sum += isCounted(rows[patient]) ? weights[patient] : 0;
+            return Math.Min(Cap, sum);
+        }
+    }
+
+    /// <summary>Gets the columns that no model of the attempt uses, from the counts of all hospitals.</summary>
+    public ImmutableArray<string> Choose(double[] totals)
+    {
+        bool IsRare(int place) => Math.Min(totals[2 * place], totals[(2 * place) + 1]) < MinCount;
+        var isDropped = Enumerable.Range(0, columns.Length).Select(IsRare).ToArray();
+        foreach (var (place, (first, second)) in pairs.Index())
+            isDropped[second] |= !isDropped[first] && IsRare(columns.Length + place);
+
+        // All patients less those with the remaining codes are those with the dropped ones.
+        foreach (var codes in Enumerable.Range(0, columns.Length).GroupBy(c => columns[c].Variable.Name))
+        {
+            if (codes.Any(c => isDropped[c]) && codes.Any(c => !isDropped[c]) && codes.All(c => !isDropped[c] || totals[2 * c] < MinCount))
+                isDropped[codes.Last(c => !isDropped[c])] = true;
+        }
+
+        return [.. columns.Where((_, c) => isDropped[c]).Select(c => c.Name)];
+    }
+}

@@ -1,0 +1,19 @@
+using System.Text.Json.Serialization;
+
+namespace Lamella.Federation;
+
+/// <summary>What an order has only under masks.</summary>
+/// <param name="Number">The attempt.</param>
+/// <param name="Sites">The number of its sites.</param>
+/// <param name="Dropped">The clinical columns that the attempt has dropped.</param>
+/// <param name="KeepsState">Whether the site trains from a state of its own, and does not merely sum over its patients.</param>
+public sealed record AttemptOrder(int Number, int Sites, ImmutableArray<string> Dropped, bool KeepsState)
+{
+    /// <summary>Gets the ledger entry that published the round, under which the site masks; the worker does not get it.</summary>
+    [JsonIgnore]
+    public Head Context { get; init; } = Head.Empty;
+
+    /// <summary>Gets the state of the run, whose last step the site repeats; the worker does not get it.</summary>
+    [JsonIgnore]
+    public RunState? Run { get; init; }
+}

@@ -1,0 +1,116 @@
+namespace Lamella.Federation;
+
+/// <summary>
+/// Decides when an attempt of a masked study begins, and with whom. The quorum decides who is in it; afterwards every round needs all.
+/// </summary>
+public static class AttemptRules
+{
+    /// <summary>How often one approval lets the list of sites become shorter: two sums over different lists reveal their difference.</summary>
+    public const int MaxShortenings = 1;
+
+    /// <summary>Gets the attempt that must begin now; null for none.</summary>
+    /// <param name="time">Milliseconds since 1970 UTC.</param>
+    public static AttemptOpened? DecideNext(FederationState state, StudyState study, long time)
+    {
+        if (study.Protocol.SecureAggregation is null || study.Cancellation is not null)
+            return null;
+        var able = GetAbleSites(state, study, time);
+        if (study.Attempt is not { } attempt)
+            return study.TrainingSites.All(study.Answers.ContainsKey) || time >= DeadlineOf(study, study.AnsweredAt) ? Open(able, "") : null;
+
+        var runs = state.OpenRuns.Where(r => r.ProtocolSha256 == study.Study).Select(state.RunOf)
+            .Where(r => r.Phase is RunPhase.Collecting or RunPhase.Waiting && r.Masks!.Attempt == attempt.Number).ToList();
+        var excluded = runs.SelectMany(r => r.CurrentRound!.Sites.Values)
+            .Where(s => s.Stage == SiteStage.Excluded && attempt.Sites.ContainsKey(s.Site)).ToLookup(IsLeaving, s => s.Site);
+        var gone = attempt.Sites.Keys.Except(able).Union(excluded[false]).ToList();
+        if (gone.Count > 0)
+            return Open([.. attempt.Sites.Keys.Except(gone)], $"{Names(gone)} can no longer take part");
+        if (excluded[true].Any())
+            return Open([.. attempt.Sites.Keys], $"{Names(excluded[true].Distinct())} cannot continue the attempt");
+        var absent = runs.Select(r => FindAbsent(state, r)).Append(FindKeyless(study))
+            .Where(wait => time >= wait.Deadline).SelectMany(wait => wait.Sites).Distinct().ToList();
+        return absent.Count == 0 ? null : Open([.. attempt.Sites.Keys.Except(absent)], $"{Names(absent)} stayed away");
+
+        AttemptOpened? Open(ImmutableArray<SiteId> sites, string reason) => GetShortfall(study, sites, time) is not null ? null
+            : new AttemptOpened(study.Study, (study.Attempt?.Number ?? 0) + 1, sites, reason);
+    }
+
+    /// <summary>Gets the reason why a site's approval does not cover the current attempt; null if it does.</summary>
+    public static string? GetUncoveredReason(StudyState study, SiteId site)
+    {
+        if (study.Attempt is not { } attempt || attempt.Keys.ContainsKey(site) || !attempt.Sites.ContainsKey(site))
+            return null;
+        var (use, covered) = (study.UseOf(site).Enter(attempt), study.Protocol.SecureAggregation!.Attempts);
+        return use.Attempts > covered ? $"must approve again: its approval covers {covered} attempts"
+            : use.Shortenings > MaxShortenings ? "must approve again: its approval covers one attempt with fewer hospitals" : null;
+    }
+
+    /// <summary>Describes a study's attempt, and how many more the approvals of some sites cover; null without one.</summary>
+    public static string? Describe(StudyState study, IEnumerable<SiteId> sites)
+    {
+        if (study.Attempt is not { } attempt)
+            return null;
+        var used = sites.Where(attempt.Sites.ContainsKey).Max(s => (int?)study.UseOf(s).Attempts + (attempt.Keys.ContainsKey(s) ? 0 : 1));
+        var left = study.Protocol.SecureAggregation!.Attempts - used;
+        return $"attempt {attempt.Number} with {Names(attempt.Sites.Keys)}{(attempt.Reason.Length > 0 ? $", because {attempt.Reason}" : "")}"
+            + (left is null ? "" : left < 0 ? "; it needs a new approval"
+                : "; a withdrawal, a restore or a lost hospital begins a new attempt, "
+                    + (left == 0 ? "which needs a new approval" : $"and the approval covers {left} more"));
+    }
+
+    /// <summary>Describes whom a masked run waits for, and what happens when; null if no deadline applies.</summary>
+    public static string? DescribeWait(FederationState state, RunState run, long time)
+    {
+        var study = state.StudyOf(run.Run);
+        if (study.Protocol.SecureAggregation is null)
+            return null;
+        if (study.Attempt is not { } attempt)
+        {
+            var silent = study.TrainingSites.Where(s => !study.Answers.ContainsKey(s)).ToList();
+            return silent.Count == 0 || GetShortfall(study, GetAbleSites(state, study, time), time) is not null ? null
+                : $"waits for the answer of {Names(silent)}; starts without it on {Date(DeadlineOf(study, study.AnsweredAt))}";
+        }
+
+        var (absent, deadline) = attempt.HasAllKeys ? FindAbsent(state, run) : FindKeyless(study);
+        if (absent.Count == 0)
+            return null;
+        var who = absent.Select(s => GetUncoveredReason(study, s) is { } reason ? $"{s} ({reason})" : s.Value);
+        return $"attempt {attempt.Number} waits for {string.Join(", ", who)}; "
+            + (GetShortfall(study, [.. attempt.Sites.Keys.Except(absent)], time) is { } missing
+                ? $"it keeps waiting, because a new attempt would have {missing}"
+                : $"on {Date(deadline)} a new attempt begins without {Names(absent)}");
+    }
+
+    /// <summary>Gets the training sites that may take part.</summary>
+    internal static ImmutableArray<SiteId> GetAbleSites(FederationState state, StudyState study, long time) =>
+        [.. study.TrainingSites.Where(s => study.GetBlockingReason(state.Sites.GetValueOrDefault(s), time) is null)];
+
+    /// <summary>Gets what an attempt with these sites lacks; null if nothing.</summary>
+    internal static string? GetShortfall(StudyState study, ImmutableArray<SiteId> sites, long time)
+    {
+        var needed = SecureAggregationSpec.GetMinSites(study.Protocol);
+        var approved = study.TrainingSites.ToDictionary(s => s, s => study.ApprovalOf(s, time)?.MostSamples ?? 0);
+        return sites.Length < needed ? $"{sites.Length} of at least {needed} sites"
+            : Quorum.GetShortfall(study.Protocol, study.TrainingSites, sites.ToDictionary(s => s, s => approved[s]), approved.Values.Sum());
+    }
+
+    /// <summary>Gets whether a site has left the attempt, and not the study.</summary>
+    private static bool IsLeaving(SiteInRound site) => site.Reason.StartsWith(ErrorCodes.AttemptEnded, StringComparison.Ordinal);
+
+    private static (List<SiteId> Sites, long Deadline) FindKeyless(StudyState study) =>
+        ([.. study.Attempt!.Sites.Keys.Except(study.Attempt.Keys.Keys)], DeadlineOf(study, study.Attempt.OpenedAt));
+
+    private static (List<SiteId> Sites, long Deadline) FindAbsent(FederationState state, RunState run) =>
+        run.Phase != RunPhase.Waiting ? ([], 0) : (
+            [.. run.CurrentRound!.Sites.Values.Where(s => s.Stage is SiteStage.Invited or SiteStage.Started or SiteStage.Failed)
+                .Select(s => s.Site)],
+            DeadlineOf(state.StudyOf(run.Run), run.CurrentRound.PublishedAt));
+
+    private static long DeadlineOf(StudyState study, long since) =>
+        since + (long)TimeSpan.FromHours(study.Protocol.SecureAggregation!.DeadlineHours).TotalMilliseconds;
+
+    private static string Names(IEnumerable<SiteId> sites) => string.Join(", ", sites.Order());
+
+    private static string Date(long time) =>
+        DateTimeOffset.FromUnixTimeMilliseconds(time).ToString("d MMM yyyy, HH:mm 'UTC'", CultureInfo.InvariantCulture);
+}

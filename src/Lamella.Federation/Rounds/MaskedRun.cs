@@ -1,0 +1,31 @@
+namespace Lamella.Federation;
+
+/// <summary>What the state of a run has only under masks.</summary>
+/// <param name="Attempt">The attempt in which its rounds take place.</param>
+public sealed record MaskedRun(int Attempt)
+{
+    /// <summary>Gets the first model and server state of a regression, to which a new attempt returns; empty for other models.</summary>
+    public ImmutableArray<string> FirstFiles { get; init; } = [];
+
+    /// <summary>Gets the clinical columns that the attempt has dropped.</summary>
+    public ImmutableArray<string> Dropped { get; init; } = [];
+
+    /// <summary>Gets a regression's last round of this attempt, whose step the sites repeat; null for none.</summary>
+    public RoundState? Previous { get; init; }
+
+    /// <summary>Gets whether the run needs no further round, because all fits have ended.</summary>
+    public bool IsConverged { get; init; }
+
+    /// <summary>Gets the blob with the fits of a cross-validation, once the run has ended; null otherwise.</summary>
+    public string? Fits { get; init; }
+
+    /// <summary>Gets the round after which a network continues when codes have been counted again.</summary>
+    internal int ContinuesAfter { get; init; }
+
+    /// <summary>Gets the highest round of earlier attempts, about which a site may still make a late statement.</summary>
+    internal int HighestRound { get; init; } = int.MinValue;
+
+    /// <summary>Gets the files of <see cref="Previous"/>.</summary>
+    public IEnumerable<string> GetPreviousFiles() =>
+        Previous is null ? [] : [.. Previous.ServerState, .. Previous.Contributions.Select(c => c.Update)];
+}

@@ -1,0 +1,21 @@
+namespace Lamella.Federation;
+
+/// <summary>Masks every update, so that only the sum over all hospitals of an attempt can be read.</summary>
+public sealed record SecureAggregationSpec
+{
+    /// <summary>With fewer hospitals, each can subtract its own update from the sum and read the other's.</summary>
+    public const int UsualMinSites = 3;
+
+    /// <summary>Gets whether regressions use secret weights and jitter, and rare codes are counted over all hospitals.</summary>
+    public bool Blur { get; init; } = true;
+
+    /// <summary>Gets how long an absent hospital is waited for before an attempt begins without it.</summary>
+    public double DeadlineHours { get; init; } = 72;
+
+    /// <summary>Gets the number of attempts that one approval covers.</summary>
+    public int Attempts { get; init; } = 3;
+
+    /// <summary>Gets the fewest hospitals that a study's sums can include; 1 without masks.</summary>
+    public static int GetMinSites(StudyProtocol protocol) => protocol.SecureAggregation is null ? 1
+        : Math.Max(Quorum.GetRequiredSites(protocol), Math.Min(UsualMinSites, protocol.MainSites.Length));
+}

@@ -1,0 +1,30 @@
+namespace Lamella.Protocols;
+
+/// <summary>Writes out what <c>privacy</c> implies, so that one line turns any draft into a study with a guarantee.</summary>
+internal static class NoiseSettings
+{
+    /// <summary>The cuts of a survival study, as multiples of the typical time.</summary>
+    private static readonly double[] UsualCuts = [0.3, 0.6, 0.9, 1.5, 2.4];
+
+    /// <summary>Gets the protocol with masks, one seed, one split and fixed steps; a study without noise stays as it is.</summary>
+    public static StudyProtocol Apply(StudyProtocol study, DocumentNode root) => study.Privacy is not { } privacy ? study : study with
+    {
+        Privacy = privacy with
+        {
+            SharedBy = root["privacy"]!["sharedBy"] is null ? study.Strategies.Length : privacy.SharedBy,
+            Cuts = privacy.Cuts ?? (study.Task is SurvivalTask task && study.Dictionary.First(v => v.Name == task.Time).Typical is { } typical
+                ? [.. UsualCuts.Select(share => Math.Round(share * typical, 6))] : null),
+        },
+        SecureAggregation = (study.SecureAggregation ?? new()) with { Blur = false },
+        Seeds = [study.Seeds[0]],
+        Split = (study.Split is ColumnSplit or SeededSplit ? study.Split : new SeededSplit(DraftSizes.TestShare)) with { ValidationShare = null },
+        Inputs = study.Inputs with { SmallestGroup = null },
+        Training = WithSteps(study.Training),
+        Strategies = [.. study.Strategies.Select(s => s with { Rounds = null })],
+        Models = study.Models?.Select(m => m with { Training = WithSteps(m.Training) }).ToImmutableArray(),
+        Primary = study.Primary == StudyModels.ByValidation ? study.ChoosePrimary(_ => null) : study.Primary,
+        Reporting = study.Reporting with { Verdict = null },
+    };
+
+    private static TrainingSpec WithSteps(TrainingSpec training) => training with { Rounds = PrivacySpec.Steps, EarlyStopping = null };
+}

@@ -1,0 +1,108 @@
+namespace Lamella.Site;
+
+/// <summary>
+/// Books what studies with differential privacy spend of each patient (<c>budget.json</c>), before a file can leave. Abandoned rounds
+/// count. Patients have the pseudonyms of the <see cref="ReleaseRegister"/>. Thread-safe.
+/// </summary>
+public sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
+{
+    /// <summary>Tolerance for rounding in a sum of costs.</summary>
+    private const double Rounding = 1e-9;
+
+    private readonly Lock gate = new();
+    private readonly Dictionary<string, long> compared = [];
+
+    /// <summary>Opens the budget in a site's folder.</summary>
+    public PrivacyBudget(SiteFolder folder)
+        : this(folder, new JsonRecordStore())
+    {
+    }
+
+    /// <summary>Gets or sets the function that gets the policy's epsilon for each patient; null allows everything.</summary>
+    public Func<double>? GetLimit { get; set; }
+
+    /// <summary>Gets the highest epsilon that any patient has spent.</summary>
+    public double GetSpent()
+    {
+        var accounts = Read().Values;
+        return PrivacyAccountant.GetEpsilon(GetMaxCost(accounts, accounts.SelectMany(a => a.Patients).Append("")), PrivacySpec.Delta);
+    }
+
+    /// <summary>Checks that the budget covers what a study has yet to spend of some patients.</summary>
+    /// <exception cref="LamellaException">It does not (<see cref="ErrorCodes.BudgetSpent"/>).</exception>
+    public void RequireCovered(StudyState study, IEnumerable<string> patients)
+    {
+        var accounts = Read();
+        var own = AccountOf(accounts, study);
+        var remaining = Math.Max(0, ((long)PrivacySpec.Steps * study.Protocol.Strategies.Length) - own.CountSteps());
+        Require(study, GetMaxCost(accounts.Values, patients), remaining * own.StepCost);
+    }
+
+    /// <summary>Books the step of an order, once however often the order is repeated.</summary>
+    /// <param name="describe">Gets the pseudonyms of the patients; called once in an attempt.</param>
+    /// <exception cref="LamellaException">The budget does not cover it (<see cref="ErrorCodes.BudgetSpent"/>).</exception>
+    internal async Task BookAsync(StudyState study, RoundOrder order, Func<Task<SummedPatients>> describe)
+    {
+        var attempt = order.Attempt!;
+        var patients = AccountOf(Read(), study).Attempt == attempt.Number ? [] : (await describe()).Patients;
+        lock (gate)
+        {
+            var accounts = Read();
+            var own = AccountOf(accounts, study);
+            if (own.Steps.Contains(attempt.Context.Index))
+                return;
+            own = own with { Attempt = attempt.Number, Patients = own.Patients.Union(patients) };
+            Require(study, GetMaxCost(accounts.SetItem(study.Study, own).Values, own.Patients), own.StepCost);
+            records.Replace(folder.Budget, accounts.SetItem(study.Study, own with { Steps = own.Steps.Add(attempt.Context.Index) }));
+        }
+    }
+
+    /// <summary>
+    /// Books the steps that the ledger has and a restored site has forgotten, and one more that may have been on its way. The site no
+    /// longer knows whose they were, so they count for every patient.
+    /// </summary>
+    internal void CatchUp(FederationState view, SiteId site)
+    {
+        foreach (var study in view.Studies.Values.Where(s => s.UseOf(site).Updates > compared.GetValueOrDefault(s.Study)))
+        {
+            lock (gate)
+            {
+                var (accounts, sent) = (Read(), study.UseOf(site).Updates);
+                if (AccountOf(accounts, study) is var own && sent > own.CountSteps())
+                    records.Replace(folder.Budget, accounts.SetItem(study.Study, own with { Forgotten = sent + 1 - own.Steps.Count }));
+                compared[study.Study] = sent;
+            }
+        }
+    }
+
+    private static double GetMaxCost(IEnumerable<Account> accounts, IEnumerable<string> patients) => patients.Distinct()
+        .Select(patient => accounts.Sum(a => a.StepCost * (a.Forgotten + (a.Patients.Contains(patient) ? a.Steps.Count : 0))))
+        .DefaultIfEmpty().Max();
+
+    private static Account AccountOf(ImmutableDictionary<string, Account> accounts, StudyState study) =>
+        accounts.GetValueOrDefault(study.Study) ?? new Account(study.Protocol.Privacy!.GetStepCost(), 0, [], [], 0);
+
+    private void Require(StudyState study, double spent, double asked)
+    {
+        if (GetLimit?.Invoke() is not { } limit || PrivacyAccountant.GetCost(limit, PrivacySpec.Delta) is var allowed
+            && spent + asked <= allowed * (1 + Rounding))
+            return;
+        var left = Math.Floor(10 * PrivacyAccountant.GetEpsilon(allowed - spent, PrivacySpec.Delta)) / 10;
+        throw new LamellaException(ErrorCodes.BudgetSpent,
+            $"Study {study.Protocol.Study} would take a patient beyond this hospital's privacy budget of epsilon {limit:0.##}: "
+                + $"{PrivacyAccountant.GetEpsilon(spent, PrivacySpec.Delta):0.##} is spent.",
+            (left > 0 ? $"Ask the researcher to propose it with privacy: {{epsilon: {left:0.#}}}, or raise" : "Raise")
+                + " privacy.budget in the site's policy.yaml.");
+    }
+
+    private ImmutableDictionary<string, Account> Read() => records.Read<ImmutableDictionary<string, Account>>(folder.Budget) ?? [];
+
+    /// <summary>What a study has spent.</summary>
+    /// <param name="Attempt">The last attempt whose patients are listed.</param>
+    /// <param name="Steps">The ledger entries that published its rounds.</param>
+    /// <param name="Forgotten">Further steps, which count for everybody.</param>
+    private sealed record Account(double StepCost, int Attempt, ImmutableHashSet<string> Patients, ImmutableHashSet<long> Steps, long Forgotten)
+    {
+        public long CountSteps() => Steps.Count + Forgotten;
+    }
+}

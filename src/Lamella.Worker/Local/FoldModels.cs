@@ -1,0 +1,45 @@
+namespace Lamella.Worker;
+
+/// <summary>
+/// Handles the models of one seed as one array of weights: the model of all training patients, then that of each fold of a <see
+/// cref="CrossValidation"/>. Without one, the array is just the model.
+/// </summary>
+public static class FoldModels
+{
+    /// <summary>Fits the models.</summary>
+    /// <param name="fit">Fits the model that leaves out a fold; null: none.</param>
+    public static float[] Fit(StudyProtocol protocol, Func<int?, float[]> fit) =>
+        [.. fit(null), .. Enumerable.Range(0, FoldFits.FoldsOf(protocol)).SelectMany(fold => fit(fold))];
+
+    /// <summary>Gets the patients on whom the model of a fold is trained.</summary>
+    public static IReadOnlyList<Example> Without(IReadOnlyList<Example> patients, int? fold) =>
+        fold is null ? patients : [.. patients.Where(p => p.Fold != fold)];
+
+    /// <summary>Gets the model that leaves out a fold.</summary>
+    public static float[] Select(StudyProtocol protocol, float[] models, int? fold) =>
+        models.Length / (1 + FoldFits.FoldsOf(protocol)) is var size ? [.. models.AsSpan((fold + 1 ?? 0) * size, size)] : [];
+
+    /// <summary>Reads the models of a seed from the fits of a finished run.</summary>
+    public static float[] Read(StudyProtocol protocol, RunId run, Stream fits)
+    {
+        var plan = MaskedLayout.Of(protocol, run.Strategy)!.Fits!;
+        var all = plan.Read(fits).Weights;
+        return Fit(protocol, fold => [.. all.AsSpan((fold is null ? 0 : FoldFits.IndexOf(protocol, run.Seed, fold.Value)) * plan.Size, plan.Size)]);
+    }
+
+    /// <summary>Scores each patient [n, outputs] with the model that was not trained on the patient's fold.</summary>
+    public static float[] Score(StudyProtocol protocol, LocalTrainer trainer, float[] models, IReadOnlyList<Example> patients,
+        CancellationToken cancellation)
+    {
+        var width = protocol.Task.Outputs;
+        var outputs = new float[patients.Count * width];
+        foreach (var fold in patients.Index().GroupBy(p => p.Item.Fold))
+        {
+            var own = trainer.Predict(Select(protocol, models, fold.Key), [.. fold.Select(p => p.Item)], cancellation);
+            foreach (var (place, (patient, _)) in fold.Index())
+                own.AsSpan(place * width, width).CopyTo(outputs.AsSpan(patient * width));
+        }
+
+        return OutputScores.Of(protocol.Task, outputs);
+    }
+}
