@@ -43,15 +43,16 @@ internal sealed record ArmContext(
             var all = scores(site, examples);
             var width = Study.Protocol.Task.Outputs;
             for (var i = 0; i < examples.Count; i++)
-                rows.Add(Row(Study.Protocol.Task, site, split, examples[i], all[(i * width)..((i + 1) * width)]));
+                rows.Add(Row(Study.Protocol, site, split, examples[i], all[(i * width)..((i + 1) * width)]));
         }
     }
 
     /// <summary>Gets a patient with the scores of a model.</summary>
-    public static PredictionRow Row(TaskSpec task, SiteId site, string split, Example patient, float[] scores) => new(
-        patient.PatientId, site, split, patient.Outcome.Value, task is SurvivalTask ? patient.Outcome.Time : null, [.. scores])
+    public static PredictionRow Row(StudyProtocol protocol, SiteId site, string split, Example patient, float[] scores) => new(
+        patient.PatientId, site, split, patient.Outcome.Value, protocol.Task is SurvivalTask ? patient.Outcome.Time : null, [.. scores])
     {
-        Group = patient.Fold,
+        // The final model scores the patients of a hospital that only tests, who are a group of their own.
+        Group = patient.Fold ?? (protocol.Split as CrossValidation)?.Folds,
     };
 
     /// <summary>Saves a checkpoint.</summary>

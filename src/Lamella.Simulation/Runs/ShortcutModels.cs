@@ -58,6 +58,6 @@ internal sealed class ShortcutModels(StudyProtocol protocol, IReadOnlyDictionary
         return new PredictionTable(name, null, seed, [.. sites.Sites.Where(s => s.Test.Count > 0).SelectMany(s => OutputScores
             .Of(protocol.Task, trainer.Predict(weights, [.. s.Test.Select(e => Scaled(e, columnsOf(s.Site.Id, e)))]))
             .Chunk(protocol.Task.Outputs)
-            .Zip(s.Test, (scores, e) => ArmContext.Row(protocol.Task, s.Site.Id, PredictionTable.Test, e, scores)))]);
+            .Zip(s.Test, (scores, e) => ArmContext.Row(protocol, s.Site.Id, PredictionTable.Test, e, scores)))]);
     }
 }
