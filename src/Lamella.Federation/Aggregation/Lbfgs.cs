@@ -5,9 +5,11 @@ namespace Lamella.Federation;
 /// mean of the sites' own. A round is one evaluation. Instead of a line search, a step that went too far along its direction is followed by
 /// a secant step back. The server state has the last base model, its gradient, and the pairs of changes, the newest first.
 /// </summary>
-internal sealed class Lbfgs(LbfgsSpec spec) : IFederatedStrategy
+/// <param name="pairs">The pairs that are remembered.</param>
+/// <param name="minChange">The smallest change of the slope along a step that tells curvature, and not noise.</param>
+internal sealed class Lbfgs(LbfgsSpec spec, int pairs = 10, double minChange = 0) : IFederatedStrategy
 {
-    private const int Pairs = 10, LastModel = 0, LastGradient = 1, Changes = 2;
+    private const int LastModel = 0, LastGradient = 1, Changes = 2;
 
     /// <summary>Share of the slope that may be left with the other sign before a step counts as too long.</summary>
     private const double Overshoot = 0.5;
@@ -19,7 +21,7 @@ internal sealed class Lbfgs(LbfgsSpec spec) : IFederatedStrategy
 
     public bool SendsGradient => true;
 
-    public int ServerStateVectors => Changes + (2 * Pairs);
+    public int ServerStateVectors => Changes + (2 * pairs);
 
     public void Apply(ReadOnlySpan<float> model, ReadOnlySpan<double> meanDelta, ReadOnlySpan<double> controlChange,
         ReadOnlySpan<Memory<float>> state, Span<float> next)
@@ -40,14 +42,11 @@ internal sealed class Lbfgs(LbfgsSpec spec) : IFederatedStrategy
         }
     }
 
-    private static double[] Direction(ReadOnlySpan<float> model, double[] gradient, ReadOnlySpan<Memory<float>> state)
+    private double[] Direction(ReadOnlySpan<float> model, double[] gradient, ReadOnlySpan<Memory<float>> state)
     {
         var size = gradient.Length;
         if (!state[LastGradient].Span.ContainsAnyExcept(0f))
-        {
-            var length = Math.Sqrt(Dot(gradient, gradient));
-            return Array.ConvertAll(gradient, g => length == 0 ? 0 : -FirstStep * g / length);
-        }
+            return Downhill(gradient);
 
         var (step, change) = (new double[size], new double[size]);
         Span<float> lastModel = state[LastModel].Span, lastGradient = state[LastGradient].Span;
@@ -60,17 +59,26 @@ internal sealed class Lbfgs(LbfgsSpec spec) : IFederatedStrategy
         }
 
         var curvature = Dot(step, change);
-        if (curvature > 0)
+        var isFirstPair = !state[Changes].Span.ContainsAnyExcept(0f);
+        if (curvature > (isFirstPair ? 0 : minChange * Math.Sqrt(Dot(step, step))))
             Push(state, step, change);
+        else if (isFirstPair)
+            return Downhill(gradient);
         var after = Dot(step, gradient);
         return curvature > 0 && after > -Overshoot * before
             ? Array.ConvertAll(step, s => -s * after / curvature)
             : Newton(gradient, state);
     }
 
-    private static void Push(ReadOnlySpan<Memory<float>> state, double[] step, double[] change)
+    private static double[] Downhill(double[] gradient)
     {
-        for (var pair = Pairs - 1; pair > 0; pair--)
+        var length = Math.Sqrt(Dot(gradient, gradient));
+        return Array.ConvertAll(gradient, g => length == 0 ? 0 : -FirstStep * g / length);
+    }
+
+    private void Push(ReadOnlySpan<Memory<float>> state, double[] step, double[] change)
+    {
+        for (var pair = pairs - 1; pair > 0; pair--)
         {
             state[Changes + (2 * (pair - 1))].CopyTo(state[Changes + (2 * pair)]);
             state[Changes + (2 * (pair - 1)) + 1].CopyTo(state[Changes + (2 * pair) + 1]);
@@ -81,11 +89,11 @@ internal sealed class Lbfgs(LbfgsSpec spec) : IFederatedStrategy
     }
 
     /// <summary>The two loops of Nocedal 1980: minus the inverse Hessian, as the pairs know it, times the gradient.</summary>
-    private static double[] Newton(double[] gradient, ReadOnlySpan<Memory<float>> state)
+    private double[] Newton(double[] gradient, ReadOnlySpan<Memory<float>> state)
     {
         var direction = (double[])gradient.Clone();
-        var (shares, curvatures) = (new double[Pairs], new double[Pairs]);
-        for (var pair = 0; pair < Pairs; pair++)
+        var (shares, curvatures) = (new double[pairs], new double[pairs]);
+        for (var pair = 0; pair < pairs; pair++)
         {
             Span<float> step = state[Changes + (2 * pair)].Span, change = state[Changes + (2 * pair) + 1].Span;
             curvatures[pair] = Dot(step, change);
@@ -99,7 +107,7 @@ internal sealed class Lbfgs(LbfgsSpec spec) : IFederatedStrategy
         var scale = curvatures[0] / Dot(newest, newest);
         for (var i = 0; i < direction.Length; i++)
             direction[i] *= scale;
-        for (var pair = Pairs - 1; pair >= 0; pair--)
+        for (var pair = pairs - 1; pair >= 0; pair--)
         {
             if (curvatures[pair] <= 0)
                 continue;

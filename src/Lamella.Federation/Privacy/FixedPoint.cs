@@ -17,7 +17,11 @@ public static class FixedPoint
     public static double Decode(ulong word) => (long)word / Scale;
 
     /// <summary>Splits a value of up to 2^54, such as a sum of squares, into two that can be encoded.</summary>
-    public static double[] Split(double value) => Math.Round(value / WideUnit) is var high ? [high, value - (high * WideUnit)] : [];
+    public static double[] Split(double value)
+    {
+        var high = Math.Round(value / WideUnit);
+        return [high, value - (high * WideUnit)];
+    }
 
     /// <summary>Joins the sums of split values.</summary>
     public static double Join(ReadOnlySpan<double> parts) => (parts[0] * WideUnit) + parts[1];

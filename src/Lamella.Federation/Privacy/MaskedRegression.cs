@@ -1,16 +1,23 @@
 namespace Lamella.Federation;
 
 /// <summary>
-/// Fits regressions by L-BFGS on masked sums. Under blur a fit ends when its gradient is hardly longer than the jitter: further steps would
-/// learn curvature from noise, and further gradients would average the jitter away.
+/// Fits regressions by L-BFGS on masked sums. Under blur a fit ends when its gradient is hardly longer than the jitter, or so short that
+/// the penalised loss cannot fall by more than one half for a thousand patients: further gradients would only
+/// average the jitter away.
 /// </summary>
 internal sealed class MaskedRegression(StudyProtocol protocol, LbfgsSpec spec, ModelShape shape)
-    : FitPlan(protocol, shape, 0, new Lbfgs(spec).ServerStateVectors)
+    : FitPlan(protocol, shape, 0, new Lbfgs(spec, Pairs).ServerStateVectors)
 {
     /// <summary>The length of a gradient at which a fit ends, as a multiple of the jitter's expected length.</summary>
     private const double StopFactor = 2;
 
-    private readonly Lbfgs optimiser = new(spec);
+    /// <summary>More pairs than without masks make up for those that jitter spoils.</summary>
+    private const int Pairs = 20;
+
+    /// <summary>The change of a slope that tells curvature, in jitters: four standard deviations of a difference.</summary>
+    private const double MinChange = 5.7;
+
+    private readonly Lbfgs optimiser = new(spec, Pairs, protocol.SecureAggregation!.Blur ? MinChange * Blur.Jitter : 0);
     private readonly double ridge = spec.RidgeFor(shape), jitter = protocol.SecureAggregation!.Blur ? Blur.Jitter : 0;
     private readonly ImmutableArray<string> columns = CovariateLayout.Columns(protocol);
     private readonly int width = shape.Blocks[0].In.Width, outputs = shape.Outputs;
@@ -33,7 +40,8 @@ internal sealed class MaskedRegression(StudyProtocol protocol, LbfgsSpec spec, M
             (squares, free) = (squares + (descent[i] * descent[i]), free + 1);
         }
 
-        if (jitter > 0 && Math.Sqrt(squares) <= StopFactor * jitter * Math.Sqrt(free))
+        var negligible = ridge * Math.Max(1, gradient.Patients / 1000.0);
+        if (jitter > 0 && squares <= Math.Max(StopFactor * StopFactor * jitter * jitter * free, negligible))
             return false;
         optimiser.Apply(current.ToArray(), descent, [], remembered, current);
         return true;

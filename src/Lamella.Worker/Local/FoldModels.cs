@@ -16,8 +16,11 @@ public static class FoldModels
         fold is null ? patients : [.. patients.Where(p => p.Fold != fold)];
 
     /// <summary>Gets the model that leaves out a fold.</summary>
-    public static float[] Select(StudyProtocol protocol, float[] models, int? fold) =>
-        models.Length / (1 + FoldFits.FoldsOf(protocol)) is var size ? [.. models.AsSpan((fold + 1 ?? 0) * size, size)] : [];
+    public static float[] Select(StudyProtocol protocol, float[] models, int? fold)
+    {
+        var size = models.Length / (1 + FoldFits.FoldsOf(protocol));
+        return size == models.Length ? models : [.. models.AsSpan((fold + 1 ?? 0) * size, size)];
+    }
 
     /// <summary>Reads the models of a seed from the fits of a finished run.</summary>
     public static float[] Read(StudyProtocol protocol, RunId run, Stream fits)

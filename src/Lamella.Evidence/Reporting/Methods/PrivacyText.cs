@@ -15,7 +15,8 @@ internal static class PrivacyText
         if (masks.Blur && p.Strategies.Any(s => s is LbfgsSpec))
             yield return $"Each patient had a secret weight between {Blur.MinWeight} and {Blur.MinWeight + 1} in the fit, and each sum of "
                 + $"gradients carried Gaussian jitter of standard deviation {Blur.Jitter}; a fit ended when its gradient was shorter than "
-                + "twice the jitter\u2019s expected length. Weights and jitter are measured heuristics, not a guarantee of privacy.";
+                + "twice the jitter\u2019s expected length, or too short for the loss to fall much. "
+                + "Weights and jitter are measured heuristics, not a guarantee of privacy.";
         if (RareCodes.AreCounted(p))
             yield return $"Columns that fewer than about {RareCodes.MinCount} patients had, counting at most {RareCodes.Cap} of a hospital, "
                 + "were left out of the federated model, as were columns that nearly repeat an earlier one or reveal a rare rest: "
