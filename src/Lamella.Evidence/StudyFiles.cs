@@ -39,6 +39,10 @@ public static class StudyFiles
             var patients = new PatientTable(model);
             StudyTables.Write(Path.Combine(folder, PatientTable.FileName), patients.Heads(id => id), patients.Rows());
         }
+        else if (!model.SummedPatients.IsEmpty)
+        {
+            StudyTables.Write(Path.Combine(folder, PatientTable.FileName), SummedPatientTable.Heads, SummedPatientTable.Rows(model));
+        }
 
         CoefficientTable.Write(folder, model);
         WriteText(Path.Combine(folder, ProtocolYaml.FileName),

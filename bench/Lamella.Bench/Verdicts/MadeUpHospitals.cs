@@ -5,6 +5,7 @@ namespace Lamella.Bench;
 /// <summary>
 /// A made-up study whose truth is known: every hospital has patients from the same population, half of them positive, and fits a linear
 /// discriminant in closed form. A federated model that is trained on as many patients as one hospital has is exactly as good as theirs.
+/// From three hospitals on it is blurred like a draft: patients have secret weights, and its sums carry jitter.
 /// </summary>
 /// <param name="Hospitals">Number of hospitals.</param>
 /// <param name="Patients">Patients of each.</param>
@@ -44,10 +45,10 @@ internal sealed record MadeUpHospitals(int Hospitals, int Patients, bool HasGain
             {
                 var training = patients.Select((p, k) => p.Where((_, i) => order[k][i] != fold).ToArray()).ToArray();
                 var share = HasGain ? int.MaxValue : training[0].Length / Hospitals;
-                var federated = Fit([.. training.SelectMany(t => Shuffled(t, ref draw).Take(share))]);
+                var federated = Fit([.. training.SelectMany(t => Shuffled(t, ref draw).Take(share))], ref draw);
                 for (var k = 0; k < Hospitals; k++)
                 {
-                    var own = Fit(training[k]);
+                    var own = Fit(training[k], _ => 1, new double[Columns]);
                     var tested = patients[k].Select((p, i) => (Patient: p, Id: $"{i}")).Where((_, i) => order[k][i] == fold).ToArray();
                     float[] outcome = [.. tested.Select(t => t.Patient.IsPositive ? 1f : 0f)];
                     tests[k][(ulong)((seed * Folds) + fold)] = new PairedScores([.. tested.Select(t => t.Id)],
@@ -70,7 +71,7 @@ internal sealed record MadeUpHospitals(int Hospitals, int Patients, bool HasGain
             var values = new double[Columns];
             for (var c = 0; c < values.Length; c++)
                 values[c] = draw.NextGaussian() + (isPositive ? Signal : -Signal) / 2;
-            patients[i] = new Patient(values, isPositive);
+            patients[i] = new Patient(values, isPositive, Blur.MinWeight + draw.NextDouble());
         }
 
         return patients;
@@ -102,24 +103,35 @@ internal sealed record MadeUpHospitals(int Hospitals, int Patients, bool HasGain
 
     private static float Score(double[] weights, Patient patient) => (float)weights.Zip(patient.Values, (w, v) => w * v).Sum();
 
+    private double[] Fit(Patient[] patients, ref RandomStream draw)
+    {
+        var (isBlurred, jitter) = (Hospitals >= SecureAggregationSpec.UsualMinSites, new double[Columns]);
+
+        // A gradient's sum at zero weights is a quarter of the patients times the difference of the means.
+        for (var c = 0; isBlurred && c < Columns; c++)
+            jitter[c] = 4 * Blur.Jitter * draw.NextGaussian() / patients.Length;
+        return Fit(patients, p => isBlurred ? p.Weight : 1, jitter);
+    }
+
     /// <summary>Fits a linear discriminant with ridge: (S + lambda) w = difference of the means.</summary>
-    private static double[] Fit(Patient[] patients)
+    private static double[] Fit(Patient[] patients, Func<Patient, double> weight, double[] jitter)
     {
         var means = new[] { true, false }.Select(outcome => patients.Where(p => p.IsPositive == outcome).ToArray())
-            .Select(group => Enumerable.Range(0, Columns).Select(c => group.Average(p => p.Values[c])).ToArray()).ToArray();
+            .Select(group => Enumerable.Range(0, Columns).Select(c => group.Sum(p => weight(p) * p.Values[c]) / group.Sum(weight)).ToArray())
+            .ToArray();
         var matrix = Matrix<double>.Build.DenseDiagonal(Columns, Ridge);
         foreach (var patient in patients)
         {
-            var mean = means[patient.IsPositive ? 0 : 1];
+            var (mean, share) = (means[patient.IsPositive ? 0 : 1], weight(patient));
             for (var i = 0; i < Columns; i++)
             {
                 for (var j = 0; j < Columns; j++)
-                    matrix[i, j] += (patient.Values[i] - mean[i]) * (patient.Values[j] - mean[j]);
+                    matrix[i, j] += share * (patient.Values[i] - mean[i]) * (patient.Values[j] - mean[j]);
             }
         }
 
-        return matrix.Cholesky().Solve(Vector<double>.Build.Dense([.. means[0].Zip(means[1], (p, n) => p - n)])).ToArray();
+        return matrix.Cholesky().Solve(Vector<double>.Build.Dense([.. jitter.Select((j, c) => means[0][c] - means[1][c] + j)])).ToArray();
     }
 
-    private sealed record Patient(double[] Values, bool IsPositive);
+    private sealed record Patient(double[] Values, bool IsPositive, double Weight);
 }

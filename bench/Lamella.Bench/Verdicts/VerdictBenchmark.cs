@@ -7,7 +7,7 @@ namespace Lamella.Bench;
 /// <param name="studies">Studies of each size.</param>
 internal sealed class VerdictBenchmark(int studies) : IBenchmark
 {
-    private const double MostErrors = 0.03, LeastFound = 0.5;
+    private const double MostErrors = 0.03, LeastFound = 0.75;
 
     public string Name => "verdicts";
 

@@ -27,19 +27,18 @@ inputs:
     contractSha256: 9d131a86f7ee48e4694f4f973267f26c917bffde23625eba3e9ea4ef97728a0f   # tiles of 112 px at 1 um/px
     standardise: reusable     # sites send one set of sums, which also serves later studies
   standardise: declared
-  smallestGroup: 10           # a code that fewer training patients of a hospital have is hidden there
 split: {kind: seeded, testShare: 0.3, validationShare: 0.15}
 models:
   - name: clinical
     reads: clinical
     model: {head: logistic}
-    training: {rounds: 16, roundEpochs: 1, batch: 16, optimiser: {kind: adam, learningRate: 0.001}}
-    strategy: {kind: lbfgs}   # reads only the rounds
+    training: {rounds: 40, roundEpochs: 1, batch: 16, optimiser: {kind: adam, learningRate: 0.001}}
+    strategy: {kind: lbfgs}   # reads only the rounds, and ends earlier when it has converged
   - name: regression
     pool: [mean, spread, quartiles]   # describes all tiles of a patient in one row
     fusion: early
     model: {head: logistic}
-    training: {rounds: 20, roundEpochs: 1, batch: 16, optimiser: {kind: adam, learningRate: 0.001}}
+    training: {rounds: 40, roundEpochs: 1, batch: 16, optimiser: {kind: adam, learningRate: 0.001}}
     strategy: {kind: lbfgs}
   - name: network
     fusion: late
@@ -53,6 +52,8 @@ models:
       earlyStopping: {minRounds: 14, patience: 5}
     strategy: {kind: fedavg}
 primary: validation           # validation patients choose the model that answers the study
+secureAggregation: {blur: on, deadlineHours: 72, attempts: 3}   # only sums over hospitals can be read
+quorum: {sites: 3}            # after the deadline, the study continues without one absent hospital
 reporting:
   minimumCell: 5              # no figures on fewer patients of a class
   verdict: {margin: 0.05}     # a smaller difference in AUC does not matter

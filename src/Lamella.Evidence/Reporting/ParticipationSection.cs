@@ -12,17 +12,23 @@ internal static partial class ParticipationSection
     /// <summary>Shows the table of patients. With many predictors it is closed at first.</summary>
     private static XElement Characteristics(ReportView view)
     {
-        const int MaxOpenRows = 15;
+        if (!view.Model.SummedPatients.IsEmpty)
+            return Folded(SummedPatientTable.Caption(view.Protocol), SummedPatientTable.Heads, [.. SummedPatientTable.Rows(view.Model)]);
         if (view.Model.Patients.IsEmpty)
             return El("p", "This report has no table of patients\u2019 characteristics and missing values, because these stay at the "
                 + "hospitals.");
         var patients = new PatientTable(view.Model);
-        var rows = patients.Rows().ToList();
         var caption = "Patients by hospital: number (%) unless said otherwise. patients.csv has the same table."
             + (HasOneSplit(view.Protocol) ? "" : $" Training and test: under seed {view.Protocol.Seeds[0]}.")
             + (view.Protocol.Reporting.MinimumCell > 1
                 ? $" Withheld: a group has fewer than {view.Protocol.Reporting.MinimumCell} patients, or the total would reveal one." : "");
-        var table = Table(caption, patients.Heads(view.SiteName), rows);
+        return Folded(caption, patients.Heads(view.SiteName), [.. patients.Rows()]);
+    }
+
+    private static XElement Folded(string caption, IEnumerable<string> heads, List<string[]> rows)
+    {
+        const int MaxOpenRows = 15;
+        var table = Table(caption, heads, rows);
         return rows.Count <= MaxOpenRows ? table
             : El("details", El("summary", $"Characteristics of the patients ({rows.Count} rows)"), table);
     }

@@ -71,4 +71,7 @@ public sealed record ReportModel
 
     /// <summary>Gets the number of attempts of a masked study; 0 without masks.</summary>
     public int Attempts { get; init; }
+
+    /// <summary>Gets the table of the patients of all hospitals, from a masked sum; empty without one.</summary>
+    public ImmutableArray<TableRowSummary> SummedPatients { get; init; } = [];
 }

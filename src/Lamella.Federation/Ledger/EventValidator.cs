@@ -91,7 +91,7 @@ public static class EventValidator
             ?? Each(x.Contributions, c => Present(c) ?? Site(c.Site) ?? Hash(c.Update) ?? Number(c.Samples) ?? Norm(c.Weight)),
         RoundAggregated x =>
             Run(x.Run) ?? Hash(x.Model) ?? Each(x.ServerState, s => Hash(s)) ?? (x.Aggregates is null ? null : Hash(x.Aggregates))
-            ?? Finite(x.Totals?.Loss ?? 0) ?? Finite(x.Totals?.HoldoutLoss ?? 0) ?? Each(x.Totals?.Dropped ?? [], name => Text(name)),
+            ?? (x.Totals is null ? null : Totals(x.Totals)),
         RoundRecorded x => Run(x.Run),
         _ => Unknown(e),
     };
@@ -157,6 +157,10 @@ public static class EventValidator
     private static string? Calibrated(SiteCalibration x) =>
         Each(x.Bins, b => Present(b) ?? Number(b.From) ?? Number(b.Positives) ?? Number(b.Negatives)) ?? Norm(x.Expected)
             ?? Finite(x.Line?.Intercept ?? 0) ?? Finite(x.Line?.Slope ?? 0) ?? Norm(x.Line?.SlopeError ?? 0);
+
+    private static string? Totals(MaskedTotals x) => Finite(x.Loss ?? 0) ?? Finite(x.HoldoutLoss ?? 0)
+        ?? Each(x.Dropped ?? [], name => Text(name))
+        ?? Each(x.Patients ?? [], r => Present(r) ?? Text(r.Label) ?? Norm(r.Percent ?? 0) ?? Finite(r.Mean ?? 0) ?? Norm(r.Deviation ?? 0));
 
     private static string? Tiles(TileCounts x) => Number(x.Patients) ?? Number(x.Readers) ?? Finite(x.Kappa ?? 0)
         ?? Each(x.Categories, c => Present(c) ?? Text(c.Name) ?? Number(c.For) ?? Number(c.Against) ?? Number(c.Random)

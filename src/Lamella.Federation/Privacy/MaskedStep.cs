@@ -15,7 +15,11 @@ public sealed record MaskedStep(ImmutableArray<byte[]> Files, byte[]? Aggregates
     {
         var sums = Add(round, layout.CountOf(round.Kind), open);
         if (round.Kind == RoundKind.Counting)
-            return new MaskedStep([], null, new MaskedTotals { Dropped = layout.Codes!.Choose(sums) });
+        {
+            var table = layout.Codes!.Table.Describe(sums.AsSpan(^layout.Codes.Table.Length..));
+            return new MaskedStep([], null, new MaskedTotals { Dropped = layout.Codes.Choose(sums), Patients = table });
+        }
+
         if (round.Kind == RoundKind.Preparation)
         {
             using var totals = new MemoryStream();

@@ -32,10 +32,15 @@ public sealed class RareCodes
                     from first in paired
                     where first < second && columns[first].Variable.Name != columns[second].Variable.Name
                     select (first, second)];
-        Format = new VectorFormat(new ParameterManifest([new("counts", [columns.Length + pairs.Length, 2], InitLaw.Zeros, 0)]), [""]);
+        Table = new FirstTable(model);
+        Format = new VectorFormat(new ParameterManifest([new("counts", [columns.Length + pairs.Length, 2], InitLaw.Zeros, 0),
+            new("table", [Table.Length], InitLaw.Zeros, 0)]), [""]);
     }
 
-    /// <summary>Gets the format of a hospital's counts.</summary>
+    /// <summary>Gets the table whose sums follow the counts.</summary>
+    public FirstTable Table { get; }
+
+    /// <summary>Gets the format of a hospital's counts and the table's sums.</summary>
     public VectorFormat Format { get; }
 
     /// <summary>Gets whether a model's runs count codes: under blur, if a dropped column's weight stays 0.</summary>

@@ -10,6 +10,9 @@ public sealed record MaskedRun(int Attempt)
     /// <summary>Gets the clinical columns that the attempt has dropped.</summary>
     public ImmutableArray<string> Dropped { get; init; } = [];
 
+    /// <summary>Gets the table of the patients from the last count; empty without one.</summary>
+    public ImmutableArray<TableRowSummary> Patients { get; init; } = [];
+
     /// <summary>Gets a regression's last round of this attempt, whose step the sites repeat; null for none.</summary>
     public RoundState? Previous { get; init; }
 

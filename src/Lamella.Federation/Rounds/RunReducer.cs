@@ -183,8 +183,12 @@ internal static class RunReducer
             ServerState = e.ServerState,
             Aggregates = e.Aggregates ?? run.Aggregates,
             CurrentRound = round with { Totals = e.Totals },
-            Masks = run.Masks is not { } masks ? null
-                : masks with { Dropped = e.Totals!.Dropped ?? masks.Dropped, IsConverged = e.Totals.IsConverged is true },
+            Masks = run.Masks is not { } masks ? null : masks with
+            {
+                Dropped = e.Totals!.Dropped ?? masks.Dropped,
+                Patients = e.Totals.Patients ?? masks.Patients,
+                IsConverged = e.Totals.IsConverged is true,
+            },
         };
     }
 

@@ -13,15 +13,16 @@ internal sealed class MaskedSummands(StudyProtocol protocol, RunId run, SiteData
 
     public MaskedLayout Layout => layout;
 
-    /// <summary>Counts the codes of everybody who may be trained on, so that all seeds and models get the same answer.</summary>
+    /// <summary>Counts and describes everybody who may be trained on, so that all seeds and models get the same answer.</summary>
     public float[] Count(AttemptOrder attempt)
     {
         var cohort = data.Cohort! with { Train = [.. data.Cohort.Summed.DistinctBy(p => p.Id)], Validation = [] };
         var encoder = CovariateEncoder.Fit(protocol, cohort);
         var (unscaled, secret) = (Standardiser.Identity(encoder.Numbers), BlurOf(attempt));
-        return secret.AddToCounts(layout.Codes!.Count(
-            [.. cohort.Train.Select(p => Array.ConvertAll(encoder.Encode(p, unscaled), x => (double)x))],
-            [.. cohort.Train.Select(p => secret.WeightOf(p.Id))]), attempt.Sites);
+        double[] weights = [.. cohort.Train.Select(p => secret.WeightOf(p.Id))];
+        var counts = layout.Codes!.Count([.. cohort.Train.Select(p => Array.ConvertAll(encoder.Encode(p, unscaled), x => (double)x))], weights);
+        var table = layout.Codes.Table.Sum([.. cohort.Train.Select(p => (double[])[.. p.Values, p.OutcomeValue])], weights);
+        return secret.AddToCounts([.. counts, .. table], attempt.Sites);
     }
 
     /// <summary>Gets the patients with 0 in the columns that the attempt has dropped.</summary>

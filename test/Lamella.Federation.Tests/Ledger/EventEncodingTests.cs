@@ -10,7 +10,9 @@ public sealed partial class EventEncodingTests
         "\"seen\":{\"hash\":\"cccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccc\",\"index\":3},\"site\":\"north\"";
 
     private static readonly string[] Optional =
-        ["expires", "loss", "holdoutLoss", "aggregates", "trainingPatients", "cohort", "kappa", "needs"];
+    [
+        "expires", "loss", "holdoutLoss", "aggregates", "trainingPatients", "cohort", "kappa", "needs", "totals", "dropped", "isConverged",
+    ];
 
     public static TheoryData<string> Unfit => new(
         "", "null", "\"x\"", "[[[[", "{}", "{\"event\":1}", "{\"event\":\"nothing-known\"}", new string('[', 100_000), "\ud83d",

@@ -46,7 +46,13 @@ internal static class SampleEvents
         new UpdateLate(Run, 1, North, Blob, LateUse.NextRound, 1.5, "why"),
         new SiteExcluded(Run, 1, North, "why"),
         new RoundClosed(Run, 1, RoundResult.Degraded, [new CountedUpdate(North, 1, Blob, 10, 0.5)]),
-        new RoundAggregated(Run, 1, Blob, [Blob], Blob),
+        new RoundAggregated(Run, 1, Blob, [Blob], Blob)
+        {
+            Totals = new MaskedTotals { Loss = 0.5, Dropped = ["grade=4"], IsConverged = true },
+        },
         new RoundRecorded(Run, 1),
+        new AttemptOpened(Blob, 2, [North], "why"),
+        new MaskKeyOffered(North, 1, Seen, Blob, 2, MaskedFiles.PublicKeyOf(North)),
+        new RunRestarted(Run, 2),
     ];
 }

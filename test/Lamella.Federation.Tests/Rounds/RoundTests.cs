@@ -12,7 +12,7 @@ public class RoundTests
             RunStep.Close, RunStep.Aggregate, RunStep.Record, RunStep.End,
         ];
         Assert.Equal(RunPhase.Ended, story.Aggregate(RunPhase.Queued, RoundStateMachine.Default.GetNext));
-        Assert.Equal(45, RoundStateMachine.Default.Transitions.Length);
+        Assert.Equal(48, RoundStateMachine.Default.Transitions.Length);
         Assert.Distinct(RoundStateMachine.Default.Transitions.Select(r => (r.From, r.Step)));
     }
 

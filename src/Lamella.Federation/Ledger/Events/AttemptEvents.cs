@@ -28,6 +28,9 @@ public sealed record MaskedTotals
     /// <summary>Gets the clinical columns that too few patients have; null unless the round counted codes.</summary>
     public ImmutableArray<string>? Dropped { get; init; }
 
+    /// <summary>Gets the table of the patients of all hospitals; null unless the round counted codes.</summary>
+    public ImmutableArray<TableRowSummary>? Patients { get; init; }
+
     /// <summary>Gets whether all fits of a blurred regression have ended; null (and not written) if not.</summary>
     public bool? IsConverged { get; init; }
 }

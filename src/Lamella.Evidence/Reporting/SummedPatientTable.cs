@@ -1,0 +1,18 @@
+namespace Lamella.Evidence;
+
+/// <summary>Shows the first table of a deployed study, which comes from one masked sum over all hospitals.</summary>
+internal static class SummedPatientTable
+{
+    public static readonly string[] Heads = ["", "All hospitals"];
+
+    public static IEnumerable<string[]> Rows(ReportModel model) => model.SummedPatients.Select(row => row switch
+    {
+        { Mean: { } mean } => [$"{row.Label}, mean (SD)", $"{mean} ({row.Deviation})"],
+        _ => new[] { row.Label, row.Percent is not { } percent ? "withheld" : percent == 0 ? "under 1 %" : $"{percent} %" },
+    });
+
+    public static string Caption(StudyProtocol protocol) =>
+        $"{(protocol.Split.IsSameForAllSeeds ? "Training patients" : "Patients")} of the training hospitals, from one masked sum. The "
+        + "figures are approximate: each patient has a secret weight, and each sum carries noise. Withheld: a group has fewer than "
+        + $"{Math.Max(1, protocol.Reporting.MinimumCell)} patients, or the others would reveal one. patients.csv has the same table.";
+}

@@ -1,0 +1,65 @@
+namespace Lamella.Federation.Tests;
+
+public sealed class RareCodesTests
+{
+    private static readonly StudyProtocol Study = SampleStudy.Of("codes", MaskedFiles.Sites(3)) with
+    {
+        Dictionary =
+        [
+            Code("grade", "1", "2", "3"), Code("node", "no", "yes"), Code("stage", "early", "late"),
+            new() { Name = "dose", Type = VariableType.Number, Typical = 50, Spread = 10, KnownAt = KnownAt.Diagnosis },
+        ],
+        Inputs = new InputSpec { Clinical = ["grade", "node", "stage", "dose"] },
+        Reporting = new ReportingSpec { MinimumCell = 5 },
+    };
+
+    [Fact]
+    public void A_code_that_is_rare_at_every_hospital_stays_if_the_federation_has_enough() =>
+        Assert.Empty(Dropped((_, i) => [i < 6 ? 2 : i % 2, i / 2 % 2, i / 4 % 2, i]));
+
+    [Fact]
+    public void A_rare_code_goes_with_another_so_that_the_rest_does_not_reveal_it() =>
+        Assert.Equal(["grade=2", "grade=3"], Dropped((_, i) => [i < 1 ? 2 : i % 2, i / 2 % 2, i / 4 % 2, i]));
+
+    [Fact]
+    public void A_code_of_one_hospital_is_lost_however_many_have_it() =>
+        Assert.Equal(["node=no", "node=yes"], Dropped((site, i) => [i % 3, site == 0 ? i / 3 % 2 : 0, i / 6 % 2, i]));
+
+    [Fact]
+    public void Of_two_columns_that_differ_in_few_patients_the_later_goes() =>
+        Assert.Equal(["stage=early", "stage=late"], Dropped((_, i) => [i % 3, i / 3 % 2, i == 0 ? 1 : i / 3 % 2, i]));
+
+    [Fact]
+    public void A_number_that_all_but_few_share_goes() =>
+        Assert.Equal(["dose"], Dropped((site, i) => [i % 3, i / 3 % 2, i / 6 % 2, i < 2 ? 80 : 50 + site]));
+
+    [Fact]
+    public void The_first_table_has_shares_means_and_gaps_and_withholds_two_groups_for_a_small_one()
+    {
+        var table = new FirstTable(Study);
+        double[][] rows = [.. Enumerable.Range(0, 200).Select(i => new[] { i < 3 ? 2 : i < 60 ? 1 : 0, i < 40 ? double.NaN : i % 2, i % 4 / 3,
+            60 + (8 * (i % 2)), i % 5 / 4 })];
+
+        var described = table.Describe(table.Sum(rows, [.. rows.Select(_ => 1.0)]));
+
+        Assert.Equal(
+        [
+            new("grade: 1", 70), new("grade: 2"), new("grade: 3"), new("node: no", 40), new("node: yes", 40), new("node, missing", 20),
+            new("stage: early", 75), new("stage: late", 25), new("dose", null, 64, 4), new("y: other", 80), new TableRowSummary("y: yes", 20),
+        ], described.AsEnumerable());
+    }
+
+    private static Variable Code(string name, params string[] codes) =>
+        new() { Name = name, Type = VariableType.Code, Codes = [.. codes], KnownAt = KnownAt.Diagnosis };
+
+    /// <param name="values">The three codes and the number of a hospital's patient.</param>
+    private static string[] Dropped(Func<int, int, int[]> values)
+    {
+        var codes = new RareCodes(Study);
+        double[] Encode(int[] v) => [.. Study.Dictionary.SelectMany((d, i) =>
+            d.Type == VariableType.Number ? [v[i]] : d.Codes.Select((_, code) => v[i] == code ? 1.0 : 0))];
+        var counts = Enumerable.Range(0, 3).Select(site =>
+            codes.Count([.. Enumerable.Range(0, 48).Select(i => Encode(values(site, i)))], [.. Enumerable.Repeat(1.0, 48)]));
+        return [.. codes.Choose(counts.Aggregate((sum, next) => [.. sum.Zip(next, (a, b) => a + b)]))];
+    }
+}

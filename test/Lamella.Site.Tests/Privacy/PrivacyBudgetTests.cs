@@ -1,0 +1,71 @@
+namespace Lamella.Site.Tests;
+
+public sealed class PrivacyBudgetTests : FolderTests
+{
+    private static readonly SiteId North = new("north");
+
+    private PrivacyBudget Budget => new(new SiteFolder(Folder)) { GetLimit = () => 10 };
+
+    [Fact]
+    public async Task A_budget_of_ten_admits_three_studies_of_epsilon_five_and_refuses_the_fourth_for_the_same_patient()
+    {
+        foreach (var name in new[] { "one", "two", "three" })
+        {
+            Budget.RequireCovered(Study(name), ["ann", name]);
+            for (var step = 1; step <= PrivacySpec.Steps; step++)
+                await BookAsync(Study(name), step, "ann", name);
+        }
+
+        var refusal = Assert.ThrowsCode(ErrorCodes.BudgetSpent, () => Budget.RequireCovered(Study("four"), ["bea", "ann"]));
+        Budget.RequireCovered(Study("four"), ["bea", "one"]);
+        Budget.RequireCovered(Study("three"), ["ann"]);
+        Assert.Contains("privacy: {epsilon: 1.9}", refusal.Remedy);
+        Budget.RequireCovered(Study("four", 1.9), ["ann"]);
+    }
+
+    [Fact]
+    public async Task A_repeated_order_is_booked_once_and_a_step_beyond_the_budget_is_refused()
+    {
+        var study = Study("whole", 10);
+        for (var step = 1; step <= PrivacySpec.Steps; step++)
+            await BookAsync(study, step, "ann");
+
+        await BookAsync(study, PrivacySpec.Steps, "ann");
+
+        Assert.Equal(10, Budget.GetSpent(), 1e-6);
+        Assert.Equal(ErrorCodes.BudgetSpent, (await Assert.ThrowsAsync<LamellaException>(() => BookAsync(study, 99, "ann"))).Code);
+    }
+
+    [Fact]
+    public void A_restored_site_books_what_the_ledger_has_for_every_patient()
+    {
+        var ledger = new LedgerBuilder("test", North);
+        var run = new RunId(ledger.Propose(Study("lost", 9).Protocol, North), "fedavg", 1);
+        using var key = new MaskKey(MaskKey.ToSecret(new byte[32]));
+        ledger.Append(new AttemptOpened(run.ProtocolSha256, 1, [North], ""));
+        ledger.AppendStatement(North, (number, seen) => new MaskKeyOffered(North, number, seen, run.ProtocolSha256, 1, key.PublicKey));
+        ledger.OpenRound(run, North);
+        for (var step = 1; step < PrivacySpec.Steps; step++)
+            ledger.AppendStatement(North, (number, seen) =>
+                new UpdateSubmitted(North, number, seen, run, step, seen.Hash, seen.Hash, 72, 50, 0, 1, null, null, 0, 100));
+
+        Budget.CatchUp(ledger.State, North);
+        Budget.CatchUp(ledger.State, North);
+
+        Assert.Equal(9, Budget.GetSpent(), 1e-6);
+        Assert.ThrowsCode(ErrorCodes.BudgetSpent, () => Budget.RequireCovered(Study("next"), ["anybody"]));
+    }
+
+    private static StudyState Study(string name, double epsilon = 5) => SampleStudy.StateOf(SampleStudy.Of(name, [North], PrivacySpec.Steps) with
+    {
+        SecureAggregation = new() { Blur = false },
+        Privacy = new() { Epsilon = epsilon },
+    });
+
+    private Task BookAsync(StudyState study, int step, params string[] patients) => Budget.BookAsync(study,
+        new RoundOrder(new RunId(study.Study, "fedavg", 1), step, RoundKind.Training, "", null, null, 1, [])
+        {
+            Attempt = new AttemptOrder(1, 1, [], false) { Context = new Head(step, "") },
+        },
+        () => Task.FromResult(new SummedPatients(null!, patients, patients.Length)));
+}
