@@ -76,8 +76,7 @@ public static class AttemptRules
             return null;
         var who = absent.Select(s => GetUncoveredReason(study, s) is { } reason ? $"{s} ({reason})" : s.Value);
         return $"attempt {attempt.Number} waits for {string.Join(", ", who)}; "
-            + (GetShortfall(study, [.. attempt.Sites.Keys.Except(absent)], time) is { } missing
-                ? $"it keeps waiting, because a new attempt would have {missing}"
+            + (GetShortfall(study, [.. attempt.Sites.Keys.Except(absent)], time) is not null ? "too few would be left without them"
                 : $"on {Date(deadline)} a new attempt begins without {Names(absent)}");
     }
 

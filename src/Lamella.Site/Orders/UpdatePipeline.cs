@@ -47,7 +47,8 @@ public sealed class UpdatePipeline(ReleaseRegister releases, IUpdateStore update
     /// <summary>Checks that the attempt holds and that the order follows from the last sum, and books a step with noise.</summary>
     private async Task<UpdateMasker> BeginMaskedAsync(RoundOrder order, StudyState study, IOrderWork work, CancellationToken cancellation)
     {
-        var masker = new UpdateMasker(Masks!, updates, order, study, await work.DescribeDataAsync(cancellation));
+        var masker = new UpdateMasker(Masks!, write => updates.Save(order.Run, write), order, study,
+            await work.DescribeDataAsync(cancellation));
         StepChecker.Require(order, study.Protocol, work.OpenPrevious);
         if (study.Protocol.Privacy is not null && order.Kind == RoundKind.Training && Budget is not null)
             await Budget.BookAsync(study, order, () => work.DescribeSumsAsync(releases.NameKey, cancellation));

@@ -3,8 +3,9 @@ using System.Runtime.InteropServices;
 namespace Lamella.Site;
 
 /// <summary>Masks what the worker made for one order, and stores it. The plain update never gets into the store from which files leave.</summary>
+/// <param name="store">Stores a file, and returns its hash.</param>
 /// <param name="data">A hash of the site's data, withdrawals included.</param>
-internal sealed class UpdateMasker(SiteMasks masks, IUpdateStore updates, RoundOrder order, StudyState study, string data)
+internal sealed class UpdateMasker(SiteMasks masks, Func<Action<Stream>, string> store, RoundOrder order, StudyState study, string data)
 {
     private const int BufferValues = 1 << 15;
 
@@ -45,7 +46,7 @@ internal sealed class UpdateMasker(SiteMasks masks, IUpdateStore updates, RoundO
     private UpdateMade Save(UpdateMade report, Action<MaskedWriter> write)
     {
         var context = order.Attempt!.Context;
-        var sha256 = updates.Save(order.Run, target =>
+        var sha256 = store(target =>
         {
             using var writer = pairs.Open(target, context.Hash, layout.CountOf(order.Kind));
             write(writer);

@@ -36,7 +36,7 @@ public sealed partial class JobFolder(string folder)
     /// <summary>Name of the mark of such a model whose training had not come to its end.</summary>
     public const string LocalUnfinished = "unfinished";
 
-    private const string SpecName = "job.json", ResultName = "result.json", StateName = "state", LocalName = "local";
+    private const string SpecName = "job.json", ResultName = "result.json", SumsName = "sums", StateName = "state", LocalName = "local";
 
     /// <summary>Maximum size of a result, in bytes: the patients of a large cohort under 100 seeds.</summary>
     private const int MaxResultBytes = 64 << 20;
@@ -82,7 +82,7 @@ public sealed partial class JobFolder(string folder)
 
     /// <summary>Gets the folder name of an order's result. Mere sums of a masked round replace each other.</summary>
     public static string NameOf(RoundOrder order) => order.Attempt is not { } attempt ? NameOf(order.Round, order.ModelSha256)
-        : attempt.KeepsState ? $"{NameOf(order.Round, order.ModelSha256)}-{attempt.Number}" : "sums";
+        : attempt.KeepsState ? $"{NameOf(order.Round, order.ModelSha256)}-{attempt.Number}" : SumsName;
 
     /// <summary>Gets the path of the update for an order, which may not exist yet.</summary>
     public string UpdateOf(RoundOrder order) => Path.Combine(StateOf(order.Run), NameOf(order), Update);
@@ -248,7 +248,7 @@ public sealed partial class JobFolder(string folder)
         [LocalName, var seed] => isFolder
             && (RunName().IsMatch(seed) || ulong.TryParse(seed, NumberStyles.None, CultureInfo.InvariantCulture, out _)),
         [StateName, _, Tested or Tested + DurableFile.TemporaryExtension] => !isFolder,
-        [StateName, _, var round] => isFolder && (round == "committing" || round.StartsWith("round-", StringComparison.Ordinal)),
+        [StateName, _, var round] => isFolder && (round is "committing" or SumsName || round.StartsWith("round-", StringComparison.Ordinal)),
         [StateName, _, _, Update or "state.bin" or "report.json"] => !isFolder,
         [LocalName, _, LocalModel or LocalCheckpoint or LocalUnfinished or LocalModel + DurableFile.TemporaryExtension
             or LocalCheckpoint + DurableFile.TemporaryExtension or LocalUnfinished + DurableFile.TemporaryExtension] => !isFolder,

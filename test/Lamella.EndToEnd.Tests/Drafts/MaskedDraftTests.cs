@@ -39,6 +39,7 @@ public sealed class MaskedDraftTests : DraftTests
         await RunAsync("pause", "h3");
         await ApproveAsync(consortium);
         await HasSentAsync("h0", 1);
+        await HasSentAsync("h1", 1);
         await DeployedConsortium.DoAsync("site", "cohort", "exclude", consortium.PlaceOf("h0"), "all", "h0-7", "--by", "Dr h0");
         await RunAsync("pause", "h1");
         await RunAsync("resume", "h3");
@@ -91,6 +92,8 @@ public sealed class MaskedDraftTests : DraftTests
             Set = ["seeds=[1, 2]", "reporting.bootstrap=20", .. settings],
         };
         await consortium.ProposeAsync();
+        foreach (var site in consortium.Hospitals)
+            await consortium.HearOfStudyAsync(site);
         return consortium;
     }
 
@@ -98,7 +101,6 @@ public sealed class MaskedDraftTests : DraftTests
     {
         foreach (var site in consortium.Hospitals)
         {
-            await consortium.HearOfStudyAsync(site);
             await DeployedConsortium.DoAsync("site", "cohort", "add", consortium.PlaceOf(site), "all", "--map",
                 PathOf("small", $"{site}.map.yaml"), "--data", Folder);
             await consortium.ReadAndApproveAsync(site, "small", "Dr " + site);
