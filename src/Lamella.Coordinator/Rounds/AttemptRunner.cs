@@ -13,6 +13,9 @@ internal sealed class AttemptRunner(CoordinatorLedger ledger)
         if (ledger.State.StudyOf(id).Attempt is { } attempt && run.Masks?.Attempt < attempt.Number
             && ledger.State.StateMachine.CanTake(run.Phase, RunStep.Restart))
             ledger.Append(new RunRestarted(id, attempt.Number));
+        run = ledger.State.RunOf(id);
+        if (run.Phase == RunPhase.Ready && AttemptRules.GetFailureReason(ledger.State, ledger.State.StudyOf(id), now) is { } reason)
+            RunCompletion.Append(ledger, run, new RunEnded(id, RunStatus.Failed, run.Model, reason));
     }
 
     /// <summary>Opens a run with the model of its leader when that has ended, or ends it likewise.</summary>

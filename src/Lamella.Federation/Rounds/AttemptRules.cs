@@ -35,6 +35,21 @@ public static class AttemptRules
             : new AttemptOpened(study.Study, (study.Attempt?.Number ?? 0) + 1, sites, reason);
     }
 
+    /// <summary>
+    /// Gets the reason why the runs of a study fail before their next round: the attempt lacks the key of a site that may no longer take
+    /// part, and too few sites remain for another. Null if they can continue.
+    /// </summary>
+    /// <param name="time">Milliseconds since 1970 UTC.</param>
+    public static string? GetFailureReason(FederationState state, StudyState study, long time)
+    {
+        if (study.Attempt is not { HasAllKeys: false } attempt)
+            return null;
+        ImmutableArray<SiteId> able = [.. GetAbleSites(state, study, time).Where(attempt.Sites.ContainsKey)];
+        var gone = FindKeyless(study).Sites.Except(able).Select(s => $"{s}: {study.GetBlockingReason(state.Sites[s], time)}").ToList();
+        return gone.Count == 0 || GetShortfall(study, able, time) is not { } missing ? null
+            : $"Attempt {attempt.Number} cannot reach its quorum ({missing}): {string.Join("; ", gone)}";
+    }
+
     /// <summary>Gets the reason why a site's approval does not cover the current attempt; null if it does.</summary>
     public static string? GetUncoveredReason(StudyState study, SiteId site)
     {
