@@ -15,6 +15,8 @@ internal sealed class AttemptFollower(SiteAgentDependencies setup, SiteStatement
             return;
         try
         {
+            foreach (var withdrawn in statements.Remove(IsObsolete))
+                setup.Connection.OnWithdrawn(withdrawn);
             setup.Budget?.CatchUp(statements.View, setup.Site);
             var studies = SiteRules.GetAttempts(statements.View, setup.Site, setup.Now()).RemoveAll(s => setup.Policy?.HasEnded(s) is true);
             List<string> running = [.. studies.Select(s => s.Study)];
@@ -32,6 +34,23 @@ internal sealed class AttemptFollower(SiteAgentDependencies setup, SiteStatement
         {
         }
     }
+
+    /// <summary>
+    /// Gets whether an unsent statement is about an attempt that has ended, or offers a second key after a restore. Nobody needs it, and
+    /// the coordinator would record a second key, or a second late statement about a round, as a breach of the rules.
+    /// </summary>
+    private bool IsObsolete(SignedStatement unsent) => unsent.Statement switch
+    {
+        UpdateSubmitted update => LacksKey(update.Run),
+        WorkFailed failure => LacksKey(failure.Run),
+        MaskKeyOffered offer => KeysOf(offer.Study) is { } keys && keys.GetValueOrDefault(setup.Site) != offer.PublicKey,
+        _ => false,
+    };
+
+    private bool LacksKey(RunId run) => KeysOf(run.ProtocolSha256)?.ContainsKey(setup.Site) is false;
+
+    private ImmutableSortedDictionary<SiteId, string>? KeysOf(string study) =>
+        statements.View.Studies.GetValueOrDefault(study)?.Attempt?.Keys;
 
     private bool CanEnter(StudyState study) => !study.Attempt!.Keys.ContainsKey(setup.Site)
         && AttemptRules.GetUncoveredReason(study, setup.Site) is null
