@@ -14,6 +14,13 @@ public class FaultRunsTests
     }
 
     [Theory]
+    [InlineData(1, 16)]
+    [InlineData(17, 984, Explicit = true)]
+    public void Masked_federations_survive_what_happens_to_them(int firstSeed, int count) => Assert.Empty(
+        ParallelEnumerable.Range(firstSeed, count).Select(seed => FaultRuns.RunMasked((ulong)seed))
+            .SelectMany(r => r.Violations.Select(violation => $"seed {r.Seed}: {violation}")).ToList());
+
+    [Theory]
     [InlineData(5441)]
     [InlineData(6867)]
     [InlineData(9401)]

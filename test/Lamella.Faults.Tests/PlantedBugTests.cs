@@ -35,7 +35,8 @@ public class PlantedBugTests
     [MemberData(nameof(Names))]
     public void A_planted_bug_is_found(string name)
     {
-        var found = ParallelEnumerable.Range(1, Seeds).Any(seed => FaultRuns.Run((ulong)seed, Bugs[name]).Violations.Count > 0);
+        var found = ParallelEnumerable.Range(1, Seeds)
+            .Any(seed => FaultRuns.Run(FaultScenario.Draw((ulong)seed), Bugs[name]).Violations.Count > 0);
         Assert.True(found, $"{Seeds} seeds do not find that {name}.");
     }
 

@@ -62,4 +62,16 @@ public enum FaultKind
 
     /// <summary>A site's work fails for a reason that passes.</summary>
     WorkFails,
+
+    /// <summary>A patient withdraws consent. This and the following kinds happen only under masks.</summary>
+    ConsentWithdrawn,
+
+    /// <summary>A site's disk is replaced by an older backup.</summary>
+    SiteRestored,
+
+    /// <summary>A hospital stays away beyond the deadline of its studies.</summary>
+    HospitalAway,
+
+    /// <summary>A site's work gives other bytes each time, and the site dies once between masking an update and signing for it.</summary>
+    WorkDiffers,
 }

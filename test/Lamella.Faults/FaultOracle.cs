@@ -61,7 +61,7 @@ internal sealed class FaultOracle(SimulatedFederation federation, Lazy<Simulated
         }
 
         // Approvals that were withdrawn before it could open leave it in the queue.
-        if (run.Phase == RunPhase.Queued && !new RoundRules().CanOpen(state, run, state.Time))
+        if (run.Phase == RunPhase.Queued && Quorum.GetApprovalShortfall(state, state.StudyOf(id), state.Time) is not null)
             return;
         if (run.Phase != RunPhase.Ended)
         {
@@ -70,6 +70,12 @@ internal sealed class FaultOracle(SimulatedFederation federation, Lazy<Simulated
         }
 
         var plan = federation.PlanOf(id);
+        if (plan.Protocol.SecureAggregation is not null)
+        {
+            new MaskedRunOracle(federation, run, events, violations).Check();
+            return;
+        }
+
         var mine = events.Where(e => RunOf(e) == id).ToList();
         var closed = mine.OfType<RoundClosed>().ToList();
         CheckStatus(run, plan, mine, closed);
@@ -172,8 +178,7 @@ internal sealed class FaultOracle(SimulatedFederation federation, Lazy<Simulated
     private void CheckModels(RunId id, RunPlan plan, List<LedgerEvent> mine)
     {
         var model = plan.Model.InitialWeights(id.Seed)[..plan.Manifest.TotalCount];
-        var state = Enumerable.Range(0, plan.Strategy.ServerStateVectors)
-            .Select(v => (Memory<float>)Enumerable.Repeat((float)plan.Strategy.InitialServerState(v), model.Length).ToArray()).ToArray();
+        var state = ToyTraining.InitialServerState(plan);
         foreach (var closed in mine.OfType<RoundClosed>().Where(c => c.Round > 0))
         {
             if (mine.OfType<RoundAggregated>().FirstOrDefault(a => a.Round == closed.Round) is not { } aggregated)

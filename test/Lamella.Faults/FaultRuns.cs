@@ -4,11 +4,14 @@ namespace Lamella.Faults;
 public static class FaultRuns
 {
     /// <param name="tell">Told of what happens when, for people; null: nobody.</param>
-    public static FaultReport Run(ulong seed, Action<TimeSpan, string>? tell = null) => Run(seed, null, tell);
+    public static FaultReport Run(ulong seed, Action<TimeSpan, string>? tell = null) => Run(FaultScenario.Draw(seed), null, tell);
 
-    internal static FaultReport Run(ulong seed, PlantedBug? bug, Action<TimeSpan, string>? tell = null)
+    /// <summary>Runs a seed whose studies are masked.</summary>
+    /// <param name="tell">Told of what happens when, for people; null: nobody.</param>
+    public static FaultReport RunMasked(ulong seed, Action<TimeSpan, string>? tell = null) => Run(MaskedScenarios.Draw(seed), null, tell);
+
+    internal static FaultReport Run(FaultScenario scenario, PlantedBug? bug, Action<TimeSpan, string>? tell = null)
     {
-        var scenario = FaultScenario.Draw(seed);
         var federation = new SimulatedFederation(scenario, bug, tell);
         try
         {
@@ -21,7 +24,8 @@ public static class FaultRuns
             return Report([$"the program fell over: {e.GetType().Name}: {e.Message}"]);
         }
 
-        FaultReport Report(IReadOnlyList<string> violations) => new(seed, violations, federation.Log.Faults, federation.Log.Covered);
+        FaultReport Report(IReadOnlyList<string> violations) =>
+            new(scenario.Seed, violations, federation.Log.Faults, federation.Log.Covered);
     }
 
     internal static SimulatedFederation Undisturbed(FaultScenario scenario)

@@ -5,9 +5,12 @@ internal sealed record FaultScenario
 {
     private const int Covariates = 3;
 
+    /// <summary>Gets the faults of studies without masks.</summary>
+    public static ImmutableArray<FaultKind> PlainKinds { get; } = [.. Enum.GetValues<FaultKind>().Where(k => k <= FaultKind.WorkFails)];
+
     public required ulong Seed { get; init; }
 
-    /// <summary>The studies; each is one run.</summary>
+    /// <summary>The studies; each strategy is one run.</summary>
     public required ImmutableArray<StudyProtocol> Studies { get; init; }
 
     /// <summary>The sites and their training patients.</summary>
@@ -19,16 +22,18 @@ internal sealed record FaultScenario
     /// <summary>When everything heals.</summary>
     public TimeSpan FaultsEnd { get; init; } = TimeSpan.FromHours(4);
 
+    /// <summary>How long messages still flow after the runs have ended.</summary>
+    public TimeSpan Settle { get; init; } = TimeSpan.FromHours(1);
+
     public static FaultScenario Draw(ulong seed)
     {
         var random = new RandomStream(seed, "", "fault-scenario", 0);
         var sites = Enumerable.Range(0, 3 + random.NextInt(3))
             .ToImmutableSortedDictionary(i => new SiteId($"site-{(char)('a' + i)}"), _ => (long)(10 + random.NextInt(90)));
-        var studies = Enumerable.Range(0, random.NextInt(4) == 0 ? 2 : 1).Select(i => Study(ref random, seed, i, sites.Keys.ToList()))
+        var studies = Enumerable.Range(0, random.NextInt(4) == 0 ? 2 : 1).Select(i => DrawStudy(ref random, seed, i, [.. sites.Keys]))
             .ToImmutableArray();
-        var kinds = Enum.GetValues<FaultKind>();
         var faults = Enumerable.Range(0, 1 + random.NextInt(9)).Select(_ => new PlannedFault(
-            kinds[random.NextInt(kinds.Length)],
+            PlainKinds[random.NextInt(PlainKinds.Length)],
             sites.Keys.ElementAt(random.NextInt(sites.Count)),
             TimeSpan.FromSeconds(random.NextInt(1200)),
             TimeSpan.FromSeconds(30 + random.NextInt(random.NextInt(3) == 0 ? 9000 : 900)),
@@ -39,7 +44,8 @@ internal sealed record FaultScenario
     /// <summary>The same federation with nothing happening to it.</summary>
     public FaultScenario Undisturbed() => this with { Faults = [] };
 
-    private static StudyProtocol Study(ref RandomStream random, ulong seed, int index, List<SiteId> sites)
+    /// <summary>Draws a study without masks.</summary>
+    public static StudyProtocol DrawStudy(ref RandomStream random, ulong seed, int index, List<SiteId> sites)
     {
         StrategySpec strategy = random.NextInt(5) switch
         {

@@ -5,27 +5,32 @@ namespace Lamella.Faults;
 /// <summary><c>faults run|replay</c>: whole federations in virtual time, with everything happening to them that can.</summary>
 internal static class FaultsVerb
 {
+    private static readonly Option<bool> Masks =
+        new("--masks") { Description = "Masks every study, and adds the faults that end an attempt." };
+
     public static Command Run()
     {
         var seeds = new Option<string>("--seeds") { Description = "Seeds, A..B.", Required = true };
-        var command = new Command("run", "Runs seeds and says what does not hold.") { seeds };
+        var command = new Command("run", "Runs seeds and says what does not hold.") { seeds, Masks };
         command.SetAction(parsed =>
         {
             var (first, last) = Range(parsed.GetRequiredValue(seeds));
+            var isMasked = parsed.GetValue(Masks);
+            var kinds = isMasked ? [.. Enum.GetValues<FaultKind>()] : FaultScenario.PlainKinds;
             var reports = ParallelEnumerable.Range(0, checked((int)(last - first + 1)))
-                .Select(i => FaultRuns.Run(first + (ulong)i)).ToList();
-            foreach (var kind in Enum.GetValues<FaultKind>())
+                .Select(i => RunSeed(first + (ulong)i, isMasked)).ToList();
+            foreach (var kind in kinds)
                 Console.WriteLine($"{kind,-22} {reports.Sum(r => r.Faults.GetValueOrDefault(kind)),10}");
             var covered = reports.SelectMany(r => r.Covered).ToHashSet();
             var rows = RoundStateMachine.Default.Transitions;
             Console.WriteLine($"transitions taken under a fault: {covered.Select(c => (c.Phase, c.Step)).Distinct().Count()} of "
-                + $"{rows.Length}; transitions x faults: {covered.Count} of {rows.Length * Enum.GetValues<FaultKind>().Length}");
+                + $"{rows.Length}; transitions x faults: {covered.Count} of {rows.Length * kinds.Length}");
             foreach (var (phase, step, _) in rows.Where(r => covered.All(c => (c.Phase, c.Step) != (r.From, r.Step))))
                 Console.WriteLine($"never under a fault: {phase}, {step}");
             var bad = reports.Where(r => r.Violations.Count > 0).OrderBy(r => r.Seed).ToList();
             foreach (var report in bad)
-                Console.WriteLine(
-                    $"seed {report.Seed}: {string.Join("; ", report.Violations)}. See it: ./lamella faults replay {report.Seed}");
+                Console.WriteLine($"seed {report.Seed}: {string.Join("; ", report.Violations)}. "
+                    + $"See it: ./lamella faults replay {report.Seed}{(isMasked ? " --masks" : "")}");
             Console.WriteLine($"{reports.Count} seeds, {bad.Count} with violations");
             return bad.Count == 0 ? 0 : 1;
         });
@@ -35,16 +40,20 @@ internal static class FaultsVerb
     public static Command Replay()
     {
         var seed = new Argument<ulong>("seed") { Description = "The seed." };
-        var command = new Command("replay", "Shows one seed as a timeline.") { seed };
+        var command = new Command("replay", "Shows one seed as a timeline.") { seed, Masks };
         command.SetAction(parsed =>
         {
-            var report = FaultRuns.Run(parsed.GetValue(seed), (at, what) => Console.WriteLine($"{at:d\\.hh\\:mm\\:ss}  {what}"));
+            var report = RunSeed(parsed.GetValue(seed), parsed.GetValue(Masks),
+                (at, what) => Console.WriteLine($"{at:d\\.hh\\:mm\\:ss}  {what}"));
             foreach (var violation in report.Violations)
                 Console.WriteLine($"VIOLATION: {violation}");
             return report.Violations.Count == 0 ? 0 : 1;
         });
         return command;
     }
+
+    private static FaultReport RunSeed(ulong seed, bool isMasked, Action<TimeSpan, string>? tell = null) =>
+        isMasked ? FaultRuns.RunMasked(seed, tell) : FaultRuns.Run(seed, tell);
 
     private static (ulong First, ulong Last) Range(string text)
     {

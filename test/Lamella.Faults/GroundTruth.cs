@@ -6,6 +6,11 @@ internal sealed class GroundTruth
     private readonly Dictionary<(RunId, int, SiteId, string), MadeUpdate> made = [];
     private readonly Dictionary<(SiteId, RunId, int, string), string> answers = [];
 
+    public GroundTruth() => Masks = new MaskTruth(Violations);
+
+    /// <summary>What happened in masked studies.</summary>
+    public MaskTruth Masks { get; }
+
     /// <summary>Violations noticed on the way.</summary>
     public List<string> Violations { get; } = [];
 

@@ -18,6 +18,12 @@ internal sealed record PlantedBug
     /// <summary>A site keeps nothing when it commits.</summary>
     public bool CommitsNothing { get; init; }
 
+    /// <summary>A site's mask record forgets which data were behind its files.</summary>
+    public bool ForgetsData { get; init; }
+
+    /// <summary>A site continues with a mask record from a backup.</summary>
+    public bool TrustsRestoredMasks { get; init; }
+
     /// <summary>Changes the result of a job; told whether the coordinator has been restarted.</summary>
     public Func<RoundJobExecutor, CoordinatorJob, RunPlan, RunState, bool, CoordinatorJobResult> Do { get; init; } =
         (jobs, job, plan, run, _) => jobs.Execute(job, plan, run);

@@ -6,7 +6,7 @@ namespace Lamella.Faults;
 /// </summary>
 internal sealed class SimulatedFederation
 {
-    private static readonly TimeSpan Last = TimeSpan.FromHours(72), Settle = TimeSpan.FromHours(1), Blink = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan Last = TimeSpan.FromHours(72), Blink = TimeSpan.FromSeconds(2);
 
     private readonly FaultScenario scenario;
     private readonly SortedDictionary<SiteId, SiteNode> sites = [];
@@ -27,8 +27,8 @@ internal sealed class SimulatedFederation
             sites[site] = new SiteNode(site, samples, this, TimeSpan.FromSeconds(3 + (samples % 9)));
         foreach (var protocol in scenario.Studies)
         {
-            var run = new RunId(ProtocolEncoding.Hash(protocol), "fed", scenario.Seed);
-            plans[run] = RunPlan.Of(protocol, run);
+            foreach (var run in protocol.Strategies.Select(s => new RunId(ProtocolEncoding.Hash(protocol), s.Name, scenario.Seed)))
+                plans[run] = RunPlan.Of(protocol, run);
         }
     }
 
@@ -74,15 +74,15 @@ internal sealed class SimulatedFederation
         {
             var study = ProtocolEncoding.Hash(protocol);
             Coordinator.RequestUntilDone(state => state.Studies.ContainsKey(study), c => c.Propose(protocol, "simulation", "simulation"));
-            Coordinator.RequestUntilDone(
-                state =>
-                    state.Runs.Keys.Any(r => r.ProtocolSha256 == study) || state.Studies.GetValueOrDefault(study)?.Cancellation is not null,
-                c => { if (c.State.Studies.ContainsKey(study)) c.Queue(new RunId(study, "fed", scenario.Seed), "simulation"); });
+            foreach (var run in plans.Keys.Where(r => r.ProtocolSha256 == study))
+                Coordinator.RequestUntilDone(
+                    state => state.Runs.ContainsKey(run) || state.Studies.GetValueOrDefault(study)?.Cancellation is not null,
+                    c => { if (c.State.Studies.ContainsKey(study)) c.Queue(run, "simulation"); });
         }
 
         Time.After(scenario.FaultsEnd, Heal);
         Time.Run(() => Time.Now > scenario.FaultsEnd && AllEnded(), Last);
-        Time.Run(() => false, Time.Now + Settle);
+        Time.Run(() => false, Time.Now + scenario.Settle);
     }
 
     /// <summary>The coordinator has a new entry, or reads an old one again.</summary>
@@ -94,13 +94,37 @@ internal sealed class SimulatedFederation
             told = state.Head.Index;
             if (taken is { } row)
                 Log.Covered.UnionWith(underWay.Where(f => Time.Now <= f.Until).Select(f => (row.Phase, row.Step, f.Kind)));
+            foreach (var blob in e is RoundAggregated { Totals: not null } masked ? masked.ServerState.Add(masked.Model) : [])
+                Truth.Masks.Models[blob] = Coordinator.Disk.Blobs[blob];
             Happened?.Invoke(e);
         }
 
         taken = null;
     }
 
-    private bool AllEnded() => Coordinator.State is { } state && state.OpenRuns.IsEmpty && state.Runs.Count >= scenario.Studies.Length;
+    /// <summary>Makes a backup of a site now, and returns to it later.</summary>
+    public void RestoreLater(SiteNode site, TimeSpan delay)
+    {
+        var image = new DiskImage(site.Disk);
+        Time.After(delay, () =>
+        {
+            Log.Write($"{site.Site} is restored");
+            site.Kill();
+            image.Restore(Bug);
+        });
+    }
+
+    private bool AllEnded() => Coordinator.State is { } state && plans.Keys.All(run => IsOver(state, run));
+
+    /// <summary>Gets whether a run has ended, or can never begin because its study was cancelled or too few sites said yes.</summary>
+    private static bool IsOver(FederationState state, RunId id) => state.Studies.TryGetValue(id.ProtocolSha256, out var study)
+        && state.Runs.GetValueOrDefault(id)?.Phase switch
+        {
+            null => study.Cancellation is not null,
+            RunPhase.Queued =>
+                study.TrainingSites.All(study.Answers.ContainsKey) && Quorum.GetApprovalShortfall(state, study, state.Time) is not null,
+            var phase => phase == RunPhase.Ended,
+        };
 
     private bool StartsLate(SiteId site) => scenario.Faults.Any(f => f.Kind == FaultKind.NeverStarts && f.Site == site);
 
@@ -150,7 +174,7 @@ internal sealed class SimulatedFederation
             case FaultKind.MessageLost or FaultKind.MessageDoubled or FaultKind.MessageReordered:
                 Network.Spoil(site.Site, fault.Kind, until);
                 break;
-            case FaultKind.ConnectionCut:
+            case FaultKind.ConnectionCut or FaultKind.HospitalAway:
                 Network.Cut(site.Site, until);
                 break;
             case FaultKind.CoordinatorDiskFull:
@@ -171,6 +195,15 @@ internal sealed class SimulatedFederation
                 break;
             case FaultKind.WorkFails:
                 site.WorkFails = true;
+                break;
+            case FaultKind.WorkDiffers:
+                (site.WorkDiffers, site.DiesAfterMasking) = (true, true);
+                break;
+            case FaultKind.ConsentWithdrawn:
+                site.Withdrawals++;
+                break;
+            case FaultKind.SiteRestored:
+                RestoreLater(site, fault.For);
                 break;
             case FaultKind.Garbage:
                 SendGarbage(fault);
@@ -198,6 +231,9 @@ internal sealed class SimulatedFederation
                 break;
             case FaultKind.WorkFails:
                 site.WorkFails = false;
+                break;
+            case FaultKind.WorkDiffers:
+                (site.WorkDiffers, site.DiesAfterMasking) = (false, false);
                 break;
             case FaultKind.LyingSite when site.Lie is 3:
                 // Its own agent holds such an update back, and its people put the data back that they approved.

@@ -5,6 +5,8 @@ namespace Lamella.Faults;
 /// <summary>A simulated site: the production agent and pipeline on a simulated disk, with toy training; it dies and restarts.</summary>
 internal sealed class SiteNode : ICoordinatorConnection
 {
+    private const int Steps = 10;
+
     private static readonly TimeSpan TickInterval = TimeSpan.FromMinutes(1), FetchAgain = TimeSpan.FromMinutes(2),
         RestartAfter = TimeSpan.FromSeconds(40);
 
@@ -13,6 +15,7 @@ internal sealed class SiteNode : ICoordinatorConnection
     private SiteAgent? agent;
     private Action? stopWork;
     private long life;
+    private int deviations;
 
     public SiteNode(SiteId site, long samples, SimulatedFederation federation, TimeSpan stepTime)
     {
@@ -35,6 +38,15 @@ internal sealed class SiteNode : ICoordinatorConnection
 
     public bool WorkFails { get; set; }
 
+    /// <summary>Gets or sets whether its work gives other bytes each time.</summary>
+    public bool WorkDiffers { get; set; }
+
+    /// <summary>Gets or sets whether it dies when its next update is masked and recorded, and not yet signed for.</summary>
+    public bool DiesAfterMasking { get; set; }
+
+    /// <summary>Gets or sets the number of patients who have withdrawn consent.</summary>
+    public int Withdrawals { get; set; }
+
     /// <summary>It holds its approval back.</summary>
     public bool IsWithholdingApproval { get; set; }
 
@@ -45,7 +57,28 @@ internal sealed class SiteNode : ICoordinatorConnection
     /// <summary>Whether an order is being worked on.</summary>
     public bool IsAtWork => agent?.Current is not null;
 
-    public TimeSpan StepTime => IsSlow ? 20 * stepTime : stepTime;
+    private TimeSpan StepTime => IsSlow ? 20 * stepTime : stepTime;
+
+    /// <summary>Lets the time of an order's work pass.</summary>
+    /// <exception cref="LamellaException">The work fails.</exception>
+    public async Task TakeStepsAsync(Action<JobProgress> progress, CancellationToken cancellation)
+    {
+        for (var step = 1; step <= Steps; step++)
+        {
+            await federation.Time.DelayAsync(StepTime, cancellation);
+            progress(new JobProgress(step, Steps, 0));
+        }
+
+        await federation.Time.DelayAsync(StepTime, cancellation);
+        if (WorkFails)
+        {
+            federation.Log.Count(FaultKind.WorkFails);
+            throw new LamellaException(ErrorCodes.WorkerDied, "The simulated worker died.", "Wait.");
+        }
+    }
+
+    /// <summary>Gets by how much the next result differs from what the same work usually gives.</summary>
+    public float NextDeviation() => WorkDiffers ? ++deviations / 1024f : 0;
 
     public void Start()
     {
@@ -53,6 +86,7 @@ internal sealed class SiteNode : ICoordinatorConnection
             return;
         var mine = ++life;
         Disk.Restart();
+        var masks = new SiteMasks(Site, new DiskMaskStore(Disk, federation.Bug));
         RunGuarded(() => agent = new SiteAgent(new SiteAgentDependencies
         {
             Site = Site,
@@ -60,13 +94,15 @@ internal sealed class SiteNode : ICoordinatorConnection
             Coordinator = LedgerOwner.Of(SimulatedSignatures.Scheme, SimulatedSignatures.SignerOf("coordinator")),
             LedgerStore = new DiskEventStore(Disk),
             Outbox = new DiskOutbox(Disk),
+            Masks = masks,
             Connection = this,
             Time = federation.Time.ClockOf(() => Skew),
         }), starting: true);
         if (agent is null)
             return;
         var files = new DiskSiteFiles(Disk);
-        var runner = new OrderRunner(new UpdatePipeline(new ReleaseRegister(new SiteFolder(Site.Value), files), files), PrepareAsync,
+        var pipeline = new UpdatePipeline(new ReleaseRegister(new SiteFolder(Site.Value), files), files) { Masks = masks };
+        var runner = new OrderRunner(pipeline, PrepareAsync,
             act => federation.Time.After(TimeSpan.Zero, () => RunIn(mine, act)), OnEnded, NullLogger.Instance);
         runner.Serve(agent);
         stopWork = runner.Stop;
@@ -109,7 +145,10 @@ internal sealed class SiteNode : ICoordinatorConnection
 
     public void Send(SignedStatement statement)
     {
-        var file = statement.Statement is Federation.UpdateSubmitted update ? Disk.Blobs.GetValueOrDefault(update.Update) : null;
+        var update = statement.Statement as UpdateSubmitted;
+        var file = update is null ? null : Disk.Blobs.GetValueOrDefault(update.Update);
+        if (file is not null && federation.PlanOf(update!.Run).Protocol.SecureAggregation is not null)
+            federation.Truth.Masks.CheckLeaving(Site, file);
         federation.Network.Send(Site, () => federation.Coordinator.Receive(Site, statement, file,
             reply => federation.Network.Send(Site, () => RunGuarded(() => agent!.Receive(statement.Statement.Number, reply)))));
     }
@@ -130,24 +169,38 @@ internal sealed class SiteNode : ICoordinatorConnection
     {
         if (IsWithholdingApproval || agent is null || agent.StopReason is not null)
             return;
-        foreach (var study in agent.View.Studies.Values.Where(s => !s.Answers.ContainsKey(Site)).ToList())
+        foreach (var study in agent.View.Studies.Values.Where(NeedsApproval).ToList())
             agent.Approve(study.Study, study.Proposal.Purpose, study.Proposal.Metrics, "Dr Simulated", "data steward", null,
                 Samples, Samples);
     }
 
-    /// <summary>The model comes over the line; what is lost is asked for again.</summary>
+    private bool NeedsApproval(StudyState study) => !study.Answers.TryGetValue(Site, out var answer)
+        || (answer is StudyApproved && AttemptRules.GetUncoveredReason(study, Site) is not null);
+
     private async Task<IOrderWork> PrepareAsync(SiteOrder order, StudyState study, CancellationToken cancellation)
+    {
+        if (order is not RoundOrder { Attempt.Run.Masks: { } masks } round)
+            return new ToyWork(this, federation, order.Run, await FetchAsync(RoundFiles.HashesOf(order).Model, cancellation));
+        var files = new Dictionary<string, byte[]>();
+        string?[] needed = [.. masks.GetPreviousFiles(), round.ModelSha256, round.ControlSha256, round.AggregatesSha256];
+        foreach (var sha256 in needed.OfType<string>())
+            files[sha256] = await FetchAsync(sha256, cancellation);
+        return new MaskedToyWork(this, federation, round, files);
+    }
+
+    /// <summary>A file comes over the line; what is lost is asked for again.</summary>
+    private async Task<byte[]> FetchAsync(string sha256, CancellationToken cancellation)
     {
         var arrival = new TaskCompletionSource<byte[]>();
         while (!arrival.Task.IsCompleted)
         {
-            federation.Network.Send(Site, () => federation.Coordinator.Fetch(RoundFiles.HashesOf(order).Model,
+            federation.Network.Send(Site, () => federation.Coordinator.Fetch(sha256,
                 bytes => federation.Network.Send(Site, () => arrival.TrySetResult(bytes))));
             await Task.WhenAny(arrival.Task, federation.Time.DelayAsync(FetchAgain, cancellation));
             cancellation.ThrowIfCancellationRequested();
         }
 
-        return new ToyWork(this, federation, order.Run, await arrival.Task);
+        return await arrival.Task;
     }
 
     /// <summary>Acts on the agent, if the process that asked for it still lives.</summary>

@@ -22,6 +22,13 @@ internal static class ToyTraining
         new([.. Enumerable.Repeat(samples, columns)], [.. Enumerable.Range(0, columns).Select(c => (site.Value[^1] * 0.5) + c)],
             [.. Enumerable.Range(0, columns).Select(c => (site.Value[^1] * 1.5) + c)]);
 
+    /// <summary>Whose numbers a preparation round sums; every study has its own patients.</summary>
+    public static SummedPatients PatientsOf(RunId run, long samples) => new(new SiteMap { Tables = [] }, [run.ProtocolSha256], samples);
+
+    /// <summary>The server's state before the first round.</summary>
+    public static Memory<float>[] InitialServerState(RunPlan plan) => [.. Enumerable.Range(0, plan.Strategy.ServerStateVectors)
+        .Select(v => Enumerable.Repeat((float)plan.Strategy.InitialServerState(v), plan.Manifest.TotalCount).ToArray())];
+
     /// <summary>The file of an update.</summary>
     public static byte[] File(ParameterManifest manifest, float[] delta, bool withControl)
     {

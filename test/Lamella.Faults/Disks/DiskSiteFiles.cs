@@ -12,6 +12,15 @@ internal sealed class DiskSiteFiles(SimulatedDisk disk) : IUpdateStore, IRecordS
         disk.WriteDurably(() => disk.Blobs[sha256] = content.ToArray());
     }
 
+    public string Save(RunId run, Action<Stream> write)
+    {
+        using var content = new MemoryStream();
+        write(content);
+        var sha256 = ToyTraining.NameOf(content.ToArray());
+        disk.WriteDurably(() => disk.Blobs[sha256] = content.ToArray());
+        return sha256;
+    }
+
     public T? Read<T>(string path)
         where T : class => (T?)disk.Records.GetValueOrDefault(path);
 

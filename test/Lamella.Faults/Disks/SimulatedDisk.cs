@@ -40,6 +40,9 @@ internal sealed class SimulatedDisk(Action<bool>? dying = null)
     /// <summary>A site's records by their paths.</summary>
     public Dictionary<string, object> Records { get; } = [];
 
+    /// <summary>A site's mask records by their studies.</summary>
+    public Dictionary<string, MaskRecord> Masks { get; } = [];
+
     /// <summary>Whether there is no room.</summary>
     public bool IsFull { get; set; }
 

@@ -1,0 +1,86 @@
+namespace Lamella.Faults;
+
+/// <summary>Draws federations whose studies are masked: networks and regressions, with one run or two in the same attempts.</summary>
+internal static class MaskedScenarios
+{
+    /// <summary>How long an absent hospital is waited for.</summary>
+    public static readonly TimeSpan Deadline = TimeSpan.FromMinutes(20);
+
+    /// <summary>The work of a seed grows with the square of its sites, so few are drawn more often.</summary>
+    private static readonly int[] SiteCounts = [3, 3, 3, 4, 4, 4, 4, 4, 5, 6];
+
+    /// <summary>Faults that end attempts are drawn more often, so that they meet each other.</summary>
+    private static readonly FaultKind[] Kinds =
+    [
+        .. Enum.GetValues<FaultKind>(), FaultKind.ConsentWithdrawn, FaultKind.ConsentWithdrawn, FaultKind.SiteRestored,
+        FaultKind.SiteRestored, FaultKind.HospitalAway, FaultKind.WorkDiffers,
+    ];
+
+    public static FaultScenario Draw(ulong seed)
+    {
+        var random = new RandomStream(seed, "", "masked-scenario", 0);
+        var sites = Enumerable.Range(0, SiteCounts[random.NextInt(SiteCounts.Length)])
+            .ToImmutableSortedDictionary(i => new SiteId($"site-{(char)('a' + i)}"), _ => (long)(10 + random.NextInt(90)));
+        var studies = Enumerable.Range(0, random.NextInt(8) == 0 ? 2 : 1).Select(i => DrawStudy(ref random, seed, i, [.. sites.Keys]))
+            .ToImmutableArray();
+        var faults = Enumerable.Range(0, 1 + random.NextInt(9)).Select(_ => DrawFault(ref random, [.. sites.Keys])).OrderBy(f => f.At)
+            .ToImmutableArray();
+        return new FaultScenario
+        {
+            Seed = seed,
+            Studies = studies,
+            Sites = sites,
+            Faults = faults,
+            FaultsEnd = faults.Max(f => f.At + f.For) + TimeSpan.FromMinutes(10),
+            Settle = TimeSpan.FromMinutes(10),
+        };
+    }
+
+    private static PlannedFault DrawFault(ref RandomStream random, List<SiteId> sites)
+    {
+        var fault = new PlannedFault(Kinds[random.NextInt(Kinds.Length)], sites[random.NextInt(sites.Count)],
+            TimeSpan.FromSeconds(random.NextInt(720)), TimeSpan.FromSeconds(10 + random.NextInt(random.NextInt(4) == 0 ? 1800 : 400)),
+            random.NextInt(40));
+        return fault switch
+        {
+            { Kind: FaultKind.HospitalAway } => fault with { For = fault.For + Deadline },
+            // Nobody can notice an inflated update under masks.
+            { Kind: FaultKind.LyingSite } when fault.Step % 5 == 1 => fault with { Step = 3 },
+            _ => fault,
+        };
+    }
+
+    private static StudyProtocol DrawStudy(ref RandomStream random, ulong seed, int index, List<SiteId> sites)
+    {
+        var plain = FaultScenario.DrawStudy(ref random, seed, index, sites);
+        var study = plain with
+        {
+            Inputs = plain.Inputs with { Standardise = random.NextInt(2) == 0 ? Standardisation.Federated : Standardisation.Site },
+            Quorum = new QuorumSpec { Sites = sites.Count - random.NextInt(sites.Count - 2) },
+            Late = null,
+            Aggregation = null,
+            SecureAggregation = new SecureAggregationSpec
+            {
+                Blur = random.NextInt(3) > 0,
+                DeadlineHours = Deadline.TotalHours,
+                Attempts = 1 + random.NextInt(3),
+            },
+        };
+        return random.NextInt(8) switch
+        {
+            0 => study with { Strategies = [new FedAvgSpec { Name = "fed" }] },
+            1 => study with { Strategies = [new FedAdamSpec { Name = "fed", ServerLearningRate = 0.1 }] },
+            2 => study with { Strategies = [new ScaffoldSpec { Name = "fed" }] },
+            3 => WithBags(study) with { Strategies = [new FedAvgSpec { Name = "fed" }] },
+            4 => study with { Strategies = [new FedAvgSpec { Name = "fed" }, new LbfgsSpec { Name = "regression" }] },
+            _ => study with { Strategies = [new LbfgsSpec { Name = "regression" }] },
+        };
+    }
+
+    /// <summary>Gets a network with a clinical part of its own: under blur, each attempt counts codes again and then continues.</summary>
+    private static StudyProtocol WithBags(StudyProtocol study) => study with
+    {
+        Inputs = study.Inputs with { Bags = new BagInput { Dimension = 2 }, Fusion = Fusion.Late },
+        Model = HeadPresets.Create("deepmil", new HeadOptions { Width = 2, Attention = 2, Hidden = [2] }) with { ClinicalSpeed = 1 },
+    };
+}
