@@ -24,5 +24,6 @@ internal static class Benchmarks
         new EmptyRoundsBenchmark(4, rounds: 600, maxOfOther: 0.3, options),
         new EmptyRoundsBenchmark(40, rounds: 30, maxOfOther: 0.5, options),
         new LargeRoundsBenchmark(4, rounds: 5, options), new LargeRoundsBenchmark(32, rounds: 2, options),
+        new MaskedDeepMilBenchmark(options), new MaskedLargeBenchmark(options), new MaskedSitesBenchmark(options),
     ];
 }

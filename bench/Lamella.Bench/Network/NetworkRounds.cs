@@ -3,8 +3,7 @@ using System.Diagnostics;
 namespace Lamella.Bench;
 
 /// <summary>
-/// A coordinator and its sites with mutual TLS on loopback and everything durable, without training: the time of each round by the ledger's
-/// own events.
+/// A coordinator and its sites with mutual TLS on loopback and everything durable: the time of each round by the ledger's own events.
 /// </summary>
 internal sealed class NetworkRounds : IAsyncDisposable
 {
@@ -26,35 +25,43 @@ internal sealed class NetworkRounds : IAsyncDisposable
     /// <summary>Entries a round has in the ledger.</summary>
     public double EntriesPerRound => (double)coordinator.State.Head.Index / protocol.Training.Rounds;
 
-    /// <param name="folder">For everything.</param>
+    /// <summary>Creates a study without masks.</summary>
     /// <param name="width">Width of the head: the model has about 4096 x width numbers when large.</param>
-    /// <param name="relay">What sites dial in the coordinator's place; null: nothing.</param>
-    public static async Task<NetworkRounds> BeginAsync(string folder, int siteCount, int width, bool isLarge, int rounds,
-        ShapedRelay? relay = null)
+    public static StudyProtocol CreateStudy(int siteCount, int width, bool isLarge, int rounds) => new()
     {
-        var head = HeadPresets.Create("deepmil", new HeadOptions { Width = width, Attention = 4, Hidden = [4], Dropout = 0 });
-        var federation = new NetworkRounds(folder, new StudyProtocol
+        Study = "network",
+        Title = "Rounds without training",
+        Seeds = [1],
+        Sites = [.. Enumerable.Range(0, siteCount).Select(i => new SiteSpec(new SiteId($"site-{i:000}"), SiteRole.Train))],
+        Dictionary = [],
+        Task = new BinaryTask("response", "yes"),
+        Inputs = new InputSpec { Bags = new BagInput { Dimension = isLarge ? 4096 : 8 } },
+        Split = new ColumnSplit(),
+        Model = HeadPresets.Create("deepmil", new HeadOptions { Width = width, Attention = 4, Hidden = [4], Dropout = 0 }),
+        Training = new TrainingSpec
         {
-            Study = "network",
-            Title = "Rounds without training",
-            Seeds = [1],
-            Sites = [.. Enumerable.Range(0, siteCount).Select(i => new SiteSpec(new SiteId($"site-{i:000}"), SiteRole.Train))],
-            Dictionary = [],
-            Task = new BinaryTask("response", "yes"),
-            Inputs = new InputSpec { Bags = new BagInput { Dimension = isLarge ? 4096 : 8 } },
-            Split = new ColumnSplit(),
-            Model = head,
-            Training = new TrainingSpec
-            {
-                Rounds = rounds,
-                RoundSteps = 1,
-                Batch = 1,
-                Optimiser = new OptimiserSpec { Kind = OptimiserKind.Sgd, LearningRate = 0.1 }
-            },
-            Strategies = [new FedAvgSpec { Name = "FedAvg" }],
-            Baselines = new BaselineSpec(),
-        });
-        await federation.StartAsync(relay);
+            Rounds = rounds,
+            RoundSteps = 1,
+            Batch = 1,
+            Optimiser = new OptimiserSpec { Kind = OptimiserKind.Sgd, LearningRate = 0.1 }
+        },
+        Strategies = [new FedAvgSpec { Name = "FedAvg" }],
+        Baselines = new BaselineSpec(),
+    };
+
+    /// <summary>Begins the study of <see cref="CreateStudy"/>, without training.</summary>
+    /// <param name="folder">For everything.</param>
+    /// <param name="relay">What sites dial in the coordinator's place; null: nothing.</param>
+    public static Task<NetworkRounds> BeginAsync(string folder, int siteCount, int width, bool isLarge, int rounds,
+        ShapedRelay? relay = null) => BeginAsync(folder, CreateStudy(siteCount, width, isLarge, rounds), train: null, relay);
+
+    /// <param name="folder">For everything.</param>
+    /// <param name="train">Does a round's work for the site with a number; null: no training.</param>
+    /// <param name="relay">What sites dial in the coordinator's place; null: nothing.</param>
+    public static async Task<NetworkRounds> BeginAsync(string folder, StudyProtocol study, SiteTraining? train, ShapedRelay? relay = null)
+    {
+        var federation = new NetworkRounds(folder, study);
+        await federation.StartAsync(train, relay);
         return federation;
     }
 
@@ -124,7 +131,7 @@ internal sealed class NetworkRounds : IAsyncDisposable
         await coordinator.DisposeAsync();
     }
 
-    private async Task StartAsync(ShapedRelay? relay)
+    private async Task StartAsync(SiteTraining? train, ShapedRelay? relay)
     {
         relay?.Target = Port;
         var settings = new CoordinatorSettings
@@ -137,7 +144,7 @@ internal sealed class NetworkRounds : IAsyncDisposable
             CoordinatorFolder.Create(Path.Combine(folder, "hub"), settings, TimeProvider.System), hear: Hear);
         var manifest = ModelShape.Create(protocol.Model, protocol.Inputs, protocol.Task, 0, protocol.Training.KeepLocal).Manifest.Shared();
         for (var i = 0; i < protocol.Sites.Length; i++)
-            await StartSiteAsync(protocol.Sites[i].Id, i, manifest);
+            await StartSiteAsync(protocol.Sites[i].Id, i, manifest, train);
         await coordinator.AskAsync(c =>
         {
             c.Propose(protocol, "bench", "bench");
@@ -160,13 +167,14 @@ internal sealed class NetworkRounds : IAsyncDisposable
         });
     }
 
-    private async Task StartSiteAsync(SiteId site, int number, ParameterManifest manifest)
+    private async Task StartSiteAsync(SiteId site, int number, ParameterManifest manifest, SiteTraining? train)
     {
         var place = new SiteFolder(Path.Combine(folder, site.Value));
         (await JoinAsync(site)).Dispose();
         Directory.CreateDirectory(place.Jobs);
         var work = new NoTraining(manifest, number);
-        sites.Add(new RunningSite(place, (round, job, _, _) => work.Train(round, job), TimeProvider.System));
+        sites.Add(new RunningSite(place, (round, job, _, _) => train?.Invoke(number, round, job) ?? work.Train(round, job),
+            TimeProvider.System));
     }
 
     private void Hear(LedgerEvent e, FederationState state)

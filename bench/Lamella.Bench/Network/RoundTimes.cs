@@ -11,10 +11,16 @@ internal sealed record RoundTimes(double Median, double Slowest, double Processo
 {
     /// <summary>Runs a study in this process, and deletes its files.</summary>
     /// <param name="warm">Number of first rounds that do not count; at least 1.</param>
-    public static async Task<RoundTimes> MeasureAsync(string folder, int sites, int width, bool isLarge, int rounds, int warm)
+    public static Task<RoundTimes> MeasureAsync(string folder, int sites, int width, bool isLarge, int rounds, int warm) =>
+        MeasureAsync(folder, NetworkRounds.CreateStudy(sites, width, isLarge, warm + rounds), train: null, warm);
+
+    /// <summary>Runs a study in this process, and deletes its files.</summary>
+    /// <param name="train">Does a round's work; null: no training.</param>
+    /// <param name="warm">Number of first rounds that do not count; at least 1.</param>
+    public static async Task<RoundTimes> MeasureAsync(string folder, StudyProtocol study, SiteTraining? train, int warm)
     {
         RoundTimes times;
-        await using (var federation = await NetworkRounds.BeginAsync(folder, sites, width, isLarge, warm + rounds))
+        await using (var federation = await NetworkRounds.BeginAsync(folder, study, train))
         {
             await federation.RoundsAsync(warm);
             var (first, before) = (federation.Recorded, Environment.CpuUsage.TotalTime);
