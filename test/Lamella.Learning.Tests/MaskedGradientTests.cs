@@ -39,7 +39,8 @@ public sealed class MaskedGradientTests
         double[] Sum(int count) => head == "linear" ? trainer.RegressionOf(patients[..count]).SumClipped(weights, 1, cuts)
             : trainer.SumClipped(weights, patients[..count], "site", 1, 1, CancellationToken.None);
 
-        var moves = Enumerable.Range(1, patients.Count - 1).Select(n => Math.Sqrt(Sum(n + 1).Zip(Sum(n), (a, b) => (a - b) * (a - b)).Sum()));
+        var moves = Enumerable.Range(1, patients.Count - 1).Select(n =>
+            Math.Sqrt(Sum(n + 1).Zip(Sum(n), (a, b) => (a - b) * (a - b)).Sum()));
 
         Assert.Equal(PrivacySpec.Clip, moves.Max(), 1e-5);
     }

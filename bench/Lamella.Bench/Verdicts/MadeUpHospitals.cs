@@ -117,7 +117,8 @@ internal sealed record MadeUpHospitals(int Hospitals, int Patients, bool HasGain
     private static double[] Fit(Patient[] patients, Func<Patient, double> weight, double[] jitter)
     {
         var means = new[] { true, false }.Select(outcome => patients.Where(p => p.IsPositive == outcome).ToArray())
-            .Select(group => Enumerable.Range(0, Columns).Select(c => group.Sum(p => weight(p) * p.Values[c]) / group.Sum(weight)).ToArray())
+            .Select(group => Enumerable.Range(0, Columns).Select(c =>
+                group.Sum(p => weight(p) * p.Values[c]) / group.Sum(weight)).ToArray())
             .ToArray();
         var matrix = Matrix<double>.Build.DenseDiagonal(Columns, Ridge);
         foreach (var patient in patients)

@@ -53,7 +53,7 @@ models:
     strategy: {kind: fedavg}
 primary: validation           # validation patients choose the model that answers the study
 secureAggregation: {blur: on, deadlineHours: 72, attempts: 3}   # only sums over hospitals can be read
-quorum: {sites: 3}            # after the deadline, the study continues without one absent hospital
+quorum: {sites: 3}            # after the deadline, one absent hospital is left out
 reporting:
   minimumCell: 5              # no figures on fewer patients of a class
   verdict: {margin: 0.05}     # a smaller difference in AUC does not matter

@@ -1,6 +1,8 @@
 namespace Lamella.Coordinator;
 
-/// <summary>Appends what masked runs need between their rounds: new attempts, and the start of runs whose fits another has trained.</summary>
+/// <summary>
+/// Appends what masked runs need between their rounds: new attempts, and the start of runs whose fits another has trained.
+/// </summary>
 internal sealed class AttemptRunner(CoordinatorLedger ledger)
 {
     /// <summary>Opens an attempt if one is due, and lets a run enter it. A round whose files have all arrived is finished first.</summary>

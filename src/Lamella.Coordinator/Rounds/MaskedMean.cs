@@ -16,7 +16,8 @@ internal sealed class MaskedMean : IUpdateMean
         control = plan.Strategy.HasControl ? new double[delta.Length] : [];
         Contribution[] sites = [.. round.Contributions.Select(c => new Contribution(c.Site, c.Samples))];
         var factor = layout.FactorOf(round.Kind, sites[0].Samples);
-        (deltaScale, controlScale) = (plan.Strategy.Weights(sites)[0] / factor, plan.Strategy.ControlWeights(sites, round.Population)[0] / factor);
+        (deltaScale, controlScale) =
+            (plan.Strategy.Weights(sites)[0] / factor, plan.Strategy.ControlWeights(sites, round.Population)[0] / factor);
     }
 
     public (ReadOnlyMemory<double> Delta, ReadOnlyMemory<double> Control) Next(int count)

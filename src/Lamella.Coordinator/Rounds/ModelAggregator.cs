@@ -49,7 +49,8 @@ public sealed class ModelAggregator(IFederatedStrategy strategy, IAggregationRul
         if (strategy.HasControl && (rule.IsPerCoordinate || rule.RequiredMeasures != UpdateMeasures.None))
             throw new ArgumentException($"{strategy.Spec.Name} sends a control variate, which a robust rule cannot combine.",
                 nameof(updates));
-        return Aggregate(model, serverState, updates.Select(u => u.Update), files => new UpdateSum(strategy, rule, files, updates, population));
+        return Aggregate(model, serverState, updates.Select(u => u.Update), files =>
+            new UpdateSum(strategy, rule, files, updates, population));
     }
 
     /// <param name="updates">Blobs of the updates that are not masked.</param>

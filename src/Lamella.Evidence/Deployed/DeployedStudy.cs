@@ -75,7 +75,8 @@ public static class DeployedStudy
             TileReviews = [.. history.Study.TileReviews.Values.Select(r => new SiteTiles(r.Site, r.Counts))],
             RerunCommand = command,
             DroppedColumns = [.. history.Runs.SelectMany(r => r.State.Masks?.Dropped ?? []).Distinct()],
-            SummedPatients = history.Study.Runs.Select(run => history.State.RunOf(run).Masks?.Patients ?? []).FirstOrDefault(t => !t.IsEmpty, []),
+            SummedPatients = history.Study.Runs.Select(run => history.State.RunOf(run).Masks?.Patients ?? [])
+                .FirstOrDefault(table => !table.IsEmpty, []),
             Attempts = history.Study.Attempt?.Number ?? 0,
             Deployment = Deployment(history, figures, provesIdentity),
             Written = history.Runs.Max(r => r.Ended) is { } last ? Date(last) : "",

@@ -25,7 +25,8 @@ internal static class PolicyTerms
         new("updates.roundBytes", $"{Number(policy.MaxUpdateBytes)} at most"),
         new("updates.studyBytes", $"{Number(policy.MaxStudyBytes)} at most"),
         new("updates.minimumSites", Number(policy.MinSites)),
-        new("updates.confirmedSites", policy.CountsConfirmedSites ? "only hospitals confirmed at a roll call count" : "all hospitals count"),
+        new("updates.confirmedSites", policy.CountsConfirmedSites ? "only hospitals confirmed at a roll call count"
+            : "all hospitals count"),
         new("updates.exactSums", policy.AllowsExactSums ? "allowed" : "only if minimumSites is 1"),
         new("privacy.epsilon", policy.MaxEpsilon is { } epsilon ? $"differential privacy with {epsilon:0.##} at most" : "not demanded"),
         new("privacy.budget", $"epsilon {policy.Budget:0.##} for each patient, over all studies with differential privacy"),

@@ -28,7 +28,8 @@ internal static class PatientFlow
             (0, $"Patients found: {found}", $"in the tables of {ReportFormat.Count(sites.Length, "hospital")}"),
             .. reasons.Select(r => (Indent, $"Excluded: {(IsSmall(r) ? "number withheld" : $"{Count(sites, r):#,0}")}", r)),
             (0, $"Analysed: {analysed:#,0}",
-                view.Protocol.Split is CrossValidation ? "each tested in cross-validation" : $"{train:#,0} for training, {test:#,0} for testing"),
+                view.Protocol.Split is CrossValidation ? "each tested in cross-validation"
+                    : $"{train:#,0} for training, {test:#,0} for testing"),
         ];
         var (shapes, y, stemTop) = (new List<XElement>(), 1.0, 0.0);
         foreach (var (left, head, text) in boxes)

@@ -22,8 +22,8 @@ public static class StudyLimits
             yield return small;
         if (view.IsOneModel)
             yield return "All seeds gave the same federated model: the split is fixed, and "
-                + $"{(view.Protocol.SecureAggregation is { Blur: true } ? "they share one fit" : "the fit has no chance in it")}. The seeds are "
-                + "one look at the data, not several.";
+                + $"{(view.Protocol.SecureAggregation is { Blur: true } ? "they share one fit" : "the fit has no chance in it")}. "
+                + "The seeds are one look at the data, not several.";
         if (!view.IsAtChance && Calibration(view) is { } calibration)
             yield return calibration;
         if (MeasuredLimits.OfStrategies(view) is { } strategies)
@@ -48,6 +48,9 @@ public static class StudyLimits
             yield break;
         }
 
+        if (protocol.Split is CrossValidation)
+            yield return "The results are those of the models of the folds. The released model was fitted to all patients, so only other "
+                + "patients can test it.";
         foreach (var limit in MeasuredLimits.OfRuns(view))
             yield return limit;
     }

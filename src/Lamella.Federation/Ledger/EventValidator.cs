@@ -160,7 +160,8 @@ public static class EventValidator
 
     private static string? Totals(MaskedTotals x) => Finite(x.Loss ?? 0) ?? Finite(x.HoldoutLoss ?? 0)
         ?? Each(x.Dropped ?? [], name => Text(name))
-        ?? Each(x.Patients ?? [], r => Present(r) ?? Text(r.Label) ?? Norm(r.Percent ?? 0) ?? Finite(r.Mean ?? 0) ?? Norm(r.Deviation ?? 0));
+        ?? Each(x.Patients ?? [], r =>
+            Present(r) ?? Text(r.Label) ?? Norm(r.Percent ?? 0) ?? Finite(r.Mean ?? 0) ?? Norm(r.Deviation ?? 0));
 
     private static string? Tiles(TileCounts x) => Number(x.Patients) ?? Number(x.Readers) ?? Finite(x.Kappa ?? 0)
         ?? Each(x.Categories, c => Present(c) ?? Text(c.Name) ?? Number(c.For) ?? Number(c.Against) ?? Number(c.Random)

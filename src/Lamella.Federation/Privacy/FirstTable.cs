@@ -41,7 +41,8 @@ public sealed class FirstTable(StudyProtocol model)
             {
                 // One withheld group would follow from the others, so the next smallest is withheld too.
                 var cut = sums.Count(n => n < minimum) == 1 && sums.Length > 1 ? Math.BitIncrement(sums.Order().ElementAt(1)) : minimum;
-                rows.AddRange(variable.Codes.Zip(sums, (code, n) => new TableRowSummary($"{variable.Name}: {code}", n < cut ? null : Percent(n))));
+                rows.AddRange(variable.Codes.Zip(sums, (code, n) =>
+                    new TableRowSummary($"{variable.Name}: {code}", n < cut ? null : Percent(n))));
             }
             else
             {

@@ -26,5 +26,6 @@ public static class FoldFits
     public static int CountTrainedRuns(StudyProtocol study, string strategy) => AreShared(study, strategy) ? 1 : study.Seeds.Length;
 
     private static bool AreShared(StudyProtocol study, string strategy) => study.SecureAggregation is { Blur: true }
-        && (study.Split is CrossValidation || study.Split.IsSameForAllSeeds) && study.Strategies.First(s => s.Name == strategy) is LbfgsSpec;
+        && (study.Split is CrossValidation || study.Split.IsSameForAllSeeds)
+        && study.Strategies.First(s => s.Name == strategy) is LbfgsSpec;
 }

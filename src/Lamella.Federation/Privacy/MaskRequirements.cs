@@ -1,6 +1,8 @@
 namespace Lamella.Federation;
 
-/// <summary>Lists what masks, blur, cross-validation and noise need of a protocol. Readers of files and of the ledger both apply it.</summary>
+/// <summary>
+/// Lists what masks, blur, cross-validation and noise need of a protocol. Readers of files and of the ledger both apply it.
+/// </summary>
 public static class MaskRequirements
 {
     /// <summary>Maximum number of fits in one vector: each further one averages jitter away.</summary>
@@ -10,19 +12,21 @@ public static class MaskRequirements
 
     /// <summary>Gets the settings of a study that contradict each other.</summary>
     public static IEnumerable<MaskConflict> FindConflicts(StudyProtocol study) => study.EachModel()
-        .SelectMany(model => OfMasks(model).Concat(OfFolds(model)).Concat(OfNoise(model, study.Strategies.Length))).Where(row => row.Applies).Select(row => row.Conflict)
-        .Distinct();
+        .SelectMany(model => OfMasks(model).Concat(OfFolds(model)).Concat(OfNoise(model, study.Strategies.Length)))
+        .Where(row => row.Applies).Select(row => row.Conflict).Distinct();
 
     private static (bool Applies, MaskConflict Conflict)[] OfMasks(StudyProtocol p) => p.SecureAggregation is not { } masks ? [] :
     [
-        (masks is not { DeadlineHours: > 0 and <= 1e5, Attempts: > 0 }, new("secureAggregation", "Its limits are invalid.", "positive limits")),
+        (masks is not { DeadlineHours: > 0 and <= 1e5, Attempts: > 0 },
+            new("secureAggregation", "Its limits are invalid.", "positive limits")),
         (p.IsEvaluation, new("secureAggregation", "The study trains nothing.", "without secureAggregation")),
         (p.MainSites.Length > FixedPoint.MaxSites || (p.MainSites.Length < 2 && p.Privacy is null),
             new("secureAggregation", "Masks hide a hospital among others.", $"2 to {FixedPoint.MaxSites} training sites; {WithoutMasks}")),
         (p.Aggregation is not null || p.NormFactor is not null, new(p.Aggregation is null ? "normFactor" : "aggregation",
             "It needs each hospital's update, which masks hide.", $"the weighted mean; {WithoutMasks}")),
         (p.Late is not null, new("late", "The masks of a round cancel only in that round.", $"without late; {WithoutMasks}")),
-        (p.Strategies.Any(s => s is CyclicSpec), new("strategies", "A round of cyclic has one update.", $"another strategy; {WithoutMasks}")),
+        (p.Strategies.Any(s => s is CyclicSpec),
+            new("strategies", "A round of cyclic has one update.", $"another strategy; {WithoutMasks}")),
         (p.Training.UpdatePrecision == UpdatePrecision.Bfloat16,
             new("training.updatePrecision", "Masked updates are exact integers.", $"float32; {WithoutMasks}")),
         (p.Start is not null && !p.IsEvaluation && (p.Privacy is not null || p.Strategies.Any(s => s is LbfgsSpec)),
@@ -58,11 +62,13 @@ public static class MaskRequirements
             new("privacy", "Noise covers one shared model with fixed settings.", "without tune, keepLocal and baselines.leftOut")),
         ((HasNumbers(p) && p.Inputs.Standardise is Standardisation.Site or Standardisation.Harmonised)
             || p.Inputs.Bags?.Standardise is Standardisation.Site or Standardisation.Harmonised,
-            new("inputs", "A hospital's own scale lets one patient change the rows of all others.", "standardise: declared; for bags, reusable")),
+            new("inputs", "A hospital's own scale lets one patient change the rows of all others.",
+                "standardise: declared; for bags, reusable")),
         (p.Task is SurvivalTask && p.Strategies.Any(s => s is not LbfgsSpec), new("privacy",
             "Cox's loss mixes patients, so a network cannot learn survival with noise.", "a regression; draft it with --head linear")),
         (p.Task is SurvivalTask
-            ? privacy.Cuts is not { IsEmpty: false } cuts || cuts.Prepend(0).Zip(cuts).Any(c => c.First >= c.Second) : privacy.Cuts is not null,
+            ? privacy.Cuts is not { IsEmpty: false } cuts || cuts.Prepend(0).Zip(cuts).Any(c => c.First >= c.Second)
+                : privacy.Cuts is not null,
             new("privacy", "Survival with noise needs rising times that divide the follow-up; other tasks have none.",
                 "privacy: {epsilon: 5, cuts: [365, 730, 1095, 1825, 2920]}, in the unit of the time")),
     ];

@@ -1,6 +1,8 @@
 namespace Lamella.Federation;
 
-/// <summary>A site's secrets with all other sites of an attempt. Of each pair, the lower id adds the mask and the other subtracts it.</summary>
+/// <summary>
+/// A site's secrets with all other sites of an attempt. Of each pair, the lower id adds the mask and the other subtracts it.
+/// </summary>
 public sealed class PairMasks
 {
     private const int KeyBytes = 32;

@@ -12,7 +12,8 @@ internal static class AttemptReducer
         RunReducer.Require(AttemptRules.GetShortfall(study, e.Sites, time) is null, "The attempt has too few sites.");
         return study with
         {
-            Attempt = new AttemptState(e.Attempt, e.Sites.ToImmutableSortedDictionary(s => s, s => state.Sites[s].PublicKey), time, e.Reason),
+            Attempt = new AttemptState(e.Attempt, e.Sites.ToImmutableSortedDictionary(s => s, s => state.Sites[s].PublicKey), time,
+                e.Reason),
         };
     }
 
@@ -21,7 +22,8 @@ internal static class AttemptReducer
     public static StudyState Offer(StudyState study, MaskKeyOffered e, string signer)
     {
         var use = study.UseOf(e.Site);
-        RunReducer.Require(e.Attempt > use.LastAttempt && e.Attempt <= study.Attempt?.Number, $"{e.Site} cannot enter attempt {e.Attempt}.");
+        RunReducer.Require(e.Attempt > use.LastAttempt && e.Attempt <= study.Attempt?.Number,
+            $"{e.Site} cannot enter attempt {e.Attempt}.");
         use = use with { LastAttempt = e.Attempt };
         if (study.Attempt is not { } attempt || attempt.Number != e.Attempt)
             return study with { Uses = study.Uses.SetItem(e.Site, use) };

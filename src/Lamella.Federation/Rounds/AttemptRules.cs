@@ -5,7 +5,9 @@ namespace Lamella.Federation;
 /// </summary>
 public static class AttemptRules
 {
-    /// <summary>How often one approval lets the list of sites become shorter: two sums over different lists reveal their difference.</summary>
+    /// <summary>
+    /// How often one approval lets the list of sites become shorter: two sums over different lists reveal their difference.
+    /// </summary>
     public const int MaxShortenings = 1;
 
     /// <summary>Gets the attempt that must begin now; null for none.</summary>
@@ -16,7 +18,8 @@ public static class AttemptRules
             return null;
         var able = GetAbleSites(state, study, time);
         if (study.Attempt is not { } attempt)
-            return study.TrainingSites.All(study.Answers.ContainsKey) || time >= DeadlineOf(study, study.AnsweredAt) ? Open(able, "") : null;
+            return study.TrainingSites.All(study.Answers.ContainsKey) || time >= DeadlineOf(study, study.AnsweredAt) ? Open(able, "")
+                : null;
 
         var runs = state.OpenRuns.Where(r => r.ProtocolSha256 == study.Study).Select(state.RunOf)
             .Where(r => r.Phase is RunPhase.Collecting or RunPhase.Waiting && r.Masks!.Attempt == attempt.Number).ToList();
@@ -67,7 +70,8 @@ public static class AttemptRules
             return null;
         var used = sites.Where(attempt.Sites.ContainsKey).Max(s => (int?)study.UseOf(s).Attempts + (attempt.Keys.ContainsKey(s) ? 0 : 1));
         var left = study.Protocol.SecureAggregation!.Attempts - used;
-        return $"attempt {attempt.Number} with {Names(attempt.Sites.Keys)}{(attempt.Reason.Length > 0 ? $", because {attempt.Reason}" : "")}"
+        return $"attempt {attempt.Number} with {Names(attempt.Sites.Keys)}"
+            + (attempt.Reason.Length > 0 ? $", because {attempt.Reason}" : "")
             + (left is null ? "" : left < 0 ? "; it needs a new approval"
                 : "; a withdrawal, a restore or a lost hospital begins a new attempt, "
                     + (left == 0 ? "which needs a new approval" : $"and the approval covers {left} more"));

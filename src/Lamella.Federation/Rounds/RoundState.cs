@@ -19,7 +19,9 @@ public sealed record RoundState(int Round, RoundKind Kind, string Base, Immutabl
     /// <summary>Gets the sites that could have contributed; none before R6.</summary>
     public Population Population { get; init; }
 
-    /// <summary>Gets the entry that published a masked round; its hash is the context of the masks. Null before, and without masks.</summary>
+    /// <summary>
+    /// Gets the entry that published a masked round; its hash is the context of the masks. Null before, and without masks.
+    /// </summary>
     public Head? Context { get; init; }
 
     /// <summary>Gets when a masked round was published, milliseconds since 1970 UTC.</summary>

@@ -49,9 +49,11 @@ internal static class RunReducer
         var rounds = RunLength.Rounds(study.Protocol, SpecOf(study, e.Run));
         Require(e.Round <= rounds, $"Round {e.Round} exceeds the protocol's {rounds} rounds.");
         Require(e.Model == run.Model && e.ServerState.SequenceEqual(run.ServerState), "The round does not start from the run's model.");
-        Require(e.Kind == RunLength.KindOf(study.Protocol.ForModel(e.Run.Strategy), e.Round), $"Round {e.Round} cannot be a {e.Kind} round.");
+        Require(e.Kind == RunLength.KindOf(study.Protocol.ForModel(e.Run.Strategy), e.Round),
+            $"Round {e.Round} cannot be a {e.Kind} round.");
         RequireCurrentAttempt(run, study);
-        Require(study.Attempt?.HasAllKeys is not false && run.Masks?.IsConverged is not true, "The attempt lacks a key, or the fits have ended.");
+        Require(study.Attempt?.HasAllKeys is not false && run.Masks?.IsConverged is not true,
+            "The attempt lacks a key, or the fits have ended.");
         return run with { CurrentRound = new RoundState(e.Round, e.Kind, e.Model, e.ServerState) };
     }
 

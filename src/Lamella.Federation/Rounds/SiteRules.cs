@@ -92,7 +92,8 @@ public static class SiteRules
             || study.ApprovalOf(me, time) is not { } approval || run.Masks?.Attempt != study.Attempt?.Number)
             return null;
         var spec = study.Protocol.Strategies.First(s => s.Name == run.Run.Strategy);
-        var (isTraining, hasFits) = (run.CurrentRound.Kind == RoundKind.Training, MaskedLayout.Of(study.Protocol, spec.Name)?.Fits is not null);
+        var (isTraining, hasFits) =
+            (run.CurrentRound.Kind == RoundKind.Training, MaskedLayout.Of(study.Protocol, spec.Name)?.Fits is not null);
         var control = isTraining && (hasFits || FederatedStrategies.Create(spec).HasControl)
             ? run.CurrentRound.ServerState.FirstOrDefault() : null;
         return new RoundOrder(

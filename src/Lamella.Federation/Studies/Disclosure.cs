@@ -23,6 +23,7 @@ public static class Disclosure
     /// <summary>Describes what the differential privacy of a study promises, and what it leaves out.</summary>
     public static string DescribeGuarantee(StudyProtocol protocol) =>
         $"Whoever holds patients' data can recognise at most {100 * PrivacyAccountant.GetMembersFound(protocol.Privacy!.GetCost()):0} % of "
-        + $"the training patients, at {100 * PrivacyAccountant.FalseAlarms:0} % false alarms, if half of the hospitals are real and honest. "
-        + $"The guarantee does not cover the results on test patients{(protocol.NeedsSums ? ", nor the masked sums that scale inputs" : "")}.";
+        + $"the training patients, at {100 * PrivacyAccountant.FalseAlarms:0} % false alarms, if half of the hospitals are real and "
+        + "honest. The guarantee does not cover the results on test patients"
+        + (protocol.NeedsSums ? ", nor the masked sums that scale inputs." : ".");
 }

@@ -61,7 +61,9 @@ public sealed class RegressionGradient
         ? [.. GetSlopes(weights).Select((slope, i) => slope * patientWeights[i / outputs])]
         : SurvivalSlopes.OfWeightedCox(Score(weights), outcomes, patientWeights));
 
-    /// <summary>Computes the sum of the patients' gradients, each divided by a unit and then clipped to <see cref="PrivacySpec.Clip"/>.</summary>
+    /// <summary>
+    /// Computes the sum of the patients' gradients, each divided by a unit and then clipped to <see cref="PrivacySpec.Clip"/>.
+    /// </summary>
     /// <param name="weights">The model's parameters; in a survival study, followed by the baseline of each interval.</param>
     /// <param name="cuts">The times between the intervals of a survival study; null for other tasks.</param>
     public double[] SumClipped(ReadOnlySpan<float> weights, double unit, ImmutableArray<double>? cuts)

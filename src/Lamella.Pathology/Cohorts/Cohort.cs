@@ -22,8 +22,8 @@ public sealed record Cohort(SiteId Site, ImmutableArray<CohortPatient> Train, Im
     public required ImmutableArray<string> DrawnTests { get; init; }
 
     /// <summary>
-    /// Gets the function that deals the patients into folds under a seed; null without <see cref="CrossValidation"/>. With it, every patient
-    /// of a training site is in both sets.
+    /// Gets the function that deals the patients into folds under a seed; null without <see cref="CrossValidation"/>. With it, every
+    /// patient of a training site is in both sets.
     /// </summary>
     public Func<ulong, IReadOnlyDictionary<string, int>>? DealFolds { get; init; }
 

@@ -49,12 +49,14 @@ internal static class PatientSplit
     }
 
     /// <summary>Gets the fold of each patient.</summary>
-    public static Dictionary<string, int> Deal(IReadOnlyList<CohortPatient> patients, int folds, TaskSpec task, DrawSource draws, ulong seed) =>
+    public static Dictionary<string, int> Deal(IReadOnlyList<CohortPatient> patients, int folds, TaskSpec task, DrawSource draws,
+        ulong seed) =>
         Strata(patients, task, draws, seed).SelectMany(s => s).Index().ToDictionary(p => p.Item, p => p.Index % folds);
 
     /// <summary>Draws a test set by one lot for each patient: differential privacy needs that no patient moves another.</summary>
     public static HashSet<string> DrawEach(IReadOnlyList<CohortPatient> patients, SeededSplit split, DrawSource draws, ulong seed) =>
-        [.. patients.Select(p => p.Id).Where(id => draws.Open(split.Seed ?? seed, $"{Purposes.Split}:{id}").NextDouble() < split.TestShare)];
+        [.. patients.Select(p => p.Id).Where(id =>
+            draws.Open(split.Seed ?? seed, $"{Purposes.Split}:{id}").NextDouble() < split.TestShare)];
 
     /// <summary>Splits patients by the site's split column; notes the number of those in neither set.</summary>
     public static (HashSet<string> Train, HashSet<string> Test) ByColumn(IEnumerable<CohortPatient> patients, SplitColumn split,

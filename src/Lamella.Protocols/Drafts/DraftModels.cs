@@ -77,7 +77,7 @@ internal sealed class DraftModels
             yield return "# No masks, which need three training hospitals: the coordinator sees each hospital's updates, and each hospital "
                 + "can compute the other's from the model. Rare codes are hidden instead.";
         if (Sizes is { IsMasked: true, TrainingCount: > SecureAggregationSpec.UsualMinSites })
-            yield return $"quorum: {{sites: {Sizes.TrainingCount - 1}}}   # after the deadline, the study continues without one absent hospital";
+            yield return $"quorum: {{sites: {Sizes.TrainingCount - 1}}}   # after the deadline, one absent hospital is left out";
         yield return "# privacy: {epsilon: 5}   # a guarantee for each patient, at a cost in accuracy that 'study check' states";
     }
 

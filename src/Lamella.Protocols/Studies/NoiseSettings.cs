@@ -12,12 +12,12 @@ internal static class NoiseSettings
         Privacy = privacy with
         {
             SharedBy = root["privacy"]!["sharedBy"] is null ? study.Strategies.Length : privacy.SharedBy,
-            Cuts = privacy.Cuts ?? (study.Task is SurvivalTask task && study.Dictionary.First(v => v.Name == task.Time).Typical is { } typical
-                ? [.. UsualCuts.Select(share => Math.Round(share * typical, 6))] : null),
+            Cuts = privacy.Cuts ?? GetUsualCuts(study),
         },
         SecureAggregation = (study.SecureAggregation ?? new()) with { Blur = false },
         Seeds = [study.Seeds[0]],
-        Split = (study.Split is ColumnSplit or SeededSplit ? study.Split : new SeededSplit(DraftSizes.TestShare)) with { ValidationShare = null },
+        Split = study.Split is ColumnSplit or SeededSplit ? study.Split with { ValidationShare = null }
+            : new SeededSplit(DraftSizes.TestShare),
         Inputs = study.Inputs with { SmallestGroup = null },
         Training = WithSteps(study.Training),
         Strategies = [.. study.Strategies.Select(s => s with { Rounds = null })],
@@ -25,6 +25,10 @@ internal static class NoiseSettings
         Primary = study.Primary == StudyModels.ByValidation ? study.ChoosePrimary(_ => null) : study.Primary,
         Reporting = study.Reporting with { Verdict = null },
     };
+
+    private static ImmutableArray<double>? GetUsualCuts(StudyProtocol study) =>
+        study.Task is SurvivalTask task && study.Dictionary.First(v => v.Name == task.Time).Typical is { } typical
+            ? [.. UsualCuts.Select(share => Math.Round(share * typical, 6))] : null;
 
     private static TrainingSpec WithSteps(TrainingSpec training) => training with { Rounds = PrivacySpec.Steps, EarlyStopping = null };
 }

@@ -42,7 +42,8 @@ internal static class RoundShapes
             "on (default): regressions use secret weights and jitter, and rare codes are counted over all hospitals; off: exact sums."),
         new("deadlineHours", new NumberShape(0, 1e5, isMinExclusive: true),
             "How long an absent hospital is waited for before an attempt begins without it; left out: 72."),
-        new("attempts", Count(1000), "Attempts that one approval covers; a withdrawal, a restore or a lost hospital ends one; left out: 3."));
+        new("attempts", Count(1000),
+            "Attempts that one approval covers; a withdrawal, a restore or a lost hospital ends one; left out: 3."));
 
     /// <summary>The epsilon of differential privacy.</summary>
     public static readonly NumberShape Epsilon = new(0, 1000, isMinExclusive: true);

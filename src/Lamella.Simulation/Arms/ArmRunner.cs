@@ -102,7 +102,10 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
             var weights = tuning.Run(federated.Weights(s.Site.Id), s.Train, s.Site.Id, s.Data.Draws, seed, cancellation);
             var scores = FoldModels.Score(protocol, trainer, weights, s.Test, cancellation).Chunk(protocol.Task.Outputs);
             return s.Test.Zip(scores, (patient, own) =>
-                ArmContext.Row(protocol, s.Site.Id, PredictionTable.Test, patient, own) with { Group = context.Data.GroupOf(place, patient.Fold) });
+                ArmContext.Row(protocol, s.Site.Id, PredictionTable.Test, patient, own) with
+                {
+                    Group = context.Data.GroupOf(place, patient.Fold),
+                });
         });
         PredictionsCsv.Write(Path.Combine(context.Folder.FullName, PredictionsCsv.FolderName),
             new PredictionTable(key.Arm, key.Strategy, seed, [.. rows]), protocol.Task);

@@ -21,7 +21,7 @@ internal sealed record StudyData(ImmutableArray<StudySite> Sites, Standardiser? 
         {
             Sites = [.. Sites.Select(s => s with
             {
-                Patients = new SiteExamples(FoldModels.Without(s.Train, fold), s.Validation) { Test = [.. s.Test.Where(p => p.Fold == fold)] },
+                Patients = s.Patients with { Train = FoldModels.Without(s.Train, fold), Test = [.. s.Test.Where(p => p.Fold == fold)] },
             })],
         })).ToList();
         return tables[0] with { Rows = [.. tables.SelectMany(t => t.Rows)] };

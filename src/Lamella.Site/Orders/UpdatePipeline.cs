@@ -23,8 +23,8 @@ public sealed class UpdatePipeline(ReleaseRegister releases, IUpdateStore update
         var made = order.Kind == RoundKind.Preparation
             ? await SumAsync(order, study.Protocol.ForModel(order.Run.Strategy), work,
                 masker is null ? (sums, report) => Save(order.Run, sums, report) : masker.Save, progress, cancellation)
-            : await RunAsync(order, work, masker is null ? (report, file) => Import(order.Run, study.Protocol, report, file) : masker.Import,
-                progress, cancellation);
+            : await RunAsync(order, work,
+                masker is null ? (report, file) => Import(order.Run, study.Protocol, report, file) : masker.Import, progress, cancellation);
         await work.AcceptAsync([made.Update], cancellation);
         return made;
     }

@@ -71,7 +71,8 @@ public static class PolicyRules
 
     /// <summary>Gets the reason why too few of an attempt's hospitals are confirmed; null if the policy is met.</summary>
     internal static string? OfAttempt(SitePolicy policy, AttemptState? attempt, ConfirmedKeys confirmed) =>
-        policy.CountsConfirmedSites && attempt?.Sites.Count(s => confirmed.IsConfirmed(s.Key, s.Value)) is { } count && count < policy.MinSites
+        policy.CountsConfirmedSites && attempt?.Sites.Count(s => confirmed.IsConfirmed(s.Key, s.Value)) is { } count
+            && count < policy.MinSites
             ? CheckMin("updates.confirmedSites", "a roll call has confirmed", count, policy.MinSites, "hospitals of the sum")
                 + ". Hold one: ./lamella site roll-call FOLDER" : null;
 

@@ -10,7 +10,8 @@ internal static class PrivacyLimits
         var (sites, masks) = (SecureAggregationSpec.GetMinSites(protocol), protocol.SecureAggregation);
         if (sites < policy.MinSites)
             yield return new(masks is null ? $"updates.minimumSites: {Disclosure.ForHospital}; the policy requires sums over "
-                    + $"{policy.MinSites:N0} sites" : CheckMin("updates.minimumSites", "a sum may include", sites, policy.MinSites, "sites"),
+                    + $"{policy.MinSites:N0} sites"
+                : CheckMin("updates.minimumSites", "a sum may include", sites, policy.MinSites, "sites"),
                 protocol.MainSites.Length < policy.MinSites ? "Add training hospitals, or remove this one from 'sites'."
                 : $"Set {(masks is null ? "'secureAggregation={}' " : "")}quorum.sites={policy.MinSites}");
         else if (sites == 2 && policy.MinSites != 2 && masks!.Blur)

@@ -54,5 +54,6 @@ internal sealed class AttemptFollower(SiteAgentDependencies setup, SiteStatement
 
     private bool CanEnter(StudyState study) => !study.Attempt!.Keys.ContainsKey(setup.Site)
         && AttemptRules.GetUncoveredReason(study, setup.Site) is null
-        && setup.Policy?.GetBlockingReason(study, new MaskKeyOffered(setup.Site, 0, Head.Empty, study.Study, study.Attempt.Number, "")) is null;
+        && setup.Policy?.GetBlockingReason(study,
+            new MaskKeyOffered(setup.Site, 0, Head.Empty, study.Study, study.Attempt.Number, "")) is null;
 }

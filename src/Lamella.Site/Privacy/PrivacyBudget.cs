@@ -101,7 +101,8 @@ public sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
     /// <param name="Attempt">The last attempt whose patients are listed.</param>
     /// <param name="Steps">The ledger entries that published its rounds.</param>
     /// <param name="Forgotten">Further steps, which count for everybody.</param>
-    private sealed record Account(double StepCost, int Attempt, ImmutableHashSet<string> Patients, ImmutableHashSet<long> Steps, long Forgotten)
+    private sealed record Account(double StepCost, int Attempt, ImmutableHashSet<string> Patients, ImmutableHashSet<long> Steps,
+        long Forgotten)
     {
         public long CountSteps() => Steps.Count + Forgotten;
     }

@@ -2,7 +2,9 @@ using System.Runtime.InteropServices;
 
 namespace Lamella.Site;
 
-/// <summary>Masks what the worker made for one order, and stores it. The plain update never gets into the store from which files leave.</summary>
+/// <summary>
+/// Masks what the worker made for one order, and stores it. The plain update never gets into the store from which files leave.
+/// </summary>
 /// <param name="store">Stores a file, and returns its hash.</param>
 /// <param name="data">A hash of the site's data, withdrawals included.</param>
 internal sealed class UpdateMasker(SiteMasks masks, Func<Action<Stream>, string> store, RoundOrder order, StudyState study, string data)

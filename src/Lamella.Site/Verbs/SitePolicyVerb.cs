@@ -35,7 +35,8 @@ internal static class SitePolicyVerb
                 ? $"  only masked studies, with sums over at least {Number(policy.MinSites)} hospitals"
                     + (policy.CountsConfirmedSites ? " that a roll call has confirmed" : "")
                 : $"  studies without masks are allowed too; in these, {Disclosure.ForHospital}");
-            output.WriteLine($"  differential privacy: {(policy.MaxEpsilon is { } most ? $"demanded, epsilon at most {most:0.##}" : "optional")}; "
+            output.WriteLine("  differential privacy: "
+                + (policy.MaxEpsilon is { } most ? $"demanded, epsilon at most {most:0.##}; " : "optional; ")
                 + $"each patient has a budget of epsilon {policy.Budget:0.##}, and the most that one has spent is "
                 + $"{new PrivacyBudget(new SiteFolder(parsed.GetRequiredValue(folder))).GetSpent():0.##}");
             output.WriteLine("  work starts "

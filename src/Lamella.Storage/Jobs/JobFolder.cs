@@ -248,7 +248,8 @@ public sealed partial class JobFolder(string folder)
         [LocalName, var seed] => isFolder
             && (RunName().IsMatch(seed) || ulong.TryParse(seed, NumberStyles.None, CultureInfo.InvariantCulture, out _)),
         [StateName, _, Tested or Tested + DurableFile.TemporaryExtension] => !isFolder,
-        [StateName, _, var round] => isFolder && (round is "committing" or SumsName || round.StartsWith("round-", StringComparison.Ordinal)),
+        [StateName, _, var round] =>
+            isFolder && (round is "committing" or SumsName || round.StartsWith("round-", StringComparison.Ordinal)),
         [StateName, _, _, Update or "state.bin" or "report.json"] => !isFolder,
         [LocalName, _, LocalModel or LocalCheckpoint or LocalUnfinished or LocalModel + DurableFile.TemporaryExtension
             or LocalCheckpoint + DurableFile.TemporaryExtension or LocalUnfinished + DurableFile.TemporaryExtension] => !isFolder,

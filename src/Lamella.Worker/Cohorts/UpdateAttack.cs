@@ -116,7 +116,8 @@ public static class UpdateAttack
             {
                 if (sent++ >= RunLength.Visits(protocol, regression))
                     return;
-                var gradient = blur.AddToGradients(Array.ConvertAll(exact, g => (double)g), jitter, new RunId("", strategy.Name, seed), sent);
+                var gradient = blur.AddToGradients(Array.ConvertAll(exact, g => (double)g), jitter, new RunId("", strategy.Name, seed),
+                    sent);
                 foreach (var row in PatientLayer.Of(shape).SelectMany(l => Candidates(shape.Manifest, l, control, gradient)
                     .Concat(Candidates(shape.Manifest, l, last, gradient))))
                     findings.Match(isTile: false, row);

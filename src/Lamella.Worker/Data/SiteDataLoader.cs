@@ -33,7 +33,8 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
 
     /// <summary>Gets the numbers of patients that the site reports.</summary>
     public PatientCounts GetReportedCounts(Cohort cohort) =>
-        new(protocol.Privacy is null || cohort.Drawn.IsEmpty ? cohort.Drawn.Length - Aside(cohort) : (int)PrivacySpec.RoundUp(cohort.Drawn.Length),
+        new(protocol.Privacy is null || cohort.Drawn.IsEmpty ? cohort.Drawn.Length - Aside(cohort)
+            : (int)PrivacySpec.RoundUp(cohort.Drawn.Length),
             Aside(cohort), cohort.DrawnTests.Length);
 
     /// <summary>Opens the bags on the first call, if the study uses any. All seeds share them.</summary>

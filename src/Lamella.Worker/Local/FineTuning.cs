@@ -16,8 +16,9 @@ public sealed class FineTuning(StudyProtocol protocol, StrategySpec strategy, Mo
     {
         if (strategy is LbfgsSpec regression)
         {
-            return FoldModels.Fit(protocol, fold => RegressionFit.Run(protocol, regression, shape, [FoldModels.Without(patients, fold)], seed,
-                cancellation, towards: FoldModels.Select(protocol, federated, fold)).Weights);
+            return FoldModels.Fit(protocol, fold =>
+                RegressionFit.Run(protocol, regression, shape, [FoldModels.Without(patients, fold)], seed, cancellation,
+                    towards: FoldModels.Select(protocol, federated, fold)).Weights);
         }
 
         var own = draws.Named($"{ArmNames.FineTuned}:{site}");

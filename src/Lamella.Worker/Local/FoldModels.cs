@@ -27,7 +27,8 @@ public static class FoldModels
     {
         var plan = MaskedLayout.Of(protocol, run.Strategy)!.Fits!;
         var all = plan.Read(fits).Weights;
-        return Fit(protocol, fold => [.. all.AsSpan((fold is null ? 0 : FoldFits.IndexOf(protocol, run.Seed, fold.Value)) * plan.Size, plan.Size)]);
+        return Fit(protocol, fold =>
+            [.. all.AsSpan((fold is null ? 0 : FoldFits.IndexOf(protocol, run.Seed, fold.Value)) * plan.Size, plan.Size)]);
     }
 
     /// <summary>Scores each patient [n, outputs] with the model that was not trained on the patient's fold.</summary>

@@ -20,7 +20,8 @@ internal sealed class MaskedSummands(StudyProtocol protocol, RunId run, SiteData
         var encoder = CovariateEncoder.Fit(protocol, cohort);
         var (unscaled, secret) = (Standardiser.Identity(encoder.Numbers), BlurOf(attempt));
         double[] weights = [.. cohort.Train.Select(p => secret.WeightOf(p.Id))];
-        var counts = layout.Codes!.Count([.. cohort.Train.Select(p => Array.ConvertAll(encoder.Encode(p, unscaled), x => (double)x))], weights);
+        var counts = layout.Codes!.Count([.. cohort.Train.Select(p => Array.ConvertAll(encoder.Encode(p, unscaled), x => (double)x))],
+            weights);
         var table = layout.Codes.Table.Sum([.. cohort.Train.Select(p => (double[])[.. p.Values, p.OutcomeValue])], weights);
         return secret.AddToCounts([.. counts, .. table], attempt.Sites);
     }
@@ -35,7 +36,8 @@ internal sealed class MaskedSummands(StudyProtocol protocol, RunId run, SiteData
         var isDropped = CovariateLayout.Columns(protocol).Select(attempt.Dropped.Contains).ToArray();
         var shown = patients with
         {
-            Train = [.. patients.Train.Select(p => p with { Covariates = p.Covariates.ToArray().Select((x, c) => isDropped[c] ? 0 : x).ToArray() })],
+            Train = [.. patients.Train.Select(p =>
+                p with { Covariates = p.Covariates.ToArray().Select((x, c) => isDropped[c] ? 0 : x).ToArray() })],
         };
         hidden = (patients, attempt.Dropped, shown);
         return shown;

@@ -76,7 +76,8 @@ public sealed class SiteStateStore(string folder)
         var committed = FolderOf(order);
 
         // An earlier attempt may have committed the same round.
-        foreach (var (_, replaced) in Committed().Where(c => c.Path == committed || (order.Attempt is not null && c.Round == order.Round)).ToList())
+        var earlier = Committed().Where(c => c.Path == committed || (order.Attempt is not null && c.Round == order.Round));
+        foreach (var (_, replaced) in earlier.ToList())
             Directory.Delete(replaced, recursive: true);
         DurableFile.PlaceFolder(temporary, committed);
         foreach (var old in Committed().OrderByDescending(c => c.Round).Skip(2).ToList())

@@ -31,8 +31,10 @@ public sealed class MaskedDraftTests : DraftTests
             (await DeployedConsortium.DoAsync("study", "status", "small", "--at", consortium.Coordinator)).Contains(text));
         Task HasSentAsync(string site, int attempt) => Eventually.HoldsAsync(async () =>
         {
-            await DeployedConsortium.DoAsync("study", "fetch", "small", "--at", consortium.Coordinator, "--out", consortium.PathOf("fetched"));
-            return Events(consortium).SkipWhile(e => (e as AttemptOpened)?.Attempt != attempt).Any(e => (e as UpdateAccepted)?.Site.Value == site);
+            await DeployedConsortium.DoAsync("study", "fetch", "small", "--at", consortium.Coordinator, "--out",
+                consortium.PathOf("fetched"));
+            return Events(consortium).SkipWhile(e => (e as AttemptOpened)?.Attempt != attempt).Any(e =>
+                (e as UpdateAccepted)?.Site.Value == site);
         });
 
         // While one hospital pauses, the others wait in the first round of an attempt.
@@ -51,7 +53,8 @@ public sealed class MaskedDraftTests : DraftTests
         File.Move(PathOf("backup"), key, overwrite: true);
         await RunAsync("pause", "h3");
         await RunAsync("resume", "h1");
-        await StatusAsync("because h1 cannot continue the attempt; a withdrawal, a restore or a lost hospital begins a new attempt, which needs");
+        await StatusAsync("attempt 3 with h0, h1, h2, h3, because h1 cannot continue the attempt");
+        await StatusAsync("a lost hospital begins a new attempt, which needs a new approval");
 
         await HasSentAsync("h0", 3);
         await DeployedConsortium.DoAsync("coordinator", "revoke", consortium.Coordinator, "h3", "--reason", "lost");
@@ -71,7 +74,8 @@ public sealed class MaskedDraftTests : DraftTests
         await ApproveAsync(consortium);
 
         Assert.Equal(await consortium.FetchAsync(), await consortium.SimulateAsync(policy: "starting"));
-        Assert.Equal([100, 50, 20], Events(consortium).OfType<UpdateSubmitted>().Select(u => u.Samples).Union([100L, 50, 20]).OrderDescending());
+        Assert.Equal([100, 50, 20],
+            Events(consortium).OfType<UpdateSubmitted>().Select(u => u.Samples).Union([100L, 50, 20]).OrderDescending());
         Assert.All(consortium.Hospitals, h => Assert.Equal(5, new PrivacyBudget(new SiteFolder(consortium.PlaceOf(h))).GetSpent(), 1e-6));
         Assert.Contains("at most 44 % of the training patients", File.ReadAllText(consortium.PathOf("fetched", "report.html")));
     }

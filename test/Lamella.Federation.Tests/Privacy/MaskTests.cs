@@ -14,7 +14,8 @@ public sealed class MaskTests
     public void Masked_sums_equal_plain_ones_bit_for_bit(int sites, int count)
     {
         var values = Draw(sites, count);
-        var plain = Enumerable.Range(0, count).Select(i => values.Sum(v => (long)Math.Round(v[i] * (1 << 27))) / (double)(1 << 27)).ToArray();
+        var plain = Enumerable.Range(0, count).Select(i =>
+            values.Sum(v => (long)Math.Round(v[i] * (1 << 27))) / (double)(1 << 27)).ToArray();
 
         var files = Mask(values);
 
@@ -41,7 +42,8 @@ public sealed class MaskTests
         var (lower, higher) = (Sites(2)[0], Sites(2)[1]);
         using ECDiffieHellman first = Import(lower), second = Import(higher);
         using var aes = Aes.Create();
-        aes.Key = HKDF.DeriveKey(HashAlgorithmName.SHA256, second.DeriveRawSecretAgreement(first.PublicKey), 32, Convert.FromHexString(Context),
+        aes.Key = HKDF.DeriveKey(HashAlgorithmName.SHA256, second.DeriveRawSecretAgreement(first.PublicKey), 32,
+            Convert.FromHexString(Context),
             [.. "lamella-mask-1"u8, .. first.ExportSubjectPublicKeyInfo(), .. second.ExportSubjectPublicKeyInfo()]);
 
         var files = Mask([[.. Enumerable.Repeat(-1.5, Count)], new double[Count]]);

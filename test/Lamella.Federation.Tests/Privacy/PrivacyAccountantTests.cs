@@ -18,7 +18,8 @@ public sealed class PrivacyAccountantTests
     [InlineData(2, 15, 0.22)]
     [InlineData(1, 55, 0.16)]
     [InlineData(10, 1, 0.76)]
-    public void An_epsilon_says_how_many_studies_fit_a_budget_of_ten_and_how_many_members_are_found(double epsilon, int studies, double found)
+    public void An_epsilon_says_how_many_studies_fit_a_budget_of_ten_and_how_many_members_are_found(double epsilon, int studies,
+        double found)
     {
         var cost = new PrivacySpec { Epsilon = epsilon }.GetCost();
 

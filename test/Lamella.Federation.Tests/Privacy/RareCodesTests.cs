@@ -37,7 +37,8 @@ public sealed class RareCodesTests
     public void The_first_table_has_shares_means_and_gaps_and_withholds_two_groups_for_a_small_one()
     {
         var table = new FirstTable(Study);
-        double[][] rows = [.. Enumerable.Range(0, 200).Select(i => new[] { i < 3 ? 2 : i < 60 ? 1 : 0, i < 40 ? double.NaN : i % 2, i % 4 / 3,
+        double[][] rows = [.. Enumerable.Range(0, 200).Select(i =>
+            new[] { i < 3 ? 2 : i < 60 ? 1 : 0, i < 40 ? double.NaN : i % 2, i % 4 / 3,
             60 + (8 * (i % 2)), i % 5 / 4 })];
 
         var described = table.Describe(table.Sum(rows, [.. rows.Select(_ => 1.0)]));
@@ -45,7 +46,8 @@ public sealed class RareCodesTests
         Assert.Equal(
         [
             new("grade: 1", 70), new("grade: 2"), new("grade: 3"), new("node: no", 40), new("node: yes", 40), new("node, missing", 20),
-            new("stage: early", 75), new("stage: late", 25), new("dose", null, 64, 4), new("y: other", 80), new TableRowSummary("y: yes", 20),
+            new("stage: early", 75), new("stage: late", 25), new("dose", null, 64, 4), new("y: other", 80),
+                new TableRowSummary("y: yes", 20),
         ], described.AsEnumerable());
     }
 

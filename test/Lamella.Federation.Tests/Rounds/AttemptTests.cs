@@ -78,7 +78,8 @@ public sealed class AttemptTests
         for (var attempt = 1; attempt <= 3; attempt++)
         {
             Begin(new AttemptOpened(Study.Study, attempt, [.. Sites], ""), Sites);
-            Assert.EndsWith(attempt == 3 ? "which needs a new approval" : $"covers {3 - attempt} more", AttemptRules.Describe(Study, Sites));
+            Assert.EndsWith(attempt == 3 ? "which needs a new approval"
+                : $"covers {3 - attempt} more", AttemptRules.Describe(Study, Sites));
         }
 
         ledger.Append(new AttemptOpened(Study.Study, 4, [.. Sites], ""));
@@ -132,7 +133,8 @@ public sealed class AttemptTests
     {
         var file = LedgerBuilder.CreateBlobName(site.Value);
         ledger.AppendStatement(site,
-            (number, seen) => new UpdateSubmitted(site, number, seen, run, 1, MaskedFiles.Context, file, 72, 50, 0, 10, null, null, 0, 100));
+            (number, seen) => new UpdateSubmitted(site, number, seen, run, 1, MaskedFiles.Context, file, 72, 50, 0, 10, null, null, 0,
+                100));
         ledger.Append(new UpdateAccepted(run, 1, site, file, 0));
     }
 }

@@ -56,11 +56,12 @@ public sealed class PrivacyBudgetTests : FolderTests
         Assert.ThrowsCode(ErrorCodes.BudgetSpent, () => Budget.RequireCovered(Study("next"), ["anybody"]));
     }
 
-    private static StudyState Study(string name, double epsilon = 5) => SampleStudy.StateOf(SampleStudy.Of(name, [North], PrivacySpec.Steps) with
-    {
-        SecureAggregation = new() { Blur = false },
-        Privacy = new() { Epsilon = epsilon },
-    });
+    private static StudyState Study(string name, double epsilon = 5) =>
+        SampleStudy.StateOf(SampleStudy.Of(name, [North], PrivacySpec.Steps) with
+        {
+            SecureAggregation = new() { Blur = false },
+            Privacy = new() { Epsilon = epsilon },
+        });
 
     private Task BookAsync(StudyState study, int step, params string[] patients) => Budget.BookAsync(study,
         new RoundOrder(new RunId(study.Study, "fedavg", 1), step, RoundKind.Training, "", null, null, 1, [])

@@ -37,7 +37,8 @@ public sealed class SiteMasksTests : FolderTests
     {
         Start().Record(study, run, "data", new MaskedFile(Round, "a"));
 
-        Assert.ThrowsCode(ErrorCodes.AttemptEnded, () => Start().Record(study, run, data, new MaskedFile(Round with { Index = index }, "b")));
+        Assert.ThrowsCode(ErrorCodes.AttemptEnded, () =>
+            Start().Record(study, run, data, new MaskedFile(Round with { Index = index }, "b")));
     }
 
     [Theory]
@@ -66,5 +67,6 @@ public sealed class SiteMasksTests : FolderTests
         Assert.False(File.Exists(KeyFile));
     }
 
-    private SiteMasks Start(SiteId? other = null) => new(other ?? Sites[0], new MaskFiles(new SiteFolder(PathOf((other ?? Sites[0]).Value))));
+    private SiteMasks Start(SiteId? other = null) =>
+        new(other ?? Sites[0], new MaskFiles(new SiteFolder(PathOf((other ?? Sites[0]).Value))));
 }

@@ -15,7 +15,8 @@ public sealed class MaskedAccuracyTests
 
         var fits = Enumerable.Range(1, Draws).Select(attempt => study.Fit(attempt)).ToList();
 
-        AssertAtLeast(least, fits.ConvertAll(fit => study.Score(fit.Weights)), $"{fits.Min(f => f.Rounds)} to {fits.Max(f => f.Rounds)} rounds");
+        AssertAtLeast(least, fits.ConvertAll(fit => study.Score(fit.Weights)),
+            $"{fits.Min(f => f.Rounds)} to {fits.Max(f => f.Rounds)} rounds");
         Assert.InRange(fits.Max(fit => fit.Rounds), 2, 18);
     }
 
@@ -39,7 +40,9 @@ public sealed class MaskedAccuracyTests
         Assert.All(pooled.Weights.Zip(study.Fit(1, rounds: 60).Weights), pair => Assert.Equal(pair.First, pair.Second, 1e-6));
     }
 
-    /// <summary>The attacker has the whole table, and picks the patient whose absence best explains the change of the first gradient.</summary>
+    /// <summary>
+    /// The attacker has the whole table, and picks the patient whose absence best explains the change of the first gradient.
+    /// </summary>
     [Fact]
     public void First_gradients_pick_a_withdrawn_patient_without_blur_and_not_with_it()
     {
@@ -68,12 +71,13 @@ public sealed class MaskedAccuracyTests
     private static SummedStudy Tcga(params string[] settings) =>
         new("tcga-brca", "tcga-brca", SharedData.Require("tabular", "flamby", "fed_tcga_brca"), ["task.loss=breslow", .. settings]);
 
-    private static SummedStudy Camelyon(params string[] settings) => new("camelyon16", "camelyon16", SharedData.Require("tabular"), settings);
+    private static SummedStudy Camelyon(params string[] settings) =>
+        new("camelyon16", "camelyon16", SharedData.Require("tabular"), settings);
 
     private static void AssertAtLeast(double least, List<double> scores, string remark)
     {
         var spread = Spread.Of(scores.Select(s => (double?)s));
-        TestContext.Current.SendDiagnosticMessage($"mean of {scores.Count} draws {spread.Mean:0.0000} (SD {spread.Deviation:0.0000}), {remark}");
+        TestContext.Current.SendDiagnosticMessage($"mean {spread.Mean:0.0000} (SD {spread.Deviation:0.0000}), {remark}");
         Assert.InRange(spread.Mean!.Value, least, 1);
     }
 }

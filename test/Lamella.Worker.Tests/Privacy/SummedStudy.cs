@@ -2,7 +2,9 @@ using Lamella.Protocols;
 
 namespace Lamella.Worker.Tests;
 
-/// <summary>A sample's regression as a masked run computes it, without ledger and files: the sites' summands, their sum, the step.</summary>
+/// <summary>
+/// A sample's regression as a masked run computes it, without ledger and files: the sites' summands, their sum, the step.
+/// </summary>
 internal sealed class SummedStudy : IDisposable
 {
     private readonly StudyProtocol protocol;
@@ -66,14 +68,16 @@ internal sealed class SummedStudy : IDisposable
     public void Dispose() => sites.ForEach(s => s.Trainer.Dispose());
 
     private static double[] Add(IEnumerable<float[]> summands) => Array.ConvertAll(summands
-        .Select(values => Array.ConvertAll(values, v => FixedPoint.Encode(v))).Aggregate((sum, next) => [.. sum.Zip(next, (a, b) => a + b)]),
+        .Select(values => Array.ConvertAll(values, v => FixedPoint.Encode(v))).Aggregate((sum, next) =>
+            [.. sum.Zip(next, (a, b) => a + b)]),
         FixedPoint.Decode);
 
     private float[] Gradients(MaskedSummands summands, int site, IReadOnlyList<Example> patients, FitState state, AttemptOrder attempt,
         int round)
     {
         var shown = attempt.Dropped.IsEmpty ? patients : summands.Hide(sites[site].Data.WithTotals(totals), attempt).Train;
-        return summands.SumGradients(new RoundOrder(run, round, RoundKind.Training, "", null, null, 1, []) { Attempt = attempt }, state, shown,
+        return summands.SumGradients(new RoundOrder(run, round, RoundKind.Training, "", null, null, 1, []) { Attempt = attempt }, state,
+            shown,
             sites[site].Trainer, CancellationToken.None);
     }
 }

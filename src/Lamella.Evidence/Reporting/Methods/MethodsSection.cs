@@ -18,7 +18,8 @@ internal static class MethodsSection
         El("p", string.Join(' ', TrainingText.Federated(view))),
         El("p", string.Join(' ', TrainingText.Baselines(view))),
         ModelsSection.Methods(view),
-        view.Protocol.SecureAggregation is null ? null : new[] { El("h3", "Privacy"), El("p", string.Join(' ', PrivacyText.Describe(view))) },
+        view.Protocol.SecureAggregation is null ? null
+            : new[] { El("h3", "Privacy"), El("p", string.Join(' ', PrivacyText.Describe(view))) },
         El("h3", "Statistical analysis"),
         El("p", Verdict(view)),
         El("p", view.Basis.DescribeStatistics(view.Protocol)),

@@ -8,8 +8,8 @@ internal static class PrivacyText
         var p = view.Protocol;
         if (p.SecureAggregation is not { } masks)
             yield break;
-        yield return "Hospitals masked their updates in pairs (ECDH on P-256, AES-256 in counter mode), so that only the sum over all of them "
-            + "could be read. Results on each hospital\u2019s test patients were not masked.";
+        yield return "Hospitals masked their updates in pairs (ECDH on P-256, AES-256 in counter mode), so that only the sum over all of "
+            + "them could be read. Results on each hospital\u2019s test patients were not masked.";
         if (p.Privacy is null && p.Strategies.Any(s => s is LbfgsSpec))
             yield return "Every hospital repeated each step of a regression from the signed sums.";
         if (masks.Blur && p.Strategies.Any(s => s is LbfgsSpec))
@@ -18,8 +18,9 @@ internal static class PrivacyText
                 + "twice the jitter\u2019s expected length, or too short for the loss to fall much. "
                 + "Weights and jitter are measured heuristics, not a guarantee of privacy.";
         if (RareCodes.AreCounted(p))
-            yield return $"Columns that fewer than about {RareCodes.MinCount} patients had, counting at most {RareCodes.Cap} of a hospital, "
-                + "were left out of the federated model, as were columns that nearly repeat an earlier one or reveal a rare rest: "
+            yield return $"Columns that fewer than about {RareCodes.MinCount} patients had, counting at most {RareCodes.Cap} of a "
+                + "hospital, were left out of the federated model, as were columns that nearly repeat an earlier one or would reveal "
+                + "the rare ones: "
                 + (view.Model.DroppedColumns.IsEmpty ? "none" : string.Join("; ", view.Model.DroppedColumns)) + ".";
         if (view.Model.Attempts > 1)
             yield return $"Training took {view.Model.Attempts} attempts, because hospitals or patients changed; regressions started again "
@@ -27,10 +28,10 @@ internal static class PrivacyText
         if (p.Privacy is not { } privacy)
             yield break;
         yield return $"Training had differential privacy for each training patient (epsilon {privacy.Epsilon}, delta 1e-5"
-            + $"{(privacy.SharedBy > 1 ? $", shared by {privacy.SharedBy} models" : "")}): {PrivacySpec.Steps} steps of gradient descent with "
-            + $"momentum on all patients\u2019 gradients, each clipped to norm {PrivacySpec.Clip}, with Gaussian noise of multiplier "
-            + $"{1 / Math.Sqrt(privacy.GetStepCost()):0.#} from every half of the hospitals; the last {PrivacySpec.Steps / 2} models were "
-            + $"averaged. {Disclosure.DescribeGuarantee(p).Replace('\'', '\u2019')}";
+            + $"{(privacy.SharedBy > 1 ? $", shared by {privacy.SharedBy} models" : "")}): {PrivacySpec.Steps} steps of gradient "
+            + $"descent with momentum on all patients\u2019 gradients, each clipped to norm {PrivacySpec.Clip}, with Gaussian noise of "
+            + $"multiplier {1 / Math.Sqrt(privacy.GetStepCost()):0.#} from every half of the hospitals; the last "
+            + $"{PrivacySpec.Steps / 2} models were averaged. {Disclosure.DescribeGuarantee(p).Replace('\'', '\u2019')}";
         if (privacy.Cuts is { } cuts)
             yield return $"Survival was modelled as a discrete-time hazard with one baseline, with cuts at {string.Join(", ", cuts)}.";
     }
