@@ -23,6 +23,9 @@ internal static class StudyFindingsWriter
             output.WriteLine(warning);
         if (found.Sites.Count > 0)
             WriteSites(protocol, found, isVerbose, output);
+        PrivacyFindingsWriter.Write(protocol, found, output);
+        foreach (var (site, fault) in found.Faults)
+            output.WriteLine($"{site}: {fault.Code}: {fault.Fault}\n  {fault.Remedy}");
     }
 
     private static void Describe(StudyProtocol protocol, TextWriter output)
@@ -41,11 +44,20 @@ internal static class StudyFindingsWriter
             output.WriteLine($"  not used    {string.Join(", ", later)} (known only after diagnosis)");
         DescribeModels(protocol, output);
         output.WriteLine($"  seeds       {string.Join(", ", protocol.Seeds)}");
-        var trainings = protocol.IsEvaluation ? 0 : protocol.Strategies.Length * protocol.Seeds.Length;
+        var trainings = protocol.IsEvaluation ? 0 : protocol.Strategies.Sum(s => FoldFits.CountTrainedRuns(protocol, s.Name));
         output.WriteLine($"  trainings   {trainings:N0} federated" + (protocol.Tune is { } tune
-            ? $", and {trainings * tune.Folds * (tune.Settings.Length + 1):N0} to choose among {tune.Settings.Length + 1} settings" : ""));
+            ? $", and {trainings * tune.Folds * (tune.Settings.Length + 1):N0} to choose among {tune.Settings.Length + 1} settings" : "")
+            + (protocol.Split is CrossValidation folds
+                ? $", with {FoldFits.Count(protocol)} fits at once: {folds.Folds} folds for each seed, and the final model" : ""));
+        if (!protocol.IsEvaluation)
+            output.WriteLine($"  protection  {Disclosure.Describe(protocol, Disclosure.ForEveryone)}{DescribeNoise(protocol)}");
         output.WriteLine($"  sha256      {ProtocolEncoding.Hash(protocol)}");
     }
+
+    private static string DescribeNoise(StudyProtocol protocol) =>
+        protocol.Privacy is { } privacy ? $"; differential privacy with epsilon {privacy.Epsilon:0.##}"
+        : protocol.SecureAggregation is { Blur: true } && protocol.Strategies.Any(s => s is LbfgsSpec)
+            ? "; regressions are blurred, which is no guarantee" : "";
 
     private static void DescribeModels(StudyProtocol protocol, TextWriter output)
     {
@@ -68,21 +80,12 @@ internal static class StudyFindingsWriter
     {
         var (sites, cohorts) = (found.Sites, found.Sites.Select(s => s.Cohort).OfType<Cohort>().ToList());
         SiteTable.Write(protocol, sites, output);
+        if (protocol.Split is CrossValidation)
+            output.WriteLine("Cross-validation: at a training hospital, train and test are the same patients. Each is tested by a fit "
+                + "on the others.");
         CohortNotes.Write(cohorts, isVerbose, output);
         foreach (var note in sites.SelectMany(site => site.Notes, (site, note) => $"{site.Site.Id}: {note}"))
             output.WriteLine(note);
         VariableTable.Write(found.Variables, cohorts, isVerbose, output);
-
-        if (sites.Any(s => s.Leak is not null))
-        {
-            var rebuilt = sites.Where(s => s.Leak is { Rebuilt: > 0 })
-                .Select(s => $"{s.Leak!.Value.Rebuilt} of {s.Leak.Value.Patients} patients of {s.Site.Id}").ToList();
-            output.WriteLine(rebuilt.Count == 0
-                ? "Trial attack on the updates that hospitals would send: no patient was reconstructed."
-                : $"Trial attack on the updates that hospitals would send: it reconstructed {string.Join(", ", rebuilt)}.");
-        }
-
-        foreach (var (site, fault) in found.Faults)
-            output.WriteLine($"{site}: {fault.Code}: {fault.Fault}\n  {fault.Remedy}");
     }
 }

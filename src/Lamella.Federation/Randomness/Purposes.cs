@@ -39,6 +39,9 @@ public static class Purposes
     /// <summary>Synthetic slides and patients.</summary>
     public const string Synthetic = "synthetic";
 
+    /// <summary>Held-out patients, weights and noise of a privacy audit.</summary>
+    public const string Audit = "audit";
+
     /// <summary>The weight of each patient in a blurred regression.</summary>
     public const string SecretWeights = "secret-weights";
 

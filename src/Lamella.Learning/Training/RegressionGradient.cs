@@ -86,7 +86,11 @@ public sealed class RegressionGradient
         return [.. Sum(slopes), .. baselines];
     }
 
-    private float[] Score(ReadOnlySpan<float> weights)
+    /// <summary>Gets what the model reads of a patient.</summary>
+    public ReadOnlyMemory<float> GetRow(int patient) => rows.AsMemory(patient * width, width);
+
+    /// <summary>Computes the raw outputs [patients, outputs].</summary>
+    public float[] Score(ReadOnlySpan<float> weights)
     {
         var scores = new float[outcomes.Length * outputs];
         for (var output = 0; output < outputs; output++)
@@ -94,8 +98,8 @@ public sealed class RegressionGradient
         return scores;
     }
 
-    /// <summary>Gets the derivative of each patient's own loss by each output.</summary>
-    private double[] GetSlopes(ReadOnlySpan<float> weights)
+    /// <summary>Gets the derivative of the summed loss by each output of each patient.</summary>
+    public double[] GetSlopes(ReadOnlySpan<float> weights)
     {
         var slopes = new float[outcomes.Length * outputs];
         loss.Evaluate(Score(weights), outcomes, 1, slopes);

@@ -1,6 +1,6 @@
 namespace Lamella.Simulation;
 
-/// <summary>Checks a protocol and, with data, every site's map, cohort and bags, without training. It reports all errors at once.</summary>
+/// <summary>Checks a protocol and, with data, every site's map, cohort and bags, and its privacy. It reports all errors at once.</summary>
 public static class StudyChecker
 {
     /// <param name="file">The protocol, YAML or JSON.</param>
@@ -20,6 +20,9 @@ public static class StudyChecker
         var sites = data is null ? [] : protocol.Sites.Select(site => SiteCheckResult.Of(file, protocol, site, data)).ToList();
         List<Cohort> cohorts = [.. sites.Select(s => s.Cohort).OfType<Cohort>()];
         var patients = cohorts.SelectMany(c => c.Patients);
+        List<(SiteId, LamellaException)> faults =
+            [.. sites.Where(s => s.Fault is not null).Select(s => (s.Site.Id, s.Fault!)), .. ContractFaults(protocol, sites)];
+        var audited = faults.Count > 0 ? [] : sites.ConvertAll(s => (s.Site, s.Source!));
         return new StudyFindings(reading)
         {
             Sites = sites,
@@ -27,7 +30,9 @@ public static class StudyChecker
                 : PolicyFindings.Of(policy, protocol, sites, isBinding: policyFile is not null || reading.IsDeployed is true),
             OutcomeWarning = LeakWarning.Of(protocol, [.. patients.Select(p => (p.Values, p.OutcomeValue, p.OutcomeTime))]),
             Variables = cohorts.Count == 0 ? [] : [.. protocol.Inputs.Clinical.Select((_, i) => new VariableReview(protocol, cohorts, i))],
-            Faults = [.. sites.Where(s => s.Fault is not null).Select(s => (s.Site.Id, s.Fault!)), .. ContractFaults(protocol, sites)],
+            Membership = PrivacyAudit.MeasureMembership(protocol, audited),
+            Forecasts = PrivacyAudit.ForecastNoise(protocol, audited),
+            Faults = faults,
         };
     }
 

@@ -16,6 +16,12 @@ public sealed record StudyFindings(ProtocolReading Reading)
     /// <summary>Gets the review of each clinical predictor; empty without data.</summary>
     public IReadOnlyList<VariableReview> Variables { get; init; } = [];
 
+    /// <summary>Gets who can be recognised as a training patient, over all hospitals; null if it was not measured.</summary>
+    public MembershipRisk? Membership { get; init; }
+
+    /// <summary>Gets the accuracy to expect of each regression under noise; empty without noise, or without valid data.</summary>
+    public IReadOnlyList<NoiseForecast> Forecasts { get; init; } = [];
+
     /// <summary>Gets the errors in the sites' data.</summary>
     public IReadOnlyList<(SiteId Site, LamellaException Fault)> Faults { get; init; } = [];
 

@@ -6,7 +6,11 @@ namespace Lamella.Storage;
 /// <param name="Splits">The study's split for each seed; empty without a study.</param>
 /// <param name="Leak">What an attacker can reconstruct from updates; null if not tried or not possible.</param>
 public sealed record CohortDescription(string Fingerprint, ImmutableArray<string> Patients, ImmutableArray<SplitDescription> Splits,
-    UpdateLeak? Leak);
+    UpdateLeak? Leak)
+{
+    /// <summary>Gets who can be recognised as a training patient; null if it was not measured.</summary>
+    public MembershipRisk? Membership { get; init; }
+}
 
 /// <summary>
 /// Describes how a study splits a cohort under a seed. Includes patients who have since withdrawn consent, so that the others' positions do

@@ -9,6 +9,9 @@ public sealed record SiteCheckResult(SiteSpec Site, Cohort? Cohort, FeatureContr
     /// <summary>Gets what a trial attack recovered from the site's updates; null if none was run.</summary>
     public UpdateLeak? Leak { get; init; }
 
+    /// <summary>Gets the location of its data, for an audit of all hospitals together; null if they are unreadable.</summary>
+    public SiteSource? Source { get; init; }
+
     /// <summary>Gets the fewest patients behind one of its updates.</summary>
     public int MinTrained { get; init; }
 
@@ -29,8 +32,10 @@ public sealed record SiteCheckResult(SiteSpec Site, Cohort? Cohort, FeatureContr
             var bags = protocol.Inputs.Bags is null ? null : OpenBags(protocol, site, map, folder);
             string[] patients = [.. cohort.Patients.Select(p => p.Id)];
             var contract = bags?.RequireOneContract(patients);
-            return Review(protocol, site, new SiteSource(map, mapFile, folder)) with
+            var source = new SiteSource(map, mapFile, folder).Shared();
+            return Review(protocol, site, source) with
             {
+                Source = source,
                 Cohort = cohort,
                 Contract = contract,
                 Notes = bags is null ? [] : [.. BagNotes.Of([.. patients.SelectMany(bags.Headers)])],

@@ -11,12 +11,12 @@ internal static class CohortDescriber
         var ids = job.NameKey is null ? [] : PatientsOf(job.Map);
         var places = ids.Index().ToDictionary(p => p.Item, p => p.Index);
         ImmutableArray<int> PlacesOf(IEnumerable<string> patients) => job.NameKey is null ? [] : [.. patients.Select(p => places[p])];
-        var (splits, contract, leak) = (ImmutableArray.CreateBuilder<SplitDescription>(), (string?)null, (UpdateLeak?)null);
+        var (splits, leak, membership) = (ImmutableArray.CreateBuilder<SplitDescription>(), (UpdateLeak?)null, (MembershipRisk?)null);
         if (job.Study is { } use)
         {
             var protocol = use.ReadProtocol();
             var site = protocol.Sites.First(s => s.Id == use.Site);
-            var source = new SiteSource(job.Map, job.MapFile, "/", use.Secret) { Trained = use.Trained };
+            var source = new SiteSource(job.Map, job.MapFile, "/", use.Secret) { Trained = use.Trained }.Shared();
             var loader = new SiteDataLoader(protocol, site, source);
             foreach (var seed in protocol.Seeds)
             {
@@ -27,10 +27,14 @@ internal static class CohortDescriber
             }
 
             if (use.TriesLeak)
-                leak = UpdateAttack.TryMeasure(protocol, site, source);
+                (leak, membership) =
+                    (UpdateAttack.TryMeasure(protocol, site, source), PrivacyAudit.MeasureMembership(protocol, [(site, source)]));
         }
 
-        return new CohortDescription(fingerprint, [.. ids.Select(id => PatientPseudonym.Of(job.NameKey!, id))], splits.ToImmutable(), leak);
+        return new CohortDescription(fingerprint, [.. ids.Select(id => PatientPseudonym.Of(job.NameKey!, id))], splits.ToImmutable(), leak)
+        {
+            Membership = membership,
+        };
     }
 
     /// <summary>Reads the patients' ids from the first table.</summary>

@@ -17,7 +17,7 @@ internal static class StudyTrial
         var source = new SiteSource(job.Map, job.MapFile, "/").Shared();
         var (steps, trained) = (new List<(TimeSpan Time, double Count)>(), new List<long?>());
         var loader = new SiteDataLoader(protocol, spec, source);
-        var (patients, leak) = ((Cohort?)null, (UpdateLeak?)null);
+        var (patients, leak, membership) = ((Cohort?)null, (UpdateLeak?)null, (MembershipRisk?)null);
         Try(() =>
         {
             foreach (var seed in protocol.Seeds)
@@ -40,6 +40,8 @@ internal static class StudyTrial
                 (TimeStep(model, new SiteDataLoader(model, spec, source).Load(model.Seeds[0])),
                     StepsOf(model, splits.Max(s => s.Drawn))))));
             Try(() => leak = UpdateAttack.TryMeasure(protocol, spec, source));
+            if (faults.Count == 0)
+                Try(() => membership = PrivacyAudit.MeasureMembership(protocol, [(spec, source)]));
         }
 
         double? duration = steps.Count == 0 ? null : steps.Sum(s => s.Time.TotalSeconds * s.Count);
@@ -47,6 +49,7 @@ internal static class StudyTrial
             steps.Max(s => (double?)s.Time.TotalSeconds), duration, leak, StudyDisk.GetMaxBytes(protocol), faults.ToImmutable())
         {
             MinTrained = trained.Min(),
+            Membership = membership,
         };
 
         void Try(Action look)

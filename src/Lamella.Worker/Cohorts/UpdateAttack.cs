@@ -59,7 +59,8 @@ public static class UpdateAttack
     /// </summary>
     private static UpdateLeak Measure(StudyProtocol study, StudyProtocol model, SiteDataLoader loader)
     {
-        var seeds = model.Seeds.Take(model.Inputs.Bags is null ? MaxSeeds : 1).Select(loader.Load).ToList();
+        var seeds = model.Seeds.Take(model.Inputs.Bags is null && model.Split is not CrossValidation ? MaxSeeds : 1)
+            .Select(loader.Load).ToList();
         var leak = Measure(model, seeds);
         var exposed = !model.Strategies.Any(s => s is LbfgsSpec) ? 0
             : GradientExposure.Count(study, seeds.ConvertAll(s => s.WithOwnSums().Train));

@@ -19,13 +19,25 @@ public static class RegressionFit
     /// <returns>The weights, the number of evaluations, and the last mean loss.</returns>
     public static (float[] Weights, int Steps, double Loss) Run(StudyProtocol protocol, LbfgsSpec spec, ModelShape shape,
         IEnumerable<IReadOnlyList<Example>> hospitals, ulong seed, CancellationToken cancellation, Action<float[]>? onGradient = null,
-        float[]? towards = null)
+        float[]? towards = null) =>
+        Fit(protocol, spec, shape, hospitals, (towards ?? shape.Manifest.InitialWeights(seed), towards, MaxSteps), onGradient,
+            cancellation);
+
+    /// <summary>Fits the model with no more steps than the study has rounds.</summary>
+    internal static float[] RunRounds(StudyProtocol protocol, LbfgsSpec spec, ModelShape shape,
+        IEnumerable<IReadOnlyList<Example>> hospitals) =>
+        Fit(protocol, spec, shape, hospitals, (new float[shape.Manifest.TotalCount], null, RunLength.Visits(protocol, spec) + 1), null,
+            CancellationToken.None).Weights;
+
+    private static (float[] Weights, int Steps, double Loss) Fit(StudyProtocol protocol, LbfgsSpec spec, ModelShape shape,
+        IEnumerable<IReadOnlyList<Example>> hospitals, (float[] First, float[]? Towards, int Steps) course, Action<float[]>? onGradient,
+        CancellationToken cancellation)
     {
         var strategy = FederatedStrategies.Create(spec);
         var parts = hospitals.Where(h => h.Count > 0).Select(h => (h.Count, Gradient: new RegressionGradient(shape, protocol.Task,
             protocol.Training.ClassWeights, h))).ToList();
         var patients = parts.Sum(p => p.Count);
-        var weights = towards ?? shape.Manifest.InitialWeights(seed);
+        var (weights, towards, steps) = course;
         var state = Enumerable.Range(0, strategy.ServerStateVectors).Select(_ => new float[weights.Length].AsMemory()).ToArray();
         for (var step = 1; ; step++)
         {
@@ -42,7 +54,7 @@ public static class RegressionFit
             onGradient?.Invoke(Array.ConvertAll(delta, d => (float)d));
             var next = new float[weights.Length];
             strategy.Apply(weights, delta, [], state, next);
-            if (step == MaxSteps || weights.Zip(next).All(w => Math.Abs(w.First - w.Second) < Tolerance))
+            if (step == steps || weights.Zip(next).All(w => Math.Abs(w.First - w.Second) < Tolerance))
                 return (weights, step, loss);
             weights = next;
         }

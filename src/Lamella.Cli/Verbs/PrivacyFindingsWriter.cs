@@ -1,0 +1,77 @@
+namespace Lamella.Cli;
+
+/// <summary>Tells a researcher what a study reveals about patients, and what its noise promises and costs.</summary>
+internal static class PrivacyFindingsWriter
+{
+    /// <summary>The share of recognised members above which a guarantee is of little use.</summary>
+    private const double MaxUsefulShare = 0.5;
+
+    /// <summary>Writes the results of the trial attacks; with noise, the guarantee and the accuracy to expect.</summary>
+    public static void Write(StudyProtocol protocol, StudyFindings found, TextWriter output)
+    {
+        if (protocol.Privacy is { } privacy)
+        {
+            WriteGuarantee(protocol, privacy, output);
+            WriteAccuracy(protocol, found, output);
+            return;
+        }
+
+        if (!found.Sites.Any(s => s.Leak is not null))
+            return;
+        var rebuilt = found.Sites.Where(s => s.Leak is { Rebuilt: > 0 })
+            .Select(s => $"{s.Leak!.Value.Rebuilt} of {s.Leak.Value.Patients} patients of {s.Site.Id}").ToList();
+        output.WriteLine("Trial attack on each hospital's updates: "
+            + (rebuilt.Count == 0 ? "no patient was reconstructed." : $"it reconstructed {string.Join(", ", rebuilt)}."));
+        output.WriteLine($"  {AuditTexts.DescribeAttacked(protocol)}");
+        if (found.Faults.Count > 0)
+            return;
+        foreach (var (index, line) in AuditTexts.DescribeMembership(protocol, found.Membership, isOneHospital: false).Index())
+            output.WriteLine(index == 0 ? $"Who took part: {line}" : $"  {line}");
+    }
+
+    private static void WriteGuarantee(StudyProtocol protocol, PrivacySpec privacy, TextWriter output)
+    {
+        output.WriteLine($"Guarantee: {Disclosure.DescribeGuarantee(protocol)}");
+        output.WriteLine($"  'privacy' sets: masks without blur, one seed, one split into training and test patients, {PrivacySpec.Steps} "
+            + "steps on clipped gradients, no early stopping and no verdict.");
+        if (privacy.SharedBy > 1)
+            output.WriteLine($"  {privacy.SharedBy} models share the epsilon; with fewer, each gets less noise.");
+        if (privacy.Cuts is { } cuts)
+            output.WriteLine($"  Survival is modelled in intervals, with cuts at {string.Join(", ", cuts)}.");
+        if (PrivacyAccountant.GetMembersFound(privacy.GetCost()) > MaxUsefulShare)
+            output.WriteLine($"  WARNING: epsilon {privacy.Epsilon:0.##} is a weak guarantee: it allows most training patients to be "
+                + "recognised. Try --set privacy.epsilon=5");
+    }
+
+    private static void WriteAccuracy(StudyProtocol protocol, StudyFindings found, TextWriter output)
+    {
+        foreach (var forecast in found.Forecasts)
+            WriteForecast(forecast, protocol.Strategies.Length > 1 ? $" of {forecast.Strategy}" : "", output);
+        if (found.Sites.Count == 0 && protocol.Strategies.Any(s => s is LbfgsSpec))
+            output.WriteLine("To measure what the noise costs in accuracy, add --data FOLDER.");
+        if (protocol.Strategies.Where(s => s is not LbfgsSpec).Select(s => s.Name).ToList() is { Count: > 0 } networks)
+            output.WriteLine($"No accuracy is promised for {string.Join(", ", networks)}: noise can leave a network at chance, and only "
+                + "regressions (lbfgs) are tried here. Simulate the study first.");
+    }
+
+    private static void WriteForecast(NoiseForecast forecast, string model, TextWriter output)
+    {
+        if (forecast.WithoutNoise is not { } plain)
+        {
+            output.WriteLine($"Accuracy{model}: a trial on {forecast.Patients:N0} training patients gave no figure. It needs "
+                + $"{MembershipRisk.MinPatients} patients, every outcome, and scaled inputs.");
+            return;
+        }
+
+        var noisy = forecast.WithNoise;
+        var metric = forecast.Metric switch { MetricNames.CIndex => "C-index", var name => name.ToUpperInvariant() };
+        output.WriteLine($"Accuracy{model} to expect: {metric} {noisy.Average():0.00} with noise ({noisy.Min():0.00} to {noisy.Max():0.00} "
+            + $"in {noisy.Length} draws), {plain:0.00} with the same steps without noise.");
+        output.WriteLine($"  Measured by cross-validation within the {forecast.Patients:N0} training patients; no test patient was used.");
+        if (forecast.IsNearChance(noisy.Average()))
+            output.WriteLine(forecast.IsNearChance(plain)
+                ? "  WARNING: these steps leave the model near chance even without noise. Use fewer or better predictors."
+                : "  WARNING: the noise leaves the model near chance, so these data allow no useful model with this guarantee. Use fewer "
+                    + "columns or more patients.");
+    }
+}

@@ -1,0 +1,59 @@
+namespace Lamella.Evidence;
+
+/// <summary>Describes what the trial attacks found, in the same words for checks, reviews and dossiers.</summary>
+public static class AuditTexts
+{
+    /// <summary>The percentage of recognised patients from which a remedy is offered.</summary>
+    private const int High = 30;
+
+    /// <summary>Describes the attack on a hospital's own rows; null if the study trains without noise and none was run.</summary>
+    public static string? DescribeRebuilt(StudyProtocol protocol, UpdateLeak? leak) => protocol.Privacy is not null
+        ? "No trial attack is run on updates with noise: the guarantee bounds every attack on them."
+        : leak is { } found ? $"{found.Description} {DescribeAttacked(protocol)}" : null;
+
+    /// <summary>Describes what the attack on rows was given, and its limit.</summary>
+    public static string DescribeAttacked(StudyProtocol protocol) => (protocol.SecureAggregation is not { } masks ? ""
+        : $"It had the updates before masking{(masks.Blur && HasRegression(protocol) ? ", those of regressions with jitter" : "")}; "
+            + "others get only sums over hospitals. ") + "A better attack may find more.";
+
+    /// <summary>Describes who can be recognised as a training patient, one or two sentences a line; empty if nothing is trained.</summary>
+    /// <param name="risk">What was measured; null for nothing.</param>
+    /// <param name="isOneHospital">Whether it was measured on one hospital's patients alone.</param>
+    public static IEnumerable<string> DescribeMembership(StudyProtocol protocol, MembershipRisk? risk, bool isOneHospital)
+    {
+        if (protocol.IsEvaluation)
+            return [];
+        if (protocol.Privacy is not null)
+            return [Disclosure.DescribeGuarantee(protocol)];
+        const string Assume = "Assume that whoever holds patients' data can tell who took part.";
+        return risk switch
+        {
+            null when HasRegression(protocol) => ["Whoever holds patients' data may be able to tell who took part. A training "
+                + "hospital measures this on its own patients (site check)."],
+            null => [$"Lamella measures who can be recognised only for regressions (lbfgs). {Assume}"],
+            { FromSums: { } sums, FromModel: { } model } => DescribeMeasured(protocol, risk.Patients, sums, model, isOneHospital),
+            _ => [$"{risk.Patients} training patients are too few to measure who can be recognised; that needs "
+                + $"{MembershipRisk.MinPatients}. {Assume}"],
+        };
+    }
+
+    internal static bool HasRegression(StudyProtocol protocol) => protocol.Strategies.Any(s => s is LbfgsSpec);
+
+    private static IEnumerable<string> DescribeMeasured(StudyProtocol protocol, int patients, int sums, int model, bool isOneHospital)
+    {
+        var alarms = $"{100 * PrivacyAccountant.FalseAlarms:0} %";
+        yield return $"In a trial, an attacker who holds patients' data recognised {sums} % of the training patients from the sums, and "
+            + $"{model} % from the final model, at {alarms} false alarms (outsiders taken for them). Guessing finds {alarms}.";
+        yield return !isOneHospital || protocol.MainSites.Length == 1
+            ? $"Measured on {patients:N0} patients; a better attack may find more."
+            : $"Measured on this hospital's {patients:N0} patients alone. For this attack "
+                + (protocol.SecureAggregation is null ? "the figure of the model is" : "each figure is")
+                + " an upper estimate, since other hospitals' patients hide yours; a better attack may find more.";
+        if (protocol.Strategies.Any(s => s is not LbfgsSpec))
+            yield return "Only the regressions were measured; the other models may reveal more.";
+        if (sums >= High)
+            yield return "That is high. To lower it, the researcher can use fewer columns"
+                + (protocol.Split is CrossValidation ? ", fewer seeds" : "")
+                + " or more patients, or add a guarantee to the protocol: privacy: {epsilon: 5}";
+    }
+}

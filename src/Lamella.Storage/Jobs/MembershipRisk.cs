@@ -1,0 +1,14 @@
+namespace Lamella.Storage;
+
+/// <summary>
+/// The share of training patients whom an attacker who holds patients' data recognised in a trial, at <see
+/// cref="PrivacyAccountant.FalseAlarms"/>. Of several regressions, the highest. Other attacks may find more.
+/// </summary>
+/// <param name="Patients">The training patients on whom it was measured.</param>
+/// <param name="FromSums">Percentage recognised from the sums of gradients; null with fewer than <see cref="MinPatients"/>.</param>
+/// <param name="FromModel">Percentage recognised from the final model alone; null in the same case.</param>
+public sealed record MembershipRisk(int Patients, int? FromSums, int? FromModel)
+{
+    /// <summary>With fewer patients, the rate of false alarms would rest on fewer than five of them.</summary>
+    public const int MinPatients = 50;
+}

@@ -1,0 +1,38 @@
+namespace Lamella.Worker;
+
+/// <summary>A regression of a study, with the training patients on whom it is audited.</summary>
+/// <param name="Hospitals">The training patients of each hospital at hand; none is empty.</param>
+internal sealed record AuditedRegression(StudyProtocol Study, LbfgsSpec Spec, IReadOnlyList<IReadOnlyList<Example>> Hospitals)
+{
+    /// <summary>The parts into which an audit divides the patients; each is held out once.</summary>
+    public const int Parts = 5;
+
+    /// <summary>Gets the protocol of this model alone.</summary>
+    public StudyProtocol Model { get; } = Study.ForModel(Spec.Name);
+
+    public ModelShape Shape { get; } = UpdateLayout.ShapeOf(Study.ForModel(Spec.Name));
+
+    public int PatientCount => Hospitals.Sum(h => h.Count);
+
+    /// <summary>Prepares the gradients of some patients of one hospital.</summary>
+    public RegressionGradient GradientOf(IReadOnlyList<Example> patients) => new(Shape, Model.Task, Model.Training.ClassWeights, patients);
+
+    /// <summary>Deals the patients of each hospital into parts with similar outcomes [hospital][patient].</summary>
+    /// <param name="deal">The number of the deal; the same number gives the same parts.</param>
+    public int[][] Deal(int parts, int deal)
+    {
+        var (stream, next) = (new RandomStream((ulong)deal, Spec.Name, Purposes.Audit, 0), 0);
+        return [.. Hospitals.Select(patients =>
+        {
+            var (order, partOf) = (Enumerable.Range(0, patients.Count).ToArray(), new int[patients.Count]);
+            stream.Shuffle(order.AsSpan());
+            foreach (var patient in order.OrderBy(p => patients[p].Outcome.Value))
+                partOf[patient] = next++ % parts;
+            return partOf;
+        })];
+    }
+
+    /// <summary>Gets the patients of each hospital whose part meets a condition; some lists may be empty.</summary>
+    public List<IReadOnlyList<Example>> Select(int[][] parts, Func<int, bool> isWanted) =>
+        [.. Hospitals.Select((patients, h) => patients.Where((_, p) => isWanted(parts[h][p])).ToList())];
+}

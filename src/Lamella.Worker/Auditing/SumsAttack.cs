@@ -1,0 +1,118 @@
+namespace Lamella.Worker;
+
+/// <summary>
+/// Recognises members in the first sums of a regression, which carry the study's secret weights and jitter. The attacker holds the rows of
+/// members and outsiders alike, and solves each sum for every row's share in it. A patient's score is the logarithm of the likelihood ratio
+/// that this share is her own slope rather than 0; it needs her outcome, and nobody else's.
+/// </summary>
+internal sealed class SumsAttack
+{
+    /// <summary>Maximum of patients times squared columns. A larger table is thinned in both, which keeps their ratio.</summary>
+    private const double MaxWork = 2e9;
+
+    /// <summary>With this many columns for each patient a sum determines all shares, so further ones are skipped.</summary>
+    private const double MaxColumnsPerPatient = 2;
+
+    /// <summary>The least part of a share that counts as noise: the attacker does not know the secret weights.</summary>
+    private const double MinNoise = 0.05;
+
+    private readonly AuditedRegression regression;
+    private readonly List<RegressionGradient> gradients;
+    private readonly float[] start;
+    private readonly int[] columns;
+    private readonly double jitter;
+    private readonly RowSolver solver;
+
+    /// <summary>The share that each patient has as a member [patients, outputs], and the variance that the others add to it.</summary>
+    private readonly double[] expected, noise;
+
+    private SumsAttack(AuditedRegression regression, int columnCount)
+    {
+        var (shape, patients) = (regression.Shape, regression.Hospitals.SelectMany(h => h));
+        (this.regression, gradients) = (regression, [.. regression.Hospitals.Select(regression.GradientOf)]);
+        columns = [.. Enumerable.Range(0, columnCount).Select(c => (int)((long)c * Width / columnCount))];
+        jitter = regression.Study.SecureAggregation is { Blur: true }
+            ? Blur.Jitter * MaskedLayout.Of(regression.Study, regression.Spec.Name)!.Fits!.Unit : 0;
+
+        // A fit reaches the mean of a numeric outcome at once.
+        start = new float[shape.Manifest.TotalCount];
+        start[^1] = regression.Model.Task is RegressionTask ? patients.Average(p => p.Outcome.Value) : 0;
+        var slopes = gradients.SelectMany(g => g.GetSlopes(start)).ToArray();
+        var variance = Math.Max(1e-12, slopes.Average(s => s * s));
+        var rows = regression.Hospitals.Zip(gradients).SelectMany(h => h.First.Select((_, p) => h.Second.GetRow(p)));
+        solver = new RowSolver([.. rows.Select(row => (double[])[.. columns.Select(c => row.Span[c]), 1])], jitter * jitter / variance);
+        expected = [.. slopes.Select((slope, i) => slope * solver.Leverages[i / Outputs])];
+        noise = Array.ConvertAll(solver.Leverages, leverage => variance * leverage * Math.Max(MinNoise, 1 - leverage));
+    }
+
+    private int Width => regression.Shape.Blocks[0].In.Width;
+
+    private int Outputs => regression.Shape.Outputs;
+
+    /// <summary>Prepares the attack on the sums over all of a regression's hospitals.</summary>
+    public static SumsAttack Create(AuditedRegression regression)
+    {
+        const int Slices = 100;
+        var columns = Math.Min(regression.Shape.Blocks[0].In.Width, MaxColumnsPerPatient * regression.PatientCount);
+        var kept = Math.Min(1, Math.Cbrt(MaxWork / (regression.PatientCount * columns * columns)));
+        var patients = regression.Select(regression.Deal(Slices, 0), slice => slice < kept * Slices).FindAll(h => h.Count > 0);
+        return new SumsAttack(regression with { Hospitals = patients }, (int)Math.Ceiling(kept * columns));
+    }
+
+    /// <summary>Holds out each part of the patients in turn, and scores everybody.</summary>
+    public void AddScores(MemberScores scores)
+    {
+        var (parts, folds) = (regression.Deal(AuditedRegression.Parts, 0), FoldFits.FoldsOf(regression.Study));
+        var deals = Enumerable.Range(1, folds == 0 ? 0 : regression.Study.Seeds.Length)
+            .Select(seed => regression.Deal(folds, seed)).ToList();
+        for (var heldOut = 0; heldOut < AuditedRegression.Parts; heldOut++)
+        {
+            var stream = new RandomStream((ulong)heldOut, regression.Spec.Name, Purposes.Audit, 1);
+            double[][] weights = [.. parts.Select(own =>
+                Array.ConvertAll(own, part => part == heldOut ? 0 : jitter > 0 ? Blur.MinWeight + stream.NextDouble() : 1))];
+            double[] SolveFit(Func<int, int, bool> isInFit) => Solve(gradients
+                .Select((own, h) => own.SumWeighted(start, [.. weights[h].Select((weight, p) => isInFit(h, p) ? weight : 0)]))
+                .Aggregate(new double[start.Length].Select(_ => jitter * stream.NextGaussian()).ToArray(), Add));
+
+            var ratios = deals.Select(deal => ScoreFolds([.. Enumerable.Range(0, folds).Select(f => SolveFit((h, p) => deal[h][p] != f))]))
+                .Aggregate(ScoreTotal(SolveFit((_, _) => true)), Add);
+            foreach (var (ratio, part) in ratios.Zip(parts.SelectMany(own => own)))
+                scores.Add(ratio, part != heldOut);
+        }
+    }
+
+    private static double[] Add(double[] first, double[] second) => [.. first.Zip(second, (a, b) => a + b)];
+
+    /// <summary>Estimates each patient's share in a sum of gradients [patients, outputs].</summary>
+    private double[] Solve(double[] sum)
+    {
+        var shares = Enumerable.Range(0, Outputs)
+            .Select(o => solver.Solve([.. columns.Select(c => sum[(o * Width) + c]), sum[(Outputs * Width) + o]])).ToList();
+        return [.. expected.Select((_, i) => shares[i % Outputs][i / Outputs])];
+    }
+
+    /// <summary>Scores the sum over all members. The true effect of the predictors is further noise to the attacker.</summary>
+    private double[] ScoreTotal(double[] shares)
+    {
+        var means = Enumerable.Range(0, Outputs).Select(o => shares.Where((_, i) => i % Outputs == o).Average()).ToArray();
+        double[] centred = [.. shares.Select((share, i) => share - ((1 - solver.Leverages[i / Outputs]) * means[i % Outputs]))];
+        var signal = Math.Max(0, centred.Average(s => s * s) - expected.Average(s => s * s) - noise.Average());
+        return [.. noise.Select((own, patient) => GetLogRatio(patient, i => centred[i], own + signal))];
+    }
+
+    /// <summary>Scores the fits of one seed of a cross-validation: a member is missing from an unknown one of them.</summary>
+    private double[] ScoreFolds(double[][] fits)
+    {
+        var (total, folds) = (fits.Aggregate(Add), fits.Length);
+        return [.. noise.Select((own, patient) =>
+        {
+            var ratios = Array.ConvertAll(fits, fit =>
+                GetLogRatio(patient, i => (total[i] - (folds * fit[i])) / (folds - 1), own / (folds - 1)));
+            var highest = ratios.Max();
+            return highest + Math.Log(ratios.Average(ratio => Math.Exp(ratio - highest)));
+        })];
+    }
+
+    private double GetLogRatio(int patient, Func<int, double> shareAt, double variance) =>
+        Enumerable.Range(patient * Outputs, Outputs).Sum(i => expected[i] * (shareAt(i) - (expected[i] / 2))) / variance;
+}

@@ -1,0 +1,83 @@
+using System.Diagnostics;
+
+namespace Lamella.Worker.Tests;
+
+/// <summary>Who is recognised as a training patient: nearly everybody in a wide regression, hardly anybody in a narrow one.</summary>
+public sealed class MembershipAttackTests(ITestOutputHelper output)
+{
+    [Theory]
+    [InlineData(30, 8, 18, 8, 15)]
+    [InlineData(1000, 95, 100, 30, 55)]
+    public void Columns_decide_how_many_of_650_patients_are_recognised(int columns, int minSums, int maxSums, int minModel, int maxModel)
+    {
+        var risk = Measure(MadeUpRegression.Study(columns), 650);
+        Assert.InRange(risk.FromSums!.Value, minSums, maxSums);
+        Assert.InRange(risk.FromModel!.Value, minModel, maxModel);
+    }
+
+    [Theory]
+    [InlineData("multiclass")]
+    [InlineData("survival")]
+    [InlineData("regression")]
+    public void Every_task_is_measured(string kind)
+    {
+        var outcome = new Variable { Name = "y", Type = VariableType.Number, KnownAt = KnownAt.Later, Spread = 2 };
+        TaskSpec task = kind switch
+        {
+            "multiclass" => new MulticlassTask("y", ["a", "b", "c"]),
+            "survival" => new SurvivalTask("t", "y"),
+            _ => new RegressionTask("y"),
+        };
+        StudyProtocol Study(int columns)
+        {
+            var study = MadeUpRegression.Study(columns);
+            return study with { Dictionary = study.Dictionary.Add(outcome), Task = task };
+        }
+
+        Assert.InRange(Measure(Study(3), 200).FromSums!.Value, 5, 18);
+        Assert.InRange(Measure(Study(250), 200).FromSums!.Value, 80, 100);
+    }
+
+    [Fact]
+    public void Folds_reveal_more_than_one_fit_and_unmasked_sums_more_than_masked_ones()
+    {
+        var folds = MadeUpRegression.Study(120);
+        var single = folds with { Split = new ColumnSplit() };
+        var found = Measure(single, 300).FromSums;
+        Assert.True(Measure(folds, 300).FromSums > found + 10);
+        Assert.True(Measure(single with { SecureAggregation = null }, 300).FromSums > found + 10);
+    }
+
+    [Fact]
+    public void A_hospital_alone_finds_more_than_the_federation()
+    {
+        var all = MadeUpRegression.Create(MadeUpRegression.Study(60), 450);
+        var (together, alone) = (MembershipAttack.Measure(all), MembershipAttack.Measure(all with { Hospitals = [all.Hospitals[0]] }));
+        output.WriteLine($"{together}\n{alone}");
+        Assert.True(alone.FromSums > together.FromSums);
+    }
+
+    [Fact]
+    public void Patients_who_are_all_alike_are_found_as_often_as_by_guessing()
+    {
+        var made = MadeUpRegression.Create(MadeUpRegression.Study(4), 100);
+        var risk = MembershipAttack.Measure(made with { Hospitals = [[.. Enumerable.Repeat(made.Hospitals[0][0], 100)]] });
+        Assert.Equal(new MembershipRisk(100, 10, 10), risk);
+    }
+
+    [Fact]
+    public void The_same_patients_give_the_same_figures() =>
+        Assert.Equal(Measure(MadeUpRegression.Study(20), 60), Measure(MadeUpRegression.Study(20), 60));
+
+    [Fact]
+    public void Too_few_patients_give_no_figure() =>
+        Assert.Equal(new MembershipRisk(49, null, null), Measure(MadeUpRegression.Study(5), 49));
+
+    private MembershipRisk Measure(StudyProtocol study, int patients)
+    {
+        var (regression, start) = (MadeUpRegression.Create(study, patients), Stopwatch.GetTimestamp());
+        var risk = MembershipAttack.Measure(regression);
+        output.WriteLine($"{study.Inputs.Clinical.Length} columns: {risk}, {Stopwatch.GetElapsedTime(start).TotalSeconds:0.00} s");
+        return risk;
+    }
+}
