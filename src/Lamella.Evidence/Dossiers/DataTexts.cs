@@ -20,7 +20,7 @@ internal static class DataTexts
                 "whole-slide images", "images of tissue", $"the hospital computes features from them: {bags.Dimension} numbers for each "
                     + $"{(bags.Kind == BagKind.Slide ? "slide" : "tile")}",
                 bags.UsesSums && protocol.NeedsSums
-                    ? $"the images: {Home}. {DescribeSums(bags)}" : Home));
+                    ? $"the images: {Home}. {DescribeSums(protocol, bags)}" : Home));
         }
 
         data.Add(new DossierData("patient ids", "ids or pseudonyms from the hospital's own tables", "link tables and slides, and assign "
@@ -42,9 +42,12 @@ internal static class DataTexts
         new("researchers", "names of those who propose or cancel the study. Every site keeps them in its copy of the ledger."),
     ];
 
-    private static string DescribeSums(BagInput bags) => bags.Standardise != Standardisation.Reusable ? $"Of their features, {SumsLeave}"
-        : $"Of each patient's mean, spread and three quartiles of every feature, {SumsLeave}. They are computed once: later studies that "
-            + "the hospital approves get the same sums, also after a patient has withdrawn consent";
+    private static string Masked(StudyProtocol protocol) => protocol.SecureAggregation is null ? "" : ", masked but without blur or noise";
+
+    private static string DescribeSums(StudyProtocol protocol, BagInput bags) => bags.Standardise != Standardisation.Reusable
+        ? $"Of their features, {SumsLeave}{Masked(protocol)}"
+        : $"Of each patient's mean, spread and three quartiles of every feature, {SumsLeave}{Masked(protocol)}. They are computed once: "
+            + "later studies that the hospital approves get the same sums, also after a patient has withdrawn consent";
 
     private static string MeaningOf(Variable variable)
     {
@@ -61,7 +64,7 @@ internal static class DataTexts
         protocol.IsEvaluation ? Home
             : protocol.NeedsSums && protocol.Inputs.Standardise == Standardisation.Federated && variable.Type == VariableType.Number
             && protocol.Inputs.Clinical.Contains(variable.Name)
-            ? $"{Trained}. Of its values, {SumsLeave}"
+            ? $"{Trained}. Of its values, {SumsLeave}{Masked(protocol)}"
             : protocol.Inputs.Clinical.Contains(variable.Name) || protocol.Task.OutcomeVariables.Contains(variable.Name) ? Trained
             : Home;
 

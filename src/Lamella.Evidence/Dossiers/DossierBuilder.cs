@@ -19,10 +19,10 @@ internal static class DossierBuilder
                     + "the study is proposed, and hospitals approve it with the study"), protocol.Question,
                 Or(subject.ProposedBy, "not proposed yet"), subject.Status,
                 subject.WrittenAt.UtcDateTime.ToString("d MMMM yyyy, HH:mm 'UTC'")),
-            RiskTexts.CoordinatorSees(protocol),
+            RecipientTexts.CoordinatorSees(subject),
             DataTexts.Of(protocol),
             DataTexts.People,
-            MessageTexts.Of(volume),
+            MessageTexts.Of(protocol, volume),
             StatementTexts.Of(subject),
             new DossierVolume(volume.ParameterCount, volume.MaxUpdateBytes, volume.UpdateCount, volume.BytesUp, volume.BytesDown)
             {
@@ -32,10 +32,14 @@ internal static class DossierBuilder
             [.. protocol.Sites.OrderBy(s => s.Id)
                 .Select(s => new DossierSite(s.Id.Value, s.Name, s.Role == SiteRole.Train ? "trains and tests" : "tests only"))],
             ProtectionTexts.Of(subject),
-            RetentionTexts.Of(subject.Hospital),
-            RiskTexts.Of(protocol, subject.Hospital?.Leak),
+            RetentionTexts.Of(protocol, subject.Hospital),
+            RiskTexts.Of(subject),
             ArticleTexts.All,
-            subject.Hospital is { } hospital ? Terms(hospital) : null);
+            subject.Hospital is { } hospital ? Terms(hospital) : null)
+        {
+            Summary = new DossierSummary(SummaryTexts.ListFacts(subject), SummaryTexts.LegalBases, RecipientTexts.Of(subject),
+                SummaryTexts.ListRisks(subject)),
+        };
     }
 
     private static DossierTerms Terms(DossierHospital hospital) => new(

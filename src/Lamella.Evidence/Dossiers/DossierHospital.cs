@@ -10,4 +10,11 @@ namespace Lamella.Evidence;
 /// <param name="Worker">Where training runs and how it is confined, as text.</param>
 /// <param name="IsConfined">True if training is confined.</param>
 public sealed record DossierHospital(SiteId Site, string Coordinator, SitePolicy Policy, string Cohort, string Patients, string? Leak,
-    string Review, string? PolicyObjection, string? BlockingReason, string Worker, bool IsConfined);
+    string Review, string? PolicyObjection, string? BlockingReason, string Worker, bool IsConfined)
+{
+    /// <summary>Gets who can be recognised as a training patient; null if it was not measured.</summary>
+    public MembershipRisk? Membership { get; init; }
+
+    /// <summary>Gets its other studies and confirmed keys; null if they are unknown.</summary>
+    public DossierHistory? History { get; init; }
+}

@@ -13,7 +13,6 @@ internal static class DossierPage
         ("statements", "What a hospital signs"), ("volume", "Amount of data"), ("sites", "Hospitals"), ("protections", "Protections"),
         ("retention", "How long it is kept"),
         ("risks", "Remaining risks"), ("hospital", "This hospital's terms"), ("articles", "Articles 30 and 35"),
-        ("opinion", "Opinion and signature"),
     ];
 
     public static XElement Of(StudyDossier dossier) => El(
@@ -23,10 +22,11 @@ internal static class DossierPage
         El(
             "body",
             Header(dossier),
-            El("nav", At("aria-label", "Contents"), Contents.Where(c => c.Id != "hospital" || dossier.Hospital is not null)
-                .Select(c => El("a", At("href", "#" + c.Id), c.Title))),
             El(
                 "main",
+                SummaryPages.Of(dossier.Summary),
+                El("nav", At("aria-label", "Contents"), Contents.Where(c => c.Id != "hospital" || dossier.Hospital is not null)
+                    .Select(c => El("a", At("href", "#" + c.Id), c.Title))),
                 Study(dossier.Study),
                 Part("coordinator", El("p", Class("seen"), dossier.CoordinatorSees)),
                 Data(dossier),
@@ -42,8 +42,7 @@ internal static class DossierPage
                     dossier.Retention.Select(r => (object?[])[r.What, r.Where, r.Limit]))),
                 Part("risks", El("dl", Class("risks"), dossier.Risks.Select(r => El("div", El("dt", r.Name), El("dd", r.Words))))),
                 dossier.Hospital is { } hospital ? Hospital(hospital) : null,
-                Articles(dossier),
-                Opinion()),
+                Articles(dossier)),
             El("footer", El("p", $"Lamella data protection dossier, {dossier.Study.Name}, {dossier.Study.Written}. Not legal advice."))));
 
     private static XElement Header(StudyDossier dossier) => El(
@@ -139,17 +138,11 @@ internal static class DossierPage
         article.Sections.Where(s => s != "hospital" || dossier.Hospital is not null)
             .SelectMany((s, i) => new object?[] { i > 0 ? ", " : null, El("a", At("href", "#" + s), TitleOf(s)) }));
 
-    private static XElement Opinion() => Part(
-        "opinion",
-        El("div", Class("blank"), "Opinion, conditions, and additions under Articles 30 and 35"),
-        El("div", Class("sign"), El("div", "Data protection officer: name"), El("div", "Date and signature"),
-            El("div", "For the hospital: name and role"), El("div", "Date and signature")));
-
     private static XElement Part(string id, params object?[] content) => Section(id, TitleOf(id), content);
 
     private static string TitleOf(string id) => Contents.Single(c => c.Id == id).Title;
 
-    private static XElement Facts(string caption, IEnumerable<(string Name, string Value)> facts)
+    public static XElement Facts(string caption, IEnumerable<(string Name, string Value)> facts)
     {
         var table = Table(caption, ["", ""], facts.Select(f => (object?[])[f.Name, f.Value]));
         table.Descendants("thead").Remove();

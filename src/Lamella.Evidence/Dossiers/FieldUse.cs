@@ -9,6 +9,9 @@ internal static class FieldUse
     /// <summary>The study asks for it; the hospital can approve the study without it.</summary>
     public const string Requested = "asked for";
 
+    /// <summary>The study asks for it, and it leaves only as a part of the masked update.</summary>
+    public const string Masked = "only in the masked sum";
+
     /// <summary>The study does not ask for it.</summary>
     public const string NotAsked = "not asked for";
 

@@ -14,13 +14,24 @@ internal static class MessageTexts
         ("request", "Requests a file of a round in which the site takes part.", Coordinator, NotKept),
         ("statement", "Puts something on record with the hospital's signature. Every kind is listed below.",
             "the coordinator; through the ledger also every site and everyone who is given a copy", "without time limit, in the ledger"),
-        ("update", "Sends the changes to the model from one round of training. They are computed from all training patients of the "
-            + "site and name none of them.",
-            "the coordinator only", "at the coordinator until the round is recorded, then deleted"),
     ];
 
-    public static IReadOnlyList<DossierMessage> Of(StudyTraffic volume) =>
-        [.. Words.Select(w => Of(w.Name, w.WhatFor, w.Recipient, w.Retention, volume))];
+    public static IReadOnlyList<DossierMessage> Of(StudyProtocol protocol, StudyTraffic volume) =>
+        [.. Words.Append(DescribeUpdate(protocol)).Select(w => Of(w.Name, w.WhatFor, w.Recipient, w.Retention, volume))];
+
+    /// <summary>Gets how long the coordinator keeps an update.</summary>
+    public static string DescribeUpdateRetention(StudyProtocol protocol) => protocol.SecureAggregation is null
+        ? "until the round is recorded, then deleted" : "masked, until the next round is recorded at the latest, then deleted";
+
+    private static (string Name, string WhatFor, string Recipient, string Retention) DescribeUpdate(StudyProtocol protocol) => (
+        "update",
+        "Sends the changes to the model from one round of training. They are computed from all training patients of the site and name none "
+            + "of them." + (protocol.Privacy is null ? "" : " The site adds noise.")
+            + (protocol.SecureAggregation is null || protocol.MainSites.Length == 1 ? ""
+                : " The site masks the file, so that only the sum of all hospitals' files can be read."),
+        protocol.SecureAggregation is not null && AuditTexts.HasRegression(protocol)
+            ? "the coordinator; in a regression also the other training hospitals" : "the coordinator only",
+        $"at the coordinator: {DescribeUpdateRetention(protocol)}");
 
     private static DossierMessage Of(string name, string whatFor, string recipient, string retention, StudyTraffic volume)
     {

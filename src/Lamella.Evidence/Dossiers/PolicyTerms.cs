@@ -26,7 +26,7 @@ internal static class PolicyTerms
         new("updates.studyBytes", $"{Number(policy.MaxStudyBytes)} at most"),
         new("updates.minimumSites", Number(policy.MinSites)),
         new("updates.confirmedSites", policy.CountsConfirmedSites ? "only hospitals confirmed at a roll call count" : "all hospitals count"),
-        new("updates.exactSums", policy.AllowsExactSums || policy.MinSites == 1 ? "allowed" : "forbidden"),
+        new("updates.exactSums", policy.AllowsExactSums ? "allowed" : "forbidden if minimumSites is above 1"),
         new("privacy.epsilon", policy.MaxEpsilon is { } epsilon ? $"differential privacy with {epsilon:0.##} at most" : "not demanded"),
         new("privacy.budget", $"epsilon {policy.Budget:0.##} for each patient, over all studies with differential privacy"),
         new("hours", policy is { WorkFrom: { } from, WorkUntil: { } until } ? $"{from:HH:mm} to {until:HH:mm}" : "any"),

@@ -32,8 +32,10 @@ internal static class ProtectionTexts
             new("Purging", subject.Hospital is null ? ByHospital : subject.Hospital.Policy.RetentionDays is null ? Off : On,
                 "The site can delete a study's files automatically, a set number of days after its end. A person can delete them at any "
                     + "time after the end."),
-            .. protocol.IsEvaluation ? [] : OfTraining(protocol),
-            new("Differential privacy", None, "Not available. No noise is added to updates or models to hide single patients."),
+            .. protocol.IsEvaluation ? [] : OfTraining(subject, protocol),
+            new("Differential privacy", protocol.Privacy is null ? Off : On, protocol.Privacy is { } privacy
+                ? $"Each hospital adds noise (epsilon {Number(privacy.Epsilon)}, delta 0.00001). {Disclosure.DescribeGuarantee(protocol)}"
+                : "Nothing bounds what can be learned about a single patient. A hospital's policy can demand such a guarantee."),
             new("Encryption at rest", None, "Not available. Only the owner's account can read the folders; use the operating "
                 + "system to encrypt the disks."),
         ];
@@ -43,7 +45,7 @@ internal static class ProtectionTexts
         kept.Length == 0 ? "All layers of the model are exchanged." : $"These layers stay at the hospital: {string.Join(", ", kept)}.");
 
     /// <summary>Lists what protects the updates of a study that trains.</summary>
-    private static IEnumerable<DossierProtection> OfTraining(StudyProtocol protocol) =>
+    private static IEnumerable<DossierProtection> OfTraining(DossierSubject subject, StudyProtocol protocol) =>
     [
         KeptLayers([.. protocol.EachModel().SelectMany(m => m.Training.KeepLocal).Distinct()]),
         new("Robust averaging", protocol.Aggregation is null ? Off : On, protocol.Aggregation switch
@@ -54,8 +56,27 @@ internal static class ProtectionTexts
             KrumSpec => "Krum: only the updates closest to the others are used.",
             _ => "Large updates are scaled down to a maximum norm.",
         }),
-        new("Secure aggregation", None, "Not available. The coordinator sees each hospital's model updates individually."),
+        new("Secure aggregation", RecipientTexts.IsMasked(protocol) ? On : Off, RecipientTexts.DescribeMasks(subject)),
+        .. RecipientTexts.IsMasked(protocol) ? OfMasks(protocol, subject.Hospital?.History) : [],
     ];
+
+    private static IEnumerable<DossierProtection> OfMasks(StudyProtocol protocol, DossierHistory? history)
+    {
+        yield return new("Confirmed keys", history is null ? ByHospital : history.UnconfirmedSites.IsEmpty ? On : Off,
+            "Hospitals confirm each other's keys at a meeting (site roll-call), so that the coordinator cannot pose as one of them."
+                + (history is { UnconfirmedSites.IsEmpty: false } ? $" Unconfirmed: {string.Join(", ", history.UnconfirmedSites)}." : ""));
+        if (protocol.EachModel().Any(RareCodes.AreCounted))
+            yield return new("Rare codes dropped", On, "Regressions omit columns that few patients of the whole federation have, or that "
+                + "only one hospital has.");
+        if (protocol.Privacy is not null || !AuditTexts.HasRegression(protocol))
+            yield break;
+        yield return new("Blur", protocol.SecureAggregation!.Blur ? On : Off, protocol.SecureAggregation.Blur
+            ? "In regressions each patient has a secret weight, and each sum of gradients a little noise. This hinders the known ways to "
+                + "compute rows from sums. It is no guarantee."
+            : "Regressions send exact sums of gradients, from which the rows of small groups can be computed.");
+        yield return new("Steps repeated", On, "Each hospital repeats the coordinator's steps of a regression, and trains on no other "
+            + "model. The last step, which gives the model that is tested, is not repeated.");
+    }
 
     private static string Number(double number) => number.ToString("#,0.##");
 }

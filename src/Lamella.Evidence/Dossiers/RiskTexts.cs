@@ -3,17 +3,10 @@ namespace Lamella.Evidence;
 /// <summary>Describes the risks that remain when all protections work (docs/threat-model.md).</summary>
 internal static class RiskTexts
 {
-    /// <summary>Gets what the coordinator sees of one hospital, as a sentence.</summary>
-    public static string CoordinatorSees(StudyProtocol protocol) => protocol.IsEvaluation
-        ? $"Nothing is trained. Hospitals test the finished model {Readable.Hash(protocol.Start!.Model)}, and the coordinator sees the "
-            + "results that they sign."
-        : $"{char.ToUpperInvariant(Disclosure.ForEveryone[0])}{Disclosure.ForEveryone[1..].TrimEnd('.')}. No noise is added "
-            + "to hide single patients.";
-
     /// <summary>Lists the remaining risks of a study.</summary>
-    /// <param name="leak">What a trial attack recovered from the hospital's updates, as a sentence; null if none was run.</param>
-    public static IReadOnlyList<DossierLine> Of(StudyProtocol protocol, string? leak)
+    public static IReadOnlyList<DossierLine> Of(DossierSubject subject)
     {
+        var protocol = subject.Protocol;
         var training = protocol.Sites.Count(s => s.Role == SiteRole.Train);
         List<DossierLine> risks = protocol.IsEvaluation ?
         [
@@ -22,14 +15,12 @@ internal static class RiskTexts
                 + "known origin, and ask for the passport."),
         ] :
         [
-            new("An update can contain a patient's values", $"{(leak is null ? "" : leak + " ")}A better attack may find more. The "
-                + "hospital must trust the coordinator's staff not to try, or reject the study."),
-            new("The final model may reveal who it was trained on",
-                "Someone who has the model may be able to tell that a particular person's data were used, and perhaps more about them. "
-                    + "Lamella does not prevent this."),
+            new("An update can contain a patient's values", DescribeRows(subject)),
+            new("The final model may reveal who it was trained on", DescribeMembership(subject)),
+            .. RecipientTexts.IsMasked(protocol) ? OfMasks(protocol) : [],
             new("Patient counts are shared",
-                "Each update states its number of training patients, whatever the smallest cell and the hospital's policy say, because "
-                    + "that number sets its weight. "
+                $"Each update states its number of training patients{(protocol.Privacy is null ? "" : ", rounded up")}, whatever the "
+                + "smallest cell and the hospital's policy say, because training needs that number. "
                 + "An approval states the number only if the hospital's policy shares counts; otherwise it states a rounded limit."),
             new("The training program could hide data in weights", "The hospital can protect itself by building the program from source."),
             new("Network traffic reveals activity", "Someone who observes the network sees when a hospital trains "
@@ -57,4 +48,35 @@ internal static class RiskTexts
             risks.Insert(2, new DossierLine("A result may describe a single patient", "The protocol sets no smallest cell."));
         return risks;
     }
+
+    /// <summary>Describes whether patients' rows can be computed from what leaves the hospital.</summary>
+    public static string DescribeRows(DossierSubject subject)
+    {
+        var protocol = subject.Protocol;
+        if (protocol.Privacy is not null)
+            return "The noise bounds what any attack learns from the updates, whichever model the coordinator sends.";
+        var trial = subject.Hospital?.Leak ?? "Each training hospital attacks its own updates before it approves; a better attack may "
+            + "find more.";
+        return trial + (protocol.SecureAggregation is null
+            ? " The hospital must trust the coordinator's staff not to try, or reject the study."
+            : protocol.Strategies.All(s => s is LbfgsSpec)
+                ? " A coordinator that chooses the model can extract patients from sums; in a regression it needs a hospital's help."
+                : " A coordinator that chooses the weights of a network can extract patients from sums, and no hospital would notice.");
+    }
+
+    /// <summary>Describes whether an attacker can tell that a patient took part.</summary>
+    public static string DescribeMembership(DossierSubject subject) =>
+        string.Join(' ', AuditTexts.DescribeMembership(subject.Protocol, subject.Hospital?.Membership, isOneHospital: true));
+
+    private static IEnumerable<DossierLine> OfMasks(StudyProtocol protocol) =>
+    [
+        new("Hospitals that cooperate see more", "They can subtract their own parts from a sum. This hospital's part stays mixed with "
+            + "those of the rest; if all others cooperate, they read it."),
+        new("Sums with and without a hospital reveal its totals", "This is possible when a hospital drops out, which the coordinator can "
+            + "feign, or across studies. The totals are approximate under blur or noise; sums that scale inputs are exact. One approval "
+            + $"covers {protocol.SecureAggregation!.Attempts} attempts, of which one may have fewer hospitals."),
+        new("Test results are not masked", "Each hospital's results leave under its name, without blur or noise. Results from before and "
+            + "after a withdrawal of consent can reveal that patient's outcome."),
+        new("A hospital can spoil the model unnoticed", "Masks also hide a manipulated update."),
+    ];
 }

@@ -29,14 +29,17 @@ internal static class StatementTexts
             + "hospital's data fit the study.", Fields(("study", Study), ("code", "empty if the data fit, otherwise an error code"),
                 ("trainingPatients", "number of training patients"))),
         ("head-seen", "Confirms how much of the ledger the site has received.", Fields()),
+        ("mask-key-offered", "The site takes part in an attempt of a masked study, with a new key for its masks.", Fields(
+            ("study", Study), ("attempt", "number of the attempt"), ("publicKey", "public half of the key; it depends on no patient"))),
         ("update-submitted", "Identifies the site's update for a round by its hash.", Fields(
             ("run", Run), ("round", Round), ("base", "hash of the model it started from"), ("update", "hash of the update"),
             ("bytes", "size of the update in bytes"),
-            ("samples", "number of training patients"), ("firstStep", "number of training steps before this round"),
+            ("samples", "number of training patients; rounded up with differential privacy"),
+            ("firstStep", "number of training steps before this round"),
             ("steps", "number of training steps in this round"), ("loss", "mean training loss"),
             ("holdoutLoss", "loss on the validation set"), ("holdoutSamples", "number of patients in the validation set"),
             ("bytesReceived", "bytes received for the round"))),
-        ("work-failed", "The site failed to complete a round. The error message stays at the site.",
+        ("work-failed", "The site failed to complete a round, or leaves an attempt. The error message stays at the site.",
             Fields(("run", Run), ("round", Round), ("code", "error code"), ("final", "true if the site will not retry"))),
         ("model-scored", "The site tested a finished model on the hospital's own test patients.", Fields(
             ("run", Run), ("arm", "federated model, the hospital's own model, or the federated one fine-tuned there"),
@@ -68,8 +71,9 @@ internal static class StatementTexts
 
     private static string Use(DossierSubject subject, string statement, string field) => (statement, field) switch
     {
-        ("update-submitted", "loss") => Figure(subject, SiteMetrics.TrainingLoss),
-        ("update-submitted", "holdoutLoss" or "holdoutSamples") => Figure(subject, SiteMetrics.HoldoutLoss),
+        ("mask-key-offered", _) when subject.Protocol.SecureAggregation is null => FieldUse.NotAsked,
+        ("update-submitted", "loss") => Loss(subject, SiteMetrics.TrainingLoss),
+        ("update-submitted", "holdoutLoss" or "holdoutSamples") => Loss(subject, SiteMetrics.HoldoutLoss),
         ("model-scored", "calibration") => Figure(subject, SiteMetrics.TestCalibration),
         ("model-scored", "overClinical") when subject.Protocol.Strategies.All(s => subject.Protocol.ClinicalBaselineOf(s.Name) is null) =>
             FieldUse.NotAsked,
@@ -78,6 +82,12 @@ internal static class StatementTexts
         ("data-checked", "trainingPatients") =>
             subject.Hospital is { } own ? own.Policy.SharesPatientCounts ? FieldUse.Always : FieldUse.BlockedByPolicy : FieldUse.ByPolicy,
         _ => FieldUse.Always,
+    };
+
+    private static string Loss(DossierSubject subject, string metric) => Figure(subject, metric) switch
+    {
+        FieldUse.Requested when subject.Protocol.SecureAggregation is not null => FieldUse.Masked,
+        var use => use,
     };
 
     private static string Figure(DossierSubject subject, string metric) =>

@@ -26,7 +26,18 @@ internal sealed record StudyDossier(
 {
     /// <summary>The current version of the format.</summary>
     public const int CurrentSchema = 1;
+
+    /// <summary>Gets the opening pages.</summary>
+    public required DossierSummary Summary { get; init; }
 }
+
+/// <summary>The two pages that a data protection officer signs.</summary>
+/// <param name="Facts">Purpose, patients, data and period.</param>
+/// <param name="LegalBases">The usual candidates, among which the hospital chooses.</param>
+/// <param name="Recipients">Who sees what.</param>
+/// <param name="Risks">What was measured, and what remains.</param>
+internal sealed record DossierSummary(IReadOnlyList<DossierLine> Facts, IReadOnlyList<DossierLine> LegalBases,
+    IReadOnlyList<DossierLine> Recipients, IReadOnlyList<DossierLine> Risks);
 
 /// <summary>The study that a dossier describes.</summary>
 internal sealed record DossierStudy(string Name, string Title, string Sha256, string Purpose, string Question, string ProposedBy,

@@ -47,7 +47,8 @@ public static class EgressKinds
         "update",
         [
             new("start.blob", "hash of the file"), new("start.offset", "first byte"), new("start.length", "its length"),
-            new("data", "change of the shared weights; control variates or column sums if the protocol uses them"),
+            new("data", "change of the shared weights, or gradients; control variates, column sums, counts of codes and losses if the "
+                + "protocol uses them"),
         ],
         long.MaxValue,
         false);

@@ -22,6 +22,11 @@ public sealed class SiteAdministration(
         await approvals.ReviewAsync(await site.RunAsync(agent => approvals.Find(agent, request.Study)), request.Cohort,
             cancellation);
 
+    /// <summary>Gets what the hospital's other studies and its last roll call mean for a study.</summary>
+    /// <exception cref="LamellaException">The study does not exist, or a file of the site is damaged.</exception>
+    internal Task<DossierHistory> GetHistoryAsync(string study) =>
+        site.RunAsync(agent => StudyHistory.Read(agent.View, agent.RequireStudy(study), id, folder));
+
     /// <summary>Approves, rejects or revokes a study.</summary>
     /// <param name="account">The caller's account on this machine.</param>
     /// <returns>Whether the answer is in force; false when a second person must approve.</returns>
@@ -53,6 +58,8 @@ public sealed class SiteAdministration(
         var against = policies.GetBlockingReason(study) ?? PolicyLimits
             .OfHospital(policies.Read(), study.Protocol, id, found.MinTrained ?? patients, found.Leak?.Rebuilt).FirstOrDefault()?.Reason;
         long? told = code.Length == 0 && policies.Read().SharesPatientCounts && policies.GetBlockingReason(study) is null ? patients : null;
+        if (told > 0 && study.Protocol.Privacy is not null)
+            told = PrivacySpec.RoundUp(patients);
         if (request.ReportsResult)
         {
             await site.RunAsync(agent =>

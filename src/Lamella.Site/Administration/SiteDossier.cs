@@ -6,6 +6,9 @@ namespace Lamella.Site;
 /// <param name="IsConfined">Whether they run in a sandbox.</param>
 public sealed record SiteDossier(SiteId Site, SiteStudy Study, StudyReview Review, string Worker, bool IsConfined)
 {
+    /// <summary>Gets the hospital's other studies and confirmed keys. They keep changing, so the review's hash omits them.</summary>
+    public DossierHistory? History { get; init; }
+
     /// <summary>Writes the dossier as a page and as data, and returns their paths.</summary>
     public (string Page, string Document) Write(string folder, DateTimeOffset now)
     {
@@ -47,8 +50,13 @@ public sealed record SiteDossier(SiteId Site, SiteStudy Study, StudyReview Revie
         ProposedBy = Study.ProposedBy,
         Metrics = [.. Study.Metrics],
         Status = $"{StatusText.Of(Study.Status)}, at {Site}",
-        Hospital = new DossierHospital(Site, Review.Coordinator, ReadPolicy(), Review.Cohort, StudySummary.DescribePatients(Review),
-            Review.Leak?.Description, Review.Hash, Study.Against, Study.WhyNot, Worker, IsConfined),
+        Hospital = new DossierHospital(Site, Review.Coordinator, ReadPolicy(), Review.Cohort,
+            StudySummary.DescribePatients(ReadProtocol(), Review), AuditTexts.DescribeRebuilt(ReadProtocol(), Review.Leak), Review.Hash,
+            Study.Against, Study.WhyNot, Worker, IsConfined)
+        {
+            Membership = Review.Membership,
+            History = History,
+        },
         WrittenAt = now,
     };
 }

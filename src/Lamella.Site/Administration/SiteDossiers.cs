@@ -11,6 +11,9 @@ public sealed class SiteDossiers(SiteAdministration administration, SiteHost hos
         var review = await administration.ReviewAsync(request, cancellation);
         var status = await host.GetStatusAsync();
         return new SiteDossier(new SiteId(status.Site), status.Studies.Single(s => s.Study == review.Study), review, executor.Description,
-            IsConfined: executor.JudgeSandbox().Verdict == HealthVerdict.Pass);
+            IsConfined: executor.JudgeSandbox().Verdict == HealthVerdict.Pass)
+        {
+            History = await administration.GetHistoryAsync(review.Study),
+        };
     }
 }

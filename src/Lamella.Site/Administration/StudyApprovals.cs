@@ -46,6 +46,7 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
             Patients = [.. use.Splits.Select(s => new SplitSize(s.Seed, s.Train, s.Test))],
             Withdrawn = own.Exclusions.Length,
             Leak = use.Leak,
+            Membership = use.Membership,
             MinTrained = use.Splits.Min(s => s.Trained),
             ReleaseConflict = await FindReleaseConflictAsync(study, own, cancellation),
             Policy = policies.ReadText(),

@@ -30,6 +30,9 @@ public sealed record StudyReview
     /// <summary>Gets what a simulated attack found in the hospital's updates; null when the hospital sends none.</summary>
     public required UpdateLeak? Leak { get; init; }
 
+    /// <summary>Gets who can be recognised as a training patient; null if it was not measured.</summary>
+    public MembershipRisk? Membership { get; init; }
+
     /// <summary>Gets the text of the hospital's policy.</summary>
     public required string Policy { get; init; }
 

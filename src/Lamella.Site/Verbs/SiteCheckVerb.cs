@@ -25,24 +25,28 @@ internal static class SiteCheckVerb
             var result = await client.PostAsync<StudyCheck>("checks",
                 new CheckRequest(asked.Study, parsed.GetRequiredValue(cohort), !parsed.GetValue(quiet)), cancellation);
             var disk = DiskCheck.Judge(DiskCheck.GetFreeSiteBytes(place), result.Result.Bytes);
-            Show(result, disk, output);
+            var protocol = ProtocolEncoding.Decode(Encoding.UTF8.GetBytes(asked.Protocol));
+            Show(protocol, result, disk, output);
             if (!parsed.GetValue(quiet))
                 output.WriteLine($"Sent to the coordinator: {(result.Code.Length == 0 ? "no problems" : result.Code)}"
                     + result.ReportedPatients switch
                     {
                         null => ", no numbers.",
                         0 => ".",
-                        { } patients => $", {Number(patients)} training patients.",
+                        { } patients => $", {Number(patients)} training patients{(protocol.Privacy is null ? "" : ", rounded up")}.",
                     });
             return result.Code.Length == 0 && result.PolicyObjection is null && disk.Verdict != HealthVerdict.Fail ? 0 : 1;
         });
         return command;
     }
 
-    private static void Show(StudyCheck result, HealthFinding disk, TextWriter output)
+    private static void Show(StudyProtocol protocol, StudyCheck result, HealthFinding disk, TextWriter output)
     {
         var found = result.Result;
-        foreach (var split in found.Splits)
+        var isCrossValidated = protocol.Split is CrossValidation && found.Splits.Any(s => !s.Train.IsEmpty);
+        if (isCrossValidated)
+            output.WriteLine($"  patients: {Counts(found.Splits[0].Train)}; all train, and each is tested by a fit on others");
+        foreach (var split in isCrossValidated ? [] : found.Splits)
             output.WriteLine($"  seed {split.Seed}: train {Counts(split.Train)}; test {Counts(split.Test)}");
         foreach (var note in found.Splits.SelectMany(s => s.Notes).Distinct())
             output.WriteLine($"  {EventDescriber.Plain(note)}");
@@ -53,8 +57,8 @@ internal static class SiteCheckVerb
         if (found is { StepSeconds: { } step, StudySeconds: { } all })
             output.WriteLine($"  time: {step * 1000:0.#} ms a training step here, about "
                 + $"{Words(TimeSpan.FromSeconds(all))} for all runs, without scoring");
-        if (found.Leak is { } leak)
-            output.WriteLine($"  updates: {leak.Description}");
+        if (found.Leak is not null || (found.StepSeconds is not null && found.Faults.IsEmpty))
+            ShowAudit(protocol, found, output);
         if (result.PolicyObjection is not null || !found.Splits.IsEmpty)
             output.WriteLine(result.PolicyObjection is { } against ? $"  policy: forbids this study: {EventDescriber.Plain(against)}"
                 : "  policy: allows this study");
@@ -62,6 +66,14 @@ internal static class SiteCheckVerb
             output.WriteLine(EventDescriber.PlainLines($"  PROBLEM  {fault.Code}: {fault.Fault}\n  {fault.Remedy}"));
         if (found.Faults.IsEmpty)
             output.WriteLine("  data: no problems");
+    }
+
+    private static void ShowAudit(StudyProtocol protocol, CohortCheck found, TextWriter output)
+    {
+        if (AuditTexts.DescribeRebuilt(protocol, found.Leak) is { } rebuilt)
+            output.WriteLine($"  updates: {rebuilt}");
+        foreach (var (index, line) in AuditTexts.DescribeMembership(protocol, found.Membership, isOneHospital: true).Index())
+            output.WriteLine(index == 0 ? $"  who took part: {line}" : $"    {line}");
     }
 
     private static string Counts(ImmutableSortedDictionary<string, long> classes) =>

@@ -11,7 +11,7 @@ internal static class StudySummary
     public static void Write(SiteStatus status, SiteStudy asked, StudyReview review, StudyAnswer answer, TextWriter output)
     {
         var protocol = ProtocolEncoding.Decode(Encoding.UTF8.GetBytes(asked.Protocol));
-        var runs = protocol.Strategies.Length * protocol.Seeds.Length;
+        var runs = protocol.Strategies.Sum(s => FoldFits.CountTrainedRuns(protocol, s.Name));
         var rounds = protocol.Strategies.Max(s => RunLength.RoundsOfSite(protocol, s));
         var others = protocol.Sites.Select(s => s.Id.Value).Where(s => s != status.Site).Order(StringComparer.Ordinal).ToList();
         output.WriteLine($"Study {asked.Name} ({Readable.Hash(asked.Study)}), proposed by {EventDescriber.Plain(asked.ProposedBy)}");
@@ -22,8 +22,8 @@ internal static class StudySummary
         Line("purpose", EventDescriber.Plain(review.Purpose));
         Line("run by", $"the coordinator of federation '{EventDescriber.Plain(status.Federation)}' at {review.Coordinator}");
         Line("with", others.Count == 0 ? "no other hospital" : string.Join(", ", others));
-        Line("data", $"cohort '{review.Cohort}', {DescribePatients(review)}; slides, tables and ids stay here, and the worker can read "
-            + "only this cohort's files");
+        Line("data", $"cohort '{review.Cohort}', {DescribePatients(protocol, review)}; slides, tables and ids stay here, and the worker "
+            + "can read only this cohort's files");
         if (protocol.Include is { } criteria)
             Line("includes", EventDescriber.Plain(string.Join("; ", criteria.Select(c => c.Describe()))));
         Line("reads", string.Join(", ", protocol.Dictionary.Select(v => EventDescriber.Plain(v.Meaning.Length > 0
@@ -36,9 +36,11 @@ internal static class StudySummary
         else
         {
             Line("leaves", (protocol.NeedsSums ? "before the first round, sums over all patients, by which inputs are scaled; " : "")
+                + (protocol.EachModel().Any(RareCodes.AreCounted) ? "capped counts of codes, by which rare ones are dropped; " : "")
                 + (protocol.Models is null
-                    ? $"after each round, an update of {Counted(UpdateLayout.Parameters(protocol), "number")} and its number of patients; "
-                        + $"{Counted(runs, "run")} of {Counted(rounds, "round")}, "
+                    ? $"after each round, an update of {Counted(UpdateLayout.Parameters(protocol), "number")}"
+                        + (protocol.Split is CrossValidation ? $" for each of {FoldFits.Count(protocol)} fits," : "")
+                        + $" and its number of patients; {Counted(runs, "run")} of {Counted(rounds, "round")}, "
                     : "after each round, an update of one of these models and its number of patients; ")
                 + $"{Readable.Bytes(RunLength.BytesOfSite(protocol))} of updates in total");
             foreach (var model in protocol.Models ?? [])
@@ -49,12 +51,17 @@ internal static class StudySummary
             + $"least {Counted(protocol.Reporting.MinimumCell, "patient")} of each class");
         if (!protocol.IsEvaluation)
         {
-            Line("", DescribeReportedPatients(review));
+            Line("", DescribeReportedPatients(protocol, review));
             Line("sees it", Disclosure.Describe(protocol, Disclosure.ForHospital));
         }
 
-        if (review.Leak is { } leak)
-            Line("", leak.Description);
+        if (review.MaxPatients > 0)
+        {
+            foreach (var line in AuditTexts.DescribeMembership(protocol, review.Membership, isOneHospital: true)
+                .Prepend(AuditTexts.DescribeRebuilt(protocol, review.Leak)).OfType<string>())
+                Line("", line);
+        }
+
         Line("until", answer.Expires is { } end ? $"{DateTimeOffset.FromUnixTimeMilliseconds(end).AddDays(-1):yyyy-MM-dd}"
             : "you revoke it. Revoking stops the work at once, but does not remove what models have already learned");
         Line("signed", $"{EventDescriber.Plain(answer.By)}, {EventDescriber.Plain(answer.Role)}: this name and role stay in the ledger "
@@ -64,12 +71,14 @@ internal static class StudySummary
     }
 
     /// <summary>Describes the patients that a study uses.</summary>
-    public static string DescribePatients(StudyReview review)
+    public static string DescribePatients(StudyProtocol protocol, StudyReview review)
     {
         var (least, most) = (review.Patients.Min(s => s.Test), review.Patients.Max(s => s.Test));
         var training = review.MaxPatients == 0 ? "" : $"{Counted(review.Patients.Max(s => s.Train + s.Test), "patient")}: "
             + $"{Range(review.MinPatients, review.MaxPatients)} for training and ";
-        return $"{training}{Range(least, most)} for testing{(review.Patients.Length > 1 ? ", depending on the seed" : "")}"
+        return (protocol.Split is CrossValidation && review.MaxPatients > 0
+                ? $"{Counted(review.MaxPatients, "patient")}: all for training, and each is tested by a fit on others (cross-validation)"
+                : $"{training}{Range(least, most)} for testing{(review.Patients.Length > 1 ? ", depending on the seed" : "")}")
             + (review.MinTrained < review.MinPatients
                 ? $"; updates rest on at least {Number(review.MinTrained.Value)} of the training patients, the others are for validation"
                     + (review.Withdrawn > 0 ? " or excluded" : "") : "")
@@ -81,10 +90,12 @@ internal static class StudySummary
             least == most ? Counted(most, "patient") : $"{Number(least)} to {Number(most)} patients";
     }
 
-    private static string DescribeReportedPatients(StudyReview review)
+    private static string DescribeReportedPatients(StudyProtocol protocol, StudyReview review)
     {
         var policy = PolicyReader.ParseOrThrow(review.Policy, SiteFolder.PolicyName);
-        var (least, most) = PolicyRules.GetReportedPatients(policy, review.MaxPatients);
-        return $"the approval reports a range of {Number(least)} to {Number(most)} patients; each update reports its exact number";
+        var (least, most) = PolicyRules.GetReportedPatients(policy,
+            protocol.Privacy is null ? review.MaxPatients : PrivacySpec.RoundUp(review.MaxPatients));
+        return $"the approval reports a range of {Number(least)} to {Number(most)} patients; each update reports "
+            + (protocol.Privacy is null ? "its exact number" : "its number, rounded up");
     }
 }

@@ -103,8 +103,8 @@ public sealed class DossierTests : IDisposable
     public void The_page_has_its_parts_in_order_and_the_hospitals_terms_in_its_own_paper_alone(bool own)
     {
         var (document, page, _) = example.Write(own ? DossierExample.AtNorth : DossierExample.Draft);
-        string[] parts = ["study", "coordinator", "data", "messages", "statements", "volume", "sites", "protections", "retention", "risks",
-            "hospital", "articles", "opinion"];
+        string[] parts = ["summary", "basis", "recipients", "measured", "opinion", "study", "coordinator", "data", "messages", "statements",
+            "volume", "sites", "protections", "retention", "risks", "hospital", "articles"];
         Assert.Equal(parts.Where(p => own || p != "hospital"), page.Descendants("section").Select(s => s.Attribute("id")!.Value));
         Assert.Equal(own ? JsonValueKind.Object : JsonValueKind.Null, document.GetProperty("hospital").ValueKind);
         Assert.Equal(own, page.ToString().Contains("hub.example:7443"));
@@ -129,7 +129,9 @@ public sealed class DossierTests : IDisposable
             statements[].fields[].words
             statements[].mostBytes statements[].name statements[].recipient statements[].retention statements[].whatFor study.name
             study.proposedBy study.purpose
-            study.question study.sha256 study.standing study.title study.written volume.bytesDown volume.bytesUp volume.longestUpdate
+            study.question study.sha256 study.standing study.title study.written summary.facts[].name summary.facts[].words
+            summary.legalBases[].name summary.legalBases[].words summary.recipients[].name summary.recipients[].words
+            summary.risks[].name summary.risks[].words volume.bytesDown volume.bytesUp volume.longestUpdate
             volume.parameters volume.updates
             """.Split([' ', '\n', '\r'], StringSplitOptions.RemoveEmptyEntries),
             Paths(document, "").Distinct().Order());
@@ -144,8 +146,8 @@ public sealed class DossierTests : IDisposable
         Assert.Contains(document.GetProperty("coordinatorSees").GetString()!, Part(page, "coordinator"));
         Assert.Contains(document.GetProperty("notice").GetString()!, page.Root!.Value);
         Assert.All(["Secure aggregation", "Differential privacy", "Encryption at rest"], name =>
-            Assert.Equal("none", document.GetProperty("protections").EnumerateArray().Single(p => p.GetProperty("name").GetString() == name)
-                .GetProperty("state").GetString()));
+            Assert.Equal(name == "Encryption at rest" ? "none" : "off", document.GetProperty("protections").EnumerateArray()
+                .Single(p => p.GetProperty("name").GetString() == name).GetProperty("state").GetString()));
         Assert.All(["30(1)(a)", "30(1)(f)", "35(7)(a)", "35(7)(d)"], article => Assert.Contains(article, Part(page, "articles")));
     }
 
@@ -183,6 +185,7 @@ public sealed class DossierTests : IDisposable
         bool flag => !flag,
         int number => number + 1,
         long number => number + 1,
+        double number => number + 1,
         TimeOnly time => time.AddHours(1),
         null when Nullable.GetUnderlyingType(type) is { } number =>
             Convert.ChangeType(30, number, System.Globalization.CultureInfo.InvariantCulture),

@@ -1,0 +1,56 @@
+namespace Lamella.Evidence;
+
+/// <summary>Describes who sees what of a hospital's data.</summary>
+internal static class RecipientTexts
+{
+    /// <summary>Gets whether masks hide a hospital; those of a single one hide nothing.</summary>
+    public static bool IsMasked(StudyProtocol protocol) => SecureAggregationSpec.GetMinSites(protocol) > 1;
+
+    /// <summary>Gets what the coordinator sees of one hospital.</summary>
+    public static string CoordinatorSees(DossierSubject subject) => subject.Protocol.IsEvaluation
+        ? $"Nothing is trained. Hospitals test the finished model {Readable.Hash(subject.Protocol.Start!.Model)}, and the coordinator sees "
+            + "the results that they sign."
+        : $"{DescribeMasks(subject)} {DescribeNoise(subject.Protocol)}";
+
+    /// <summary>Describes who can read updates, and on what condition.</summary>
+    public static string DescribeMasks(DossierSubject subject)
+    {
+        var seen = Disclosure.Describe(subject.Protocol, Disclosure.ForEveryone);
+        return $"{char.ToUpperInvariant(seen[0])}{seen[1..]}." + (!IsMasked(subject.Protocol) ? ""
+            : subject.Hospital?.History is { UnconfirmedSites.IsEmpty: true } ? " This hospital has confirmed the keys of all the others."
+            : " This holds if the coordinator has invented no hospital and replaced no key.");
+    }
+
+    /// <summary>Lists each party with what it sees.</summary>
+    public static IReadOnlyList<DossierLine> Of(DossierSubject subject)
+    {
+        var protocol = subject.Protocol;
+        return
+        [
+            new("Only the hospital", "Slides, tables, outcomes and patient ids. No message contains them."),
+            new("The coordinator", CoordinatorSees(subject)),
+            .. protocol.IsEvaluation ? [] : (DossierLine[])[new("The other hospitals", DescribePartners(protocol))],
+            new("All members", "Under each hospital's name, without masks or noise: its results on test patients"
+                + (protocol.Reporting.MinimumCell > 1 ? $" (withheld below {protocol.Reporting.MinimumCell} patients of a class)" : "")
+                + $", its numbers of patients{(protocol.Privacy is null ? "" : " (those for training rounded up)")}, and the names "
+                + "and roles of those who approve. The ledger keeps these without time limit."),
+            .. protocol.IsEvaluation ? [] : (DossierLine[])
+                [new("Whoever gets the model", "Its weights and the study's report. The coordinator can pass both on.")],
+        ];
+    }
+
+    private static string DescribeNoise(StudyProtocol protocol) =>
+        protocol.Privacy is not null ? "Noise hides single training patients (differential privacy)."
+        : protocol.SecureAggregation is { Blur: true } && AuditTexts.HasRegression(protocol)
+            ? "The sums of regressions are blurred, which makes it harder to compute single patients but is no guarantee."
+        : "No noise is added to hide single patients.";
+
+    private static string DescribePartners(StudyProtocol protocol) => protocol.MainSites.Length switch
+    {
+        1 => "The final model.",
+        2 => "The model of every round. Each of the two training hospitals can work out the other's updates.",
+        _ when !IsMasked(protocol) => "The model of every round. All others together can work out one hospital's updates.",
+        _ => "The same sums. Hospitals that cooperate can subtract their own parts; this hospital's part stays mixed with the rest, "
+            + "unless all others cooperate. Comparing sums with and without a hospital shows its approximate totals.",
+    };
+}

@@ -1,0 +1,95 @@
+using Lamella.Storage;
+
+namespace Lamella.Evidence.Tests;
+
+/// <summary>What the signed pages say of masks, blur, noise and the measured risks.</summary>
+public sealed class DossierSummaryTests : IDisposable
+{
+    private const string Condition = "if the coordinator has invented no hospital and replaced no key";
+
+    private static readonly StudyProtocol Blurred = DossierExample.Protocol with
+    {
+        Sites = [.. DossierExample.Protocol.Sites.Select(site => site with { Role = SiteRole.Train })],
+        Strategies = [new LbfgsSpec { Name = "lbfgs" }],
+        SecureAggregation = new(),
+    };
+
+    private static readonly StudyProtocol Noised =
+        Blurred with { Seeds = [1], SecureAggregation = new() { Blur = false }, Privacy = new() { Epsilon = 5 } };
+
+    private static readonly DossierHistory History = new(2.5, ["first", "second"], 4, []);
+
+    private readonly DossierExample example = new();
+
+    public void Dispose() => example.Dispose();
+
+    [Fact]
+    public void Masks_hold_on_a_condition_until_all_partners_are_confirmed()
+    {
+        Assert.Contains(Condition, Opening(DossierExample.Draft with { Protocol = Blurred }));
+        Assert.Contains(Condition, Opening(AtNorth(Blurred, History with { UnconfirmedSites = ["port"] })));
+        Assert.DoesNotContain(Condition, example.Write(AtNorth(Blurred, History)).Text);
+        Assert.DoesNotContain(Condition, example.Write(DossierExample.AtNorth).Text);
+    }
+
+    [Fact]
+    public void A_blurred_study_has_its_figures_the_budget_and_earlier_studies_but_no_guarantee()
+    {
+        var opening = Opening(AtNorth(Blurred, History, new MembershipRisk(120, 98, 40)));
+        Assert.All(
+            ["only sums over at least 3 hospitals", "is no guarantee", "98 % of the training patients from the sums", "40 % from the final",
+                "upper estimate", "privacy: {epsilon: 5}", "10 of each patient; up to 2.5 is spent", "first, second. No guarantee",
+                "Up to 4 in masked studies", "Art. 9(2)(j)", "no legal advice", "Data protection officer: name"],
+            words => Assert.Contains(words, opening));
+        Assert.DoesNotContain("individually", example.Write(AtNorth(Blurred, History)).Text);
+    }
+
+    [Theory]
+    [InlineData(120, 12, "Guessing finds 10 %")]
+    [InlineData(30, null, "30 training patients are too few")]
+    public void A_low_or_missing_figure_has_no_remedy(int patients, int? percent, string words)
+    {
+        var opening = Opening(AtNorth(Blurred, History, new MembershipRisk(patients, percent, percent)));
+        Assert.Contains(words, opening);
+        Assert.DoesNotContain("privacy: {", opening);
+    }
+
+    [Fact]
+    public void A_study_with_noise_has_its_guarantee_and_no_blur()
+    {
+        Assert.Contains(Disclosure.DescribeGuarantee(Noised), Opening(AtNorth(Noised, History)));
+        var (document, _, text) = example.Write(AtNorth(Noised, History));
+        Assert.DoesNotContain("blurred", text);
+        Assert.Equal(("on", "on"), (StateOf(document, "Differential privacy"), StateOf(document, "Secure aggregation")));
+    }
+
+    [Fact]
+    public void A_masked_network_is_warned_of_chosen_weights_and_its_loss_leaves_only_in_the_sum()
+    {
+        var network = Blurred with { Strategies = DossierExample.Protocol.Strategies };
+        var (document, page, _) = example.Write(DossierExample.Draft with { Protocol = network });
+        Assert.All(["no hospital would notice", "only for regressions", "only in the masked sum"],
+            w => Assert.Contains(w, page.Root!.Value));
+        Assert.Equal(("off", "hospital"), (StateOf(document, "Differential privacy"), StateOf(document, "Confirmed keys")));
+    }
+
+    [Fact]
+    public void A_hospital_that_only_tests_reads_no_risk_of_training()
+    {
+        var subject = DossierExample.AtNorth with { Hospital = DossierExample.AtNorth.Hospital! with { Site = new SiteId("river") } };
+        Assert.Contains("No model is trained on the hospital's patients.", Opening(subject));
+        Assert.DoesNotContain("who took part", Opening(subject));
+    }
+
+    private static DossierSubject AtNorth(StudyProtocol protocol, DossierHistory history, MembershipRisk? risk = null) =>
+        DossierExample.AtNorth with
+        {
+            Protocol = protocol,
+            Hospital = DossierExample.AtNorth.Hospital! with { History = history, Membership = risk },
+        };
+
+    private static string? StateOf(JsonElement document, string protection) => document.GetProperty("protections").EnumerateArray()
+        .Single(p => p.GetProperty("name").GetString() == protection).GetProperty("state").GetString();
+
+    private string Opening(DossierSubject subject) => example.Write(subject).Page.Descendants("main").Single().Elements().First().Value;
+}
