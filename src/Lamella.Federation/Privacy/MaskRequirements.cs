@@ -55,6 +55,7 @@ public static class MaskRequirements
     [
         (privacy.Epsilon is not (> 0 and <= 1000) || p.SecureAggregation is not { Blur: false } || p.Seeds.Length != 1
             || p.Split is not ((ColumnSplit or SeededSplit) and { ValidationShare: null }) || p.Inputs.SmallestGroup is not null
+            || p.Baselines is not { Local: false, FineTuned: not true }
             || p.Training is not { Rounds: PrivacySpec.Steps, EarlyStopping: null } || p.Strategies.Any(s => s.Rounds is not null),
             new("privacy", $"Noise covers one fit of {PrivacySpec.Steps} steps on one split.", "the settings that a protocol's file gets")),
         (privacy.SharedBy < models, new("privacy.sharedBy", "Every model spends its part of epsilon.", $"{models} or more")),

@@ -6,7 +6,9 @@ internal static class NoiseSettings
     /// <summary>The cuts of a survival study, as multiples of the typical time.</summary>
     private static readonly double[] UsualCuts = [0.3, 0.6, 0.9, 1.5, 2.4];
 
-    /// <summary>Gets the protocol with masks, one seed, one split and fixed steps; a study without noise stays as it is.</summary>
+    /// <summary>
+    /// Gets the protocol with masks, one seed, one split, fixed steps and no model without noise; a study without noise stays as it is.
+    /// </summary>
     public static StudyProtocol Apply(StudyProtocol study, DocumentNode root) => study.Privacy is not { } privacy ? study : study with
     {
         Privacy = privacy with
@@ -23,6 +25,7 @@ internal static class NoiseSettings
         Strategies = [.. study.Strategies.Select(s => s with { Rounds = null })],
         Models = study.Models?.Select(m => m with { Training = WithSteps(m.Training) }).ToImmutableArray(),
         Primary = study.Primary == StudyModels.ByValidation ? study.ChoosePrimary(_ => null) : study.Primary,
+        Baselines = study.Baselines with { Local = false, Ensemble = false, FineTuned = null },
         Reporting = study.Reporting with { Verdict = null },
     };
 

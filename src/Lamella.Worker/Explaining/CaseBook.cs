@@ -103,7 +103,8 @@ public sealed class CaseBook(StudyProtocol protocol, IReadOnlyList<ExplainedMode
                 "Name each file like its slide: A007.geojson for A007.svs. If slides in several folders have the same name, put each "
                     + "file in a folder named like its slide's: PATIENT/A007.geojson. A region must cover more than half of a tile.");
         UnusedRegions = drawn?.ListUnused() ?? [];
-        return book.Write(new CaseIndex(protocol.Title, $"{StudyLimits.Research} {protocol.Caution} {Patients}".Trim(),
+        var fitted = protocol.Split is CrossValidation ? " The model was fitted to all patients of the study's training hospitals." : "";
+        return book.Write(new CaseIndex(protocol.Title, $"{StudyLimits.Research} {protocol.Caution} {Patients}{fitted}".Trim(),
             outcome.Output, outcome.Classes, explained[0].IsMarkedFor,
             [.. explained.Select(m => m.Prove(explained[0].IsMarkedFor))],
             [.. range.Select(EndOf)],

@@ -71,8 +71,6 @@ internal static class MethodsSection
             return "The study does not compare federated models with those of single hospitals.";
         var question = $"The main comparison is the difference in {view.MetricName} between the federated model ({p.Strategies[0].Name}) "
             + "and each hospital\u2019s own model on that hospital\u2019s test patients, averaged over hospitals with equal weight. ";
-        if (p.Privacy is not null)
-            return question + "With differential privacy there is one fit on one split, so the study gives no verdict on it.";
         if (!view.Basis.CanHaveInterval(p))
             return question + "The hospitals did not sign what its interval needs.";
         return question + "Its interval covers chance in training (variance over seeds) and in the choice of patients (DeLong or "
