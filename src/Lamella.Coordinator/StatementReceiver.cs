@@ -62,8 +62,7 @@ internal sealed partial class StatementReceiver
             return Refuse(site, next, ErrorCodes.LedgerForked, "it saw another entry than this ledger has, or an earlier one than before");
         if (StatementRules.GetRejectionReason(ledger.State, statement) is { } why)
         {
-            // After a crash, a site can honestly repeat these before it has read that the ledger has them.
-            return statement is HeadSeen or ApprovalRevoked
+            return StatementRules.CanBeOvertaken(ledger.State, statement)
                 ? new StatementReply(StatementReplyKind.Rejected, next, ErrorCodes.StatementInvalid, why)
                 : Refuse(site, next, ErrorCodes.StatementInvalid, RuleViolation, why);
         }

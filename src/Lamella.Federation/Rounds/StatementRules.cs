@@ -22,10 +22,19 @@ public static class StatementRules
             ?? (state.Studies.GetValueOrDefault(x.Study)?.Checks.GetValueOrDefault(x.Site) is { } last
                 && (last.Code, last.TrainingPatients) == (x.Code, x.TrainingPatients) ? "the last check found the same" : null),
         HeadSeen x => HasRunEndedSince(state, x) ? null : "no run has ended since the site last confirmed a head",
+        MaskKeyOffered x =>
+            state.Studies.GetValueOrDefault(x.Study)?.UseOf(x.Site).LastAttempt >= x.Attempt ? "the site has already offered a key" : null,
         WorkFailed x => TooLong(x.Code) ?? GetRejectionReason(state, x.Run, x.Round, x.Site),
         UpdateSubmitted x => GetRejectionReason(state, x.Run, x.Round, x.Site),
         _ => null,
     };
+
+    /// <summary>
+    /// Gets whether an honest site can make a statement that is rejected: after a crash or a restore, before it has read that the ledger
+    /// has it, or while a new attempt begins.
+    /// </summary>
+    public static bool CanBeOvertaken(FederationState state, SiteStatement e) => e is HeadSeen or ApprovalRevoked or MaskKeyOffered
+        || (((e as UpdateSubmitted)?.Run ?? (e as WorkFailed)?.Run) is { } run && state.Runs.GetValueOrDefault(run)?.Masks?.Attempt > 1);
 
     /// <summary>Gets whether a site can repeat such a statement without limit, so that only a rate limit helps.</summary>
     public static bool IsRepeatable(SiteStatement e) => e is StudyApproved or StudyRefused or ApprovalRevoked or DataChecked or WorkFailed;

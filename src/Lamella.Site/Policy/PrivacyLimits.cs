@@ -16,7 +16,9 @@ internal static class PrivacyLimits
                 : $"Set {(masks is null ? "'secureAggregation={}' " : "")}quorum.sites={policy.MinSites}");
         else if (sites == 2 && policy.MinSites != 2 && masks!.Blur)
             yield return new("updates.minimumSites: the other hospital can read this one's blurred updates, which needs minimumSites: 2",
-                "Add a third training hospital, or set 'privacy={epsilon: 5}'");
+                "Add a third training hospital or differential privacy, or work without masks: set secureAggregation=~"
+                    + (protocol.Split is CrossValidation ? " 'split={kind: seeded, testShare: 0.3}'" : "")
+                    + (protocol.Inputs.Clinical.IsEmpty ? "" : $" inputs.smallestGroup={InputSpec.UsualSmallestGroup}"));
         if (policy is { MinSites: > 1, AllowsExactSums: false } && masks is not null && RunLength.GradientsOfSite(protocol) > 0)
             yield return new("updates.exactSums: the study's regressions send exact gradients", "Set secureAggregation.blur=on");
 

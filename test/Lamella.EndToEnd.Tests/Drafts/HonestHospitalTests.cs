@@ -18,7 +18,7 @@ public sealed class HonestHospitalTests : DraftTests
     }
 
     [Theory]
-    [InlineData("heart", "heart.csv", "hospital", MetricNames.Accuracy, 0.775)]
+    [InlineData("heart", "heart.csv", "hospital", MetricNames.Accuracy, 0.785)]
     [InlineData("mama-mia", "clinical_and_imaging_info.csv", "dataset", MetricNames.Auc, 0.68)]
     [InlineData("mama-mia", "clinical_and_imaging_info.csv", "site", MetricNames.Auc, 0.68)]
     [InlineData("flamby/fed_tcga_brca", "brca.csv", "", MetricNames.CIndex, 0.68)]
@@ -65,9 +65,13 @@ public sealed class HonestHospitalTests : DraftTests
         var study = Create();
         study.Draft("--table", PathOf("table.csv"), "--site", "hospital");
 
-        var (drafted, followed) = (study.Check().Output, study.Check("--set", "sites.few.role=external"));
+        string[] heldOut = ["--set", "split={kind: seeded, testShare: 0.3}"];
+        var (drafted, two) = (study.Check(heldOut).Output, study.Check([.. heldOut, "sites.few.role=external"]));
+        var followed = study.Check([.. heldOut, "sites.few.role=external", "secureAggregation=~", "inputs.smallestGroup=10"]);
         var report = File.ReadAllText((await SimulateAsync(study, "seeds=[1]")).ReportFile);
 
+        Assert.DoesNotContain("few: All results", study.Check().Output);
+        Assert.Contains("secureAggregation=~", two.Output);
         Assert.Matches("few: All results .* role: external", drafted);
         Assert.Matches("none: All results .* Only more patients help", drafted);
         AssertPasses(followed);
@@ -75,15 +79,19 @@ public sealed class HonestHospitalTests : DraftTests
         Assert.Contains("have the same outcome: none.", report);
     }
 
-    [Fact]
-    public void A_hospital_that_is_too_small_is_named_and_only_tests()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_hospital_that_is_too_small_is_named_and_only_tests(bool isMasked)
     {
         var study = Create();
 
-        var said = study.Draft(new RandomConsortium(4) { Sizes = [120, 16, 90] }.Write(Folder));
+        var said = study.Draft(new RandomConsortium(4) { Sizes = [120, 9, 90, .. isMasked ? [10] : Array.Empty<int>()] }.Write(Folder));
 
         Assert.Matches(@"Test-only .*: h1\.", said);
-        Assert.Equal([SiteRole.Train, SiteRole.External, SiteRole.Train], ProtocolReader.ReadOrThrow(study.File).Sites.Select(s => s.Role));
+        var protocol = ProtocolReader.ReadOrThrow(study.File);
+        Assert.Equal("h1", Assert.Single(protocol.Sites, s => s.Role == SiteRole.External).Id.Value);
+        Assert.Equal((isMasked, !isMasked), (protocol.SecureAggregation is not null, File.ReadAllText(study.File).Contains("# No masks")));
     }
 
     [Fact]

@@ -61,6 +61,7 @@ public sealed class PrivacyBudgetTests : FolderTests
         {
             SecureAggregation = new() { Blur = false },
             Privacy = new() { Epsilon = epsilon },
+            Baselines = new() { Local = false },
         });
 
     private Task BookAsync(StudyState study, int step, params string[] patients) => Budget.BookAsync(study,
