@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace Lamella.Bench;
 
 /// <summary>What a pipeline needs of a site whose plain update is a blob already, and whose mask key follows from its name.</summary>

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace Lamella.Faults.Tests;
 
 public class MaskKeyTests
