@@ -21,6 +21,11 @@ public class FaultRunsTests
             .SelectMany(r => r.Violations.Select(violation => $"seed {r.Seed}: {violation}")).ToList());
 
     [Theory]
+    [InlineData(133)]
+    [InlineData(1716)]
+    public void What_was_found_once_under_masks_is_not_found_again(ulong seed) => Assert.Empty(FaultRuns.RunMasked(seed).Violations);
+
+    [Theory]
     [InlineData(5441)]
     [InlineData(6867)]
     [InlineData(9401)]

@@ -36,21 +36,20 @@ internal sealed class AttemptFollower(SiteAgentDependencies setup, SiteStatement
     }
 
     /// <summary>
-    /// Gets whether an unsent statement is about an attempt that has ended, or offers a second key after a restore. Nobody needs it, and
+    /// Gets whether an unsent statement is about an attempt that has ended, or offers a key again after a restart. Nobody needs it, and
     /// the coordinator would record a second key, or a second late statement about a round, as a breach of the rules.
     /// </summary>
     private bool IsObsolete(SignedStatement unsent) => unsent.Statement switch
     {
         UpdateSubmitted update => LacksKey(update.Run),
         WorkFailed failure => LacksKey(failure.Run),
-        MaskKeyOffered offer => KeysOf(offer.Study) is { } keys && keys.GetValueOrDefault(setup.Site) != offer.PublicKey,
+        // The view counts only statements that the ledger would accept.
+        MaskKeyOffered offer => offer.Number > statements.View.Sites.GetValueOrDefault(setup.Site)?.StatementCount,
         _ => false,
     };
 
-    private bool LacksKey(RunId run) => KeysOf(run.ProtocolSha256)?.ContainsKey(setup.Site) is false;
-
-    private ImmutableSortedDictionary<SiteId, string>? KeysOf(string study) =>
-        statements.View.Studies.GetValueOrDefault(study)?.Attempt?.Keys;
+    private bool LacksKey(RunId run) =>
+        statements.View.Studies.GetValueOrDefault(run.ProtocolSha256)?.Attempt?.Keys.ContainsKey(setup.Site) is false;
 
     private bool CanEnter(StudyState study) => !study.Attempt!.Keys.ContainsKey(setup.Site)
         && AttemptRules.GetUncoveredReason(study, setup.Site) is null
