@@ -87,7 +87,7 @@ public sealed class SavedTableTests : DraftTests
             .. from site in protocol.Sites
                let map = MapReader.ReadOrThrow(Path.Combine(study.File[..^".yaml".Length], $"{site.Id}.map.yaml"))
                let cohort = CohortReader.Read(protocol, site.Id, map, study.Data, 42)
-               from p in cohort.Train.Concat(cohort.Test)
+               from p in cohort.Patients
                select $"{site.Id} {p.Id} {string.Join(' ', p.Values)} {p.OutcomeValue} {p.OutcomeTime}",
         ];
     }
