@@ -35,7 +35,9 @@ internal static class RecipientTexts
                 + $", its numbers of patients{(protocol.Privacy is null ? "" : " (those for training rounded up)")}, and the names "
                 + "and roles of those who approve. The ledger keeps these without time limit."),
             .. protocol.IsEvaluation ? [] : (DossierLine[])
-                [new("Whoever gets the model", "Its weights and the study's report. The coordinator can pass both on.")],
+                [new("Whoever gets the model", "Its weights and the study's report. The coordinator can pass both on."
+                    + (protocol.EachModel().Any(RareCodes.AreCounted) ? " The report describes all hospitals' patients together, from "
+                        + "blurred sums: shares of codes and of missing values, means and standard deviations." : ""))],
         ];
     }
 

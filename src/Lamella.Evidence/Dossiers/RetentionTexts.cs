@@ -19,7 +19,7 @@ internal static class RetentionTexts
         new("register of released sums: the sums, and keyed hashes of the patients behind them", "hospital",
             $"{Open}; it prevents a second sum that would reveal single patients"),
         .. protocol.SecureAggregation is null ? [] : (DossierRetention[])
-            [new("mask keys", "hospital", "until the study ends here; a backup of the site's folder contains them")],
+            [new("mask keys", "hospital", "until the study ends here; keep them out of backups")],
         .. protocol.Privacy is null ? [] : (DossierRetention[])
             [new("privacy budget: what each study has spent, with keyed hashes of its patients", "hospital", Open)],
         new("who approved, rejected or revoked, and with which account", "hospital", Open),

@@ -8,8 +8,9 @@ internal static class MeasuredLimits
         var sites = view.Protocol.Sites;
         var without = sites.Where(s => !HasResult(ArmNames.Federated, s)).ToList();
         if (!view.Protocol.IsEvaluation && !sites.Any(s => HasResult(s.Role == SiteRole.Train ? ArmNames.LeftOut : ArmNames.Federated, s)))
-            yield return (sites.All(s => s.Role == SiteRole.Train) ? "All hospitals in this study trained the model."
-                : "No hospital that only tests has a result.") + " How well it works at other hospitals was not measured.";
+            yield return (sites.Any(s => s.Role != SiteRole.Train) ? "No hospital that only tests has a result."
+                : without.Count > 0 ? "All hospitals with results trained the model." : "All hospitals in this study trained the model.")
+                + " How well it works at other hospitals was not measured.";
         if (without.Count > 0)
             yield return "The study does not show how well the model works at hospitals whose results are withheld, undefined or "
                 + $"missing: {string.Join(", ", without.Select(s => view.SiteName(s.Id.Value)))}.";

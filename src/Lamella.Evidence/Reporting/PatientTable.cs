@@ -22,10 +22,13 @@ internal sealed class PatientTable
         columns = [.. sites.Select(s => model.Patients.Where(p => p.Site == s.Site).ToArray())];
     }
 
+    /// <summary>Gets whether training and test patients differ; in a cross-validation everybody is both.</summary>
+    private bool HasSets => protocol.Split is not CrossValidation;
+
     /// <summary>Gets the heads of the columns.</summary>
     /// <param name="nameOf">Gets the name of a hospital.</param>
     public IEnumerable<string> Heads(Func<string, string> nameOf) =>
-        ["", .. sites.Select(s => nameOf(s.Site.Value)), "All", "Training", "Test"];
+        ["", .. sites.Select(s => nameOf(s.Site.Value)), "All", .. HasSets ? ["Training", "Test"] : Array.Empty<string>()];
 
     /// <summary>Gets the rows: a label, a cell for each hospital in site-id order, and one for each group of all hospitals.</summary>
     public IEnumerable<string[]> Rows()
@@ -99,7 +102,7 @@ internal sealed class PatientTable
     {
         var cells = columns.ConvertAll(patients => patients.Length == 0 ? "\u2013" : isSmall(patients) ? Withheld : cell(patients));
         StudyPatient[] all = [.. columns.SelectMany(c => c)];
-        StudyPatient[][] groups = [all, [.. all.Where(p => !p.IsTest)], [.. all.Where(p => p.IsTest)]];
+        StudyPatient[][] groups = HasSets ? [all, [.. all.Where(p => !p.IsTest)], [.. all.Where(p => p.IsTest)]] : [all];
         return [label, .. cells, .. groups.Select((g, i) => cells.Contains(Withheld) || (i > 0 && groups[1..].Any(isSmall)) ? Withheld
             : g.Length == 0 ? "\u2013" : cell(g))];
     }

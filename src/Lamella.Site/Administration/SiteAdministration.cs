@@ -12,7 +12,11 @@ public sealed class SiteAdministration(
     ISiteAccess site, SiteId id, SiteFolder folder, SitePolicies policies, CohortService cohorts, StudyPurger purger, TimeProvider time,
     ILogger log)
 {
-    private readonly StudyApprovals approvals = new(folder, id, policies, cohorts, time);
+    private readonly StudyApprovals approvals = new(folder, id, policies, cohorts, time)
+    {
+        ReadView = () => site.RunAsync(agent => agent.View),
+    };
+
     private readonly TileReleases tiles = new(folder, id);
     private readonly TileReviews reviews = new(folder, id, cohorts);
 

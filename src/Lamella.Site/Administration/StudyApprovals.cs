@@ -16,6 +16,9 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
     private readonly CohortStore all = new(folder);
     private readonly PurgeRecords purges = new(folder);
 
+    /// <summary>Gets the function that reads the site's copy of the ledger; null: the budget ignores other approvals.</summary>
+    internal Func<Task<FederationState>>? ReadView { get; init; }
+
     /// <summary>Gets a study that the site has received and not purged.</summary>
     /// <exception cref="LamellaException">The study does not exist, or was purged.</exception>
     public StudyState Find(SiteAgent agent, string hash)
@@ -33,8 +36,11 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
     public async Task<StudyReview> ReviewAsync(StudyState study, string cohort, CancellationToken cancellation)
     {
         var own = all.Require(cohort);
+
+        // Under differential privacy each patient draws a lot, so the sizes of the sets depend on the site's secret.
+        var secret = study.Protocol.Privacy is null ? null : new StudySecrets(folder).Of(study.Study);
         var use = await cohortService.DescribeAsync(own, null,
-            new StudyUse(CohortService.JsonOf(study.Protocol), site, null, TriesLeak: true) { Trained = cohortService.GetTrained(study) },
+            new StudyUse(CohortService.JsonOf(study.Protocol), site, secret, TriesLeak: true) { Trained = cohortService.GetTrained(study) },
             cancellation);
         return new StudyReview
         {
@@ -121,7 +127,8 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
             foreach (var model in study.Protocol.EachModel().Where(m => m.NeedsSums))
                 releases.Find(model, cohort.ToMap(), patients);
             if (study.Protocol.Privacy is not null)
-                new PrivacyBudget(folder) { GetLimit = () => policies.Read().Budget }.RequireCovered(study, patients);
+                new PrivacyBudget(folder) { GetLimit = () => policies.Read().Budget }
+                    .RequireCovered(study, patients, ReadView is null ? [] : FindOthersWithNoise(await ReadView(), study));
             return null;
         }
         catch (LamellaException fault) when (fault.Code is ErrorCodes.SumsReleased or ErrorCodes.BudgetSpent)
@@ -129,6 +136,10 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
             return new JobRefusal(fault.Code, fault.Fault, fault.Remedy);
         }
     }
+
+    private StudyState[] FindOthersWithNoise(FederationState view, StudyState study) =>
+        [.. view.OpenRuns.Select(view.StudyOf).DistinctBy(s => s.Study).Where(s => s.Study != study.Study && s.Protocol.Privacy is not null
+            && s.TrainingSites.Contains(site) && s.ApprovalOf(site, time.GetUtcNow().ToUnixTimeMilliseconds()) is not null)];
 
     /// <summary>Validates the texts for the ledger.</summary>
     private static void RequireWords(StudyAnswer answer)

@@ -29,13 +29,15 @@ public sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
     }
 
     /// <summary>Checks that the budget covers what a study has yet to spend of some patients.</summary>
+    /// <param name="approved">Other studies that the site has approved; their remaining steps count for every patient.</param>
     /// <exception cref="LamellaException">It does not (<see cref="ErrorCodes.BudgetSpent"/>).</exception>
-    public void RequireCovered(StudyState study, IEnumerable<string> patients)
+    public void RequireCovered(StudyState study, IEnumerable<string> patients, params StudyState[] approved)
     {
         var accounts = Read();
-        var own = AccountOf(accounts, study);
-        var remaining = Math.Max(0, ((long)PrivacySpec.Steps * study.Protocol.Strategies.Length) - own.CountSteps());
-        Require(study, GetMaxCost(accounts.Values, patients), remaining * own.StepCost);
+        Require(study, GetMaxCost(accounts.Values, patients) + approved.Sum(GetRemainingCost), GetRemainingCost(study));
+
+        double GetRemainingCost(StudyState of) => AccountOf(accounts, of).StepCost
+            * Math.Max(0, ((long)PrivacySpec.Steps * of.Protocol.Strategies.Length) - AccountOf(accounts, of).CountSteps());
     }
 
     /// <summary>Books the step of an order, once however often the order is repeated.</summary>
@@ -90,7 +92,7 @@ public sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
         var left = Math.Floor(10 * PrivacyAccountant.GetEpsilon(allowed - spent, PrivacySpec.Delta)) / 10;
         throw new LamellaException(ErrorCodes.BudgetSpent,
             $"Study {study.Protocol.Study} would take a patient beyond this hospital's privacy budget of epsilon {limit:0.##}: "
-                + $"{PrivacyAccountant.GetEpsilon(spent, PrivacySpec.Delta):0.##} is spent.",
+                + $"{PrivacyAccountant.GetEpsilon(spent, PrivacySpec.Delta):0.##} is spent or promised to approved studies.",
             (left > 0 ? $"Ask the researcher to propose it with privacy: {{epsilon: {left:0.#}}}, or raise" : "Raise")
                 + " privacy.budget in the site's policy.yaml.");
     }

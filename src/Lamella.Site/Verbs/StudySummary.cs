@@ -36,7 +36,8 @@ internal static class StudySummary
         else
         {
             Line("leaves", (protocol.NeedsSums ? "before the first round, sums over all patients, by which inputs are scaled; " : "")
-                + (protocol.EachModel().Any(RareCodes.AreCounted) ? "capped counts of codes, by which rare ones are dropped; " : "")
+                + (protocol.EachModel().Any(RareCodes.AreCounted) ? "blurred counts of codes, by which rare ones are dropped, and blurred "
+                    + "sums for the report's table of all hospitals' patients (shares, means, SDs, missing values); " : "")
                 + (protocol.Models is null
                     ? $"after each round, an update of {Counted(UpdateLayout.Parameters(protocol), "number")}"
                         + (protocol.Split is CrossValidation ? $" for each of {FoldFits.Count(protocol)} fits," : "")

@@ -71,13 +71,17 @@ public sealed class MaskedDraftTests : DraftTests
     public async Task One_line_adds_differential_privacy_and_each_hospital_books_it()
     {
         await using var consortium = await ProposeAsync(10, "privacy={epsilon: 5}");
-        await ApproveAsync(consortium);
+        var signed = await ApproveAsync(consortium);
 
         Assert.Equal(await consortium.FetchAsync(), await consortium.SimulateAsync(policy: "starting"));
         Assert.Equal([100, 50, 20],
             Events(consortium).OfType<UpdateSubmitted>().Select(u => u.Samples).Union([100L, 50, 20]).OrderDescending());
         Assert.All(consortium.Hospitals, h => Assert.Equal(5, new PrivacyBudget(new SiteFolder(consortium.PlaceOf(h))).GetSpent(), 1e-6));
-        Assert.Contains("at most 44 % of the training patients", File.ReadAllText(consortium.PathOf("fetched", "report.html")));
+        var report = File.ReadAllText(consortium.PathOf("fetched", "report.html"));
+        Assert.Contains("at most 44 % of the training patients", report);
+        Assert.DoesNotContain("and its own model on", report);
+        foreach (var scored in Events(consortium).OfType<ModelScored>().DistinctBy(e => e.Site))
+            Assert.Matches($"and {scored.Patients} patients? for testing", signed[scored.Site.Value]);
     }
 
     private static List<LedgerEvent> Events(DeployedConsortium consortium)
@@ -101,13 +105,16 @@ public sealed class MaskedDraftTests : DraftTests
         return consortium;
     }
 
-    private async Task ApproveAsync(DeployedConsortium consortium)
+    private async Task<Dictionary<string, string>> ApproveAsync(DeployedConsortium consortium)
     {
+        var signed = new Dictionary<string, string>();
         foreach (var site in consortium.Hospitals)
         {
             await DeployedConsortium.DoAsync("site", "cohort", "add", consortium.PlaceOf(site), "all", "--map",
                 PathOf("small", $"{site}.map.yaml"), "--data", Folder);
-            await consortium.ReadAndApproveAsync(site, "small", "Dr " + site);
+            signed[site] = await consortium.ReadAndApproveAsync(site, "small", "Dr " + site);
         }
+
+        return signed;
     }
 }

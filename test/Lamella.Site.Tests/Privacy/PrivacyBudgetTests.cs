@@ -24,6 +24,18 @@ public sealed class PrivacyBudgetTests : FolderTests
     }
 
     [Fact]
+    public async Task Approved_studies_count_in_full_before_they_have_ended()
+    {
+        StudyState[] approved = [Study("one"), Study("two"), Study("three")];
+        await BookAsync(approved[0], 1, "ann");
+
+        Budget.RequireCovered(approved[2], ["ann"], approved[..2]);
+        var refusal = Assert.ThrowsCode(ErrorCodes.BudgetSpent, () => Budget.RequireCovered(Study("four"), ["ann"], approved));
+
+        Assert.Contains("privacy: {epsilon: 1.9}", refusal.Remedy);
+    }
+
+    [Fact]
     public async Task A_repeated_order_is_booked_once_and_a_step_beyond_the_budget_is_refused()
     {
         var study = Study("whole", 10);

@@ -65,8 +65,8 @@ internal sealed class SignedBasis(Deployment ledger) : ReportBasis
 
     public override string DescribeStatistics(StudyProtocol protocol) =>
         (protocol.IsEvaluation ? "Each hospital tested the model on its own patients and signed the results."
-            : "After each run, each hospital tested the federated model and its own model on its own test patients and signed the results. "
-                + "Means include only hospitals with results for every model.")
+            : $"After each run, each hospital tested the federated model{(protocol.Baselines.Local ? " and its own model" : "")} on its "
+                + "own test patients and signed the results. Means include only hospitals with results for every model.")
             + " A hospital\u2019s own interval is one over its patients: of an AUC after Newcombe (2006), otherwise by bootstrap "
             + $"({protocol.Reporting.Bootstrap:#,0} replicates)."
             + (protocol.Reporting.MinimumCell > 1 ? " Hospitals withhold results on outcome groups of fewer than "

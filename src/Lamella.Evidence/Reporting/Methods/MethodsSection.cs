@@ -33,6 +33,7 @@ internal static class MethodsSection
         var external = p.Sites.Count(s => s.Role == SiteRole.External);
         return $"The study included {view.Basis.DescribePatients(sites.Sum(s => s.CountPatients(p)))}"
             + $" of {ReportFormat.Count(p.Sites.Length, "hospital")}"
+            + (p.Sites.Length - sites.Count(s => s.CountPatients(p) > 0) is > 0 and var silent ? $" ({silent} of them reported none)" : "")
             + (p.Split is FoldSplit or CrossValidation || p.Privacy is not null ? ". "
                 : $": {train:#,0} for training and {test:#,0} for testing{view.Basis.Words.Counted}. ")
             + (p.Include is { } criteria ? $"Inclusion criteria: {string.Join("; ", criteria.Select(c => c.Describe()))}. Patients in whom "
