@@ -3,7 +3,7 @@ namespace Lamella.Site;
 /// <summary>Keeps the mask key of each study's current attempt, out of the worker's reach.</summary>
 public interface IMaskStore
 {
-    /// <summary>Reads the record of an attempt; null if there is none, or if it may be older than the last one saved.</summary>
+    /// <summary>Reads the record of an attempt; null if it is missing or may have been restored from a backup.</summary>
     MaskRecord? Read(string study, int attempt);
 
     /// <summary>Replaces a study's record durably.</summary>
