@@ -80,8 +80,11 @@ public sealed class MaskedDraftTests : DraftTests
         var report = File.ReadAllText(consortium.PathOf("fetched", "report.html"));
         Assert.Contains("at most 44 % of the training patients", report);
         Assert.DoesNotContain("and its own model on", report);
-        foreach (var scored in Events(consortium).OfType<ModelScored>().DistinctBy(e => e.Site))
-            Assert.Matches($"and {scored.Patients} patients? for testing", signed[scored.Site.Value]);
+
+        // A hospital with too few test patients withholds their number.
+        var counted = Events(consortium).OfType<ModelScored>().Where(e => e.Patients > 0).DistinctBy(e => e.Site).ToList();
+        Assert.NotEmpty(counted);
+        Assert.All(counted, scored => Assert.Matches($"and {scored.Patients} patients? for testing", signed[scored.Site.Value]));
     }
 
     private static List<LedgerEvent> Events(DeployedConsortium consortium)
@@ -100,8 +103,16 @@ public sealed class MaskedDraftTests : DraftTests
             Set = ["seeds=[1, 2]", "reporting.bootstrap=20", .. settings],
         };
         await consortium.ProposeAsync();
+        var hash = (await consortium.StatusAsync()).GetProperty("study").GetString()!;
         foreach (var site in consortium.Hospitals)
+        {
             await consortium.HearOfStudyAsync(site);
+
+            // The secret decides the sizes of the sets under noise.
+            DurableFile.Replace(StudySecrets.FileOf(new SiteFolder(consortium.PlaceOf(site)).Studies, hash),
+                file => file.Write(SHA256.HashData(Encoding.UTF8.GetBytes(site))));
+        }
+
         return consortium;
     }
 
