@@ -25,7 +25,7 @@ internal sealed class MaskedRegression(StudyProtocol protocol, LbfgsSpec spec, M
     /// <summary>Cox's loss does not depend on the bias, whose gradient would be jitter alone.</summary>
     private readonly bool hasBias = protocol.Task is not SurvivalTask;
 
-    private protected override float[] GetFirstWeights(ulong seed) => new float[Size];
+    private protected override float[] GetFirstWeights(ulong seed) => [.. new float[Size - 1], (float)(Outcome?.Typical ?? 0)];
 
     private protected override bool TryStep(Span<float> current, SummedGradient gradient, Memory<float>[] remembered)
     {
@@ -43,7 +43,12 @@ internal sealed class MaskedRegression(StudyProtocol protocol, LbfgsSpec spec, M
         var negligible = ridge * Math.Max(1, gradient.Patients / 1000.0);
         if (jitter > 0 && squares <= Math.Max(StopFactor * StopFactor * jitter * jitter * free, negligible))
             return false;
-        optimiser.Apply(current.ToArray(), descent, [], remembered, current);
+
+        // In the outcome's own numbers, first steps would be too short to tell curvature from jitter.
+        var start = GetFirstWeights(0);
+        optimiser.Apply([.. current.ToArray().Select((weight, i) => (float)((weight - start[i]) / Unit))], descent, [], remembered, current);
+        for (var i = 0; i < Size; i++)
+            current[i] = (float)(start[i] + (current[i] * Unit));
         return true;
     }
 }

@@ -17,6 +17,18 @@ public sealed class HonestHospitalTests : DraftTests
         Assert.Null(Assert.Single(outcome.Results.Runs, r => r.Arm == ArmNames.Federated).Status);
     }
 
+    /// <summary>These seeds' outcomes are numbers far from 0, in units of tens or hundreds.</summary>
+    [Theory]
+    [InlineData(7)]
+    [InlineData(31)]
+    public async Task A_masked_regression_of_a_number_converges_in_any_unit(ulong seed)
+    {
+        var outcome = await SimulateAsync(Draft(new RandomConsortium(seed) { Sizes = [150, 90, 60], HasOddHospitals = false }), "seeds=[42]");
+
+        Assert.DoesNotContain(outcome.Comparisons.Comparisons, c => c.IsUnfinished is true);
+        Assert.InRange(Federated(outcome, MetricNames.R2)!.Value, 0.1, 1);
+    }
+
     [Theory]
     [InlineData("heart", "heart.csv", "hospital", MetricNames.Accuracy, 0.785)]
     [InlineData("mama-mia", "clinical_and_imaging_info.csv", "dataset", MetricNames.Auc, 0.68)]
