@@ -15,7 +15,7 @@ internal static class Benchmarks
         new ConsortiaBenchmark(200), new LargeTableBenchmark(),
         new PoisoningBenchmark(), new VerdictBenchmark(10_000), new MapsBenchmark(), .. Rounds(new RealSizeOptions()),
         new SlowLineBenchmark(), new HundredSitesBenchmark(), new HostileFramesBenchmark(), new StrangersBenchmark(),
-        new PageBenchmark(), new RealSizeBenchmark(new RealSizeOptions()),
+        new PageBenchmark(), new ConsolesBenchmark(), new RealSizeBenchmark(new RealSizeOptions()),
     ];
 
     /// <summary>Creates the benchmarks of rounds over the network.</summary>

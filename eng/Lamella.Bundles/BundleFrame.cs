@@ -14,7 +14,8 @@ internal static class BundleFrame
     {
         Fill(tree, "install.sh", role, version, Path.Combine(folder, Installer));
         Fill(tree, "lamella.sh", role, version, Path.Combine(folder, Wrapper));
-        Fill(tree, $"lamella-{role.Name}.service", role, version, Path.Combine(folder, "systemd", $"lamella-{role.Name}.service"));
+        foreach (var unit in new DirectoryInfo(Path.Combine(tree.Root, "eng", "bundle")).GetFiles($"lamella-{role.Name}*.service"))
+            Fill(tree, unit.Name, role, version, Path.Combine(folder, "systemd", unit.Name));
         Fill(tree, "containers/Containerfile", role, version, Path.Combine(folder, "containers", "Containerfile"));
         Fill(tree, $"containers/{role.Name}.compose.yaml", role, version, Path.Combine(folder, "containers", "compose.yaml"));
         var quadlet = $"containers/lamella-{role.Name}.container";

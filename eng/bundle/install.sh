@@ -16,7 +16,7 @@ Installs Lamella $version ($role) on Debian 12, without a network.
 
   $0 --system [--owner NAME] [--prefix DIR]
         once, as root: makes the user lamella, /var/lib/lamella for it, the prefix for its owner NAME (the user of sudo, or root),
-        the command /usr/local/bin/lamella, bubblewrap for a site that has none, and the service lamella-$role, which is neither enabled nor started
+        the command /usr/local/bin/lamella, bubblewrap for a site that has none, and the services lamella-$role*, which are neither enabled nor started
   $0 [--prefix DIR]
         as the owner of the prefix: checks every file and copies the program to DIR/$version, with the link DIR/current to it
 
@@ -78,8 +78,10 @@ set_up_system() {
   # Debian's own package, where it is installed later, comes first.
   if [ "$role" = site ] && ! has_bubblewrap; then install -m 755 tools/bwrap /usr/local/bin/bwrap; fi
   install -d -m 755 /etc/systemd/system
-  sed "s|/opt/lamella/|$prefix/|" "systemd/lamella-$role.service" >"/etc/systemd/system/lamella-$role.service"
-  chmod 644 "/etc/systemd/system/lamella-$role.service"
+  for unit in systemd/*.service; do
+    sed "s|/opt/lamella/|$prefix/|" "$unit" >"/etc/systemd/system/${unit##*/}"
+    chmod 644 "/etc/systemd/system/${unit##*/}"
+  done
   ln -sfn "$prefix/current/bin/lamella" /usr/local/bin/lamella
   if [ -d /run/systemd/system ]; then systemctl daemon-reload; fi
   echo "Ready. Now, as $owner: $(pwd)/install.sh --prefix $prefix"

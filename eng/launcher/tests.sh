@@ -18,7 +18,7 @@ run_all_tests() {
 
   local names=() name at_once=2
   # The long ones first, so that none is left running alone at the end.
-  for name in Lamella.EndToEnd.Tests Lamella.Coordinator.Tests Lamella.Pathology.Tests Lamella.Pages.Tests Lamella.Faults.Tests; do
+  for name in Lamella.EndToEnd.Tests Lamella.Consoles.Tests Lamella.Coordinator.Tests Lamella.Pathology.Tests Lamella.Pages.Tests Lamella.Faults.Tests; do
     [[ -d $root/test/$name ]] && names+=("$name")
   done
   for name in "$root"/test/*.Tests; do

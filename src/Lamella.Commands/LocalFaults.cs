@@ -10,6 +10,15 @@ public static partial class LocalFaults
 {
     public static IApplicationBuilder UseLocalFaults(this IApplicationBuilder app) => app.Use(WriteFaultAsync);
 
+    /// <summary>Describes an exception to people. A bug is logged, and its message is left out, because it might contain data.</summary>
+    public static LocalFault Describe(Exception e, ILogger log)
+    {
+        if (ExceptionMapper.ToUserError(e) is { } fault)
+            return new LocalFault(fault.Code, fault.Fault, fault.Remedy);
+        Bug(log, ErrorCodes.ProgramFault, ExceptionMapper.DescribeBug(e));
+        return new LocalFault(ErrorCodes.ProgramFault, $"{e.GetType()}: this is a bug.", "Please report it.");
+    }
+
     private static async Task WriteFaultAsync(HttpContext context, RequestDelegate next)
     {
         try
@@ -19,23 +28,14 @@ public static partial class LocalFaults
         catch (Exception e) when (e is not OperationCanceledException && !context.Response.HasStarted)
         {
             var log = context.RequestServices.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(LocalFaults));
-            var fault = e is JsonException or BadHttpRequestException
+            var fault = Describe(e is JsonException or BadHttpRequestException
                 ? new LamellaException(ErrorCodes.UsageWrong, "The request is invalid.",
                     "Restart the running program, so that it has the same version as this command.", e)
-                : ExceptionMapper.ToUserError(e);
-            if (fault is null)
-            {
-                Bug(log, ErrorCodes.ProgramFault, ExceptionMapper.DescribeBug(e));
-                fault = new LamellaException(ErrorCodes.ProgramFault, $"{e.GetType()} at '{context.Request.Path}': this is a bug.",
-                    "Please report it.", e);
-            }
-            else if (HttpMethods.IsPost(context.Request.Method))
-            {
+                : e, log);
+            if (fault.Code != ErrorCodes.ProgramFault && HttpMethods.IsPost(context.Request.Method))
                 Refused(log, context.GetEndpoint()?.DisplayName, LocalCaller.AccountOf(context), fault.Code);
-            }
-
             context.Response.StatusCode = StatusCodes.Status400BadRequest;
-            await context.Response.WriteAsJsonAsync(new LocalFault(fault.Code, fault.Fault, fault.Remedy), LocalJson.Options);
+            await context.Response.WriteAsJsonAsync(fault, LocalJson.Options);
         }
     }
 

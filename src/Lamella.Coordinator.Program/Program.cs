@@ -1,4 +1,8 @@
 using System.CommandLine;
 
-return await CommandRunner.RunAsync(
-    new RootCommand("Lamella's coordinator.") { CoordinatorVerb.Create(), StudyVerb.Create(), LedgerVerb.Create() }, args);
+return await CommandRunner.RunAsync(new RootCommand("Lamella's coordinator.")
+{
+    CoordinatorVerb.Create(CoordinatorConsole.CreateVerb()),
+    StudyVerb.Create(),
+    LedgerVerb.Create(),
+}, args);

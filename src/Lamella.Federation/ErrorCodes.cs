@@ -248,6 +248,15 @@ public static class ErrorCodes
     /// <summary>Another process runs this site.</summary>
     public const string AlreadyRunning = "LML9043";
 
+    /// <summary>A console did not accept a password, code, link or token.</summary>
+    public const string SignInRefused = "LML9051";
+
+    /// <summary>The signed-in person has no role that allows the request.</summary>
+    public const string RoleMissing = "LML9052";
+
+    /// <summary>A request to a console is too large, too frequent, or did not come from its own page.</summary>
+    public const string WebRequestRefused = "LML9053";
+
     /// <summary>A site's program is too old for a study, or older than the coordinator's.</summary>
     public const string SiteOutdated = "LML9090";
 

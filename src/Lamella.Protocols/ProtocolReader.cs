@@ -44,6 +44,15 @@ public static class ProtocolReader
         return reading.Protocol ?? throw SourceFile.Invalid(ErrorCodes.ProtocolInvalid, path, reading.Faults);
     }
 
+    /// <summary>Reads a protocol from a text, or throws with all its faults.</summary>
+    /// <param name="source">Where the text is from, for the message.</param>
+    /// <exception cref="LamellaException"><see cref="ErrorCodes.ProtocolInvalid"/>.</exception>
+    public static StudyProtocol ParseOrThrow(string text, string source)
+    {
+        var reading = Read(text, source, null);
+        return reading.Protocol ?? throw SourceFile.Invalid(ErrorCodes.ProtocolInvalid, source, reading.Faults);
+    }
+
     /// <summary>Checks the sections of a document against each other, and builds its protocol; null if there is any fault.</summary>
     internal static StudyProtocol? ReadOneModel(DocumentNode root, FaultList faults)
     {

@@ -6,6 +6,9 @@ public static class LamellaHome
     /// <summary>The environment variable for the folder.</summary>
     public const string Variable = "LAMELLA_HOME";
 
+    /// <summary>Gets the folder of the registered encoders.</summary>
+    public static string Encoders => Path.Combine(Folder(), "encoders");
+
     /// <summary>
     /// <c>LAMELLA_HOME</c>; else <c>lamella</c> in <c>XDG_DATA_HOME</c> or <c>~/.local/share</c>, and on other systems in the user's local
     /// application data.

@@ -4,6 +4,7 @@ namespace Lamella.Worker;
 public sealed class JobRunner : IDisposable
 {
     private StudySession? session;
+    private ViewerSession? viewer;
 
     /// <summary>Runs the job in a folder and writes the result there.</summary>
     /// <returns>The job's name, SHA-256 of its <c>job.json</c>.</returns>
@@ -27,6 +28,8 @@ public sealed class JobRunner : IDisposable
                     Applied = ExplainHandler.Run(cases as ExplainJob ?? ExplainJobBuilder.From(cases).Build(), progress, cancellation),
                 },
                 TilesJob tiles => new JobResult(job) { Tiles = TilesHandler.Run(tiles, progress, cancellation) },
+                TableJob table => Answer(job, TableOutliner.Outline(table)),
+                ViewerJob asked => new JobResult(job) { Slides = ViewerFor(asked).Answer(asked.Question, progress, cancellation) },
                 SelfTestJob test => new JobResult(job) { SelfTest = Test(test) },
                 _ => throw new ArgumentException($"Unknown job: {spec.GetType().Name}.", nameof(folder)),
             };
@@ -40,7 +43,11 @@ public sealed class JobRunner : IDisposable
         return job;
     }
 
-    public void Dispose() => session?.Dispose();
+    public void Dispose()
+    {
+        session?.Dispose();
+        viewer?.Dispose();
+    }
 
     private static JobResult Answer<T>(string job, T result) => new(job) { Slides = JsonSerializer.SerializeToElement(result) };
 
@@ -55,6 +62,15 @@ public sealed class JobRunner : IDisposable
         session = null;
         TorchEngine.UseCard(spec.CudaRuntime);
         return session = new StudySession(folder, spec);
+    }
+
+    private ViewerSession ViewerFor(ViewerJob job)
+    {
+        if (viewer?.Name == job.Session)
+            return viewer;
+        viewer?.Dispose();
+        viewer = null;
+        return viewer = new ViewerSession(job);
     }
 
     private static SelfTest Test(SelfTestJob job) =>

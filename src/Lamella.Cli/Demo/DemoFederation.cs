@@ -21,7 +21,7 @@ internal sealed class DemoFederation : IAsyncDisposable
     private DemoFederation(DemoFolder folder, StudyProtocol protocol, DemoTerminal terminal) =>
         (this.folder, this.protocol, this.terminal) = (folder, protocol, terminal);
 
-    private string CoordinatorPlace => Path.Combine(folder.Hosts, "coordinator");
+    public string CoordinatorPlace => Path.Combine(folder.Hosts, "coordinator");
 
     /// <summary>Creates missing folders, starts all processes, and joins the sites.</summary>
     public static async Task<DemoFederation> StartAsync(DemoFolder folder, StudyProtocol protocol, DemoTerminal terminal,
@@ -34,7 +34,8 @@ internal sealed class DemoFederation : IAsyncDisposable
             foreach (var site in protocol.Sites)
             {
                 await federation.JoinAsync(site.Id, cancellation);
-                federation.sites.Add(site.Id, await federation.RunAsync("site", federation.PlaceOf(site.Id), cancellation));
+                federation.sites.Add(site.Id, await federation.RunAsync("site", federation.PlaceOf(site.Id), cancellation,
+                    "--data", Path.Combine(folder.Data, site.Id.Value)));
             }
 
             return federation;
@@ -47,31 +48,31 @@ internal sealed class DemoFederation : IAsyncDisposable
     }
 
     /// <summary>Proposes the study, unless it is already proposed.</summary>
-    public Task ProposeAsync(string purpose, string by, CancellationToken cancellation) =>
-        terminal.ShowAsync(cancellation, "study", "propose", folder.Protocol, "--at", CoordinatorPlace, "--purpose", purpose,
+    public Task ProposeAsync(string file, string purpose, string by, CancellationToken cancellation) =>
+        terminal.ShowAsync(cancellation, "study", "propose", file, "--at", CoordinatorPlace, "--purpose", purpose,
             "--by", by);
 
     /// <summary>Does what a site's staff do for a proposed study: adds the cohort, checks the study, reviews it, and approves it.</summary>
     /// <param name="by">Who approves.</param>
     /// <param name="role">The approver's role.</param>
-    public async Task ApproveAsync(SiteId site, string data, string by, string role, CancellationToken cancellation)
+    public async Task ApproveAsync(StudyProtocol study, SiteId site, string data, string by, string role, CancellationToken cancellation)
     {
         var place = PlaceOf(site);
         using var client = SiteVerb.Ask(place);
         SiteStudy? asked;
-        while ((asked = (await client.GetAsync<SiteStatus>("status", cancellation)).Studies.FirstOrDefault(s => s.Name == protocol.Study))
+        while ((asked = (await client.GetAsync<SiteStatus>("status", cancellation)).Studies.FirstOrDefault(s => s.Name == study.Study))
             is null)
             await Task.Delay(TimeSpan.FromMilliseconds(100), cancellation);
         if (asked.WhyNot is null)
             return;
         Func<CancellationToken, string[], Task<string>> type = IsFirst(site) ? terminal.ShowAsync : DemoTerminal.DoAsync;
         await type(cancellation, ["site", "cohort", "add", place, Cohort, "--map", Path.Combine(data, "map.yaml")]);
-        await type(cancellation, ["site", "check", place, protocol.Study, "--cohort", Cohort]);
-        var read = (await type(cancellation, ["site", "review", place, protocol.Study, "--cohort", Cohort, "--out",
-            Path.Combine(folder.Dossiers, site.Value)])).Split('\n')[0];
+        await type(cancellation, ["site", "check", place, study.Study, "--cohort", Cohort]);
+        var read = (await type(cancellation, ["site", "review", place, study.Study, "--cohort", Cohort, "--out",
+            Path.Combine(folder.Dossiers, site.Value, study.Study == protocol.Study ? "" : study.Study)])).Split('\n')[0];
         await type(cancellation,
-            ["site", "approve", place, protocol.Study, "--cohort", Cohort, "--by", by, "--role", role, "--yes", "--dossier", read,
-                "--without", SiteMetrics.TileCounts]);
+            ["site", "approve", place, study.Study, "--cohort", Cohort, "--by", by, "--role", role, "--yes", "--dossier", read,
+                .. asked.Metrics.Intersect([SiteMetrics.TileCounts]).SelectMany(m => new[] { "--without", m })]);
         if (!IsFirst(site))
             terminal.Show($"{site}: same steps: cohort added, study checked, dossier written, study approved");
     }
@@ -115,7 +116,7 @@ internal sealed class DemoFederation : IAsyncDisposable
 
     private bool IsFirst(SiteId site) => site == protocol.Sites[0].Id;
 
-    private string PlaceOf(SiteId site) => Path.Combine(folder.Hosts, site.Value);
+    public string PlaceOf(SiteId site) => Path.Combine(folder.Hosts, site.Value);
 
     private async Task StartCoordinatorAsync(CancellationToken cancellation)
     {
@@ -129,8 +130,8 @@ internal sealed class DemoFederation : IAsyncDisposable
         coordinator = await RunAsync("coordinator", CoordinatorPlace, cancellation);
     }
 
-    private Task<HostProcess> RunAsync(string verb, string place, CancellationToken cancellation) =>
-        HostProcess.StartAsync(Path.Combine(folder.Logs, Path.GetFileName(place) + ".log"), [verb, "run", place], cancellation);
+    private Task<HostProcess> RunAsync(string verb, string place, CancellationToken cancellation, params string[] more) =>
+        HostProcess.StartAsync(Path.Combine(folder.Logs, Path.GetFileName(place) + ".log"), [verb, "run", place, .. more], cancellation);
 
     /// <summary>Joins a site and admits it by its six words, which its staff would read out by telephone.</summary>
     private async Task JoinAsync(SiteId site, CancellationToken cancellation)
@@ -157,7 +158,7 @@ internal sealed class DemoFederation : IAsyncDisposable
         terminal.Show($"{site}: invited, joined, and admitted by its six words: \"{identity.Words}\"");
     }
 
-    private static int FreePort()
+    public static int FreePort()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();

@@ -64,9 +64,19 @@ internal sealed class DemoFolder
     public StudyProtocol ReadProtocol() => ProtocolReader.ReadOrThrow(Protocol, []);
 
     /// <summary>Reads the demo's protocol: what <c>study new</c> drafts for its hospitals.</summary>
-    public static string ReadDraft()
+    public static string ReadDraft() => Read(ProtocolResource);
+
+    /// <summary>Writes the protocol of the study that waits for approval, and returns its path.</summary>
+    public string WriteWaitingStudy()
     {
-        using var stream = typeof(DemoFolder).Assembly.GetManifestResourceStream(ProtocolResource)!;
+        var path = Path.Combine(FullName, "waiting.yaml");
+        DurableFile.ReplaceText(path, Read("demo-waiting.yaml"));
+        return path;
+    }
+
+    private static string Read(string resource)
+    {
+        using var stream = typeof(DemoFolder).Assembly.GetManifestResourceStream(resource)!;
         return new StreamReader(stream).ReadToEnd();
     }
 }

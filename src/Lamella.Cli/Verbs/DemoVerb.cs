@@ -13,16 +13,21 @@ internal static class DemoVerb
         var output =
             new Option<string>("--out") { Description = "Folder for data, results and logs.", DefaultValueFactory = _ => "lamella-demo" };
         var verbose = new Option<bool>("--verbose") { Description = "Also show the commands that people would type, with their output." };
+        var open = new Option<bool>("--open")
+        {
+            Description = "Leave the federation running with its web consoles, and print a sign-in link for each role.",
+        };
         var command = new Command("demo", "Run a complete study with four fictional hospitals on this "
-            + "machine, and write a report.") { output, verbose };
+            + "machine, and write a report.") { output, verbose, open };
         command.SetAction((parsed, cancellation) => RunAsync(DemoFolder.Open(Path.GetFullPath(parsed.GetRequiredValue(output))),
-            Hospitals, parsed.InvocationConfiguration.Output, parsed.GetValue(verbose), cancellation));
+            Hospitals, parsed.InvocationConfiguration.Output, parsed.GetValue(verbose), cancellation, parsed.GetValue(open)));
         return command;
     }
 
     /// <summary>Runs the study of a folder on generated hospitals.</summary>
+    /// <param name="staysOpen">Whether the federation then runs with its consoles until it is stopped.</param>
     public static async Task RunAsync(DemoFolder folder, SyntheticOptions data, TextWriter output, bool isVerbose,
-        CancellationToken cancellation)
+        CancellationToken cancellation, bool staysOpen = false)
     {
         var terminal = new DemoTerminal(isVerbose ? TextWriter.Synchronized(output) : TextWriter.Null);
         output.WriteLine("1/6  Painting slides for four fictional hospitals (all data are synthetic)");
@@ -40,12 +45,22 @@ internal static class DemoVerb
         output.WriteLine("4/6  Proposing the study; each hospital checks it against its starting policy, and approves it");
         terminal.Show("(Birch's table uses Windows-1252, semicolons, decimal commas, and its own columns and codes; its map.yaml "
             + "translates them)");
-        await federation.ProposeAsync(Purpose, People, cancellation);
-        await Task.WhenAll(
-            hospitals.Select(h => federation.ApproveAsync(new SiteId(h.Id), h.Folder, People, "nobody's data steward", cancellation)));
+        await federation.ProposeAsync(folder.Protocol, Purpose, People, cancellation);
+        await ApproveAsync(protocol, hospitals);
 
         output.WriteLine("5/6  Training together: a model on clinical data, a regression on pooled tiles, an attention network");
         await federation.FollowAsync(cancellation);
+
+        if (staysOpen)
+        {
+            output.WriteLine("6/6  Proposing a second study, and starting the consoles");
+            var file = folder.WriteWaitingStudy();
+            var second = ProtocolReader.ReadOrThrow(file);
+            await federation.ProposeAsync(file, "To try an approval in the browser.", People, cancellation);
+            await ApproveAsync(second, hospitals.SkipLast(1).Where(h => second.Sites.Any(s => s.Id.Value == h.Id)));
+            await DemoConsoles.RunAsync(folder, federation, new SiteId(hospitals[^1].Id), output, cancellation);
+            return;
+        }
 
         output.WriteLine("6/6  Verifying the ledger and each hospital's egress log, and drawing maps");
         await federation.EndAsync(cancellation);
@@ -55,6 +70,9 @@ internal static class DemoVerb
         Directory.Delete(folder.Hosts, recursive: true);
         PrintMore(folder, shown, hospitals[0], terminal);
         PrintSummary(folder, cases, output);
+
+        Task ApproveAsync(StudyProtocol study, IEnumerable<SyntheticSite> sites) => Task.WhenAll(
+            sites.Select(h => federation.ApproveAsync(study, new SiteId(h.Id), h.Folder, People, "nobody's data steward", cancellation)));
     }
 
     /// <summary>Reports the result of verifying ledger and egress logs.</summary>

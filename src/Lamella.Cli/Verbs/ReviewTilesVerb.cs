@@ -22,9 +22,10 @@ internal static class ReviewTilesVerb
             Description = "Empty folder for the readers' page and its key. It has tissue and stays at the hospital.",
             Required = true
         };
-        var patients = Number("--patients", "Maximum number of patients, drawn at random.", 30);
+        var patients = Number("--patients", "Maximum number of patients, drawn at random.", TilesJob.UsualPatients);
         var tiles = Number("--tiles",
-            "Maximum number of a patient's tiles that raise, and that lower, the result most; as many are random.", 3);
+            "Maximum number of a patient's tiles that raise, and that lower, the result most; as many are random.",
+            TilesJob.UsualTiles);
         var unconfined = ConfinedWorker.CreateOption();
         var command = new Command("make", "Draw tiles, and write the page on which readers name their tissue.")
         {

@@ -29,19 +29,20 @@ internal static class LedgerShowVerb
                 ? await trace(parsed.GetRequiredValue(file), id, cancellation) : null;
             using var source = NamedLedger.Open(parsed.GetRequiredValue(file));
             var wanted = new LedgerFilter(parsed.GetValue(run), parsed.GetValue(site), parsed.GetValue(study), parsed.GetValue(from));
-            var shown = source.Where(e => touched?.IsAffected(e) is not false).Select(entry => (Entry: entry, Body: Parse(entry)))
+            var shown = source.Where(e => touched?.IsAffected(e) is not false)
+                .Select(entry => (Entry: entry, Body: LedgerLine.ParseBody(entry)))
                 .Where(e => wanted.Matches(e.Entry, e.Body));
             var output = parsed.InvocationConfiguration.Output;
             if (parsed.GetValue(json))
             {
-                VerbJson.Write(shown.Select(e => ToJson(e.Entry, e.Body)), output);
+                VerbJson.Write(shown.Select(e => ToJson(LedgerLine.Of(e.Entry), e.Body)), output);
                 return 0;
             }
 
             var count = 0L;
-            foreach (var (entry, _) in shown)
+            foreach (var line in shown.Select(e => LedgerLine.Of(e.Entry)))
             {
-                output.WriteLine($"{entry.Index,6}  {EventDescriber.Time(entry.Time)}  {entry.Signer,-12}  {Words(entry)}");
+                output.WriteLine($"{line.Index,6}  {line.Time}  {line.Signer,-12}  {line.Words}");
                 count++;
             }
 
@@ -54,33 +55,8 @@ internal static class LedgerShowVerb
         return command;
     }
 
-    private static Output ToJson(LedgerEntry entry, JsonElement? body) =>
-        new(entry.Index, EventDescriber.Time(entry.Time), entry.Signer.ToString(), entry.Hash, Words(entry), body);
-
-    private static string Words(LedgerEntry entry)
-    {
-        try
-        {
-            return EventDescriber.Of(EventEncoding.Decode(entry.Body.AsSpan()));
-        }
-        catch (LamellaException)
-        {
-            return $"Unknown event of a newer version; content {Readable.Hash(entry.ContentHash)}.";
-        }
-    }
-
-    private static JsonElement? Parse(LedgerEntry entry)
-    {
-        try
-        {
-            using var document = JsonDocument.Parse(entry.Body.AsMemory());
-            return document.RootElement.Clone();
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
+    private static Output ToJson(LedgerLine line, JsonElement? body) =>
+        new(line.Index, line.Time, line.Signer, line.Hash, line.Words, body);
 
     /// <summary>What <c>--json</c> prints for an entry.</summary>
     private sealed record Output(long Index, string Time, string Signer, string Hash, string Words, JsonElement? Event);

@@ -6,7 +6,7 @@ namespace Lamella.Coordinator;
 /// <param name="enrolment">Knows which sites are invited, and which wait for admission.</param>
 /// <param name="health">Checks the coordinator's health.</param>
 internal sealed class FederationViews(CoordinatorHost host, EnrolmentHandler enrolment, SiteConnections connections,
-    CoordinatorHealth health, KnownPrograms programs, CoordinatorSettings settings, TimeProvider time)
+    CoordinatorHealth health, KnownPrograms programs, CoordinatorSettings settings, RoundHistory history, TimeProvider time)
 {
     /// <summary>Time between two checks whether a watched study has changed.</summary>
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
@@ -14,7 +14,7 @@ internal sealed class FederationViews(CoordinatorHost host, EnrolmentHandler enr
     /// <summary>
     /// How long to wait for missing scores after the last change. A site that cannot score shows the reason only in its own status.
     /// </summary>
-    private static readonly TimeSpan ScoringPatience = TimeSpan.FromMinutes(2);
+    public static readonly TimeSpan ScoringPatience = TimeSpan.FromMinutes(2);
 
     /// <summary>Finds a study by its short name, its hash, or the first digits of the hash.</summary>
     /// <exception cref="LamellaException">No study matches, or several do.</exception>
@@ -49,6 +49,14 @@ internal sealed class FederationViews(CoordinatorHost host, EnrolmentHandler enr
 
     /// <exception cref="LamellaException">There is no such study.</exception>
     public Task<StudyView> ShowStudyAsync(string study) => host.AskAsync(c => ViewsOf(c, [Find(c.State, study)])[0]);
+
+    /// <exception cref="LamellaException">There is no such study.</exception>
+    public Task<StudyProgress> ShowProgressAsync(string study) =>
+        host.AskAsync(c => history.Describe(c.State, ViewsOf(c, [Find(c.State, study)])[0], time.GetUtcNow().ToUnixTimeMilliseconds()));
+
+    /// <summary>Gets the newest entries before an index; an empty study or site selects all.</summary>
+    public Task<LedgerExcerpt> SearchLedgerAsync(string study, string site, long before) => LedgerExcerpt.FindAsync(host.ReadLedgerAsync,
+        Math.Min(before, host.State.Head.Index + 1), study.Length > 0 ? study : null, site.Length > 0 ? site : null);
 
     /// <exception cref="LamellaException">There is no such study.</exception>
     public StudyProposal ShowProposal(string study)

@@ -7,4 +7,16 @@ namespace Lamella.Coordinator;
 /// <param name="Metrics">Metrics about patients that the study requests.</param>
 /// <param name="ProposedBy">Who proposed the study.</param>
 public sealed record StudyProposal(string Study, string Protocol, string Purpose, IReadOnlyList<string> Metrics, string ProposedBy,
-    string Federation, StudyStatus Status);
+    string Federation, StudyStatus Status)
+{
+    /// <summary>Gets what the dossier for all hospitals describes.</summary>
+    internal DossierSubject ToDossier(DateTimeOffset now) => new()
+    {
+        Protocol = ProtocolEncoding.Decode(Encoding.UTF8.GetBytes(Protocol)),
+        Purpose = Purpose,
+        ProposedBy = ProposedBy,
+        Metrics = [.. Metrics],
+        Status = $"{StatusText.Of(Status)}, in federation {Federation}",
+        WrittenAt = now,
+    };
+}

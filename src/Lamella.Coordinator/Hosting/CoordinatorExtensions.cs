@@ -20,6 +20,7 @@ public static class CoordinatorExtensions
         services.TryAddSingleton(TimeProvider.System);
         services.TryAddSingleton(ProtocolVersion.Current);
         services.AddStores().AddSites();
+        services.AddSingleton(s => new GuestSocket(GuestSocket.Console, s.GetRequiredService<CoordinatorFolder>().Root));
         services.AddSingleton<CoordinatorHealth>().AddHealthChecks().AddCheck<CoordinatorHealthCheck>("coordinator");
         services.AddSingleton<FederationViews>().AddSingleton<CoordinatorAdministration>();
 
@@ -34,6 +35,18 @@ public static class CoordinatorExtensions
         routes.MapHealthChecks("/health");
         routes.MapGet("/health/findings", async (CoordinatorHealth health, CoordinatorSettings settings) =>
             new HealthReport(settings.Federation, await health.CheckAsync()));
+        routes.MapPost("/formats", (FormatRequest request, CoordinatorAdministration people, HttpContext call) =>
+            people.AssumeFormat(request, LocalCaller.AccountOf(call)));
+        routes.MapForGuest(GuestSocket.Console).MapShared();
+    }
+
+    /// <summary>Maps the routes that the console may use too.</summary>
+    private static void MapShared(this IEndpointRouteBuilder routes)
+    {
+        routes.MapGet("/name", (CoordinatorSettings settings) => Results.Json(settings.Federation));
+        routes.MapGet("/studies/{study}/progress", (string study, FederationViews views) => views.ShowProgressAsync(study));
+        routes.MapGet("/ledger/entries", (string study, string site, long before, FederationViews views) =>
+            views.SearchLedgerAsync(study, site, before));
         routes.MapGet("/status", (FederationViews views) => views.ShowAsync());
         routes.MapGet("/studies/{study}", (string study, FederationViews views) => views.ShowStudyAsync(study));
         routes.MapGet("/studies/{study}/proposal", (string study, FederationViews views) => views.ShowProposal(study));
@@ -45,8 +58,6 @@ public static class CoordinatorExtensions
             people.AdmitAsync(request, LocalCaller.AccountOf(call)));
         routes.MapPost("/removals", (RemovalRequest request, CoordinatorAdministration people, HttpContext call) =>
             people.RevokeAsync(request, LocalCaller.AccountOf(call)));
-        routes.MapPost("/formats", (FormatRequest request, CoordinatorAdministration people, HttpContext call) =>
-            people.AssumeFormat(request, LocalCaller.AccountOf(call)));
         routes.MapPost("/studies", (ProposalRequest request, CoordinatorAdministration people, HttpContext call) =>
             people.ProposeAsync(request, LocalCaller.AccountOf(call)));
         routes.MapPost("/studies/{study}/cancellation",
@@ -74,7 +85,7 @@ public static class CoordinatorExtensions
             s.GetRequiredService<CoordinatorMetrics>(), s.GetRequiredService<TimeProvider>()));
         services.AddSingleton<CoordinatorKeys>().AddSingleton<CoordinatorFaults>().AddSingleton<BackgroundJobRunner>();
         services.AddListener<CoordinatorMetrics>().AddListener<RoundSpans>().AddListener<LedgerLog>().AddListener<SiteConnections>()
-            .AddListener<ArrivedFiles>().AddListener<SmallModels>().AddListener<FormatGuard>();
+            .AddListener<ArrivedFiles>().AddListener<SmallModels>().AddListener<FormatGuard>().AddListener<RoundHistory>();
         return services.AddSingleton(s => new CoordinatorDependencies
         {
             Federation = s.GetRequiredService<CoordinatorSettings>().Federation,

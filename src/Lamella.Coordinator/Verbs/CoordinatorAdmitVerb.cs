@@ -22,7 +22,7 @@ internal static class CoordinatorAdmitVerb
             var name = parsed.GetRequiredValue(site);
             var read = parsed.GetValue(words) is { Length: > 0 } typed ? string.Join(' ', typed)
                 : ConsoleInput.ReadLine($"The six words that {name} reads out");
-            await client.PostAsync<bool>("admissions", new AdmissionRequest(name, read), cancellation);
+            await client.AdmitAsync(new AdmissionRequest(name, read), cancellation);
             parsed.InvocationConfiguration.Output.WriteLine($"{name} is admitted.");
         });
         return command;

@@ -18,7 +18,7 @@ internal static class CoordinatorInviteVerb
         command.SetAction(async (parsed, cancellation) =>
         {
             using var client = CoordinatorVerb.CreateClient(parsed.GetRequiredValue(folder));
-            var made = await client.PostAsync<Invitation>("invitations",
+            var made = await client.InviteAsync(
                 new InviteRequest(parsed.GetRequiredValue(site), parsed.GetValue(replace)), cancellation);
             var output = parsed.InvocationConfiguration.Output;
             output.WriteLine(made.Code);

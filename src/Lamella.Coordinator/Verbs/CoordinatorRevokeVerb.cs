@@ -15,7 +15,7 @@ internal static class CoordinatorRevokeVerb
         {
             using var client = CoordinatorVerb.CreateClient(parsed.GetRequiredValue(folder));
             var name = parsed.GetRequiredValue(site);
-            await client.PostAsync<bool>("removals", new RemovalRequest(name, parsed.GetRequiredValue(reason)), cancellation);
+            await client.RevokeAsync(new RemovalRequest(name, parsed.GetRequiredValue(reason)), cancellation);
             parsed.InvocationConfiguration.Output.WriteLine(
                 $"{name} is revoked. To admit it again, create a new join code: ./lamella coordinator "
                 + $"invite {ShellWord.Quote(parsed.GetRequiredValue(folder))} {name}");

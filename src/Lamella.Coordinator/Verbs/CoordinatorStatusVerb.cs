@@ -13,7 +13,7 @@ internal static class CoordinatorStatusVerb
         command.SetAction(async (parsed, cancellation) =>
         {
             using var client = CoordinatorVerb.CreateClient(parsed.GetRequiredValue(folder));
-            var view = await client.GetAsync<FederationView>("status", cancellation);
+            var view = await client.GetFederationAsync(cancellation);
             if (parsed.GetValue(json))
                 VerbJson.Write(view, parsed.InvocationConfiguration.Output);
             else

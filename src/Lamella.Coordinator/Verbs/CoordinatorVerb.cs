@@ -17,6 +17,14 @@ public static class CoordinatorVerb
         CoordinatorHealthVerb.Create(),
     };
 
+    /// <param name="other">A verb of another project, such as the console's.</param>
+    public static Command Create(Command other)
+    {
+        var command = Create();
+        command.Add(other);
+        return command;
+    }
+
     public static Argument<string> Folder() => new("folder") { Description = "The coordinator's folder." };
 
     /// <summary>Creates a client for the running coordinator.</summary>

@@ -17,6 +17,9 @@ public static class DossierWriter
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
+    /// <summary>Builds the page without writing a file.</summary>
+    public static XElement BuildPage(DossierSubject subject) => DossierPage.Of(DossierBuilder.Make(subject));
+
     /// <summary>Writes both files atomically, replacing existing ones.</summary>
     /// <param name="subject">What the dossier describes.</param>
     /// <param name="folder">The output folder; created if missing.</param>

@@ -25,8 +25,8 @@ public sealed partial class CaseBookFiles(string folder)
     /// <summary>Gets the names of the page's files that do not depend on the cases.</summary>
     public static ImmutableArray<string> Viewer { get; } =
     [
-        CasesJob.Page, "viewer.css", "viewer.js", "elements.js", "case-list.js", "slide-view.js", "proof.js", "openseadragon.min.js",
-        "openseadragon-license.txt",
+        CasesJob.Page, StyleSheet.Name, "viewer.css", "viewer.js", "elements.js", "case-list.js", "slide-view.js", "proof.js",
+        "openseadragon.min.js", "openseadragon-license.txt",
     ];
 
     /// <summary>Gets whether the folder contains a page, complete or not.</summary>

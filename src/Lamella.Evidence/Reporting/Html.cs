@@ -5,7 +5,7 @@ namespace Lamella.Evidence;
 /// <summary>Builds pages as trees, so that all text is escaped and every tag closed.</summary>
 public static class Html
 {
-    private static readonly HashSet<string> Void = ["br", "col", "hr", "meta"];
+    private static readonly HashSet<string> Void = ["br", "col", "hr", "link", "meta"];
 
     /// <summary>Creates an element. Strings become text, nulls are skipped, sequences are flattened.</summary>
     public static XElement El(string name, params object?[] content) => new(name, content);

@@ -1,23 +1,14 @@
 namespace Lamella.Evidence;
 
 /// <summary>
-/// The style of reports. The arms' colours (Okabe and Ito 2008) are distinguishable with all common forms of colour vision; marks also
-/// differ in shape. The style contains no character that XML would escape.
+/// The layout of reports, after the <see cref="StyleSheet"/>. The arms' marks differ in shape as well as in colour.
+/// The style contains no character that XML would escape.
 /// </summary>
 internal static class ReportStyle
 {
-    public const string Css = """
-        :root{--paper:#fff;--ink:#1b2430;--soft:#55606d;--rule:#d8dee5;--panel:#f5f7f9;--link:#0b5a94;
-        --federated:#0072b2;--ensemble:#00805e;--local:#c2570c;--pooled:#4a4f57;--low:#0072b2;--high:#c2570c;
-        --good:#e3f3ec;--goodink:#08573f;--bad:#fbe9e1;--badink:#8a3205;--warn:#fdf3d8;--warnink:#6a4b00;
-        --serif:Charter,'Bitstream Charter','Iowan Old Style','Source Serif 4',Georgia,'DejaVu Serif',serif;
-        --sans:system-ui,-apple-system,'Segoe UI',Roboto,'Helvetica Neue','Noto Sans','DejaVu Sans',sans-serif}
-        @media (prefers-color-scheme:dark){:root{--paper:#12171d;--ink:#e4e8ec;--soft:#a3adb8;--rule:#333c46;--panel:#1a2129;--link:#7cc0ee;
-        --federated:#56b4e9;--ensemble:#3ccb9c;--local:#f0914a;--pooled:#b9c0c8;--low:#56b4e9;--high:#f0914a;
-        --good:#12382c;--goodink:#9fe3c8;--bad:#44220f;--badink:#ffc4a3;--warn:#3a2f10;--warnink:#f3dc9c}}
-        *{box-sizing:border-box}
+    public static readonly string Css = StyleSheet.Text + """
         html{-webkit-text-size-adjust:100%;scroll-behavior:smooth}
-        body{margin:0;background:var(--paper);color:var(--ink);font:1.0625rem/1.6 var(--serif)}
+        body{font:1.0625rem/1.6 var(--serif)}
         header,main,nav,footer{max-width:54rem;margin:0 auto;padding:0 1.25rem}
         header{padding-top:3rem}
         .kicker{margin:0 0 .5rem;font:600 .8rem/1.4 var(--sans);letter-spacing:.06em;text-transform:uppercase;color:var(--federated)}
@@ -29,16 +20,11 @@ internal static class ReportStyle
         ul{margin:.6rem 0;padding-left:1.2rem}
         li{margin:.35rem 0}
         .legend li{max-width:none}
-        a{color:var(--link)}
         .byline,.small,footer{color:var(--soft);font:.9rem/1.5 var(--sans)}
         nav{display:flex;flex-wrap:wrap;gap:.3rem 1.1rem;margin-top:1.5rem;font:.9rem/1.6 var(--sans)}
         nav a{text-decoration:none;padding:.15rem 0}
         nav a:hover{text-decoration:underline}
-        .skip{position:absolute;left:-999rem}
-        .skip:focus{left:1rem;top:1rem;background:var(--paper);padding:.5rem}
         footer{margin-top:3rem;padding-bottom:3rem;border-top:1px solid var(--rule)}
-        .notice{margin:1rem 0;padding:.7rem 1rem;border-radius:.4rem;background:var(--warn);color:var(--warnink);
-        font:.95rem/1.5 var(--sans);overflow-wrap:anywhere}
         .summary h2{margin-top:1.75rem}
         .verdict{margin:.6rem 0 1.2rem;padding:1rem 1.2rem;border-radius:.5rem;border-left:.35rem solid var(--soft);background:var(--panel)}
         .verdict.better{background:var(--good);border-color:var(--goodink)}

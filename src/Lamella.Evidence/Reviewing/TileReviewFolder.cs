@@ -24,13 +24,16 @@ public sealed partial class TileReviewFolder(string folder)
     };
 
     /// <summary>Gets the names of the files in the readers' folder that do not depend on the tiles.</summary>
-    public static ImmutableArray<string> Viewer { get; } = [PageName, "review.css", "review.js"];
+    public static ImmutableArray<string> Viewer { get; } = [PageName, StyleSheet.Name, "review.css", "review.js"];
 
     /// <summary>Gets the folder that readers open.</summary>
     public string Readers => Path.Combine(folder, ReadersName);
 
     /// <summary>Gets the path of their page.</summary>
     public string Page => Path.Combine(Readers, PageName);
+
+    /// <summary>Gets whether a reader has answered.</summary>
+    public bool HasAnswers => File.Exists(AnswersFile);
 
     private string KeyFile => Path.Combine(folder, KeyName);
 
@@ -56,12 +59,24 @@ public sealed partial class TileReviewFolder(string folder)
     {
         var key = ReadKey();
         List<TileAnswers> added = [.. files.Select(file => ReadAnswers(file, key))];
+        Add(added);
+        return added;
+    }
 
+    /// <summary>Saves a reader's answers; they replace earlier ones under the same name.</summary>
+    /// <exception cref="LamellaException">They belong to other tiles.</exception>
+    public void Save(TileAnswers answers) => Add([answers.Fits(ReadKey()) ? answers
+        : throw new LamellaException(ErrorCodes.UsageWrong, "The answers are about other tiles.", "Reload the page.")]);
+
+    /// <summary>Reads a reader's answers; null before the first.</summary>
+    public TileAnswers? Find(string reader) => ReadAnswers().Find(a => a.Reader.Equals(reader, StringComparison.OrdinalIgnoreCase));
+
+    private void Add(List<TileAnswers> added)
+    {
         // These rest on the answers.
         File.Delete(TissuesFile);
         JsonFile.Replace(AnswersFile, ReadAnswers().Concat(added).GroupBy(a => a.Reader, StringComparer.OrdinalIgnoreCase)
             .Select(own => own.Last() with { Reader = own.Key }), Json);
-        return added;
     }
 
     private TileAnswers ReadAnswers(string file, TileKey key)

@@ -46,7 +46,8 @@ internal sealed class MaskedRegression(StudyProtocol protocol, LbfgsSpec spec, M
 
         // In the outcome's own numbers, first steps would be too short to tell curvature from jitter.
         var start = GetFirstWeights(0);
-        optimiser.Apply([.. current.ToArray().Select((weight, i) => (float)((weight - start[i]) / Unit))], descent, [], remembered, current);
+        optimiser.Apply([.. current.ToArray().Select((weight, i) => (float)((weight - start[i]) / Unit))], descent, [], remembered,
+            current);
         for (var i = 0; i < Size; i++)
             current[i] = (float)(start[i] + (current[i] * Unit));
         return true;

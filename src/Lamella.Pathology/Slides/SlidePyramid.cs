@@ -16,33 +16,33 @@ public sealed record SlidePyramid(int Width, int Height, int Levels, double Scal
 
     static SlidePyramid() => VipsLibrary.Prepare();
 
+    /// <summary>Gets the pyramid of a slide.</summary>
+    /// <param name="scale">Level-0 pixels for one pixel of the finest level; at least 1.</param>
+    public static SlidePyramid Of(ISlide slide, double scale)
+    {
+        int width = (int)Math.Ceiling(slide.Info.Width / scale), height = (int)Math.Ceiling(slide.Info.Height / scale);
+        return new(width, height, 1 + (int)Math.Ceiling(Math.Log2(Math.Max(1, Math.Max(width, height) / (double)Side))), scale);
+    }
+
     /// <summary>Writes the images; keeps those that exist.</summary>
     /// <param name="scale">Level-0 pixels for one pixel of the finest level; at least 1.</param>
     /// <exception cref="SlideException">The slide is unreadable.</exception>
     public static SlidePyramid Write(ISlide slide, double scale, string folder, CancellationToken cancellation = default)
     {
-        int width = (int)Math.Ceiling(slide.Info.Width / scale), height = (int)Math.Ceiling(slide.Info.Height / scale);
-        var levels = 1 + (int)Math.Ceiling(Math.Log2(Math.Max(1, Math.Max(width, height) / (double)Side)));
-        var usable = PyramidCheck.UsableLevels(slide);
-        var images = from level in Enumerable.Range(0, levels)
-                     let reduced = 1 << (levels - 1 - level)
-                     let columns = (width + reduced - 1) / reduced
-                     let rows = (height + reduced - 1) / reduced
-                     from row in Enumerable.Range(0, (rows + Side - 1) / Side)
-                     from column in Enumerable.Range(0, (columns + Side - 1) / Side)
-                     select (Path: Path.Combine(folder, $"{level}", $"{column}_{row}.jpg"), Step: scale * reduced, X: column * Side,
-                         Y: row * Side, Width: Math.Min(Side, columns - (column * Side)), Height: Math.Min(Side, rows - (row * Side)));
+        var (pyramid, usable) = (Of(slide, scale), PyramidCheck.UsableLevels(slide));
+        var images = from level in Enumerable.Range(0, pyramid.Levels)
+                     let size = pyramid.SizeOf(level)
+                     from row in Enumerable.Range(0, (size.Rows + Side - 1) / Side)
+                     from column in Enumerable.Range(0, (size.Columns + Side - 1) / Side)
+                     select (Path: Path.Combine(folder, $"{level}", $"{column}_{row}.jpg"), Level: level, Column: column, Row: row);
         Parallel.ForEach(images.Where(i => !File.Exists(i.Path)),
             new ParallelOptions { MaxDegreeOfParallelism = Math.Min(2, Environment.ProcessorCount), CancellationToken = cancellation },
-            () => new RegionReader(slide, usable, Fidelity.Overview),
-            (image, _, reader) =>
+            () => new RegionReader(slide, usable, Fidelity.Overview), (image, _, reader) =>
             {
-                Save(image.Path, ReadRegion(slide, reader, image.X * image.Step, image.Y * image.Step, image.Width * image.Step,
-                    image.Height * image.Step, image.Width, image.Height), Quality);
+                Save(image.Path, pyramid.Render(slide, reader, image.Level, image.Column, image.Row)!);
                 return reader;
-            },
-            static _ => { });
-        return new SlidePyramid(width, height, levels, scale);
+            }, static _ => { });
+        return pyramid;
     }
 
     /// <summary>Writes a square of a slide as an image of its own.</summary>
@@ -51,7 +51,29 @@ public sealed record SlidePyramid(int Width, int Height, int Levels, double Scal
     /// <param name="side">Its side in level-0 pixels.</param>
     /// <param name="pixels">Pixels on each side of the image.</param>
     public static void WriteSquare(ISlide slide, double x, double y, double side, int pixels, string path) =>
-        Save(path, ReadRegion(slide, new RegionReader(slide, slide.Levels.Count, Fidelity.Overview), x, y, side, side, pixels, pixels), 85);
+        Save(path, RenderSquare(slide, x, y, side, pixels));
+
+    /// <summary>Renders a square of a slide as JPEG.</summary>
+    internal static byte[] RenderSquare(ISlide slide, double x, double y, double side, int pixels) =>
+        Encode(ReadRegion(slide, new RegionReader(slide, slide.Levels.Count, Fidelity.Overview), x, y, side, side, pixels, pixels), 85);
+
+    /// <summary>Renders one image as JPEG; null if the pyramid has none at that place.</summary>
+    internal byte[]? Render(ISlide slide, RegionReader reader, int level, int column, int row)
+    {
+        if (level < 0 || level >= Levels || column < 0 || row < 0)
+            return null;
+        var (size, x, y, step) = (SizeOf(level), (long)column * Side, (long)row * Side, Scale * (1 << (Levels - 1 - level)));
+        var (width, height) = ((int)Math.Clamp(size.Columns - x, 0, Side), (int)Math.Clamp(size.Rows - y, 0, Side));
+        return width == 0 || height == 0 ? null
+            : Encode(ReadRegion(slide, reader, x * step, y * step, width * step, height * step, width, height), Quality);
+    }
+
+    /// <summary>Gets the pixels across and down a level.</summary>
+    private (int Columns, int Rows) SizeOf(int level)
+    {
+        var reduced = 1 << (Levels - 1 - level);
+        return ((Width + reduced - 1) / reduced, (Height + reduced - 1) / reduced);
+    }
 
     /// <summary>Reads a rectangle. What lies beyond the slide is white.</summary>
     private static RgbImage ReadRegion(ISlide slide, RegionReader reader, double x, double y, double width, double height, int columns,
@@ -69,12 +91,12 @@ public sealed record SlidePyramid(int Width, int Height, int Levels, double Scal
         return image;
     }
 
-    private static void Save(string path, RgbImage picture, int quality)
+    private static void Save(string path, byte[] picture) => DurableFile.Replace(path, stream => stream.Write(picture));
+
+    private static byte[] Encode(RgbImage picture, int quality)
     {
-        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
         using var raw = Image.NewFromMemory(picture.Pixels, picture.Width, picture.Height, 3, Enums.BandFormat.Uchar);
         using var image = raw.Copy(interpretation: Enums.Interpretation.Srgb);
-        var bytes = image.JpegsaveBuffer(q: quality, keep: Enums.ForeignKeep.None);
-        DurableFile.Replace(path, stream => stream.Write(bytes));
+        return image.JpegsaveBuffer(q: quality, keep: Enums.ForeignKeep.None);
     }
 }

@@ -31,6 +31,9 @@ public sealed class SiteAdministration(
     internal Task<DossierHistory> GetHistoryAsync(string study) =>
         site.RunAsync(agent => StudyHistory.Read(agent.View, agent.RequireStudy(study), id, folder));
 
+    /// <summary>Gets the approval that waits for a second person; null for none.</summary>
+    internal StudyAnswer? FindFirstApproval(string study) => approvals.FindFirst(study);
+
     /// <summary>Approves, rejects or revokes a study.</summary>
     /// <param name="account">The caller's account on this machine.</param>
     /// <returns>Whether the answer is in force; false when a second person must approve.</returns>
@@ -163,5 +166,17 @@ public sealed class SiteAdministration(
             new CohortExclusion(request.Patient, request.By, request.Reason, time.GetUtcNow()), cancellation);
         log.CohortChanged(cohort.Name);
         return cohort;
+    }
+
+    /// <summary>Excludes a patient, in whichever cohorts they are.</summary>
+    /// <exception cref="LamellaException">No cohort contains the patient, or the patient is excluded already.</exception>
+    internal async Task<bool> WithdrawAsync(Withdrawal request, CancellationToken cancellation)
+    {
+        var cohort = (await cohorts.ContainingAsync(request.Patient, cancellation)) is [var first, ..] ? first
+            : new CohortStore(folder).List().FirstOrDefault(c => c.Exclusions.Any(e => e.Patient == request.Patient))
+                ?? throw new LamellaException(ErrorCodes.RequestRefused, "No readable cohort of this hospital has a patient with that id.",
+                    "Write the id as in the table, with leading zeros.");
+        await ExcludePatientAsync(new ExclusionRequest(cohort.Name, request.Patient, request.By, request.Reason), cancellation);
+        return true;
     }
 }

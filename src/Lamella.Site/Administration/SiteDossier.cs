@@ -39,11 +39,11 @@ public sealed record SiteDossier(SiteId Site, SiteStudy Study, StudyReview Revie
     /// <summary>Lists the requested figures that the policy does not allow; an approval must leave them out.</summary>
     public IEnumerable<string> ListForbiddenMetrics() => Study.Metrics.Except(ReadPolicy().Metrics);
 
-    private StudyProtocol ReadProtocol() => ProtocolEncoding.Decode(Encoding.UTF8.GetBytes(Study.Protocol));
+    private StudyProtocol ReadProtocol() => Study.ReadProtocol();
 
     private SitePolicy ReadPolicy() => PolicyReader.ParseOrThrow(Review.Policy, SiteFolder.PolicyName);
 
-    private DossierSubject ToSubject(DateTimeOffset now) => new()
+    internal DossierSubject ToSubject(DateTimeOffset now) => new()
     {
         Protocol = ReadProtocol(),
         Purpose = Review.Purpose,

@@ -28,4 +28,12 @@ public sealed record StudyAnswer
 
     /// <summary>Gets the hash of the <see cref="StudyReview"/> that the person read.</summary>
     public string Dossier { get; init; } = "";
+
+    /// <summary>Gets when an approval ends whose last day is given; null for no end.</summary>
+    /// <exception cref="LamellaException">The day is in the past.</exception>
+    internal static long? GetExpiry(DateOnly? lastDay, TimeProvider time) => lastDay is not { Year: < 9999 } day ? null
+        : day < DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime)
+            ? throw new LamellaException(ErrorCodes.UsageWrong, $"The date {day:yyyy-MM-dd} is in the past.",
+                "Choose a later day. To revoke an approval: ./lamella site revoke FOLDER STUDY --by NAME --reason WHY")
+            : new DateTimeOffset(day.AddDays(1), TimeOnly.MinValue, TimeSpan.Zero).ToUnixTimeMilliseconds();
 }

@@ -114,6 +114,10 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
         return true;
     }
 
+    /// <summary>Gets the approval that waits for a second person; null for none.</summary>
+    internal StudyAnswer? FindFirst(string study) =>
+        JsonFile.Read<FirstApproval>(FirstFile(study), Json) is { } first ? first.Answer with { By = first.By, Role = first.Role } : null;
+
     /// <summary>Gets the reason why earlier releases or the privacy budget forbid a study; null if they do not.</summary>
     internal async Task<JobRefusal?> FindReleaseConflictAsync(StudyState study, SiteCohort cohort, CancellationToken cancellation)
     {

@@ -17,6 +17,6 @@ public sealed class LocalExecutor(WorkerCommand command, WorkerSandbox confineme
         var limits = Limits(spec);
         var watch = confinement.IsActive ? new DiskMonitor(job.OutFolder, limits.MaxDiskBytes, DiskCheck.GetFreeBytes) : null;
         var process = await WorkerProcess.StartAsync(confinement.StartOf(command, job, site, cores, limits), watch);
-        return new WorkerClient(process, job.FullName, (spec as RunJob)?.Data, cores, confinement.IsActive ? limits : null, time);
+        return new WorkerClient(process, job.FullName, spec.Session, cores, confinement.IsActive ? limits : null, time);
     }
 }

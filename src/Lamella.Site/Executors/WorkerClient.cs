@@ -3,7 +3,7 @@ namespace Lamella.Site;
 /// <summary>Sends jobs to one worker, and ends it when it breaks a rule.</summary>
 /// <param name="process">The worker; this object disposes it.</param>
 /// <param name="folder">The job folder that it was started for.</param>
-/// <param name="data">The site's data that the worker has read for a run.</param>
+/// <param name="data">The <see cref="JobSpec.Session"/> of its first job.</param>
 /// <param name="cores">Maximum number of processors; null for all.</param>
 /// <param name="limits">The worker's limits; null without a sandbox.</param>
 internal sealed class WorkerClient(IWorkerProcess process, string folder, string? data, int? cores, WorkerLimits? limits, TimeProvider time)
@@ -14,8 +14,8 @@ internal sealed class WorkerClient(IWorkerProcess process, string folder, string
 
     private readonly Lazy<Task> end = new(() => process.DisposeAsync().AsTask());
 
-    public bool CanRun(JobFolder job, RunJob spec, int? allowedCores) =>
-        process.IsRunning && (job.FullName, spec.Data, allowedCores) == (folder, data, cores);
+    public bool CanRun(JobFolder job, string session, int? allowedCores) =>
+        process.IsRunning && (job.FullName, session, allowedCores) == (folder, data, cores);
 
     public async Task<JobOutcome> RunAsync(JobFolder job, Action<JobProgress> progress, CancellationToken cancellation)
     {

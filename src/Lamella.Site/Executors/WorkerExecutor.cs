@@ -38,7 +38,7 @@ public abstract class WorkerExecutor : IExecutor
         cancellation = either.Token;
         if (Sandbox.GetBlockingFault(AllowsUnconfinedWork()) is { } fault)
             throw fault;
-        if (job.ReadJob() is not RunJob run)
+        if (job.ReadJob().Session is not { } session)
         {
             await using var alone = await StartAsync(job);
             return await alone.RunAsync(job, progress, cancellation);
@@ -48,7 +48,7 @@ public abstract class WorkerExecutor : IExecutor
         try
         {
             // A worker sees only the files of its cohort, and keeps the processors that it was started with.
-            if (workers.GetValueOrDefault(job.FullName) is not { } worker || !worker.CanRun(job, run, Cores()))
+            if (workers.GetValueOrDefault(job.FullName) is not { } worker || !worker.CanRun(job, session, Cores()))
             {
                 await EndWorkersAsync(KeepsWorkers ? job : null);
                 workers[job.FullName] = worker = await StartAsync(job);

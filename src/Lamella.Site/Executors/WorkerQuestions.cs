@@ -16,20 +16,28 @@ public sealed class WorkerQuestions(IExecutor executor, string folder)
         var job = new JobFolder(Path.Combine(folder, Prefix + RandomNumberGenerator.GetHexString(16, lowercase: true)));
         try
         {
-            job.WriteJob(question, ImmutableDictionary<string, string>.Empty);
-            return await executor.RunAsync(job, progress ?? (_ => { }), cancellation) switch
-            {
-                JobCompleted done when read(done.Result) is { } answer => answer,
-                JobRejected { Reason: var why } => throw new LamellaException(why.Code, why.Fault, why.Remedy),
-                var other => throw new LamellaException(
-                    ErrorCodes.WorkerDied, "The worker did not answer: "
-                        + $"{(other is WorkerCrashed died ? died.Cause : "it returned an invalid result")}.", executor.CrashRemedy),
-            };
+            return await AskAsync(executor, job, question, read, progress, cancellation);
         }
         finally
         {
             job.DeleteUnexpectedFiles();
             DurableFile.Delete(job.FullName);
         }
+    }
+
+    /// <summary>Runs a job in a folder that stays, so that its worker can stay too. One call at a time for a folder.</summary>
+    internal static async Task<T> AskAsync<T>(IExecutor executor, JobFolder job, JobSpec question, Func<JobResult, T?> read,
+        Action<JobProgress>? progress, CancellationToken cancellation)
+        where T : class
+    {
+        job.WriteJob(question, ImmutableDictionary<string, string>.Empty);
+        return await executor.RunAsync(job, progress ?? (_ => { }), cancellation) switch
+        {
+            JobCompleted done when read(done.Result) is { } answer => answer,
+            JobRejected { Reason: var why } => throw new LamellaException(why.Code, why.Fault, why.Remedy),
+            var other => throw new LamellaException(
+                ErrorCodes.WorkerDied, "The worker did not answer: "
+                    + $"{(other is WorkerCrashed died ? died.Cause : "it returned an invalid result")}.", executor.CrashRemedy),
+        };
     }
 }

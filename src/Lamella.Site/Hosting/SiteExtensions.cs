@@ -25,7 +25,7 @@ public static class SiteExtensions
         services.AddSingleton<SiteHost>().AddHostedService(s => s.GetRequiredService<SiteHost>());
         services.AddSingleton<ISiteAccess>(s => s.GetRequiredService<SiteHost>())
             .AddSingleton(s => s.GetRequiredService<SiteHost>().StudyPurger);
-        services.AddSingleton<SiteDossiers>();
+        services.AddSingleton<SiteDossiers>().AddDesk();
         services.AddHealthChecks().AddCheck<SiteHealthCheck>("site");
         return services;
     }
@@ -36,22 +36,25 @@ public static class SiteExtensions
             s.GetRequiredService<ISiteAccess>(), s.GetRequiredService<SiteIdentity>().Site, s.GetRequiredService<SiteFolder>(),
             s.GetRequiredService<SiteWorker>(), s.GetRequiredService<TimeProvider>()));
 
-    /// <summary>Maps the routes for the site's administrators.</summary>
+    /// <summary>Maps the routes for the site's administrators; console and viewer reach some of them.</summary>
     public static void MapSite(this IEndpointRouteBuilder routes)
     {
-        routes.MapGet("/status", (SiteHost site) => site.GetStatusAsync());
+        var console = routes.MapForGuest(GuestSocket.Console);
+        console.MapDesk();
+        routes.MapForGuest(GuestSocket.Viewer).MapViewer();
+        console.MapGet("/status", (SiteHost site) => site.GetStatusAsync());
         routes.MapGet("/ledger", async (SiteHost site) => Results.Stream(await site.ExportLedgerAsync()));
-        routes.MapGet("/egress", (SiteHost site) => site.CheckEgressAsync());
+        console.MapGet("/egress", (SiteHost site) => site.CheckEgressAsync());
         routes.MapGet("/metrics", (SiteHost site) => Results.Text(site.Metrics.Write(), PrometheusPage.ContentType));
         routes.MapHealthChecks("/health");
-        routes.MapPost("/pause", (PauseRequest request, SiteAdministration people) => people.PauseAsync(request));
+        console.MapPost("/pause", (PauseRequest request, SiteAdministration people) => people.PauseAsync(request));
         routes.MapPost("/reviews", (ReviewRequest request, SiteAdministration people, CancellationToken cancellation) =>
             people.ReviewAsync(request, cancellation));
         routes.MapPost("/dossiers", (ReviewRequest request, SiteDossiers dossiers, CancellationToken cancellation) =>
             dossiers.CreateAsync(request, cancellation));
         routes.MapPost("/checks",
             (CheckRequest request, SiteAdministration people, CancellationToken cancellation) => people.CheckAsync(request, cancellation));
-        routes.MapPost("/answers", (StudyAnswer answer, SiteAdministration people, HttpContext call) =>
+        console.MapPost("/answers", (StudyAnswer answer, SiteAdministration people, HttpContext call) =>
             people.AnswerAsync(answer, LocalCaller.AccountOf(call), call.RequestAborted));
         routes.MapPost("/explanations", (ExplainRequest request, SiteAdministration people, HttpContext call) =>
             people.ExplainAsync(request, LocalCaller.AccountOf(call), call.RequestAborted));
@@ -59,9 +62,9 @@ public static class SiteExtensions
         routes.MapPost("/tile-counts", (TileCountsRequest request, SiteAdministration people) => people.GetTileCountsAsync(request));
         routes.MapPost("/tile-releases", (TileCountsRequest request, SiteAdministration people, HttpContext call) =>
             people.SendTileCountsAsync(request, LocalCaller.AccountOf(call)));
-        routes.MapPost("/purges", (PurgeRequest request, SiteAdministration people, HttpContext call) =>
+        console.MapPost("/purges", (PurgeRequest request, SiteAdministration people, HttpContext call) =>
             people.PurgeAsync(request, LocalCaller.AccountOf(call), CancellationToken.None));
-        routes.MapPost("/roll-calls", (RollCallRequest request, SiteRollCalls calls, HttpContext call) =>
+        console.MapPost("/roll-calls", (RollCallRequest request, SiteRollCalls calls, HttpContext call) =>
             calls.CallAsync(request, LocalCaller.AccountOf(call)));
         routes.MapPost("/cohorts", (CohortRequest request, SiteAdministration people, CancellationToken cancellation) =>
             people.AddCohortAsync(request, cancellation));

@@ -95,6 +95,16 @@ public sealed class SiteFolder
 
     public string Cohorts => Path.Combine(folder, "cohorts");
 
+    /// <summary>Gets the folder of the maps that were written in the console.</summary>
+    internal string Maps => Path.Combine(folder, "maps");
+
+    /// <summary>Gets the folder of the slide stores that were extracted from the console.</summary>
+    internal string Stores => Path.Combine(folder, "stores");
+
+    /// <summary>Gets the folder in which the viewer has everything of a study.</summary>
+    internal string ViewerOf(string protocolSha256) =>
+        Path.Combine(new GuestSocket(GuestSocket.Viewer, folder).Folder, JobNameOf(protocolSha256));
+
     /// <summary>Gets the register of released sums over patients.</summary>
     public string Releases => Path.Combine(folder, "releases.json");
 

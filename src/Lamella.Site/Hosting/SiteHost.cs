@@ -110,6 +110,14 @@ public sealed class SiteHost : BackgroundService, ISiteAccess, ISiteConnectionEv
     public Task<Stream> ExportLedgerAsync() =>
         LedgerText.ExportAsync(components.Folder.CreateExportFile(), (from, most) => RunAsync(a => a.ReadLedger(from, most).ToList()));
 
+    /// <summary>Downloads a model or its totals into a file.</summary>
+    internal async Task DownloadAsync(string sha256, string path, StudyProtocol protocol, CancellationToken cancellation)
+    {
+        var part = path + DurableFile.TemporaryExtension;
+        await gate.DownloadAsync(sha256, part, UpdateLayout.GetMaxModelBytes(protocol), cancellation);
+        File.Move(part, path, overwrite: true);
+    }
+
     public Task<Head> GetHeadAsync() => mailbox.RunAsync(() => agent.Head);
 
     public void OnConnected()

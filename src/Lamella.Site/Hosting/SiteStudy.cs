@@ -24,6 +24,16 @@ public sealed record SiteStudy(
     /// <summary>Gets whether the current attempt waits for another approval of this hospital.</summary>
     public bool NeedsNewApproval { get; init; }
 
+    public string Title { get; init; } = "";
+
+    /// <summary>Gets the hospital's last answer; null before the first.</summary>
+    public StudyAnswerKind? Answer { get; init; }
+
+    /// <summary>Gets whether the viewer can show the hospital's cases with a finished model of the study.</summary>
+    public bool HasCases { get; init; }
+
+    internal StudyProtocol ReadProtocol() => ProtocolEncoding.Decode(Encoding.UTF8.GetBytes(Protocol));
+
     internal static SiteStudy Of(SiteComponents site, SiteAgent agent, StudyState study, DateTimeOffset now) => new(
         study.Study,
         study.Protocol.Study,
@@ -42,6 +52,15 @@ public sealed record SiteStudy(
     {
         Disclosure = Federation.Disclosure.Describe(study.Protocol, Federation.Disclosure.ForHospital),
         Attempt = study.Runs.Any(agent.View.OpenRuns.Contains) ? AttemptRules.Describe(study, [site.Identity.Site]) : null,
+        Title = study.Protocol.Title,
+        Answer = study.Answers.GetValueOrDefault(site.Identity.Site) switch
+        {
+            StudyApproved => StudyAnswerKind.Approve,
+            StudyRefused => StudyAnswerKind.Refuse,
+            ApprovalRevoked => StudyAnswerKind.Revoke,
+            _ => null,
+        },
+        HasCases = ViewerJobs.FindRun(agent.View, study, site.Folder) is not null,
         NeedsNewApproval = AttemptRules.GetUncoveredReason(study, site.Identity.Site) is not null,
     };
 }

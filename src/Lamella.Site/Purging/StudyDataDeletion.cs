@@ -61,7 +61,8 @@ public sealed class StudyDataDeletion(SiteFolder folder, WorkerIncidentLog log, 
         // Deleting the job folder deletes everything in it.
         var jobs = folder.JobsOf(proof.Study);
         foreach (var file in parts.SelectMany(p => p.Files).Select(f => f.FullName)
-            .Where(f => !f.StartsWith(jobs + Path.DirectorySeparatorChar, StringComparison.Ordinal)).Append(jobs))
+            .Where(f => !f.StartsWith(jobs + Path.DirectorySeparatorChar, StringComparison.Ordinal)).Append(jobs)
+            .Append(folder.ViewerOf(proof.Study)))
             DurableFile.Delete(file);
         log.DeleteStudy(proof.Study);
         proof = SearchForTraces(proof, hashes, remaining);
@@ -82,6 +83,7 @@ public sealed class StudyDataDeletion(SiteFolder folder, WorkerIncidentLog log, 
         yield return ("models of the hospital alone", Take(job.LocalFolder));
         yield return ("updates to be sent", Take(Path.Combine(job.FullName, JobFolder.Updates)));
         yield return ("orders, scores and other files of work", Take(job.FullName));
+        yield return ("models, results and tiles of the viewer", [.. Below(new DirectoryInfo(folder.ViewerOf(study)))]);
         yield return ("records of the cohort that was used",
             [.. new DirectoryInfo(folder.Studies) is { Exists: true } studies ? studies.EnumerateFiles(study + ".*") : []]);
 
@@ -161,7 +163,8 @@ public sealed class StudyDataDeletion(SiteFolder folder, WorkerIncidentLog log, 
     {
         try
         {
-            return search.IsIn(name) || (file.LinkTarget is null && search.IsIn(file));
+            // Sockets and locks are empty, and cannot be opened.
+            return search.IsIn(name) || (LengthOf(file) > 0 && search.IsIn(file));
         }
         catch (Exception fault) when (fault is FileNotFoundException or DirectoryNotFoundException)
         {
@@ -172,6 +175,7 @@ public sealed class StudyDataDeletion(SiteFolder folder, WorkerIncidentLog log, 
     /// <summary>Lists the hospital's tables and bags in the site's folder, which belong to no study.</summary>
     private IEnumerable<string> DataOf()
     {
+        yield return folder.Stores;
         foreach (var cohort in new CohortStore(folder).List())
         {
             var map = cohort.ToMap();

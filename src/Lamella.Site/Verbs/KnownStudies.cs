@@ -19,7 +19,7 @@ internal static class KnownStudies
         using var client = new LocalClient(place.Socket, "");
         if (await client.IsRunningAsync(cancellation))
         {
-            var status = await client.GetAsync<SiteStatus>("status", cancellation);
+            var status = await client.GetSiteAsync(cancellation);
             return [
                 .. status.Studies.Where(s => IsOpen(s.Status) && (!isApproved || s.WhyNot is null))
                     .Select(s => ProtocolEncoding.Decode(Encoding.UTF8.GetBytes(s.Protocol)))];

@@ -33,12 +33,10 @@ internal static class SiteApproveVerb
         };
         command.SetAction(async (parsed, cancellation) =>
         {
-            if (parsed.GetValue(expires) is { } last && last < DateOnly.FromDateTime(TimeProvider.System.GetUtcNow().UtcDateTime))
-                throw new LamellaException(ErrorCodes.UsageWrong, $"The date {last:yyyy-MM-dd} is in the past.",
-                    "Choose a later day for --until. To revoke an approval: ./lamella site revoke FOLDER STUDY --by NAME --reason WHY");
+            var end = StudyAnswer.GetExpiry(parsed.GetValue(expires), TimeProvider.System);
             var (place, output) = (parsed.GetRequiredValue(folder), parsed.InvocationConfiguration.Output);
             using var client = SiteVerb.Ask(place);
-            var status = await client.GetAsync<SiteStatus>("status", cancellation);
+            var status = await client.GetSiteAsync(cancellation);
             var asked = SiteVerb.StudyNamed(status, parsed.GetRequiredValue(study));
             var review = await client.PostAsync<StudyReview>("reviews", new ReviewRequest(asked.Study, parsed.GetRequiredValue(cohort)),
                 cancellation);
@@ -49,8 +47,7 @@ internal static class SiteApproveVerb
                 By = parsed.GetRequiredValue(by),
                 Role = parsed.GetRequiredValue(role),
                 Metrics = Allowed(asked, parsed.GetValue(without) ?? []),
-                Expires = parsed.GetValue(expires) is { } day
-                    ? new DateTimeOffset(day.AddDays(1), TimeOnly.MinValue, TimeSpan.Zero).ToUnixTimeMilliseconds() : null,
+                Expires = end,
                 Cohort = review.Cohort,
                 Dossier = parsed.GetValue(dossier) ?? review.Hash,
             };
@@ -65,7 +62,7 @@ internal static class SiteApproveVerb
             }
 
             // A1 answer
-            output.WriteLine(await client.PostAsync<bool>("answers", answer, cancellation)
+            output.WriteLine(await client.AnswerAsync(answer, cancellation)
                 ? $"Approved: {status.Site} takes part. You can revoke this at any time: ./lamella site revoke "
                     + $"{ShellWord.Quote(place)} {asked.Name} --by NAME --reason WHY"
                 : "First approval saved. This hospital's policy requires two people: another person must approve the same, with their own "

@@ -20,7 +20,7 @@ internal static class SiteCheckVerb
         {
             var (place, output) = (parsed.GetRequiredValue(folder), parsed.InvocationConfiguration.Output);
             using var client = SiteVerb.Ask(place);
-            var asked = SiteVerb.StudyNamed(await client.GetAsync<SiteStatus>("status", cancellation), parsed.GetRequiredValue(study));
+            var asked = SiteVerb.StudyNamed(await client.GetSiteAsync(cancellation), parsed.GetRequiredValue(study));
             output.WriteLine($"Study {asked.Name} ({Readable.Hash(asked.Study)}) on cohort '{parsed.GetRequiredValue(cohort)}'");
             var result = await client.PostAsync<StudyCheck>("checks",
                 new CheckRequest(asked.Study, parsed.GetRequiredValue(cohort), !parsed.GetValue(quiet)), cancellation);

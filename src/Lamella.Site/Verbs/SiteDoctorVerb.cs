@@ -67,7 +67,7 @@ internal static class SiteDoctorVerb
         if (!SiteIdentity.Exists(Path.Combine(folder, SiteFolder.IdentityName)))
             return null;
         using var client = SiteVerb.Ask(folder);
-        return await client.GetAsync<SiteStatus>("status", cancellation);
+        return await client.GetSiteAsync(cancellation);
     }
 
     /// <summary>Gets the coordinator's address and authority from the site's folder, or the given address before joining.</summary>

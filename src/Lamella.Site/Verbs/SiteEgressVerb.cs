@@ -76,7 +76,7 @@ internal static class SiteEgressVerb
         var place = SiteVerb.Open(folder);
         using var client = SiteVerb.Ask(folder);
         if (ledger is null && await client.IsRunningAsync(cancellation))
-            return await client.GetAsync<EgressAuditResult>("egress", cancellation);
+            return await client.VerifyEgressAsync(cancellation);
         return OfflineEgressAudit.Run(place, ledger);
     }
 

@@ -12,7 +12,7 @@ internal static class SiteHealthVerb
         try
         {
             using var client = SiteVerb.Ask(folder);
-            var status = await client.GetAsync<SiteStatus>("status", cancellation);
+            var status = await client.GetSiteAsync(cancellation);
             return new HealthReport(status.Site, status.Health);
         }
         catch (LamellaException fault)

@@ -23,7 +23,7 @@ internal static class SiteReviewVerb
         {
             var place = parsed.GetRequiredValue(folder);
             using var client = SiteVerb.Ask(place);
-            var asked = SiteVerb.StudyNamed(await client.GetAsync<SiteStatus>("status", cancellation), parsed.GetRequiredValue(study));
+            var asked = SiteVerb.StudyNamed(await client.GetSiteAsync(cancellation), parsed.GetRequiredValue(study));
             var dossier = await client.PostAsync<SiteDossier>("dossiers", new ReviewRequest(asked.Study, parsed.GetRequiredValue(cohort)),
                 cancellation);
             var files = dossier.Write(parsed.GetRequiredValue(output), TimeProvider.System.GetUtcNow());

@@ -75,7 +75,7 @@ internal static class SiteRollCallVerb
         output.WriteLine($"   ./lamella site roll-call {ShellWord.Quote(folder)} --confirm \"TWELVE WORDS\" --by NAME");
     }
 
-    private static string Describe(KeyStatus status) => status switch
+    public static string Describe(KeyStatus status) => status switch
     {
         KeyStatus.Confirmed => "confirmed",
         KeyStatus.KeyChanged => "key changed since confirmation",

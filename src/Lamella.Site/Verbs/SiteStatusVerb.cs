@@ -14,7 +14,7 @@ internal static class SiteStatusVerb
         command.SetAction(async (parsed, cancellation) =>
         {
             using var client = SiteVerb.Ask(parsed.GetRequiredValue(folder));
-            var status = await client.GetAsync<SiteStatus>("status", cancellation);
+            var status = await client.GetSiteAsync(cancellation);
             if (parsed.GetValue(json))
                 VerbJson.Write(status, parsed.InvocationConfiguration.Output);
             else

@@ -34,6 +34,15 @@ public static class SiteVerb
         SiteDoctorVerb.Create(),
     };
 
+    /// <param name="others">Verbs of other projects, such as the console's.</param>
+    public static Command Create(IEnumerable<Command> others)
+    {
+        var command = Create();
+        foreach (var verb in others)
+            command.Add(verb);
+        return command;
+    }
+
     internal static Argument<string> Folder() => new("folder") { Description = "The site's folder." };
 
     internal static Argument<string> Study() =>
@@ -98,7 +107,7 @@ public static class SiteVerb
         using var client = Ask(folder);
         if (await client.IsRunningAsync(cancellation))
         {
-            var found = StudyNamed(await client.GetAsync<SiteStatus>("status", cancellation), name);
+            var found = StudyNamed(await client.GetSiteAsync(cancellation), name);
             return (found.Study, found.Name);
         }
 

@@ -10,17 +10,33 @@ internal static class StudySummary
     /// <param name="answer">The approval to be signed.</param>
     public static void Write(SiteStatus status, SiteStudy asked, StudyReview review, StudyAnswer answer, TextWriter output)
     {
-        var protocol = ProtocolEncoding.Decode(Encoding.UTF8.GetBytes(asked.Protocol));
+        output.WriteLine($"Study {asked.Name} ({Readable.Hash(asked.Study)}), proposed by {EventDescriber.Plain(asked.ProposedBy)}");
+        foreach (var (what, words) in Describe(status.Site, status.Federation, asked, review, answer.Metrics))
+            Line(what, words);
+        Line("until", answer.Expires is { } end ? $"{DateTimeOffset.FromUnixTimeMilliseconds(end).AddDays(-1):yyyy-MM-dd}"
+            : "you revoke it. Revoking stops the work at once, but does not remove what models have already learned");
+        Line("signed", $"{EventDescriber.Plain(answer.By)}, {EventDescriber.Plain(answer.Role)}: this name and role stay in the ledger "
+            + "permanently, and every hospital has a copy");
+
+        void Line(string what, string words) => output.WriteLine($"  {what,-8}  {words}");
+    }
+
+    /// <summary>Describes the study in lines with a heading; an empty heading continues the one above.</summary>
+    /// <param name="metrics">The allowed metrics.</param>
+    public static List<(string What, string Words)> Describe(string site, string federation, SiteStudy asked, StudyReview review,
+        ImmutableArray<string> metrics)
+    {
+        var lines = new List<(string, string)>();
+        var protocol = asked.ReadProtocol();
         var runs = protocol.Strategies.Sum(s => FoldFits.CountTrainedRuns(protocol, s.Name));
         var rounds = protocol.Strategies.Max(s => RunLength.RoundsOfSite(protocol, s));
-        var others = protocol.Sites.Select(s => s.Id.Value).Where(s => s != status.Site).Order(StringComparer.Ordinal).ToList();
-        output.WriteLine($"Study {asked.Name} ({Readable.Hash(asked.Study)}), proposed by {EventDescriber.Plain(asked.ProposedBy)}");
+        var others = protocol.Sites.Select(s => s.Id.Value).Where(s => s != site).Order(StringComparer.Ordinal).ToList();
         if (asked.Against is { } against)
             Line("POLICY", $"forbids this study, so an approval will be refused: {EventDescriber.Plain(against)}");
         Line("title", EventDescriber.Plain(protocol.Title));
         Line("question", protocol.Question.Length > 0 ? EventDescriber.Plain(protocol.Question) : "not stated");
         Line("purpose", EventDescriber.Plain(review.Purpose));
-        Line("run by", $"the coordinator of federation '{EventDescriber.Plain(status.Federation)}' at {review.Coordinator}");
+        Line("run by", $"the coordinator of federation '{EventDescriber.Plain(federation)}' at {review.Coordinator}");
         Line("with", others.Count == 0 ? "no other hospital" : string.Join(", ", others));
         Line("data", $"cohort '{review.Cohort}', {DescribePatients(protocol, review)}; slides, tables and ids stay here, and the worker "
             + "can read only this cohort's files");
@@ -48,7 +64,7 @@ internal static class StudySummary
                 Line("", EventDescriber.Plain(ModelWords.DescribeRelease(protocol.ForModel(model.Name))));
         }
 
-        Line("", answer.Metrics.IsEmpty ? "no metrics about patients" : $"metrics: {string.Join(", ", answer.Metrics)}, each based on at "
+        Line("", metrics.IsEmpty ? "no metrics about patients" : $"metrics: {string.Join(", ", metrics)}, each based on at "
             + $"least {Counted(protocol.Reporting.MinimumCell, "patient")} of each class");
         if (!protocol.IsEvaluation)
         {
@@ -63,12 +79,9 @@ internal static class StudySummary
                 Line("", line);
         }
 
-        Line("until", answer.Expires is { } end ? $"{DateTimeOffset.FromUnixTimeMilliseconds(end).AddDays(-1):yyyy-MM-dd}"
-            : "you revoke it. Revoking stops the work at once, but does not remove what models have already learned");
-        Line("signed", $"{EventDescriber.Plain(answer.By)}, {EventDescriber.Plain(answer.Role)}: this name and role stay in the ledger "
-            + "permanently, and every hospital has a copy");
+        return lines;
 
-        void Line(string what, string words) => output.WriteLine($"  {what,-8}  {words}");
+        void Line(string what, string words) => lines.Add((what, words));
     }
 
     /// <summary>Describes the patients that a study uses.</summary>

@@ -20,7 +20,7 @@ public sealed record JobResult(string Job)
     /// <summary>Gets the findings of a <see cref="CheckJob"/>.</summary>
     public CohortCheck? Check { get; init; }
 
-    /// <summary>Gets the result of a job on slides, tiles or an encoder, whose types a site does not know.</summary>
+    /// <summary>Gets the result of a job on slides, tiles, a table or an encoder, as JSON.</summary>
     public JsonElement? Slides { get; init; }
 
     /// <summary>Gets the result of a <see cref="CasesJob"/>.</summary>

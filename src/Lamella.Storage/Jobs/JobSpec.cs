@@ -17,6 +17,8 @@ namespace Lamella.Storage;
 [JsonDerivedType(typeof(ModelJob), "model")]
 [JsonDerivedType(typeof(ArmsJob), "arms")]
 [JsonDerivedType(typeof(TilesJob), "tiles")]
+[JsonDerivedType(typeof(TableJob), "table")]
+[JsonDerivedType(typeof(ViewerJob), "viewer")]
 [JsonDerivedType(typeof(SelfTestJob), "self-test")]
 public abstract record JobSpec
 {
@@ -33,6 +35,10 @@ public abstract record JobSpec
     /// <summary>Gets the folder that the worker writes beside its job folder; null for none.</summary>
     [JsonIgnore]
     public virtual string? Writes => null;
+
+    /// <summary>Gets what its worker keeps in memory, and may use for the next job with the same; null: the worker ends.</summary>
+    [JsonIgnore]
+    public virtual string? Session => null;
 
     /// <summary>Gets the folder of the libraries for the graphics card that the worker uses; null: it sees no card.</summary>
     [JsonIgnore]
@@ -72,6 +78,9 @@ public abstract record RunJob : JobSpec
 
     /// <summary>Gets the SHA-256 of the cohort's fingerprint and its excluded patients; when it changes, the data are read again.</summary>
     public required string Data { get; init; }
+
+    [JsonIgnore]
+    public override string Session => Data;
 
     /// <summary>Gets the cohort's fingerprint; when it changes, committed rounds are not continued.</summary>
     public required string Cohort { get; init; }

@@ -8,6 +8,9 @@ namespace Lamella.Storage;
 /// </summary>
 public sealed record TilesJob : PatientsJob
 {
+    /// <summary>The usual values of <see cref="Patients"/> and <see cref="TilesPerPatient"/>.</summary>
+    public const int UsualPatients = 30, UsualTiles = 3;
+
     /// <summary>Gets the hospital's part in the model's study, whose test patients are used.</summary>
     public required StudyUse Study { get; init; }
 

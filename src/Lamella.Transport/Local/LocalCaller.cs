@@ -9,9 +9,14 @@ public static class LocalCaller
 {
     private const int Socket = 1, PeerCredentials = 17, Length = 12, UserAt = 4;
 
-    /// <summary>Gets the account's name, <c>uid N</c> where it has none, or "unknown" where the system does not report it.</summary>
+    /// <summary>
+    /// Gets the account's name, <c>uid N</c> where it has none, or "unknown" where the system does not report it. A guest acts for an
+    /// account of its own, such as <c>console:ada</c>.
+    /// </summary>
     public static string AccountOf(HttpContext call)
     {
+        if (call.Features.Get<GuestSocket>() is { } guest)
+            return $"{guest.Guest}:{call.Request.Headers[GuestSocket.PersonHeader]}";
         if (!OperatingSystem.IsLinux() || call.Features.Get<IConnectionSocketFeature>()?.Socket is not { } socket)
             return "unknown";
         Span<byte> credentials = stackalloc byte[Length];

@@ -4,21 +4,25 @@ using System.Runtime.CompilerServices;
 
 namespace Lamella.Transport;
 
-/// <summary>Sends requests to a running coordinator or site on its local socket.</summary>
+/// <summary>Sends requests to a running coordinator or site: on its local socket, or through the API of its console.</summary>
 public sealed class LocalClient : IDisposable
 {
     private const string Restart = "Restart it, so that it has the same version as this command.";
 
     private readonly string path;
-    private readonly string start;
+    private readonly string remedy;
     private readonly HttpClient http;
+    private readonly bool isRemote;
+
+    /// <summary>The account that a guest acts for; null for the client that owns the connections.</summary>
+    private readonly string? person;
 
     /// <summary>Creates the client without connecting.</summary>
     /// <param name="path">The socket.</param>
     /// <param name="start">The command that starts the program, for error messages.</param>
     public LocalClient(string path, string start)
     {
-        (this.path, this.start) = (path, start);
+        (this.path, remedy) = (path, $"Start it: {start}");
         http = new HttpClient(new SocketsHttpHandler { ConnectCallback = ConnectAsync, UseProxy = false })
         {
             BaseAddress = new Uri("http://local/"),
@@ -26,16 +30,39 @@ public sealed class LocalClient : IDisposable
         };
     }
 
+    /// <summary>Creates the client of an API without connecting.</summary>
+    /// <param name="api">The address that routes are relative to.</param>
+    /// <param name="token">Proves who calls.</param>
+    public LocalClient(Uri api, string token)
+    {
+        (path, isRemote) = (api.GetLeftPart(UriPartial.Authority), true);
+        remedy = "Check the address. For a certificate of your own authority, set SSL_CERT_FILE to the authority's PEM file.";
+        http = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false, UseProxy = !api.IsLoopback })
+        {
+            BaseAddress = api,
+            Timeout = Timeout.InfiniteTimeSpan,
+        };
+        http.DefaultRequestHeaders.Authorization = new("Bearer", token);
+    }
+
+    private LocalClient(LocalClient owner, string person) =>
+        (path, remedy, http, this.person) = (owner.path, owner.remedy, owner.http, person);
+
+    /// <summary>Gets a client on the same connections, which acts for an account of a <see cref="GuestSocket"/>.</summary>
+    public LocalClient For(string account) => new(this, account);
+
     /// <summary>Gets whether the program answers.</summary>
     public async Task<bool> IsRunningAsync(CancellationToken cancellation)
     {
         try
         {
+            if (isRemote)
+                return await GetAsync<string>("name", cancellation) is not null;
             using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
             await socket.ConnectAsync(new UnixDomainSocketEndPoint(path), cancellation);
             return true;
         }
-        catch (Exception e) when (e is SocketException or ArgumentException)
+        catch (Exception e) when (e is SocketException or ArgumentException or LamellaException { Code: ErrorCodes.NotRunning })
         {
             return false;
         }
@@ -79,10 +106,15 @@ public sealed class LocalClient : IDisposable
 
     /// <summary>Uploads a file.</summary>
     /// <exception cref="LamellaException">The program does not answer, or refused the file.</exception>
-    public async Task UploadAsync(string route, string path, CancellationToken cancellation)
+    public Task UploadAsync(string route, string path, CancellationToken cancellation) =>
+        UploadAsync(route, File.OpenRead(path), cancellation);
+
+    /// <summary>Uploads a stream, and disposes it.</summary>
+    /// <exception cref="LamellaException">The program does not answer, or refused the file.</exception>
+    public async Task UploadAsync(string route, Stream file, CancellationToken cancellation)
     {
-        using var response = await SendAsync(
-            new HttpRequestMessage(HttpMethod.Post, route) { Content = new StreamContent(File.OpenRead(path)) }, cancellation);
+        using var request = new HttpRequestMessage(HttpMethod.Post, route) { Content = new StreamContent(file) };
+        using var response = await SendAsync(request, cancellation);
     }
 
     /// <summary>Downloads a file.</summary>
@@ -92,7 +124,11 @@ public sealed class LocalClient : IDisposable
         await response.Content.CopyToAsync(to, cancellation);
     }
 
-    public void Dispose() => http.Dispose();
+    public void Dispose()
+    {
+        if (person is null)
+            http.Dispose();
+    }
 
     private async Task<T> ReadAsync<T>(HttpRequestMessage request, CancellationToken cancellation)
     {
@@ -109,6 +145,8 @@ public sealed class LocalClient : IDisposable
 
     private async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellation)
     {
+        if (person is not null)
+            request.Headers.Add(GuestSocket.PersonHeader, person);
         HttpResponseMessage response;
         try
         {
@@ -135,7 +173,7 @@ public sealed class LocalClient : IDisposable
     }
 
     private LamellaException Silent(Exception why) => new(ErrorCodes.NotRunning, $"The program is not running: '{path}' does not answer.",
-        $"Start it: {start}", why);
+        remedy, why);
 
     private async ValueTask<Stream> ConnectAsync(SocketsHttpConnectionContext context, CancellationToken cancellation)
     {

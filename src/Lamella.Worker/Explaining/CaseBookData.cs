@@ -13,6 +13,12 @@ internal sealed record CaseIndex(string Title, string Caution, string Output, st
 
     /// <summary>Gets the clinical variables that the main model also reads.</summary>
     public ImmutableArray<string> Clinical { get; init; } = [];
+
+    /// <summary>Gets the number of patients on whom the maps were tested.</summary>
+    public int Tested { get; init; } = Cases.Length;
+
+    /// <summary>Gets the number of those whose outcome is known.</summary>
+    public int Known { get; init; } = Cases.Length;
 }
 
 /// <summary>How well a model's maps do when they are tested.</summary>
@@ -51,7 +57,8 @@ internal sealed record ProofCurve(double[] Shares, double[] Relevant, double[] R
 /// <param name="Outcome">The observed outcome; empty if it is not known.</param>
 /// <param name="Scores">Each model's result: a probability, a log-risk or a number.</param>
 /// <param name="IsUnlike">Whether the slides look unlike those of the main model's study.</param>
-internal sealed record CaseEntry(string Name, string Outcome, double[] Scores, bool IsUnlike = false);
+/// <param name="IsTrained">Whether the models were trained on the patient, so that their results are too good.</param>
+internal sealed record CaseEntry(string Name, string Outcome, double[] Scores, bool IsUnlike = false, bool IsTrained = false);
 
 /// <summary>A patient's slides and tiles.</summary>
 /// <param name="Regions">Results without drawn regions; null without any.</param>

@@ -3,17 +3,15 @@ using System.Text.Encodings.Web;
 namespace Lamella.Worker;
 
 /// <summary>Writes the files of a case book, names them, and deletes those of earlier patients.</summary>
-internal sealed class CaseBookFolder(string folder, SlideFiles slides)
+internal sealed class CaseBookFolder(string folder, SlideFiles slides) : ICasePictures
 {
     private const string Index = CaseBookFiles.Index, QuPath = CaseBookFiles.QuPath;
 
     /// <summary>um/px of slides that are not shown at full size.</summary>
     private const double PictureResolution = 1;
 
-    /// <summary>Pixels on each side of a tile's picture, and the most at full size.</summary>
-    private const int TilePixels = 224, MaxTilePixels = 2048;
-
-    private static readonly JsonSerializerOptions Format = new()
+    /// <summary>Gets the format in which a page reads its data.</summary>
+    public static JsonSerializerOptions Format { get; } = new()
     {
         PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
         Encoder = JavaScriptEncoder.Default,
@@ -45,11 +43,8 @@ internal sealed class CaseBookFolder(string folder, SlideFiles slides)
             "document.body.textContent = 'This page is not complete. Repeat the command that wrote it.';\n");
     }
 
-    /// <summary>Writes a slide's pictures; null if the slide is missing.</summary>
-    public (string Name, SlidePyramid Pyramid)? WriteSlide(string slide, bool isFullSize, CancellationToken cancellation)
+    public (string Name, SlidePyramid Pyramid) AddSlide(SlideRecord record, string slide, bool isFullSize, CancellationToken cancellation)
     {
-        if (slides.Find(slide) is not { } record || !File.Exists(record.File))
-            return null;
         using var opened = SlideOpener.Open(record.File, cancellationToken: cancellation);
         var scale = isFullSize ? 1 : Math.Max(1, PictureResolution / record.Measures.MicronsPerPixel ?? 1);
 
@@ -59,21 +54,13 @@ internal sealed class CaseBookFolder(string folder, SlideFiles slides)
     }
 
     /// <summary>Adds a tile's picture, which is written once however often it is shown.</summary>
-    /// <param name="place">The tile's corner in level-0 pixels; null if unknown.</param>
-    /// <param name="contract">How tiles were cut.</param>
-    /// <returns>The picture's name; null if the slide or the place is unknown.</returns>
-    public string? AddTile(string slide, (int X, int Y)? place, FeatureContract contract, bool isFullSize = false)
+    public string AddTile(SlideRecord record, string slide, int x, int y, double side, int pixels)
     {
-        if (place is not var (x, y) || slides.Find(slide) is not { } record || !File.Exists(record.File))
-            return null;
-        var side = slides.SideOf(slide, contract);
-        var pixels = isFullSize ? Math.Clamp((int)Math.Round(side), TilePixels, MaxTilePixels) : TilePixels;
         var name = Name($"tiles/{slide}-{side:G6}-{pixels}/{x}-{y}.jpg");
         tiles[name] = (record, x, y, side, pixels);
         return name;
     }
 
-    /// <summary>Adds a slide's map for QuPath.</summary>
     public void AddMap(SlideRecord slide, QuPathMap map) => maps[Name($"{QuPath}/{slides.NameOf(slide)}")] = map;
 
     /// <summary>Writes a patient's slides and tiles.</summary>

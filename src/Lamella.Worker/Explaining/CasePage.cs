@@ -11,9 +11,7 @@ internal static class CasePage
     public static List<string> Write(ExplainJob job, StudyProtocol protocol, IEnumerable<ExplainedModel> models, SiteExamples patients,
         SiteId? site, Action<JobProgress> progress, CancellationToken cancellation)
     {
-        Example[] test = [.. patients.Test.OrderBy(p => p.PatientId, StringComparer.Ordinal)];
-        if (test.Length == 0)
-            throw new LamellaException(ErrorCodes.CohortEmpty, "This hospital has no test patients.", "Choose a hospital that has some.");
+        var test = ListTestPatients(patients);
         if (job.Choices.Patients.Except(test.Select(p => p.PatientId)).FirstOrDefault() is { } missing)
             throw new LamellaException(ErrorCodes.UsageWrong, patients.All.Any(p => p.PatientId == missing)
                     ? $"Patient '{missing}' was used for training. Only test patients are shown."
@@ -43,6 +41,12 @@ internal static class CasePage
                 + "extracted from; 'site explain' needs that folder as --slides.");
         return cautions;
     }
+
+    /// <summary>Lists the test patients by name.</summary>
+    /// <exception cref="LamellaException">The hospital has no test patients.</exception>
+    public static Example[] ListTestPatients(SiteExamples patients) => patients.Test.Count > 0
+        ? [.. patients.Test.OrderBy(p => p.PatientId, StringComparer.Ordinal)]
+        : throw new LamellaException(ErrorCodes.CohortEmpty, "This hospital has no test patients.", "Choose a hospital that has some.");
 
     /// <summary>Opens a model of another study. It gets the same tiles as the main one, and prepares them in its own way.</summary>
     private static ExplainedModel OpenOther(string folder, ExplainJob job, StudyProtocol main, List<string> cautions)

@@ -3,7 +3,8 @@ namespace Lamella.Worker;
 /// <summary>Opens the models of a job, reads the patients, and writes results and page.</summary>
 internal static class ExplainHandler
 {
-    private const string Federated = "Federated";
+    /// <summary>Names of the models for readers.</summary>
+    public const string Federated = "Federated", Alone = "This hospital alone";
 
     /// <exception cref="LamellaException">A model, the patients' data or the reader's choices are invalid.</exception>
     public static ModelApplied Run(ExplainJob job, Action<JobProgress> progress, CancellationToken cancellation)
@@ -34,7 +35,7 @@ internal static class ExplainHandler
         {
             List<ExplainedModel> models = [new(Federated, model.Weights)];
             if (source.OwnModel is { } own)
-                models.Add(new("This hospital alone", ModelFile.Read(UpdateLayout.ShapeOf(protocol), own, isShared: false, model.Seed)));
+                models.Add(new(Alone, ModelFile.Read(UpdateLayout.ShapeOf(protocol), own, isShared: false, model.Seed)));
             cautions.AddRange(CasePage.Write(job, protocol, models, patients, job.Study?.Site, progress, cancellation));
         }
 

@@ -25,17 +25,32 @@ internal sealed class RegionTest(string folder, SlideFiles files)
             throw new LamellaException(ErrorCodes.RegionsInvalid, $"The regions in '{files.FindRegions(folder, slides[first])}' are in "
                 + "pixels, but the slide's bag does not state the pixels of its tiles.", "Remove --without, or use bags of Lamella, CLAM "
                 + "(h5_files) or TRIDENT.");
-        var sides = slides.Select((_, slide) => files.SideOf(tiles, slide)).ToList();
-        var isInside = Enumerable.Range(0, tiles.Count).ToLookup(t =>
-        {
-            var (slide, x, y) = (tiles.SlideIndex?[t] ?? 0, tiles.Coordinates?[2 * t] ?? 0, tiles.Coordinates?[(2 * t) + 1] ?? 0);
-            return regions[slide]?.Coverage(null, x, y, x + sides[slide], y + sides[slide]) > InsideShare;
-        });
-        int[] inside = [.. isInside[true]], outside = [.. isInside[false]];
+        var inside = FindInside(tiles, tiles.Coordinates, regions, files);
         used.UnionWith(inside.Select(t => slides[tiles.SlideIndex?[t] ?? 0]).Distinct().Select(s => files.FindRegions(folder, s)!));
-        return inside.Length == 0 ? null
-            : new RegionScores(inside.Length, outside.Length == 0 ? null : score(outside), score(inside),
-                outside.Length == 0 ? null : ScoreControl(tiles.Count, outside.Length, score));
+        return Compare(tiles.Count, inside, score, hasControl: true);
+    }
+
+    /// <summary>Lists the tiles that belong to regions.</summary>
+    /// <param name="places">The tiles' corners as x, y, x, y, ...; null if unknown.</param>
+    /// <param name="regions">The regions of each slide; null for none.</param>
+    public static int[] FindInside(FeatureBag tiles, int[]? places, IReadOnlyList<Regions?> regions, SlideFiles files)
+    {
+        var sides = regions.Select((_, slide) => files.SideOf(tiles, slide)).ToList();
+        return places is null ? [] : [.. Enumerable.Range(0, tiles.Count).Where(t =>
+        {
+            var (slide, x, y) = (tiles.SlideIndex?[t] ?? 0, places[2 * t], places[(2 * t) + 1]);
+            return regions[slide]?.Coverage(null, x, y, x + sides[slide], y + sides[slide]) > InsideShare;
+        })];
+    }
+
+    /// <summary>Scores a patient without some tiles, and with them alone; null for none.</summary>
+    /// <param name="score">Scores the patient with some tiles only, by each model.</param>
+    /// <param name="hasControl">Whether as many random tiles are taken away too.</param>
+    public static RegionScores? Compare(int tiles, int[] inside, Func<IReadOnlyList<int>, double[]> score, bool hasControl)
+    {
+        int[] outside = [.. Enumerable.Range(0, tiles).Except(inside)];
+        return inside.Length == 0 ? null : new RegionScores(inside.Length, outside.Length == 0 ? null : score(outside), score(inside),
+            outside.Length == 0 || !hasControl ? null : ScoreControl(tiles, outside.Length, score));
     }
 
     /// <summary>Gets the outlines of a slide's regions, each as x, y, x, y, ...</summary>

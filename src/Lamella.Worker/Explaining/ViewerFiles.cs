@@ -8,7 +8,7 @@ internal static class ViewerFiles
     {
         foreach (var name in names)
         {
-            using var file = typeof(ViewerFiles).Assembly.GetManifestResourceStream(name)!;
+            using var file = name == StyleSheet.Name ? StyleSheet.Open() : typeof(ViewerFiles).Assembly.GetManifestResourceStream(name)!;
             DurableFile.Replace(Path.Combine(folder, name), file.CopyTo);
         }
     }

@@ -9,11 +9,12 @@ public sealed partial class ServiceUnitTests
 
     private static readonly string Root = SharedData.RepositoryRoot;
 
+    public static TheoryData<string> Units { get; } = [.. new DirectoryInfo(PathOf("")).GetFiles("*.service").Select(unit => unit.Name)];
+
     private static string PathOf(string unit) => Path.Combine(Root, "eng", "bundle", unit);
 
     [Theory]
-    [InlineData("lamella-coordinator.service")]
-    [InlineData("lamella-site.service")]
+    [MemberData(nameof(Units))]
     public void The_exposure_on_the_page_is_what_systemd_says_of_the_unit(string unit)
     {
         var said = Overall().Match(Analyze(252, "security", "--offline=true", "--no-pager", PathOf(unit)).Output);
@@ -22,8 +23,7 @@ public sealed partial class ServiceUnitTests
     }
 
     [Theory]
-    [InlineData("lamella-coordinator.service")]
-    [InlineData("lamella-site.service")]
+    [MemberData(nameof(Units))]
     public void Systemd_finds_no_fault_in_the_unit(string unit)
     {
         using var folder = new TemporaryFolder();

@@ -30,15 +30,22 @@ internal static class Arrows
             ["Simulation"] =
                 (["Federation", "Protocols", "Storage", "Evidence", "Pathology", "Learning", "Worker", "Coordinator", "Site"], []),
             ["Demo"] = (["Federation", "Storage", "Pathology"], []),
+            ["Web"] = (["Federation", "Storage", "Transport", "Evidence", "Commands"],
+                ["Microsoft.AspNetCore.Authentication.OpenIdConnect", "QRCoder"]),
+            ["Coordinator.Console"] = (["Federation", "Protocols", "Storage", "Transport", "Evidence", "Commands", "Coordinator", "Web"],
+                ["Microsoft.AspNetCore.OpenApi"]),
+            ["Site.Console"] = (["Federation", "Protocols", "Storage", "Transport", "Evidence", "Commands", "Site", "Web"], []),
+            ["Viewer"] = (["Federation", "Storage", "Transport", "Evidence", "Commands", "Site", "Web"], []),
             ["Worker.Program"] = (["Worker"], []),
-            ["Site.Program"] = (["Commands", "Site"], []),
-            ["Coordinator.Program"] = (["Commands", "Coordinator"], []),
+            ["Site.Program"] = (["Commands", "Site", "Site.Console", "Viewer"], []),
+            ["Coordinator.Program"] = (["Commands", "Coordinator", "Coordinator.Console"], []),
             ["Cli"] =
             (
                 [
                     "Federation", "Protocols", "Storage", "Transport", "Evidence", "Pathology", "Learning", "Worker", "Commands",
                     "Coordinator", "Site",
                     "Simulation", "Demo", "Worker.Program", "Site.Program", "Coordinator.Program",
+                    "Web", "Coordinator.Console", "Site.Console", "Viewer",
                 ],
                 []
             ),
@@ -52,7 +59,7 @@ internal static class Arrows
         {
             ["Worker.Program"] = (["Transport", "Site", "Coordinator", "Commands"], ["Grpc.*", "Npgsql", "OpenTelemetry*"]),
             ["Site.Program"] = (["Learning", "Pathology", "Worker", "Coordinator"], SeesPatients),
-            ["Coordinator.Program"] = (["Learning", "Pathology", "Worker", "Site"], SeesPatients),
+            ["Coordinator.Program"] = (["Learning", "Pathology", "Worker", "Site", "Viewer"], SeesPatients),
         };
 
     private static string[] SeesPatients =>

@@ -24,6 +24,9 @@ public sealed class PinnedNamesTests
         "Pathology.RegisteredEncoder", "Pathology.Finding", "Pathology.SlideMeasures", "Site.ClusterWorker+Asked",
         "Worker.TestedPatients", "Coordinator.KnownProgram", "Site.KeyConfirmation",
 
+        // Files of a console, and its API.
+        "Web.PeopleFile+Content", "Web.ActEntry", "Web.ProviderSettings", "Coordinator.StudyProgress", "Commands.LedgerExcerpt",
+
         // Results.
         "Simulation.ArmRecord", "Simulation.OutputFolder+Identity", "Evidence.StudyResults", "Evidence.StudyComparisons",
         "Evidence.StudyDossier", "Evidence.ArmChoice",

@@ -23,7 +23,8 @@ public sealed class HonestHospitalTests : DraftTests
     [InlineData(31)]
     public async Task A_masked_regression_of_a_number_converges_in_any_unit(ulong seed)
     {
-        var outcome = await SimulateAsync(Draft(new RandomConsortium(seed) { Sizes = [150, 90, 60], HasOddHospitals = false }), "seeds=[42]");
+        var outcome = await SimulateAsync(Draft(new RandomConsortium(seed) { Sizes = [150, 90, 60], HasOddHospitals = false }),
+            "seeds=[42]");
 
         Assert.DoesNotContain(outcome.Comparisons.Comparisons, c => c.IsUnfinished is true);
         Assert.InRange(Federated(outcome, MetricNames.R2)!.Value, 0.1, 1);

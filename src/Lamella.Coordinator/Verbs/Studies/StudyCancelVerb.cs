@@ -12,10 +12,10 @@ internal static class StudyCancelVerb
         var command = new Command("cancel", "Cancel a study and its open runs. Recorded results stay.") { study, at, by, reason };
         command.SetAction(async (parsed, cancellation) =>
         {
-            using var client = CoordinatorVerb.CreateClient(parsed.GetRequiredValue(at));
+            using var client = StudyVerbOptions.CreateClient(parsed.GetRequiredValue(at));
             var name = parsed.GetRequiredValue(study);
-            await client.PostAsync<bool>($"studies/{Uri.EscapeDataString(name)}/cancellation",
-                new CancelRequest(parsed.GetRequiredValue(by), parsed.GetRequiredValue(reason)), cancellation);
+            var person = StudyVerbOptions.RequireName(parsed.GetValue(by), parsed.GetRequiredValue(at));
+            await client.CancelAsync(name, new CancelRequest(person, parsed.GetRequiredValue(reason)), cancellation);
             parsed.InvocationConfiguration.Output.WriteLine($"Study {name} is cancelled.");
         });
         return command;

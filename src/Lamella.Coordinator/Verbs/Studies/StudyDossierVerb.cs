@@ -14,7 +14,10 @@ internal static class StudyDossierVerb
         {
             Description = "The study protocol (YAML or JSON); with --at, the study's short name or the first digits of its hash."
         };
-        var at = new Option<string?>("--at") { Description = "Folder of a running coordinator; without it, the study is a file." };
+        var at = new Option<string?>("--at")
+        {
+            Description = "Folder or console of a running coordinator; without it, the study is a file.",
+        };
         var purpose = new Option<string?>("--purpose") { Description = "What the study is for; only for a file." };
         var set = new Option<string[]>("--set")
         {
@@ -57,16 +60,8 @@ internal static class StudyDossierVerb
 
     private static async Task<DossierSubject> AtCoordinatorAsync(string folder, string study, CancellationToken cancellation)
     {
-        using var client = CoordinatorVerb.CreateClient(folder);
-        var proposal = await client.GetAsync<StudyProposal>($"studies/{Uri.EscapeDataString(study)}/proposal", cancellation);
-        return new DossierSubject
-        {
-            Protocol = ProtocolEncoding.Decode(Encoding.UTF8.GetBytes(proposal.Protocol)),
-            Purpose = proposal.Purpose,
-            ProposedBy = proposal.ProposedBy,
-            Metrics = [.. proposal.Metrics],
-            Status = $"{StatusText.Of(proposal.Status)}, in federation {proposal.Federation}",
-            WrittenAt = TimeProvider.System.GetUtcNow(),
-        };
+        using var client = StudyVerbOptions.CreateClient(folder);
+        var proposal = await client.GetProposalAsync(study, cancellation);
+        return proposal.ToDossier(TimeProvider.System.GetUtcNow());
     }
 }

@@ -18,12 +18,12 @@ public static class StudyDownload
         LocalClient client, StudyView view, string folder, CancellationToken cancellation)
     {
         Directory.CreateDirectory(Path.Combine(folder, "models"));
-        await CopyAsync(client, "ledger", Path.Combine(folder, Ledger), cancellation);
+        await SaveAsync(Path.Combine(folder, Ledger), to => client.CopyLedgerAsync(to, cancellation));
         var models = new List<(string, string)>();
         foreach (var run in view.Runs.Where(r => r.Status is RunStatus.Completed or RunStatus.CompletedDegraded))
         {
             var file = ResultsModels.FileOf(folder, ArmNames.Federated, run.Strategy, run.Seed);
-            await CopyAsync(client, $"models/{run.Model}", file, cancellation);
+            await SaveAsync(file, to => client.CopyModelAsync(run.Model, to, cancellation));
             RequireHash(file, run.Model);
             models.Add((file, run.Model));
             if (view.Models.Contains(run.Strategy))
@@ -33,20 +33,20 @@ public static class StudyDownload
             }
         }
 
-        var passport = $"studies/{view.Study}/passport";
-        await FetchPassportAsync(client, passport, folder, cancellation);
+        await FetchPassportAsync(client, view.Study, null, folder, cancellation);
         foreach (var model in view.Models)
-            await FetchPassportAsync(client, $"{passport}?model={model}", Path.Combine(folder, StudyFiles.ByModelName, model),
+            await FetchPassportAsync(client, view.Study, model, Path.Combine(folder, StudyFiles.ByModelName, model),
                 cancellation);
         using var ledger = LedgerSource.Open(Path.Combine(folder, Ledger));
         return (DeployedStudy.Write(ledger, view.Study, folder, $"./lamella ledger report {Ledger} --study {view.Study} --out ."), models);
     }
 
-    private static async Task FetchPassportAsync(LocalClient client, string route, string results, CancellationToken cancellation)
+    private static async Task FetchPassportAsync(LocalClient client, string study, string? model, string results,
+        CancellationToken cancellation)
     {
         var folder = Path.Combine(Directory.CreateDirectory(results).FullName, Passport);
         var archive = folder + ".zip";
-        await CopyAsync(client, route, archive, cancellation);
+        await SaveAsync(archive, to => client.CopyPassportAsync(study, model, to, cancellation));
         if (new FileInfo(archive).Length > 0)
         {
             ZipFile.ExtractToDirectory(archive, folder, overwriteFiles: true);
@@ -56,11 +56,11 @@ public static class StudyDownload
         File.Delete(archive);
     }
 
-    private static async Task CopyAsync(LocalClient client, string what, string path, CancellationToken cancellation)
+    private static async Task SaveAsync(string path, Func<Stream, Task> download)
     {
         var beside = path + ".part";
         await using (var file = File.Create(beside))
-            await client.CopyAsync(what, file, cancellation);
+            await download(file);
         File.Move(beside, path, overwrite: true);
     }
 

@@ -14,9 +14,9 @@ internal static class StudyFetchVerb
             "Download a study's ledger and models, and write its results and report.") { study, at, output };
         command.SetAction(async (parsed, cancellation) =>
         {
-            using var client = CoordinatorVerb.CreateClient(parsed.GetRequiredValue(at));
+            using var client = StudyVerbOptions.CreateClient(parsed.GetRequiredValue(at));
             var folder = Path.GetFullPath(parsed.GetRequiredValue(output));
-            var view = await client.GetAsync<StudyView>($"studies/{Uri.EscapeDataString(parsed.GetRequiredValue(study))}", cancellation);
+            var view = await client.GetStudyAsync(parsed.GetRequiredValue(study), cancellation);
             var (outcome, models) = await StudyDownload.FetchAsync(client, view, folder, cancellation);
             var text = parsed.InvocationConfiguration.Output;
             foreach (var (file, sha256) in models)

@@ -90,8 +90,7 @@ public static partial class StudyMonitor
         StudyView? last = null;
         while (true)
         {
-            await using var changes = client.WatchAsync<StudyView>($"studies/{Uri.EscapeDataString(study)}/changes", cancellation)
-                .GetAsyncEnumerator(cancellation);
+            await using var changes = client.WatchStudyAsync(study, cancellation).GetAsyncEnumerator(cancellation);
             while (await MoveNextAsync())
                 yield return last = changes.Current;
             if (last is { IsOver: true })

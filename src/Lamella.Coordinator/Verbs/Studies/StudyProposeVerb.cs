@@ -24,14 +24,13 @@ internal static class StudyProposeVerb
             "Propose a study to the sites in its protocol. Its runs start when enough sites have approved.") { file, at, purpose, by, set };
         command.SetAction(async (parsed, cancellation) =>
         {
+            var person = StudyVerbOptions.RequireName(parsed.GetValue(by), parsed.GetRequiredValue(at));
             var protocol = ProtocolReader.ReadOrThrow(parsed.GetRequiredValue(file), parsed.GetValue(set) ?? []);
             var start = StartFiles.Find(parsed.GetRequiredValue(file), protocol);
-            using var client = CoordinatorVerb.CreateClient(parsed.GetRequiredValue(at));
+            using var client = StudyVerbOptions.CreateClient(parsed.GetRequiredValue(at));
             foreach (var path in start)
-                await client.UploadAsync("models", path, cancellation);
-            var request = new ProposalRequest(Encoding.UTF8.GetString(ProtocolEncoding.Encode(protocol)), parsed.GetRequiredValue(purpose),
-                parsed.GetRequiredValue(by));
-            var view = await client.PostAsync<StudyView>("studies", request, cancellation);
+                await client.ImportModelAsync(File.OpenRead(path), cancellation);
+            var view = await client.ProposeAsync(protocol, parsed.GetRequiredValue(purpose), person, cancellation);
             var output = parsed.InvocationConfiguration.Output;
             StudyStatusWriter.Write(view, output);
             output.WriteLine();

@@ -12,8 +12,8 @@ internal static class StudyStatusVerb
         var command = new Command("status", "Show a study's sites and runs, and why a run is waiting.") { study, at, json };
         command.SetAction(async (parsed, cancellation) =>
         {
-            using var client = CoordinatorVerb.CreateClient(parsed.GetRequiredValue(at));
-            var view = await client.GetAsync<StudyView>($"studies/{Uri.EscapeDataString(parsed.GetRequiredValue(study))}", cancellation);
+            using var client = StudyVerbOptions.CreateClient(parsed.GetRequiredValue(at));
+            var view = await client.GetStudyAsync(parsed.GetRequiredValue(study), cancellation);
             if (parsed.GetValue(json))
                 VerbJson.Write(view, parsed.InvocationConfiguration.Output);
             else

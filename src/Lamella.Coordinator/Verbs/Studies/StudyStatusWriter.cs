@@ -27,7 +27,8 @@ internal static class StudyStatusWriter
         return $"{run.Strategy}, seed {run.Seed}: {StatusText.Of(run.Status)}{round}{loss}{why}";
     }
 
-    private static string Work(StudySiteView site) => site switch
+    /// <summary>Describes what a site does that takes part.</summary>
+    public static string Work(StudySiteView site) => site switch
     {
         { Work: { } work } => $"{work.Strategy}, seed {work.Seed}, round {work.Round}: step {work.Step} of {work.Steps}",
         { ScoresDue: > 0 } => $"approved; {site.ScoresDue} models to score",

@@ -12,7 +12,7 @@ internal static class StudyWatchVerb
             "Show a study's progress at every site, until its runs have ended and their models are scored.") { study, at };
         command.SetAction(async (parsed, cancellation) =>
         {
-            using var client = CoordinatorVerb.CreateClient(parsed.GetRequiredValue(at));
+            using var client = StudyVerbOptions.CreateClient(parsed.GetRequiredValue(at));
             var last = await StudyMonitor.FollowAsync(client, parsed.GetRequiredValue(study), parsed.InvocationConfiguration.Output,
                 cancellation);
             foreach (var site in last.Sites.Where(s => s.ScoresDue > 0))

@@ -16,7 +16,7 @@ public sealed class EncoderRegistry
     /// <param name="time">The clock; null for the system's.</param>
     public EncoderRegistry(string? folder = null, TimeProvider? time = null)
     {
-        this.folder = Path.GetFullPath(folder ?? Path.Combine(LamellaHome.Folder(), "encoders"));
+        this.folder = Path.GetFullPath(folder ?? LamellaHome.Encoders);
         this.time = time ?? TimeProvider.System;
     }
 

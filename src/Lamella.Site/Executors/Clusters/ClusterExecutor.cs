@@ -31,7 +31,7 @@ public sealed class ClusterExecutor(ClusterSettings settings, WorkerCommand comm
     private protected override Task<WorkerClient> StartAsync(JobFolder job)
     {
         var spec = job.ReadJob();
-        var data = (spec as RunJob)?.Data;
+        var data = spec.Session;
         var limits = WorkerLimits.Of(spec) with { MaxMemoryBytes = settings.Slurm?.GetMemoryBytes() ?? AnyMemory };
         var start = confinement.StartOf(command, job, site, cores: null, limits);
         var disk = confinement.IsActive ? new DiskMonitor(job.OutFolder, limits.MaxDiskBytes, DiskCheck.GetFreeBytes) : null;

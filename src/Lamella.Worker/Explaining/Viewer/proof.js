@@ -19,25 +19,33 @@ class Proof {
       + `without as many random tiles, ${number(low)} to ${number(high)}.`;
   }
 
+  // Answers in a sentence or two whether the map can be believed.
+  static sumUp(model, { tested }) {
+    const text = (textContent, className = '') => element('p', { className, textContent }), useless = Proof.#describeUseless(model);
+    return [
+      useless && text(`${useless} What it uses says nothing about the disease.`, 'wrong'),
+      Proof.isExplanation(model) ? text('The map shows what the model uses: results change more without its tiles than without random ones.', useless ? '' : 'right')
+        : text(`The map is not shown to explain results: as far as ${tested === 1 ? 'one patient' : `${tested} patients`} can tell, random tiles may matter as much.`, 'wrong'),
+      !useless && Proof.isDoubtful(model) && text('It misses the marked areas: its right answers may have a wrong reason.', 'wrong'),
+    ].filter(part => part);
+  }
+
   // own has the curves of the case that is shown.
-  static describe(model, { classes, output, isMarkedFor, cases }, own) {
+  static describe(model, { classes, output, isMarkedFor, known }, own) {
     const interval = m => number(m.mean) + (m.low === null ? '' : ` (${number(m.low)} to ${number(m.high)})`);
     const text = (textContent, className = '') => element('p', { className, textContent });
     const { needed, enough, truth, curves, changedWithout, changedWith } = model;
     const useless = Proof.#describeUseless(model), times = numbers => numbers.map(n => Number(n.toFixed(1))).join(' and ');
     const change = classes ? 'answers change' : 'patients move between the lower and the higher half';
     return [
-      useless && text(`${useless} What it uses says nothing about the disease.`, 'wrong'),
-      Proof.isExplanation(model) ? text('Yes: results change more without the tiles that it marks than without random ones.', useless ? '' : 'right')
-        : text(`Not shown: as far as ${cases.length === 1 ? 'one patient' : `the ${cases.length} patients of this page`} can tell, random tiles may matter as much.`, 'wrong'),
       changedWithout && text(`Without the most relevant tenth of the tiles, ${changedWithout.relevant[0]} of ${changedWithout.patients} ${change}; `
         + `without half of them, ${changedWithout.relevant[1]}. Without random tiles: ${times(changedWithout.random)}.`),
       changedWith && text(`These tiles were also added to a patient with the opposite answer. A tenth of them changes ${changedWith.relevant[0]} `
         + `of ${changedWith.patients} answers, half of them ${changedWith.relevant[1]}. Random tiles change ${times(changedWith.random)}.`),
       truth && !Proof.#canJudge(model) && text(`Too few patients have marked areas to judge the model by them. AUC of tiles: ${number(truth.mean)}.`),
       Proof.#canJudge(model) && text(Proof.#describeTruth(truth, output, isMarkedFor), truth.low > Proof.#useful && !useless ? 'right' : truth.low > 0.5 ? '' : 'wrong'),
-      Proof.#describeAccuracy(model, classes ? 'AUC' : 'C-index', cases.filter(c => c.outcome).length),
-      curves.needed && element('details', {}, element('summary', { textContent: 'Curves, for this case and for all' }),
+      Proof.#describeAccuracy(model, classes ? 'AUC' : 'C-index', known),
+      curves.needed && element('div', {},
         needed && text(`The model's raw output moves by ${interval(needed)} more than without random tiles`
           + `${enough ? `, and by ${interval(enough)} more when they are added` : ''}.`),
         text('How far it moves with the most relevant tiles first (orange), and with random ones (dashed):'),
@@ -69,7 +77,7 @@ class Proof {
 
   // How often the model is right, here and in its study.
   static #describeAccuracy({ accuracy, inStudy }, metric, count) {
-    const parts = [typeof accuracy === 'number' && `${number(accuracy)} on the ${count} patients of this page`,
+    const parts = [typeof accuracy === 'number' && `${number(accuracy)} on the ${count} tested patients`,
       typeof inStudy?.home === 'number' && `${number(inStudy.home)} in the study at the hospitals that trained it`,
       typeof inStudy?.elsewhere === 'number' && `${number(inStudy.elsewhere)} elsewhere`].filter(part => part);
     return parts.length > 0 && element('p', { textContent: `${metric} of the model: ${parts.join('; ')}.` });

@@ -86,6 +86,18 @@ class SlideView {
     if (this.osd.isOpen()) this.#draw();
   }
 
+  // Gets the slide's pixel under a point of the window.
+  pointAt(x, y) {
+    const point = this.osd.viewport.windowToViewportCoordinates(new OpenSeadragon.Point(x + scrollX, y + scrollY));
+    return [point.x, point.y].map(share => Math.round(share * this.#slide.width));
+  }
+
+  // Shows the region that the reader draws, given as x, y, x, y, ...
+  outline(points) {
+    this.#drawn = points.length > 0 && SlideView.#join([points]);
+    if (this.osd.isOpen()) this.#draw();
+  }
+
   moveTo(tile) {
     const { x, y, side, width } = this.#slide, around = 1.5 * side;
     this.osd.viewport.fitBounds(new OpenSeadragon.Rect((x[tile] - around) / width, (y[tile] - around) / width,
@@ -118,7 +130,7 @@ class SlideView {
       line(this.#outline, '#fff', 3.5);
       line(this.#outline, '#111', 1.75);
     }
-    if (this.#drawn && this.#look.hasTruth) {
+    if (this.#drawn && (this.#look.hasTruth || !this.#slide.drawn?.length)) {
       line(this.#drawn, '#fff', 3);
       marks.setLineDash([6 / zoom, 3 / zoom]);
       line(this.#drawn, '#111', 1.5);

@@ -6,7 +6,7 @@ const book = (() => {
   const state = { case: -1, slide: 0, tile: null, model: 0, opacity: 0.85 };
   Object.assign(state, { isCompared: false, hasMap: true, hasTruth: true, hasAttention: false });
   const cases = new Map(), waiting = new Map();
-  let index, list, data, views = [], isFollowing = false;
+  let index, list, data, server, views = [], isFollowing = false;
 
   const linkTo = (i, ...place) => `#${[encodeURIComponent(index.cases[i].name), ...place].join('/')}`;
   const chosenTile = () => data.top.flat().find(t => t.slide === state.slide && t.tile === state.tile);
@@ -14,8 +14,8 @@ const book = (() => {
   const isUndecided = score => index.classes !== null && number(score) === '0.50';
   const isWrong = (c, score) => index.classes !== null && c.outcome !== '' && !isUndecided(score) && answerOf(score) !== c.outcome;
 
-  function open(opened) {
-    index = opened;
+  function open(opened, served) {
+    [index, server] = [opened, served];
     document.title = $('title').textContent = index.title;
     $('caution').textContent = index.caution;
     $('clinical').hidden = index.clinical.length === 0;
@@ -38,6 +38,10 @@ const book = (() => {
     $('slide').onchange = e => { location.hash = linkTo(state.case, e.target.value); };
     $('list-button').onclick = () => unfold($('list-button').ariaExpanded !== 'true');
     for (const [id, factor] of [['in', 2], ['out', 0.5]]) $(id).onclick = () => zoom(factor);
+    $('more').onclick = () => {
+      const isOpen = $('tiles').classList.toggle('all');
+      Object.assign($('more'), { ariaExpanded: isOpen, textContent: isOpen ? 'Fewer tiles' : 'More tiles' });
+    };
     $('whole').onclick = () => views[0].osd.viewport.goHome();
     document.addEventListener('keydown', press);
     // A link to where the reader was leads there again.
@@ -49,17 +53,18 @@ const book = (() => {
     const others = index.models.length - 1, cell = text => element('td', { textContent: text });
     const heads = ['Case', 'Outcome', index.models[0].name, ...others === 0 ? [] : [others === 1 ? index.models[1].name : 'Others']];
     $('heads').append(...heads.map(title => element('th', { scope: 'col', title, textContent: shorten(title) })));
-    const fit = (least, most, texts) => `${Math.min(most, Math.max(least, ...texts.map(t => t.length)))}ch`;
+    const fit = (least, most, texts) => `${Math.min(most, texts.reduce((longest, t) => Math.max(longest, t.length), least))}ch`;
     const widths = { results: heads.length - 2, name: fit(6, 18, index.cases.map(c => c.name)),
       outcome: fit(8, 14, index.cases.map(c => c.outcome)) };
     for (const [name, value] of Object.entries(widths)) $('rows').style.setProperty(`--${name}`, value);
     const range = scores => [...new Set([Math.min(...scores), Math.max(...scores)])].map(number).join('–');
+    const markOf = c => isWrong(c, c.scores[0]) ? 'wrong' : isUndecided(c.scores[0]) ? 'undecided' : '';
     const describe = ({ outcome, scores: [main, ...rest] }) => {
-      const mark = isWrong({ outcome }, main) ? 'wrong' : isUndecided(main) ? 'undecided' : '';
+      const mark = markOf({ outcome, scores: [main] });
       return [cell(outcome), element('td', { className: mark }, number(main), mark && element('small', { textContent: mark })),
         ...others === 0 ? [] : [cell(range(rest))]];
     };
-    list = new CaseList(index.cases, linkTo, index.models[0].name, describe, ({ outcome, scores }) => ({
+    list = new CaseList(index.cases, linkTo, index.models[0].name, describe, markOf, ({ outcome, scores }) => ({
       wrong: index.classes ? Math.abs((outcome === index.classes[1]) - scores[0]) : 0, apart: Math.max(...scores) - Math.min(...scores),
     }));
     $('sort').querySelector('[value=wrong]').hidden = !index.classes;
@@ -74,7 +79,7 @@ const book = (() => {
   function press(e) {
     if (!$('keys').checked || e.ctrlKey || e.altKey || e.metaKey || /^(text|search|select-one)$/.test(e.target.type)) return;
     const key = e.key.toLowerCase(), model = Number(key) - 1, step = { n: 1, p: -1 }[key];
-    const button = $({ m: 'map', t: 'truth', a: 'attention', c: 'compare', '+': 'in', '-': 'out', 0: 'whole' }[key]);
+    const button = $({ m: 'map', t: 'truth', a: 'attention', c: 'compare', d: server && 'draw', '+': 'in', '-': 'out', 0: 'whole' }[key]);
     if (step) list.step(step);
     else if (index.models[model]) change({ model, isCompared: false });
     else if (button && !button.hidden) button.click();
@@ -94,7 +99,8 @@ const book = (() => {
     list.mark(i);
     unfold(false);
     const read = await readCase(i);
-    if (list.current !== i) return;
+    if (!read) cases.delete(i);
+    if (list.current !== i || !read) return;
     data = read;
     Object.assign(state, { case: i, slide: Math.min(data.slides.length - 1, +slide), tile: tile === null ? null : +tile });
     draw();
@@ -106,7 +112,7 @@ const book = (() => {
 
   // The last few cases stay in memory.
   function readCase(i) {
-    const read = cases.get(i) ?? new Promise(done => {
+    const read = cases.get(i) ?? server?.read(index.cases[i].name) ?? new Promise(done => {
       waiting.set(i, done);
       const script = element('script', { src: `case-${i}.js`, onload: () => script.remove() });
       document.head.append(script);
@@ -150,9 +156,10 @@ const book = (() => {
     look();
     showRegions();
     showTiles();
-    const hasCurves = $('proof').querySelector('details[open]') !== null;
+    $('short').children[1].replaceChildren(...Proof.sumUp(index.models[state.model], index));
     $('proof').lastChild.replaceChildren(...Proof.describe(index.models[state.model], index, data.curves[state.model]));
-    $('proof').querySelector('details')?.toggleAttribute('open', hasCurves);
+    const { name, scores } = index.cases[state.case], { model } = state;
+    server?.show({ view: views[0], patient: name, slide: state.slide, model, score: scores[model], isProbability: index.classes !== null });
   }
 
   // One view for each map that is shown, all on the same place. Views stay while their number does.
@@ -221,7 +228,8 @@ const book = (() => {
     $('case').textContent = c.name;
     $('verdict').replaceChildren(hasVerdict ? element('b', { className: wrong ? 'wrong' : undecided ? '' : 'right', textContent: verdict }) : '',
       `${said} ${c.outcome ? `Outcome: ${c.outcome}.` : 'The outcome is not known.'}`,
-      c.isUnlike ? element('b', { className: 'wrong', textContent: ' These slides are unlike those of the study: do not rely on the result.' }) : '');
+      c.isUnlike ? element('b', { className: 'wrong', textContent: ' These slides are unlike those of the study: do not rely on the result.' }) : '',
+      c.isTrained ? element('small', { textContent: ' The model was trained on this patient, so it looks better here than it is.' }) : '');
     $('tested').className = proven === count ? 'right' : 'wrong';
     const doubtful = models.map(m => index.models[m]).filter(Proof.isDoubtful).map(m => shorten(m.name));
     const { hasPlaces } = data.slides[state.slide];
@@ -229,8 +237,8 @@ const book = (() => {
     $('tested').textContent = !hasPlaces ? 'No map: the bags do not say where tiles are. They are shown in the order of the file.'
       : doubtful.length > 0 ? `Right for a wrong reason? ${doubtful.join(', ')}.`
       : count > 1 ? `Tested: ${proven} of ${count} maps explain their results.`
-      : proven ? `Tested on ${index.cases.length} cases: the coloured tiles move results.`
-      : index.cases.length < 2 ? 'One case is too few to test the map.' : 'Not shown that the coloured tiles move results.';
+      : proven ? `Tested on ${index.tested} cases: the coloured tiles move results.`
+      : index.tested < 2 ? 'One case is too few to test the map.' : 'Not shown that the coloured tiles move results.';
     for (const [id, step] of [['previous', -1], ['next', 1]]) {
       const link = list.neighbour(step);
       if (link) $(id).href = link.hash;
@@ -245,7 +253,7 @@ const book = (() => {
       element('h3', { textContent: title }), element('div', { className: 'row' }, ...tiles.map((t, i) => element('a', {
         href: linkTo(state.case, t.slide, t.tile), ariaLabel: `${title}: tile ${i + 1}`,
         ariaCurrent: t.slide === state.slide && t.tile === state.tile ? 'true' : null,
-      }, t.picture ? element('img', { src: t.picture, alt: '' }) : number(t.contribution)))));
+      }, t.picture ? element('img', { loading: 'lazy', src: t.picture, alt: '' }) : number(t.contribution)))));
     $('tiles').replaceChildren(...[group(`For: ${index.output}`, 'for', top.filter(t => t.contribution > 0)),
       group(`Against: ${index.output}`, 'against', top.filter(t => t.contribution < 0))].filter(g => g));
   }
@@ -258,8 +266,8 @@ const book = (() => {
       return element(i < 0 ? 'div' : 'a', i < 0 ? {} : { href: linkTo(i, slide, tile) },
         picture && element('img', { src: picture, alt: '' }), element('span', { textContent: name }), element('b', { textContent: outcome }));
     };
-    $('similar').lastChild.replaceChildren(found.length ? element('div', { className: 'row' }, ...found.map(show))
-      : element('p', { textContent: 'Choose one of the tiles above.' }));
+    $('similar').hidden = found.length === 0;
+    $('similar').lastChild.replaceChildren(element('div', { className: 'row' }, ...found.map(show)));
   }
 
   return { open, load };

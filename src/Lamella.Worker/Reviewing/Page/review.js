@@ -2,7 +2,7 @@
 // A reader names the tissue of tiles, one after the other. Answers are kept in this browser, and saved as a file.
 const review = (() => {
   const $ = (id) => document.getElementById(id);
-  let tiles, reader = '', answers = [], isWide = false;
+  let tiles, server, reader = '', answers = [], isWide = false;
 
   const keep = (key, value) => { try { localStorage.setItem(key, value); return true; } catch { return false; } };
   const kept = (key) => { try { return localStorage.getItem(key); } catch { return null; } };
@@ -10,11 +10,16 @@ const review = (() => {
   const pictureOf = (tile, kind = '') => `tiles/${String(tile + 1).padStart(4, '0')}${kind}.jpg`;
   const nameOf = (answer) => tiles.categories[answer] ?? 'other';
 
-  function open(data) {
-    tiles = data;
+  function open(data, served) {
+    [tiles, server] = [data, served];
     $('study').textContent = tiles.title;
     $('count').textContent = tiles.marks.length;
-    $('reader').value = kept('lamella-reader') ?? '';
+    $('reader').value = server?.reader ?? kept('lamella-reader') ?? '';
+    if (server) {
+      $('reader').readOnly = $('save').hidden = $('save-all').hidden = true;
+      $('keeping').textContent = 'Each answer is saved at once, at the hospital. You can stop at any time, and continue on any computer.';
+      $('last').textContent = 'A data steward can now send the counts to the study.';
+    }
     // The digit 0 stands for any other tissue, whatever the number of categories.
     [...tiles.categories, 'other, or cannot tell'].forEach((name, i, all) => {
       const button = document.createElement('button'), key = document.createElement('kbd');
@@ -29,8 +34,8 @@ const review = (() => {
   function begin() {
     reader = $('reader').value.trim();
     if (!reader) return;
-    keep('lamella-reader', reader);
-    answers = JSON.parse(kept(place()) ?? '[]');
+    if (!server) keep('lamella-reader', reader);
+    answers = server?.answers ?? JSON.parse(kept(place()) ?? '[]');
     $('start').hidden = true;
     show(answers.length > 0 ? `Welcome back: you have named ${answers.length} tiles.` : '');
   }
@@ -80,6 +85,12 @@ const review = (() => {
   }
 
   function remember(note) {
+    if (server) {
+      show(note);
+      const say = text => { if ($('note').textContent === note) $('note').textContent = `${note} ${text}`; };
+      server.save(tiles.marks.map((_, i) => answers[i] ?? null)).then(() => say('Saved.'), error => say(`Not saved: ${error.message}`));
+      return;
+    }
     show(keep(place(), JSON.stringify(answers)) ? note : `${note} This browser does not keep answers: save them before you close the page.`);
   }
 

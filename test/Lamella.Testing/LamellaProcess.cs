@@ -1,9 +1,10 @@
 using System.Diagnostics;
+using Xunit;
 
-namespace Lamella.EndToEnd.Tests;
+namespace Lamella.Testing;
 
 /// <summary>The real program in a process of its own.</summary>
-internal sealed class LamellaProcess : IDisposable
+public sealed class LamellaProcess : IDisposable
 {
     public static readonly TimeSpan Longest = TimeSpan.FromMinutes(10);
 
@@ -47,6 +48,16 @@ internal sealed class LamellaProcess : IDisposable
     {
         using var lamella = StartAs(through, arguments);
         return await lamella.WaitAsync();
+    }
+
+    /// <summary>What it has printed so far.</summary>
+    public string Output
+    {
+        get
+        {
+            lock (said)
+                return said.ToString();
+        }
     }
 
     public bool HasExited => process.HasExited;

@@ -1,0 +1,62 @@
+using static Lamella.Site.Console.SiteConsole;
+
+namespace Lamella.Site.Console;
+
+/// <summary>Maps the pages and acts that concern all studies of the hospital.</summary>
+internal static class HospitalRoutes
+{
+    public static void MapHospital(this WebApplication app)
+    {
+        var staff = app.MapGroup("").Allow(Staff);
+        staff.MapPage<PatientsPage>("/patients");
+        staff.MapPage<JobsPage>("/jobs");
+        staff.MapLive<RunningJobs>("/jobs/live");
+        staff.MapPage<EgressPage>("/egress");
+        staff.MapPage<RollCallPage>("/roll-call");
+        staff.MapPage<PolicyPage>("/policy");
+        staff.MapPage<HealthPage>("/health");
+        staff.MapLive<SiteCondition>("/health/live");
+        staff.MapAct<JobsPage>("/jobs/extraction", "Extract {slides} into {store}", ExtractAsync);
+        staff.MapAct<JobsPage>("/jobs/cancellation", "Cancel job {job}", async act => new Done("/jobs",
+            await act.Client.CancelJobAsync(act["job"], CancellationToken.None) ? "The job has stopped." : "The job had ended already."));
+        staff.MapAct<EgressPage>("/egress/verification", "Compare the egress log with the ledger", VerifyAsync);
+        staff.MapAct<RollCallPage>("/roll-call", "Confirm the roll call", async act =>
+        {
+            var call = await act.Client.CallRollAsync(new RollCallRequest(act["words"], act.By), CancellationToken.None);
+            return new Done("/roll-call", $"The keys of {Readable.Counted(call.Members.Length, "member")} are confirmed.");
+        });
+        app.MapAct<PatientsPage>("/patients/withdrawal", "Exclude a patient", async act =>
+        {
+            await act.Client.WithdrawAsync(new Withdrawal(act["patient"], act.By, act["reason"]), CancellationToken.None);
+            return new Done("/patients", "The patient is excluded from the next round on, in every study and in the viewer.");
+        }).Allow(Steward);
+        app.MapAct<PolicyPage>("/policy", "Change the policy", async act =>
+        {
+            await act.Client.ReplacePolicyAsync(new PolicyChange(act.GetText("policy"), act["before"]), CancellationToken.None);
+            return new Done("/policy",
+                $"The policy is saved and in force (SHA-256 {Readable.Hash(PolicyChange.HashOf(act.GetText("policy")))}).");
+        }).Allow(Administrator);
+        app.MapAct<HealthPage>("/health/pause", "Set work to {state}", async act => new Done("/health",
+            await act.Client.PauseAsync(new PauseRequest(act["state"] == "paused"), CancellationToken.None)
+                ? "New work is paused. Running work continues." : "New work has resumed.")).Allow(Administrator);
+    }
+
+    private static async Task<Done> ExtractAsync(Act act)
+    {
+        await act.Client.StartExtractionAsync(new ExtractionRequest(act["slides"], act["store"], act.Find("table"), act.Find("contract"),
+            act.Find("patient"), act.Find("slide"), act.Parse<double>("mpp", "a number, such as 0.5")), CancellationToken.None);
+        return new Done("/jobs", "The extraction has started. It continues when you close this page.");
+    }
+
+    private static async Task<Done> VerifyAsync(Act act)
+    {
+        var audit = await act.Client.VerifyEgressAsync(CancellationToken.None);
+        return audit.Mismatches is [var first, ..]
+            ? throw new LamellaException(ErrorCodes.EgressMismatch,
+                $"The egress log and the ledger differ in {Readable.Counted(audit.Mismatches.Count, "place")}. The first: {first}",
+                "Do not change the site's folder. Ask the administrator to investigate: ./lamella site egress verify FOLDER")
+            : new Done("/egress",
+                $"The log is valid and matches the ledger: {audit.Lines:N0} lines, {audit.Statements:N0} signed statements, "
+                + $"{Readable.Bytes(audit.UpdateBytes)} of updates.");
+    }
+}

@@ -1,0 +1,102 @@
+namespace Lamella.Site.Console;
+
+/// <summary>
+/// The form that matches a table to a study: what it asks, what it suggests, and the map that its answers give. The codes of a variable
+/// depend on its column, so they are asked for when the column is known.
+/// </summary>
+/// <param name="sent">The answers so far; null before the first.</param>
+internal sealed class MapForm(StudyProtocol protocol, TableOutline table, IFormCollection? sent)
+{
+    /// <summary>The answer for a cell that means "not known". Every other starts with a sign, so that no code is mistaken for it.</summary>
+    public const string Unknown = "?";
+
+    private const string Sign = "=";
+
+    /// <summary>The column that tells training from test patients, asked for like a variable.</summary>
+    private static readonly Variable Split = new()
+    {
+        Name = "training or test",
+        Meaning = "Which patients train the model, and which test it",
+        Type = VariableType.Code,
+        Codes = ["train", "test"],
+        KnownAt = KnownAt.Diagnosis,
+    };
+
+    public IReadOnlyList<string> Columns { get; } = [.. table.Columns.Select(column => column.Name)];
+
+    public IReadOnlyList<Variable> Variables { get; } =
+        [.. protocol.Dictionary, .. protocol.Split is ColumnSplit ? [Split] : Array.Empty<Variable>()];
+
+    /// <summary>Gets the column with the patients' ids; null without an answer or suggestion.</summary>
+    public string? Patient => Read("patient") ?? Columns.FirstOrDefault(PatientColumnName.IsUsual)
+        ?? (table.Columns is [{ IsUnique: true } first, ..] ? first.Name : null);
+
+    /// <summary>Gets the name of the field for a variable's column.</summary>
+    public static string FieldOf(Variable variable) => $"column {variable.Name}";
+
+    /// <summary>Gets the name of the field for a cell. It names the column, so that an answer about another column is not used.</summary>
+    public string FieldOf(Variable variable, int cell) => $"code {cell} {Columns.ToList().IndexOf(ColumnOf(variable)!)} {variable.Name}";
+
+    /// <summary>Gets the answers that a variable's cells can have.</summary>
+    public static IReadOnlyList<string> OptionsOf(Variable variable) => [.. variable.Codes.Select(code => Sign + code), Unknown];
+
+    public static string Describe(string option) => option == Unknown ? "not known" : option[Sign.Length..];
+
+    /// <summary>Gets a variable's column; null without an answer or suggestion.</summary>
+    public string? ColumnOf(Variable variable) => sent is not null ? Read(FieldOf(variable))
+        : TableMatching.SuggestColumn(variable, Columns) ?? FindByCodes(variable);
+
+    /// <summary>Lists the cells of a variable's column that need an answer: its codes, or the words among its numbers.</summary>
+    public ImmutableArray<string> CellsOf(Variable variable) =>
+        table.Columns.FirstOrDefault(c => c.Name == ColumnOf(variable)) is not { } column ? []
+        : variable.Type switch { VariableType.Code => column.Codes, VariableType.Number => column.Words, _ => [] };
+
+    /// <summary>Gets the suggested answer for a cell; null for none.</summary>
+    public string? Suggest(Variable variable, string cell) => TableMatching.SuggestCode(variable, cell, CellsOf(variable)) switch
+    {
+        null => null,
+        "" => Unknown,
+        var code => Sign + code,
+    };
+
+    /// <summary>Gets the map of the answers.</summary>
+    /// <exception cref="LamellaException">A column is not chosen, or the person has not seen or answered its codes yet.</exception>
+    public SiteMap ToMap(string file)
+    {
+        // Further lines can compute a variable.
+        if (Read("more") is null && Variables.Where(v => ColumnOf(v) is null).Select(v => v.Name).ToList() is [_, ..] open)
+            throw new LamellaException(ErrorCodes.MapInvalid, $"No column is chosen for {string.Join(", ", open)}.",
+                "Choose one for each below. If your table has none, ask for another export, or reject the study.");
+        var map = new SiteMap { Tables = [new TableMap(file, Read("patient") ?? "")] };
+        foreach (var variable in Variables.Where(v => ColumnOf(v) is not null))
+        {
+            var answers = CellsOf(variable).Select((cell, i) => (Cell: cell, Answer: Read(FieldOf(variable, i)))).ToList();
+            if (answers.Exists(a => a.Answer is null && Suggest(variable, a.Cell) != Sign + a.Cell))
+                throw new LamellaException(ErrorCodes.MapInvalid, "One more step: match your codes.",
+                    "The columns that you chose have codes of their own. Check each below, then save.");
+            ImmutableArray<string> CellsWith(string answer) =>
+                [.. answers.Where(a => (a.Answer ?? Sign + a.Cell) == answer).Select(a => a.Cell)];
+            var codes = answers.Where(a => a.Answer is not (null or Unknown) && a.Answer != Sign + a.Cell)
+                .ToImmutableDictionary(a => a.Cell, a => Describe(a.Answer!));
+            map = ReferenceEquals(variable, Split)
+                ? map with { Split = new SplitColumn(ColumnOf(variable)!, CellsWith(Sign + "train"), CellsWith(Sign + "test")) }
+                : map with
+                {
+                    Columns = map.Columns.Add(variable.Name, ColumnOf(variable)!),
+                    Codes = codes.IsEmpty ? map.Codes : map.Codes.Add(variable.Name, codes),
+                    MissingIn = CellsWith(Unknown) is { IsEmpty: false } unknown ? map.MissingIn.Add(variable.Name, unknown)
+                        : map.MissingIn,
+                };
+        }
+
+        return map;
+    }
+
+    /// <summary>Gets a field's answer; null for none.</summary>
+    public string? Read(string field) => sent?[field].FirstOrDefault() is { Length: > 0 } value ? value : null;
+
+    /// <summary>Gets the only column whose codes are those of a variable; null if there is none, or there are several.</summary>
+    private string? FindByCodes(Variable variable) => table.Columns.Where(c => variable.Codes.Length > 0 && c.Codes.Length > 1
+        && c.Codes.All(cell => TableMatching.SuggestCode(variable, cell, c.Codes) is not null)
+        && Variables.All(other => TableMatching.SuggestColumn(other, [c.Name]) is null)).ToList() is [var only] ? only.Name : null;
+}

@@ -1,0 +1,40 @@
+using System.CommandLine;
+
+namespace Lamella.Site.Console;
+
+/// <summary>
+/// The hospital's console: a process beside the site, which it reaches through its own socket. It sees no tissue and no row.
+/// </summary>
+public static class SiteConsole
+{
+    /// <summary>The roles.</summary>
+    public const string Steward = "steward", Pathologist = "pathologist", Administrator = "administrator";
+
+    public static ConsoleKind Kind { get; } = new("site", "Hospital",
+        [
+            new(Steward, "Decides on studies, and enters withdrawals of consent."),
+            new(Pathologist, "Sees slides and case names in the viewer."),
+            new(Administrator, "Manages the policy, jobs and accounts."),
+        ],
+        Manager: Administrator, Auditors: [Steward, Administrator],
+        [
+            ("/", "Studies"), ("/patients", "Patients"), ("/jobs", "Slides and jobs"), ("/egress", "What left"),
+            ("/roll-call", "Roll call"), ("/policy", "Policy"), ("/health", "Health"),
+        ]);
+
+    /// <summary>Gets the roles that look after the hospital's data.</summary>
+    internal static IReadOnlyList<string> Staff { get; } = [Steward, Administrator];
+
+    /// <summary>Creates <c>site console FOLDER</c>.</summary>
+    public static Command CreateVerb() => ConsoleProgram.CreateVerb(Kind, port: 7481, Build);
+
+    /// <summary>Builds the console from a host of <see cref="ConsoleProgram.CreateBuilder"/>.</summary>
+    public static WebApplication Build(WebApplicationBuilder builder)
+    {
+        builder.Services.AddSingleton<SavedMatches>();
+        var app = builder.BuildConsole(typeof(SiteConsole).Assembly);
+        app.MapStudies();
+        app.MapHospital();
+        return app;
+    }
+}

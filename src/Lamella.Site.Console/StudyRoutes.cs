@@ -1,0 +1,134 @@
+using static Lamella.Site.Console.SiteConsole;
+
+namespace Lamella.Site.Console;
+
+/// <summary>Maps the pages and acts about one study. The site decides; the signed-in person signs.</summary>
+internal static class StudyRoutes
+{
+    /// <summary>The signer's role in the ledger.</summary>
+    private const string LedgerRole = "data steward";
+
+    public static string AddressOf(string study) => $"/studies/{Uri.EscapeDataString(Readable.Hash(study))}";
+
+    public static void MapStudies(this WebApplication app)
+    {
+        var everyone = app.MapGroup("").Allow(Kind.Everyone);
+        everyone.MapPage<InboxPage>("/");
+        everyone.MapLive<Inbox>("/live");
+        everyone.MapPage<StudyPage>("/studies/{study}");
+        everyone.MapLive<StudyStanding>("/studies/{study}/live");
+        app.MapGet("/studies/{study}/cases", (string study, HttpContext call) =>
+            EnterViewerAsync(call, study, isReview: false)).Allow(Pathologist);
+        app.MapGet("/studies/{study}/tiles", (string study, HttpContext call) =>
+            EnterViewerAsync(call, study, isReview: true)).Allow(Pathologist);
+
+        var stewards = app.MapGroup("").Allow(Steward);
+        stewards.MapPage<MapPage>("/studies/{study}/map");
+        stewards.MapAct<MapPage>("/studies/{study}/map", "Match table {table} to study {study}", MapAsync);
+        stewards.MapAct<StudyPage>("/studies/{study}/check", "Check study {study} with cohort {cohort}", async act =>
+        {
+            await act.Client.StartCheckAsync(new ReviewRequest(act["study"], act["cohort"]), CancellationToken.None);
+            return new Done(AddressOf(act["study"]), "The check has started.");
+        });
+        stewards.MapGet("/studies/{study}/dossier", async (string study, HttpContext call, TimeProvider time) =>
+            (await call.GetClient().GetDeskAsync(study, call.RequestAborted)).Checked?.Dossier is { } dossier
+                ? new DocumentResult(DossierWriter.BuildPage(dossier.ToSubject(time.GetUtcNow())), AddressOf(study))
+                : throw new LamellaException(ErrorCodes.RequestRefused, "The study has no dossier yet.", "Check it with your data first."));
+        stewards.MapAct<StudyPage>("/studies/{study}/approval", "Approve study {study}", ApproveAsync);
+        stewards.MapAct<StudyPage>("/studies/{study}/rejection", "Reject study {study}", act => DeclineAsync(act, StudyAnswerKind.Refuse));
+        stewards.MapAct<StudyPage>("/studies/{study}/revocation", "Revoke the approval of study {study}",
+            act => DeclineAsync(act, StudyAnswerKind.Revoke));
+        stewards.MapAct<StudyPage>("/studies/{study}/purge", "Delete the data of study {study}", PurgeAsync);
+        stewards.MapTissue();
+    }
+
+    private static void MapTissue(this RouteGroupBuilder stewards)
+    {
+        stewards.MapPage<TissuePage>("/studies/{study}/tissue");
+        stewards.MapLive<TissueStanding>("/studies/{study}/tissue/live");
+        stewards.MapAct<TissuePage>("/studies/{study}/tissue", "Count the tissue of study {study}", async act =>
+        {
+            await act.Client.CountTissueAsync((await FindAsync(act)).Study, CancellationToken.None);
+            return new Done(AddressOf(act["study"]) + "/tissue", "Counting has started.");
+        });
+        stewards.MapAct<TissuePage>("/studies/{study}/tissue/release", "Send the tissue counts of study {study}", async act =>
+        {
+            var study = await FindAsync(act);
+            var counted = await act.Client.GetTissueAsync(study.Study, CancellationToken.None);
+            if (counted is not { Job.Id: var id, Release.Counts: var counts } || id != act["job"])
+                throw new LamellaException(ErrorCodes.ReviewOutdated, "Nothing was signed: the tiles were counted again.",
+                    "Read the new counts.");
+            await act.Client.SendTissueAsync(study.Study, counts, CancellationToken.None);
+            return new Done(AddressOf(study.Study), $"The tissue counts of {study.Name} are signed and sent.");
+        });
+    }
+
+    private static async Task<SiteStudy> FindAsync(Act act) => (await act.Client.GetDeskAsync(act["study"], CancellationToken.None)).Study;
+
+    private static async Task<Done> MapAsync(Act act)
+    {
+        var study = await FindAsync(act);
+        var form = new MapForm(study.ReadProtocol(), await act.Client.OutlineAsync(act["table"], CancellationToken.None), act.Form);
+        await act.Client.MapAsync(new MappingRequest(study.Study, form.ToMap(act["table"]), act.Find("bags"), act.GetText("more")),
+            CancellationToken.None);
+        act.Call.RequestServices.GetRequiredService<SavedMatches>().Keep(study, act.Form);
+        return new Done(AddressOf(study.Study), $"The table is matched to {study.Name}, and the check has started.");
+    }
+
+    private static async Task<Done> ApproveAsync(Act act)
+    {
+        var study = await FindAsync(act);
+        var answer = new StudyAnswer
+        {
+            Study = study.Study,
+            Kind = StudyAnswerKind.Approve,
+            By = act.By,
+            Role = LedgerRole,
+            Metrics = [.. study.Metrics.Intersect(act.GetAll("metrics"))],
+            Expires = StudyAnswer.GetExpiry(act.Parse<DateOnly>("until", "a date"),
+                act.Call.RequestServices.GetRequiredService<TimeProvider>()),
+            Cohort = act["cohort"],
+            Dossier = act["dossier"],
+        };
+        try
+        {
+            return new Done(AddressOf(study.Study), await act.Client.AnswerAsync(answer, CancellationToken.None)
+                ? $"Approved and signed: this hospital takes part in {study.Name}."
+                : $"Your approval of {study.Name} is saved. The policy requires a second data steward to approve the same.");
+        }
+        catch (LamellaException fault) when (fault.Code == ErrorCodes.ReviewOutdated)
+        {
+            throw new LamellaException(fault.Code, fault.Fault, "Choose 'Check again', and read the new dossier.", fault);
+        }
+    }
+
+    private static async Task<Done> DeclineAsync(Act act, StudyAnswerKind kind)
+    {
+        var study = await FindAsync(act);
+        await act.Client.AnswerAsync(new StudyAnswer { Study = study.Study, Kind = kind, By = act.By, Reason = act["reason"] },
+            CancellationToken.None);
+        return new Done(AddressOf(study.Study), kind == StudyAnswerKind.Refuse
+            ? $"Rejected: this hospital does not take part in {study.Name}." : $"Revoked: all work for {study.Name} has stopped here.");
+    }
+
+    private static async Task<Done> PurgeAsync(Act act)
+    {
+        var study = await FindAsync(act);
+        var proof = await act.Client.PurgeAsync(new PurgeRequest(study.Study), CancellationToken.None);
+        return proof.IsComplete
+            ? new Done(AddressOf(study.Study), $"The data of {study.Name} are deleted here, and the site keeps a proof.")
+            : throw new LamellaException(ErrorCodes.RequestRefused, $"Not everything was deleted. {string.Join(' ', proof.Words)}",
+                "Ask the administrator to check these files, then try again.");
+    }
+
+    private static async Task<IResult> EnterViewerAsync(HttpContext call, string study, bool isReview)
+    {
+        var (services, name) = (call.RequestServices, Readable.Hash(study));
+        var visit = new ViewerVisit(call.GetName(), call.GetAccount(), name, isReview,
+            new Uri(services.GetRequiredService<WebAddress>().Url, AddressOf(study)));
+        var ticket = await services.GetRequiredService<ActLog>().RecordAsync(call,
+            $"Open the {(isReview ? "tiles" : "cases")} of study {new LogText(name)}",
+            () => call.GetClient().IssueTicketAsync(visit, call.RequestAborted), _ => "Entered the viewer.");
+        return Results.Redirect(ticket.AbsoluteUri);
+    }
+}

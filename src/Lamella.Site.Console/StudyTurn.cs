@@ -1,0 +1,23 @@
+namespace Lamella.Site.Console;
+
+/// <summary>Says in a few words where a study stands at this hospital.</summary>
+/// <param name="Tone">The colour of its badge.</param>
+/// <param name="NeedsDecision">Whether a data steward is waited for.</param>
+internal sealed record StudyTurn(string Words, string Tone, bool NeedsDecision = false)
+{
+    public static bool IsOpen(SiteStudy study) =>
+        study is { Purged: null, Status: StudyStatus.Proposed or StudyStatus.Approved or StudyStatus.Running };
+
+    public static StudyTurn Of(SiteStudy study) => study switch
+    {
+        { Purged: not null } => new("data deleted", ""),
+        { Answer: StudyAnswerKind.Refuse } => new("rejected", ""),
+        { Answer: StudyAnswerKind.Revoke } => new("revoked", ""),
+        _ when !IsOpen(study) =>
+            new(StatusText.Of(study.Status), study is { Status: StudyStatus.Failed or StudyStatus.Cancelled } ? "" : "good"),
+        { Answer: null } => new("needs a decision", "warn", NeedsDecision: true),
+        { WhyNot: not null } or { NeedsNewApproval: true } => new("needs a new approval", "warn", NeedsDecision: true),
+        { Status: StudyStatus.Proposed } => new("approved", "good"),
+        _ => new("training", "busy"),
+    };
+}

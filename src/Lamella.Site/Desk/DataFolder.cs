@@ -1,0 +1,72 @@
+namespace Lamella.Site;
+
+/// <summary>
+/// Lists what people may choose in the console: the files and folders directly in the hospital's data folder, and the stores that the
+/// site has extracted. The console names a choice, never a path, and learns no name below these, which might be a patient's.
+/// </summary>
+internal sealed class DataFolder
+{
+    /// <summary>Start of the names of extracted stores.</summary>
+    private const string Extracted = "extracted/";
+
+    private static readonly string[] TableEndings = [".csv", ".tsv", ".txt", ".xlsx", ".xls"];
+
+    private readonly SiteFolder site;
+
+    /// <param name="root">The folder; null if the administrator has named none.</param>
+    /// <exception cref="LamellaException">The folder is missing, or contains the site's keys.</exception>
+    public DataFolder(string? root, SiteFolder site)
+    {
+        (Root, this.site) = (root is null ? null : Path.TrimEndingDirectorySeparator(Path.GetFullPath(root)), site);
+        if (Root is not null && !Directory.Exists(Root))
+            throw new LamellaException(ErrorCodes.FileMissing, $"The data folder '{root}' does not exist.", "Correct --data.");
+        if (Root is not null
+            && !Path.GetRelativePath(RealPath.Of(Root), RealPath.Of(site.FullName)).StartsWith("..", StringComparison.Ordinal))
+            throw new LamellaException(ErrorCodes.UsageWrong, $"The data folder '{root}' contains the site's folder with its keys.",
+                "Name a folder with only tables and slides for --data.");
+    }
+
+    public string? Root { get; }
+
+    public DataChoices List()
+    {
+        var files = NamesIn(Root, Directory.EnumerateFiles);
+        var folders = NamesIn(Root, Directory.EnumerateDirectories).ToLookup(name => HasBags(Path.Combine(Root!, name)));
+        return new DataChoices(Root is not null, files.FindAll(name => TableEndings.Contains(Path.GetExtension(name).ToLowerInvariant())),
+            [.. folders[false]],
+            [.. NamesIn(site.Stores, Directory.EnumerateDirectories).Select(name => Extracted + name), .. folders[true]],
+            files.FindAll(name => name.EndsWith(".json", StringComparison.OrdinalIgnoreCase)));
+    }
+
+    /// <summary>Gets the full path of a choice.</summary>
+    /// <param name="kind">Selects the choices that are allowed.</param>
+    /// <exception cref="LamellaException">It is not among them.</exception>
+    public string Require(string name, Func<DataChoices, IReadOnlyList<string>> kind) => !kind(List()).Contains(name)
+        ? throw new LamellaException(ErrorCodes.FileMissing, $"The data folder has no '{name}'.", "Choose from the list.")
+        : name.StartsWith(Extracted, StringComparison.Ordinal) ? Path.Combine(site.Stores, name[Extracted.Length..])
+            : Path.Combine(Root!, name);
+
+    private static List<string> NamesIn(string? folder, Func<string, IEnumerable<string>> list) => !Directory.Exists(folder) ? []
+        : [.. list(folder).Select(path => Path.GetFileName(path)).Where(name => name[0] != '.').Order(StringComparer.Ordinal)];
+
+    private static bool HasBags(string folder)
+    {
+        try
+        {
+            return SlideStoreFolder.BagsIn(folder) is var bags && Directory.Exists(bags)
+                && (SlideStoreFolder.IsStore(folder) || SlideStoreFolder.ListBags(bags).Count > 0);
+        }
+        catch (UnauthorizedAccessException)
+        {
+            return false;
+        }
+    }
+}
+
+/// <summary>Lists what people may choose in the console.</summary>
+/// <param name="HasFolder">Whether the administrator has named a data folder.</param>
+/// <param name="Folders">Folders that may contain slides.</param>
+/// <param name="Bags">Slide stores and folders of feature bags.</param>
+/// <param name="Contracts">Files that may be extraction contracts.</param>
+internal sealed record DataChoices(bool HasFolder, IReadOnlyList<string> Tables, IReadOnlyList<string> Folders, IReadOnlyList<string> Bags,
+    IReadOnlyList<string> Contracts);

@@ -1,0 +1,92 @@
+namespace Lamella.Site;
+
+/// <summary>Leads a data steward from a proposed study to its approval: matches a table, checks the study and writes its dossier.</summary>
+internal sealed class StudyDesk(SiteHost host, SiteAdministration administration, SiteDossiers dossiers, SiteJobs jobs, DataFolder data,
+    SiteFolder folder, IExecutor executor)
+{
+    /// <param name="study">The study's hash, or its first digits.</param>
+    /// <exception cref="LamellaException">The study does not exist.</exception>
+    public async Task<DeskStudy> ShowAsync(string study)
+    {
+        var status = await host.GetStatusAsync();
+        var found = SiteVerb.StudyNamed(status, study);
+        var check = jobs.Find<CheckedStudy>(SubjectOf(found.Study));
+        return new DeskStudy(status.Site, status.Federation, found, new StudyCohorts(folder).Find(found.Study)?.Cohort,
+            [.. new CohortStore(folder).List().Select(cohort => cohort.Name)])
+        {
+            CheckJob = check?.Job,
+            Checked = found.Purged is null ? check?.Result : null,
+            FirstApproval = administration.FindFirstApproval(found.Study),
+        };
+    }
+
+    /// <exception cref="LamellaException">The table is not in the data folder, or is unreadable.</exception>
+    public Task<TableOutline> OutlineAsync(string table, CancellationToken cancellation) =>
+        new WorkerQuestions(executor, folder.RequirePrivateJobs()).AskAsync(new TableJob(data.Require(table, choices => choices.Tables)),
+            result => result.Slides?.Deserialize<TableOutline>(), null, cancellation);
+
+    /// <summary>Writes a map, adds it as the study's own cohort, and starts the check.</summary>
+    /// <exception cref="LamellaException">A choice is not in the data folder, or the map is invalid.</exception>
+    public async Task<SiteJob> MapAsync(MappingRequest request, string account, CancellationToken cancellation)
+    {
+        var study = SiteVerb.StudyNamed(await host.GetStatusAsync(), request.Study);
+        _ = data.Require(request.Map.Tables[0].File, choices => choices.Tables);
+        var bags = request.Bags is null ? null : data.Require(request.Bags, choices => choices.Bags);
+        var text = MapWriter.Write(request.Map) + request.MoreLines;
+        _ = MapReader.ParseOrThrow(text, "the map");
+
+        // A name of its own, because changing a cohort ends the approvals of all studies with it.
+        var letters = string.Concat(study.Name.ToLowerInvariant().Where(char.IsAsciiLetterOrDigit).Take(40).DefaultIfEmpty('s'));
+        var name = $"{letters}-{study.Study[..6]}";
+        var file = Path.Combine(folder.Maps, name + ".yaml");
+        DurableFile.ReplaceText(file, text);
+        await administration.AddCohortAsync(new CohortRequest(name, file, data.Root!,
+            Store: bags is null || SlideStoreFolder.IsStore(bags) ? bags : SlideStoreFolder.BagsIn(bags)), cancellation);
+        return await CheckAsync(new ReviewRequest(study.Study, name), account);
+    }
+
+    /// <summary>Starts to check a study with a cohort, and to write its dossier.</summary>
+    /// <exception cref="LamellaException">The study does not exist, or is being checked.</exception>
+    public async Task<SiteJob> CheckAsync(ReviewRequest request, string account)
+    {
+        var study = SiteVerb.StudyNamed(await host.GetStatusAsync(), request.Study);
+        return jobs.Start(SubjectOf(study.Study), $"Check study {study.Name} with cohort {request.Cohort}", account,
+            async (progress, stop) =>
+        {
+            progress(new JobProgress(0, 2));
+            var check = await administration.CheckAsync(new CheckRequest(study.Study, request.Cohort, ReportsResult: true), stop);
+            progress(new JobProgress(1, 2));
+            var dossier = check.Code.Length == 0 ? await dossiers.CreateAsync(request with { Study = study.Study }, stop) : null;
+            var disk = DiskCheck.Judge(DiskCheck.GetFreeSiteBytes(folder.FullName), check.Result.Bytes);
+            return (dossier is null ? "The data do not fit the study." : "The data fit the study.",
+                new CheckedStudy(request.Cohort, check, disk, dossier));
+        });
+    }
+
+    private static string SubjectOf(string study) => $"check {study}";
+}
+
+/// <summary>Describes a study to the person who decides on it.</summary>
+/// <param name="Cohort">The cohort that it was approved with; null before.</param>
+/// <param name="Cohorts">The names of all cohorts.</param>
+internal sealed record DeskStudy(string Site, string Federation, SiteStudy Study, string? Cohort, IReadOnlyList<string> Cohorts)
+{
+    /// <summary>Gets the last check since the site started; null for none.</summary>
+    public SiteJob? CheckJob { get; init; }
+
+    /// <summary>Gets its result; null unless it is done.</summary>
+    public CheckedStudy? Checked { get; init; }
+
+    /// <summary>Gets the approval that waits for a second person; null for none.</summary>
+    public StudyAnswer? FirstApproval { get; init; }
+}
+
+/// <summary>Contains what a check has found.</summary>
+/// <param name="Dossier">Null if the data do not fit the study.</param>
+internal sealed record CheckedStudy(string Cohort, StudyCheck Check, HealthFinding Disk, SiteDossier? Dossier);
+
+/// <summary>Requests a cohort for a study from a form.</summary>
+/// <param name="Map">What was matched; its table is one of the <see cref="DataChoices"/>.</param>
+/// <param name="Bags">The chosen bags; null for none.</param>
+/// <param name="MoreLines">Further keys of the map, as YAML.</param>
+internal sealed record MappingRequest(string Study, SiteMap Map, string? Bags, string MoreLines);

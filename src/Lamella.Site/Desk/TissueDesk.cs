@@ -1,0 +1,42 @@
+namespace Lamella.Site;
+
+/// <summary>Counts the tissue that pathologists have named in the viewer, and sends the counts that a data steward has seen.</summary>
+internal sealed class TissueDesk(ViewerJobs viewer, SiteAdministration administration, SiteJobs jobs, SiteFolder folder, IExecutor executor)
+{
+    /// <summary>Gets the last count of a study since the site started, and its job; both are null before the first.</summary>
+    public TissueCount Show(string study) =>
+        jobs.Find<TileRelease>(SubjectOf(study)) is var (job, release) ? new TissueCount(job, release) : new TissueCount(null, null);
+
+    /// <summary>Starts to measure how results change without each tissue, and to count the tiles.</summary>
+    /// <param name="study">The study's hash.</param>
+    /// <exception cref="LamellaException">The study has no tiles, or nobody has named one.</exception>
+    public async Task<SiteJob> CountAsync(string study, string account, CancellationToken cancellation)
+    {
+        var job = await viewer.CreateTilesJobAsync(study, cancellation);
+        if (!new TileReviewFolder(job.Output).HasAnswers)
+            throw new LamellaException(ErrorCodes.RequestRefused, "No pathologist has named a tile yet.",
+                "Ask one to choose 'Review tiles' on this study's page.");
+        return jobs.Start(SubjectOf(study), $"Count the tissue of study {job.Study.ReadProtocol().Study}", account,
+            async (progress, stop) =>
+        {
+            await new WorkerQuestions(executor, folder.RequirePrivateJobs()).AskAsync(job with { HasAnswers = true }, r =>
+                r.Tiles, progress, stop);
+            return ("The counts are ready to read.", await administration.GetTileCountsAsync(RequestOf(study, null)));
+        });
+    }
+
+    /// <exception cref="LamellaException">The counts have changed, or approval or policy do not allow them.</exception>
+    public async Task<TileRelease> SendAsync(string study, TileCounts seen, string account) =>
+        await administration.SendTileCountsAsync(RequestOf(study, seen), account);
+
+    private static string SubjectOf(string study) => $"tissue {study}";
+
+    private TileCountsRequest RequestOf(string study, TileCounts? seen)
+    {
+        var reading = new TileReviewFolder(viewer.ReviewOf(study)).Read();
+        return new TileCountsRequest(study, reading.Key, reading.Readers, seen) { Tissues = reading.Tissues };
+    }
+}
+
+/// <summary>Contains a job that counts tissue, and its result if it is done.</summary>
+internal sealed record TissueCount(SiteJob? Job, TileRelease? Release);

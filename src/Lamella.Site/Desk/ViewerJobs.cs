@@ -1,0 +1,107 @@
+namespace Lamella.Site;
+
+/// <summary>
+/// Creates the jobs that the viewer gives to its own workers, and puts a study's models into the viewer's folder. A job contains the
+/// study's secret, so only the viewer's socket reaches it.
+/// </summary>
+internal sealed class ViewerJobs(SiteHost host, SiteIdentity identity, SiteFolder folder, CohortService cohorts, DataFolder data,
+    SitePolicies policies, SiteAdministration administration) : IDisposable
+{
+    private readonly SemaphoreSlim downloading = new(1);
+
+    /// <summary>Gets the finished run whose model the viewer shows: the primary one if it reads tiles; null for none.</summary>
+    public static RunState? FindRun(FederationState view, StudyState study, SiteFolder folder)
+    {
+        if (study.Runs.Any(view.OpenRuns.Contains) || !Directory.Exists(folder.JobsOf(study.Study)))
+            return null;
+        var primary = StudyModels.FindPrimary(view, study);
+        return study.Runs.Select(view.RunOf).Where(run => run.IsScorable && run.Run.Seed == study.Protocol.Seeds[0]
+            && study.Protocol.ForModel(run.Run.Strategy).Inputs.Bags is { Kind: BagKind.Tiles })
+            .OrderByDescending(run => run.Run.Strategy == primary).FirstOrDefault();
+    }
+
+    /// <summary>Creates the job for a study's cases, without the patients who have withdrawn consent until now.</summary>
+    /// <param name="name">The study's hash, or its first digits.</param>
+    /// <exception cref="LamellaException">The study has no finished model of tiles here, or the model cannot be downloaded.</exception>
+    public async Task<ViewerWork> CreateAsync(string name, CancellationToken cancellation)
+    {
+        var (study, run) = await host.RunAsync(agent =>
+        {
+            var found = StudyNames.Find(agent.View.Studies.Values, name, s => s.Protocol.Study, s => s.Study, null,
+                $"This hospital has no study '{name}'.", "Choose a study in the console.");
+            return (found, FindRun(agent.View, found, folder));
+        });
+        if (run is null || new StudyCohorts(folder).Find(study.Study) is not { } binding)
+            throw new LamellaException(ErrorCodes.RequestRefused, $"Study {study.Protocol.Study} has no cases to show at this hospital.",
+                "Choose a finished study with slides that the hospital took part in, and whose data were not deleted.");
+        var (cohort, place) = (new CohortStore(folder).Require(binding.Cohort), folder.ViewerOf(study.Study));
+        var own = Path.Combine(new JobFolder(folder.JobsOf(study.Study)).LocalOf(study.Protocol, run.Run), JobFolder.LocalModel);
+        var job = new ViewerJob
+        {
+            Study = cohorts.UseOf(study, identity.Site) with { Model = study.Protocol.Models is null ? null : run.Run.Strategy },
+            Map = cohort.ToMap(),
+            MapFile = cohort.MapFile,
+            Slides = data.Root is { } root ? [root] : [],
+            Output = place,
+            Seed = run.Run.Seed,
+            Model = await PlaceAsync(place, JobFolder.Model, to => host.DownloadAsync(run.Model, to, study.Protocol, cancellation)),
+            Totals = run.Aggregates is not { } totals ? null
+                : await PlaceAsync(place, JobFolder.Aggregates, to => host.DownloadAsync(totals, to, study.Protocol, cancellation)),
+            OwnModel = File.Exists(own) ? await PlaceAsync(place, "own.safetensors", to => Task.Run(() => Copy(own, to))) : null,
+        };
+        return new ViewerWork(study.Study, job, policies.AllowsUnconfinedWork());
+    }
+
+    /// <summary>Creates the job that draws or tests the tiles of a study's blinded review.</summary>
+    /// <exception cref="LamellaException">As for <see cref="CreateAsync"/>, or the study's tiles cannot be reviewed.</exception>
+    public async Task<TilesJob> CreateTilesJobAsync(string name, CancellationToken cancellation)
+    {
+        var (study, cases, _) = await CreateAsync(name, cancellation);
+        await using var totals = cases.Totals is { } file ? File.OpenRead(file) : null;
+        var job = await administration.CreateTilesJobAsync(new TileReviewRequest(study, cases.Study.Model, cases.Model,
+            totals is null ? null : ColumnSums.Read(totals, cases.Study.ReadModelProtocol(), "The totals"), ReviewOf(study)));
+        return job with { Slides = cases.Slides, Patients = TilesJob.UsualPatients, TilesPerPatient = TilesJob.UsualTiles };
+    }
+
+    /// <summary>Gets the folder of a study's blinded review.</summary>
+    public string ReviewOf(string study) => ViewerWork.ReviewIn(folder.ViewerOf(study));
+
+    public void Dispose() => downloading.Dispose();
+
+    /// <summary>Copies a file that a worker wrote, unless it is a link.</summary>
+    private static void Copy(string from, string to)
+    {
+        using var file = JobFolder.OpenRegularFile(from)
+            ?? throw new LamellaException(ErrorCodes.FileMissing, "The hospital's own model is invalid.", "Check the site's health.");
+        DurableFile.Replace(to, file.CopyTo);
+    }
+
+    private async Task<string> PlaceAsync(string place, string name, Func<string, Task> write)
+    {
+        var path = Path.Combine(place, name);
+        await downloading.WaitAsync();
+        try
+        {
+            if (!File.Exists(path))
+            {
+                DurableFile.CreatePrivateFolder(place);
+                await write(path);
+            }
+
+            return path;
+        }
+        finally
+        {
+            downloading.Release();
+        }
+    }
+}
+
+/// <summary>Contains what the viewer needs to show a study's cases.</summary>
+/// <param name="Study">The study's hash.</param>
+/// <param name="Job">The job; its output is the folder in which the viewer keeps everything of the study.</param>
+internal sealed record ViewerWork(string Study, ViewerJob Job, bool AllowsUnconfinedWork)
+{
+    /// <summary>Gets the folder of the blinded review in the viewer's folder of a study.</summary>
+    public static string ReviewIn(string folder) => Path.Combine(folder, "review");
+}

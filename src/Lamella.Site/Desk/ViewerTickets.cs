@@ -1,0 +1,40 @@
+using System.Collections.Concurrent;
+
+namespace Lamella.Site;
+
+/// <summary>Passes a signed-in pathologist from the console to the viewer, by a ticket that works once and for a minute.</summary>
+internal sealed class ViewerTickets(SiteFolder folder, TimeProvider time)
+{
+    /// <summary>Name of the file in the viewer's folder that has its address while it runs.</summary>
+    public const string AddressName = "address";
+
+    private static readonly TimeSpan Life = TimeSpan.FromMinutes(1);
+
+    private readonly ConcurrentDictionary<string, (ViewerVisit Visit, long Issued)> tickets = new(StringComparer.Ordinal);
+
+    /// <summary>Gets the viewer's address with a new ticket.</summary>
+    /// <exception cref="LamellaException">The viewer is not running.</exception>
+    public Uri Issue(ViewerVisit visit)
+    {
+        var file = Path.Combine(new GuestSocket(GuestSocket.Viewer, folder.FullName).Folder, AddressName);
+        if (!File.Exists(file) || !Uri.TryCreate(File.ReadAllText(file), UriKind.Absolute, out var address))
+            throw new LamellaException(ErrorCodes.NotRunning, "The viewer is not running.",
+                $"Ask the administrator to start it: ./lamella site viewer {ShellWord.Quote(folder.FullName)}");
+        foreach (var expired in tickets.Where(ticket => time.GetElapsedTime(ticket.Value.Issued) > Life))
+            tickets.TryRemove(expired);
+        var ticket = RandomNumberGenerator.GetHexString(64, lowercase: true);
+        tickets[ticket] = (visit, time.GetTimestamp());
+        return new Uri(address, $"/enter?ticket={ticket}");
+    }
+
+    /// <exception cref="LamellaException">The ticket is unknown, used or expired.</exception>
+    public ViewerVisit Redeem(string ticket) => tickets.TryRemove(ticket, out var found) && time.GetElapsedTime(found.Issued) <= Life
+        ? found.Visit
+        : throw new LamellaException(ErrorCodes.SignInRefused, "This link has expired.", "Open the study's cases in the console again.");
+}
+
+/// <summary>Describes who enters the viewer, and why.</summary>
+/// <param name="Study">The first digits of the study's hash.</param>
+/// <param name="IsReview">Whether the person reviews tiles; otherwise cases.</param>
+/// <param name="Console">The address of the console, to return to.</param>
+internal sealed record ViewerVisit(string Name, string Account, string Study, bool IsReview, Uri Console);

@@ -1,0 +1,68 @@
+using System.Text.Json.Serialization;
+
+namespace Lamella.Storage;
+
+/// <summary>
+/// Answers a question of the pathologist's viewer about a study's model and the hospital's patients. Its worker lives on for the next
+/// question, and writes nothing but its answers.
+/// </summary>
+public sealed record ViewerJob : PatientsJob
+{
+    /// <summary>Gets the hospital's part in the study.</summary>
+    public required StudyUse Study { get; init; }
+
+    /// <summary>Gets the file of the federated model.</summary>
+    public required string Model { get; init; }
+
+    /// <summary>Gets the file of the hospital's own model; null for none.</summary>
+    public string? OwnModel { get; init; }
+
+    /// <summary>Gets the file of the sums that scale the inputs; null if the model needs none.</summary>
+    public string? Totals { get; init; }
+
+    /// <summary>Gets the seed of the training, which also drew the test patients.</summary>
+    public required ulong Seed { get; init; }
+
+    public ViewerQuestion Question { get; init; } = new ListCases();
+
+    [JsonIgnore]
+    public override IEnumerable<string> Reads => [.. base.Reads, Model, .. new[] { OwnModel, Totals }.OfType<string>()];
+
+    [JsonIgnore]
+    public override string? Writes => null;
+
+    [JsonIgnore]
+    public override string Session =>
+        Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(this with { Question = new ListCases() })));
+}
+
+/// <summary>What the viewer asks. A closed set; pictures are answered as JPEG in base64.</summary>
+[JsonPolymorphic(TypeDiscriminatorPropertyName = "kind")]
+[JsonDerivedType(typeof(ListCases), "cases")]
+[JsonDerivedType(typeof(ShowCase), "case")]
+[JsonDerivedType(typeof(ScoreRegion), "region")]
+[JsonDerivedType(typeof(RenderSlide), "slide")]
+[JsonDerivedType(typeof(RenderTile), "tile")]
+public abstract record ViewerQuestion;
+
+/// <summary>Scores all patients, and tests the maps on some.</summary>
+public sealed record ListCases : ViewerQuestion;
+
+/// <summary>Describes a patient's slides, maps and decisive tiles.</summary>
+public sealed record ShowCase(string Patient) : ViewerQuestion;
+
+/// <summary>Scores a patient without a drawn region, and with it alone.</summary>
+/// <param name="Slide">Number of the slide among the patient's.</param>
+/// <param name="Model">Number of the model on the page.</param>
+/// <param name="Outline">The region's corners as x, y, x, y, ... in level-0 pixels.</param>
+/// <param name="HasControl">Whether random tiles are taken away too, which takes ten times as long.</param>
+public sealed record ScoreRegion(string Patient, int Slide, int Model, ImmutableArray<double> Outline, bool HasControl) : ViewerQuestion;
+
+/// <summary>Renders an image of a slide's pyramid, whose last level has all of the scanner's pixels.</summary>
+/// <param name="Slide">The slide's name in the store.</param>
+public sealed record RenderSlide(string Slide, int Level, int Column, int Row) : ViewerQuestion;
+
+/// <summary>Renders a square of a slide, given in level-0 pixels.</summary>
+/// <param name="Slide">The slide's name in the store.</param>
+/// <param name="Pixels">Pixels on each side of the picture.</param>
+public sealed record RenderTile(string Slide, int X, int Y, double Side, int Pixels) : ViewerQuestion;

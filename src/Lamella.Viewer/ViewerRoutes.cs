@@ -1,0 +1,69 @@
+using System.Security.Claims;
+using Microsoft.AspNetCore.Authentication;
+
+namespace Lamella.Viewer;
+
+/// <summary>
+/// Maps the viewer's pages and data. Each request asks the site for the study again, so that a withdrawal or a purge takes effect at once.
+/// What changes or computes takes JSON, which a page of another origin cannot send.
+/// </summary>
+internal static class ViewerRoutes
+{
+    private const string Role = "pathologist", ConsoleClaim = "console", Jpeg = "image/jpeg";
+
+    /// <summary>Maximum number of coordinates in a region's outline.</summary>
+    private const int MaxOutline = 4000;
+
+    public static void MapViewer(this WebApplication app)
+    {
+        app.MapGet("/enter", EnterAsync).AllowAnonymous();
+        var inside = app.MapGroup("").Allow(Role);
+        inside.MapGet("/", (HttpContext call) => Results.Redirect(call.User.FindFirstValue(ConsoleClaim)!));
+        var study = inside.MapGroup("/studies/{study}");
+        study.MapGet("/cases", (HttpContext call) => ServedPages.Show(call, ServedPages.Cases));
+        study.MapGet("/cases.json", async (HttpContext call, CaseLists lists) =>
+            await AnswerAsync(lists.Prepare(await FindAsync(call)), file => Results.File(file, "application/json")));
+        study.MapPost("/case", (HttpContext call, ShowCase question) => AskAsync(call, question));
+        study.MapPost("/region", (HttpContext call, ScoreRegion question) => question.Outline is { IsDefault: false, Length: <= MaxOutline }
+            ? AskAsync(call, question) : throw new BadHttpRequestException("The outline is too long.", 413));
+        study.MapGet("/slides/{slide}/{level:int}/{column:int}_{row:int}.jpg",
+            (HttpContext call, string slide, int level, int column, int row) =>
+            RenderAsync(call, new RenderSlide(slide, level, column, row)));
+        study.MapGet("/tiles/{slide}/{x:int}_{y:int}.jpg", (HttpContext call, string slide, int x, int y, double side, int pixels) =>
+            RenderAsync(call, new RenderTile(slide, x, y, double.IsFinite(side) ? side : 0, pixels)));
+        study.MapGet("/review", (HttpContext call) => ServedPages.Show(call, ServedPages.Review));
+        study.MapGet("/review.json", async (HttpContext call, BlindReviews reviews) =>
+            await AnswerAsync(reviews.Prepare(await FindAsync(call)), review =>
+                Results.Json(BlindReviews.Describe(review, call.GetName()))));
+        study.MapGet("/tiles/{name}.jpg", async (HttpContext call, string name) =>
+            Results.Stream(BlindReviews.OpenPicture(await FindAsync(call), name), Jpeg));
+        study.MapPost("/answers", async (HttpContext call, TileAnswers answers, BlindReviews reviews) =>
+        {
+            reviews.Save(await FindAsync(call), answers with { Reader = call.GetName() });
+            return true;
+        });
+    }
+
+    private static async Task<IResult> EnterAsync(string ticket, HttpContext call, LocalClient site)
+    {
+        var visit = await site.RedeemTicketAsync(ticket, call.RequestAborted);
+        await call.SignInAsync(Visit.CreatePrincipal(visit.Account, visit.Name, [Role],
+            new Claim(ConsoleClaim, visit.Console.AbsoluteUri)));
+        return Results.Redirect($"/studies/{Uri.EscapeDataString(visit.Study)}/{(visit.IsReview ? "review" : "cases")}");
+    }
+
+    private static Task<ViewerWork> FindAsync(HttpContext call) =>
+        call.GetClient().GetViewerWorkAsync(call.GetValue("study"), call.RequestAborted);
+
+    private static async Task<JsonElement> AskAsync(HttpContext call, ViewerQuestion question) =>
+        await call.RequestServices.GetRequiredService<ViewerWorkers>().AskAsync(await FindAsync(call), question, call.RequestAborted);
+
+    private static async Task<IResult> RenderAsync(HttpContext call, ViewerQuestion question) =>
+        Results.Bytes((await AskAsync(call, question)).GetBytesFromBase64(), Jpeg);
+
+    /// <summary>Answers with the result of work; while it runs, with 202 and how far it is.</summary>
+    private static async Task<IResult> AnswerAsync<T>(Preparation<T> preparation, Func<T, IResult> answer) =>
+        await Task.WhenAny(preparation.Work, Task.Delay(TimeSpan.FromMilliseconds(400))) == preparation.Work
+            ? answer(await preparation.Work)
+            : Results.Accepted(value: preparation.Progress ?? new JobProgress(0, 1));
+}

@@ -1,0 +1,63 @@
+using System.Security.Claims;
+using System.Text.RegularExpressions;
+
+namespace Lamella.Web;
+
+/// <summary>A form that a person has sent.</summary>
+public sealed partial class Act(HttpContext call, IFormCollection form)
+{
+    /// <summary>Names of the hidden fields that say which form of a page it is, and which rendering of that.</summary>
+    internal const string FormField = "_form", OnceField = "_once";
+
+    public HttpContext Call => call;
+
+    public IFormCollection Form => form;
+
+    /// <summary>Gets the client that acts for the person.</summary>
+    public LocalClient Client => call.GetClient();
+
+    /// <summary>Gets the person's name, with which they sign.</summary>
+    public string By => call.GetName();
+
+    /// <summary>Gets a value of the route, or else a field without surrounding space; empty if it is missing.</summary>
+    public string this[string name] => call.GetRouteValue(name) as string ?? form[name].FirstOrDefault()?.Trim() ?? "";
+
+    /// <summary>Gets a field; null if it is empty.</summary>
+    public string? Find(string name) => this[name] is { Length: > 0 } value ? value : null;
+
+    /// <summary>Gets a field of several lines as it was typed.</summary>
+    public string GetText(string name) => (form[name].FirstOrDefault() ?? "").ReplaceLineEndings("\n");
+
+    /// <summary>Gets the values of the ticked boxes with a name.</summary>
+    public ImmutableArray<string> GetAll(string name) => [.. form[name].OfType<string>()];
+
+    /// <summary>Parses a field; null if it is empty.</summary>
+    /// <param name="what">What is expected, for the error.</param>
+    /// <exception cref="LamellaException">It is invalid.</exception>
+    public T? Parse<T>(string name, string what)
+        where T : struct, IParsable<T> => Find(name) is not { } text ? null
+        : T.TryParse(text, CultureInfo.InvariantCulture, out var value) ? value
+        : throw new LamellaException(ErrorCodes.UsageWrong, $"'{text}' is not {what}.", "Correct it, then try again.");
+
+    /// <summary>Fills the values into the words for the log. A whole hash there would count as a trace of a purged study.</summary>
+    internal string Describe(string what) =>
+        Placeholder().Replace(what, found => $"{new LogText(Readable.Hash(this[found.Groups[1].Value]))}");
+
+    [GeneratedRegex(@"\{(\w+)\}")]
+    private static partial Regex Placeholder();
+}
+
+/// <summary>Says that an act was done.</summary>
+/// <param name="Next">The address of the page to show.</param>
+/// <param name="Message">What has happened, for that page and the log; it names no patient.</param>
+public sealed record Done(string Next, string Message)
+{
+    /// <summary>Gets a code or link that the page shows once and the log never; null for none.</summary>
+    public string? Secret { get; init; }
+
+    /// <summary>Gets the person who is now signed in; null for no change.</summary>
+    internal ClaimsPrincipal? Session { get; init; }
+}
+
+/// <summary>An act that was refused in the current request, and why.</summary>
+public sealed record Refusal(Act Act, LocalFault Fault);

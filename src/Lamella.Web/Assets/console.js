@@ -1,0 +1,72 @@
+'use strict';
+// What pages of a console do beyond plain forms. They work without it, except that they do not update themselves.
+{
+  /** Milliseconds before a stream that was refused is tried again. */
+  const retry = 3000;
+  let isTyping = false;
+  document.addEventListener('input', () => { isTyping = true; });
+  document.addEventListener('submit', () => { isTyping = true; });
+
+  /** @param {Element} part */
+  const stageOf = part => part.querySelector('[data-stage]')?.getAttribute('data-stage');
+
+  /**
+   * Replaces a part with what the server has rendered, and keeps what is unfolded and what has the focus.
+   * @param {Element} part
+   * @param {string} markup
+   */
+  const replace = (part, markup) => {
+    const controls = () => [...part.querySelectorAll('a, summary, [tabindex]')];
+    const focused = controls().findIndex(control => control === document.activeElement);
+    const open = [...part.querySelectorAll('details')].map(details => details.open);
+    part.innerHTML = markup;
+    part.querySelectorAll('details').forEach((details, i) => { details.open = open[i] ?? details.open; });
+    /** @type {HTMLElement | undefined} */ (controls()[focused])?.focus({ preventScroll: true });
+  };
+
+  /** @param {Element} part */
+  const follow = part => {
+    const stage = stageOf(part);
+    /** @type {EventSource | undefined} */
+    let events;
+    // A browser has few connections for one host, so a page that nobody sees gives its own back.
+    const connect = () => {
+      events?.close();
+      if (document.hidden) return;
+      const opened = events = new EventSource(part.getAttribute('data-live') ?? '');
+      opened.onmessage = event => {
+        part.classList.remove('stale');
+        replace(part, event.data);
+        if (stageOf(part) === stage || isTyping) return;
+        opened.close();
+        location.replace(part.getAttribute('data-live')?.replace(/\/live$/, '') || '/');
+      };
+      opened.onerror = () => {
+        setTimeout(() => part.classList.toggle('stale', events?.readyState !== EventSource.OPEN), retry);
+        if (opened.readyState === EventSource.CLOSED) setTimeout(connect, retry);
+      };
+    };
+    document.addEventListener('visibilitychange', connect);
+    connect();
+  };
+
+  /** @param {Element} text */
+  const offerCopy = text => {
+    const button = Object.assign(document.createElement('button'), { type: 'button', textContent: 'Copy' });
+    button.onclick = () => navigator.clipboard.writeText(text.textContent ?? '').then(() => { button.textContent = 'Copied'; });
+    text.after(button);
+  };
+
+  /** Puts a chosen file's text into the field that it names. @param {HTMLInputElement} file */
+  const offerFile = file => {
+    file.closest('[hidden]')?.removeAttribute('hidden');
+    file.onchange = async () => {
+      const field = /** @type {HTMLTextAreaElement} */ (file.form?.elements.namedItem(file.dataset.into ?? ''));
+      field.value = await file.files?.[0]?.text() ?? field.value;
+    };
+  };
+
+  document.querySelectorAll('[data-live]').forEach(follow);
+  document.querySelectorAll('[data-copy]').forEach(offerCopy);
+  document.querySelectorAll('input').forEach(input => input.dataset.into && offerFile(input));
+}

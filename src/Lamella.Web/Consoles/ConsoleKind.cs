@@ -1,0 +1,19 @@
+namespace Lamella.Web;
+
+/// <summary>Describes the console of a coordinator or of a hospital.</summary>
+/// <param name="Host">The verb of the program that it belongs to: <c>coordinator</c> or <c>site</c>.</param>
+/// <param name="Title">Its name for people.</param>
+/// <param name="Roles">The roles that people can have.</param>
+/// <param name="Manager">The role that manages accounts.</param>
+/// <param name="Auditors">The roles that may read who did what.</param>
+/// <param name="Pages">Its own pages in the menu, with their routes.</param>
+public sealed record ConsoleKind(string Host, string Title, IReadOnlyList<ConsoleRole> Roles, string Manager,
+    IReadOnlyList<string> Auditors,
+    IReadOnlyList<(string Route, string Label)> Pages)
+{
+    /// <summary>Gets the names of all roles.</summary>
+    public IReadOnlyList<string> Everyone { get; } = [.. Roles.Select(role => role.Name)];
+}
+
+/// <param name="Description">What a person with the role does.</param>
+public sealed record ConsoleRole(string Name, string Description);

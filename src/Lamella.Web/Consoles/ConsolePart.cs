@@ -1,0 +1,33 @@
+using Microsoft.AspNetCore.Components;
+
+namespace Lamella.Web;
+
+/// <summary>A page, or a part of one, that reads what it shows from the coordinator or site.</summary>
+public abstract class ConsolePart : ComponentBase
+{
+    [CascadingParameter]
+    public HttpContext Call { get; set; } = null!;
+
+    /// <summary>Gets the client that acts for the signed-in person.</summary>
+    protected LocalClient Client => Call.GetClient();
+
+    protected CancellationToken Stop => Call.RequestAborted;
+
+    /// <summary>Reads before the first rendering, so that markup never meets missing data.</summary>
+    public override async Task SetParametersAsync(ParameterView parameters)
+    {
+        parameters.SetParameterProperties(this);
+        await ReadAsync();
+        await base.SetParametersAsync(ParameterView.Empty);
+    }
+
+    /// <summary>Formats a moment for people.</summary>
+    protected static string When(DateTimeOffset time) => time.UtcDateTime.ToString("d MMM yyyy, HH:mm 'UTC'");
+
+    /// <summary>Makes the first letter of a text a capital.</summary>
+    protected static string Capital(string text) => text.Length == 0 ? text : char.ToUpperInvariant(text[0]) + text[1..];
+
+    /// <summary>Reads what the part shows.</summary>
+    /// <exception cref="LamellaException">It does not exist, or the program does not answer.</exception>
+    protected virtual Task ReadAsync() => Task.CompletedTask;
+}

@@ -1,0 +1,48 @@
+using Microsoft.AspNetCore.Antiforgery;
+using Microsoft.AspNetCore.Authentication;
+using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Lamella.Web;
+
+/// <summary>Maps pages, their live parts and their forms.</summary>
+public static class PageRoutes
+{
+    public static RouteHandlerBuilder MapPage<TPage>(this IEndpointRouteBuilder routes, string route)
+        where TPage : IComponent => routes.MapGet(route, () => new RazorComponentResult<TPage>());
+
+    /// <summary>Maps the server-sent events of a <see cref="Live"/> part.</summary>
+    public static IEndpointConventionBuilder MapLive<TPart>(this IEndpointRouteBuilder routes, string route)
+        where TPart : IComponent => routes.MapGet(route, LiveStream.WriteAsync<TPart>);
+
+    /// <summary>
+    /// Maps what an <see cref="ActForm"/> sends. The act is recorded before it happens, happens once however often the form is sent, and
+    /// continues if the browser leaves. If it is refused, the form's page is shown again with the reason and with what was typed.
+    /// </summary>
+    /// <param name="what">The act for the log; <c>{name}</c> stands for a value of the route or form.</param>
+    public static IEndpointConventionBuilder MapAct<TPage>(this IEndpointRouteBuilder routes, string route, string what,
+        Func<Act, Task<Done>> perform)
+        where TPage : IComponent => routes.MapPost(route, async call =>
+    {
+        var services = call.RequestServices;
+        var form = call.Request.HasFormContentType ? await call.Request.ReadFormAsync(call.RequestAborted) : FormCollection.Empty;
+        if (!await services.GetRequiredService<IAntiforgery>().IsRequestValidAsync(call))
+            throw new LamellaException(ErrorCodes.WebRequestRefused, "This form has expired. Nothing was changed.",
+                "Go back, and reload the page.");
+        var act = new Act(call, form);
+        try
+        {
+            var done = await services.GetRequiredService<OnceRegister>().RunAsync(act, () =>
+                services.GetRequiredService<ActLog>().RecordAsync(call, act.Describe(what), () => perform(act), done => done.Message));
+            if (done.Session is { } person)
+                await call.SignInAsync(person);
+            services.GetRequiredService<Notices>().Leave(call, done);
+            (call.Response.StatusCode, call.Response.Headers.Location) = (StatusCodes.Status303SeeOther, done.Next);
+        }
+        catch (LamellaException e)
+        {
+            call.Features.Set(new Refusal(act, new LocalFault(e.Code, e.Fault, e.Remedy)));
+            await new RazorComponentResult<TPage> { StatusCode = Problems.StatusOf(call.Request, e.Code) }.ExecuteAsync(call);
+        }
+    });
+}

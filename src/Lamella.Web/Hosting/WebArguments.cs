@@ -1,0 +1,29 @@
+using System.CommandLine;
+
+namespace Lamella.Web;
+
+/// <summary>The options of a verb that serves pages.</summary>
+/// <param name="port">The default port.</param>
+public sealed class WebArguments(int port)
+{
+    private readonly Option<string> listen = new("--listen")
+    {
+        Description = "ADDRESS:PORT to listen on. Any other than loopback needs --certificate and --address.",
+        DefaultValueFactory = _ => $"127.0.0.1:{port}",
+    };
+
+    private readonly Option<string?> address = new("--address") { Description = "The https:// address that people open." };
+    private readonly Option<string?> certificate = new("--certificate") { Description = "PEM file of the certificate and its chain." };
+    private readonly Option<string?> key = new("--key") { Description = "PEM file of the certificate's key." };
+
+    public Command AddTo(Command command)
+    {
+        foreach (var option in new Option[] { listen, address, certificate, key })
+            command.Add(option);
+        return command;
+    }
+
+    /// <exception cref="LamellaException">A value is invalid.</exception>
+    public WebAddress Read(ParseResult parsed) =>
+        WebAddress.Parse(parsed.GetRequiredValue(listen), parsed.GetValue(address), parsed.GetValue(certificate), parsed.GetValue(key));
+}

@@ -1,0 +1,97 @@
+namespace Lamella.Worker;
+
+/// <summary>Describes a patient's slides, maps and decisive tiles as the page of cases reads them.</summary>
+/// <param name="book">Receives the pictures that the page needs.</param>
+internal sealed class CaseDescriber(SlideFiles files, ExplainedOutcome outcome, SimilarTiles similar, ICasePictures book)
+{
+    /// <summary>Tiles that are shown for and against a result.</summary>
+    private const int TopTiles = 12;
+
+    /// <summary>Pixels on each side of a tile's picture, and the most at full size.</summary>
+    private const int TilePixels = 224, MaxTilePixels = 2048;
+
+    /// <summary>Gets the files of slides that were not where they had been extracted from.</summary>
+    public List<string> MissingSlides { get; } = [];
+
+    /// <summary>Describes a patient's slides and tiles, and names their pictures.</summary>
+    public CaseData Describe(FeatureBag tiles, List<TileExplanation> explanations, RegionTest? drawn, bool isFullSize,
+        CancellationToken cancellation)
+    {
+        var slideNames = tiles.SlideNames;
+        var contributions = explanations.ConvertAll(e => e.Contributions);
+        var (slides, top) = (new List<CaseSlide>(), explanations.Select(_ => new List<CaseTile>()).ToList());
+        for (var s = 0; s < slideNames.Count; s++)
+        {
+            int[] own = [.. Enumerable.Range(0, tiles.Count).Where(t => (tiles.SlideIndex?[t] ?? 0) == s)];
+            var (record, side) = (files.Find(slideNames[s]), files.SideOf(tiles, s));
+            var places = PlacesOf(tiles, own, side);
+            var pictures = record is not null && File.Exists(record.File)
+                ? book.AddSlide(record, slideNames[s], isFullSize, cancellation) : default((string Name, SlidePyramid Pyramid)?);
+            if (pictures is null && record is not null)
+                MissingSlides.Add(record.File);
+            var pyramid = pictures?.Pyramid ?? Grid(places, side);
+            slides.Add(new CaseSlide(pictures?.Name, pyramid.Width, pyramid.Height, pyramid.Levels, side / pyramid.Scale,
+                record?.Measures.MicronsPerPixel * pyramid.Scale, [.. places.Select(p => Math.Round(p.X / pyramid.Scale, 1))],
+                [.. places.Select(p => Math.Round(p.Y / pyramid.Scale, 1))],
+                [.. contributions.Select(OfSlide)],
+                tiles.TileLabels is { } truth ? [.. own.Index().Where(t => truth[t.Item] > 0).Select(t => t.Index)] : null)
+            {
+                Name = record is null ? slideNames[s] : files.NameOf(record),
+                HasPlaces = tiles.Places is not null,
+                Drawn = [.. drawn?.OutlinesOf(slideNames[s], pyramid.Scale) ?? []],
+                Attention = [.. explanations.Select(e => e.Attention is { } attention ? OfSlide(attention) : null)],
+            });
+            for (var m = 0; m < contributions.Count; m++)
+            {
+                var ranked = own.Index().OrderByDescending(t => contributions[m][t.Item]).ToList();
+                foreach (var (onSlide, tile) in ranked.Take(TopTiles).Concat(ranked.TakeLast(TopTiles)).Distinct())
+                {
+                    top[m].Add(new CaseTile(s, onSlide, Round(contributions[m][tile] * tiles.Count),
+                        AddTile(slideNames[s], tiles.Coordinates is { } c ? (c[2 * tile], c[(2 * tile) + 1]) : null, tiles.Contract,
+                            isFullSize: true),
+                        [.. similar.Find(tiles.PatientId, tiles.Row(tile)).Select(t => new SimilarTile(t.Patient.PatientId,
+                            outcome.Of(t.Patient.Outcome), t.Slide, t.Tile, AddTile(t.SlideName, t.Place, tiles.Contract)))]));
+                }
+            }
+
+            var corner = files.ScannedAreaOf(slideNames[s]) is { } area ? (area.X, area.Y) : default;
+            if (record is not null && own.Length > 0 && tiles.Coordinates is not null)
+                book.AddMap(record, new QuPathMap(side, outcome.Output,
+                    [.. own.Zip(places, (t, p) => (p.X - corner.X, p.Y - corner.Y, (double)contributions[0][t] * tiles.Count))],
+                    [.. top[0].Where(t => t.Slide == s).Select(t => t.Tile)]));
+
+            double[] OfSlide(float[] values) => [.. own.Select(t => Round(values[t] * tiles.Count))];
+        }
+
+        return new CaseData([.. slides], [.. top.Select(t => t.Where(x => x.Contribution > 0).OrderByDescending(x => x.Contribution)
+            .Take(TopTiles).Concat(t.Where(x => x.Contribution < 0).OrderBy(x => x.Contribution).Take(TopTiles)).ToImmutableArray())],
+            Regions: null);
+    }
+
+    /// <summary>Names a tile's picture; null if the slide or the place is unknown.</summary>
+    /// <param name="place">The tile's corner in level-0 pixels; null if unknown.</param>
+    /// <param name="contract">How tiles were cut.</param>
+    private string? AddTile(string slide, (int X, int Y)? place, FeatureContract contract, bool isFullSize = false)
+    {
+        if (place is not var (x, y) || files.Find(slide) is not { } record || !File.Exists(record.File))
+            return null;
+        var side = files.SideOf(slide, contract);
+        return book.AddTile(record, slide, x, y, side,
+            isFullSize ? Math.Clamp((int)Math.Round(side), TilePixels, MaxTilePixels) : TilePixels);
+    }
+
+    /// <summary>Gets where tiles are on their slide; a square of them in their own order if the bag does not say.</summary>
+    private static (double X, double Y)[] PlacesOf(FeatureBag tiles, int[] own, double side)
+    {
+        var columns = (int)Math.Ceiling(Math.Sqrt(own.Length));
+        return tiles.Places is { } at ? [.. own.Select(t => ((double)at[2 * t], (double)at[(2 * t) + 1]))]
+            : [.. own.Index().Select(t => (t.Index % columns * side, t.Index / columns * side))];
+    }
+
+    /// <summary>Gets the extent of a slide that is missing, from its tiles.</summary>
+    private static SlidePyramid Grid((double X, double Y)[] places, double side) => new(
+        (int)Math.Ceiling(places.Select(p => p.X).DefaultIfEmpty().Max() + side),
+        (int)Math.Ceiling(places.Select(p => p.Y).DefaultIfEmpty().Max() + side), 1, 1);
+
+    private static double Round(double value) => value == 0 ? 0 : double.Parse(value.ToString("G4"));
+}

@@ -1,0 +1,38 @@
+namespace Lamella.Worker;
+
+/// <summary>Answers the viewer's questions about one study. Patients and slides are opened when a question needs them.</summary>
+internal sealed class ViewerSession : IDisposable
+{
+    private readonly ServedSlides slides;
+    private readonly Lazy<ServedCases> cases;
+
+    public ViewerSession(ViewerJob job)
+    {
+        using var store = job.Store is { } place ? SlideStore.OpenForReading(place) : null;
+        var files = new SlideFiles(store?.Catalogue.SlidesByName() ?? []);
+        (Name, slides) = (job.Session, new ServedSlides(files));
+        cases = new(() => new ServedCases(job, files, slides), LazyThreadSafetyMode.PublicationOnly);
+    }
+
+    /// <summary>Gets the <see cref="JobSpec.Session"/> of the jobs that it can answer.</summary>
+    public string Name { get; }
+
+    /// <exception cref="LamellaException">The patient or picture does not exist, or the data are invalid.</exception>
+    public JsonElement Answer(ViewerQuestion question, Action<JobProgress> progress, CancellationToken cancellation) =>
+        JsonSerializer.SerializeToElement<object>(question switch
+        {
+            ListCases => cases.Value.List(progress, cancellation),
+            ShowCase shown => cases.Value.Show(shown.Patient, cancellation),
+            ScoreRegion region => cases.Value.Score(region),
+            RenderSlide image => slides.Render(image.Slide, slide => slide.Render(image.Level, image.Column, image.Row)),
+            RenderTile tile => slides.Render(tile.Slide, slide => slide.RenderSquare(tile.X, tile.Y, tile.Side, tile.Pixels)),
+            _ => throw new ArgumentException($"Unknown question: {question.GetType().Name}.", nameof(question)),
+        }, CaseBookFolder.Format);
+
+    public void Dispose()
+    {
+        slides.Dispose();
+        if (cases.IsValueCreated)
+            cases.Value.Dispose();
+    }
+}

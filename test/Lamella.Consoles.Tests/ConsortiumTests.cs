@@ -1,0 +1,116 @@
+using System.Net;
+using System.Security.Cryptography.X509Certificates;
+using System.Text.RegularExpressions;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Lamella.Consoles.Tests;
+
+public sealed partial class ConsortiumTests : ConsoleTests
+{
+    [Fact]
+    public async Task A_double_click_acts_once_and_both_clicks_get_its_answer()
+    {
+        var console = await StartAsync(CoordinatorConsole.Kind);
+        var browser = await console.EnterAsync("operator", followsRedirects: false);
+        var form = await browser.ReadFormAsync("/hospitals", "/hospitals/invitation");
+
+        var clicks = await Task.WhenAll(Enumerable.Range(0, 2).Select(_ =>
+            browser.PostAsync("/hospitals/invitation", form, ("site", "south"))));
+
+        Assert.All(clicks, click => Assert.Equal(303, click.Status));
+        Assert.Single(Coordinator.Log, line => line.Message.Contains("south was invited (account console:operator)"));
+        var code = Secret().Match(await browser.ReadAsync("/hospitals")).Groups[1].Value;
+        Assert.Equal(6, (await Terminal.JoinAsync(PathOf("south"), code)).Split(' ').Length);
+        Assert.DoesNotContain(code, await browser.ReadAsync("/hospitals") + console.ReadActs());
+    }
+
+    [Fact]
+    public async Task An_act_that_cannot_be_recorded_does_not_happen()
+    {
+        var console = await StartAsync(CoordinatorConsole.Kind);
+        var browser = await console.EnterAsync("operator");
+        File.Delete(Path.Combine(console.Options.State, "acts.log"));
+        File.CreateSymbolicLink(Path.Combine(console.Options.State, "acts.log"), PathOf("missing", "acts.log"));
+
+        Assert.Equal(400, (await browser.SendAsync("/hospitals", "/hospitals/invitation", ("site", "south"))).Status);
+        Assert.Empty((await Coordinator.ShowAsync()).Invited);
+    }
+
+    [Fact]
+    public async Task The_ledger_is_filtered_and_read_in_pages_without_a_gap()
+    {
+        var browser = await (await StartAsync(CoordinatorConsole.Kind)).EnterAsync("auditor");
+        await Terminal.DoAsync("study", "propose", PathOf("study.yaml"), "--at", CoordinatorFolder, "--purpose", "many", "--by", "test",
+            "--set", "study=many", $"seeds=[{string.Join(", ", Enumerable.Range(1, 60))}]");
+        async Task<List<int>> ReadAsync(string query) =>
+            [.. Entry().Matches(await browser.ReadAsync("/ledger?" + query)).Select(entry => int.Parse(entry.Groups[1].Value))];
+
+        var newest = await ReadAsync("");
+
+        Assert.Equal(Enumerable.Range(0, newest[0] + 1).Reverse(), newest.Concat(await ReadAsync($"before={newest[^1]}")));
+        Assert.Equal([3, 2], await ReadAsync($"study={Study.Split('/')[^1]}"));
+        Assert.Contains($"all {newest[0] + 1} entries", (await browser.SendAsync("/ledger", "/ledger/verification")).Page);
+    }
+
+    [Fact]
+    public async Task A_laptop_proposes_watches_and_fetches_with_a_token_until_it_expires()
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var (request, names) = (new CertificateRequest("CN=console", key, HashAlgorithmName.SHA256), new SubjectAlternativeNameBuilder());
+        names.AddIpAddress(IPAddress.Loopback);
+        request.CertificateExtensions.Add(names.Build());
+        using var certificate = request.CreateSelfSigned(Time.GetUtcNow().AddDays(-1), Time.GetUtcNow().AddDays(9));
+        await File.WriteAllTextAsync(PathOf("certificate.pem"), certificate.ExportCertificatePem());
+        await File.WriteAllTextAsync(PathOf("key.pem"), key.ExportPkcs8PrivateKeyPem());
+        var console = await StartAsync(CoordinatorConsole.Kind,
+            o => o with { Address = WebAddress.Parse($"{o.Address.Listen}", null, PathOf("certificate.pem"), PathOf("key.pem")) });
+        var token = await console.App.Services.GetRequiredService<AccountManager>().CreateTokenAsync("researcher", "laptop", days: 2);
+        Task<(int Exit, string Output, string Errors)> RunAsync(params string[] words) => LamellaProcess.RunAsAsync(
+            ["env", $"LAMELLA_TOKEN={token}", $"SSL_CERT_FILE={PathOf("certificate.pem")}"],
+                ["study", .. words, "--at", $"{console.Options.Address.Url}"]);
+
+        var proposed = await RunAsync("propose", PathOf("study.yaml"), "--purpose", "remote", "--by", "another", "--set", "study=remote");
+        var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");
+        await MatchAsync(steward);
+        await steward.SendAsync(Study, $"{Study}/approval", ("metrics", "test-metrics"));
+        var (watched, fetched) = (await RunAsync("watch", "small"), await RunAsync("fetch", "small", "--out", PathOf("out")));
+        Time.Ahead = TimeSpan.FromDays(3);
+
+        Assert.Contains("Proposed by Test researcher", proposed.Output + proposed.Errors);
+        Assert.Equal((0, 0, ""), (watched.Exit, fetched.Exit, watched.Errors + fetched.Errors));
+        Assert.Equal("small", PassportFolder.Open(PathOf("out", "passport")).Passport.Study);
+        Assert.Contains($"{ErrorCodes.SignInRefused} The token is missing, unknown or expired", (await RunAsync("status", "small")).Errors);
+    }
+
+    [Fact]
+    public async Task The_api_describes_all_its_routes_and_answers_errors_with_codes()
+    {
+        var console = await StartAsync(CoordinatorConsole.Kind);
+        var browser = await console.EnterAsync("researcher");
+        var made = await browser.SendAsync("/tokens", "/tokens", ("name", "test"), ("days", "1"));
+        using var client = new LocalClient(new Uri(console.Options.Address.Url, "/api/v1/"), Secret().Match(made.Page).Groups[1].Value);
+
+        var paths = JsonElement.Parse(await browser.Http.GetStringAsync("/api/v1/openapi.json")).GetProperty("paths").EnumerateObject();
+        var invalid = await Assert.ThrowsAsync<LamellaException>(() =>
+            client.PostAsync<StudyView>("protocols", new { protocol = Protocol.Replace("rounds: 3", "rounds: many"), purpose = "a test" },
+                default));
+
+        Assert.Equal(console.App.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>().Select(e =>
+            e.RoutePattern.RawText)
+            .Where(route => route!.StartsWith("/api/", StringComparison.Ordinal) && route != "/api/v1/openapi.json").Order(),
+                paths.Select(p => p.Name).Order());
+        Assert.Equal(ErrorCodes.ProtocolInvalid, invalid.Code);
+        Assert.Contains("line 13, training.rounds", invalid.Fault);
+        Assert.Contains(ErrorCodes.SignInRefused, await browser.ReadAsync("/api/v1/status"));
+        await browser.SendAsync("/tokens", "/tokens/deletion");
+        Assert.Equal(ErrorCodes.SignInRefused,
+            (await Assert.ThrowsAsync<LamellaException>(() => client.GetAsync<string>("name", default))).Code);
+    }
+
+    [GeneratedRegex("data-copy>([^<]+)")]
+    private static partial Regex Secret();
+
+    [GeneratedRegex("data-label=\"Entry\"[^>]*>(\\d+)")]
+    private static partial Regex Entry();
+}

@@ -1,0 +1,111 @@
+using System.Collections.Concurrent;
+using System.Text.RegularExpressions;
+using Deque.AxeCore.Commons;
+using Deque.AxeCore.Playwright;
+using Microsoft.Playwright;
+
+namespace Lamella.Consoles.Tests;
+
+/// <summary>A person with a browser of their own, who finds everything by its words.</summary>
+internal sealed class BrowserPerson
+{
+    /// <summary>Markup that people type; as an element it would have this id.</summary>
+    public const string Markup = "<i id=injected>&amp;\"</i>";
+
+    /// <summary>The environment variable that names a folder for pictures of every page.</summary>
+    private const string Pictures = "LAMELLA_SCREENSHOTS";
+
+    private readonly ConcurrentQueue<string> complaints = [];
+
+    private BrowserPerson(IPage page)
+    {
+        Page = page;
+        page.SetDefaultTimeout(70000 /* TEMP */);
+        Assertions.SetDefaultExpectTimeout(70000 /* TEMP */);
+        page.PageError += (_, error) => complaints.Enqueue(error);
+        page.Console += (_, message) =>
+        {
+            if (message.Text.Contains("Content Security Policy", StringComparison.Ordinal))
+                complaints.Enqueue(message.Text);
+        };
+    }
+
+    public IPage Page { get; }
+
+    public int Clicks { get; private set; }
+
+    public static async Task<BrowserPerson> OpenAsync(IBrowser browser, string address)
+    {
+        var person = new BrowserPerson(await browser.NewPageAsync(new() { ViewportSize = new() { Width = 1280, Height = 800 } }));
+        await person.Page.GotoAsync(address);
+        return person;
+    }
+
+    /// <summary>Clicks the first visible link, button or summary with some words.</summary>
+    public async Task ClickAsync(string words)
+    {
+        Clicks++;
+        await ExplainAsync(Page.Locator("a:visible, button:visible, summary:visible", new() { HasText = words }).First.ClickAsync());
+        await Page.WaitForLoadStateAsync();
+    }
+
+    public Task TypeAsync(string label, string text) => Field(label).FillAsync(text);
+
+    public Task ChooseAsync(string label, string option) => Field(label).SelectOptionAsync(new SelectOptionValue { Label = option });
+
+    public Task SeeAsync(string words) => ExplainAsync(Page.GetByText(words).And(Page.Locator(":visible")).First.WaitForAsync());
+
+    /// <summary>Gets the code or link that a page shows once.</summary>
+    public Task<string> CopyAsync() => Page.Locator(".secret").InnerTextAsync();
+
+    /// <summary>Sets a password and a second factor on the page of a link.</summary>
+    public async Task SetUpAsync()
+    {
+        await TypeAsync("Password", "four unrelated words here");
+        await TypeAsync("Code", AuthenticatorApp.Code(await Page.Locator("#key").InnerTextAsync()));
+        await ClickAsync("Save and sign in");
+    }
+
+    /// <summary>
+    /// Checks the page, wide and light and narrow and dark: no barrier, no overflow, no broken policy, no markup of a user.
+    /// </summary>
+    public async Task InspectAsync(string name)
+    {
+        foreach (var (width, scheme) in new[] { (390, ColorScheme.Dark), (1280, ColorScheme.Light) })
+        {
+            await Page.SetViewportSizeAsync(width, 800);
+            await Page.EmulateMediaAsync(new() { ColorScheme = scheme });
+            var axe = await Page.RunAxe(new AxeRunOptions { RunOnly =
+                RunOnlyOptions.Tags("wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa") });
+            foreach (var barrier in axe.Violations)
+                complaints.Enqueue($"{name} at {width}: {barrier.Id}: {barrier.Nodes[0].Html}");
+            if (await Page.EvaluateAsync<bool>("document.documentElement.scrollWidth > innerWidth || !!window.injected"))
+                complaints.Enqueue($"{name} at {width}: too wide, or markup became an element");
+            if (Environment.GetEnvironmentVariable(Pictures) is { } folder)
+                await Page.ScreenshotAsync(new() { Path = Path.Combine(folder, $"{name}-{width}.png"), FullPage = true,
+                    Caret = ScreenshotCaret.Initial });
+        }
+    }
+
+    /// <summary>Closes the browser, and returns what was wrong with its pages.</summary>
+    public async Task<IEnumerable<string>> LeaveAsync()
+    {
+        await Page.Context.CloseAsync();
+        return complaints;
+    }
+
+    private async Task ExplainAsync(Task step)
+    {
+        try
+        {
+            await step;
+        }
+        catch (TimeoutException error)
+        {
+            Assert.Fail($"{error.Message}\n{Page.Url} says:\n{await Page.InnerTextAsync("body")}\n{string.Join('\n', complaints)}");
+        }
+    }
+
+    private ILocator Field(string label) =>
+        Page.GetByLabel(new Regex($@"^\s*{Regex.Escape(label)}\s*(optional)?\s*$")).And(Page.Locator(":visible")).First;
+}

@@ -1,0 +1,79 @@
+namespace Lamella.Consoles.Tests;
+
+public sealed class HospitalTests : ConsoleTests
+{
+    [Fact]
+    public async Task The_form_asks_for_the_codes_of_the_chosen_columns_and_shows_no_patient()
+    {
+        var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");
+
+        var (_, page) = await steward.SendAsync($"{Study}/map?table=export.csv", $"{Study}/map", ("patient", "Fallnummer"),
+            ("column age", "Alter"), ("column grade", "Name"), ("column response", "Ansprechen"));
+        await MatchAsync(steward);
+
+        Assert.Contains("One more step", page);
+        Assert.Matches(@"(?s)>ja\s*</label>.*?<option value=""=yes"" selected", page);
+        Assert.DoesNotMatch("F-0|Name 1|Smith", page + await steward.ReadAsync("/jobs"));
+        Assert.Contains("48 patients: 36 patients for training and 12 patients for testing", await steward.ReadAsync(Study));
+        Assert.Contains("grade: {1: G1, 2: G2, 3: G3}", await File.ReadAllTextAsync(Directory.GetFiles(PathOf("north", "maps")).Single()));
+        Assert.Contains("has no '../north/policy.yaml'", await steward.ReadAsync($"{Study}/map?table=../north/policy.yaml"));
+    }
+
+    [Fact]
+    public async Task Two_people_sign_when_the_policy_says_so_and_a_changed_policy_needs_a_new_dossier()
+    {
+        var console = await StartAsync(SiteConsole.Kind, null, ("second", "steward"));
+        var (first, second, manager) =
+            (await console.EnterAsync("steward"), await console.EnterAsync("second"), await console.EnterAsync("administrator"));
+        async Task<string> ApproveAsync(ConsoleVisitor person) =>
+            (await person.SendAsync(Study, $"{Study}/approval", ("metrics", "test-metrics"))).Page;
+        await MatchAsync(first);
+        await manager.SendAsync("/policy", "/policy",
+            ("policy", File.ReadAllText(Site.Policy).Replace("accounts: [\"*\"]", "accounts: [\"console:*\"], persons: 2")));
+
+        Assert.Contains("Choose 'Check again'", await ApproveAsync(first));
+        await MatchAsync(first);
+        Assert.Contains("requires a second data steward", await ApproveAsync(first));
+        Assert.Contains("has already approved, with account 'console:steward'", await ApproveAsync(first));
+        Assert.Contains("Approved and signed", await ApproveAsync(second));
+        await Eventually.HoldsAsync(() => Coordinator.State.Studies.Values.Single().Answers.Count == 1);
+        var signed = Assert.IsType<StudyApproved>(Coordinator.State.Studies.Values.Single().Answers.Values.Single());
+        Assert.Equal(("Test steward; Test second", "test-metrics"), (signed.Approver, string.Join(' ', signed.Metrics)));
+    }
+
+    [Fact]
+    public async Task A_refused_policy_keeps_its_text_and_changes_nothing()
+    {
+        var manager = await (await StartAsync(SiteConsole.Kind)).EnterAsync("administrator");
+        var (open, strict) = (File.ReadAllText(Site.Policy), DefaultPolicy.CreateText("*"));
+        var stale = await manager.ReadFormAsync("/policy", "/policy");
+
+        var (_, invalid) = await manager.SendAsync("/policy", "/policy", ("policy", open + "colour: </textarea>\n"));
+        await manager.SendAsync("/policy", "/policy", ("policy", strict.ReplaceLineEndings("\r\n")));
+
+        Assert.Matches(@"(?s)line \d+.*colour: </textarea>", invalid);
+        Assert.Contains("has changed since you opened it", (await manager.PostAsync("/policy", stale, ("policy", strict + "#"))).Page);
+        Assert.Contains("cannot switch the sandbox off", (await manager.SendAsync("/policy", "/policy", ("policy", open))).Page);
+        Assert.Equal(strict, File.ReadAllText(Site.Policy));
+    }
+
+    [Fact]
+    public async Task A_withdrawal_and_a_purge_leave_neither_patient_nor_study_in_the_console()
+    {
+        var console = await StartAsync(SiteConsole.Kind);
+        var steward = await console.EnterAsync("steward");
+        await StartViewerAsync();
+        await MatchAsync(steward);
+        await steward.SendAsync(Study, $"{Study}/approval");
+        async Task<string> WithdrawAsync(string id) =>
+            (await steward.SendAsync("/patients", "/patients/withdrawal", ("patient", id), ("reason", "by letter"))).Page;
+
+        Assert.Contains("1 patient excluded", await WithdrawAsync("F-007"));
+        Assert.Contains("was excluded by Test steward", await WithdrawAsync("F-007"));
+        Assert.Matches("(?s)has a patient with that id.*value=\"F-7\"", await WithdrawAsync("F-7"));
+        await steward.SendAsync(Study, $"{Study}/revocation", ("reason", "a test"));
+        Assert.Contains("are deleted here", (await steward.SendAsync(Study, $"{Study}/purge")).Page);
+        Assert.DoesNotContain("F-0", console.ReadActs());
+        Assert.Contains("\"account\":\"steward\",\"name\":\"Test steward\"", console.ReadActs());
+    }
+}
