@@ -28,4 +28,4 @@ mapfile -t javascript < <(scripts 'js|mjs|cjs')
 
 mapfile -t source < <(printf '%s\n' "${javascript[@]}" | grep -v '^test/' | sed "s#^eng/lint/#$tools/#")
 "$tools/node_modules/.bin/tsc" --allowJs --checkJs --noEmit --strict --skipLibCheck --target es2023 --module nodenext \
-  --typeRoots "$tools/node_modules/@types" --types node "${source[@]}"
+  --moduleDetection legacy --typeRoots "$tools/node_modules/@types" --types node "${source[@]}"

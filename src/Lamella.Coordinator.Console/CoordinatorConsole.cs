@@ -91,7 +91,7 @@ public static class CoordinatorConsole
         var reading = ProtocolReader.Read(act.GetText("protocol"));
         var protocol = reading.Protocol ?? throw new LamellaException(ErrorCodes.ProtocolInvalid,
             $"The protocol has {Readable.Counted(reading.Faults.Length, "error")}. Nothing was proposed.",
-                "Correct the lines that are marked below.");
+            "Correct the lines that are marked below.");
         var study = await act.Client.ProposeAsync(protocol, act["purpose"], act.By, CancellationToken.None);
         return new Done(StudyPage.AddressOf(study.Study), $"Study {study.Name} is proposed. Each hospital now decides for itself.");
     }

@@ -27,6 +27,9 @@ internal static class HospitalRoutes
         });
         app.MapAct<PatientsPage>("/patients/withdrawal", "Exclude a patient", async act =>
         {
+            if (act["again"] != act["patient"])
+                throw new LamellaException(ErrorCodes.UsageWrong, "The two ids differ. Nobody was excluded.",
+                    "Type the id in both fields.");
             await act.Client.WithdrawAsync(new Withdrawal(act["patient"], act.By, act["reason"]), CancellationToken.None);
             return new Done("/patients", "The patient is excluded from the next round on, in every study and in the viewer.");
         }).Allow(Steward);

@@ -70,10 +70,13 @@ internal sealed class MapForm(StudyProtocol protocol, TableOutline table, IFormC
         var map = new SiteMap { Tables = [new TableMap(file, Read("patient") ?? "")] };
         foreach (var variable in Variables.Where(v => ColumnOf(v) is not null))
         {
+            if (variable.Type == VariableType.Code && table.Columns.Any(c => c.IsUnique && c.Name == ColumnOf(variable)))
+                throw new LamellaException(ErrorCodes.MapInvalid,
+                    $"{ColumnOf(variable)} differs for every patient, so it cannot be {variable.Name}.", "Choose another column.");
             var answers = CellsOf(variable).Select((cell, i) => (Cell: cell, Answer: Read(FieldOf(variable, i)))).ToList();
-            if (answers.Exists(a => a.Answer is null && Suggest(variable, a.Cell) != Sign + a.Cell))
+            if (answers.Find(a => a.Answer is null && Suggest(variable, a.Cell) != Sign + a.Cell).Cell is { } unanswered)
                 throw new LamellaException(ErrorCodes.MapInvalid, "One more step: match your codes.",
-                    "The columns that you chose have codes of their own. Check each below, then save.");
+                    $"Say below what each cell means, starting with '{unanswered}' in {ColumnOf(variable)}. Then save.");
             ImmutableArray<string> CellsWith(string answer) =>
                 [.. answers.Where(a => (a.Answer ?? Sign + a.Cell) == answer).Select(a => a.Cell)];
             var codes = answers.Where(a => a.Answer is not (null or Unknown) && a.Answer != Sign + a.Cell)
@@ -95,8 +98,8 @@ internal sealed class MapForm(StudyProtocol protocol, TableOutline table, IFormC
     /// <summary>Gets a field's answer; null for none.</summary>
     public string? Read(string field) => sent?[field].FirstOrDefault() is { Length: > 0 } value ? value : null;
 
-    /// <summary>Gets the only column whose codes are those of a variable; null if there is none, or there are several.</summary>
-    private string? FindByCodes(Variable variable) => table.Columns.Where(c => variable.Codes.Length > 0 && c.Codes.Length > 1
-        && c.Codes.All(cell => TableMatching.SuggestCode(variable, cell, c.Codes) is not null)
+    /// <summary>Gets the only column with all codes of a variable; null if there is none, or there are several.</summary>
+    private string? FindByCodes(Variable variable) => table.Columns.Where(c => variable.Codes.Length > 1
+        && !variable.Codes.Except(c.Codes.Select(cell => TableMatching.SuggestCode(variable, cell, c.Codes))).Any()
         && Variables.All(other => TableMatching.SuggestColumn(other, [c.Name]) is null)).ToList() is [var only] ? only.Name : null;
 }

@@ -17,7 +17,7 @@ internal sealed record StudyTurn(string Words, string Tone, bool NeedsDecision =
             new(StatusText.Of(study.Status), study is { Status: StudyStatus.Failed or StudyStatus.Cancelled } ? "" : "good"),
         { Answer: null } => new("needs a decision", "warn", NeedsDecision: true),
         { WhyNot: not null } or { NeedsNewApproval: true } => new("needs a new approval", "warn", NeedsDecision: true),
-        { Status: StudyStatus.Proposed } => new("approved", "good"),
+        { Status: not StudyStatus.Running } => new("approved", "good"),
         _ => new("training", "busy"),
     };
 }

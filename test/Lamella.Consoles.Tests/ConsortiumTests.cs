@@ -84,6 +84,25 @@ public sealed partial class ConsortiumTests : ConsoleTests
     }
 
     [Fact]
+    public async Task A_report_that_another_study_replaces_is_kept_with_its_own_model()
+    {
+        var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");
+        await MatchAsync(steward);
+        await steward.SendAsync(Study, $"{Study}/approval", ("metrics", "test-metrics"));
+        await Terminal.DoAsync("study", "watch", "small", "--at", CoordinatorFolder);
+        await Terminal.DoAsync("study", "propose", PathOf("study.yaml"), "--at", CoordinatorFolder, "--purpose", "other", "--by", "test",
+            "--set", "study=other");
+
+        foreach (var study in new[] { "other", "small", "other" })
+            await Terminal.DoAsync("study", "fetch", study, "--at", CoordinatorFolder, "--out", PathOf("out"));
+
+        Assert.All(Directory.GetDirectories(PathOf("out", "earlier")).Append(PathOf("out")), folder => Assert.Equal(
+            ProtocolReader.ReadOrThrow(Path.Combine(folder, "protocol.yaml"), []).Study == "small",
+            Directory.Exists(Path.Combine(folder, "passport"))));
+        Assert.Single(Directory.GetDirectories(PathOf("out", "earlier"), "passport", SearchOption.AllDirectories));
+    }
+
+    [Fact]
     public async Task The_api_describes_all_its_routes_and_answers_errors_with_codes()
     {
         var console = await StartAsync(CoordinatorConsole.Kind);
@@ -96,10 +115,9 @@ public sealed partial class ConsortiumTests : ConsoleTests
             client.PostAsync<StudyView>("protocols", new { protocol = Protocol.Replace("rounds: 3", "rounds: many"), purpose = "a test" },
                 default));
 
-        Assert.Equal(console.App.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>().Select(e =>
-            e.RoutePattern.RawText)
-            .Where(route => route!.StartsWith("/api/", StringComparison.Ordinal) && route != "/api/v1/openapi.json").Order(),
-                paths.Select(p => p.Name).Order());
+        var routes = console.App.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
+            .Select(e => e.RoutePattern.RawText!).Where(route => route.StartsWith("/api/", StringComparison.Ordinal));
+        Assert.Equal(routes.Except(["/api/v1/openapi.json"]).Order(), paths.Select(p => p.Name).Order());
         Assert.Equal(ErrorCodes.ProtocolInvalid, invalid.Code);
         Assert.Contains("line 13, training.rounds", invalid.Fault);
         Assert.Contains(ErrorCodes.SignInRefused, await browser.ReadAsync("/api/v1/status"));

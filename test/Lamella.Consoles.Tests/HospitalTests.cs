@@ -6,16 +6,21 @@ public sealed class HospitalTests : ConsoleTests
     public async Task The_form_asks_for_the_codes_of_the_chosen_columns_and_shows_no_patient()
     {
         var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");
+        async Task<string> SaveAsync(string grade) => (await steward.SendAsync($"{Study}/map?table=export.csv", $"{Study}/map",
+            ("patient", "Fallnummer"), ("column age", "Alter"), ("column grade", grade), ("column response", "Ansprechen"),
+            ("code 0 2 age", "?"), ("column training or test", "Gruppe"))).Page;
 
-        var (_, page) = await steward.SendAsync($"{Study}/map?table=export.csv", $"{Study}/map", ("patient", "Fallnummer"),
-            ("column age", "Alter"), ("column grade", "Name"), ("column response", "Ansprechen"));
+        var (none, wrong, page) = (await SaveAsync(""), await SaveAsync("Name"), await SaveAsync("Grad"));
         await MatchAsync(steward);
 
+        Assert.Contains("No column is chosen for grade.", none);
+        Assert.Contains("Name differs for every patient", wrong);
         Assert.Contains("One more step", page);
         Assert.Matches(@"(?s)>ja\s*</label>.*?<option value=""=yes"" selected", page);
-        Assert.DoesNotMatch("F-0|Name 1|Smith", page + await steward.ReadAsync("/jobs"));
+        Assert.DoesNotMatch("F-0|Name 1|Smith", wrong + page + await steward.ReadAsync("/jobs"));
         Assert.Contains("48 patients: 36 patients for training and 12 patients for testing", await steward.ReadAsync(Study));
         Assert.Contains("grade: {1: G1, 2: G2, 3: G3}", await File.ReadAllTextAsync(Directory.GetFiles(PathOf("north", "maps")).Single()));
+        Assert.Contains("<option value=\"=G3\" selected", await steward.ReadAsync($"{Study}/map?table=export.csv"));
         Assert.Contains("has no '../north/policy.yaml'", await steward.ReadAsync($"{Study}/map?table=../north/policy.yaml"));
     }
 
@@ -65,9 +70,10 @@ public sealed class HospitalTests : ConsoleTests
         await StartViewerAsync();
         await MatchAsync(steward);
         await steward.SendAsync(Study, $"{Study}/approval");
-        async Task<string> WithdrawAsync(string id) =>
-            (await steward.SendAsync("/patients", "/patients/withdrawal", ("patient", id), ("reason", "by letter"))).Page;
+        async Task<string> WithdrawAsync(string id, string? again = null) => (await steward.SendAsync("/patients", "/patients/withdrawal",
+            ("patient", id), ("again", again ?? id), ("reason", "by letter"))).Page;
 
+        Assert.Matches("(?s)The two ids differ.*0 patients excluded", await WithdrawAsync("F-008", "F-007"));
         Assert.Contains("1 patient excluded", await WithdrawAsync("F-007"));
         Assert.Contains("was excluded by Test steward", await WithdrawAsync("F-007"));
         Assert.Matches("(?s)has a patient with that id.*value=\"F-7\"", await WithdrawAsync("F-7"));

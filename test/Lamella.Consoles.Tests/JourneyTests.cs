@@ -131,6 +131,12 @@ public sealed partial class JourneyTests : FolderTests
         await Assertions.Expect(Operator.Page.Locator("textarea")).ToHaveValueAsync(Protocol);
         await Operator.ClickAsync("Propose to the hospitals");
         await Operator.SeeAsync($"To predict response {Markup}");
+
+        // Fixed secrets draw the same patients in every run.
+        var study = JsonElement.Parse(await Terminal.DoAsync("study", "status", "tissue", "--at", PathOf("c"), "--json"));
+        foreach (var site in new[] { "alder", "birch", "cedar" })
+            DurableFile.Replace(StudySecrets.FileOf(new SiteFolder(PathOf(site)).Studies, study.GetProperty("study").GetString()!),
+                file => file.Write(SHA256.HashData(Encoding.UTF8.GetBytes(site))));
         await Operator.ClickAsync("Overview");
         await Operator.SeeAsync("Waiting for");
         await Operator.InspectAsync("overview");
@@ -139,6 +145,13 @@ public sealed partial class JourneyTests : FolderTests
 
     private async Task ExtractAndMapAsync(SyntheticSite birch)
     {
+        await Birch.ClickAsync("Policy");
+        await Birch.TypeAsync("policy.yaml",
+            File.ReadAllText(PathOf("birch", "policy.yaml")).Replace("metrics: [", "metrics: [tile-counts, "));
+        await Birch.ClickAsync("Save");
+        await Birch.SeeAsync("The policy is saved");
+        await Birch.InspectAsync("policy");
+        await Birch.ClickAsync("Studies");
         await Birch.ClickAsync(Title);
         await Birch.ClickAsync("Extract your slides");
         foreach (var isCancelled in new[] { true, false })
@@ -185,6 +198,8 @@ public sealed partial class JourneyTests : FolderTests
         await cedar.ChooseAsync("response", "PCR");
         await cedar.ClickAsync("Save and check");
         await cedar.SeeAsync("match your codes");
+        await cedar.ChooseAsync("0", "no");
+        await cedar.ChooseAsync("1", "yes");
         await cedar.ClickAsync("Save and check");
 
         var manager = await OpenFirstAccountAsync("site", "alder", "Administrator of alder");
@@ -275,6 +290,7 @@ public sealed partial class JourneyTests : FolderTests
         await Birch.ClickAsync("Console");
         await Birch.ClickAsync("Patients");
         await Birch.TypeAsync("Patient's id", patient);
+        await Birch.TypeAsync("The id again", patient);
         await Birch.ClickAsync("Exclude the patient");
         await Birch.InspectAsync("patients");
         await Birch.ClickAsync("Studies");
@@ -297,14 +313,19 @@ public sealed partial class JourneyTests : FolderTests
         await programs["site viewer birch"].KillAsync();
         await StartWebAsync("site", "viewer", "birch");
         await Birch.Page.ReloadAsync();
-        await Birch.ClickAsync("Start");
+        await Birch.ClickAsync("Continue");
         await Birch.SeeAsync("you have named 20 tiles");
         await Birch.Page.WaitForFunctionAsync("() => document.getElementById('picture').naturalWidth > 0");
         await Birch.InspectAsync("review");
+        while (!await Birch.Page.Locator("#end").IsVisibleAsync())
+            await Birch.Page.Keyboard.PressAsync("1");
+        await Birch.SeeAsync("Saved.");
         foreach (var step in new[] { "Console", "Send tissue counts", "Count the tiles" })
             await Birch.ClickAsync(step);
-        await Birch.Page.Locator("table, .problem").First.WaitForAsync();
+        await Birch.SeeAsync("1 reader");
         await Birch.InspectAsync("tissue");
+        await Birch.ClickAsync("Sign and send");
+        await Birch.SeeAsync("are signed and sent");
     }
 
     private async Task LookAroundAndRevokeAsync()
@@ -317,13 +338,10 @@ public sealed partial class JourneyTests : FolderTests
         await Birch.ClickAsync("What left");
         await Birch.ClickAsync("Compare the whole log");
         await Birch.SeeAsync("The log is valid");
+        await Birch.SeeAsync("Study tissue, L-BFGS");
         await Birch.InspectAsync("egress");
-        foreach (var page in new[] { "Policy", "Health" })
-        {
-            await Birch.ClickAsync(page);
-            await Birch.InspectAsync(page.ToLowerInvariant());
-        }
-
+        await Birch.ClickAsync("Health");
+        await Birch.InspectAsync("health");
         foreach (var step in new[] { "Studies", Title, "Revoke the approval" })
             await Birch.ClickAsync(step);
         await Birch.TypeAsync("Reason", $"The vote has ended {Markup}");

@@ -46,7 +46,7 @@ public static class Html
 
     /// <summary>Creates a figure with its caption.</summary>
     public static XElement Figure(object plot, params object?[] legend) =>
-        El("figure", El("div", Class("plot"), plot), El("figcaption", legend));
+        El("figure", El("div", Class("plot"), At("tabindex", "0"), plot), El("figcaption", legend));
 
     /// <summary>Writes the page as HTML 5 that is also well-formed XML.</summary>
     public static void Write(Stream stream, XElement html)

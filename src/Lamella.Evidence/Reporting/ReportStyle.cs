@@ -112,7 +112,7 @@ internal static class ReportStyle
         .band.high{fill:var(--high)}
         svg .low-text{fill:var(--low);font-weight:650}
         svg .high-text{fill:var(--high);font-weight:650}
-        pre{overflow-x:auto;padding:.8rem 1rem;border-radius:.4rem;background:var(--panel);
+        pre{white-space:pre-wrap;overflow-wrap:anywhere;padding:.8rem 1rem;border-radius:.4rem;background:var(--panel);
         font:.85rem/1.5 ui-monospace,'DejaVu Sans Mono',Consolas,monospace}
         details{margin:1rem 0}
         summary{cursor:pointer;font:600 .95rem/1.5 var(--sans)}

@@ -20,6 +20,8 @@ public static class TableMatching
         variable.Codes.FirstOrDefault(code => code == cell)
         ?? variable.Codes.FirstOrDefault(code => CodeNormaliser.KeyOf(code) == CodeNormaliser.KeyOf(cell))
         ?? variable.Codes.FirstOrDefault(code => YesNo.Of(cell, column) is { } isYes && YesNo.Of(code, variable.Codes) == isYes)
+        ?? (variable.Codes.Where(code => cell.Length >= 3 && cell.All(char.IsLetter)
+            && code.StartsWith(cell, StringComparison.OrdinalIgnoreCase)).ToList() is [var shortened] ? shortened : null)
         ?? (variable.Missing.Contains(cell) || MissingValue.IsUsualMark(cell, column) ? "" : null);
 
     private static string LettersOf(string name) => string.Concat(name.Where(char.IsLetterOrDigit)).ToUpperInvariant();

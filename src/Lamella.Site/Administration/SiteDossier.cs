@@ -49,7 +49,10 @@ public sealed record SiteDossier(SiteId Site, SiteStudy Study, StudyReview Revie
         Purpose = Review.Purpose,
         ProposedBy = Study.ProposedBy,
         Metrics = [.. Study.Metrics],
-        Status = $"{StatusText.Of(Study.Status)}, at {Site}",
+
+        // A study counts as approved when any hospital has approved it.
+        Status = $"{(Study is { Status: StudyStatus.Approved, WhyNot: not null } ? "not approved" : StatusText.Of(Study.Status))}, "
+            + $"at {Site}",
         Hospital = new DossierHospital(Site, Review.Coordinator, ReadPolicy(), Review.Cohort,
             StudySummary.DescribePatients(ReadProtocol(), Review), AuditTexts.DescribeRebuilt(ReadProtocol(), Review.Leak), Review.Hash,
             Study.Against, Study.WhyNot, Worker, IsConfined)

@@ -31,7 +31,7 @@ public sealed class TileReleases(SiteFolder folder, SiteId site)
         var minimum = study.Protocol.Reporting.MinimumCell;
         if (reading.Tiles.Count == 0 || reading.Count(minimum) is not { } counts)
             throw new LamellaException(ErrorCodes.RequestRefused, $"There is nothing to send: no count rests on {minimum} patients.",
-                "Draw tiles of more patients, with --patients.");
+                "Name more of the tiles. If all are named, draw tiles of more patients, with --patients.");
         releases.RequireUncounted(PatientsOf(reading));
         return new TileRelease(counts, false);
     }

@@ -25,7 +25,8 @@ internal sealed class SlideDesk(DataFolder data, SiteFolder folder, SitePolicies
             Readers = policies.GetMaxCores(),
             Threads = policies.GetMaxCores(),
         };
-        return jobs.Start($"store {request.Store}", $"Extract the folder “{request.Slides}” as “{request.Store}”", account, async (progress, stop) =>
+        var title = $"Extract the folder '{request.Slides}' as '{request.Store}'";
+        return jobs.Start($"store {request.Store}", title, account, async (progress, stop) =>
         {
             var workers = new ConfinedJobs(WorkerSandbox.Detect(), policies.AllowsUnconfinedWork(), null, time);
             var done = (await new SlideExtraction(workers, 1, cluster: null, time) { OnProgress = progress }.ExtractAsync(job,

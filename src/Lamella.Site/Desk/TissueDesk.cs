@@ -16,11 +16,11 @@ internal sealed class TissueDesk(ViewerJobs viewer, SiteAdministration administr
         if (!new TileReviewFolder(job.Output).HasAnswers)
             throw new LamellaException(ErrorCodes.RequestRefused, "No pathologist has named a tile yet.",
                 "Ask one to choose 'Review tiles' on this study's page.");
-        return jobs.Start(SubjectOf(study), $"Count the tissue of study {job.Study.ReadProtocol().Study}", account,
-            async (progress, stop) =>
+        var title = $"Count the tissue of study {job.Study.ReadProtocol().Study}";
+        return jobs.Start(SubjectOf(study), title, account, async (progress, stop) =>
         {
-            await new WorkerQuestions(executor, folder.RequirePrivateJobs()).AskAsync(job with { HasAnswers = true }, r =>
-                r.Tiles, progress, stop);
+            await new WorkerQuestions(executor, folder.RequirePrivateJobs()).AskAsync(job with { HasAnswers = true },
+                r => r.Tiles, progress, stop);
             return ("The counts are ready to read.", await administration.GetTileCountsAsync(RequestOf(study, null)));
         });
     }

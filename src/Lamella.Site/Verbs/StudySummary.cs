@@ -74,9 +74,9 @@ internal static class StudySummary
 
         if (review.MaxPatients > 0)
         {
-            foreach (var line in AuditTexts.DescribeMembership(protocol, review.Membership, isOneHospital: true)
-                .Prepend(AuditTexts.DescribeRebuilt(protocol, review.Leak)).OfType<string>())
-                Line("", line);
+            foreach (var (i, line) in AuditTexts.DescribeMembership(protocol, review.Membership, isOneHospital: true)
+                .Prepend(AuditTexts.DescribeRebuilt(protocol, review.Leak)).OfType<string>().Index())
+                Line(i == 0 ? "risks" : "", line);
         }
 
         return lines;

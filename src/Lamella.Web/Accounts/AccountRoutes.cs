@@ -22,10 +22,10 @@ public static class AccountRoutes
     {
         routes.MapPage<TokensPage>("/tokens").Allow(kind.Everyone);
         routes.MapAct<TokensPage>("/tokens", "Create token {name}", async act =>
-            new Done("/tokens", "Copy your token now; it is shown once.")
         {
-            Secret = await Accounts(act).CreateTokenAsync(act.Call.GetAccount(), act["name"], act.Parse<int>("days", "a number of days")
-                ?? 0),
+            var days = act.Parse<int>("days", "a number of days") ?? 0;
+            var token = await Accounts(act).CreateTokenAsync(act.Call.GetAccount(), act["name"], days);
+            return new Done("/tokens", "Copy your token now; it is shown once.") { Secret = token };
         }).Allow(kind.Everyone);
         routes.MapAct<TokensPage>("/tokens/deletion", "Delete token {token}", async act =>
         {
@@ -100,8 +100,10 @@ public static class AccountRoutes
         new(RequireLocal(act["next"]), $"Signed in as {person.Name}.") { Session = person.ToPrincipal() };
 
     private static Done ShowLink(Act act, Uri link) =>
-        new("/people", $"Send this link to {act["account"]} like a password. It works once, for {SignInLinks.Hours} hours.") { Secret =
-            $"{link}" };
+        new("/people", $"Send this link to {act["account"]} like a password. It works once, for {SignInLinks.Hours} hours.")
+        {
+            Secret = $"{link}",
+        };
 
     /// <summary>Gets an address if it is one of this console, and otherwise that of the first page.</summary>
     private static string RequireLocal(string address) =>

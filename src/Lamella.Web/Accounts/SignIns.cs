@@ -33,7 +33,7 @@ internal sealed class SignIns(UserManager<Person> users, PeopleFile people, Sign
         return person;
 
         static LamellaException Refused() => new(ErrorCodes.SignInRefused, "The account, password or code is wrong.",
-            "Try again with a new code. After five failed attempts, an account is locked for 15 minutes.");
+            "A code works once: wait for the next. After five failed attempts, an account is locked for 15 minutes.");
     });
 
     /// <summary>Sets the password and the second factor of a link's account, and ends its sessions and tokens.</summary>

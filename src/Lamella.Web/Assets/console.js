@@ -24,6 +24,21 @@
     /** @type {HTMLElement | undefined} */ (controls()[focused])?.focus({ preventScroll: true });
   };
 
+  /**
+   * Reads the whole page again, and keeps the confirmation of the last act. It is no navigation, which would cancel the person's own.
+   * @param {Element} part
+   */
+  const advance = async part => {
+    const address = part.getAttribute('data-live')?.replace(/\/live$/, '') || '/';
+    const response = await fetch(address, { headers: { Accept: 'text/html' } });
+    const next = new DOMParser().parseFromString(await response.text(), 'text/html').querySelector('main');
+    const main = part.closest('main');
+    if (!response.ok || response.redirected || !next || !main || isTyping) return;
+    enhance(next);
+    main.replaceChildren(...main.querySelectorAll(':scope > .notice.good'), ...next.childNodes);
+    main.querySelectorAll('[data-live]').forEach(follow);
+  };
+
   /** @param {Element} part */
   const follow = part => {
     const stage = stageOf(part);
@@ -32,14 +47,15 @@
     // A browser has few connections for one host, so a page that nobody sees gives its own back.
     const connect = () => {
       events?.close();
-      if (document.hidden) return;
+      if (document.hidden || !part.isConnected) return;
       const opened = events = new EventSource(part.getAttribute('data-live') ?? '');
-      opened.onmessage = event => {
+      opened.onmessage = async event => {
         part.classList.remove('stale');
         replace(part, event.data);
         if (stageOf(part) === stage || isTyping) return;
         opened.close();
-        location.replace(part.getAttribute('data-live')?.replace(/\/live$/, '') || '/');
+        await advance(part).catch(() => null);
+        setTimeout(connect, retry);
       };
       opened.onerror = () => {
         setTimeout(() => part.classList.toggle('stale', events?.readyState !== EventSource.OPEN), retry);
@@ -66,7 +82,12 @@
     };
   };
 
+  /** @param {ParentNode} page */
+  const enhance = page => {
+    page.querySelectorAll('[data-copy]').forEach(offerCopy);
+    page.querySelectorAll('input').forEach(input => input.dataset.into && offerFile(input));
+  };
+
+  enhance(document);
   document.querySelectorAll('[data-live]').forEach(follow);
-  document.querySelectorAll('[data-copy]').forEach(offerCopy);
-  document.querySelectorAll('input').forEach(input => input.dataset.into && offerFile(input));
 }

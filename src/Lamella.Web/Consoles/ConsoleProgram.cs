@@ -20,8 +20,10 @@ public static class ConsoleProgram
         var provider = new Option<string?>("--oidc") { Description = "File with the settings of single sign-on (docs/consoles.md)." };
         var link = new Option<bool>("--link") { Description = $"Print a link for a new {kind.Manager}, also if there is one." };
         var web = new WebArguments(port);
-        var command = web.AddTo(new Command("console", $"Serve the {kind.Host}'s web console until Ctrl-C or SIGTERM.") { folder, state,
-            provider, link });
+        var command = web.AddTo(new Command("console", $"Serve the {kind.Host}'s web console until Ctrl-C or SIGTERM.")
+        {
+            folder, state, provider, link,
+        });
         command.SetAction(async (parsed, cancellation) =>
         {
             var host = parsed.GetRequiredValue(folder);

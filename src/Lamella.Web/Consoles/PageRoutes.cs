@@ -22,7 +22,10 @@ public static class PageRoutes
     /// <param name="what">The act for the log; <c>{name}</c> stands for a value of the route or form.</param>
     public static IEndpointConventionBuilder MapAct<TPage>(this IEndpointRouteBuilder routes, string route, string what,
         Func<Act, Task<Done>> perform)
-        where TPage : IComponent => routes.MapPost(route, async call =>
+        where TPage : IComponent => routes.MapPost(route, call => ActAsync<TPage>(call, what, perform));
+
+    private static async Task ActAsync<TPage>(HttpContext call, string what, Func<Act, Task<Done>> perform)
+        where TPage : IComponent
     {
         var services = call.RequestServices;
         var form = call.Request.HasFormContentType ? await call.Request.ReadFormAsync(call.RequestAborted) : FormCollection.Empty;
@@ -44,5 +47,5 @@ public static class PageRoutes
             call.Features.Set(new Refusal(act, new LocalFault(e.Code, e.Fault, e.Remedy)));
             await new RazorComponentResult<TPage> { StatusCode = Problems.StatusOf(call.Request, e.Code) }.ExecuteAsync(call);
         }
-    });
+    }
 }

@@ -14,6 +14,7 @@ internal static class PartRenderer
         var cascade = ParameterView.FromDictionary(new Dictionary<string, object?>
         {
             [nameof(CascadingValue<>.Value)] = call,
+            [nameof(CascadingValue<>.IsFixed)] = true,
             [nameof(CascadingValue<>.ChildContent)] = (RenderFragment)(tree =>
             {
                 tree.OpenComponent<TPart>(0);

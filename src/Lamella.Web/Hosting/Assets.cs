@@ -9,8 +9,13 @@ internal static class Assets
     /// <exception cref="LamellaException">There is no such file.</exception>
     public static IResult Open(string name, Assembly own)
     {
-        var type = Path.GetExtension(name) switch { ".css" => "text/css", ".js" => "text/javascript", ".svg" => "image/svg+xml", _ =>
-            null };
+        var type = Path.GetExtension(name) switch
+        {
+            ".css" => "text/css",
+            ".js" => "text/javascript",
+            ".svg" => "image/svg+xml",
+            _ => null,
+        };
         var file = type is null ? null : name == StyleSheet.Name ? StyleSheet.Open()
             : own.GetManifestResourceStream(name) ?? typeof(Assets).Assembly.GetManifestResourceStream(name);
         return file is null ? throw Problems.CreateNotFound() : Results.Stream(file, $"{type}; charset=utf-8");

@@ -20,8 +20,8 @@ internal sealed class BrowserPerson
     private BrowserPerson(IPage page)
     {
         Page = page;
-        page.SetDefaultTimeout(70000 /* TEMP */);
-        Assertions.SetDefaultExpectTimeout(70000 /* TEMP */);
+        page.SetDefaultTimeout((float)Eventually.Longest.TotalMilliseconds);
+        Assertions.SetDefaultExpectTimeout((float)Eventually.Longest.TotalMilliseconds);
         page.PageError += (_, error) => complaints.Enqueue(error);
         page.Console += (_, message) =>
         {
@@ -75,15 +75,15 @@ internal sealed class BrowserPerson
         {
             await Page.SetViewportSizeAsync(width, 800);
             await Page.EmulateMediaAsync(new() { ColorScheme = scheme });
-            var axe = await Page.RunAxe(new AxeRunOptions { RunOnly =
-                RunOnlyOptions.Tags("wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa") });
+            var rules = RunOnlyOptions.Tags("wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa");
+            var axe = await Page.RunAxe(new AxeRunOptions { RunOnly = rules });
             foreach (var barrier in axe.Violations)
                 complaints.Enqueue($"{name} at {width}: {barrier.Id}: {barrier.Nodes[0].Html}");
             if (await Page.EvaluateAsync<bool>("document.documentElement.scrollWidth > innerWidth || !!window.injected"))
                 complaints.Enqueue($"{name} at {width}: too wide, or markup became an element");
             if (Environment.GetEnvironmentVariable(Pictures) is { } folder)
-                await Page.ScreenshotAsync(new() { Path = Path.Combine(folder, $"{name}-{width}.png"), FullPage = true,
-                    Caret = ScreenshotCaret.Initial });
+                await Page.ScreenshotAsync(
+                    new() { Path = Path.Combine(folder, $"{name}-{width}.png"), FullPage = true, Caret = ScreenshotCaret.Initial });
         }
     }
 

@@ -47,13 +47,34 @@ public static class StudyDownload
         var folder = Path.Combine(Directory.CreateDirectory(results).FullName, Passport);
         var archive = folder + ".zip";
         await SaveAsync(archive, to => client.CopyPassportAsync(study, model, to, cancellation));
-        if (new FileInfo(archive).Length > 0)
+        var hasPassport = new FileInfo(archive).Length > 0;
+
+        // The report in the folder must be kept with its own model, not with the next.
+        if (HashModel(folder) != (hasPassport ? HashModelInArchive(archive) : null) && EarlierReports.Keep(results) is not null
+            && Directory.Exists(folder))
+            DurableFile.Delete(folder);
+        if (hasPassport)
         {
             ZipFile.ExtractToDirectory(archive, folder, overwriteFiles: true);
             PassportFolder.Open(folder);
         }
 
         File.Delete(archive);
+    }
+
+    private static string? HashModel(string passport) =>
+        Path.Combine(passport, StartSpec.ModelName) is var file && File.Exists(file) ? HashOf(File.OpenRead(file)) : null;
+
+    private static string? HashModelInArchive(string path)
+    {
+        using var archive = ZipFile.OpenRead(path);
+        return archive.GetEntry(StartSpec.ModelName) is { } model ? HashOf(model.Open()) : null;
+    }
+
+    private static string HashOf(Stream file)
+    {
+        using (file)
+            return Convert.ToHexStringLower(SHA256.HashData(file));
     }
 
     private static async Task SaveAsync(string path, Func<Stream, Task> download)
@@ -66,8 +87,7 @@ public static class StudyDownload
 
     private static void RequireHash(string path, string sha256)
     {
-        using var file = File.OpenRead(path);
-        if (Convert.ToHexStringLower(SHA256.HashData(file)) != sha256)
+        if (HashOf(File.OpenRead(path)) != sha256)
             throw new LamellaException(ErrorCodes.BlobCorrupt, $"'{path}' is corrupt: its hash differs from the ledger's ({sha256}).",
                 "Repeat the command.");
     }

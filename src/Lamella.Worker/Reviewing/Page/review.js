@@ -18,6 +18,7 @@ const review = (() => {
     if (server) {
       $('reader').readOnly = $('save').hidden = $('save-all').hidden = true;
       $('keeping').textContent = 'Each answer is saved at once, at the hospital. You can stop at any time, and continue on any computer.';
+      if (server.answers.length > 0) $('start').querySelector('button').textContent = 'Continue';
       $('last').textContent = 'A data steward can now send the counts to the study.';
     }
     // The digit 0 stands for any other tissue, whatever the number of categories.
