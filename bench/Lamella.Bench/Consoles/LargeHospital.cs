@@ -17,7 +17,7 @@ internal static class LargeHospital
           - {name: response, type: code, codes: ["no", "yes"], knownAt: later}
         task: {kind: binary, outcome: response, positive: "yes"}
         split: {kind: seeded, testShare: 0.3}
-        reporting: {bootstrap: 20}
+        reporting: {minimumCell: 5, bootstrap: 20}
         strategies: [{kind: fedavg}]
         training: {rounds: 12, roundSteps: 8, batch: 16, optimiser: {kind: adam, learningRate: 0.001}}
         """;
@@ -70,5 +70,9 @@ internal static class LargeHospital
         using var store = SlideStore.OpenForWriting(Path.Combine(folder, "store"), contract);
         var patients = SlidePatients.Read(table, "patient", "slide");
         Extractor.Run(new ExtractionJob { SlideFolder = slides, Contract = contract, Encoder = encoder, Patients = patients }, store);
+
+        // Quality control refuses a few of the small slides.
+        var refused = store.Catalogue.Slides().Where(s => s.TilesInBag == 0).Select(s => Path.GetFileNameWithoutExtension(s.File)).ToList();
+        File.WriteAllLines(table, rows.Where(row => !refused.Contains(row.Split(',')[0])));
     }
 }
