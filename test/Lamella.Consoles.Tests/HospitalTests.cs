@@ -21,6 +21,8 @@ public sealed class HospitalTests : ConsoleTests
         Assert.Contains("48 patients: 36 patients for training and 12 patients for testing", await steward.ReadAsync(Study));
         Assert.Contains("grade: {1: G1, 2: G2, 3: G3}", await File.ReadAllTextAsync(Directory.GetFiles(PathOf("north", "maps")).Single()));
         Assert.Contains("<option value=\"=G3\" selected", await steward.ReadAsync($"{Study}/map?table=export.csv"));
+        await File.WriteAllTextAsync(PathOf("data", "export.csv"), "id;age\na;1\nb;2\n");
+        Assert.Contains("export.csv has 2 rows", await steward.ReadAsync($"{Study}/map?table=export.csv"));
         Assert.Contains("has no '../north/policy.yaml'", await steward.ReadAsync($"{Study}/map?table=../north/policy.yaml"));
     }
 

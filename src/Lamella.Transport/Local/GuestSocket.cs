@@ -18,5 +18,5 @@ public sealed record GuestSocket(string Guest, string Host)
     public string Folder => Path.Combine(Path.GetFullPath(Host), Guest);
 
     /// <summary>Gets the path of the socket.</summary>
-    public string Socket => Path.Combine(Folder, "sock");
+    public string Socket => Path.Combine(Folder, "guest.sock");
 }

@@ -23,11 +23,12 @@ public sealed class HonestHospitalTests : DraftTests
     [InlineData(31)]
     public async Task A_masked_regression_of_a_number_converges_in_any_unit(ulong seed)
     {
-        var outcome = await SimulateAsync(Draft(new RandomConsortium(seed) { Sizes = [150, 90, 60], HasOddHospitals = false }),
-            "seeds=[42]");
+        var study = Draft(new RandomConsortium(seed) { Sizes = [150, 90, 60], HasOddHospitals = false });
+        var outcome = await SimulateAsync(study, "seeds=[42]");
+        var exact = await SimulateAsync(study, "seeds=[42]", "secureAggregation=null");
 
         Assert.DoesNotContain(outcome.Comparisons.Comparisons, c => c.IsUnfinished is true);
-        Assert.InRange(Federated(outcome, MetricNames.R2)!.Value, 0.1, 1);
+        Assert.Equal(Federated(exact, MetricNames.R2)!.Value, Federated(outcome, MetricNames.R2)!.Value, tolerance: 0.05);
     }
 
     [Theory]
