@@ -25,10 +25,11 @@ public sealed class HonestHospitalTests : DraftTests
     {
         var study = Draft(new RandomConsortium(seed) { Sizes = [150, 90, 60], HasOddHospitals = false });
         var outcome = await SimulateAsync(study, "seeds=[42]");
-        var exact = await SimulateAsync(study, "seeds=[42]", "secureAggregation=null");
+        var pooled = outcome.Results.Runs.Single(r => r.Arm == ArmNames.Pooled).Metrics
+            .Single(m => m.Scope == ScopeNames.Pooled && m.Name == MetricNames.R2).Value;
 
         Assert.DoesNotContain(outcome.Comparisons.Comparisons, c => c.IsUnfinished is true);
-        Assert.Equal(Federated(exact, MetricNames.R2)!.Value, Federated(outcome, MetricNames.R2)!.Value, tolerance: 0.05);
+        Assert.Equal(pooled!.Value, Federated(outcome, MetricNames.R2)!.Value, tolerance: 0.05);
     }
 
     [Theory]
