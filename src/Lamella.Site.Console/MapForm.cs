@@ -98,7 +98,7 @@ internal sealed class MapForm(StudyProtocol protocol, TableOutline table, IFormC
     /// <summary>Gets a field's answer; null for none.</summary>
     public string? Read(string field) => sent?[field].FirstOrDefault() is { Length: > 0 } value ? value : null;
 
-    /// <summary>Gets the only column with all codes of a variable; null if there is none, or there are several.</summary>
+    /// <summary>Gets the column that has all codes of a variable; null unless exactly one does.</summary>
     private string? FindByCodes(Variable variable) => table.Columns.Where(c => variable.Codes.Length > 1
         && !variable.Codes.Except(c.Codes.Select(cell => TableMatching.SuggestCode(variable, cell, c.Codes))).Any()
         && Variables.All(other => TableMatching.SuggestColumn(other, [c.Name]) is null)).ToList() is [var only] ? only.Name : null;
