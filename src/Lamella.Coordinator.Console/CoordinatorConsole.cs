@@ -92,7 +92,19 @@ public static class CoordinatorConsole
         var protocol = reading.Protocol ?? throw new LamellaException(ErrorCodes.ProtocolInvalid,
             $"The protocol has {Readable.Counted(reading.Faults.Length, "error")}. Nothing was proposed.",
             "Correct the lines that are marked below.");
+        if (act["early"] == "")
+            RequireKnown(protocol, await act.Client.GetFederationAsync(CancellationToken.None));
         var study = await act.Client.ProposeAsync(protocol, act["purpose"], act.By, CancellationToken.None);
         return new Done(StudyPage.AddressOf(study.Study), $"Study {study.Name} is proposed. Each hospital now decides for itself.");
+    }
+
+    /// <summary>Asks back about a hospital that nobody has invited, because a proposal stays in the ledger, and so would its typo.</summary>
+    private static void RequireKnown(StudyProtocol protocol, FederationView federation)
+    {
+        List<string> known = [.. federation.Sites.Select(site => site.Site), .. federation.Waiting, .. federation.Invited];
+        if (protocol.Sites.Select(site => site.Id.Value).Except(known).ToList() is [_, ..] unknown)
+            throw new LamellaException(ErrorCodes.UsageWrong,
+                string.Join('\n', unknown.Select(site => $"No hospital '{site}' was invited.{Spelling.Suggest(site, known)}")),
+                $"Nothing was proposed. Correct the protocol's sites, or tick '{ProposePage.Early}'.");
     }
 }

@@ -2,25 +2,35 @@ using System.Xml.Linq;
 
 namespace Lamella.Coordinator.Console;
 
-/// <summary>Draws the losses of a model's runs by round.</summary>
-internal static class LearningPlot
+/// <summary>Draws a model's runs by round: their losses, or without those the change of their weights.</summary>
+internal sealed class LearningPlot(string model, IReadOnlyList<RunProgress> runs)
 {
     private const double Width = 320, Height = 170;
 
+    private readonly List<RoundView> rounds = [.. runs.SelectMany(run => run.Rounds)];
+
+    public bool HasLoss => rounds.Exists(round => round.Loss is not null);
+
+    public string Caption => $"{model}: {(HasLoss ? "loss" : "change of the weights")} by round";
+
+    /// <summary>Gets the plots of the models that have something to draw.</summary>
+    public static List<LearningPlot> Of(IEnumerable<RunProgress> runs) => [.. runs.Where(run => run.Rounds.Any(r => Main(r) is not null))
+        .GroupBy(run => run.Strategy).Select(model => new LearningPlot(model.Key, [.. model]))];
+
     /// <returns>SVG markup, whose texts are escaped.</returns>
-    public static string Draw(string model, IReadOnlyList<RunProgress> runs)
+    public string Draw()
     {
-        var rounds = runs.SelectMany(run => run.Rounds).ToList();
-        var last = Math.Max(5, rounds.Max(round => round.Round));
-        var x = new Axis(0, last, 42, Width - 10, ticks: 4);
-        var y = Axis.Around(rounds.SelectMany(r => new[] { r.Loss, r.ValidationLoss }).OfType<double>(), Height - 24, 8, ticks: 4);
-        return Html.El("svg", Html.At("viewBox", $"0 0 {Width} {Height}"), Html.At("role", "img"),
-            Html.At("aria-label", $"Loss of {model} by round"), Svg.Grid(x, y),
-            runs.SelectMany(run => new[] { Curve(run, r => r.Loss, "curve"), Curve(run, r => r.ValidationLoss, "curve validation") }))
+        var x = new Axis(0, Math.Max(5, rounds.Max(round => round.Round)), 42, Width - 10, ticks: 4);
+        var y = Axis.Around(rounds.SelectMany(r => new[] { Main(r), Validation(r) }).OfType<double>(), Height - 24, 8, ticks: 4);
+        return Html.El("svg", Html.At("viewBox", $"0 0 {Width} {Height}"), Html.At("role", "img"), Html.At("aria-label", Caption),
+            Svg.Grid(x, y), runs.SelectMany(run => new[] { Curve(run, Main, "curve"), Curve(run, Validation, "curve validation") }))
             .ToString(SaveOptions.DisableFormatting);
 
-        XElement Curve(RunProgress run, Func<RoundView, double?> loss, string style) =>
-            Svg.Path(run.Rounds.Where(r => loss(r) is { } value && double.IsFinite(value)).Select(r => (x[r.Round], y[loss(r)!.Value])),
-                style);
+        XElement Curve(RunProgress run, Func<RoundView, double?> of, string style) =>
+            Svg.Path(run.Rounds.Where(r => of(r) is { } value && double.IsFinite(value)).Select(r => (x[r.Round], y[of(r)!.Value])), style);
     }
+
+    private static double? Main(RoundView round) => round.Loss ?? round.Change;
+
+    private double? Validation(RoundView round) => HasLoss ? round.ValidationLoss : null;
 }

@@ -31,7 +31,7 @@ internal static class HospitalRoutes
                 throw new LamellaException(ErrorCodes.UsageWrong, "The two ids differ. Nobody was excluded.",
                     "Type the id in both fields.");
             await act.Client.WithdrawAsync(new Withdrawal(act["patient"], act.By, act["reason"]), CancellationToken.None);
-            return new Done("/patients", "The patient is excluded from the next round on, in every study and in the viewer.");
+            return new Done("/patients", "The patient is excluded from the next round on, in every study and from the viewer's cases.");
         }).Allow(Steward);
         app.MapAct<PolicyPage>("/policy", "Change the policy", async act =>
         {
@@ -48,7 +48,7 @@ internal static class HospitalRoutes
     {
         await act.Client.StartExtractionAsync(new ExtractionRequest(act["slides"], act["store"], act.Find("table"), act.Find("contract"),
             act.Find("patient"), act.Find("slide"), act.Parse<double>("mpp", "a number, such as 0.5")), CancellationToken.None);
-        return new Done("/jobs", "The extraction has started. It continues when you close this page.");
+        return new Done("/jobs", "The extraction has started. It continues when you close this page.") { IsPassing = true };
     }
 
     private static async Task<Done> VerifyAsync(Act act)

@@ -28,7 +28,7 @@ internal static class StudyRoutes
         stewards.MapAct<StudyPage>("/studies/{study}/check", "Check study {study} with cohort {cohort}", async act =>
         {
             await act.Client.StartCheckAsync(new ReviewRequest(act["study"], act["cohort"]), CancellationToken.None);
-            return new Done(AddressOf(act["study"]), "The check has started.");
+            return new Done(AddressOf(act["study"]), "The check has started.") { IsPassing = true };
         });
         stewards.MapGet("/studies/{study}/dossier", async (string study, HttpContext call, TimeProvider time) =>
             (await call.GetClient().GetDeskAsync(study, call.RequestAborted)).Checked?.Dossier is { } dossier
@@ -49,7 +49,7 @@ internal static class StudyRoutes
         stewards.MapAct<TissuePage>("/studies/{study}/tissue", "Count the tissue of study {study}", async act =>
         {
             await act.Client.CountTissueAsync((await FindAsync(act)).Study, CancellationToken.None);
-            return new Done(AddressOf(act["study"]) + "/tissue", "Counting has started.");
+            return new Done(AddressOf(act["study"]) + "/tissue", "Counting has started.") { IsPassing = true };
         });
         stewards.MapAct<TissuePage>("/studies/{study}/tissue/release", "Send the tissue counts of study {study}", async act =>
         {
@@ -72,7 +72,7 @@ internal static class StudyRoutes
         await act.Client.MapAsync(new MappingRequest(study.Study, form.ToMap(act["table"]), act.Find("bags"), act.GetText("more")),
             CancellationToken.None);
         act.Call.RequestServices.GetRequiredService<SavedMatches>().Keep(study, act.Form);
-        return new Done(AddressOf(study.Study), $"The table is matched to {study.Name}, and the check has started.");
+        return new Done(AddressOf(study.Study), $"The table is matched to {study.Name}, and the check has started.") { IsPassing = true };
     }
 
     private static async Task<Done> ApproveAsync(Act act)

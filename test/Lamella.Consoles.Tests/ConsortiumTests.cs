@@ -38,6 +38,23 @@ public sealed partial class ConsortiumTests : ConsoleTests
     }
 
     [Fact]
+    public async Task A_mistyped_hospital_is_caught_before_the_proposal_and_the_refusal_is_worded_in_the_activity()
+    {
+        var console = await StartAsync(CoordinatorConsole.Kind);
+        var browser = await console.EnterAsync("researcher");
+        async Task<string> ProposeAsync(string early) => (await browser.SendAsync("/propose", "/propose", ("purpose", "a test"),
+            ("protocol", Protocol.Replace("id: north", "id: nroth")), ("early", early))).Page;
+
+        Assert.Contains("No hospital 'nroth' was invited. Did you mean 'north'?", await ProposeAsync(""));
+        Assert.Single(Coordinator.State.Studies);
+        Assert.Contains("Has not joined the federation", await ProposeAsync("yes"));
+
+        var acts = await (await console.EnterAsync("auditor")).ReadAsync("/acts");
+        Assert.Contains(File.ReadLines(Path.Combine(SharedData.RepositoryRoot, "docs", "errors", "LML5003.md")).First()[12..], acts);
+        Assert.Matches(@"(?s)Test researcher <small>researcher</small></td>\s*<td>Sign in by a link", acts);
+    }
+
+    [Fact]
     public async Task The_ledger_is_filtered_and_read_in_pages_without_a_gap()
     {
         var browser = await (await StartAsync(CoordinatorConsole.Kind)).EnterAsync("auditor");

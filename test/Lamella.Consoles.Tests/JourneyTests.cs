@@ -248,6 +248,7 @@ public sealed partial class JourneyTests : FolderTests
 
         await Operator.SeeAsync("Read the report");
         await Assertions.Expect(Operator.Page.Locator("tr", new() { HasText = "cedar" }).Locator(".badge")).ToHaveTextAsync("Connected");
+        await Operator.SeeAsync("change of the weights by round");
         await Operator.InspectAsync("study-ended");
         await Operator.ClickAsync("Read the report");
         await Operator.SeeAsync($"Steward {Markup}");
@@ -281,7 +282,7 @@ public sealed partial class JourneyTests : FolderTests
         await Birch.InspectAsync("cases");
 
         // All tiles alone are the whole case.
-        await Birch.ClickAsync("Take what I see");
+        await Birch.ClickAsync("Use visible area");
         await Birch.SeeAsync("The region contains all tiles");
         var results = await Birch.Page.Locator("#drawn dd").AllInnerTextsAsync();
         Assert.Equal(results[0], results[2]);

@@ -3,7 +3,7 @@ namespace Lamella.Cli;
 /// <summary><c>demo</c>: runs a whole study, from slides to report, on painted slides of four fictional hospitals.</summary>
 internal static class DemoVerb
 {
-    private const string Purpose = "To demonstrate a study.", People = "Demo (nobody)";
+    private const string Purpose = "To demonstrate a study.", People = "the demo";
 
     /// <summary>Gets the size of the hospitals: small, yet large enough to train all three models.</summary>
     public static SyntheticOptions Hospitals { get; } = new() { PatientsPerSite = 70 };
@@ -72,7 +72,7 @@ internal static class DemoVerb
         PrintSummary(folder, cases, output);
 
         Task ApproveAsync(StudyProtocol study, IEnumerable<SyntheticSite> sites) => Task.WhenAll(
-            sites.Select(h => federation.ApproveAsync(study, new SiteId(h.Id), h.Folder, People, "nobody's data steward", cancellation)));
+            sites.Select(h => federation.ApproveAsync(study, new SiteId(h.Id), h.Folder, People, "data steward", cancellation)));
     }
 
     /// <summary>Reports the result of verifying ledger and egress logs.</summary>

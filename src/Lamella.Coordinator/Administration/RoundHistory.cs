@@ -1,7 +1,7 @@
 namespace Lamella.Coordinator;
 
 /// <summary>Remembers a bounded number of each run's rounds, for learning curves and the time left. Use the coordinator's thread.</summary>
-internal sealed class RoundHistory : ILedgerListener
+internal sealed class RoundHistory(IBlobStore blobs) : ILedgerListener
 {
     /// <summary>Number of the latest rounds that are all kept; at most as many earlier ones are.</summary>
     private const int Latest = 64;
@@ -10,6 +10,7 @@ internal sealed class RoundHistory : ILedgerListener
     private const int Paced = 30;
 
     private readonly Dictionary<RunId, List<RoundView>> runs = [];
+    private readonly WeightChanges changes = new(blobs);
 
     public void OnEvent(LedgerEvent e, FederationState state, bool isNew)
     {
@@ -22,7 +23,10 @@ internal sealed class RoundHistory : ILedgerListener
         rounds.RemoveAll(earlier => earlier.Round >= outcome.Round);
         var contributed = outcome.Sites.Where(s => s.Kind == ParticipationKind.Contributed).Select(s => s.Site);
         string[] missing = [.. state.StudyOf(run).TrainingSites.Except(contributed).Select(site => site.Value)];
-        rounds.Add(new RoundView(outcome.Round, state.Time, outcome.Loss, outcome.HoldoutLoss, missing));
+        rounds.Add(new RoundView(outcome.Round, state.Time, outcome.Loss, outcome.HoldoutLoss, missing)
+        {
+            Change = outcome.Loss is null ? changes.Measure(outcome) : null,
+        });
         if (rounds.Count > 2 * Latest)
             rounds.RemoveAt(Enumerable.Range(1, Latest - 1).MinBy(i => rounds[i + 1].Round - rounds[i - 1].Round));
     }

@@ -21,4 +21,8 @@ internal sealed record RunProgress(string Strategy, ulong Seed, IReadOnlyList<Ro
 /// <param name="Loss">Mean training loss; null if the sites do not report it.</param>
 /// <param name="ValidationLoss">Mean validation loss; null without early stopping.</param>
 /// <param name="Missing">The training sites whose update was not used.</param>
-internal sealed record RoundView(int Round, long Time, double? Loss, double? ValidationLoss, IReadOnlyList<string> Missing);
+internal sealed record RoundView(int Round, long Time, double? Loss, double? ValidationLoss, IReadOnlyList<string> Missing)
+{
+    /// <summary>Gets how far the round moved the model's weights; null if there is a loss, or if it is unknown.</summary>
+    public double? Change { get; init; }
+}

@@ -13,7 +13,7 @@ public static class AuditTexts
 
     /// <summary>Describes what the attack on rows was given, and its limit.</summary>
     public static string DescribeAttacked(StudyProtocol protocol) => (protocol.SecureAggregation is not { } masks ? ""
-        : $"It had the updates before masking{(masks.Blur && HasRegression(protocol) ? ", those of regressions with jitter" : "")}; "
+        : $"It had the updates before masking{(masks.Blur && HasRegression(protocol) ? " (for regressions, blurred at random)" : "")}; "
             + "others get only sums over hospitals. ") + "A better attack may find more.";
 
     /// <summary>Describes who can be recognised as a training patient, one or two sentences a line; empty if nothing is trained.</summary>

@@ -21,6 +21,18 @@ public static class SiteMetrics
     /// <summary>What tissue pathologists saw in the tiles that decide a model's results (<see cref="Federation.TileCounts"/>).</summary>
     public const string TileCounts = "tile-counts";
 
+    /// <summary>Says in plain words what a figure is; its name if it is unknown.</summary>
+    public static string Describe(string metric) => metric switch
+    {
+        TrainingLoss => "the model's error on the training patients",
+        HoldoutLoss => "the model's error on the validation patients",
+        ColumnSums => "sums of the inputs",
+        TestMetrics => "how well models predict the test patients",
+        TestCalibration => "whether predicted risks match the test patients' outcomes",
+        TileCounts => "counts of the tissue that pathologists name",
+        _ => metric,
+    };
+
     /// <summary>Gets the figures that a study requests: those of its rounds, and the metrics of its models.</summary>
     public static ImmutableArray<string> AskedBy(StudyProtocol protocol) =>
         [.. AskedInRounds(protocol).Append(TestMetrics)

@@ -2,7 +2,7 @@ namespace Lamella.Site;
 
 /// <summary>Leads a data steward from a proposed study to its approval: matches a table, checks the study and writes its dossier.</summary>
 internal sealed class StudyDesk(SiteHost host, SiteAdministration administration, SiteDossiers dossiers, SiteJobs jobs, DataFolder data,
-    SiteFolder folder, IExecutor executor)
+    SiteFolder folder, SiteIdentity identity, IExecutor executor)
 {
     /// <summary>The last table that was outlined, because its form is usually sent several times.</summary>
     private OutlinedTable? outlined;
@@ -11,10 +11,9 @@ internal sealed class StudyDesk(SiteHost host, SiteAdministration administration
     /// <exception cref="LamellaException">The study does not exist.</exception>
     public async Task<DeskStudy> ShowAsync(string study)
     {
-        var status = await host.GetStatusAsync();
-        var found = SiteVerb.StudyNamed(status, study);
+        var (found, federation) = (await host.GetStudyAsync(study), await host.RunAsync(agent => agent.View.Federation));
         var check = jobs.Find<CheckedStudy>(SubjectOf(found.Study));
-        return new DeskStudy(status.Site, status.Federation, found, new StudyCohorts(folder).Find(found.Study)?.Cohort,
+        return new DeskStudy(identity.Site.Value, federation, found, new StudyCohorts(folder).Find(found.Study)?.Cohort,
             [.. new CohortStore(folder).List().Select(cohort => cohort.Name)])
         {
             CheckJob = check?.Job,
@@ -41,7 +40,7 @@ internal sealed class StudyDesk(SiteHost host, SiteAdministration administration
     /// <exception cref="LamellaException">A choice is not in the data folder, or the map is invalid.</exception>
     public async Task<SiteJob> MapAsync(MappingRequest request, string account, CancellationToken cancellation)
     {
-        var study = SiteVerb.StudyNamed(await host.GetStatusAsync(), request.Study);
+        var study = await host.GetStudyAsync(request.Study);
         _ = data.Require(request.Map.Tables[0].File, choices => choices.Tables);
         var bags = request.Bags is null ? null : data.Require(request.Bags, choices => choices.Bags);
         var text = MapWriter.Write(request.Map) + request.MoreLines;
@@ -61,7 +60,7 @@ internal sealed class StudyDesk(SiteHost host, SiteAdministration administration
     /// <exception cref="LamellaException">The study does not exist, or is being checked.</exception>
     public async Task<SiteJob> CheckAsync(ReviewRequest request, string account)
     {
-        var study = SiteVerb.StudyNamed(await host.GetStatusAsync(), request.Study);
+        var study = await host.GetStudyAsync(request.Study);
         return jobs.Start(SubjectOf(study.Study), $"Check study {study.Name} with cohort {request.Cohort}", account,
             async (progress, stop) =>
         {

@@ -27,8 +27,7 @@ internal sealed class ViewerJobs(SiteHost host, SiteIdentity identity, SiteFolde
     {
         var (study, run) = await host.RunAsync(agent =>
         {
-            var found = StudyNames.Find(agent.View.Studies.Values, name, s => s.Protocol.Study, s => s.Study, null,
-                $"This hospital has no study '{name}'.", "Choose a study in the console.");
+            var found = SiteStudy.Find(agent.View, identity.Site, name);
             return (found, FindRun(agent.View, found, folder));
         });
         if (run is null || new StudyCohorts(folder).Find(study.Study) is not { } binding)

@@ -103,6 +103,11 @@ public sealed class SiteHost : BackgroundService, ISiteAccess, ISiteConnectionEv
     /// <summary>Gets the site's current status.</summary>
     public Task<SiteStatus> GetStatusAsync() => RunAsync(a => SiteStatus.Of(components, this, a, gate.ClockAhead));
 
+    /// <summary>Describes one of the site's studies, by its name or the first digits of its hash.</summary>
+    /// <exception cref="LamellaException">The site has no such study.</exception>
+    internal Task<SiteStudy> GetStudyAsync(string name) =>
+        RunAsync(a => SiteStudy.Of(components, a, SiteStudy.Find(a.View, components.Identity.Site, name), components.Time.GetUtcNow()));
+
     /// <summary>Compares the egress log with the site's copy of the ledger.</summary>
     public Task<EgressAuditResult> CheckEgressAsync() => RunAsync(a => stores.CheckEgress(a, components.Identity.Site));
 

@@ -70,8 +70,7 @@ public sealed record SiteStatus
             Work = WorkOf(agent, site.Worker),
             Unsent = agent.Unsent.Count,
             Entries = agent.Head.Index + 1,
-            Studies = [.. agent.View.Studies.Values.Where(s => s.Protocol.Sites.Any(x => x.Id == identity.Site))
-                .Select(s => SiteStudy.Of(site, agent, s, now))],
+            Studies = [.. SiteStudy.List(agent.View, identity.Site).Select(s => SiteStudy.Of(site, agent, s, now))],
         };
     }
 

@@ -34,6 +34,15 @@ public sealed record SiteStudy(
 
     internal StudyProtocol ReadProtocol() => ProtocolEncoding.Decode(Encoding.UTF8.GetBytes(Protocol));
 
+    /// <summary>Lists the studies that name a site.</summary>
+    internal static IEnumerable<StudyState> List(FederationState view, SiteId site) =>
+        view.Studies.Values.Where(study => study.Protocol.Sites.Any(s => s.Id == site));
+
+    /// <summary>Finds one of them by its name, or the first digits of its hash.</summary>
+    /// <exception cref="LamellaException">No study matches, or several do.</exception>
+    internal static StudyState Find(FederationState view, SiteId site, string name, string remedy = "Choose a study in the console.") =>
+        StudyNames.Find(List(view, site), name, s => s.Protocol.Study, s => s.Study, null, $"Site {site} has no study '{name}'.", remedy);
+
     internal static SiteStudy Of(SiteComponents site, SiteAgent agent, StudyState study, DateTimeOffset now) => new(
         study.Study,
         study.Protocol.Study,

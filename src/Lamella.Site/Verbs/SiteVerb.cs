@@ -113,10 +113,7 @@ public static class SiteVerb
 
         return await WithStoppedAsync(folder, services => services.GetRequiredService<ISiteAccess>().RunAsync(agent =>
         {
-            var site = services.GetRequiredService<SiteIdentity>().Site;
-            var study = StudyNames.Find(
-                agent.View.Studies.Values.Where(s => s.Protocol.Sites.Any(x => x.Id == site)), name, s => s.Protocol.Study, s => s.Study,
-                null, $"Site {site} has no study '{name}'.",
+            var study = SiteStudy.Find(agent.View, services.GetRequiredService<SiteIdentity>().Site, name,
                 "Start the site, then list its studies: ./lamella site status FOLDER");
             return (study.Study, study.Protocol.Study);
         }));

@@ -38,7 +38,7 @@ internal static class StudySummary
         Line("purpose", EventDescriber.Plain(review.Purpose));
         Line("run by", $"the coordinator of federation '{EventDescriber.Plain(federation)}' at {review.Coordinator}");
         Line("with", others.Count == 0 ? "no other hospital" : string.Join(", ", others));
-        Line("data", $"cohort '{review.Cohort}', {DescribePatients(protocol, review)}; slides, tables and ids stay here, and the worker "
+        Line("data", $"cohort '{review.Cohort}', {DescribePatients(protocol, review)}; slides, tables and ids stay here, and the study "
             + "can read only this cohort's files");
         if (protocol.Include is { } criteria)
             Line("includes", EventDescriber.Plain(string.Join("; ", criteria.Select(c => c.Describe()))));
@@ -51,21 +51,24 @@ internal static class StudySummary
         }
         else
         {
-            Line("leaves", (protocol.NeedsSums ? "before the first round, sums over all patients, by which inputs are scaled; " : "")
-                + (protocol.EachModel().Any(RareCodes.AreCounted) ? "blurred counts of codes, by which rare ones are dropped, and blurred "
-                    + "sums for the report's table of all hospitals' patients (shares, means, SDs, missing values); " : "")
-                + (protocol.Models is null
-                    ? $"after each round, an update of {Counted(UpdateLayout.Parameters(protocol), "number")}"
-                        + (protocol.Split is CrossValidation ? $" for each of {FoldFits.Count(protocol)} fits," : "")
-                        + $" and its number of patients; {Counted(runs, "run")} of {Counted(rounds, "round")}, "
-                    : "after each round, an update of one of these models and its number of patients; ")
+            Line("leaves", (protocol.Models is null
+                    ? $"after each round, an update of the model ({Counted(UpdateLayout.Parameters(protocol), "number")}"
+                        + (protocol.Split is CrossValidation ? $" for each of {FoldFits.Count(protocol)} fits" : "")
+                        + $"); {Counted(runs, "run")} of {Counted(rounds, "round")}, "
+                    : "after each round, an update of one of these models; ")
                 + $"{Readable.Bytes(RunLength.BytesOfSite(protocol))} of updates in total");
             foreach (var model in protocol.Models ?? [])
                 Line("", EventDescriber.Plain(ModelWords.DescribeRelease(protocol.ForModel(model.Name))));
+            if (protocol.NeedsSums)
+                Line("", "before training, sums over all patients, which bring the inputs to one scale");
+            if (protocol.EachModel().Any(RareCodes.AreCounted))
+                Line("", "before training, and changed a little at random: how often each code occurs, to leave out rare ones, and sums "
+                    + "for the report's table of patients (shares, means, SDs, missing values)");
         }
 
-        Line("", metrics.IsEmpty ? "no metrics about patients" : $"metrics: {string.Join(", ", metrics)}, each based on at "
-            + $"least {Counted(protocol.Reporting.MinimumCell, "patient")} of each class");
+        Line("", metrics.IsEmpty ? "no metrics about patients"
+            : $"metrics, each based on at least {Counted(protocol.Reporting.MinimumCell, "patient")} of each class: "
+                + string.Join("; ", metrics.Select(metric => $"{SiteMetrics.Describe(metric)} ({metric})")));
         if (!protocol.IsEvaluation)
         {
             Line("", DescribeReportedPatients(protocol, review));
@@ -109,7 +112,7 @@ internal static class StudySummary
         var policy = PolicyReader.ParseOrThrow(review.Policy, SiteFolder.PolicyName);
         var (least, most) = PolicyRules.GetReportedPatients(policy,
             protocol.Privacy is null ? review.MaxPatients : PrivacySpec.RoundUp(review.MaxPatients));
-        return $"the approval reports a range of {Number(least)} to {Number(most)} patients; each update reports "
-            + (protocol.Privacy is null ? "its exact number" : "its number, rounded up");
+        return $"the number of training patients: \"{Number(least)} to {Number(most)}\" with the approval, and "
+            + (protocol.Privacy is null ? "the exact number" : "the number rounded up") + " with each update";
     }
 }

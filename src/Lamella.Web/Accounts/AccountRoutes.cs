@@ -96,11 +96,10 @@ public static class AccountRoutes
 
     private static SignIns SignInsOf(Act act) => act.Call.RequestServices.GetRequiredService<SignIns>();
 
-    private static Done Enter(Act act, Person person) =>
-        new(RequireLocal(act["next"]), $"Signed in as {person.Name}.") { Session = person.ToPrincipal() };
+    private static Done Enter(Act act, Person person) => Done.Enter(person, RequireLocal(act["next"]));
 
     private static Done ShowLink(Act act, Uri link) =>
-        new("/people", $"Send this link to {act["account"]} like a password. It works once, for {SignInLinks.Hours} hours.")
+        new("/people", $"The link for {act["account"]} is ready. Send it like a password: it works once, for {SignInLinks.Hours} hours.")
         {
             Secret = $"{link}",
         };

@@ -67,10 +67,10 @@ internal sealed record ProviderSettings(Uri Authority, string ClientId, string C
         var (subject, groups) = (claims.FindFirstValue("sub")!, claims.FindAll(GroupsClaim).Select(claim => claim.Value).ToList());
         var name = EventDescriber.Plain(claims.FindFirstValue("name") ?? claims.FindFirstValue("preferred_username") ?? subject);
         ImmutableArray<string> roles = [.. Roles.Where(role => role.Value.Intersect(groups).Any()).Select(role => role.Key)];
-        var person = await services.GetRequiredService<ActLog>().RecordAsync(context.HttpContext,
+        var done = await services.GetRequiredService<ActLog>().RecordAsync(context.HttpContext,
             $"Sign in as {Person.ExternalPrefix}{new LogText(subject)}",
-            () => services.GetRequiredService<SignIns>().ByProviderAsync(subject, name, roles), accepted =>
-                $"Signed in as {accepted.Name}.");
-        (context.Principal, context.Properties) = (person.ToPrincipal(), new AuthenticationProperties());
+            async () => Done.Enter(await services.GetRequiredService<SignIns>().ByProviderAsync(subject, name, roles), "/"),
+            done => done.Message);
+        (context.Principal, context.Properties) = (done.Entered!.ToPrincipal(), new AuthenticationProperties());
     }
 }

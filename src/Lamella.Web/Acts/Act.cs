@@ -1,4 +1,3 @@
-using System.Security.Claims;
 using System.Text.RegularExpressions;
 
 namespace Lamella.Web;
@@ -55,8 +54,14 @@ public sealed record Done(string Next, string Message)
     /// <summary>Gets a code or link that the page shows once and the log never; null for none.</summary>
     public string? Secret { get; init; }
 
+    /// <summary>Gets whether the message is about work that has only begun, so that a live page drops it at its next stage.</summary>
+    public bool IsPassing { get; init; }
+
     /// <summary>Gets the person who is now signed in; null for no change.</summary>
-    internal ClaimsPrincipal? Session { get; init; }
+    internal Person? Entered { get; private init; }
+
+    /// <summary>Says that a person has signed in.</summary>
+    internal static Done Enter(Person person, string next) => new(next, $"Signed in as {person.Name}.") { Entered = person };
 }
 
 /// <summary>An act that was refused in the current request, and why.</summary>

@@ -24,6 +24,10 @@ public sealed class ActLog(ConsoleOptions options, TimeProvider time)
         try
         {
             var result = await perform();
+
+            // Signing in is an act of the person who has entered.
+            if ((result as Done)?.Entered is { } person)
+                entry = entry with { Account = person.Account, Name = person.Name };
             Append(entry with { IsDone = true, Outcome = describe(result) });
             return result;
         }

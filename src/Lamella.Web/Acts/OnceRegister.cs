@@ -13,7 +13,7 @@ internal sealed class OnceRegister(TimeProvider time)
     public async Task<Done> RunAsync(Act act, Func<Task<Done>> perform)
     {
         foreach (var old in acts.Where(a => a.Value.Work.IsValueCreated && a.Value.Work.Value is { IsCompletedSuccessfully: true } work
-            && time.GetElapsedTime(a.Value.Started) > (work.Result.Session is null ? Memory : SignInMemory)))
+            && time.GetElapsedTime(a.Value.Started) > (work.Result.Entered is null ? Memory : SignInMemory)))
             acts.TryRemove(old);
         var key = Secrets.HashOf(JsonSerializer.Serialize<object>(
             new[] { act.Call.GetAccount(), act.Call.Request.Path.Value }.Concat(act.Form.Select(field => $"{field.Key}={field.Value}"))));

@@ -35,7 +35,7 @@
     const main = part.closest('main');
     if (!response.ok || response.redirected || !next || !main || isTyping) return;
     enhance(next);
-    main.replaceChildren(...main.querySelectorAll(':scope > .notice.good'), ...next.childNodes);
+    main.replaceChildren(...main.querySelectorAll(':scope > .notice.good:not(.passing)'), ...next.childNodes);
     main.querySelectorAll('[data-live]').forEach(follow);
   };
 

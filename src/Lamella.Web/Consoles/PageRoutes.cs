@@ -37,8 +37,8 @@ public static class PageRoutes
         {
             var done = await services.GetRequiredService<OnceRegister>().RunAsync(act, () =>
                 services.GetRequiredService<ActLog>().RecordAsync(call, act.Describe(what), () => perform(act), done => done.Message));
-            if (done.Session is { } person)
-                await call.SignInAsync(person);
+            if (done.Entered is { } person)
+                await call.SignInAsync(person.ToPrincipal());
             services.GetRequiredService<Notices>().Leave(call, done);
             (call.Response.StatusCode, call.Response.Headers.Location) = (StatusCodes.Status303SeeOther, done.Next);
         }

@@ -34,6 +34,19 @@ public class StudyWatchingTests
                 [new RunView("fedavg", 1, status, round, 3, null, "", waiting)]));
     }
 
+    [Fact]
+    public async Task Plain_lines_name_the_hospitals_that_have_not_approved_once()
+    {
+        using var said = new StringWriter();
+        string?[] reasons = ["has not approved the study", "has not approved the study", null];
+        var views = reasons.Select(whyNot => new StudyView("0", "small", "test", "Dr Test", StudyStatus.Proposed,
+            [new("alder", true, null, null, 0), new("birch", true, whyNot, null, 0)], []));
+
+        await StudyMonitor.WritePlainAsync(views.ToAsyncEnumerable(), said, TimeProvider.System);
+
+        Assert.Equal("birch: has not approved the study\nbirch: has approved\n", said.ToString().ReplaceLineEndings("\n"));
+    }
+
     /// <summary>Lines as they are written.</summary>
     private sealed class Lines : StringWriter
     {

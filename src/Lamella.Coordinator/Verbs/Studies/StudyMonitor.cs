@@ -25,10 +25,14 @@ public static partial class StudyMonitor
             : ShowLiveAsync(views);
     }
 
-    /// <summary>Writes lines for files and pipes: at once when a run starts, waits or ends, and other changes every few seconds.</summary>
+    /// <summary>
+    /// Writes lines for files and pipes: at once when a hospital's answer is missing or changes, and when a run starts, waits or ends;
+    /// other changes every few seconds.
+    /// </summary>
     internal static async Task<StudyView> WritePlainAsync(IAsyncEnumerable<StudyView?> views, TextWriter output, TimeProvider time)
     {
         StudyView? last = null;
+        var absent = new Dictionary<string, string?>(StringComparer.Ordinal);
         var said = new Dictionary<string, (string Line, string Stand, long At)>(StringComparer.Ordinal);
         await using var stream = views.GetAsyncEnumerator();
         for (var next = stream.MoveNextAsync().AsTask(); ;)
@@ -51,6 +55,13 @@ public static partial class StudyMonitor
 
         void Write()
         {
+            foreach (var site in last is { IsOver: false } ? last.Sites : [])
+            {
+                if (absent.GetValueOrDefault(site.Site) != site.WhyNot)
+                    output.WriteLine($"{site.Site}: {site.WhyNot ?? "has approved"}");
+                absent[site.Site] = site.WhyNot;
+            }
+
             foreach (var run in last?.Runs ?? [])
             {
                 // Ignore the steps, which change all the time.
