@@ -27,6 +27,18 @@ public sealed class HospitalTests : ConsoleTests
     }
 
     [Fact]
+    public async Task An_unreadable_newest_table_spoils_neither_the_study_page_nor_another_table()
+    {
+        var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");
+        await File.WriteAllTextAsync(PathOf("data", "newest.xlsx"), "");
+        File.SetLastWriteTimeUtc(PathOf("data", "export.csv"), DateTime.UnixEpoch);
+
+        Assert.Contains("Which data would the study use?", await steward.ReadAsync(Study));
+        Assert.Contains("export.csv has 48 rows", await steward.ReadAsync($"{Study}/map?table=export.csv"));
+        Assert.Matches("(?s)role=\"alert\".*newest.xlsx", await steward.ReadAsync($"{Study}/map?table=newest.xlsx"));
+    }
+
+    [Fact]
     public async Task Two_people_sign_when_the_policy_says_so_and_a_changed_policy_needs_a_new_dossier()
     {
         var console = await StartAsync(SiteConsole.Kind, null, ("second", "steward"));

@@ -69,8 +69,8 @@ internal sealed class ConsolesBenchmark : IBenchmark
         using var staff = await ConsoleVisitor.EnterAsync(staffLink);
         const string study = "/studies/network";
         await ReadPagesAsync("coordinator", researcher, "/", study, "/hospitals", "/propose", "/ledger", "/people", "/tokens", "/acts");
-        await ReadPagesAsync("hospital", staff, "/", study, "/studies/table-1/map?table=clinical.csv", "/jobs", "/patients", "/egress",
-            "/policy", "/health", "/roll-call");
+        await ReadPagesAsync("hospital", staff, "/", study, "/studies/table-1", "/studies/table-1/map?table=clinical.csv", "/jobs",
+            "/patients", "/egress", "/policy", "/health", "/roll-call");
         using var entered = await staff.Http.GetAsync($"{study}/cases");
         await ViewAsync(staff.Http, entered.EnsureSuccessStatusCode().RequestMessage!.RequestUri!);
         foreach (var (name, program) in new[] { ("coordinator's console", first), ("hospital's console", second), ("viewer", viewer) })

@@ -19,7 +19,7 @@ internal static class DeskExtensions
         services.AddSingleton(s =>
             new DataFolder(s.GetRequiredService<IOptions<SiteOptions>>().Value.Data, s.GetRequiredService<SiteFolder>()));
         services.AddSingleton<SiteJobs>().AddSingleton<StudyDesk>().AddSingleton<HospitalDesk>().AddSingleton<SlideDesk>()
-            .AddSingleton<TissueDesk>().AddSingleton<ViewerJobs>().AddSingleton<ViewerTickets>();
+            .AddSingleton<TissueDesk>().AddSingleton<ViewerJobs>().AddSingleton<ViewerTickets>().AddSingleton<TableOutlines>();
     }
 
     public static void MapDesk(this IEndpointRouteBuilder routes)
@@ -27,8 +27,13 @@ internal static class DeskExtensions
         routes.MapGet("/name", (SiteIdentity identity) => Results.Json(identity.Site.Value));
         routes.MapGet("/studies/{study}", (string study, StudyDesk desk) => desk.ShowAsync(study));
         routes.MapGet("/data", (DataFolder data) => data.List());
-        routes.MapGet("/data/outline", (string table, StudyDesk desk, CancellationToken cancellation) =>
-            desk.OutlineAsync(table, cancellation));
+        routes.MapGet("/data/outline", (string table, TableOutlines outlines, CancellationToken cancellation) =>
+            outlines.GetAsync(table, cancellation));
+        routes.MapPost("/data/outline", (TableOutlines outlines) =>
+        {
+            outlines.Prepare();
+            return true;
+        });
         routes.MapGet("/jobs", (SiteJobs jobs) => jobs.List());
         routes.MapPost("/jobs/{id}/cancellation", (string id, SiteJobs jobs) => jobs.CancelAsync(id));
         routes.MapPost("/jobs/mappings", (MappingRequest request, StudyDesk desk, HttpContext call) =>

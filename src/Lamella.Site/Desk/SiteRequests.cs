@@ -33,6 +33,10 @@ internal static class SiteRequests
     public static Task<TableOutline> OutlineAsync(this LocalClient client, string table, CancellationToken cancellation) =>
         client.GetAsync<TableOutline>($"data/outline?table={Uri.EscapeDataString(table)}", cancellation);
 
+    /// <summary>Has the likeliest table outlined in the background.</summary>
+    public static Task<bool> PrepareOutlineAsync(this LocalClient client, CancellationToken cancellation) =>
+        client.PostAsync<bool>("data/outline", true, cancellation);
+
     public static Task<SiteJob> MapAsync(this LocalClient client, MappingRequest request, CancellationToken cancellation) =>
         client.PostAsync<SiteJob>("jobs/mappings", request, cancellation);
 

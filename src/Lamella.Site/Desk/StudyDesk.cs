@@ -2,11 +2,8 @@ namespace Lamella.Site;
 
 /// <summary>Leads a data steward from a proposed study to its approval: matches a table, checks the study and writes its dossier.</summary>
 internal sealed class StudyDesk(SiteHost host, SiteAdministration administration, SiteDossiers dossiers, SiteJobs jobs, DataFolder data,
-    SiteFolder folder, SiteIdentity identity, IExecutor executor)
+    SiteFolder folder, SiteIdentity identity)
 {
-    /// <summary>The last table that was outlined, because its form is usually sent several times.</summary>
-    private OutlinedTable? outlined;
-
     /// <param name="study">The study's hash, or its first digits.</param>
     /// <exception cref="LamellaException">The study does not exist.</exception>
     public async Task<DeskStudy> ShowAsync(string study)
@@ -20,20 +17,6 @@ internal sealed class StudyDesk(SiteHost host, SiteAdministration administration
             Checked = found.Purged is null ? check?.Result : null,
             FirstApproval = administration.FindFirstApproval(found.Study),
         };
-    }
-
-    /// <exception cref="LamellaException">The table is not in the data folder, or is unreadable.</exception>
-    public async Task<TableOutline> OutlineAsync(string table, CancellationToken cancellation)
-    {
-        var file = new FileInfo(data.Require(table, choices => choices.Tables));
-        var target = file.ResolveLinkTarget(returnFinalTarget: true) ?? file;
-        var changed = target.LastWriteTimeUtc;
-        if (outlined is { } last && (last.File, last.Changed) == (target.FullName, changed))
-            return last.Outline;
-        var outline = await new WorkerQuestions(executor, folder.RequirePrivateJobs()).AskAsync(new TableJob(file.FullName),
-            result => result.Slides?.Deserialize<TableOutline>(), null, cancellation);
-        outlined = new OutlinedTable(target.FullName, changed, outline);
-        return outline;
     }
 
     /// <summary>Writes a map, adds it as the study's own cohort, and starts the check.</summary>
@@ -75,8 +58,6 @@ internal sealed class StudyDesk(SiteHost host, SiteAdministration administration
     }
 
     private static string SubjectOf(string study) => $"check {study}";
-
-    private sealed record OutlinedTable(string File, DateTime Changed, TableOutline Outline);
 }
 
 /// <summary>Describes a study to the person who decides on it.</summary>
