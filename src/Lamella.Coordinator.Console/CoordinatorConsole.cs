@@ -17,7 +17,10 @@ public static class CoordinatorConsole
             new(Auditor, "Reads everything, and changes nothing."),
         ],
         Manager: Operator, Auditors: [Operator, Auditor],
-        [("/", "Overview"), ("/propose", "Propose"), ("/hospitals", "Hospitals"), ("/ledger", "Ledger"), ("/tokens", "Tokens")]);
+        [("/", "Overview"), ("/propose", "Propose"), ("/hospitals", "Hospitals"), ("/ledger", "Ledger"), ("/tokens", "Tokens")])
+    {
+        PagesOfVerbs = [("invite", "/hospitals"), ("admit", "/hospitals"), ("status", "/")],
+    };
 
     /// <summary>Gets the roles that may cancel a study.</summary>
     internal static IReadOnlyList<string> Cancellers { get; } = [Researcher, Operator];
@@ -50,7 +53,7 @@ public static class CoordinatorConsole
         {
             var made = await act.Client.InviteAsync(new InviteRequest(act["site"], act["replace"] != ""), CancellationToken.None);
             return new Done("/hospitals", $"Send this join code to the administrator of {made.Site} like a password. It works once, for "
-                + $"{made.Hours:0} hours. When the hospital has joined, it appears here for admission.")
+                + $"{made.Hours:0} hours, with the command 'lamella site join'. The hospital then appears here for admission.")
             {
                 Secret = made.Code,
             };
@@ -70,7 +73,7 @@ public static class CoordinatorConsole
     private static void MapStudies(this WebApplication app)
     {
         app.MapPage<ProposePage>("/propose").Allow(Researcher);
-        app.MapAct<ProposePage>("/propose", "Propose a study", ProposeAsync).Allow(Researcher);
+        app.MapAct<ProposePage>("/propose", "Propose a study", ProposalForm.ProposeAsync).Allow(Researcher);
         app.MapAct<StudyPage>("/studies/{study}/cancellation", "Cancel study {study}", async act =>
         {
             await act.Client.CancelAsync(act["study"], new CancelRequest(act.By, act["reason"]), CancellationToken.None);
@@ -84,27 +87,5 @@ public static class CoordinatorConsole
             StudyPage.AddressOf(study)));
         everyone.MapGet("/studies/{study}/results/{**path}", (string study, string? path, HttpContext call, FetchedResults results) =>
             results.OpenAsync(call, study, path ?? ""));
-    }
-
-    private static async Task<Done> ProposeAsync(Act act)
-    {
-        var reading = ProtocolReader.Read(act.GetText("protocol"));
-        var protocol = reading.Protocol ?? throw new LamellaException(ErrorCodes.ProtocolInvalid,
-            $"The protocol has {Readable.Counted(reading.Faults.Length, "error")}. Nothing was proposed.",
-            "Correct the lines that are marked below.");
-        if (act["early"] == "")
-            RequireKnown(protocol, await act.Client.GetFederationAsync(CancellationToken.None));
-        var study = await act.Client.ProposeAsync(protocol, act["purpose"], act.By, CancellationToken.None);
-        return new Done(StudyPage.AddressOf(study.Study), $"Study {study.Name} is proposed. Each hospital now decides for itself.");
-    }
-
-    /// <summary>Asks back about a hospital that nobody has invited, because a proposal stays in the ledger, and so would its typo.</summary>
-    private static void RequireKnown(StudyProtocol protocol, FederationView federation)
-    {
-        List<string> known = [.. federation.Sites.Select(site => site.Site), .. federation.Waiting, .. federation.Invited];
-        if (protocol.Sites.Select(site => site.Id.Value).Except(known).ToList() is [_, ..] unknown)
-            throw new LamellaException(ErrorCodes.UsageWrong,
-                string.Join('\n', unknown.Select(site => $"No hospital '{site}' was invited.{Spelling.Suggest(site, known)}")),
-                $"Nothing was proposed. Correct the protocol's sites, or tick '{ProposePage.Early}'.");
     }
 }

@@ -48,6 +48,7 @@ internal static class HospitalRoutes
     {
         await act.Client.StartExtractionAsync(new ExtractionRequest(act["slides"], act["store"], act.Find("table"), act.Find("contract"),
             act.Find("patient"), act.Find("slide"), act.Parse<double>("mpp", "a number, such as 0.5")), CancellationToken.None);
+        act.Call.RequestServices.GetRequiredService<SavedForms>().Keep(SavedForms.Extraction, act.Form);
         return new Done("/jobs", "The extraction has started. It continues when you close this page.") { IsPassing = true };
     }
 

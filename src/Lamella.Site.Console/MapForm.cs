@@ -67,6 +67,10 @@ internal sealed class MapForm(StudyProtocol protocol, TableOutline table, IFormC
         if (Read("more") is null && Variables.Where(v => ColumnOf(v) is null).Select(v => v.Name).ToList() is [_, ..] open)
             throw new LamellaException(ErrorCodes.MapInvalid, $"No column is chosen for {string.Join(", ", open)}.",
                 "Choose one for each below. If your table has none, ask for another export, or reject the study.");
+        if (Variables.Select(v => (v.Name, Column: ColumnOf(v))).Prepend((Name: "the patient's id", Column: Read("patient")))
+            .GroupBy(use => use.Column, use => use.Name).FirstOrDefault(uses => uses.Key is not null && uses.Count() > 1) is { } twice)
+            throw new LamellaException(ErrorCodes.MapInvalid, $"{twice.Key} is chosen for {string.Join(" and for ", twice)}.",
+                "Choose a different column for each.");
         var map = new SiteMap { Tables = [new TableMap(file, Read("patient") ?? "")] };
         foreach (var variable in Variables.Where(v => ColumnOf(v) is not null))
         {

@@ -20,7 +20,14 @@ public static class SiteConsole
         [
             ("/", "Studies"), ("/patients", "Patients"), ("/jobs", "Slides and jobs"), ("/egress", "What left"),
             ("/roll-call", "Roll call"), ("/policy", "Policy"), ("/health", "Health"),
-        ]);
+        ])
+    {
+        PagesOfVerbs =
+        [
+            ("approve", "/"), ("review", "/"), ("revoke", "/"), ("purge", "/"), ("roll-call", "/roll-call"), ("policy", "/policy"),
+            ("status", "/health"), ("health", "/health"), ("resume", "/health"),
+        ],
+    };
 
     /// <summary>Gets the roles that look after the hospital's data.</summary>
     internal static IReadOnlyList<string> Staff { get; } = [Steward, Administrator];
@@ -31,7 +38,7 @@ public static class SiteConsole
     /// <summary>Builds the console from a host of <see cref="ConsoleProgram.CreateBuilder"/>.</summary>
     public static WebApplication Build(WebApplicationBuilder builder)
     {
-        builder.Services.AddSingleton<SavedMatches>();
+        builder.Services.AddSingleton<SavedForms>();
         var app = builder.BuildConsole(typeof(SiteConsole).Assembly);
         app.MapStudies();
         app.MapHospital();

@@ -31,9 +31,8 @@ internal static class StudyRoutes
             return new Done(AddressOf(act["study"]), "The check has started.") { IsPassing = true };
         });
         stewards.MapGet("/studies/{study}/dossier", async (string study, HttpContext call, TimeProvider time) =>
-            (await call.GetClient().GetDeskAsync(study, call.RequestAborted)).Checked?.Dossier is { } dossier
-                ? new DocumentResult(DossierWriter.BuildPage(dossier.ToSubject(time.GetUtcNow())), AddressOf(study))
-                : throw new LamellaException(ErrorCodes.RequestRefused, "The study has no dossier yet.", "Check it with your data first."));
+            new DocumentResult(DossierWriter.BuildPage((await call.GetClient().GetDossierAsync(study, call.RequestAborted))
+                .ToSubject(time.GetUtcNow())), AddressOf(study)));
         stewards.MapAct<StudyPage>("/studies/{study}/approval", "Approve study {study}", ApproveAsync);
         stewards.MapAct<StudyPage>("/studies/{study}/rejection", "Reject study {study}", act => DeclineAsync(act, StudyAnswerKind.Refuse));
         stewards.MapAct<StudyPage>("/studies/{study}/revocation", "Revoke the approval of study {study}",
@@ -71,13 +70,14 @@ internal static class StudyRoutes
         var form = new MapForm(study.ReadProtocol(), await act.Client.OutlineAsync(act["table"], CancellationToken.None), act.Form);
         await act.Client.MapAsync(new MappingRequest(study.Study, form.ToMap(act["table"]), act.Find("bags"), act.GetText("more")),
             CancellationToken.None);
-        act.Call.RequestServices.GetRequiredService<SavedMatches>().Keep(study, act.Form);
+        act.Call.RequestServices.GetRequiredService<SavedForms>().Keep(study.Study, act.Form);
         return new Done(AddressOf(study.Study), $"The table is matched to {study.Name}, and the check has started.") { IsPassing = true };
     }
 
     private static async Task<Done> ApproveAsync(Act act)
     {
-        var study = await FindAsync(act);
+        var desk = await act.Client.GetDeskAsync(act["study"], CancellationToken.None);
+        var study = desk.Study;
         var answer = new StudyAnswer
         {
             Study = study.Study,
@@ -94,7 +94,9 @@ internal static class StudyRoutes
         {
             return new Done(AddressOf(study.Study), await act.Client.AnswerAsync(answer, CancellationToken.None)
                 ? $"Approved and signed: this hospital takes part in {study.Name}."
-                : $"Your approval of {study.Name} is saved. The policy requires a second data steward to approve the same.");
+                : $"Your approval of {study.Name} is saved. The policy requires a second data steward to approve the same."
+                    + (desk.FirstApproval is { } other && other.By != act.By
+                        ? $" It replaces that of {other.By}, whose dossier, last day or results were different." : ""));
         }
         catch (LamellaException fault) when (fault.Code == ErrorCodes.ReviewOutdated)
         {

@@ -38,21 +38,45 @@ public sealed partial class ConsortiumTests : ConsoleTests
     }
 
     [Fact]
-    public async Task A_mistyped_hospital_is_caught_before_the_proposal_and_the_refusal_is_worded_in_the_activity()
+    public async Task A_used_name_and_a_mistyped_hospital_are_caught_before_the_proposal_and_worded_in_the_activity()
     {
         var console = await StartAsync(CoordinatorConsole.Kind);
         var browser = await console.EnterAsync("researcher");
-        async Task<string> ProposeAsync(string early) => (await browser.SendAsync("/propose", "/propose", ("purpose", "a test"),
-            ("protocol", Protocol.Replace("id: north", "id: nroth")), ("early", early))).Page;
+        async Task<string> ProposeAsync(string name, string site, string early = "") => (await browser.SendAsync("/propose", "/propose",
+            ("purpose", "a test"), ("protocol", Protocol.Replace("north", site).Replace("small", name)), ("early", early))).Page;
 
-        Assert.Contains("No hospital 'nroth' was invited. Did you mean 'north'?", await ProposeAsync(""));
+        Assert.Contains("This protocol was proposed already", await ProposeAsync("small", "north"));
+        Assert.Contains("A study called 'small' was proposed already", await ProposeAsync("small", "south"));
+        Assert.Contains("No hospital 'nroth' was invited. Did you mean 'north'?", await ProposeAsync("next", "nroth"));
         Assert.Single(Coordinator.State.Studies);
-        Assert.Contains("Has not joined the federation", await ProposeAsync("yes"));
+        Assert.Contains("Has not joined the federation", await ProposeAsync("next", "nroth", "yes"));
 
         var acts = await (await console.EnterAsync("auditor")).ReadAsync("/acts");
         Assert.Contains(File.ReadLines(Path.Combine(SharedData.RepositoryRoot, "docs", "errors", "LML5003.md")).First()[12..], acts);
         Assert.Matches(@"(?s)Test researcher <small>researcher</small></td>\s*<td>Sign in by a link", acts);
     }
+
+    [Fact]
+    public async Task A_rejection_shows_its_reason_and_its_hospital_is_no_longer_waited_for()
+    {
+        var researcher = await (await StartAsync(CoordinatorConsole.Kind)).EnterAsync("researcher");
+        var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");
+        Assert.Contains("Waiting for", await researcher.ReadAsync("/"));
+
+        await steward.SendAsync(Study, $"{Study}/rejection", ("reason", "No ethics vote"));
+        await Eventually.HoldsAsync(() => Coordinator.State.Studies.Values.Single().Answers.Count == 1);
+
+        Assert.Matches("(?s)0 of 1 hospitals have approved, 1 declined.*No ethics vote", await researcher.ReadAsync(Study));
+        Assert.DoesNotContain("Waiting for", await researcher.ReadAsync("/"));
+    }
+
+    [Theory]
+    [InlineData("Resume: ./lamella site resume FOLDER", "Resume: open the page “Health”.", null)]
+    [InlineData("Create one: ./lamella coordinator invite FOLDER fir --replace", null, "Create one: open the page “Hospitals”.")]
+    [InlineData("Join again: ./lamella site join FOLDER", null, null)]
+    public void A_remedy_names_the_page_of_its_own_console_and_keeps_any_other_command(string remedy, string? site, string? coordinator) =>
+        Assert.Equal((site ?? remedy, coordinator ?? remedy),
+            (PageRemedies.Rewrite(remedy, SiteConsole.Kind), PageRemedies.Rewrite(remedy, CoordinatorConsole.Kind)));
 
     [Fact]
     public async Task The_ledger_is_filtered_and_read_in_pages_without_a_gap()
@@ -63,9 +87,9 @@ public sealed partial class ConsortiumTests : ConsoleTests
         async Task<List<int>> ReadAsync(string query) =>
             [.. Entry().Matches(await browser.ReadAsync("/ledger?" + query)).Select(entry => int.Parse(entry.Groups[1].Value))];
 
-        var newest = await ReadAsync("");
+        var (newest, older) = (await ReadAsync(""), Older().Match(await browser.ReadAsync("/ledger")).Groups[1].Value);
 
-        Assert.Equal(Enumerable.Range(0, newest[0] + 1).Reverse(), newest.Concat(await ReadAsync($"before={newest[^1]}")));
+        Assert.Equal(Enumerable.Range(0, newest[0] + 1).Reverse(), newest.Concat(await ReadAsync(older)));
         Assert.Equal([3, 2], await ReadAsync($"study={Study.Split('/')[^1]}"));
         Assert.Contains($"all {newest[0] + 1} entries", (await browser.SendAsync("/ledger", "/ledger/verification")).Page);
     }
@@ -142,6 +166,9 @@ public sealed partial class ConsortiumTests : ConsoleTests
         Assert.Equal(ErrorCodes.SignInRefused,
             (await Assert.ThrowsAsync<LamellaException>(() => client.GetAsync<string>("name", default))).Code);
     }
+
+    [GeneratedRegex("href=\"/ledger\\?([^\"]+)\">Older entries")]
+    private static partial Regex Older();
 
     [GeneratedRegex("data-copy>([^<]+)")]
     private static partial Regex Secret();

@@ -16,6 +16,7 @@ public sealed class HospitalTests : ConsoleTests
         Assert.Contains("No column is chosen for grade.", none);
         Assert.Contains("Name differs for every patient", wrong);
         Assert.Contains("One more step", page);
+        Assert.Contains("Alter is chosen for age and for grade.", await SaveAsync("Alter"));
         Assert.Matches(@"(?s)>ja\s*</label>.*?<option value=""=yes"" selected", page);
         Assert.DoesNotMatch("F-0|Name 1|Smith", wrong + page + await steward.ReadAsync("/jobs"));
         Assert.Contains("48 patients: 36 patients for training and 12 patients for testing", await steward.ReadAsync(Study));
@@ -52,12 +53,29 @@ public sealed class HospitalTests : ConsoleTests
 
         Assert.Contains("Choose 'Check again'", await ApproveAsync(first));
         await MatchAsync(first);
-        Assert.Contains("requires a second data steward", await ApproveAsync(first));
+        Assert.Contains("requires two data stewards", await second.ReadAsync(Study));
+        await second.SendAsync(Study, $"{Study}/approval", ("until", "2999-01-31"));
+        Assert.Contains("It replaces that of Test second", await ApproveAsync(first));
         Assert.Contains("has already approved, with account 'console:steward'", await ApproveAsync(first));
         Assert.Contains("Approved and signed", await ApproveAsync(second));
         await Eventually.HoldsAsync(() => Coordinator.State.Studies.Values.Single().Answers.Count == 1);
         var signed = Assert.IsType<StudyApproved>(Coordinator.State.Studies.Values.Single().Answers.Values.Single());
         Assert.Equal(("Test steward; Test second", "test-metrics"), (signed.Approver, string.Join(' ', signed.Metrics)));
+    }
+
+    [Fact]
+    public async Task The_page_and_the_dossier_follow_the_answer()
+    {
+        var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");
+        await MatchAsync(steward);
+        Assert.Contains("All members see, under each hospital's name, without masks", await steward.ReadAsync(Study));
+        await steward.SendAsync(Study, $"{Study}/approval", ("until", "2999-01-31"), ("metrics", "training-loss"));
+
+        await Eventually.HoldsAsync(async () => (await steward.ReadAsync(Study)).Contains("Test steward, until 1 Feb 2999"));
+        Assert.Matches(@"(?s)Withheld</dt>\s*<dd>How well models predict the test patients</dd>", await steward.ReadAsync(Study));
+        Assert.DoesNotContain("not approved", await steward.ReadAsync($"{Study}/dossier"));
+        await steward.SendAsync(Study, $"{Study}/revocation", ("reason", "a test"));
+        await Eventually.HoldsAsync(async () => (await steward.ReadAsync($"{Study}/dossier")).Contains("revoked, at north"));
     }
 
     [Fact]

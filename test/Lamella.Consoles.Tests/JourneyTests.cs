@@ -145,12 +145,6 @@ public sealed partial class JourneyTests : FolderTests
 
     private async Task ExtractAndMapAsync(SyntheticSite birch)
     {
-        await Birch.ClickAsync("Policy");
-        await Birch.TypeAsync("policy.yaml",
-            File.ReadAllText(PathOf("birch", "policy.yaml")).Replace("metrics: [", "metrics: [tile-counts, "));
-        await Birch.ClickAsync("Save");
-        await Birch.SeeAsync("The policy is saved");
-        await Birch.InspectAsync("policy");
         await Birch.ClickAsync("Studies");
         await Birch.ClickAsync(Title);
         await Birch.ClickAsync("Extract your slides");
@@ -158,7 +152,6 @@ public sealed partial class JourneyTests : FolderTests
         {
             await Birch.ChooseAsync("Folder of slides", "slides");
             await Birch.ChooseAsync("The study's extraction contract", "contract.json");
-            await Birch.ClickAsync("Name the columns");
             await Birch.TypeAsync("Column with the patient's id", birch.PatientColumn);
             await Birch.TypeAsync("Column with the slide's file", birch.SlideColumn);
             await Birch.ClickAsync("Start extraction");
@@ -321,12 +314,34 @@ public sealed partial class JourneyTests : FolderTests
         while (!await Birch.Page.Locator("#end").IsVisibleAsync())
             await Birch.Page.Keyboard.PressAsync("1");
         await Birch.SeeAsync("Saved.");
-        foreach (var step in new[] { "Console", "Send tissue counts", "Count the tiles" })
+        await Birch.ClickAsync("Console");
+        await AllowTissueAsync();
+        foreach (var step in new[] { "Send tissue counts", "Count the tiles" })
             await Birch.ClickAsync(step);
         await Birch.SeeAsync("1 reader");
         await Birch.InspectAsync("tissue");
         await Birch.ClickAsync("Sign and send");
         await Birch.SeeAsync("are signed and sent");
+    }
+
+    /// <summary>The starting policy withholds counts of tissue, so the hospital follows the page's advice.</summary>
+    private async Task AllowTissueAsync()
+    {
+        await Birch.ClickAsync("Send tissue counts");
+        await Birch.SeeAsync("approval withholds these counts");
+        await Birch.ClickAsync("Policy");
+        await Birch.TypeAsync("policy.yaml",
+            File.ReadAllText(PathOf("birch", "policy.yaml")).Replace("metrics: [", "metrics: [tile-counts, "));
+        await Birch.ClickAsync("Save");
+        await Birch.SeeAsync("The policy is saved");
+        await Birch.InspectAsync("policy");
+        foreach (var step in new[] { "Studies", Title, "Decide again", "Check again" })
+            await Birch.ClickAsync(step);
+        await Birch.Page.GetByRole(AriaRole.Button, new() { Name = "Check again" }).ClickAsync();
+        await Birch.Page.GetByLabel("Counts of the tissue").CheckAsync();
+        await Birch.InspectAsync("decide-again");
+        await Birch.ClickAsync("Approve and sign as");
+        await Birch.SeeAsync("Approved and signed");
     }
 
     private async Task LookAroundAndRevokeAsync()

@@ -14,14 +14,16 @@ internal static class DemoConsoles
         await using var first = await StartAsync("coordinator", "console", consortium.Host, consortium.Address);
         await using var second = await StartAsync("site", "console", hospital.Host, hospital.Address);
         await using var viewer = await StartAsync("site", "viewer", hospital.Host, ChooseAddress());
+        using var client = SiteVerb.Ask(hospital.Host);
+        var isWaiting = (await client.GetAsync<SiteStatus>("status", cancellation)).Studies.Any(study => study.Answer is null);
         output.WriteLine($"""
 
-            The federation is running: one study has finished, and one waits for the approval of {site}.
+            The federation is running: {(isWaiting ? $"one study has finished, and one waits for the approval of {site}" : "no study waits")}.
             Open a link to sign in. A browser has one role in each console at a time.
 
             {string.Join(Environment.NewLine, links)}
 
-            Start as the steward: approve the waiting study. Then watch it as the researcher, or refute a case as the pathologist.
+            The steward approves studies, the researcher proposes and watches them, and the pathologist refutes cases.
             Ctrl-C stops everything; the same command continues.
             """);
         await Task.Delay(Timeout.Infinite, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -30,7 +30,15 @@ internal sealed class StudyViewFactory(
             : null;
         return new StudySiteView(site.Value, connected.Contains(site),
             study.GetBlockingReason(state.Sites.GetValueOrDefault(site), now), work,
-            SiteRules.GetScoreOrders(state, site, now).Where(o => o.Run.ProtocolSha256 == study.Study).Sum(o => o.Arms.Length));
+            SiteRules.GetScoreOrders(state, site, now).Where(o => o.Run.ProtocolSha256 == study.Study).Sum(o => o.Arms.Length))
+        {
+            DeclinedBecause = study.Answers.GetValueOrDefault(site) switch
+            {
+                StudyRefused refused => refused.Reason,
+                ApprovalRevoked revoked => revoked.Reason,
+                _ => null,
+            },
+        };
     }
 
     private RunView RunIn(StudyState study, RunState run) => new(

@@ -11,6 +11,17 @@ public static class AuditTexts
         ? "No trial attack is run on updates with noise: the guarantee bounds every attack on them."
         : leak is { } found ? $"{found.Description} {DescribeAttacked(protocol)}" : null;
 
+    /// <summary>Gets the cases in which results reveal a patient.</summary>
+    public static string RevealingResults => "results from before and after a withdrawal of consent, or of a model that was made for this "
+        + "purpose, can reveal a test patient's outcome.";
+
+    /// <summary>Describes what all members see of each hospital.</summary>
+    public static string DescribeUnmasked(StudyProtocol protocol) =>
+        "Under each hospital's name, without masks or noise: its results on test patients"
+        + (protocol.Reporting.MinimumCell > 1 ? $" (withheld below {protocol.Reporting.MinimumCell} patients of a class)" : "")
+        + $", its numbers of patients{(protocol.Privacy is null ? "" : " (those for training rounded up)")}, and the names "
+        + "and roles of those who approve. The ledger keeps these without time limit.";
+
     /// <summary>Describes what the attack on rows was given, and its limit.</summary>
     public static string DescribeAttacked(StudyProtocol protocol) => (protocol.SecureAggregation is not { } masks ? ""
         : $"It had the updates before masking{(masks.Blur && HasRegression(protocol) ? " (for regressions, blurred at random)" : "")}; "

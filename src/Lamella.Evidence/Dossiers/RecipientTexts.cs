@@ -30,10 +30,7 @@ internal static class RecipientTexts
             new("Only the hospital", "Slides, tables, outcomes and patient ids. No message contains them."),
             new("The coordinator", CoordinatorSees(subject)),
             .. protocol.IsEvaluation ? [] : (DossierLine[])[new("The other hospitals", DescribePartners(protocol))],
-            new("All members", "Under each hospital's name, without masks or noise: its results on test patients"
-                + (protocol.Reporting.MinimumCell > 1 ? $" (withheld below {protocol.Reporting.MinimumCell} patients of a class)" : "")
-                + $", its numbers of patients{(protocol.Privacy is null ? "" : " (those for training rounded up)")}, and the names "
-                + "and roles of those who approve. The ledger keeps these without time limit."),
+            new("All members", AuditTexts.DescribeUnmasked(protocol)),
             .. protocol.IsEvaluation ? [] : (DossierLine[])
                 [new("Whoever gets the model", "Its weights and the study's report. The coordinator can pass both on."
                     + (protocol.EachModel().Any(RareCodes.AreCounted) ? " The report describes all hospitals' patients together, from "

@@ -46,8 +46,7 @@ internal static class SummaryTexts
             new("Can a patient's data be computed?", RiskTexts.DescribeRows(subject)),
             new("Can an attacker tell who took part?", RiskTexts.DescribeMembership(subject)),
         ];
-        risks.Add(new("Can results reveal a patient?", "Yes, in special cases: results from before and after a withdrawal of consent, or "
-            + "of a model that was made for this purpose, can reveal a test patient's outcome."));
+        risks.Add(new("Can results reveal a patient?", $"Yes, in special cases: {AuditTexts.RevealingResults}"));
         if (trains && hospital?.History is { } history)
             risks.AddRange(DescribeHistory(protocol, hospital.Policy, history));
         if (hospital?.PolicyObjection is { } objection)

@@ -79,8 +79,8 @@ public static class EventDescriber
         RunOpened x => $"Run {Name(x.Run)} starts from model {Short(x.Model)}.",
         RunWaiting x => $"Run {Name(x.Run)} waits: {x.Reason}",
         RunContinued x => $"Run {Name(x.Run)} resumes.",
-        RunEnded x => $"Run {Name(x.Run)} ends: {StatusText.Of(x.Status)}, model "
-            + $"{Short(x.Model)}.{(x.Reason.Length > 0 ? " " + x.Reason : "")}",
+        RunEnded x => $"Run {Name(x.Run)} ends: {StatusText.Of(x.Status)}"
+            + $"{(x.Model.Length > 0 ? $", model {Short(x.Model)}" : "")}.{(x.Reason.Length > 0 ? " " + x.Reason : "")}",
         _ => throw Unknown(e),
     };
 

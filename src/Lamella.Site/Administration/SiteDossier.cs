@@ -41,7 +41,7 @@ public sealed record SiteDossier(SiteId Site, SiteStudy Study, StudyReview Revie
 
     private StudyProtocol ReadProtocol() => Study.ReadProtocol();
 
-    private SitePolicy ReadPolicy() => PolicyReader.ParseOrThrow(Review.Policy, SiteFolder.PolicyName);
+    internal SitePolicy ReadPolicy() => PolicyReader.ParseOrThrow(Review.Policy, SiteFolder.PolicyName);
 
     internal DossierSubject ToSubject(DateTimeOffset now) => new()
     {
@@ -49,10 +49,7 @@ public sealed record SiteDossier(SiteId Site, SiteStudy Study, StudyReview Revie
         Purpose = Review.Purpose,
         ProposedBy = Study.ProposedBy,
         Metrics = [.. Study.Metrics],
-
-        // A study counts as approved when any hospital has approved it.
-        Status = $"{(Study is { Status: StudyStatus.Approved, WhyNot: not null } ? "not approved" : StatusText.Of(Study.Status))}, "
-            + $"at {Site}",
+        Status = $"{DescribeStatus()}, at {Site}",
         Hospital = new DossierHospital(Site, Review.Coordinator, ReadPolicy(), Review.Cohort,
             StudySummary.DescribePatients(ReadProtocol(), Review), AuditTexts.DescribeRebuilt(ReadProtocol(), Review.Leak), Review.Hash,
             Study.Against, Study.WhyNot, Worker, IsConfined)
@@ -61,5 +58,15 @@ public sealed record SiteDossier(SiteId Site, SiteStudy Study, StudyReview Revie
             History = History,
         },
         WrittenAt = now,
+    };
+
+    private string DescribeStatus() => Study switch
+    {
+        { Answer: StudyAnswerKind.Refuse } => "rejected",
+        { Answer: StudyAnswerKind.Revoke } => "revoked",
+
+        // A study counts as approved when any hospital has approved it.
+        { Status: StudyStatus.Approved, WhyNot: not null } => "not approved",
+        _ => StatusText.Of(Study.Status),
     };
 }

@@ -26,6 +26,8 @@ internal static class DeskExtensions
     {
         routes.MapGet("/name", (SiteIdentity identity) => Results.Json(identity.Site.Value));
         routes.MapGet("/studies/{study}", (string study, StudyDesk desk) => desk.ShowAsync(study));
+        routes.MapGet("/studies/{study}/dossier", (string study, StudyDesk desk, CancellationToken cancellation) =>
+            desk.GetDossierAsync(study, cancellation));
         routes.MapGet("/data", (DataFolder data) => data.List());
         routes.MapGet("/data/outline", (string table, TableOutlines outlines, CancellationToken cancellation) =>
             outlines.GetAsync(table, cancellation));

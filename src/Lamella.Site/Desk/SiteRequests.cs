@@ -27,6 +27,9 @@ internal static class SiteRequests
     public static Task<DeskStudy> GetDeskAsync(this LocalClient client, string study, CancellationToken cancellation) =>
         client.GetAsync<DeskStudy>(RouteOf(study), cancellation);
 
+    public static Task<SiteDossier> GetDossierAsync(this LocalClient client, string study, CancellationToken cancellation) =>
+        client.GetAsync<SiteDossier>(RouteOf(study, "/dossier"), cancellation);
+
     public static Task<DataChoices> GetDataAsync(this LocalClient client, CancellationToken cancellation) =>
         client.GetAsync<DataChoices>("data", cancellation);
 

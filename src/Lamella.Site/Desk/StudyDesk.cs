@@ -8,7 +8,9 @@ internal sealed class StudyDesk(SiteHost host, SiteAdministration administration
     /// <exception cref="LamellaException">The study does not exist.</exception>
     public async Task<DeskStudy> ShowAsync(string study)
     {
-        var (found, federation) = (await host.GetStudyAsync(study), await host.RunAsync(agent => agent.View.Federation));
+        var found = await host.GetStudyAsync(study);
+        var (federation, answer) = await host.RunAsync(agent =>
+            (agent.View.Federation, agent.RequireStudy(found.Study).Answers.GetValueOrDefault(identity.Site)));
         var check = jobs.Find<CheckedStudy>(SubjectOf(found.Study));
         return new DeskStudy(identity.Site.Value, federation, found, new StudyCohorts(folder).Find(found.Study)?.Cohort,
             [.. new CohortStore(folder).List().Select(cohort => cohort.Name)])
@@ -16,8 +18,19 @@ internal sealed class StudyDesk(SiteHost host, SiteAdministration administration
             CheckJob = check?.Job,
             Checked = found.Purged is null ? check?.Result : null,
             FirstApproval = administration.FindFirstApproval(found.Study),
+            Signed = answer is StudyApproved signed ? new SignedTerms(signed.Approver, signed.Metrics) : null,
+            IsCheckCurrent = check?.Result?.Dossier is { } read && read.Review.LastAnswer == answer?.Number,
         };
     }
+
+    /// <summary>Gets the dossier of the last check with the study's current status; without a check, that of the approved cohort.</summary>
+    /// <exception cref="LamellaException">The study has neither, or its data do not fit any more.</exception>
+    public async Task<SiteDossier> GetDossierAsync(string study, CancellationToken cancellation) => await ShowAsync(study) switch
+    {
+        { Checked.Dossier: { } dossier } desk => dossier with { Study = desk.Study },
+        { Cohort: { } cohort } desk => await dossiers.CreateAsync(new ReviewRequest(desk.Study.Study, cohort), cancellation),
+        _ => throw new LamellaException(ErrorCodes.RequestRefused, "The study has no dossier yet.", "Check it with your data first."),
+    };
 
     /// <summary>Writes a map, adds it as the study's own cohort, and starts the check.</summary>
     /// <exception cref="LamellaException">A choice is not in the data folder, or the map is invalid.</exception>
@@ -73,7 +86,16 @@ internal sealed record DeskStudy(string Site, string Federation, SiteStudy Study
 
     /// <summary>Gets the approval that waits for a second person; null for none.</summary>
     public StudyAnswer? FirstApproval { get; init; }
+
+    /// <summary>Gets whether the check was made after the hospital's last answer.</summary>
+    public bool IsCheckCurrent { get; init; }
+
+    /// <summary>Gets the hospital's approval; null unless that is its last answer.</summary>
+    public SignedTerms? Signed { get; init; }
 }
+
+/// <summary>Says who has approved a study, and which metrics may leave.</summary>
+internal sealed record SignedTerms(string By, ImmutableArray<string> Metrics);
 
 /// <summary>Contains what a check has found.</summary>
 /// <param name="Dossier">Null if the data do not fit the study.</param>

@@ -5,7 +5,7 @@ internal sealed class TissueDesk(ViewerJobs viewer, SiteAdministration administr
 {
     /// <summary>Gets the last count of a study since the site started, and its job; both are null before the first.</summary>
     public TissueCount Show(string study) =>
-        jobs.Find<TileRelease>(SubjectOf(study)) is var (job, release) ? new TissueCount(job, release) : new TissueCount(null, null);
+        jobs.Find<TissueCount>(SubjectOf(study)) is var (job, counted) ? (counted ?? new()) with { Job = job } : new();
 
     /// <summary>Starts to measure how results change without each tissue, and to count the tiles.</summary>
     /// <param name="study">The study's hash.</param>
@@ -21,22 +21,24 @@ internal sealed class TissueDesk(ViewerJobs viewer, SiteAdministration administr
         {
             await new WorkerQuestions(executor, folder.RequirePrivateJobs()).AskAsync(job with { HasAnswers = true },
                 r => r.Tiles, progress, stop);
-            return ("The counts are ready to read.", await administration.GetTileCountsAsync(RequestOf(study, null)));
+            var reading = Read(study);
+            return ("The counts are ready to read.", new TissueCount(null,
+                await administration.GetTileCountsAsync(RequestOf(study, reading, null)), reading.Tiles.Count, reading.Key.Tiles.Length));
         });
     }
 
     /// <exception cref="LamellaException">The counts have changed, or approval or policy do not allow them.</exception>
     public async Task<TileRelease> SendAsync(string study, TileCounts seen, string account) =>
-        await administration.SendTileCountsAsync(RequestOf(study, seen), account);
+        await administration.SendTileCountsAsync(RequestOf(study, Read(study), seen), account);
 
     private static string SubjectOf(string study) => $"tissue {study}";
 
-    private TileCountsRequest RequestOf(string study, TileCounts? seen)
-    {
-        var reading = new TileReviewFolder(viewer.ReviewOf(study)).Read();
-        return new TileCountsRequest(study, reading.Key, reading.Readers, seen) { Tissues = reading.Tissues };
-    }
+    private static TileCountsRequest RequestOf(string study, TileReading reading, TileCounts? seen) =>
+        new(study, reading.Key, reading.Readers, seen) { Tissues = reading.Tissues };
+
+    private TileReading Read(string study) => new TileReviewFolder(viewer.ReviewOf(study)).Read();
 }
 
 /// <summary>Contains a job that counts tissue, and its result if it is done.</summary>
-internal sealed record TissueCount(SiteJob? Job, TileRelease? Release);
+/// <param name="Named">Number of tiles that readers have named, of those <paramref name="Drawn"/>.</param>
+internal sealed record TissueCount(SiteJob? Job = null, TileRelease? Release = null, int Named = 0, int Drawn = 0);

@@ -75,8 +75,9 @@ public sealed record SiteStatus
     }
 
     internal static string? WorkOf(SiteAgent agent, SiteWorker worker) => agent.Current is { } c
-        ? $"{agent.View.StudyOf(c.Order.Run).Protocol.Study}: {Readable.Run(c.Order.Run)}, round {c.Order.Round}, step "
-            + $"{c.Step} of {c.Steps}{(worker.QueueState is { } state ? $"; its job on the cluster: {state}" : "")}"
+        ? $"{agent.View.StudyOf(c.Order.Run).Protocol.Study}: {Readable.Run(c.Order.Run)}, round {c.Order.Round}"
+            + (c.Steps > 0 ? $", step {c.Step} of {c.Steps}" : "")
+            + $"{(worker.QueueState is { } state ? $"; its job on the cluster: {state}" : "")}"
         : null;
 
     /// <summary>Describes an error. The text of an unexpected exception is left out, because it might contain data.</summary>

@@ -63,7 +63,7 @@ internal static class StudySummary
                 Line("", "before training, sums over all patients, which bring the inputs to one scale");
             if (protocol.EachModel().Any(RareCodes.AreCounted))
                 Line("", "before training, and changed a little at random: how often each code occurs, to leave out rare ones, and sums "
-                    + "for the report's table of patients (shares, means, SDs, missing values)");
+                    + "for the report's table of patients (shares, means, spreads, missing values)");
         }
 
         Line("", metrics.IsEmpty ? "no metrics about patients"
@@ -75,13 +75,12 @@ internal static class StudySummary
             Line("sees it", Disclosure.Describe(protocol, Disclosure.ForHospital));
         }
 
-        if (review.MaxPatients > 0)
-        {
-            foreach (var (i, line) in AuditTexts.DescribeMembership(protocol, review.Membership, isOneHospital: true)
-                .Prepend(AuditTexts.DescribeRebuilt(protocol, review.Leak)).OfType<string>().Index())
-                Line(i == 0 ? "risks" : "", line);
-        }
-
+        var unmasked = AuditTexts.DescribeUnmasked(protocol);
+        Line(protocol.IsEvaluation ? "sees it" : "", $"all members see, {char.ToLowerInvariant(unmasked[0])}{unmasked[1..]}");
+        IEnumerable<string?> ofTraining = review.MaxPatients == 0 ? [] : [AuditTexts.DescribeRebuilt(protocol, review.Leak),
+            .. AuditTexts.DescribeMembership(protocol, review.Membership, isOneHospital: true)];
+        foreach (var (i, line) in ofTraining.OfType<string>().Append($"In special cases, {AuditTexts.RevealingResults}").Index())
+            Line(i == 0 ? "risks" : "", line);
         return lines;
 
         void Line(string what, string words) => lines.Add((what, words));
@@ -95,7 +94,7 @@ internal static class StudySummary
             + $"{Range(review.MinPatients, review.MaxPatients)} for training and ";
         return (protocol.Split is CrossValidation && review.MaxPatients > 0
                 ? $"{Counted(review.MaxPatients, "patient")}: all for training, and each is tested by a fit on others (cross-validation)"
-                : $"{training}{Range(least, most)} for testing{(review.Patients.Length > 1 ? ", depending on the seed" : "")}")
+                : $"{training}{Range(least, most)} for testing{(review.Patients.Length > 1 ? ", drawn anew for each run" : "")}")
             + (review.MinTrained < review.MinPatients
                 ? $"; updates rest on at least {Number(review.MinTrained.Value)} of the training patients, the others are for validation"
                     + (review.Withdrawn > 0 ? " or excluded" : "") : "")
@@ -112,7 +111,7 @@ internal static class StudySummary
         var policy = PolicyReader.ParseOrThrow(review.Policy, SiteFolder.PolicyName);
         var (least, most) = PolicyRules.GetReportedPatients(policy,
             protocol.Privacy is null ? review.MaxPatients : PrivacySpec.RoundUp(review.MaxPatients));
-        return $"the number of training patients: \"{Number(least)} to {Number(most)}\" with the approval, and "
-            + (protocol.Privacy is null ? "the exact number" : "the number rounded up") + " with each update";
+        return $"the number of training patients: at first only that it is {Number(least)} to {Number(most)}, and during training "
+            + (protocol.Privacy is null ? "exactly" : "rounded up");
     }
 }

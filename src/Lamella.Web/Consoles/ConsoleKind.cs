@@ -13,6 +13,13 @@ public sealed record ConsoleKind(string Host, string Title, IReadOnlyList<Consol
 {
     /// <summary>Gets the names of all roles.</summary>
     public IReadOnlyList<string> Everyone { get; } = [.. Roles.Select(role => role.Name)];
+
+    /// <summary>Gets the routes of the pages that do what verbs of <see cref="Host"/> do.</summary>
+    public IReadOnlyList<(string Verb, string Route)> PagesOfVerbs { get; init; } = [];
+
+    /// <summary>Gets the label of the page that replaces a command; null for none.</summary>
+    internal string? FindPage(string host, string verb) =>
+        host == Host ? Pages.FirstOrDefault(page => PagesOfVerbs.Contains((verb, page.Route))).Label : null;
 }
 
 /// <param name="Description">What a person with the role does.</param>

@@ -27,6 +27,9 @@ public abstract class ConsolePart : ComponentBase
     /// <summary>Makes the first letter of a text a capital.</summary>
     protected static string Capital(string text) => text.Length == 0 ? text : char.ToUpperInvariant(text[0]) + text[1..];
 
+    /// <summary>Words a remedy for this console.</summary>
+    protected string Advise(string remedy) => PageRemedies.Rewrite(remedy, Call.RequestServices.GetService<ConsoleKind>());
+
     /// <summary>Reads what the part shows.</summary>
     /// <exception cref="LamellaException">It does not exist, or the program does not answer.</exception>
     protected virtual Task ReadAsync() => Task.CompletedTask;

@@ -1,10 +1,9 @@
-using System.Text.RegularExpressions;
 using Microsoft.Extensions.Logging;
 
 namespace Lamella.Web;
 
 /// <summary>Answers what went wrong: a browser gets a page, a program gets JSON with code, fault and remedy.</summary>
-public static partial class Problems
+public static class Problems
 {
     internal static LocalFault SignedOut { get; } =
         new(ErrorCodes.SignInRefused, "You are not signed in.", "Sign in to the console again.");
@@ -74,11 +73,4 @@ public static partial class Problems
     /// <summary>Describes an exception, and logs it if it is a bug.</summary>
     internal static LocalFault Describe(HttpContext call, Exception e) =>
         LocalFaults.Describe(e, call.RequestServices.GetRequiredService<ILogger<ProblemPage>>());
-
-    /// <summary>Rewrites a remedy for a person without a terminal.</summary>
-    internal static string ForPage(string remedy) =>
-        CommandName.Rename(Repetition().Replace(remedy, found => char.IsUpper(found.Value[0]) ? "Try again" : "try again"));
-
-    [GeneratedRegex("[Rr]epeat the command|[Rr]un the command again")]
-    private static partial Regex Repetition();
 }

@@ -13,7 +13,9 @@ class Proof {
   // Compares the result without a drawn region with the range of results without as many random tiles.
   static describeRegion(score, without, [low, high], isProbability) {
     const logit = p => Math.log((p + 1e-4) / (1 - p + 1e-4)), isSlight = isProbability && Math.abs(logit(without) - logit(score)) < 0.4;
-    const answer = without >= Math.min(low, score) && without <= Math.max(high, score) ? 'Random tiles can matter as much as'
+    // The answer must follow from the numbers as the reader sees them.
+    const [left, least, most] = [without, Math.min(low, score), Math.max(high, score)].map(x => +x.toFixed(2));
+    const answer = left >= least && left <= most ? 'Random tiles can matter as much as'
       : isSlight ? 'The result depends a little on' : 'The result depends on';
     return `${answer} the tissue that you drew. Without it, the result is ${number(without)} instead of ${number(score)}; `
       + `without as many random tiles, ${number(low)} to ${number(high)}.`;
