@@ -8,6 +8,8 @@ here=$(cd -- "$(dirname -- "$0")" && pwd)
 base=$(readlink -f -- "$2")
 cd -- "$1"
 work=$PWD address=192.0.2.10 sites=(alder birch cedar)
+# shellcheck source=eng/bundle/check-console-containers.sh
+source "$here/check-console-containers.sh"
 
 step() { echo "== $1 ($SECONDS s)"; }
 
@@ -133,6 +135,9 @@ step "a coordinator starts, and three sites join"
 start_coordinator
 for i in "${!sites[@]}"; do join "${sites[i]}" $((200 + 20 * i)); done
 
+step "two consoles and a viewer start, and the first accounts are set up"
+start_consoles
+
 step "each hospital approves a study"
 lamella hub study propose /srv/data/study.yaml --at hub --purpose "To check the containers" --by "Dr Researcher" </dev/null
 for site in "${sites[@]}"; do approve "$site" </dev/null; done
@@ -166,4 +171,7 @@ for site in "${sites[@]}"; do
   prove_service "$site" Lamella.Site.Program
   prints "runs in a sandbox" lamella "$site" site status site || fail "$site has no sandbox."
 done
+
+step "the consoles have outlived the replaced containers, and the viewer shows a study with slides"
+prove_consoles
 echo "Every check of the containers passed."

@@ -37,6 +37,16 @@ check_federation() {
   title "Slides become bags, at each hospital"
   for site in alder birch; do make_data "$site"; done
 
+  title "The consoles"
+  give_web_certificate
+  section consoles hub "The console"
+  section consoles alder "The console and the viewer"
+  for site in hub alder; do await_console "$site"; done
+  section consoles hub "The first account"
+  enter_console hub "$said"
+  section consoles alder "The first account"
+  enter_console alder "$said"
+
   title "A study"
   section study hub "Ask for a study"
   for site in alder birch; do
@@ -54,6 +64,14 @@ check_federation() {
   compare_with_simulation
   prove_no_worker_died
 
+  title "The consoles, with a finished study"
+  prove_consoles_upgraded
+  prove_viewer "the upgrade"
+  prove_consoles_outlive_restarts
+  section consoles hub "Back up the accounts"
+  section consoles alder "Back up the accounts"
+  for site in hub alder; do require_accounts_in_backup "$site"; done
+
   title "A hospital restored from a backup, and the coordinator from one that is older than a whole study"
   begin_study second
   section upkeep alder "Restore"
@@ -64,6 +82,8 @@ check_federation() {
   goes_on "the restore of alder"
   check_egress
   restore_hub
+  for site in hub alder; do prove_console "$site" "the restore"; done
+  prove_viewer "the restore"
   begin_study third
   tell "Restored from backups taken in the middle of the first study, both run a third one."
 
@@ -458,7 +478,9 @@ part() {
   make_authority
   section upkeep hub "An authority of your own"
   section upkeep birch "Leave"
+  section upkeep alder "Leave"
   section upkeep hub "Remove"
+  prove_consoles_removed
 }
 
 make_authority() {
