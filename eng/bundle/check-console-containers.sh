@@ -31,10 +31,9 @@ add_slides() {
   install -d -o 10001 "$site/data/slides"
   podman run --rm --network none --volume "$work/$site/data/slides:/srv/data/slides" \
     "$(podman inspect --format '{{.ImageName}}' "$(container_of "$site")")" \
-    slides build --out /srv/data/slides --hospital "$site" --slides 24 --size 1024
+    slides build --out /srv/data/slides --hospital "$site" --slides 24 --size 1024 | tail -n 2
   lamella "$site" slides extract /srv/data/slides --out "$store" --table /srv/data/slides/slides.csv | tail -n 2
-  printf 'tables: [{file: slides/slides.csv, patient: patient}]\nbags: %s\nslides: {file: %s, slide: slide, patient: patient}\n' \
-    "$store/bags" "$store/slides.csv" >"$site/data/slides.yaml"
+  echo 'tables: [{file: slides/slides.csv, patient: patient}]' >"$site/data/slides.yaml"
   lamella "$site" site cohort add site slides --map /srv/data/slides.yaml --store "$store"
 }
 

@@ -78,7 +78,7 @@ build_images() {
     mkdir -p "$role/unpacked"
     tar -C "$role/unpacked" --strip-components 1 -xzf "$role/bundle.tar.gz"
     buildah build --quiet --isolation chroot --build-arg BASE=localhost/base -f "$role/unpacked/containers/Containerfile" \
-      -t "$(sed -n 's/^ *image: //p' "$role/unpacked/containers/compose.yaml")" "$role/unpacked"
+      -t "$(sed -n 's/^ *image: //p' "$role/unpacked/containers/compose.yaml" | uniq)" "$role/unpacked"
   done
 }
 
