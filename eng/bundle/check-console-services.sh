@@ -4,7 +4,6 @@
 source "${root:?}/eng/bundle/check-consoles.sh"
 
 declare -A host_unit=([hub]=lamella-coordinator [alder]=lamella-site)
-declare -A console_process
 
 browser_of() { network "$@"; }
 
@@ -30,11 +29,10 @@ await_console() { eventually 60 "the console of $1 serves its sign-in page" sign
 # Arguments: machine, what the page's command for the link has printed.
 enter_console() {
   set_up_account "$1" "$2"
-  console_process[$1]=$(process_of "$1" "${host_unit[$1]}-console")
   tell "$1: the console serves HTTPS, and its link has made an account with a password and a code."
 }
 
-# Argument: what has happened to the coordinator or site.
+# Arguments: machine, what has happened to its coordinator or site.
 prove_console() {
   local name=$1 pid
   await_console "$name"
@@ -52,23 +50,24 @@ require_hardened() {
 }
 
 prove_consoles_outlive_restarts() {
-  local name account key
+  local name pid account key
   for name in hub alder; do
+    pid=$(process_of "$name" "${host_unit[$name]}-console")
     inside "$name" root systemctl restart "${host_unit[$name]}"
     prove_console "$name" "a restart"
-    require_equal "${console_process[$name]}" process_of "$name" "${host_unit[$name]}-console"
+    require_equal "$pid" process_of "$name" "${host_unit[$name]}-console"
     # Also outside the service's view of the files.
-    account=$(stat -c %u "/proc/${console_process[$name]}")
+    account=$(stat -c %u "/proc/$pid")
     [[ $name == hub ]] && key=/var/lib/lamella/hub/ledger.key.pem || key=/var/lib/lamella/site/identity/key.pem
     inside "$name" lamella test -r "$key"
     refuse inside "$name" root setpriv --reuid "$account" --regid "$account" --clear-groups test -r "$key"
   done
   eventually 60 "the viewer listens" viewer_answers
-  require_equal "$(printf '%s\n' "7481 ${console_process[alder]}" "7482 $(process_of alder lamella-site-viewer)")" listeners_of alder
+  require_equal "$(printf '%s\n' "7481 $pid" "7482 $(process_of alder lamella-site-viewer)")" listeners_of alder
   tell "The consoles' accounts cannot read the keys. At alder only console and viewer listen, and the site does not."
 }
 
-viewer_answers() { [[ $(browse alder "$viewer_address/") == 401\ * ]]; }
+viewer_answers() { shows alder "$viewer_address/assets/served.js" Served; }
 
 # Prints port and process of each socket that listens on a machine.
 listeners_of() { network "$1" ss --no-header --listening --tcp --udp --numeric --processes | sed -E 's/^(\S+ +){4}\S*:([0-9]+) .*pid=([0-9]+).*/\2 \3/' | sort; }
