@@ -273,6 +273,8 @@ public sealed partial class JourneyTests : FolderTests
         await Birch.SeeAsync("the tissue that you drew");
         Assert.True((await Birch.Page.Locator("#drawn dd").AllInnerTextsAsync()).Distinct().Count() > 1);
         await Birch.InspectAsync("cases");
+        Assert.StartsWith("Random tiles can matter as much",
+            await Birch.Page.EvaluateAsync<string>("Proof.describeRegion(0.95, 0.984, [0.84, 0.976], true)"));
 
         // All tiles alone are the whole case.
         await Birch.ClickAsync("Use visible area");
