@@ -15,10 +15,11 @@ internal static class DemoConsoles
         await using var second = await StartAsync("site", "console", hospital.Host, hospital.Address);
         await using var viewer = await StartAsync("site", "viewer", hospital.Host, ChooseAddress());
         using var client = SiteVerb.Ask(hospital.Host);
-        var isWaiting = (await client.GetAsync<SiteStatus>("status", cancellation)).Studies.Any(study => study.Answer is null);
+        var standing = (await client.GetAsync<SiteStatus>("status", cancellation)).Studies.Any(study => study.Answer is null)
+            ? $"one study has finished, and one waits for the approval of {site}" : $"no study waits for {site}";
         output.WriteLine($"""
 
-            The federation is running: {(isWaiting ? $"one study has finished, and one waits for the approval of {site}" : "no study waits")}.
+            The federation is running: {standing}.
             Open a link to sign in. A browser has one role in each console at a time.
 
             {string.Join(Environment.NewLine, links)}

@@ -50,10 +50,13 @@ internal static class DifferencePlot
             [0, .. rows.SelectMany(r => r.Low is null ? r.PerSeed.Select(s => s.Difference) : [r.Low, r.High]).OfType<double>()],
             layout.Left, layout.Right);
         var bottom = Top + (rows.Length * layout.RowHeight);
+
+        // The two directions are named at the zero line, unless one would leave the picture.
+        var between = Math.Clamp(axis[0], 68, layout.Width - 175);
         XElement?[] content =
         [
-            Svg.Text(axis[0] - 8, 14, "\u2190 worse", "small", "end"),
-            Svg.Text(axis[0] + 8, 14, "federated model better \u2192", "small"),
+            Svg.Text(between - 8, 14, "\u2190 worse", "small", "end"),
+            Svg.Text(between + 8, 14, "federated model better \u2192", "small"),
             Svg.Line(axis[0], 20, axis[0], bottom, "zero"),
             .. axis.Ticks.Select(t => Svg.Line(axis[t], bottom, axis[t], bottom + 5, "axis")),
             .. axis.Ticks.Select(t => Svg.Text(axis[t], bottom + 19, axis.Label(t), "small", "middle")),
