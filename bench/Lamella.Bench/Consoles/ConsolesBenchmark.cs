@@ -27,6 +27,12 @@ internal sealed class ConsolesBenchmark : IBenchmark
         return Stopwatch.GetElapsedTime(start).TotalMilliseconds;
     }
 
+    private static double GetP95(IEnumerable<(string Tile, double Time)> requests)
+    {
+        var times = requests.Select(request => request.Time).Order().ToList();
+        return times[times.Count * 95 / 100];
+    }
+
     private static async Task<LamellaProcess> StartAsync(string host, string verb, ConsoleOptions options)
     {
         var program = LamellaProcess.Start(host, verb, options.Host, "--listen", $"{options.Address.Listen}");
@@ -114,17 +120,20 @@ internal sealed class ConsolesBenchmark : IBenchmark
         var (largest, slide) = cases.MaxBy(c => c.Slide.X.Length);
         rows.Add(BenchmarkRow.Plain($"consoles/a case of {cases[^1].Slide.X.Length:N0} tiles",
             Stopwatch.GetElapsedTime(start).TotalMilliseconds, "ms"));
-        var (times, random) = (new List<double>(), new RandomStream(1, "tiles", "", 0));
+        var (times, random) = (new List<(string Tile, double Time)>(), new RandomStream(1, "tiles", "", 0));
         while (times.Count < 400)
         {
             var below = random.NextInt(4);
             var (column, row) = (random.NextInt(Count(slide.Width)), random.NextInt(Count(slide.Height)));
-            times.Add(await TimeAsync(() => http.GetAsync(new Uri(page, $"{slide.Folder}/{slide.Levels - 1 - below}/{column}_{row}.jpg"))));
+            var tile = $"{slide.Folder}/{slide.Levels - 1 - below}/{column}_{row}.jpg";
+            times.Add((tile, await TimeAsync(() => http.GetAsync(new Uri(page, tile)))));
 
             int Count(int pixels) => Math.Max(1, (pixels >> below) / SlidePyramid.Side);
         }
 
-        rows.Add(BenchmarkRow.AtMost("consoles/slide tile, warm, p95", times.Skip(100).Order().ElementAt(285), "ms", 100));
+        rows.Add(BenchmarkRow.AtMost("consoles/slide tile, warm, p95", GetP95(times.Skip(100)), "ms", 100));
+        rows.Add(BenchmarkRow.Plain("consoles/those not seen before, p95",
+            GetP95(times.Skip(100).ExceptBy(times.Take(100).Select(t => t.Tile), t => t.Tile)), "ms"));
         int[] outline = [0, 0, slide.Width, 0, 0, slide.Height];
         foreach (var hasControl in new[] { false, true })
         {

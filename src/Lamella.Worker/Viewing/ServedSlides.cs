@@ -1,11 +1,15 @@
 namespace Lamella.Worker;
 
-/// <summary>Names pictures by the viewer's routes, and renders them on request. The last few slides stay open.</summary>
+/// <summary>
+/// Names pictures by the viewer's routes, and renders them on request. The last few slides stay open. The last pictures are kept, because
+/// browsers may not store tissue, and ask again whenever a reader returns to a place.
+/// </summary>
 internal sealed class ServedSlides(SlideFiles files) : ICasePictures, IDisposable
 {
-    private const int MaxOpen = 8;
+    private const int MaxOpen = 8, MaxKept = 500;
 
     private readonly List<(string File, SlideRenderer Slide)> open = [];
+    private readonly OrderedDictionary<ViewerQuestion, byte[]> kept = [];
 
     public (string Name, SlidePyramid Pyramid) AddSlide(SlideRecord record, string slide, bool isFullSize,
         CancellationToken cancellation) =>
@@ -14,11 +18,19 @@ internal sealed class ServedSlides(SlideFiles files) : ICasePictures, IDisposabl
     public string AddTile(SlideRecord record, string slide, int x, int y, double side, int pixels) =>
         $"tiles/{Uri.EscapeDataString(slide)}/{x}_{y}.jpg?side={side:R}&pixels={pixels}";
 
+    /// <param name="picture">What was asked for.</param>
     /// <param name="render">Renders the picture; null if the slide has none at that place.</param>
     /// <exception cref="LamellaException">The slide or the picture does not exist.</exception>
-    public byte[] Render(string slide, Func<SlideRenderer, byte[]?> render) =>
-        (files.Find(slide) is { } record && File.Exists(record.File) ? render(Open(record.File)) : null)
-        ?? throw new LamellaException(ErrorCodes.FileMissing, "This picture does not exist.", "Reload the page.");
+    public byte[] Render(ViewerQuestion picture, string slide, Func<SlideRenderer, byte[]?> render)
+    {
+        if (!kept.Remove(picture, out var bytes))
+            bytes = (files.Find(slide) is { } record && File.Exists(record.File) ? render(Open(record.File)) : null)
+                ?? throw new LamellaException(ErrorCodes.FileMissing, "This picture does not exist.", "Reload the page.");
+        kept.Add(picture, bytes);
+        if (kept.Count > MaxKept)
+            kept.RemoveAt(0);
+        return bytes;
+    }
 
     public void Dispose() => open.ForEach(o => o.Slide.Dispose());
 

@@ -24,8 +24,8 @@ internal sealed class ViewerSession : IDisposable
             ListCases => cases.Value.List(progress, cancellation),
             ShowCase shown => cases.Value.Show(shown.Patient, cancellation),
             ScoreRegion region => cases.Value.Score(region),
-            RenderSlide image => slides.Render(image.Slide, slide => slide.Render(image.Level, image.Column, image.Row)),
-            RenderTile tile => slides.Render(tile.Slide, slide => slide.RenderSquare(tile.X, tile.Y, tile.Side, tile.Pixels)),
+            RenderSlide image => slides.Render(image, image.Slide, slide => slide.Render(image.Level, image.Column, image.Row)),
+            RenderTile tile => slides.Render(tile, tile.Slide, slide => slide.RenderSquare(tile.X, tile.Y, tile.Side, tile.Pixels)),
             _ => throw new ArgumentException($"Unknown question: {question.GetType().Name}.", nameof(question)),
         }, CaseBookFolder.Format);
 
