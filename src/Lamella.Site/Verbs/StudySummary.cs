@@ -94,7 +94,7 @@ internal static class StudySummary
             + $"{Range(review.MinPatients, review.MaxPatients)} for training and ";
         return (protocol.Split is CrossValidation && review.MaxPatients > 0
                 ? $"{Counted(review.MaxPatients, "patient")}: all for training, and each is tested by a fit on others (cross-validation)"
-                : $"{training}{Range(least, most)} for testing{(review.Patients.Length > 1 ? ", drawn anew for each run" : "")}")
+                : $"{training}{Range(least, most)} for testing{(review.Patients.Length > 1 ? ", drawn again for each run" : "")}")
             + (review.MinTrained < review.MinPatients
                 ? $"; updates rest on at least {Number(review.MinTrained.Value)} of the training patients, the others are for validation"
                     + (review.Withdrawn > 0 ? " or excluded" : "") : "")
