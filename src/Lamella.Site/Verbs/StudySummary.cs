@@ -90,11 +90,12 @@ internal static class StudySummary
     public static string DescribePatients(StudyProtocol protocol, StudyReview review)
     {
         var (least, most) = (review.Patients.Min(s => s.Test), review.Patients.Max(s => s.Test));
+        var isDrawnAgain = review.Patients.Length > 1 && protocol.Split is SeededSplit { Seed: null } or FoldSplit;
         var training = review.MaxPatients == 0 ? "" : $"{Counted(review.Patients.Max(s => s.Train + s.Test), "patient")}: "
             + $"{Range(review.MinPatients, review.MaxPatients)} for training and ";
         return (protocol.Split is CrossValidation && review.MaxPatients > 0
                 ? $"{Counted(review.MaxPatients, "patient")}: all for training, and each is tested by a fit on others (cross-validation)"
-                : $"{training}{Range(least, most)} for testing{(review.Patients.Length > 1 ? ", drawn again for each run" : "")}")
+                : $"{training}{Range(least, most)} for testing{(isDrawnAgain ? ", drawn again for each run" : "")}")
             + (review.MinTrained < review.MinPatients
                 ? $"; updates rest on at least {Number(review.MinTrained.Value)} of the training patients, the others are for validation"
                     + (review.Withdrawn > 0 ? " or excluded" : "") : "")
