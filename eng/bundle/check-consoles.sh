@@ -78,7 +78,7 @@ require_cases() {
 # Fails unless a process sees a socket for guests, and no key or other socket. Argument: its number.
 require_no_key_in_sight() {
   local seen
-  seen=$(find "/proc/$1/root/var/lib/lamella/" '(' -name '*key.pem' -o -name 'ledger.db' -o -type s ')' -printf '%f\n')
+  seen=$(nsenter --target "$1" --mount --root find /var/lib/lamella/ '(' -name '*key.pem' -o -name 'ledger.db' -o -type s ')' -printf '%f\n')
   [[ $seen == guest.sock ]] || web_fault "Process $1 must see one guest.sock, and sees: $seen"
 }
 

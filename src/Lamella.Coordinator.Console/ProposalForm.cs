@@ -1,6 +1,6 @@
 namespace Lamella.Coordinator.Console;
 
-/// <summary>Proposes what a person has typed. It asks back about likely slips first, because a proposal stays in the ledger.</summary>
+/// <summary>Proposes what a person has typed. It checks for likely mistakes first, because a proposal stays in the ledger.</summary>
 internal static class ProposalForm
 {
     /// <summary>Name and label of the box that confirms hospitals whom nobody has invited.</summary>
