@@ -60,6 +60,7 @@ build() {
     echo "The build failed; the whole log: $log" >&2
     exit 1
   fi
+  precompile
   if [[ $part == all ]]; then
     local other
     for other in cli bench faults fuzz bundle; do cp -p -- "$started" "$stamps/$other"; done
