@@ -6,7 +6,7 @@ namespace Lamella.Pathology;
 internal static class OverviewFile
 {
     private const int MaxSide = 1200;
-    private static readonly byte[] Ink = [70, 110, 255], Tissue = [255, 255, 255];
+    private static readonly byte[] Ink = [70, 110, 255];
 
     static OverviewFile() => VipsLibrary.Prepare();
 
@@ -24,20 +24,27 @@ internal static class OverviewFile
         using (var image = raw.Copy(interpretation: Enums.Interpretation.Srgb))
         using (var small = Reduced(image, Enums.Kernel.Linear))
             Save(store.OverviewOf(slide, isPrivate), small.JpegsaveBuffer(q: 82, keep: Enums.ForeignKeep.None));
-        var mask = new byte[picture.Width * picture.Height * 3];
-        for (int i = 0, at = 0; at < mask.Length; i++, at += 3)
-        {
-            if (tissue.Mask.Tissue[i])
-                Tissue.CopyTo(mask.AsSpan(at));
-            else if (tissue.Pen[i])
-                Ink.CopyTo(mask.AsSpan(at));
-        }
-
-        using (var raw = Image.NewFromMemory(mask, picture.Width, picture.Height, 3, Enums.BandFormat.Uchar))
-        using (var image = raw.Copy(interpretation: Enums.Interpretation.Srgb))
+        var (mask, bands) = PaintMask(tissue);
+        using (var raw = Image.NewFromMemory(mask, picture.Width, picture.Height, bands, Enums.BandFormat.Uchar))
+        using (var image = raw.Copy(interpretation: bands == 1 ? Enums.Interpretation.Bw : Enums.Interpretation.Srgb))
         using (var small = Reduced(image, Enums.Kernel.Nearest))
             Save(store.MaskOf(slide, isPrivate),
                 small.PngsaveBuffer(compression: 6, filter: Enums.ForeignPngFilter.None, keep: Enums.ForeignKeep.None));
+    }
+
+    /// <summary>Paints tissue white and ink blue. A mask without ink needs one band only, which is much faster to compress.</summary>
+    private static (byte[] Pixels, int Bands) PaintMask(TissueMap map)
+    {
+        ReadOnlySpan<bool> tissue = map.Mask.Tissue, pen = map.Pen;
+        var bands = pen.Contains(true) ? Ink.Length : 1;
+        var pixels = new byte[tissue.Length * bands];
+        for (var i = 0; i < tissue.Length; i++)
+        {
+            for (var band = 0; band < bands; band++)
+                pixels[(i * bands) + band] = tissue[i] ? byte.MaxValue : pen[i] ? Ink[band] : default;
+        }
+
+        return (pixels, bands);
     }
 
     private static Image Reduced(Image image, Enums.Kernel kernel) =>

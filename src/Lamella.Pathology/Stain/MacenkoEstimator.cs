@@ -104,12 +104,27 @@ public sealed class MacenkoEstimator
         return values;
     }
 
-    /// <summary>The quantiles at <paramref name="tail"/> from either end, nearest rank; sorts <paramref name="values"/>.</summary>
+    /// <summary>Gets the quantiles at <paramref name="tail"/> from either end, by nearest rank.</summary>
     private static (double Low, double High) Quantiles(float[] values, double tail)
     {
-        Array.Sort(values);
         var rank = (int)Math.Round(tail * (values.Length - 1));
-        return (values[rank], values[^(rank + 1)]);
+        return (-FindLargest(values, rank, sign: -1), FindLargest(values, rank, sign: 1));
+    }
+
+    /// <summary>Finds the value that has <paramref name="rank"/> others above it, among the values times a sign, without sorting.</summary>
+    private static float FindLargest(float[] values, int rank, float sign)
+    {
+        var largest = new PriorityQueue<float, float>(values[..(rank + 1)].Select(value => (sign * value, sign * value)));
+        var least = largest.Peek();
+        foreach (var value in values.AsSpan(rank + 1))
+        {
+            if (sign * value <= least)
+                continue;
+            largest.DequeueEnqueue(sign * value, sign * value);
+            least = largest.Peek();
+        }
+
+        return least;
     }
 
     /// <summary>The direction at an angle in the plane; densities below 0 count as 0.</summary>

@@ -19,25 +19,24 @@ internal static class Cuts
         var reach = Math.Min(gap, 2.0 * (width + height)) / 2;
         var side = Math.Max(1, (int)(reach / CellsPerReach));
         var (columns, rows) = ((width + side - 1) / side, (height + side - 1) / side);
-        var cells = Coarse(mask, width, height, side, columns);
+        var runs = PixelObjects.Runs(mask, width, height).Runs;
+        var cells = new bool[columns * rows];
+        foreach (var run in runs)
+            cells.AsSpan(run.Row / side * columns)[(run.Start / side)..(((run.End - 1) / side) + 1)].Fill(true);
         Dilation.Disk(cells, columns, rows, (int)Math.Floor(reach / side));
         var objects = Label(cells, columns, rows, out var count);
-        return Order(mask, width, height, (x, y) => objects[(y / side * columns) + (x / side)], count);
-    }
 
-    private static bool[] Coarse(bool[] mask, int width, int height, int side, int columns)
-    {
-        var cells = new bool[columns * ((height + side - 1) / side)];
-        for (var y = 0; y < height; y++)
+        // The cells of a run touch each other, so they belong to one object.
+        var pieces = runs.ToLookup(run => objects[(run.Row / side * columns) + (run.Start / side)]);
+        var (cuts, number) = (new ushort[mask.Length], 0);
+        foreach (var piece in pieces.OrderBy(p => p.Min(run => run.Start)).ThenBy(p => p.Min(run => run.Row)).ThenBy(p => p.Key))
         {
-            for (var x = 0; x < width; x++)
-            {
-                if (mask[(y * width) + x])
-                    cells[(y / side * columns) + (x / side)] = true;
-            }
+            number = Math.Min(number + 1, ushort.MaxValue);
+            foreach (var run in piece)
+                cuts.AsSpan((run.Row * width) + run.Start, run.End - run.Start).Fill((ushort)number);
         }
 
-        return cells;
+        return (cuts, Math.Min(count, ushort.MaxValue));
     }
 
     private static int[] Label(bool[] cells, int columns, int rows, out int count)
@@ -47,32 +46,5 @@ internal static class Cuts
         foreach (var run in runs)
             objects.AsSpan((run.Row * columns) + run.Start, run.End - run.Start).Fill(run.Object);
         return objects;
-    }
-
-    private static (ushort[] Cuts, int Count) Order(bool[] mask, int width, int height, Func<int, int, int> objectAt, int count)
-    {
-        var (left, top) = (new int[count], new int[count]);
-        Array.Fill(left, int.MaxValue);
-        Array.Fill(top, int.MaxValue);
-        Each((at, x, y) => (left[at], top[at]) = (Math.Min(left[at], x), Math.Min(top[at], y)));
-        var numbers = new ushort[count];
-        var order = Enumerable.Range(0, count).OrderBy(i => left[i]).ThenBy(i => top[i]).ToArray();
-        for (var i = 0; i < order.Length; i++)
-            numbers[order[i]] = (ushort)Math.Min(i + 1, ushort.MaxValue);
-        var cuts = new ushort[mask.Length];
-        Each((at, x, y) => cuts[(y * width) + x] = numbers[at]);
-        return (cuts, Math.Min(count, ushort.MaxValue));
-
-        void Each(Action<int, int, int> act)
-        {
-            for (var y = 0; y < height; y++)
-            {
-                for (var x = 0; x < width; x++)
-                {
-                    if (mask[(y * width) + x])
-                        act(objectAt(x, y), x, y);
-                }
-            }
-        }
     }
 }

@@ -22,8 +22,7 @@ internal sealed class OverviewStatistics
             red[level] += r;
             green[level] += g;
             blue[level] += b;
-            if (StainedPixel.IsStained(r, g, b))
-                Stained[level]++;
+            Stained[level] += StainedPixel.IsStained(r, g, b) ? 1 : 0;
         }
     }
 

@@ -31,7 +31,7 @@ internal static class PenInk
 
     /// <summary>Black: dark and without colour, where dark nuclei stay violet.</summary>
     private static bool IsBlack(byte red, byte green, byte blue) =>
-        Math.Max(red, Math.Max(green, blue)) is < 80 and var largest && largest - Math.Min(red, Math.Min(green, blue)) < 20;
+        StainedPixel.Extremes(red, green, blue) is (var lowest, < 80 and var highest) && highest - lowest < 20;
 
     /// <summary>
     /// Red: green and blue are absorbed alike and nearly wholly, and red hardly. Eosin lets half of the blue pass; blood comes near, but

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Lamella.Pathology;
 
 /// <summary>
@@ -9,11 +11,23 @@ internal static class StainedPixel
 {
     private const int MagentaRange = 20, AnyRange = 40, DarkGrey = 170;
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static bool IsStained(byte red, byte green, byte blue)
     {
-        var lowest = Math.Min(red, Math.Min(green, blue));
-        var range = Math.Max(red, Math.Max(green, blue)) - lowest;
-        return range >= AnyRange || (range >= MagentaRange && green == lowest) || Grey(red, green, blue) < DarkGrey;
+        var (lowest, highest) = Extremes(red, green, blue);
+        var range = highest - lowest;
+        return (range >= AnyRange) | ((range >= MagentaRange) & (green == lowest)) | (Grey(red, green, blue) < DarkGrey);
+    }
+
+    /// <summary>Gets the lowest and the highest of three values without a branch, which a sensor's noise makes unpredictable.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static (int Lowest, int Highest) Extremes(byte red, byte green, byte blue)
+    {
+        var below = Negative(red - green);
+        int low = green + below, high = red - below;
+        return (blue + Negative(low - blue), high - Negative(high - blue));
+
+        static int Negative(int value) => value & (value >> 31);
     }
 
     /// <summary>Grey level, 0 to 255, with the weights of ITU-R BT.601.</summary>

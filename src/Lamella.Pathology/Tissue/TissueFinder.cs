@@ -66,9 +66,10 @@ public static class TissueFinder
         for (int i = 0, at = 0; i < kinds.Length; i++, at += 3)
         {
             byte red = pixels[at], green = pixels[at + 1], blue = pixels[at + 2];
-            if (Math.Max(red, Math.Max(green, blue)) < MaxBlack)
+            var (lowest, highest) = StainedPixel.Extremes(red, green, blue);
+            if (highest < MaxBlack)
                 (kinds[i], black) = (PixelKind.Black, black + 1);
-            else if (Math.Min(red, Math.Min(green, blue)) >= SmallestWhite)
+            else if (lowest >= SmallestWhite)
                 (kinds[i], white) = (PixelKind.White, white + 1);
             else
                 pen[i] = PenInk.IsInk(red, green, blue);

@@ -1,4 +1,6 @@
 using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
+using System.Runtime.Intrinsics;
 
 namespace Lamella.Demo;
 
@@ -43,12 +45,8 @@ internal sealed class TissuePainter : IRegionPainter
         {
             PaintStroma(scratch, x, y);
             nuclei.Stamp(scratch.Block, x, y, side);
-            for (var i = 0; i < scratch.Tissue.Length; i++)
-            {
-                scratch.Block.Haematoxylin[i] *= scratch.Tissue[i];
-                scratch.Block.Eosin[i] *= scratch.Tissue[i];
-            }
-
+            Multiply(scratch.Block.Haematoxylin, scratch.Tissue);
+            Multiply(scratch.Block.Eosin, scratch.Tissue);
             var stream = new RandomStream(plan.Key + 6, ((ulong)(uint)y << 32) | (uint)x);
             scratch.Block.Expose(ref stream, plan.Depth, rgb);
         }
@@ -57,6 +55,15 @@ internal sealed class TissuePainter : IRegionPainter
         return any;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private static void Multiply(float[] values, float[] factors)
+    {
+        for (var at = 0; at < values.Length; at += Vector128<float>.Count)
+            (Vector128.Create(values, at) * Vector128.Create(factors, at)).CopyTo(values, at);
+    }
+
+    /// <summary>Paints four pixels at a time; the side of a stored tile is a multiple of 16.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void PaintStroma(Scratch scratch, int x, int y)
     {
         var side = scratch.Side;
@@ -70,16 +77,25 @@ internal sealed class TissuePainter : IRegionPainter
         clearing.AddTo(open, x, y, side, 1);
         for (var row = 0; row < side; row++)
         {
-            for (var column = 0; column < side; column++)
+            var down = Vector128.Create((y + row) * fibre.Y);
+            for (var column = 0; column < side; column += Vector128<float>.Count)
             {
                 var at = (row * side) + column;
-                var wave = StainBlock.Wave(((x + column) * fibre.X) + ((y + row) * fibre.Y) + (4 * noise[at]) + (9 * slow[at]));
-                scratch.Block.Eosin[at] = 0.30f + (0.07f * slow[at]) + (0.10f * noise[at]) + (0.06f * wave);
-                if (hospital.Ink > 0 && plan.Lesions.Cells[(x + column) / plan.Tissue.Cell, (y + row) / plan.Tissue.Cell])
-                    scratch.Block.Eosin[at] += hospital.Ink;
-                scratch.Block.Haematoxylin[at] = 0.05f + (0.03f * noise[at]);
+                Vector128<float> fine = Vector128.Create(noise, at), bent = Vector128.Create(slow, at);
+                var across = Vector128.ConvertToSingle(Vector128.CreateSequence(x + column, 1)) * fibre.X;
+                var wave = StainBlock.Wave(across + down + (4 * fine) + (9 * bent));
+                (Vector128.Create(0.30f) + (0.07f * bent) + (0.10f * fine) + (0.06f * wave)).CopyTo(scratch.Block.Eosin, at);
+                (Vector128.Create(0.05f) + (0.03f * fine)).CopyTo(scratch.Block.Haematoxylin, at);
                 // Gaps show the glass, as in ducts and fat.
-                scratch.Tissue[at] *= Math.Clamp(((0.62f - open[at] + (0.16f * noise[at])) * 12) + 0.5f, 0.03f, 1);
+                var closed = ((Vector128.Create(0.62f) - Vector128.Create(open, at) + (0.16f * fine)) * 12) + Vector128.Create(0.5f);
+                (Vector128.Create(scratch.Tissue, at) * Vector128.ClampNative(closed, Vector128.Create(0.03f), Vector128<float>.One))
+                    .CopyTo(scratch.Tissue, at);
+            }
+
+            for (var column = 0; hospital.Ink > 0 && column < side; column++)
+            {
+                if (plan.Lesions.Cells[(x + column) / plan.Tissue.Cell, (y + row) / plan.Tissue.Cell])
+                    scratch.Block.Eosin[(row * side) + column] += hospital.Ink;
             }
         }
     }

@@ -1,3 +1,6 @@
+using System.Runtime.CompilerServices;
+using System.Runtime.Intrinsics;
+
 namespace Lamella.Demo;
 
 /// <summary>
@@ -37,12 +40,20 @@ internal sealed class LatticeNoise(ulong key, int cell)
         return above + (fy * (below - above));
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void AddRow(Span<float> row, float[] line, int phase)
     {
         for (int x = 0, column = 0; x < row.Length; column++)
         {
             var step = (line[column + 1] - line[column]) / cell;
-            for (; phase < cell && x < row.Length; phase++, x++)
+            var (start, end) = (Vector128.Create(line[column]), Math.Min(row.Length, x + cell - phase));
+            for (; x + Vector128<float>.Count <= end; phase += Vector128<float>.Count, x += Vector128<float>.Count)
+            {
+                var rise = Vector128.ConvertToSingle(Vector128.CreateSequence(phase, 1)) * step;
+                (Vector128.Create<float>(row[x..]) + (start + rise)).CopyTo(row[x..]);
+            }
+
+            for (; x < end; phase++, x++)
                 row[x] += line[column] + (phase * step);
             phase = 0;
         }

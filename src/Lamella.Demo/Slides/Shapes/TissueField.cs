@@ -1,3 +1,6 @@
+using System.Runtime.CompilerServices;
+using System.Runtime.Intrinsics;
+
 namespace Lamella.Demo;
 
 /// <summary>Gives the share of tissue in each pixel, 0 to 1: a mask with soft, irregular edges. Thread-safe.</summary>
@@ -21,6 +24,8 @@ internal sealed class TissueField
     }
 
     /// <summary>Fills the share of tissue for a square; returns false if it contains no tissue.</summary>
+    /// <param name="side">A multiple of four.</param>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public bool Fill(Span<float> share, int x, int y, int side)
     {
         var (least, most) = Range(x, y, side);
@@ -35,31 +40,50 @@ internal sealed class TissueField
         share.Clear();
         coarse.AddTo(share, x, y, side, 0.6f);
         fine.AddTo(share, x, y, side, 0.4f);
-        var any = false;
+        var (above, below, band) = (new float[side], new float[side], int.MinValue);
+        Vector128<float> one = Vector128<float>.One, half = Vector128.Create(0.5f), any = Vector128<float>.Zero;
         for (var row = 0; row < side; row++)
         {
-            for (var column = 0; column < side; column++)
+            var (cell, fy) = Locate(y + row);
+            if (cell != band)
             {
-                var at = (row * side) + column;
-                var level = Soft(x + column, y + row);
+                band = cell;
+                Interpolate(above, x, band);
+                Interpolate(below, x, band + 1);
+            }
+
+            for (var column = 0; column < side; column += Vector128<float>.Count)
+            {
+                var pixels = share[((row * side) + column)..];
+                var upper = Vector128.Create(above, column);
+                var level = upper + (fy * (Vector128.Create(below, column) - upper));
                 // Add noise only at the edge, where the mask is between 0 and 1.
-                var frayed = level + (2.2f * level * (1 - level) * share[at]);
-                share[at] = Math.Clamp(((frayed - 0.5f) * gain) + 0.5f, 0, 1);
-                any |= share[at] > 0;
+                var frayed = level + (2.2f * level * (one - level) * Vector128.Create<float>(pixels));
+                var tissue = Vector128.ClampNative(((frayed - half) * gain) + half, Vector128<float>.Zero, one);
+                tissue.CopyTo(pixels);
+                any += tissue;
             }
         }
 
-        return any;
+        return any != Vector128<float>.Zero;
     }
 
-    private float Soft(int x, int y)
+    /// <summary>Gets the cell whose centre is the last before a pixel, and the pixel's distance from it in cells.</summary>
+    private (int Cell, float Fraction) Locate(int pixel)
     {
-        float fx = (x / (float)mask.Cell) - 0.5f, fy = (y / (float)mask.Cell) - 0.5f;
-        int column = (int)MathF.Floor(fx), row = (int)MathF.Floor(fy);
-        (fx, fy) = (fx - column, fy - row);
-        var above = Cell(column, row) + (fx * (Cell(column + 1, row) - Cell(column, row)));
-        var below = Cell(column, row + 1) + (fx * (Cell(column + 1, row + 1) - Cell(column, row + 1)));
-        return above + (fy * (below - above));
+        var at = (pixel / (float)mask.Cell) - 0.5f;
+        var cell = (int)MathF.Floor(at);
+        return (cell, at - cell);
+    }
+
+    /// <summary>Fills a line of pixels, from <paramref name="x"/> on, with the softened mask along a row of cells.</summary>
+    private void Interpolate(float[] line, int x, int row)
+    {
+        for (var i = 0; i < line.Length; i++)
+        {
+            var (column, fx) = Locate(x + i);
+            line[i] = Cell(column, row) + (fx * (Cell(column + 1, row) - Cell(column, row)));
+        }
     }
 
     private float Cell(int column, int row) =>

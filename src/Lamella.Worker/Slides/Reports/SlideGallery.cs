@@ -53,7 +53,8 @@ internal static class SlideGallery
             Picture(store.OverviewOf(slide.Slide, isPrivate), slide, "image/jpeg",
                 image => image.JpegsaveBuffer(q: 80, keep: Enums.ForeignKeep.None), Enums.Kernel.Lanczos3, "Tissue and tiles", tiles),
             Picture(store.MaskOf(slide.Slide, isPrivate), slide, "image/png",
-                image => image.PngsaveBuffer(palette: true, keep: Enums.ForeignKeep.None), Enums.Kernel.Nearest, "Mask", []),
+                image => image.PngsaveBuffer(filter: Enums.ForeignPngFilter.None, keep: Enums.ForeignKeep.None), Enums.Kernel.Nearest,
+                "Mask", []),
         };
     }
 
