@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Lamella.Coordinator;
 
 /// <summary>
@@ -6,6 +8,9 @@ namespace Lamella.Coordinator;
 /// </summary>
 internal sealed class FormatGuard(KnownPrograms programs, CoordinatorFolder folder, ProtocolVersion own) : ILedgerListener
 {
+    // An event's format is needed before it is appended, and again afterwards.
+    private readonly ConditionalWeakTable<LedgerEvent, LedgerFormat> formats = [];
+
     /// <summary>The formats after the first that the ledger contains, each with its study (null: the whole federation).</summary>
     private volatile ImmutableHashSet<(string? Study, int Format)> used = [];
 
@@ -14,8 +19,9 @@ internal sealed class FormatGuard(KnownPrograms programs, CoordinatorFolder fold
 
     public void OnEvent(LedgerEvent e, FederationState state, bool isNew)
     {
-        if (LedgerFormat.Of(e) is { Number: > LedgerFormat.First } format)
+        if (formats.GetValue(e, LedgerFormat.Of) is { Number: > LedgerFormat.First } format)
             used = used.Add((format.Study, format.Number));
+        formats.Remove(e);
     }
 
     /// <summary>Throws unless every site that works now still works after an event.</summary>
@@ -24,7 +30,7 @@ internal sealed class FormatGuard(KnownPrograms programs, CoordinatorFolder fold
     {
         if (e is SiteEnrolled enrolled)
             RequireReader(enrolled.Site, programs.Of(enrolled.PublicKey), state);
-        var format = LedgerFormat.Of(e);
+        var format = formats.GetValue(e, LedgerFormat.Of);
         if (format.Number == LedgerFormat.First)
             return;
         var outdated = state.Sites.Values.Where(s => !s.IsRemoved).Select(s => (s.Site, Program: programs.Of(s.PublicKey)))

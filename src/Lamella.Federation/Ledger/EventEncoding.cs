@@ -22,9 +22,17 @@ public static class EventEncoding
         TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { OrderProperties, RequireFields } },
     };
 
+    // Reading, verifying and appending an entry each need the bytes of the same event, which is immutable.
+    [ThreadStatic]
+    private static (LedgerEvent? Event, ImmutableArray<byte> Body) last;
+
     /// <summary>Gets the canonical bytes of an event.</summary>
-    public static ImmutableArray<byte> Encode(LedgerEvent e) =>
-        ImmutableCollectionsMarshal.AsImmutableArray(JsonSerializer.SerializeToUtf8Bytes(e, Options));
+    public static ImmutableArray<byte> Encode(LedgerEvent e)
+    {
+        if (!ReferenceEquals(last.Event, e))
+            last = (e, ImmutableCollectionsMarshal.AsImmutableArray(JsonSerializer.SerializeToUtf8Bytes(e, Options)));
+        return last.Body;
+    }
 
     /// <summary>Reads an event; accepts only its canonical bytes.</summary>
     /// <exception cref="LamellaException">

@@ -8,6 +8,9 @@ namespace Lamella.Site;
 /// </summary>
 public sealed record SiteCohort
 {
+    // Every round reads its cohort from the disk, and needs the same map several times.
+    private static volatile ParsedMap? lastParsed;
+
     /// <summary>Gets the name at this hospital: lower-case letters, digits and hyphens.</summary>
     public required string Name { get; init; }
 
@@ -55,7 +58,9 @@ public sealed record SiteCohort
     /// <exception cref="LamellaException">This version does not support the map (<see cref="ErrorCodes.MapInvalid"/>).</exception>
     public SiteMap ToMap()
     {
-        var map = MapReader.ParseOrThrow(MapText, MapFile);
+        if (lastParsed is not { } parsed || (parsed.Text, parsed.File) != (MapText, MapFile))
+            lastParsed = parsed = new ParsedMap(MapText, MapFile, MapReader.ParseOrThrow(MapText, MapFile));
+        var map = parsed.Map;
         if (Table is not null)
             map = map with { Tables = map.Tables.SetItem(0, map.Tables[0] with { File = Table }) };
         if (!JudgesCells)
@@ -64,4 +69,6 @@ public sealed record SiteCohort
             map = SlideStoreFolder.IsStore(Store) ? SlideStoreFolder.In(map, Store) : map with { Bags = Store };
         return MapReader.WithFullPaths(map, Folder) with { Without = [.. Exclusions.Select(e => e.Patient)] };
     }
+
+    private sealed record ParsedMap(string Text, string File, SiteMap Map);
 }

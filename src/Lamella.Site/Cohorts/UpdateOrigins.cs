@@ -10,7 +10,7 @@ public sealed class UpdateOrigins(SiteFolder folder)
 
     /// <summary>Gets whether the patients drawn from a cohort for a run are recorded.</summary>
     public bool HasDrawnPatients(RunId run, string fingerprint) =>
-        DrawnOf(run.ProtocolSha256).Any(d => d.Fingerprint == fingerprint && d.Seed == run.Seed);
+        Lines<DrawnPatients>(DrawnFile(run.ProtocolSha256)).Any(d => d.Fingerprint == fingerprint && d.Seed == run.Seed);
 
     /// <summary>Records the patients drawn from a cohort, for each seed that is not recorded yet.</summary>
     public void NoteDrawn(string protocolSha256, CohortDescription cohort)

@@ -10,6 +10,7 @@ internal sealed class WorkerJobs(SiteFolder folder, IExecutor executor, TimeProv
 
     private readonly SemaphoreSlim turn = new(1);
     private readonly ConcurrentDictionary<RunId, (int Round, int Deaths)> deaths = [];
+    private JobFolder? last;
 
     public WorkerIncidentLog Log { get; } = new(folder.WorkerLog);
 
@@ -18,11 +19,12 @@ internal sealed class WorkerJobs(SiteFolder folder, IExecutor executor, TimeProv
     public async Task<JobResult> RunAsync(SiteOrder order, RunJob spec, RoundFiles files, Action<JobProgress> progress,
         CancellationToken cancellation)
     {
-        var job = new JobFolder(folder.JobsOf(spec.Run.ProtocolSha256));
+        var place = Path.GetFullPath(folder.JobsOf(spec.Run.ProtocolSha256));
         await turn.WaitAsync(cancellation);
         try
         {
             // U2 work
+            var job = last = last?.FullName == place ? last : new JobFolder(place);
             job.LinkJob(spec, files.ByName());
             return await executor.RunAsync(job, progress, cancellation) switch
             {

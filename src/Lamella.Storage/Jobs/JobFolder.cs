@@ -51,6 +51,8 @@ public sealed partial class JobFolder(string folder)
         Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
     };
 
+    private WrittenJob? written;
+
     /// <summary>Gets the folder's full path.</summary>
     public string FullName { get; } = Path.GetFullPath(folder);
 
@@ -132,13 +134,19 @@ public sealed partial class JobFolder(string folder)
 
         // It contains the site's secret for the study.
         DurableFile.ReplacePrivate(SpecFile, stream => stream.Write(json));
+        written = new WrittenJob(json, spec);
     }
 
     /// <summary>Gets the current job's id: SHA-256 of its <c>job.json</c>.</summary>
     public string GetJobId() => Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(SpecFile)));
 
     /// <summary>Reads the current job.</summary>
-    public JobSpec ReadJob() => FormatVersion.Deserialize<JobSpec>(SpecFile, File.ReadAllBytes(SpecFile), Json);
+    public JobSpec ReadJob()
+    {
+        var json = File.ReadAllBytes(SpecFile);
+        return written is { } own && own.Json.AsSpan().SequenceEqual(json) ? own.Spec
+            : FormatVersion.Deserialize<JobSpec>(SpecFile, json, Json);
+    }
 
     /// <summary>Writes the worker's result of a job. It needs no flush: without it, the job is repeated.</summary>
     public void WriteResult(JobResult result) => Disk.RunGuarded(ResultFile, () =>
@@ -258,4 +266,7 @@ public sealed partial class JobFolder(string folder)
 
     [GeneratedRegex(@"\A[0-9a-f]{8}-[0-9]{1,20}\z")]
     private static partial Regex RunName();
+
+    /// <summary>The last job that was written here. A round reads it several times, and it need not be parsed again.</summary>
+    private sealed record WrittenJob(byte[] Json, JobSpec Spec);
 }
