@@ -2,8 +2,6 @@
 # What `./lamella test` does besides the test programs. It is sourced by tests.sh, and counted there.
 : "${root:?}" "${results:?}"
 
-export failed_checks=0 skipped_checks=
-
 # Tests flush thousands of small files, and none depends on a loss of power. In memory, studies take half the time.
 keep_temporary_files_in_memory() {
   [[ -z ${TMPDIR-} && -w /dev/shm && $(findmnt -no OPTIONS /dev/shm 2>&1) != *noexec* ]] || return 0
@@ -15,24 +13,43 @@ run_check() {
   local name=$1 status=0 log=$results/$1.log
   shift
   (cd -- "$root" && "$@") </dev/null >"$log" 2>&1 || status=$?
+  echo "$status" >"$results/$name.check.exit"
   case $status in
     0) echo "  $name: passed" >&2 ;;
-    77) skipped_checks+="$name"$'\t'"$(tail -n 1 -- "$log")"$'\n' ;;
+    77) ;;
     *)
-      failed_checks=$((failed_checks + 1))
       echo "  $name: FAILED ($log)" >&2
       tail -n 40 -- "$log"
       ;;
   esac
 }
 
-run_long_checks() {
+count_failed_checks() { cat -- "$results"/*.check.exit | grep -cvxE '0|77' || true; }
+
+# A line for each skipped check: its name, a tab, the reason.
+list_skipped_checks() {
+  local file name
+  for file in "$results"/*.check.exit; do
+    name=$(basename -- "$file" .check.exit)
+    [[ $(<"$file") != 77 ]] || printf '%s\t%s\n' "$name" "$(tail -n 1 -- "$results/$name.log")"
+  done
+}
+
+# The hospital's guide begins with the demo.
+check_guides() {
+  local scratch status=0
+  scratch=$(mktemp -d)
+  "$root/eng/guides.sh" "$scratch" || status=$?
+  rm -rf -- "$scratch"
+  return "$status"
+}
+
+run_release_checks() {
   local scratch
   # The bundle checks replace /dev.
   [[ ${TMPDIR-} != /dev/shm ]] || unset TMPDIR
   scratch=$(mktemp -d)
-  mkdir "$scratch/guides" "$scratch/tool"
-  run_check guides "$root/eng/guides.sh" "$scratch/guides"
+  mkdir "$scratch/tool"
   run_check bundles "$root/lamella" bundle-check
   run_check install-pages check_install_pages
   run_check containers "$root/lamella" bundle-check containers

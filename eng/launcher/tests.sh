@@ -1,44 +1,48 @@
-# Runs every test program under test/, two at a time, and sums up; with --all also the long checks. Raw output: artifacts/test-results/NAME.log.
+# Runs the test programs under test/, two at a time, and sums up. Raw output: artifacts/test-results/NAME.log.
+# Tests with the trait Tier=long run only with --long or --all, and those marked Explicit only with --all.
 
 results=$root/artifacts/test-results
 source "$root/eng/launcher/checks.sh"
+source "$root/eng/launcher/schedule.sh"
 
 run_all_tests() {
+  local tier=everyday budget=10 filter=(-trait- Tier=long)
+  case ${1-} in
+    --long) tier=long budget=15 filter=(-trait Tier=long) results+=/long; shift ;;
+    --all) tier=all budget= filter=(-explicit on); shift ;;
+  esac
   mkdir -p "$results"
   # One test run at a time: they would share the result files and each other's processors.
   take_lock "$root/artifacts/test.pid" "test run"
   rm -f -- "$results"/*.log "$results"/*.exit "$results"/*.xml
-
   keep_temporary_files_in_memory
-  local all=false
-  if [[ ${1-} == --all ]]; then
-    all=true
-    set -- "${@:2}" -explicit on
-  fi
+  start_clock
 
   local names=() name at_once=2
-  # The long ones first, so that none is left running alone at the end.
-  for name in Lamella.EndToEnd.Tests Lamella.Consoles.Tests Lamella.Coordinator.Tests Lamella.Pathology.Tests Lamella.Pages.Tests Lamella.Faults.Tests; do
-    [[ -d $root/test/$name ]] && names+=("$name")
+  if [[ $tier != everyday ]]; then
+    # Tests on the cluster mostly wait for its scheduler, and the guides for their programs, so they run beside the others.
+    names+=(Lamella.EndToEnd.Tests.Cluster) at_once=4
+    run_test_program Lamella.EndToEnd.Tests.Cluster Lamella.EndToEnd.Tests -trait Shard=cluster "$@" &
+    run_check demo-and-guides check_guides &
+  fi
+  for name in $(list_test_programs); do
+    [[ $tier != long ]] || has_long_tests "$name" || continue
+    names+=("$name")
+    wait_for_jobs $((at_once - 1))
+    run_test_program "$name" "$name" -trait- Shard=cluster "${filter[@]}" "$@" &
   done
-  for name in "$root"/test/*.Tests; do
-    name=${name##*/}
-    [[ " ${names[*]-} " == *" $name "* ]] || names+=("$name")
-  done
-
-  # Tests on the cluster mostly wait for its scheduler, so they run beside the others.
-  run_test_program Lamella.EndToEnd.Tests.Cluster Lamella.EndToEnd.Tests -trait Shard=cluster "$@" &
-  local cluster=$!
-  for name in "${names[@]}"; do
-    while (($(jobs -rp | grep -cvx "$cluster") >= at_once)); do sleep 0.5; done
-    run_test_program "$name" "$name" -trait- Shard=cluster "$@" &
-  done
+  if [[ $tier != long ]]; then
+    wait_for_jobs $((at_once - 1))
+    run_check lint "$root/eng/lint/lint.sh" &
+  fi
+  wait_for_jobs 0
   wait
+  write_slow_classes
   print_slowest
 
-  run_check lint "$root/eng/lint/lint.sh"
-  if $all; then run_long_checks; fi
-  sum_up Lamella.EndToEnd.Tests.Cluster "${names[@]}"
+  if [[ $tier == all ]]; then run_release_checks; fi
+  print_time "$budget"
+  sum_up "${names[@]}"
 }
 
 run_test_program() {
@@ -46,7 +50,7 @@ run_test_program() {
   shift 2
   # A test that hangs ends the program, and the end of its log names it.
   (cd -- "$root" && timeout --kill-after=1m 70m "$dotnet" exec "artifacts/bin/$program/release/$program.dll" -noColor -noLogo -longRunning 300 \
-    -result-xml "$results/$name.xml" "$@") \
+    -reporter verbose -preEnumerateTheories -result-xml "$results/$name.xml" "$@") \
     </dev/null >"$results/$name.log" 2>&1 || status=$?
   echo "$status" >"$results/$name.exit"
   echo "  $(summary_line "$name" | sed -E "s/^ +$program/$name/")" >&2
@@ -80,10 +84,10 @@ sum_up() {
     failed=$((failed + bad))
   done
 
-  failed=$((failed + failed_checks))
+  failed=$((failed + $(count_failed_checks)))
 
   local skips refused=0
-  skips=$(list_skips "$@"; printf '%s' "$skipped_checks")
+  skips=$(list_skips "$@"; list_skipped_checks)
   if [[ -n $skips ]]; then
     echo; echo "Skipped:"; show_skips <<<"$skips"
     if [[ ${CI-} == true ]]; then
@@ -103,7 +107,7 @@ sum_up() {
 
 # Each failure from its name to the line before the next test.
 print_failures() {
-  awk '/^    [^ ].* \[FAIL\]$/ { on = 1 } /^    [^ ].* \[(SKIP|PASS)\]$/ || /^  [^ ]/ || /^=== / { on = 0 } on' "$results/$1.log"
+  awk '/^    [^ ].* \[FAIL\]$/ { on = 1 } /^    [^ ].* \[(SKIP|PASS|STARTING|FINISHED)\]/ || /^  [^ ]/ || /^=== / { on = 0 } on' "$results/$1.log"
 }
 
 # A line for each skipped test: its name, a tab, the reason.
