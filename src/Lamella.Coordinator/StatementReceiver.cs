@@ -61,12 +61,7 @@ internal sealed partial class StatementReceiver
         if (statement.Seen.Index < (standing.LastSeenHead?.Index ?? -1) || ledger.GetHashAt(statement.Seen.Index) != statement.Seen.Hash)
             return Refuse(site, next, ErrorCodes.LedgerForked, "it saw another entry than this ledger has, or an earlier one than before");
         if (StatementRules.GetRejectionReason(ledger.State, statement) is { } why)
-        {
-            return StatementRules.CanBeOvertaken(ledger.State, statement)
-                ? new StatementReply(StatementReplyKind.Rejected, next, ErrorCodes.StatementInvalid, why)
-                : Refuse(site, next, ErrorCodes.StatementInvalid, RuleViolation, why);
-        }
-
+            return RefuseByRule(statement, next, why);
         if (StatementRules.IsRepeatable(statement) && paidUntil.GetValueOrDefault(site) > ledger.Now + (MaxBurst * Pause))
             return new StatementReply(StatementReplyKind.RetryLater, next, ErrorCodes.StatementInvalid,
                 "the site sent too many statements in a short time");
@@ -80,7 +75,7 @@ internal sealed partial class StatementReceiver
         }
         catch (LamellaException fault) when (fault.Code is ErrorCodes.StatementInvalid or ErrorCodes.LedgerBroken)
         {
-            return Refuse(site, next, ErrorCodes.StatementInvalid, RuleViolation, fault.Fault);
+            return RefuseByRule(statement, next, fault.Fault);
         }
         catch (LamellaException fault) when (fault.Code is ErrorCodes.SiteOutdated)
         {
@@ -101,6 +96,12 @@ internal sealed partial class StatementReceiver
         if (!recordedRejections.Contains((site, code, kind)) && !ledger.IsGathered(refused))
             ledger.Append(refused);
     }
+
+    /// <summary>Rejects a statement that a rule forbids, and records a breach unless an honest site can make such a statement.</summary>
+    private StatementReply RefuseByRule(SiteStatement statement, long next, string reason) =>
+        StatementRules.CanBeOvertaken(ledger.State with { Time = ledger.Now }, statement)
+            ? new StatementReply(StatementReplyKind.Rejected, next, ErrorCodes.StatementInvalid, reason)
+            : Refuse(statement.Site, next, ErrorCodes.StatementInvalid, RuleViolation, reason);
 
     /// <param name="code">Stable code.</param>
     /// <param name="kind">The kind of reason, without text from the sender.</param>

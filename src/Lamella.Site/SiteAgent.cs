@@ -127,7 +127,10 @@ public sealed class SiteAgent
     {
         if (reply.Kind != StatementReplyKind.Rejected || Unsent is not [var first, ..] || first.Statement.Number != number)
             return;
-        statements.RecordRejection(first.Statement, reply.Reason);
+
+        // Nobody needs a warning if the site's own ledger shows that the statement came too late.
+        if (!StatementRules.CanBeOvertaken(copy.State, first.Statement))
+            statements.RecordRejection(first.Statement, reply.Reason);
 
         // A hospital's no is valid at this site in any case; the next tick sends it again.
         if (ledger.EndsApproval(first.Statement))

@@ -29,5 +29,6 @@ public class FaultRunsTests
     [InlineData(5441)]
     [InlineData(6867)]
     [InlineData(9401)]
+    [InlineData(122519)]
     public void What_was_found_once_is_not_found_again(ulong seed) => Assert.Empty(FaultRuns.Run(seed).Violations);
 }

@@ -140,6 +140,34 @@ public class NamedScenarioTests
     }
 
     [Fact]
+    public void A_site_whose_failure_and_update_both_arrive_after_their_round_is_not_accused()
+    {
+        var (hasBegun, waiting) = (false, new List<Type>());
+        var played = new Played(Played.Of(rounds: 3, quorum: 3), federation => e =>
+        {
+            if (hasBegun || e is not SiteStarted { Round: 2 } started || started.Site != B)
+                return;
+            var (site, disk) = (federation.SiteOf(B), federation.Coordinator.Disk);
+            (hasBegun, site.WorkFails) = (true, true);
+
+            // The site fails once and then succeeds, while the coordinator can store neither statement.
+            federation.Time.After(TimeSpan.Zero, () => disk.IsFull = true);
+            federation.Time.After(TimeSpan.FromMinutes(1), () => site.WorkFails = false);
+            federation.Time.After(TimeSpan.FromMinutes(10), () =>
+            {
+                waiting.AddRange(site.Agent!.Unsent.Select(s => s.Statement.GetType()));
+                federation.Network.Cut(B, federation.Time.Now + TimeSpan.FromHours(2));
+                disk.IsFull = false;
+            });
+        });
+        Assert.Equal([typeof(WorkFailed), typeof(UpdateSubmitted)], waiting);
+        Assert.Contains(played.Events.SkipWhile(e => e is not RoundClosed { Round: 2 }), e => e is WorkFailed { Round: 2 });
+        Assert.Equal([1], played.RoundsOf(B));
+        Assert.Empty(played.Events.OfType<StatementRefused>());
+        Assert.Null(played.Federation.SiteOf(B).Agent!.LastRejection);
+    }
+
+    [Fact]
     public void Two_studies_at_once_give_the_same_bytes_as_each_alone()
     {
         var (first, second) = (Played.Study("first", 4, 4), Played.Study("second", 5, 4));

@@ -5,28 +5,29 @@ public class PlantedBugTests
 {
     private const int Seeds = 400;
 
-    private static readonly Dictionary<string, PlantedBug> Bugs = new()
+    /// <summary>Each bug, with a seed that finds it.</summary>
+    private static readonly Dictionary<string, (int Seed, PlantedBug Bug)> Bugs = new()
     {
-        ["an append returns before it is durable"] = new() { ForgetsLastAppend = true },
-        ["a site commits its state apart from its update"] = new() { CommitsStateApart = true },
-        ["a site keeps nothing when it commits"] = new() { CommitsNothing = true },
-        ["an update is counted twice after a restart"] = new()
+        ["an append returns before it is durable"] = (2, new() { ForgetsLastAppend = true }),
+        ["a site commits its state apart from its update"] = (2, new() { CommitsStateApart = true }),
+        ["a site keeps nothing when it commits"] = (1, new() { CommitsNothing = true }),
+        ["an update is counted twice after a restart"] = (3, new()
         {
             Do = (jobs, job, plan, run, restarted) =>
                 jobs.Execute(job, plan, restarted && job is AggregateRound ? Counting(run, c => c.Add(c[0])) : run)
-        },
-        ["updates are summed in another order"] = new()
+        }),
+        ["updates are summed in another order"] = (75, new()
         {
             Do = (jobs, job, plan, run, _) => jobs.Execute(job, plan, job is AggregateRound ? Counting(run, c => [.. c.Reverse()]) : run)
-        },
+        }),
         ["every update is found valid"] =
-            new() { Do = (jobs, job, plan, run, _) => job is JudgeUpdate ? new UpdateValid(1) : jobs.Execute(job, plan, run) },
-        ["quorum is read before updates are judged"] = new() { Rules = new WrongRules { ClosesOnSubmitted = true } },
-        ["a late update is dropped"] = new() { Rules = new WrongRules { DropsLate = true } },
-        ["a short run is called complete"] = new() { Rules = new WrongRules { CallsAllComplete = true } },
-        ["a site that revoked is invited"] = new() { Rules = new WrongRules { InvitesAll = true } },
-        ["a run that waits cannot go on"] = new() { Machine = Without(RunPhase.Waiting, RunStep.Continue) },
-        ["late words are no longer heard"] = new() { Machine = Without(RunPhase.Ended, RunStep.SubmitLate) },
+            (144, new() { Do = (jobs, job, plan, run, _) => job is JudgeUpdate ? new UpdateValid(1) : jobs.Execute(job, plan, run) }),
+        ["quorum is read before updates are judged"] = (1, new() { Rules = new WrongRules { ClosesOnSubmitted = true } }),
+        ["a late update is dropped"] = (11, new() { Rules = new WrongRules { DropsLate = true } }),
+        ["a short run is called complete"] = (5, new() { Rules = new WrongRules { CallsAllComplete = true } }),
+        ["a site that revoked is invited"] = (5, new() { Rules = new WrongRules { InvitesAll = true } }),
+        ["a run that waits cannot go on"] = (2, new() { Machine = Without(RunPhase.Waiting, RunStep.Continue) }),
+        ["late words are no longer heard"] = (61, new() { Machine = Without(RunPhase.Ended, RunStep.SubmitLate) }),
     };
 
     public static TheoryData<string> Names => [.. Bugs.Keys];
@@ -35,9 +36,12 @@ public class PlantedBugTests
     [MemberData(nameof(Names))]
     public void A_planted_bug_is_found(string name)
     {
-        var found = ParallelEnumerable.Range(1, Seeds)
-            .Any(seed => FaultRuns.Run(FaultScenario.Draw((ulong)seed), Bugs[name]).Violations.Count > 0);
-        Assert.True(found, $"{Seeds} seeds do not find that {name}.");
+        var (pinned, bug) = Bugs[name];
+        var seed = Enumerable.Range(1, Seeds).Prepend(pinned)
+            .FirstOrDefault(seed => FaultRuns.Run(FaultScenario.Draw((ulong)seed), bug).Violations.Count > 0);
+        Assert.True(seed > 0, $"{Seeds} seeds do not find that {name}.");
+        if (seed != pinned)
+            TestContext.Current.AddWarning($"Seed {pinned} no longer finds that {name}. Pin seed {seed}, which saves the search.");
     }
 
     private static RunState Counting(RunState run, Func<ImmutableArray<CountedUpdate>, ImmutableArray<CountedUpdate>> change) =>

@@ -41,8 +41,8 @@ internal sealed record FaultScenario
         return new FaultScenario { Seed = seed, Studies = studies, Sites = sites, Faults = faults };
     }
 
-    /// <summary>The same federation with nothing happening to it.</summary>
-    public FaultScenario Undisturbed() => this with { Faults = [] };
+    /// <summary>The same federation with nothing happening to it. Only its models are read, so it stops when its runs end.</summary>
+    public FaultScenario Undisturbed() => this with { Faults = [], FaultsEnd = TimeSpan.Zero, Settle = TimeSpan.Zero };
 
     /// <summary>Draws a study without masks.</summary>
     public static StudyProtocol DrawStudy(ref RandomStream random, ulong seed, int index, List<SiteId> sites)

@@ -5,17 +5,27 @@ namespace Lamella.Faults;
 /// <summary><c>faults run|replay</c>: whole federations in virtual time, with everything happening to them that can.</summary>
 internal static class FaultsVerb
 {
+    /// <summary>Fresh seeds start above those that tests and people commonly run.</summary>
+    private const int MinFreshSeed = 1_000_000;
+
     private static readonly Option<bool> Masks =
         new("--masks") { Description = "Masks every study, and adds the faults that end an attempt." };
 
     public static Command Run()
     {
-        var seeds = new Option<string>("--seeds") { Description = "Seeds, A..B.", Required = true };
-        var command = new Command("run", "Runs seeds and says what does not hold.") { seeds, Masks };
+        var seeds = new Option<string?>("--seeds") { Description = "Seeds, A..B." };
+        var fresh = new Option<int?>("--fresh") { Description = "Runs so many seeds from a random start, and prints their range." };
+        var command = new Command("run", "Runs seeds and says what does not hold.") { seeds, fresh, Masks };
         command.SetAction(parsed =>
         {
-            var (first, last) = Range(parsed.GetRequiredValue(seeds));
             var isMasked = parsed.GetValue(Masks);
+            var (first, last) = (parsed.GetValue(seeds), parsed.GetValue(fresh)) switch
+            {
+                ({ } range, null) => Range(range),
+                (null, { } count) => DrawRange(count, isMasked),
+                _ => throw new LamellaException(ErrorCodes.UsageWrong, "The command needs exactly one of --seeds and --fresh.",
+                    "Write --seeds 1..1000 for these seeds, or --fresh 1000 for new ones."),
+            };
             var kinds = isMasked ? [.. Enum.GetValues<FaultKind>()] : FaultScenario.PlainKinds;
             var reports = ParallelEnumerable.Range(0, checked((int)(last - first + 1)))
                 .Select(i => RunSeed(first + (ulong)i, isMasked)).ToList();
@@ -54,6 +64,17 @@ internal static class FaultsVerb
 
     private static FaultReport RunSeed(ulong seed, bool isMasked, Action<TimeSpan, string>? tell = null) =>
         isMasked ? FaultRuns.RunMasked(seed, tell) : FaultRuns.Run(seed, tell);
+
+    /// <summary>Draws a range, and prints it before any seed runs, so that an interrupted run can be repeated too.</summary>
+    private static (ulong First, ulong Last) DrawRange(int count, bool isMasked)
+    {
+        if (count < 1)
+            throw new LamellaException(ErrorCodes.UsageWrong, $"--fresh {count} is too few seeds.", "Write it as --fresh 1000.");
+        var first = (ulong)RandomNumberGenerator.GetInt32(MinFreshSeed, int.MaxValue);
+        var last = first + (ulong)count - 1;
+        Console.WriteLine($"To repeat these seeds: ./lamella faults run --seeds {first}..{last}{(isMasked ? " --masks" : "")}");
+        return (first, last);
+    }
 
     private static (ulong First, ulong Last) Range(string text)
     {

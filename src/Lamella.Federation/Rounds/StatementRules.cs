@@ -11,50 +11,77 @@ public static class StatementRules
 
     /// <summary>Gets the reason to reject a statement; null if it may be added.</summary>
     /// <param name="state">The federation before the statement.</param>
-    public static string? GetRejectionReason(FederationState state, SiteStatement e) => e switch
-    {
-        StudyApproved x => GetRejectionReason(state, x),
-        StudyRefused x => TooLong(x.RefusedBy, x.Reason)
-            ?? (Answer(state, x.Study, x.Site) is StudyRefused or ApprovalRevoked ? "the site has already rejected the study" : null),
-        ApprovalRevoked x =>
-            TooLong(x.RevokedBy, x.Reason) ?? (Answer(state, x.Study, x.Site) is StudyApproved ? null : "there is no approval to revoke"),
-        DataChecked x => TooLong(x.Code)
-            ?? (state.Studies.GetValueOrDefault(x.Study)?.Checks.GetValueOrDefault(x.Site) is { } last
-                && (last.Code, last.TrainingPatients) == (x.Code, x.TrainingPatients) ? "the last check found the same" : null),
-        HeadSeen x => HasRunEndedSince(state, x) ? null : "no run has ended since the site last confirmed a head",
-        MaskKeyOffered x =>
-            state.Studies.GetValueOrDefault(x.Study)?.UseOf(x.Site).LastAttempt >= x.Attempt ? "the site has already offered a key" : null,
-        WorkFailed x => TooLong(x.Code) ?? GetRejectionReason(state, x.Run, x.Round, x.Site),
-        UpdateSubmitted x => GetRejectionReason(state, x.Run, x.Round, x.Site),
-        _ => null,
-    };
+    public static string? GetRejectionReason(FederationState state, SiteStatement e) => GetBreach(state, e) ?? GetRepetition(state, e);
 
     /// <summary>
-    /// Gets whether an honest site can make a statement that is rejected: after a crash or a restore, before it has read that the ledger
-    /// has it, or while a new attempt begins.
+    /// Gets whether a statement is rejected for a reason that an honest site may not have known when it signed: the statement repeats one
+    /// that the site has forgotten in a restore, or it waited while its round closed, its attempt ended, or its study or approval ended.
     /// </summary>
-    public static bool CanBeOvertaken(FederationState state, SiteStatement e) => e is HeadSeen or ApprovalRevoked or MaskKeyOffered
-        || (((e as UpdateSubmitted)?.Run ?? (e as WorkFailed)?.Run) is { } run && state.Runs.GetValueOrDefault(run)?.Masks?.Attempt > 1);
+    public static bool CanBeOvertaken(FederationState state, SiteStatement e) => e switch
+    {
+        ModelScored x => state.Runs.GetValueOrDefault(x.Run) is { } run
+            && (run.ScoreOf(x.Site, x.Arm) is not null || HasLapsed(state, state.StudyOf(x.Run), x.Site)),
+        TilesReviewed x => state.Studies.GetValueOrDefault(x.Run.ProtocolSha256) is { } study
+            && (study.TileReviews.ContainsKey(x.Site) || HasLapsed(state, study, x.Site)),
+        _ when GetBreach(state, e) is null => GetRepetition(state, e) is not null,
+        _ => ((e as UpdateSubmitted)?.Run ?? (e as WorkFailed)?.Run) is { } id && state.Runs.GetValueOrDefault(id)?.Masks?.Attempt > 1,
+    };
 
     /// <summary>Gets whether a site can repeat such a statement without limit, so that only a rate limit helps.</summary>
     public static bool IsRepeatable(SiteStatement e) => e is StudyApproved or StudyRefused or ApprovalRevoked or DataChecked or WorkFailed;
 
-    private static string? GetRejectionReason(FederationState state, StudyApproved e) => TooLong(e.Approver, e.Role)
-        ?? (state.Studies.GetValueOrDefault(e.Study) is { } study && (e.Metrics.Length > study.Proposal.Metrics.Length
-            || e.Metrics.Except(study.Proposal.Metrics).Any()) ? "it approves figures that the study does not request" : null);
+    /// <summary>Gets what is wrong with a statement whenever it arrives; null for nothing.</summary>
+    private static string? GetBreach(FederationState state, SiteStatement e) => e switch
+    {
+        StudyApproved x => TooLong(x.Approver, x.Role) ?? ValidateMetrics(state, x),
+        StudyRefused x => TooLong(x.RefusedBy, x.Reason),
+        ApprovalRevoked x => TooLong(x.RevokedBy, x.Reason),
+        DataChecked x => TooLong(x.Code),
+        WorkFailed x => TooLong(x.Code) ?? ValidateRound(state, x.Run, x.Round),
+        UpdateSubmitted x => ValidateRound(state, x.Run, x.Round),
+        _ => null,
+    };
+
+    /// <summary>Gets why the ledger no longer needs a statement; null if it does.</summary>
+    private static string? GetRepetition(FederationState state, SiteStatement e) => e switch
+    {
+        StudyRefused x => Answer(state, x.Study, x.Site) is StudyRefused or ApprovalRevoked
+            ? "the site has already rejected the study" : null,
+        ApprovalRevoked x => Answer(state, x.Study, x.Site) is StudyApproved ? null : "there is no approval to revoke",
+        DataChecked x => state.Studies.GetValueOrDefault(x.Study)?.Checks.GetValueOrDefault(x.Site) is { } last
+            && (last.Code, last.TrainingPatients) == (x.Code, x.TrainingPatients) ? "the last check found the same" : null,
+        HeadSeen x => HasRunEndedSince(state, x) ? null : "no run has ended since the site last confirmed a head",
+        MaskKeyOffered x =>
+            state.Studies.GetValueOrDefault(x.Study)?.UseOf(x.Site).LastAttempt >= x.Attempt ? "the site has already offered a key" : null,
+        WorkFailed x => GetRepetition(state, x.Run, x.Round, x.Site),
+        UpdateSubmitted x => GetRepetition(state, x.Run, x.Round, x.Site),
+        _ => null,
+    };
 
     /// <summary>Validates a late statement: a site makes one for each closed round in which it was selected.</summary>
-    private static string? GetRejectionReason(FederationState state, RunId id, int round, SiteId site)
+    private static string? GetRepetition(FederationState state, RunId id, int round, SiteId site)
     {
         if (state.Runs.GetValueOrDefault(id) is not { } run)
             return null;
         if (run.CurrentRound is { } current && current.Round == round && current.Sites.TryGetValue(site, out var open)
             && open.Stage is SiteStage.Invited or SiteStage.Started or SiteStage.Failed)
             return null;
-        return round > Math.Max(run.CurrentRound?.Round ?? run.Round, run.Masks?.HighestRound ?? int.MinValue) ? "the round does not exist"
-            : run.LastLateRounds.TryGetValue(site,
-                out var last) && round <= last ? "the site has already made a statement about that round" : null;
+        return run.LastLateRounds.TryGetValue(site, out var last) && round <= last
+            ? "the site has already made a statement about that round" : null;
     }
+
+    private static string? ValidateMetrics(FederationState state, StudyApproved e) =>
+        state.Studies.GetValueOrDefault(e.Study) is { } study && (e.Metrics.Length > study.Proposal.Metrics.Length
+            || e.Metrics.Except(study.Proposal.Metrics).Any()) ? "it approves figures that the study does not request" : null;
+
+    private static string? ValidateRound(FederationState state, RunId id, int round) => state.Runs.GetValueOrDefault(id) is { } run
+        && round > Math.Max(run.CurrentRound?.Round ?? run.Round, run.Masks?.HighestRound ?? int.MinValue)
+            ? "the round does not exist" : null;
+
+    /// <summary>Gets whether a site has approved a study, and time or other people have ended that approval.</summary>
+    private static bool HasLapsed(FederationState state, StudyState study, SiteId site) =>
+        study.Answers.GetValueOrDefault(site) is StudyApproved
+        && (study.Cancellation is not null || study.ApprovalOf(site, state.Time) is null);
 
     private static SiteStatement? Answer(FederationState state, string study, SiteId site) =>
         state.Studies.GetValueOrDefault(study)?.Answers.GetValueOrDefault(site);

@@ -14,10 +14,24 @@ public class FaultsTests
     }
 
     [Fact]
-    public async Task Seeds_that_are_no_range_are_refused_with_the_form_to_write()
+    public async Task Fresh_seeds_are_printed_as_a_range_that_repeats_them()
     {
-        var (exit, _, errors) = await LamellaProcess.RunFaultsAsync("run", "--seeds", "9..1");
+        var (_, output, _) = await LamellaProcess.RunFaultsAsync("run", "--fresh", "2");
+        var lines = output.Split('\n');
+        var range = lines[0].Split("--seeds ")[1].Split("..").Select(ulong.Parse).ToList();
+        Assert.Equal(range[0] + 1, range[1]);
+        Assert.StartsWith("2 seeds, ", lines[^2]);
+    }
+
+    [Theory]
+    [InlineData("run --seeds 9..1", "--seeds 1..1000")]
+    [InlineData("run --fresh 0", "--fresh 1000")]
+    [InlineData("run --seeds 1..2 --fresh 2", "exactly one of --seeds and --fresh")]
+    [InlineData("run", "exactly one of --seeds and --fresh")]
+    public async Task A_wrong_choice_of_seeds_is_refused_with_the_form_to_write(string command, string advice)
+    {
+        var (exit, _, errors) = await LamellaProcess.RunFaultsAsync(command.Split(' '));
         Assert.NotEqual(0, exit);
-        Assert.Contains("--seeds 1..1000", errors);
+        Assert.Contains(advice, errors);
     }
 }

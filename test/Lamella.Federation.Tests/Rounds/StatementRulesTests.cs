@@ -11,13 +11,13 @@ public class StatementRulesTests
     public void Only_an_approval_is_revoked_and_a_refusal_is_said_once()
     {
         told.Begin(B);
-        Refused(Revocation("first"));
+        Overtaken(Revocation("first"));
         Taken(Refusal("no"));
-        Refused(Refusal("no, again"));
-        Refused(Revocation("and again"));
+        Overtaken(Refusal("no, again"));
+        Overtaken(Revocation("and again"));
         Taken(told.Approval(A));
         Taken(Revocation("moved"));
-        Refused(Revocation("moved, again"));
+        Overtaken(Revocation("moved, again"));
     }
 
     [Fact]
@@ -38,7 +38,7 @@ public class StatementRulesTests
     {
         told.Begin();
         Taken(Check("LML2003"));
-        Refused(Check("LML2003"));
+        Overtaken(Check("LML2003"));
         Taken(Check(""));
     }
 
@@ -46,13 +46,13 @@ public class StatementRulesTests
     public void A_head_is_named_once_for_each_run_that_ended()
     {
         told.Begin(A, B, C);
-        Refused(Head());
+        Overtaken(Head());
         told.Tell(new RunOpened(told.Run, Model, []));
         told.Go(1, A, B, C);
         told.Go(2, A, B, C);
         told.Tell(new RunEnded(told.Run, RunStatus.Completed, told.Stand.Model, ""));
         Taken(Head());
-        Refused(Head());
+        Overtaken(Head());
     }
 
     [Fact]
@@ -63,9 +63,25 @@ public class StatementRulesTests
         told.Ask(1);
         Taken(told.Update(A, 1));
         Taken(told.Update(A, 1));
-        Refused(told.Update(A, 1));
-        Refused(new WorkFailed(A, told.Next(A), ToldHead, told.Run, 1, "LML6003", false));
+        Overtaken(told.Update(A, 1));
+        Overtaken(new WorkFailed(A, told.Next(A), ToldHead, told.Run, 1, "LML6003", false));
         Refused(told.Update(A, 7));
+    }
+
+    [Fact]
+    public void Figures_are_overtaken_when_the_approval_expires_or_the_study_is_cancelled()
+    {
+        told.Begin(B);
+        bool IsOvertaken(SiteId site, long time) => StatementRules.CanBeOvertaken(told.State with { Time = time },
+            new ModelScored(site, told.Next(site), ToldHead, told.Run, ArmNames.Federated, Model, 0, "too few", [], null, null));
+        var end = told.State.Time + 1_000_000;
+        Taken(told.Approval(A) with { Expires = end });
+        Assert.Equal([false, true, false], [IsOvertaken(A, end - 1), IsOvertaken(A, end), IsOvertaken(B, end)]);
+
+        told.Tell(new StudyCancelled(told.Study, "Dr Test", "enough"));
+
+        // Site C has never approved.
+        Assert.Equal([true, false], [IsOvertaken(B, end), IsOvertaken(C, end)]);
     }
 
     private Head ToldHead => told.State.Head;
@@ -81,12 +97,17 @@ public class StatementRulesTests
     private void Taken(SiteStatement statement)
     {
         Assert.Null(StatementRules.GetRejectionReason(told.State, statement));
+        Assert.False(StatementRules.CanBeOvertaken(told.State, statement));
         told.Tell(statement);
     }
 
+    /// <summary>Requires that the statement is rejected, but not as a breach of the rules.</summary>
+    private void Overtaken(SiteStatement statement) => Refused(statement, isBreach: false);
+
     /// <summary>Requires that the statement is rejected when new, and accepted in an old ledger.</summary>
-    private void Refused(SiteStatement statement)
+    private void Refused(SiteStatement statement, bool isBreach = true)
     {
+        Assert.Equal(!isBreach, StatementRules.CanBeOvertaken(told.State, statement));
         Assert.NotNull(StatementRules.GetRejectionReason(told.State, statement));
         _ = told.State.Apply(statement, told.State.Time, told.State.Head);
     }
