@@ -9,7 +9,7 @@ public sealed class LargeSlideTests : FolderTests
     private const double MaxMegabytes = 1500;
 
     [Fact]
-    public async Task Peak_memory_stays_under_a_bound()
+    public async Task The_peak_memory_of_the_worker_stays_under_a_bound()
     {
         Directory.CreateDirectory(PathOf("slides"));
         var built = Stopwatch.GetTimestamp();
@@ -19,17 +19,20 @@ public sealed class LargeSlideTests : FolderTests
 
         using var extraction = LamellaProcess.Start("slides", "extract", LamellaCommand.Unconfined,
             PathOf("slides"), "--out", PathOf("store"), "--json");
-        var peak = 0.0;
-        await extraction.RunUntilAsync(() =>
-        {
-            peak = Math.Max(peak, extraction.PeakMegabytes() ?? 0);
-            return false;
-        });
+        var memory = new WorkerMemory(extraction.Id);
+        await Eventually.HoldsAsync(
+            () =>
+            {
+                memory.Sample();
+                return extraction.HasExited;
+            },
+            LamellaProcess.Longest);
 
         var (exit, output, errors) = await extraction.WaitAsync();
         Assert.True(exit == 0, errors);
+        var peak = memory.PeakMegabytes ?? throw new InvalidOperationException("No worker of the command was seen.");
         var tiles = JsonDocument.Parse(output).RootElement.GetProperty("summary").GetProperty("tiles").GetInt32();
-        TestContext.Current.SendDiagnosticMessage($"60,000 x 60,000 px: {tiles} tiles, peak {peak:F0} MB, "
+        TestContext.Current.SendDiagnosticMessage($"60,000 x 60,000 px: {tiles} tiles, worker's peak {peak:F0} MB, "
             + $"{Stopwatch.GetElapsedTime(started).TotalSeconds:F1} s (built in {Stopwatch.GetElapsedTime(built, started).TotalSeconds:F1} "
             + $"s, {new FileInfo(PathOf("slides", "large.tif")).Length / 1e6:F0} MB)");
         // Islands of 3,000 px every 12,000 px: 25 of them, each about 12 x 12 tiles of 224 px.
