@@ -134,7 +134,7 @@ public sealed class SlurmCluster : IDisposable
         }
 
         guard.StandardInput.Close();
-        if (!guard.WaitForExit(TimeSpan.FromMinutes(1)))
+        if (!guard.WaitForExit(Eventually.Longest))
             guard.Kill(entireProcessTree: true);
         guard.Dispose();
     }

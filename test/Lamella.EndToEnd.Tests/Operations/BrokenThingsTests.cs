@@ -1,8 +1,8 @@
 namespace Lamella.EndToEnd.Tests;
 
 /// <summary>
-/// An administrator at night: ten things are broken one by one; exit code, status, log and metrics each name it within 30 s. A test
-/// advances the clocks by 20 s, the time between two checks.
+/// An administrator at night: ten things are broken one by one; exit code, status, log and metrics each name it by the next check.
+/// A test advances the clocks by 20 s, the time between two checks.
 /// <code>
 /// broken                          looked at     check      code                 log and metrics
 /// site killed                     site          running    NotRunning           the site has neither any more: the coordinator logs
@@ -57,8 +57,7 @@ public sealed class BrokenThingsTests : IAsyncDisposable
             (exit, finding.GetProperty("check").GetString(), finding.GetProperty("code").GetString()));
         await Assert.ThrowsCodeAsync(ErrorCodes.NotRunning, () => Monitoring.AskAsync(SiteVerb.Create(), "status", folder));
         await Assert.ThrowsCodeAsync(ErrorCodes.NotRunning, () => MetricsOfSiteAsync(folder));
-        await Eventually.HoldsAsync(
-            () => federation.Coordinator.Log.Any(m => m.Number == SiteLost && m.Message.Contains("beta")), Monitoring.Bound);
+        await Eventually.HoldsAsync(() => federation.Coordinator.Log.Any(m => m.Number == SiteLost && m.Message.Contains("beta")));
         Assert.Equal(0, (await scrape.MetricsAsync())["lamella_site_connected{site=\"beta\"}"]);
     }
 

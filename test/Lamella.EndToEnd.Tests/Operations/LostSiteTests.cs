@@ -20,7 +20,9 @@ public class LostSiteTests
                 Optimiser = new OptimiserSpec { Kind = OptimiserKind.Sgd, LearningRate = 0.1 }
             }
         };
-        await using var federation = new NetworkFederation(study) { Metrics = "127.0.0.1:0" };
+
+        // The coordinator's clock stands still, so nothing below can wait for a timer of the coordinator.
+        await using var federation = new NetworkFederation(study) { Metrics = "127.0.0.1:0", Time = new ManualTime() };
         var started = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         federation.OnEvent = e =>
         {
@@ -34,7 +36,7 @@ public class LostSiteTests
         Assert.Equal(HealthVerdict.Pass, await VerdictAsync(federation, "sites"));
 
         await federation.StopSiteAsync("beta");
-        await Eventually.HoldsAsync(() => federation.Coordinator.Log.Any(m => m.Number == Lost), TimeSpan.FromSeconds(1));
+        await Eventually.HoldsAsync(() => federation.Coordinator.Log.Any(m => m.Number == Lost));
         Assert.Equal(LogLevel.Warning, federation.Coordinator.Log.Single(m => m.Number == Lost).Level);
         var seen = await scrape.MetricsAsync();
         Assert.Equal((0, 1, 2), (seen["lamella_site_connected{site=\"beta\"}"], seen["lamella_site_connected{site=\"alpha\"}"],

@@ -11,9 +11,6 @@ namespace Lamella.EndToEnd.Tests;
 internal sealed class Monitoring(Func<Command> program, string folder, ManualTime time,
     Func<IReadOnlyList<(LogLevel Level, int Number, string Message)>> log, Func<Task<Dictionary<string, double>>> metrics)
 {
-    /// <summary>Within this time every channel names what is broken.</summary>
-    public static readonly TimeSpan Bound = TimeSpan.FromSeconds(30);
-
     /// <summary>Between two looks of the programs at their own health.</summary>
     public static readonly TimeSpan Beat = TimeSpan.FromSeconds(20);
 
@@ -31,7 +28,7 @@ internal sealed class Monitoring(Func<Command> program, string folder, ManualTim
 
     /// <summary>Until a check passes.</summary>
     public Task PassesAsync(string check) =>
-        Eventually.HoldsAsync(() => HasAsync("health", "findings", check, "", HealthVerdict.Pass), Bound);
+        Eventually.HoldsAsync(() => HasAsync("health", "findings", check, "", HealthVerdict.Pass));
 
     /// <summary>Until all four channels name a problem. The clock moves by one beat, which is the longest that any of them waits.</summary>
     /// <param name="word">What the log says of it beside the check and its code; empty: nothing.</param>
@@ -47,12 +44,8 @@ internal sealed class Monitoring(Func<Command> program, string folder, ManualTim
         await HoldsAsync("metrics", async () =>
             (await metrics()).GetValueOrDefault($"lamella_health{{check=\"{check}\",code=\"{code}\"}}") == number);
 
-        async Task HoldsAsync(string channel, Func<Task<bool>> holds)
-        {
-            var took = await Eventually.HoldsAsync(holds, Bound,
-                () => $"The {channel} does not name {check} {code}. Log:\n{string.Join('\n', log())}");
-            TestContext.Current.TestOutputHelper?.WriteLine($"{check} {code}: {channel} after {took.TotalSeconds:0.0} s");
-        }
+        Task<TimeSpan> HoldsAsync(string channel, Func<Task<bool>> holds) => Eventually.HoldsAsync(holds,
+            otherwise: () => $"The {channel} does not name {check} {code}. Log:\n{string.Join('\n', log())}");
     }
 
     /// <summary>Until a problem is solved in the log and the metrics too, with the next beat.</summary>
@@ -60,13 +53,13 @@ internal sealed class Monitoring(Func<Command> program, string folder, ManualTim
     {
         await PassesAsync(check);
         time.Advance(Beat);
-        await Eventually.HoldsAsync(() => log().Any(m => m.Number == Solved && m.Message.Contains(check)), Bound);
+        await Eventually.HoldsAsync(() => log().Any(m => m.Number == Solved && m.Message.Contains(check)));
         await MeasuresAsync(check, 0);
     }
 
     /// <summary>Until the metrics have a value for a check.</summary>
     public Task MeasuresAsync(string check, double value, string code = "") => Eventually.HoldsAsync(async () =>
-        (await metrics()).TryGetValue($"lamella_health{{check=\"{check}\",code=\"{code}\"}}", out var found) && found == value, Bound);
+        (await metrics()).TryGetValue($"lamella_health{{check=\"{check}\",code=\"{code}\"}}", out var found) && found == value);
 
     private async Task<bool> HasAsync(string verb, string list, string check, string code, HealthVerdict verdict) =>
         (await AskAsync(program(), verb, folder)).Result.GetProperty(list).EnumerateArray().Any(f =>

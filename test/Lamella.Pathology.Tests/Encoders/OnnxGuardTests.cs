@@ -263,21 +263,13 @@ public sealed class OnnxGuardTests : FolderTests
     }
 
     [Fact]
-    public void A_real_encoder_passes_quickly()
+    public void A_real_encoder_passes_without_a_copy_of_its_weights()
     {
         var model = OnnxGuard.Read(SharedData.Require("backbone", "squeezenet1_1_features.onnx"));
         OnnxGuard.Inspect(model, "m");
-        // The quickest of some looks: a busy machine makes single ones slow.
-        var (facts, milliseconds) = (OnnxGuard.Inspect(model, "m"), double.MaxValue);
-        for (var look = 0; look < 10; look++)
-        {
-            var start = Stopwatch.GetTimestamp();
-            facts = OnnxGuard.Inspect(model, "m");
-            milliseconds = Math.Min(milliseconds, Stopwatch.GetElapsedTime(start).TotalMilliseconds);
-        }
-
-        TestContext.Current.SendDiagnosticMessage($"{facts} in {milliseconds:F2} ms");
-        Assert.InRange(milliseconds, 0, 500);
+        var before = GC.GetAllocatedBytesForCurrentThread();
+        var facts = OnnxGuard.Inspect(model, "m");
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, model.Length / 20);
         Assert.InRange(facts.Nodes, 50, 200);
     }
 

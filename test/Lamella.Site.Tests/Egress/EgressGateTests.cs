@@ -8,7 +8,6 @@ namespace Lamella.Site.Tests;
 public sealed class EgressGateTests : FolderTests
 {
     private const int Approved = 1000;
-    private static readonly TimeSpan Longest = TimeSpan.FromSeconds(30);
     private readonly TcpListener coordinator = new(IPAddress.Loopback, 0);
     private readonly LedgerBuilder ledger = new("test", Me, Other);
     private readonly string study;
@@ -149,7 +148,7 @@ public sealed class EgressGateTests : FolderTests
         await File.WriteAllBytesAsync(path, content ?? new byte[64]);
 
         await Assert.ThrowsCodeAsync(ErrorCodes.EgressRefused, () => gate.UploadAsync(update, path, default)
-            .WaitAsync(Longest));
+            .WaitAsync(Eventually.Longest));
         var line = EgressLog.Read(EgressLog.OpenText(PathOf("egress.log"))).Last();
         Assert.Equal((EgressRecord.BlockedPrefix + "update", 0L), (line.Kind, line.Bytes));
         Assert.Contains(why, line.About);

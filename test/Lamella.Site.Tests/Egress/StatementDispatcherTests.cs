@@ -16,12 +16,11 @@ public sealed class StatementDispatcherTests
         var update = new UpdateSubmitted(Me, 1, new Head(-1, LedgerHash.Zero), Run, 1, LedgerBuilder.CreateBlobName("base"),
             LedgerBuilder.CreateBlobName("update"), 1 << 20, 80, 0, 10, null, null, 0, 64);
         var statement = SignedStatement.Sign(update, SimulatedSignatures.SignerOf("north"));
-        using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(1));
-        while (!again.Task.IsCompleted)
+        await Eventually.HoldsAsync(() =>
         {
             dispatcher.Send(statement);
-            await Task.Delay(TimeSpan.FromMilliseconds(1), limit.Token);
-        }
+            return again.Task.IsCompleted;
+        });
 
         Assert.Equal(ErrorCodes.DiskFull, faults.Judge(SiteFaults.Sending).Code);
 

@@ -7,8 +7,6 @@ public abstract class ExecutorConformance
 {
     private const long MaxMemoryGrowth = 64 << 20;
 
-    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1);
-
     [Fact]
     public async Task A_job_gives_its_result_and_its_steps_in_order_and_again_the_same()
     {
@@ -134,7 +132,7 @@ public abstract class ExecutorConformance
         Action<JobProgress>? progress = null) =>
         Assert.IsType<JobCompleted>(await Bounded(executor.RunAsync(job, progress ?? (_ => { }), default))).Result.Update;
 
-    private static Task<JobOutcome> Bounded(Task<JobOutcome> end) => end.WaitAsync(Timeout);
+    private static Task<JobOutcome> Bounded(Task<JobOutcome> end) => end.WaitAsync(Eventually.Longest);
 
     private static IEnumerable<string> Committed(JobFolder job) =>
         Directory.Exists(job.StateFolder) ? Directory.EnumerateDirectories(job.StateFolder, "round-*", SearchOption.AllDirectories) : [];

@@ -11,6 +11,9 @@ public sealed class DoctorLineTests : IAsyncDisposable
     private readonly SmallFederation study = new();
     private readonly NetworkFederation federation;
 
+    /// <summary>The clock of the doctor's timeouts.</summary>
+    private readonly ManualTime patience = new();
+
     public DoctorLineTests() => federation = new NetworkFederation(study);
 
     public static TheoryData<int, HealthVerdict> Clocks => new()
@@ -134,9 +137,14 @@ public sealed class DoctorLineTests : IAsyncDisposable
     {
         using var silent = new TcpListener(IPAddress.Loopback, 0);
         silent.Start();
-        var findings = await LookAsync(null, null, $"127.0.0.1:{((IPEndPoint)silent.LocalEndpoint).Port}",
-            longest: TimeSpan.FromSeconds(1));
-        Assert.Contains("No answer within", FaultOf(findings, "tls").Found);
+        var looking = LookAsync(null, null, $"127.0.0.1:{((IPEndPoint)silent.LocalEndpoint).Port}");
+        using var greeted = await AcceptGreetingAsync(silent).WaitAsync(Eventually.Longest);
+        await Eventually.HoldsAsync(() =>
+        {
+            patience.Advance(SiteDoctor.DefaultTimeout);
+            return looking.IsCompleted;
+        });
+        Assert.Contains("No answer within", FaultOf(await looking, "tls").Found);
     }
 
     [Fact]
@@ -170,9 +178,21 @@ public sealed class DoctorLineTests : IAsyncDisposable
         return SiteIdentity.ReadCoordinator(federation.PathOf("beta", "identity")).Authority;
     }
 
+    /// <summary>Accepts connections until one begins a handshake; earlier checks only connect.</summary>
+    private static async Task<Socket> AcceptGreetingAsync(TcpListener listener)
+    {
+        while (true)
+        {
+            var socket = await listener.AcceptSocketAsync();
+            if (await socket.ReceiveAsync(new byte[1]) > 0)
+                return socket;
+            socket.Dispose();
+        }
+    }
+
     private Task<IReadOnlyList<HealthFinding>> LookAsync(X509Certificate2? authority, Uri? proxy, string? address = null,
-        TimeProvider? time = null, TimeSpan? longest = null) =>
-        new SiteDoctor(TimeProvider.System, longest ?? SiteDoctor.DefaultTimeout).RunAsync(
+        TimeProvider? time = null) =>
+        new SiteDoctor(patience, SiteDoctor.DefaultTimeout).RunAsync(
             DoctorChecks.CreateConnectionChecks(new CoordinatorProbe(address ?? federation.Settings.PublicAddress, proxy, authority),
                 proxy is not null, time ?? TimeProvider.System), default);
 }

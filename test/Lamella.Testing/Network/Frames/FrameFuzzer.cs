@@ -11,7 +11,6 @@ namespace Lamella.Testing;
 public sealed class FrameFuzzer(SiteIdentity identity, Func<Head> head) : IDisposable
 {
     private const int Calls = 6;
-    private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(30);
 
     private readonly SeedFrames seeds = new(identity);
     private readonly SemaphoreSlim line = new(1);
@@ -53,7 +52,7 @@ public sealed class FrameFuzzer(SiteIdentity identity, Func<Head> head) : IDispo
     private async Task ThrowOneAsync(CallInvoker calls, ulong seed, long number, FrameTally tally)
     {
         var random = new RandomStream(seed, "mallory", "hostile-frames", (ulong)number);
-        using var patience = new CancellationTokenSource(CallTimeout);
+        using var patience = new CancellationTokenSource(Eventually.Longest);
         var options = new CallOptions(cancellationToken: patience.Token);
         var (method, call) = (number % Calls) switch
         {
