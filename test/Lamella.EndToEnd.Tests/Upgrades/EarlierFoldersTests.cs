@@ -12,8 +12,10 @@ public sealed class EarlierFoldersTests
     public async Task A_study_that_was_interrupted_goes_on_to_its_end()
     {
         using var folders = new ReleaseFolders(Archive, writtenIn: "/hospital");
+        await using var federation = folders.Install();
 
-        var run = await folders.FinishAsync("small", "fetched");
+        await federation.StartAsync();
+        var run = await federation.FinishAsync("small", "fetched");
 
         Assert.Equal(("completed", 40), (run.GetProperty("status").GetString(), run.GetProperty("round").GetInt32()));
 

@@ -8,20 +8,21 @@ public sealed class ReleasedStoreTests
     public async Task Extraction_keeps_every_bag_and_the_study_ends_in_the_same_model_under_its_approvals(string release)
     {
         using var folders = new ReleaseFolders(release);
+        var isReal = release == ReleaseFolders.Latest;
         var bags = folders.HashFiles("store", "bags");
 
         // The first extraction finds the slides moved, the second finds them in their place.
-        Assert.Equal((0, 6), await ExtractAsync(folders));
+        Assert.Equal((0, 6), await (isReal ? RunExtractionAsync(folders) : ExtractAsync(folders)));
         Assert.Equal((0, 6), await ExtractAsync(folders));
         Assert.Equal(bags, folders.HashFiles("store", "bags"));
 
         // Both sites approved a cohort with this store. Nobody approves again.
-        var run = await folders.FinishAsync("tables", "continued");
+        await using var federation = folders.Install();
+        await (isReal ? federation.StartProcessesAsync() : federation.StartAsync());
+        var run = await federation.FinishAsync("tables", "continued");
 
         Assert.Equal("completed", run.GetProperty("status").GetString());
-
-        // Another processor than the recording one may round differently.
-        Assert.Equal(ReadModel(folders.PathOf("fetched")), ReadModel(folders.PathOf("continued")), (a, b) => Math.Abs(a - b) < 1e-5);
+        federation.AssertModelOfRelease("continued");
     }
 
     [Theory]
@@ -36,15 +37,21 @@ public sealed class ReleasedStoreTests
         Assert.Equal((1, 5), await ExtractAsync(folders));
     }
 
-    private static async Task<(int Made, int Kept)> ExtractAsync(ReleaseFolders folders)
+    private static async Task<(int Made, int Kept)> RunExtractionAsync(ReleaseFolders folders)
     {
         var summary = JsonElement.Parse(await DeployedConsortium.DoAsync(folders.Extraction)).GetProperty("summary");
         return (summary.GetProperty("made").GetInt32(), summary.GetProperty("kept").GetInt32());
     }
 
-    private static float[] ReadModel(string results)
+    /// <summary>Does the job of the same command in the test's process.</summary>
+    private static async Task<(int Made, int Kept)> ExtractAsync(ReleaseFolders folders)
     {
-        using var file = File.OpenRead(Path.Combine(results, "models", "federated-FedAvg-seed1.safetensors"));
-        return Safetensors.Read(file, UpdateLayout.ShapeOf(ResultsProtocol.Read(results)).Manifest, "The model");
+        var arguments = new Cli.SlideArguments();
+        var parsed = arguments.AddTo(new System.CommandLine.Command("extract")).Parse(folders.ExtractionInputs);
+        Assert.Empty(parsed.Errors);
+        await using var executor = new InProcessExecutor();
+        var report = await new WorkerQuestions(executor, folders.PathOf()).AskAsync(arguments.Job(parsed, folders.PathOf("store")),
+            result => result.Slides?.Deserialize<SlidesExtracted>(), progress: null, CancellationToken.None);
+        return (report.Summary.Made, report.Summary.Kept);
     }
 }

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Lets a release write a small folder of each kind, and packs them as RELEASE.tar.gz beside this script, where the tests find them.
 #   test/Lamella.EndToEnd.Tests/Upgrades/record.sh RELEASE [PROGRAM]
-# PROGRAM is the lamella of that release; default: this tree's. Needs bubblewrap, openssl and xxd.
+# PROGRAM is the lamella of that release; default: this tree's. Needs bubblewrap, curl, jq, openssl and xxd.
 set -euo pipefail
 here=$(dirname -- "$(readlink -f -- "${BASH_SOURCE[0]}")")
 release=$1
@@ -16,6 +16,9 @@ if [[ ${3:-} != inside ]]; then
   exit
 fi
 
+# shellcheck source-path=SCRIPTDIR
+source "$here/record-consoles.sh"
+
 sites=(north south)
 address=127.0.0.1:17443
 
@@ -29,7 +32,7 @@ await() {
   done
 }
 
-# Every key follows from its name, as in ReleaseFolders.cs, so the archive needs none that is secret.
+# Every key follows from its name, as in ReleasedFederation.cs, so the archive needs none that is secret.
 write_key() {
   mkdir -p -- "$(dirname -- "$2")"
   printf 'lamella test key %s' "$1" | openssl dgst -sha256 -binary >"$2"
@@ -43,6 +46,24 @@ write_signing_key() {
   chmod 600 "$2"
 }
 
+# Puts the mask key of a study's first attempt where the site would store a random one. The file names its own inode and time of birth.
+write_mask_key() {
+  local inode seconds nanoseconds identity
+  write_key "masks of $1" "$2"
+  IFS=. read -r inode seconds nanoseconds < <(stat -c %i.%.9W -- "$2")
+  identity=$(printf '%08x%016x%016x' "$((10#$nanoseconds))" "$seconds" "$inode" | grep -o .. | tac | tr -d '\n')
+  mask_keys[$1]=$(base64 <"$2")
+  printf '{"identity":"%s","record":{"attempt":1,"secret":"%s"}}' "$identity" "${mask_keys[$1]}" >"$2"
+}
+
+write_table() {
+  awk -v site="$1" 'BEGIN {
+    print "patient,scanned,part,label,a,b"
+    for (n = 1; n <= 60; n++)
+      printf "alder-%03d,%d,%s,%d,%.3f,%.3f\n", n, n <= 6, n % 3 ? "train" : "test", n % 2, n % 2 + sin(7 * n + site), cos(3 * n + site)
+  }' >"${sites[$1]}.csv"
+}
+
 write_data() {
   "$program" slides build --out painted --slides 6 --size 256 --tile-size 128
   mv painted/slides slides
@@ -52,11 +73,7 @@ write_data() {
   for i in "${!sites[@]}"; do
     sed "s/SITE/${sites[i]}/" "$here/inputs/map.yaml" >"${sites[i]}.map.yaml"
     cat "${sites[i]}.map.yaml" - <<<'where: {scanned: ["1"]}' >"tiles/${sites[i]}.map.yaml"
-    awk -v site="$i" 'BEGIN {
-      print "patient,scanned,part,label,a,b"
-      for (n = 1; n <= 60; n++)
-        printf "alder-%03d,%d,%s,%d,%.3f,%.3f\n", n, n <= 6, n % 3 ? "train" : "test", n % 2, n % 2 + sin(7 * n + site), cos(3 * n + site)
-    }' >"${sites[i]}.csv"
+    write_table "$i"
   done
 }
 
@@ -88,42 +105,109 @@ join_site() {
 
 approve() {
   local consent=()
-  "$program" site cohort add "$1" all --map "/srv/$1.map.yaml"
-  await "$program" site check "$1" tables --cohort all
+  await "$program" site check "$1" "$2" --cohort all
   if offers --dossier site approve; then
-    consent=(--yes --dossier "$("$program" site review "$1" tables --cohort all --out "dossier-$1" | sed -n 1p)")
+    consent=(--yes --dossier "$("$program" site review "$1" "$2" --cohort all --out "dossier-$1-$2" | sed -n 1p)")
   fi
-  "$program" site approve "$1" tables --cohort all --by "steward of $1" --role "data steward" "${consent[@]}"
+  "$program" site approve "$1" "$2" --cohort all --by "steward of $1" --role "data steward" "${consent[@]}"
 }
 
-# The archive gets the folders as they are in round 5, and the results that the release makes of them.
-write_federation() {
+# Starts a coordinator and its sites in the present folder, until the shell exits.
+start_federation() {
   running=()
-  trap 'kill -KILL "${running[@]}"' EXIT
+  trap 'kill -KILL "${running[@]}"; wait 2>/dev/null' EXIT
   "$program" coordinator init hub --federation test --address "$address" --listen "$address"
   write_signing_key coordinator hub/ledger.key.pem
   start coordinator hub
   await grep -q "listens on" hub.log
-  for site in "${sites[@]}"; do join_site "$site"; done
-  "$program" study propose tables.yaml --at hub --purpose "a test" --by test
-  study=$("$program" study status tables --at hub --json | grep -oE '[0-9a-f]{64}' | sed -n 1p)
   for site in "${sites[@]}"; do
-    if offers --draws-of simulate; then write_key "draws of $site" "$site/studies/$study.secret"; fi
+    join_site "$site"
     start site "$site"
   done
-  for site in "${sites[@]}"; do approve "$site"; done
-  await compgen -G 'north/jobs/*/out/state/*/round-[5-9]-*'
+  for site in "${sites[@]}"; do
+    await grep -q "Connected to the coordinator" "$site.log"
+    "$program" site cohort add "$site" all --map "$PWD/$site.map.yaml"
+  done
+}
+
+# Proposes a study, and sets the variable study to its hash: NAME ARGUMENTS...
+propose() {
+  "$program" study propose "${@:2}" --at hub --purpose "a test" --by test
+  study=$("$program" study status "$1" --at hub --json | grep -oE '[0-9a-f]{64}' | sed -n 1p)
+  offers --draws-of simulate || return 0
+  for site in "${sites[@]}"; do write_key "draws of $site" "$site/studies/$study.secret"; done
+}
+
+# Packs the folders as they are now, and then fetches the results that the release makes of them.
+pack_and_finish() {
   kill -STOP "${running[@]}"
   # A worker may still write its round; tar then exits with 1.
   await tar -cf folders.tar --exclude='*.pem' --exclude='*.sock' --exclude='*.pid' --exclude='*-shm' hub "${sites[@]}"
   kill -CONT "${running[@]}"
-  "$program" study watch tables --at hub
-  "$program" study fetch tables --at hub --out fetched
+  "$program" study watch "$1" --at hub
+  "$program" study fetch "$1" --at hub --out fetched
 }
+
+count_updates() { grep -c '"kind":"update"' north/egress.log || true; }
+
+has_sent() { (($(count_updates) >= $1)); }
+
+# The archive gets the folders as they are in round 5.
+write_federation() (
+  start_federation
+  propose tables tables.yaml
+  for site in "${sites[@]}"; do approve "$site" tables; done
+  await compgen -G 'north/jobs/*/out/state/*/round-[5-9]-*'
+  pack_and_finish tables
+)
+
+# Three hospitals have spent some of their privacy budget on a study that was cancelled, and are in the middle of a masked one.
+write_masked_federation() (
+  local -A mask_keys
+  sites=(north south west)
+  mkdir masked
+  cd masked
+  cp -- "$here/inputs/masked.yaml" .
+  for i in "${!sites[@]}"; do
+    write_table "$i"
+    sed -e "s/SITE/${sites[i]}/" -e '/store/d' "$here/inputs/map.yaml" >"${sites[i]}.map.yaml"
+  done
+  start_federation
+  write_accounts coordinator hub researcher
+  write_accounts site north steward
+
+  propose private masked.yaml --set study=private 'privacy={epsilon: 5}'
+  for site in "${sites[@]}"; do approve "$site" private; done
+  await has_sent 2
+  kill -STOP "${running[-1]}"
+  "$program" study cancel private --at hub --reason "enough" --by test
+  kill -CONT "${running[-1]}"
+
+  propose masked masked.yaml
+  for site in "${sites[@]}"; do
+    # The site must have heard of the cancellation, on which it deletes mask keys.
+    await "$program" site check "$site" masked --cohort all
+    write_mask_key "$site" "$site/studies/$study.masks"
+  done
+  sent=$(count_updates)
+  for site in "${sites[@]}"; do approve "$site" masked; done
+  await has_sent $((sent + 3))
+  pack_and_finish masked
+
+  mkdir -p packed/masked
+  tar -xf folders.tar -C packed/masked
+  for site in "${sites[@]}"; do
+    jq -e --arg key "${mask_keys[$site]}" '.record.secret == $key' "packed/masked/$site/studies/$study.masks"
+    "$program" site policy "$site" | grep -oP 'has spent is \K[0-9.]+' >"packed/masked/$site.spent"
+  done
+  cp --parents -t packed/masked fetched/models/* fetched/protocol.yaml masked.yaml ./*.csv ./*.map.yaml
+  tar -rf ../folders.tar -C packed masked
+)
 
 write_data
 write_store
 "$program" simulate tiles.yaml --data . --out simulated
 write_federation
+if offers console site; then write_masked_federation; fi
 tar -rf folders.tar slides store tiles simulated fetched contract.json ./*.csv ./*.yaml
 gzip -9n <folders.tar >"$here/$release.tar.gz"

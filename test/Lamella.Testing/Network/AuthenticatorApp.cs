@@ -1,9 +1,9 @@
 using System.Buffers.Binary;
 
-namespace Lamella.Consoles.Tests;
+namespace Lamella.Testing;
 
 /// <summary>Computes the codes of RFC 6238, as a phone does.</summary>
-internal static class AuthenticatorApp
+public static class AuthenticatorApp
 {
     /// <param name="key">The key in base 32, as a page shows it.</param>
     /// <param name="later">Steps of 30 seconds from now; a console accepts neighbouring ones.</param>
