@@ -1,32 +1,78 @@
 #!/usr/bin/env bash
-# Trains every sample study, and prints the SHA-256 of each model: the bytes must not change when the code is rearranged.
-#   eng/model-hashes.sh FOLDER | diff eng/model-hashes.txt -
-# The six models of idc also depend on the processor, by their encoder: compare them with those of the earlier program (LAMELLA) on one machine.
+# Trains the sample studies with this tree's program and with the last release, and fails unless every model has the same bytes.
+#   eng/model-hashes.sh FOLDER
+# Both train on this machine, because the bytes depend on the processor. Exit code 77 means that the data or the release's commit is absent.
 # FOLDER takes what is built and trained. The data lie in LAMELLA_DATA. LAMELLA names another program than this tree's.
+# LAMELLA_RELEASE names a built program of the release; otherwise the release is built once, under artifacts/.
 set -euo pipefail
 root=$(cd -- "$(dirname -- "$(readlink -f -- "${BASH_SOURCE[0]}")")/.." && pwd)
-out=$(mkdir -p -- "$1" && cd -- "$1" && pwd)
+top=$(mkdir -p -- "$1" && cd -- "$1" && pwd)
 data=${LAMELLA_DATA:-$root/../shared/data}
-lamella=(${LAMELLA:-$root/lamella})
+commit=bd54bbb8
+checkout=$root/artifacts/release-$commit
 cd -- "$root"
+
+for part in tabular/flamby/fed_tcga_brca mil/musk1.csv idc backbone/squeezenet1_1_features.onnx; do
+  [[ -e $data/$part ]] || { echo "real data is absent: $part"; exit 77; }
+done
+
+if [[ -z ${LAMELLA_RELEASE-} && ! -d $checkout ]]; then
+  git cat-file -e "$commit^{commit}" 2>/dev/null || { echo "the release's commit $commit is absent"; exit 77; }
+  rm -rf -- "$checkout.part"
+  mkdir -p -- "$checkout.part"
+  git archive "$commit" | tar -x -C "$checkout.part"
+  mv -- "$checkout.part" "$checkout"
+fi
 
 run() { "${lamella[@]}" "$@" >>"$out/log" 2>&1 || { tail -n 5 "$out/log" >&2; exit 1; }; }
 
 simulate() {
-  local study=$1 from=$2
-  shift 2
-  run simulate "samples/$study.yaml" --data "$from" --out "$out/$study" "$@"
-  (cd "$out" && find "$study" -name '*.safetensors' -not -path '*/passport/*' | LC_ALL=C sort | xargs sha256sum)
+  local name=$1 study=$2 from=$3
+  shift 3
+  run simulate "samples/$study.yaml" --data "$from" --out "$out/$name" "$@"
+  (cd "$out" && find "$name" -name '*.safetensors' -not -path '*/passport/*' | LC_ALL=C sort | xargs -r sha256sum) | grep . ||
+    { echo "No model was written to $out/$name." >&2; exit 1; }
 }
 
-simulate tcga-brca "$data/tabular/flamby/fed_tcga_brca" --seed 42
-simulate camelyon16 "$data/tabular" --seed 42
-simulate camelyon16-small "$data/tabular" --seed 42
+# Secret weights and noise follow from each site's secret for the protocol, so both programs get the same secrets.
+simulate_protected() {
+  local name=$1 study=$2 hash map site
+  set -- --set 'baselines={local: false, ensemble: false, pooled: false}' "${@:3}"
+  run study check "samples/$study.yaml" "$@"
+  hash=$(awk '$1 == "sha256" { hash = $2 } END { print hash }' "$out/log")
+  for map in samples/tcga-brca/*.map.yaml; do
+    site=$(basename -- "$map" .map.yaml)
+    mkdir -p -- "$out/draws/$site/studies"
+    printf '%-32s' "secret of $site" >"$out/draws/$site/studies/$hash.secret"
+  done
+  simulate "$name" "$study" "$data/tabular/flamby/fed_tcga_brca" --seed 42 --draws-of "$out/draws" "$@"
+}
 
-run bags import --table "$data/mil/musk1.csv" --divide-by 100 --out "$out/musk-bags"
-simulate musk1 "$out/musk-bags" --seed 0 1
+train() {
+  out=$top/$1
+  lamella=("${@:2}")
+  # A finished simulation is not trained again, so earlier results would hide a change.
+  rm -rf -- "$out"
+  mkdir -- "$out"
 
-run bags make --tiles "$data/idc" --index "$data/idc/index.csv" --encoder "$data/backbone/squeezenet1_1_features.onnx" --mpp 4 \
-  --label-column label --positive-share 0.25 --carry id_block --out "$out/idc-bags"
-simulate idc "$out/idc-bags" --seed 42
+  simulate tcga-brca tcga-brca "$data/tabular/flamby/fed_tcga_brca" --seed 42
+  simulate camelyon16 camelyon16 "$data/tabular" --seed 42
+  simulate camelyon16-small camelyon16-small "$data/tabular" --seed 42
 
+  simulate_protected masked tcga-brca-regression 'secureAggregation={blur: off}' training.rounds=6 \
+    'strategies=[{kind: lbfgs, ridge: 10}, {kind: fedavg}]'
+  simulate_protected blurred tcga-brca-regression 'secureAggregation={blur: on}'
+  simulate_protected private tcga-brca-regression 'privacy={epsilon: 5, cuts: [365, 730, 1460, 2920]}'
+
+  run bags import --table "$data/mil/musk1.csv" --divide-by 100 --out "$out/musk-bags"
+  simulate musk1 musk1 "$out/musk-bags" --seed 0 1 --set training.rounds=2
+
+  run bags make --tiles "$data/idc" --index "$data/idc/index.csv" --encoder "$data/backbone/squeezenet1_1_features.onnx" --mpp 4 \
+    --label-column label --positive-share 0.25 --carry id_block --out "$out/idc-bags"
+  simulate idc idc "$out/idc-bags" --seed 42 --set training.rounds=2
+}
+
+train release ${LAMELLA_RELEASE:-"$checkout/lamella"} >"$top/release.txt"
+train current ${LAMELLA:-"$root/lamella"} >"$top/current.txt"
+diff -- "$top/release.txt" "$top/current.txt" || { echo "These models differ from those of release $commit."; exit 1; }
+echo "$(wc -l <"$top/current.txt") models have the same bytes as those of release $commit."
