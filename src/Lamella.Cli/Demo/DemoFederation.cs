@@ -55,7 +55,9 @@ internal sealed class DemoFederation : IAsyncDisposable
     /// <summary>Does what a site's staff do for a proposed study: adds the cohort, checks the study, reviews it, and approves it.</summary>
     /// <param name="by">Who approves.</param>
     /// <param name="role">The approver's role.</param>
-    public async Task ApproveAsync(StudyProtocol study, SiteId site, string data, string by, string role, CancellationToken cancellation)
+    /// <param name="map">The site's map, if it is not in <paramref name="data"/>.</param>
+    public async Task ApproveAsync(StudyProtocol study, SiteId site, string data, string by, string role, CancellationToken cancellation,
+        string? map = null)
     {
         var place = PlaceOf(site);
         using var client = SiteVerb.Ask(place);
@@ -66,7 +68,8 @@ internal sealed class DemoFederation : IAsyncDisposable
         if (asked.WhyNot is null)
             return;
         Func<CancellationToken, string[], Task<string>> type = IsFirst(site) ? terminal.ShowAsync : DemoTerminal.DoAsync;
-        await type(cancellation, ["site", "cohort", "add", place, Cohort, "--map", Path.Combine(data, "map.yaml")]);
+        string[] source = map is null ? ["--map", Path.Combine(data, "map.yaml")] : ["--map", map, "--data", data];
+        await type(cancellation, ["site", "cohort", "add", place, Cohort, .. source]);
         await type(cancellation, ["site", "check", place, study.Study, "--cohort", Cohort]);
         var read = (await type(cancellation, ["site", "review", place, study.Study, "--cohort", Cohort, "--out",
             Path.Combine(folder.Dossiers, site.Value, study.Study == protocol.Study ? "" : study.Study)])).Split('\n')[0];
