@@ -1,6 +1,9 @@
 using System.Diagnostics;
 using Lamella.Bench;
 
+if (args is [StudiesCommand.Name, .. var rest])
+    return await StudiesCommand.RunAsync(rest);
+
 var known = Benchmarks.All.ToDictionary(b => b.Name);
 BenchmarkOptions options;
 try
@@ -17,6 +20,7 @@ if (options.ListOnly)
 {
     foreach (var benchmark in Benchmarks.All)
         Console.WriteLine($"{benchmark.Name,-12} {benchmark.Summary}");
+    Console.WriteLine($"{StudiesCommand.Name,-12} {StudiesCommand.Summary}");
     return 0;
 }
 

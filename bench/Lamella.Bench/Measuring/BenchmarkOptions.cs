@@ -45,7 +45,8 @@ internal sealed record BenchmarkOptions(IReadOnlyList<string> Names, string? Jso
                     break;
                 default:
                     throw new ArgumentException($"'{arguments[i]}' is neither a benchmark nor an option.\n"
-                        + $"usage: lamella bench [NAME ...] [--json FILE] [--list]\noptions of real-size: {RealSizeOptions.Usage}\n"
+                        + $"usage: lamella bench [NAME ...] [--json FILE] [--list]\n       {StudiesOptions.Usage}\n"
+                        + $"options of real-size: {RealSizeOptions.Usage}\n"
                         + $"benchmarks: {string.Join(", ", known)}");
             }
         }

@@ -1,0 +1,52 @@
+namespace Lamella.Bench;
+
+/// <summary>A report's headline beside the figures recomputed from the predictions.</summary>
+/// <param name="Answer">The report's answer in words.</param>
+/// <param name="Headline">The figure of that answer; null if it has no figure.</param>
+/// <param name="Reproduced">The headline's value, recomputed as the report defines it.</param>
+/// <param name="Recomputed">The figure over all tested patients; null if it is undefined.</param>
+internal sealed record ReportCheck(string Answer, Figure? Headline, double? Reproduced, Figure? Recomputed, PatientGroup Cohort)
+{
+    /// <summary>Gets the name of the metric.</summary>
+    public string Metric { get; init; } = "";
+
+    /// <summary>Gets the primary model; null in a study with one model.</summary>
+    public string? Model { get; init; }
+
+    /// <param name="results">The folder with the report.</param>
+    /// <param name="simulated">The folder of a simulation with the same models; for a simulated study, the same folder.</param>
+    /// <exception cref="InvalidDataException">Files are missing, or the two folders have different models.</exception>
+    public static ReportCheck Read(string results, string simulated)
+    {
+        var (reported, replayed) = (ReadOutcome(results), ReadOutcome(simulated));
+        var runs = GetFederatedRuns(replayed);
+        if (!GetFederatedRuns(reported).Select(run => run.ModelSha256).ToHashSet().SetEquals(runs.Select(run => run.ModelSha256)))
+            throw new InvalidDataException("The simulation with the sites' draws trained other models than the sites.");
+        var (page, predictions) = (FirstPage.Read(results), TestPredictions.Read(simulated, runs));
+        var cohort = FirstPage.Read(simulated).Cohort ?? throw new InvalidDataException("The report does not count its patients.");
+        var overAll = predictions.ComputeOverAll();
+
+        // The headline is the mean over the hospitals that have a comparison with their own model, or the figure over all patients.
+        var basis = new[] { predictions.ComputeMeanOver(GetComparedHospitals(reported.Comparisons)), overAll }.OfType<Figure>().ToList();
+        var source = basis.Find(figure => AgreementRule.IsSameFigure(figure.Value, page.Value)) ?? basis.FirstOrDefault();
+        var headline = page.Value is { } value ? new Figure(value, source?.Group ?? new PatientGroup(0, 0)) : null;
+        return new ReportCheck(page.Answer, headline, source?.Value, overAll, cohort)
+        {
+            Metric = ReportFormat.Metric(reported.Comparisons.Metric),
+            Model = reported.Comparisons.Model,
+        };
+    }
+
+    private static StudyOutcome ReadOutcome(string folder) =>
+        StudyFiles.Read(folder) ?? throw new InvalidDataException($"{folder} has no finished study.");
+
+    /// <summary>Gets the runs of the first strategy, which the summary describes.</summary>
+    private static List<RunResult> GetFederatedRuns(StudyOutcome outcome) =>
+        [.. outcome.Results.Runs.Where(run => run.Arm == ArmNames.Federated).GroupBy(run => run.Strategy).Take(1).SelectMany(runs => runs)];
+
+    private static HashSet<string> GetComparedHospitals(StudyComparisons comparisons) =>
+    [
+        .. comparisons.Comparisons.Where(c => c is { Against: StudyComparisons.OwnModel, IsOutOfMean: null })
+            .Select(c => ScopeNames.SiteOf(c.Scope ?? "")).OfType<string>(),
+    ];
+}

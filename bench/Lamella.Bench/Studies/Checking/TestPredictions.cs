@@ -1,0 +1,26 @@
+namespace Lamella.Bench;
+
+/// <summary>The predictions of a study's federated models for their test patients. Only scores of the same model are compared.</summary>
+/// <param name="models">The rows of each model: there is one model for each seed and fold.</param>
+internal sealed class TestPredictions(IReadOnlyList<IReadOnlyList<PredictionRow>> models)
+{
+    /// <summary>Reads the predictions of the given runs from the output folder of a simulation.</summary>
+    public static TestPredictions Read(string folder, IEnumerable<RunResult> runs) => new(
+    [
+        .. from run in runs
+           let file = Path.Combine(folder, PredictionsCsv.FolderName, PredictionsCsv.FileName(run.Arm, run.Strategy, run.Seed))
+           from model in PredictionsCsv.Read(file).Rows.Where(row => row.Split == PredictionTable.Test).GroupBy(row => row.Group)
+           select model.ToList(),
+    ]);
+
+    /// <summary>Computes the metric on the test patients of all hospitals together, and averages it over the models.</summary>
+    public Figure? ComputeOverAll() => ToFigure(models.Average(PairMetric.Compute), _ => true);
+
+    /// <summary>Computes the metric at each of some hospitals, and averages it over them and the models.</summary>
+    public Figure? ComputeMeanOver(IReadOnlyCollection<string> hospitals) => ToFigure(
+        hospitals.Average(hospital => models.Average(rows => PairMetric.Compute([.. rows.Where(row => row.Site.Value == hospital)]))),
+        row => hospitals.Contains(row.Site.Value));
+
+    private Figure? ToFigure(double? value, Func<PredictionRow, bool> isIncluded) =>
+        value is null ? null : new Figure(value.Value, PatientGroup.Of([.. models.SelectMany(rows => rows).Where(isIncluded)]));
+}

@@ -1,0 +1,48 @@
+namespace Lamella.Bench;
+
+/// <summary>The studies that must end in a true report after every change of a default or a safeguard.</summary>
+internal static class OrdinaryStudies
+{
+    private const string MamaMia = "tabular/mama-mia", MamaMiaTable = "clinical_and_imaging_info.csv";
+
+    public static IReadOnlyList<StudySeries> All { get; } =
+    [
+        new("tabular/heart", raw => raw.UseTableAsync("heart.csv"),
+            new OrdinaryStudy("heart", "heart disease at four hospitals, with the published split", "--site", "hospital")),
+        new(MamaMia, raw => raw.UseTableAsync(MamaMiaTable),
+            new OrdinaryStudy("mama-mia-cohorts", "response to therapy in the four cohorts of MAMA-MIA", "--site", "dataset")),
+        new(MamaMia, raw => raw.UseTableAsync(MamaMiaTable),
+            new OrdinaryStudy("mama-mia-sites", "response to therapy at the sites of MAMA-MIA", "--site", "site")),
+        new("tabular/flamby/fed_tcga_brca", raw => raw.AddRegionsAsync(),
+            new OrdinaryStudy("brca-table", "survival in the six regions of FLamby's TCGA-BRCA table", "--site", "region")),
+        new("idc", raw => raw.MakeIdcBagsAsync(),
+            new OrdinaryStudy("idc", "invasive carcinoma from bags of tiles, at three stand-in hospitals", "--site", "id_block")),
+        new("pcam", raw => raw.BuildMosaicsAsync(),
+            new OrdinaryStudy("mosaics", "planted tumour in mosaics of real tiles, with the default network"),
+            new OrdinaryStudy("mosaics-second", "another network on the same slides, after the study 'mosaics'", "--head", "weldon")),
+        new("tcga/breast", raw => raw.UseHiptBagsAsync(),
+            new OrdinaryStudy("tcga-breast", "ductal or lobular carcinoma, from real bags of real hospitals",
+                "--site", "hospital", "--outcome", "oncotree_code", "--include", "oncotree_code=IDC,ILC")),
+        new("tcga/kidney", raw => raw.UseHiptBagsAsync(),
+            new OrdinaryStudy("tcga-kidney", "three subtypes of kidney cancer, from real bags of real hospitals",
+                "--site", "hospital", "--outcome", "oncotree_code")),
+        new("tcga/kidney", raw => raw.UseHiptBagsAsync(),
+            new OrdinaryStudy("tcga-survival", "survival with clear-cell carcinoma, from real bags of real hospitals",
+                "--site", "hospital", "--time", "survival_months", "--event", "censorship", "--include", "oncotree_code=CCRCC")
+            {
+                // The table has 1 for a censored patient.
+                MapLine = "codes: {censorship: {0: 1, 1: 0}}",
+            }),
+    ];
+
+    public static IEnumerable<OrdinaryStudy> Studies => All.SelectMany(series => series.Studies);
+
+    /// <summary>Selects the named studies, and those that run before them in their series; all if there is no name.</summary>
+    public static IReadOnlyList<StudySeries> Select(IReadOnlyCollection<string> names) => names.Count == 0 ? All :
+    [
+        .. from series in All
+           let count = Array.FindLastIndex(series.Studies, study => names.Contains(study.Name)) + 1
+           where count > 0
+           select series with { Studies = series.Studies[..count] },
+    ];
+}

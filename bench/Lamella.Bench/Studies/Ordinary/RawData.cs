@@ -1,0 +1,56 @@
+using Lamella.Cli;
+
+namespace Lamella.Bench;
+
+/// <summary>Turns public files into what <c>study new</c> reads, with the program's own commands where it has them.</summary>
+/// <param name="source">The folder of the public files; only read.</param>
+/// <param name="target">The folder for what is made from them.</param>
+internal sealed class RawData(string source, string target, DemoTerminal terminal, CancellationToken cancellation)
+{
+    private static readonly string[] MosaicHospitals = ["north", "south", "west"];
+
+    public Task<PreparedData> UseTableAsync(string table) => Task.FromResult(new PreparedData(source, "--table", Path.Combine(source, table)));
+
+    /// <summary>Uses the bags that HIPT published, which do not name their encoder.</summary>
+    public Task<PreparedData> UseHiptBagsAsync() => Task.FromResult(new PreparedData(source,
+        "--table", Path.Combine(source, "clinical.csv"), "--bags", Path.Combine(source, "pt_files"), "--encoder", "hipt-vit4k"));
+
+    /// <summary>Adds the column <c>region</c> to FLamby's table. Patients outside its published split have no region.</summary>
+    public async Task<PreparedData> AddRegionsAsync()
+    {
+        var split = await File.ReadAllLinesAsync(Path.Combine(source, "dataset_creation_scripts", "train_test_split.csv"), cancellation);
+        var regions = split.Skip(1).Select(line => line.Split(',')).ToDictionary(row => row[0], row => "region-" + row[2].Split('_')[1]);
+        var lines = await File.ReadAllLinesAsync(Path.Combine(source, "brca.csv"), cancellation);
+        var table = Path.Combine(Directory.CreateDirectory(target).FullName, "brca.csv");
+        await File.WriteAllLinesAsync(table,
+            [lines[0] + ",region", .. lines.Skip(1).Select(line => $"{line},{regions.GetValueOrDefault(line.Split(',')[0])}")], cancellation);
+        return new PreparedData(target, "--table", table);
+    }
+
+    /// <summary>Encodes the IDC tiles. A patient is positive if a quarter of the tiles show carcinoma.</summary>
+    public async Task<PreparedData> MakeIdcBagsAsync()
+    {
+        await terminal.ShowAsync(cancellation, "bags", "make", "--tiles", source, "--index", Path.Combine(source, "index.csv"),
+            "--encoder", Path.GetFullPath(Path.Combine(source, "..", "backbone", "squeezenet1_1_features.onnx")), "--mpp", "4",
+            "--label-column", "label", "--positive-share", "0.25", "--carry", "id_block", "--out", target);
+        return new PreparedData(target, "--table", Path.Combine(target, "patients.csv"), "--bags", target);
+    }
+
+    /// <summary>Assembles slides for three hospitals that share no tile, and extracts them with the built-in encoder.</summary>
+    public async Task<PreparedData> BuildMosaicsAsync()
+    {
+        List<string> tables = [], stores = [];
+        foreach (var (index, hospital) in MosaicHospitals.Index())
+        {
+            var folder = Path.Combine(target, hospital);
+            tables.Add(Path.Combine(folder, "slides.csv"));
+            stores.Add(Path.Combine(folder, "store"));
+            await terminal.ShowAsync(cancellation, "slides", "build", "--from", source, "--source-mpp", ".97", "--seed", "7",
+                "--part", $"{index + 1}/{MosaicHospitals.Length}", "--hospital", hospital, "--slides", "70", "--size", "10", "--out", folder);
+            await terminal.ShowAsync(cancellation, "slides", "extract", Path.Combine(folder, "slides"), "--table", tables[^1],
+                "--out", stores[^1]);
+        }
+
+        return new PreparedData(target, ["--table", .. tables, "--bags", .. stores]);
+    }
+}

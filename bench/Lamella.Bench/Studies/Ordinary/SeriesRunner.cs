@@ -1,0 +1,79 @@
+using System.Diagnostics;
+using Lamella.Cli;
+
+namespace Lamella.Bench;
+
+/// <summary>Takes the studies of a series from the raw files to their reports, by the commands that a researcher types.</summary>
+/// <param name="folder">The folder for data, drafts, results and the log of all commands.</param>
+internal sealed class SeriesRunner(StudySeries series, string folder, bool isDeployed) : IAsyncDisposable
+{
+    private static readonly TimeSpan MaxTime = TimeSpan.FromHours(1);
+
+    private PreparedData? data;
+    private StudyFederation? federation;
+    private string? failed;
+
+    /// <summary>Runs the next study. An error becomes its result, so that other series still run.</summary>
+    public async Task<StudyResult> RunAsync(OrdinaryStudy study, CancellationToken cancellation)
+    {
+        if (RealData.Find(series.Source) is not { } source)
+            return new StudyResult(study.Name, StudyEnd.Skipped, [$"The folder {series.Source} is missing. Set LAMELLA_DATA."]);
+        if (failed is not null)
+            return new StudyResult(study.Name, StudyEnd.Failed, [$"It follows the study '{failed}', which failed."]);
+        var (watch, console) = (Stopwatch.StartNew(), Console.Out);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        limit.CancelAfter(MaxTime);
+        await using var log = new StreamWriter(Path.Combine(Directory.CreateDirectory(folder).FullName, study.Name + ".log"));
+        log.AutoFlush = true;
+
+        // Some commands print to the console itself.
+        Console.SetOut(log);
+        try
+        {
+            var check = await RunAsync(study, source, new DemoTerminal(Console.Out), limit.Token);
+            return StudyResult.Of(study.Name, check, watch.Elapsed);
+        }
+        catch (Exception fault) when (!cancellation.IsCancellationRequested)
+        {
+            failed = study.Name;
+            Console.WriteLine(fault);
+            var reason = limit.IsCancellationRequested ? $"It took more than {MaxTime.TotalMinutes} minutes." : fault.Message;
+            return new StudyResult(study.Name, StudyEnd.Failed, [reason]) { Time = watch.Elapsed };
+        }
+        finally
+        {
+            Console.SetOut(console);
+        }
+    }
+
+    public ValueTask DisposeAsync() => federation?.DisposeAsync() ?? ValueTask.CompletedTask;
+
+    private async Task<ReportCheck> RunAsync(OrdinaryStudy study, string source, DemoTerminal terminal, CancellationToken cancellation)
+    {
+        data ??= await series.PrepareAsync(new RawData(source, Path.Combine(folder, "data"), terminal, cancellation));
+        var draft = new DraftedStudy(Cli.Commands.All, Path.Combine(folder, study.Name + ".yaml"), data.Folder);
+        terminal.Show(draft.Draft([.. data.Options, .. study.Options]));
+        if (study.MapLine is not null)
+        {
+            foreach (var map in Directory.GetFiles(Path.Combine(folder, study.Name)))
+                await File.AppendAllLinesAsync(map, [study.MapLine], cancellation);
+        }
+
+        await terminal.ShowAsync(cancellation, "study", "check", draft.File, "--data", draft.Data);
+        var results = Path.Combine(folder, study.Name + "-results");
+        string[] simulate = ["simulate", draft.File, "--data", draft.Data, "--policy", DefaultPolicy.Name];
+        if (!isDeployed)
+        {
+            await terminal.ShowAsync(cancellation, [.. simulate, "--out", results]);
+            return ReportCheck.Read(results, results);
+        }
+
+        federation ??= await StudyFederation.StartAsync(Path.Combine(folder, "federation"), draft, cancellation);
+        await federation.RunAsync(draft, results, terminal, cancellation);
+
+        // Sites store no predictions. A simulation with their secret draws trains the same models, and writes them.
+        var replay = Path.Combine(folder, study.Name + "-replay");
+        await terminal.ShowAsync(cancellation, [.. simulate, "--draws-of", federation.SitesFolder, "--out", replay]);
+        return ReportCheck.Read(results, replay);
+    }
+}

@@ -1,0 +1,41 @@
+namespace Lamella.Bench;
+
+/// <summary>The result of an ordinary study.</summary>
+/// <param name="Reasons">Why it disagrees, failed or was skipped.</param>
+internal sealed record StudyResult(string Name, StudyEnd End, IReadOnlyList<string> Reasons)
+{
+    /// <summary>Gets the figures; null without a report.</summary>
+    public ReportCheck? Check { get; init; }
+
+    /// <summary>Gets the elapsed time from the raw files to the figures; null if the study did not start.</summary>
+    public TimeSpan? Time { get; init; }
+
+    public static StudyResult Of(string name, ReportCheck check, TimeSpan time)
+    {
+        var reasons = AgreementRule.FindDisagreements(check).ToList();
+        return new StudyResult(name, reasons.Count == 0 ? StudyEnd.Agrees : StudyEnd.Disagrees, reasons) { Check = check, Time = time };
+    }
+
+    /// <summary>Returns true if a study ran, and all that ran agree.</summary>
+    public static bool IsSuccess(IReadOnlyCollection<StudyResult> results) =>
+        results.Any(r => r.End == StudyEnd.Agrees) && results.All(r => r.End is StudyEnd.Agrees or StudyEnd.Skipped);
+
+    /// <summary>Converts the result to the rows that all benchmarks write.</summary>
+    public IEnumerable<BenchmarkRow> ToRows()
+    {
+        var prefix = $"{StudiesCommand.Name}/{Name}";
+        yield return BenchmarkRow.AtMost($"{prefix}/disagreements", Check is null ? null : Reasons.Count, End.ToString().ToLowerInvariant(), 0);
+        yield return BenchmarkRow.Plain($"{prefix}/time", Time?.TotalSeconds, "s");
+        if (Check is null)
+            yield break;
+        foreach (var (name, figure) in new[] { ("headline", Check.Headline), ("recomputed", Check.Recomputed) })
+        {
+            yield return BenchmarkRow.Plain($"{prefix}/{name}", figure?.Value, Check.Metric);
+            yield return BenchmarkRow.Plain($"{prefix}/{name}-hospitals", figure?.Group.Hospitals, "hospitals");
+            yield return BenchmarkRow.Plain($"{prefix}/{name}-patients", figure?.Group.Patients, "patients");
+        }
+
+        yield return BenchmarkRow.Plain($"{prefix}/cohort-hospitals", Check.Cohort.Hospitals, "hospitals");
+        yield return BenchmarkRow.Plain($"{prefix}/cohort-patients", Check.Cohort.Patients, "patients");
+    }
+}
