@@ -15,7 +15,8 @@ internal static class AgreementRule
     /// <summary>Trials customarily count a result as doubtful if it leaves out more than a fifth of the patients.</summary>
     private const double MinPatientShare = 0.8;
 
-    public static bool IsSameFigure(double? recomputed, double? printed) => recomputed - printed is >= -MaxRoundingError and <= MaxRoundingError;
+    public static bool IsSameFigure(double? recomputed, double? printed) =>
+        recomputed - printed is >= -MaxRoundingError and <= MaxRoundingError;
 
     /// <summary>Lists the reasons why the headline disagrees with the predictions; empty if it agrees.</summary>
     public static IEnumerable<string> FindDisagreements(ReportCheck check)
@@ -31,6 +32,6 @@ internal static class AgreementRule
         if (Math.Round(Math.Abs(headline.Value - all.Value), 3) is > MaxDifference and var difference)
             yield return $"The figures differ by {difference:0.000}; the limit is {MaxDifference:0.00}.";
         if ((double)headline.Group.Patients / all.Group.Patients is < MinPatientShare and var share)
-            yield return $"The headline rests on {Math.Floor(100 * share)} % of the tested patients; the minimum is {100 * MinPatientShare} %.";
+            yield return $"The headline rests on {Math.Floor(100 * share)} % of the tested patients; the minimum is {MinPatientShare:P0}.";
     }
 }

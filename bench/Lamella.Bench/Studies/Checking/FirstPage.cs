@@ -20,7 +20,8 @@ internal sealed partial record FirstPage(string Answer, double? Value, PatientGr
         return new FirstPage(box.Elements().First().Value, figure.Success ? double.Parse(figure.Groups[1].Value) : null,
             size.Success ? new PatientGroup(Count(1), Count(2)) : null);
 
-        XElement? Find(string style) => page.Descendants().FirstOrDefault(e => e.Attribute("class")?.Value.Split(' ').Contains(style) is true);
+        XElement? Find(string style) =>
+            page.Descendants().FirstOrDefault(e => e.Attribute("class")?.Value.Split(' ').Contains(style) is true);
 
         int Count(int group) => int.Parse(size.Groups[group].Value, NumberStyles.AllowThousands);
     }

@@ -21,7 +21,8 @@ internal static class PairMetric
         a.Outcome == 1 && (a.Time < b.Time || (a.Time == b.Time && b.Outcome == 0));
 
     /// <summary>Gets the share of pairs in which the patient who should have the higher score has it. A tie counts half.</summary>
-    private static double? GetOrderedShare(IReadOnlyList<PredictionRow> rows, int score, Func<PredictionRow, PredictionRow, bool> isHigher) =>
+    private static double? GetOrderedShare(IReadOnlyList<PredictionRow> rows, int score,
+        Func<PredictionRow, PredictionRow, bool> isHigher) =>
         (from a in rows
          from b in rows
          where isHigher(a, b)

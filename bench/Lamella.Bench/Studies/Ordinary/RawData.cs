@@ -9,7 +9,8 @@ internal sealed class RawData(string source, string target, DemoTerminal termina
 {
     private static readonly string[] MosaicHospitals = ["north", "south", "west"];
 
-    public Task<PreparedData> UseTableAsync(string table) => Task.FromResult(new PreparedData(source, "--table", Path.Combine(source, table)));
+    public Task<PreparedData> UseTableAsync(string table) =>
+        Task.FromResult(new PreparedData(source, "--table", Path.Combine(source, table)));
 
     /// <summary>Uses the bags that HIPT published, which do not name their encoder.</summary>
     public Task<PreparedData> UseHiptBagsAsync() => Task.FromResult(new PreparedData(source,
@@ -22,8 +23,8 @@ internal sealed class RawData(string source, string target, DemoTerminal termina
         var regions = split.Skip(1).Select(line => line.Split(',')).ToDictionary(row => row[0], row => "region-" + row[2].Split('_')[1]);
         var lines = await File.ReadAllLinesAsync(Path.Combine(source, "brca.csv"), cancellation);
         var table = Path.Combine(Directory.CreateDirectory(target).FullName, "brca.csv");
-        await File.WriteAllLinesAsync(table,
-            [lines[0] + ",region", .. lines.Skip(1).Select(line => $"{line},{regions.GetValueOrDefault(line.Split(',')[0])}")], cancellation);
+        var rows = lines.Skip(1).Select(line => $"{line},{regions.GetValueOrDefault(line.Split(',')[0])}");
+        await File.WriteAllLinesAsync(table, [lines[0] + ",region", .. rows], cancellation);
         return new PreparedData(target, "--table", table);
     }
 
@@ -46,7 +47,8 @@ internal sealed class RawData(string source, string target, DemoTerminal termina
             tables.Add(Path.Combine(folder, "slides.csv"));
             stores.Add(Path.Combine(folder, "store"));
             await terminal.ShowAsync(cancellation, "slides", "build", "--from", source, "--source-mpp", ".97", "--seed", "7",
-                "--part", $"{index + 1}/{MosaicHospitals.Length}", "--hospital", hospital, "--slides", "70", "--size", "10", "--out", folder);
+                "--part", $"{index + 1}/{MosaicHospitals.Length}", "--hospital", hospital, "--slides", "70", "--size", "10",
+                "--out", folder);
             await terminal.ShowAsync(cancellation, "slides", "extract", Path.Combine(folder, "slides"), "--table", tables[^1],
                 "--out", stores[^1]);
         }

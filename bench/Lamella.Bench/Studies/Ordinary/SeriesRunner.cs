@@ -20,7 +20,7 @@ internal sealed class SeriesRunner(StudySeries series, string folder, bool isDep
             return new StudyResult(study.Name, StudyEnd.Skipped, [$"The folder {series.Source} is missing. Set LAMELLA_DATA."]);
         if (failed is not null)
             return new StudyResult(study.Name, StudyEnd.Failed, [$"It follows the study '{failed}', which failed."]);
-        var (watch, console) = (Stopwatch.StartNew(), Console.Out);
+        var (watch, output, error) = (Stopwatch.StartNew(), Console.Out, Console.Error);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         limit.CancelAfter(MaxTime);
         await using var log = new StreamWriter(Path.Combine(Directory.CreateDirectory(folder).FullName, study.Name + ".log"));
@@ -28,6 +28,7 @@ internal sealed class SeriesRunner(StudySeries series, string folder, bool isDep
 
         // Some commands print to the console itself.
         Console.SetOut(log);
+        Console.SetError(Console.Out);
         try
         {
             var check = await RunAsync(study, source, new DemoTerminal(Console.Out), limit.Token);
@@ -42,7 +43,8 @@ internal sealed class SeriesRunner(StudySeries series, string folder, bool isDep
         }
         finally
         {
-            Console.SetOut(console);
+            Console.SetOut(output);
+            Console.SetError(error);
         }
     }
 

@@ -24,7 +24,8 @@ internal sealed record StudyResult(string Name, StudyEnd End, IReadOnlyList<stri
     public IEnumerable<BenchmarkRow> ToRows()
     {
         var prefix = $"{StudiesCommand.Name}/{Name}";
-        yield return BenchmarkRow.AtMost($"{prefix}/disagreements", Check is null ? null : Reasons.Count, End.ToString().ToLowerInvariant(), 0);
+        yield return new BenchmarkRow($"{prefix}/{End.ToString().ToLowerInvariant()}", 1, "studies", null, null, null,
+            End is StudyEnd.Agrees or StudyEnd.Skipped);
         yield return BenchmarkRow.Plain($"{prefix}/time", Time?.TotalSeconds, "s");
         if (Check is null)
             yield break;

@@ -8,7 +8,8 @@ internal static class StudyResultText
 
     /// <summary>Names the studies by how they ended.</summary>
     public static string Summarise(IReadOnlyCollection<StudyResult> results) =>
-        string.Join('\n', results.GroupBy(r => r.End).OrderBy(g => g.Key).Select(g => $"{g.Key}: {string.Join(", ", g.Select(r => r.Name))}"))
+        string.Join('\n', results.GroupBy(r => r.End).OrderBy(g => g.Key)
+            .Select(g => $"{g.Key}: {string.Join(", ", g.Select(r => r.Name))}"))
         + (results.All(r => r.End == StudyEnd.Skipped) ? "\nNo study ran." : "");
 
     private static IEnumerable<(string Label, string Text)> GetLines(StudyResult result)
