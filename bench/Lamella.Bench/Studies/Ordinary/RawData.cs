@@ -1,5 +1,3 @@
-using Lamella.Cli;
-
 namespace Lamella.Bench;
 
 /// <summary>Turns public files into what <c>study new</c> reads, with the program's own commands where it has them.</summary>

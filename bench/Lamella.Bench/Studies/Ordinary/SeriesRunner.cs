@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Lamella.Cli;
 
 namespace Lamella.Bench;
 

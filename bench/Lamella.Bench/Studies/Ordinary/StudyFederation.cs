@@ -1,5 +1,3 @@
-using Lamella.Cli;
-
 namespace Lamella.Bench;
 
 /// <summary>Runs drafted studies between a coordinator and one process for each hospital, under the starting policy.</summary>
