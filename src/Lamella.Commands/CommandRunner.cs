@@ -77,7 +77,7 @@ public static partial class CommandRunner
 
     private static IAnsiConsole Styled(TextWriter error)
     {
-        var console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(error) });
+        var console = StyledOutput.For(error);
         // In a file, a path that is broken into lines could not be copied.
         if (!console.Profile.Out.IsTerminal)
             console.Profile.Width = 10_000;

@@ -9,6 +9,7 @@ namespace Lamella.Consoles.Tests;
 /// A whole study from the browser, on real processes under the starting policy. A terminal only starts programs and joins. Birch has a
 /// foreign table and the viewer, Alder a new steward, and Elm rejects.
 /// </summary>
+[Trait("Tier", "long")]
 public sealed partial class JourneyTests : FolderTests
 {
     private const string Title = $"Response from tissue {Markup}";

@@ -12,7 +12,7 @@ internal static class JobProgressBar
     /// <param name="what">What is counted: slides or patients.</param>
     public static async Task<T> ShowAsync<T>(string what, Func<Action<JobProgress>, Task<T>> work)
     {
-        var console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(Console.Error) });
+        var console = StyledOutput.For(Console.Error);
         if (console.Profile.Capabilities is not { Interactive: true, Ansi: true } || Console.IsErrorRedirected)
             return await work(PlainLines(what, TimeProvider.System));
         return await console.Progress()

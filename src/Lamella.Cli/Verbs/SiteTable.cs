@@ -9,7 +9,7 @@ internal static class SiteTable
 
     public static void Write(StudyProtocol protocol, IEnumerable<SiteCheckResult> sites, TextWriter output)
     {
-        var console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(output) });
+        var console = StyledOutput.For(output);
         console.Profile.Width = Math.Max(console.Profile.Width, Width);
         var table = new Table().AddColumns("site", "role", "train", "test", "outcome (train)", "outcome (test)");
         foreach (var site in sites)

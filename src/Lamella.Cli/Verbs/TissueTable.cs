@@ -75,7 +75,7 @@ internal static class TissueTable
 
     private static void Write(Table table, TextWriter output)
     {
-        var console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(output) });
+        var console = StyledOutput.For(output);
         console.Profile.Width = Math.Max(console.Profile.Width, Width);
         console.Write(table);
     }

@@ -20,7 +20,7 @@ internal static class VariableTable
             return;
         var findings = rows.SelectMany(row => row.Find()).ToList();
         using var text = new StringWriter();
-        var console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(text), Ansi = AnsiSupport.No });
+        var console = StyledOutput.For(text);
         console.Profile.Width = Width;
         foreach (var some in cohorts.Chunk(MaxHospitals))
         {

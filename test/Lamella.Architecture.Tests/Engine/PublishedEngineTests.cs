@@ -8,6 +8,7 @@ public sealed class PublishedEngineTests : FolderTests
     private static readonly string Configuration = new DirectoryInfo(AppContext.BaseDirectory).Name;
 
     [Fact]
+    [Trait("Tier", "long")]
     public void A_published_program_starts_and_loads_the_engine()
     {
         var project = Path.Combine(SharedData.RepositoryRoot, "test", Probe);

@@ -14,6 +14,7 @@ public class EmptyRoundsTests
     [Theory]
     [InlineData(2000)]
     [InlineData(10_000, Explicit = true)]
+    [Trait("Tier", "long")]
     public void Ten_times_the_rounds_take_no_more_memory_but_for_the_hashes_of_the_entries(int rounds)
     {
         using var folder = new TemporaryFolder();

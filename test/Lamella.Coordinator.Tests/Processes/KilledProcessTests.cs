@@ -25,6 +25,7 @@ public class KilledProcessTests : FolderTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public void Killed_again_and_again_at_the_sites_writes_the_run_ends_with_the_same_model()
     {
         var place = PathOf("killed");

@@ -4,6 +4,7 @@ namespace Lamella.EndToEnd.Tests;
 /// A curious coordinator keeps all that leaves the hospitals in the normal course of studies, and tries to rebuild their tables: 44 seeds,
 /// a second study in folds on the same patients, and a consent that is withdrawn in between.
 /// </summary>
+[Trait("Tier", "long")]
 public class RebuiltTablesTests
 {
     private const int Seeds = 44, Folds = 11;

@@ -4,6 +4,7 @@ namespace Lamella.EndToEnd.Tests;
 public sealed class ExplainTests : FolderTests
 {
     [Fact]
+    [Trait("Tier", "long")]
     public async Task The_map_finds_the_lesions_and_the_result_rests_on_them()
     {
         foreach (var hospital in new[] { "alder", "birch" })

@@ -11,6 +11,7 @@ public sealed class ReviewTilesTests : FolderTests
         "reporting.minimumCell=2", "reporting.tileCategories=[tumour, stroma]"];
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task Readers_see_tissue_and_neither_patients_nor_scores()
     {
         await BuildStudyAsync();
@@ -29,6 +30,7 @@ public sealed class ReviewTilesTests : FolderTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task Counts_come_from_real_hospitals_into_the_studys_report()
     {
         await BuildStudyAsync();

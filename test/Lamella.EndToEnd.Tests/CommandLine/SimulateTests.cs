@@ -4,6 +4,7 @@ namespace Lamella.EndToEnd.Tests;
 public class SimulateTests
 {
     [Fact]
+    [Trait("Tier", "long")]
     public async Task A_killed_study_goes_on_and_ends_in_the_same_bytes_whatever_runs_at_once()
     {
         using var consortium = new TableConsortium(rounds: 60);

@@ -1,5 +1,6 @@
 namespace Lamella.EndToEnd.Tests;
 
+[Trait("Tier", "long")]
 public sealed class DeployedDraftTests : DraftTests
 {
     [Fact]

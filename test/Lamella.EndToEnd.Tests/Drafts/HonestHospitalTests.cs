@@ -37,6 +37,7 @@ public sealed class HonestHospitalTests : DraftTests
     [InlineData("mama-mia", "clinical_and_imaging_info.csv", "dataset", MetricNames.Auc, 0.68)]
     [InlineData("mama-mia", "clinical_and_imaging_info.csv", "site", MetricNames.Auc, 0.68)]
     [InlineData("flamby/fed_tcga_brca", "brca.csv", "", MetricNames.CIndex, 0.68)]
+    [Trait("Tier", "long")]
     public async Task A_real_table_runs_as_drafted(string folder, string table, string site, string metric, double least)
     {
         var study = Create(SharedData.Require("tabular", folder));

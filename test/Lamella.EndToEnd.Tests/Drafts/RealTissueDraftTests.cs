@@ -3,6 +3,7 @@ using static Lamella.EndToEnd.Tests.DeployedConsortium;
 namespace Lamella.EndToEnd.Tests;
 
 /// <summary>Drafts on real tissue, with the built-in encoder and one seed.</summary>
+[Trait("Tier", "long")]
 public sealed class RealTissueDraftTests : DraftTests
 {
     [Fact]

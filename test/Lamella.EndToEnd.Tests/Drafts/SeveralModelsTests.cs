@@ -3,6 +3,7 @@ namespace Lamella.EndToEnd.Tests;
 public sealed class SeveralModelsTests : DraftTests
 {
     [Fact]
+    [Trait("Tier", "long")]
     public async Task The_network_finds_a_small_lesion_and_the_report_says_that_slides_add()
     {
         var study = Draft(WithSlides(4, 130, 110));
@@ -30,6 +31,7 @@ public sealed class SeveralModelsTests : DraftTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task With_permuted_outcomes_nothing_is_claimed()
     {
         var outcome = await SimulateAsync(Draft(WithSlides(4, 130, 110)), [.. ShortNetwork, "reporting.permuteOutcome=true"]);

@@ -6,6 +6,7 @@ public class BusySiteTests
     private static readonly string[] LibrariesForPatients = ["libtorch", "libLibTorchSharp", "libopenslide", "libvips", "libonnxruntime"];
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task An_approval_waits_neither_for_a_round_nor_for_an_extraction()
     {
         using var hospitals = new TableConsortium(rounds: 5000);

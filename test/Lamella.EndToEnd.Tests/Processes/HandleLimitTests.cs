@@ -12,6 +12,7 @@ public sealed class HandleLimitTests : FolderTests
     private const int Handles = 700, Strangers = 1000;
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task More_strangers_than_handles_neither_end_the_coordinator_nor_keep_a_site_out()
     {
         var port = Ports.FindFree();

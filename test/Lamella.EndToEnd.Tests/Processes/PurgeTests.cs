@@ -7,6 +7,7 @@ public class PurgeTests
     private static readonly string[] Stays = ["ledger.db", "ledger.db-wal", "egress.log", "answers.log", "purges"];
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task A_running_and_a_stopped_site_purge_a_study_and_nothing_of_it_is_found_or_comes_back()
     {
         using var hospitals = new TableConsortium();

@@ -23,6 +23,7 @@ public class SameBytesProcessTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task Killed_in_training_in_upload_and_in_download()
     {
         await using var relay = new ShapedRelay(new ConnectionShape()) { Target = Ports.FindFree() };

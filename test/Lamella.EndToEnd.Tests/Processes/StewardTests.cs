@@ -57,6 +57,7 @@ public class StewardTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task A_site_keeps_its_grip_through_a_purge_and_its_people_can_stop_it_whether_or_not_it_runs()
     {
         using var hospitals = new TableConsortium(rounds: 1);

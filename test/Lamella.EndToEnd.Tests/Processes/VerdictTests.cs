@@ -10,6 +10,7 @@ public class VerdictTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
+    [Trait("Tier", "long")]
     public async Task A_regression_between_hospitals_gets_the_answer_of_the_simulated_one(bool hasSlides)
     {
         using var hospitals = new TableConsortium(rounds: 12, patients: 80);
@@ -56,6 +57,7 @@ public class VerdictTests
 
     /// <summary>Six regions, of which some tested too few deaths for an answer of their own.</summary>
     [Fact]
+    [Trait("Tier", "long")]
     public async Task Survival_in_six_regions_gets_the_answer_of_the_simulated_study()
     {
         const string Split = "dataset_creation_scripts/train_test_split.csv";

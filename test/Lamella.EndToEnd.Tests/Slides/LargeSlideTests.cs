@@ -3,6 +3,7 @@ using System.Diagnostics;
 namespace Lamella.EndToEnd.Tests;
 
 /// <summary>A slide of 60,000 x 60,000 px with sparse tissue goes through in bounded memory.</summary>
+[Trait("Tier", "long")]
 public sealed class LargeSlideTests : FolderTests
 {
     private const int Side = 60_000;

@@ -4,6 +4,7 @@ namespace Lamella.EndToEnd.Tests;
 public sealed class PublishedEncoderTests : FolderTests
 {
     [Fact]
+    [Trait("Tier", "long")]
     public async Task Weights_behind_links_give_bags_in_both_precisions_that_are_near_and_never_mixed()
     {
         // A download cache keeps its files elsewhere, and links to them.

@@ -14,6 +14,7 @@ public sealed class SlideRestartTests : FolderTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task Killed_again_and_again_it_ends_in_the_same_bags_and_repeats_at_most_one_slide()
     {
         Assert.Equal(0, (await LamellaCommand.RunAsync(Extract("undisturbed"))).Exit);

@@ -1,6 +1,7 @@
 namespace Lamella.EndToEnd.Tests;
 
 /// <summary>The samples on real data, shortened: fewer seeds than docs/results.md, through the researcher's interface.</summary>
+[Trait("Tier", "long")]
 public class RealStudyTests
 {
     [Fact]

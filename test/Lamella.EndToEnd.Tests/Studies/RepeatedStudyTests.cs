@@ -6,6 +6,7 @@ public class RepeatedStudyTests : FolderTests
     [Theory]
     [InlineData("camelyon16-small.yaml", "")]
     [InlineData("tcga-brca.yaml", "flamby/fed_tcga_brca")]
+    [Trait("Tier", "long")]
     public async Task A_finished_sample_stays_as_it_is(string sample, string data)
     {
         var study = Study.Load(Path.Combine(SharedData.RepositoryRoot, "samples", sample),

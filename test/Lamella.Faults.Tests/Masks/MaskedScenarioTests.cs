@@ -12,6 +12,7 @@ public class MaskedScenarioTests
     [InlineData(true, false)]
     [InlineData(false, true)]
     [InlineData(false, false)]
+    [Trait("Tier", "long")]
     public void A_death_at_any_durable_write_costs_no_attempt_and_gives_the_same_model(bool isSite, bool whenDurable)
     {
         var scenario = Regression();
@@ -33,6 +34,7 @@ public class MaskedScenarioTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public void A_backup_from_any_durable_write_costs_one_attempt_at_most()
     {
         var scenario = Regression(Fault(FaultKind.SiteRestored, A, 0, 0));

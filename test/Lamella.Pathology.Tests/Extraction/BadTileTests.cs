@@ -34,6 +34,7 @@ public sealed class BadTileTests : ExtractionTests
     [Theory]
     [InlineData(0.7)]
     [InlineData(1, Explicit = true)]
+    [Trait("Tier", "long")]
     public void Enlarged_tiles_are_left_out_only_if_the_slide_is_blurred(double micronsPerPixel)
     {
         const int edge = PaintedPicture.Width / 4;

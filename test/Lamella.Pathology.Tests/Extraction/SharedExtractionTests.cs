@@ -8,6 +8,7 @@ public sealed class SharedExtractionTests : ExtractionTests
     public SharedExtractionTests() => Contract = Contract with { LeaveOut = ExtractionContract.UsualDefects };
 
     [Fact]
+    [Trait("Tier", "long")]
     public void Workers_that_are_killed_at_any_moment_end_in_the_store_of_one_process()
     {
         Paint(SlideCount - 3);

@@ -36,6 +36,7 @@ public class ConnectionTests(HostileGround ground, ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task Slow_connections_are_ended_by_the_coordinator_while_rounds_go_on()
     {
         var (rounds, _, _) = await ground.WhileOthersWorkAsync(async () =>

@@ -13,6 +13,7 @@ public class FrameTests(HostileGround ground, ITestOutputHelper output)
         ["Enrolment/Join", "Enrolment/Renew", "Federation/Connect", "Blobs/Download", "Blobs/Find", "Blobs/Upload"];
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task Twenty_thousand_changed_messages_at_every_call_are_each_answered_or_refused_with_a_code()
     {
         FrameTally tally = null!;

@@ -59,6 +59,7 @@ public class StatementTests
 
     /// <summary>A ledger cannot be shortened, and every site keeps a copy of it.</summary>
     [Fact]
+    [Trait("Tier", "long")]
     public async Task Two_thousand_revocations_add_next_to_nothing_to_the_ledger_its_copies_and_the_log()
     {
         const int Times = 2000;

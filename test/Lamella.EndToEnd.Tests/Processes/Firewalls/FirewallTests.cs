@@ -1,5 +1,6 @@
 namespace Lamella.EndToEnd.Tests;
 
+[Trait("Tier", "long")]
 public class FirewallTests(ITestOutputHelper output)
 {
     /// <summary>A model of 2 MB: what is said beside it is small, as in a real study.</summary>

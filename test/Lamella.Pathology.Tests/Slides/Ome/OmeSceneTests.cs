@@ -22,7 +22,9 @@ public sealed class OmeSceneTests : ExtractionTests
 
         using var slide = SlideOpener.Open(SlideOf(Name));
 
-        Assert.Equal([Expect(Tissue), Expect(Tissue.Halve())], slide.Levels.Select((_, level) => Read(slide, level)));
+        Assert.Equal(2, slide.Levels.Count);
+        Assert.Equal(Expect(Tissue).AsSpan(), Read(slide, 0));
+        Assert.Equal(Expect(Tissue.Halve()).AsSpan(), Read(slide, 1));
         Assert.Equal(isUncertain, ReadingFindings.OfImages(slide.Info, hasRegions: false).Any(f => f.Code == FindingCodes.ImagesLeftOut));
         Assert.Contains(slide.Identifying, info => info.Kind <= IdentifyingKind.OtherImage);
     }
@@ -112,7 +114,7 @@ public sealed class OmeSceneTests : ExtractionTests
         Assert.Equal((4 + 9, 2), (Bag(Name).Count, Row(Name).Measures.Cuts));
         Assert.Equal(Rows("1.ome.tif").Concat(Rows("2.ome.tif")).Order(), Rows(Name).Order());
         using var slide = SlideOpener.Open(SlideOf(Name));
-        Assert.All([Read(slide), Read(slide, 1)], pixels => Assert.DoesNotContain((byte)0, pixels));
+        Assert.All([Read(slide), Read(slide, 1)], pixels => Assert.Equal(-1, pixels.AsSpan().IndexOf((byte)0)));
         Assert.Equal(FindingCodes.Scenes, Assert.Single(ReadingFindings.OfImages(slide.Info, hasRegions: true)).Code);
 
         IEnumerable<string> Rows(string file) =>
