@@ -19,7 +19,7 @@ has_long_tests() { grep -rqF --include='*.cs' '"Tier", "long"' "$root/test/$1"; 
 wait_for_jobs() {
   while (($(jobs -rp | wc -l) > $1)); do
     sleep 0.25
-    ((SECONDS >= ${next_progress:=SECONDS + 20})) || continue
+    ((SECONDS >= next_progress)) || continue
     next_progress=$((SECONDS + 20))
     cat -- "${results:?}"/*.log | awk -v at="$(format_seconds $((SECONDS - ${started:?})))" '
       / \[FINISHED\]/ { done++ } / \[FAIL\]$/ { failed++ }
@@ -30,7 +30,7 @@ wait_for_jobs() {
 format_seconds() { printf '%d min %02d s' $(($1 / 60)) $(($1 % 60)); }
 
 start_clock() {
-  started=$SECONDS
+  started=$SECONDS next_progress=$((SECONDS + 20))
   read_processor_seconds
   processor_at_start=$processor_seconds
 }
