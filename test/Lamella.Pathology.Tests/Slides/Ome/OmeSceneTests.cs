@@ -23,8 +23,8 @@ public sealed class OmeSceneTests : ExtractionTests
         using var slide = SlideOpener.Open(SlideOf(Name));
 
         Assert.Equal(2, slide.Levels.Count);
-        Assert.Equal(Expect(Tissue).AsSpan(), Read(slide, 0));
-        Assert.Equal(Expect(Tissue.Halve()).AsSpan(), Read(slide, 1));
+        Assert.Equal(Expect(Tissue), Read(slide, 0));
+        Assert.Equal(Expect(Tissue.Halve()), Read(slide, 1));
         Assert.Equal(isUncertain, ReadingFindings.OfImages(slide.Info, hasRegions: false).Any(f => f.Code == FindingCodes.ImagesLeftOut));
         Assert.Contains(slide.Identifying, info => info.Kind <= IdentifyingKind.OtherImage);
     }
