@@ -11,7 +11,7 @@ public class DrainTests : FolderTests
         using var study = new SmallFederation { Training = SmallFederation.Sgd(6, 4) };
         var simulated = await study.RunAsync();
 
-        // The coordinator's clock stands still, so it must stop without waiting for a timer of its own.
+        // The coordinator's clock is paused, so it must stop without waiting for a timer of its own.
         await using var federation = new NetworkFederation(study) { Time = new ManualTime() };
         var submitted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         federation.OnEvent = e =>

@@ -21,7 +21,7 @@ public class LostSiteTests
             }
         };
 
-        // The coordinator's clock stands still, so nothing below can wait for a timer of the coordinator.
+        // The coordinator's clock is paused, so nothing below can wait for a timer of the coordinator.
         await using var federation = new NetworkFederation(study) { Metrics = "127.0.0.1:0", Time = new ManualTime() };
         var started = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         federation.OnEvent = e =>

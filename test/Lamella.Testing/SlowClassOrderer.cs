@@ -4,7 +4,7 @@ using Xunit.v3;
 namespace Lamella.Testing;
 
 /// <summary>Starts the classes of <c>eng/slow-classes.txt</c> first, so that no long one is left running alone at the end.</summary>
-public sealed class LongestFirst : ITestCollectionOrderer
+public sealed class SlowClassOrderer : ITestCollectionOrderer
 {
     public IReadOnlyCollection<TTestCollection> OrderTestCollections<TTestCollection>(IReadOnlyCollection<TTestCollection> testCollections)
         where TTestCollection : ITestCollection
