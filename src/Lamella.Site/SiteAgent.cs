@@ -201,7 +201,7 @@ public sealed class SiteAgent
     /// <summary>Sends the first statement that is not in the ledger yet, unless it is being sent.</summary>
     public void SendNextStatement()
     {
-        if (StopReason is null && Unsent.Count > 0)
+        if (StopReason is null && Unsent.Count > 0 && !attempts.IsObsolete(Unsent[0]))
             setup.Connection.Send(Unsent[0]);
     }
 

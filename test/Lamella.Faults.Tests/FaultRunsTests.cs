@@ -23,6 +23,7 @@ public class FaultRunsTests
     [Theory]
     [InlineData(133)]
     [InlineData(1716)]
+    [InlineData(1779597144)]
     public void What_was_found_once_under_masks_is_not_found_again(ulong seed) => Assert.Empty(FaultRuns.RunMasked(seed).Violations);
 
     [Theory]

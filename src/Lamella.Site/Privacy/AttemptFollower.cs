@@ -7,6 +7,7 @@ namespace Lamella.Site;
 internal sealed class AttemptFollower(SiteAgentDependencies setup, SiteStatements statements, RetrySchedule retries)
 {
     private List<string>? kept;
+    private (int Attempt, string Update)? confirmed;
 
     /// <summary>Acts on a copy of the ledger that is current.</summary>
     public void Respond()
@@ -37,19 +38,28 @@ internal sealed class AttemptFollower(SiteAgentDependencies setup, SiteStatement
 
     /// <summary>
     /// Gets whether an unsent statement is about an attempt that has ended, or offers a key again after a restart. Nobody needs it, and
-    /// the coordinator would record a second key, or a second late statement about a round, as a breach of the rules.
+    /// the coordinator would record a second key, or a second late statement about a round, as a breach of the rules. An update names no
+    /// attempt, so one from a restored outbox would even be summed with the masks of another.
     /// </summary>
-    private bool IsObsolete(SignedStatement unsent) => unsent.Statement switch
+    public bool IsObsolete(SignedStatement unsent) => unsent.Statement switch
     {
-        UpdateSubmitted update => LacksKey(update.Run),
-        WorkFailed failure => LacksKey(failure.Run),
+        UpdateSubmitted update => StudyOf(update.Run) is { Attempt: not null } study && !IsCurrent(study, update),
+        WorkFailed failure => StudyOf(failure.Run)?.Attempt?.Keys.ContainsKey(setup.Site) is false,
         // The view counts only statements that the ledger would accept.
         MaskKeyOffered offer => offer.Number > statements.View.Sites.GetValueOrDefault(setup.Site)?.StatementCount,
         _ => false,
     };
 
-    private bool LacksKey(RunId run) =>
-        statements.View.Studies.GetValueOrDefault(run.ProtocolSha256)?.Attempt?.Keys.ContainsKey(setup.Site) is false;
+    private StudyState? StudyOf(RunId run) => statements.View.Studies.GetValueOrDefault(run.ProtocolSha256);
+
+    /// <summary>Reads the record of an update once, however long the update waits.</summary>
+    private bool IsCurrent(StudyState study, UpdateSubmitted update)
+    {
+        var asked = (study.Attempt!.Number, update.Update);
+        if (confirmed != asked && setup.Masks?.IsCurrent(study, update.Run, update.Update) is true)
+            confirmed = asked;
+        return confirmed == asked;
+    }
 
     private bool CanEnter(StudyState study) => !study.Attempt!.Keys.ContainsKey(setup.Site)
         && AttemptRules.GetUncoveredReason(study, setup.Site) is null

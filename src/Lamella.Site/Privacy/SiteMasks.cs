@@ -67,6 +67,13 @@ public sealed class SiteMasks(SiteId site, IMaskStore store)
         }
     }
 
+    /// <summary>Gets whether an update is the last that the site masked for a run in the study's current attempt.</summary>
+    internal bool IsCurrent(StudyState study, RunId run, string sha256)
+    {
+        lock (gate)
+            return store.Read(study.Study, study.Attempt!.Number)?.Files.GetValueOrDefault(run.ToText())?.Sha256 == sha256;
+    }
+
     private MaskRecord Require(StudyState study, string data) => store.Read(study.Study, study.Attempt!.Number) switch
     {
         null => throw Ended(study, "its mask key is missing, or was restored from a backup"),
