@@ -1,0 +1,45 @@
+using Lamella.Storage;
+
+namespace Lamella.Evidence.Tests;
+
+/// <summary>What stewards sign and papers print changes only on purpose: the records show each change for each way of training.</summary>
+public sealed class RecordedTextTests
+{
+    [Fact]
+    public void Dossiers_say_what_is_recorded() => TrainingWays.CompareWithRecord("test/Lamella.Evidence.Tests/dossiers.txt", protocol =>
+    {
+        var dossier = DossierBuilder.Make(DossierExample.AtNorth with
+        {
+            Protocol = protocol,
+            Metrics = SiteMetrics.AskedBy(protocol),
+            Hospital = DossierExample.AtNorth.Hospital! with
+            {
+                Policy = DossierExample.Policy with { Metrics = SiteMetrics.AskedBy(protocol) },
+                Leak = AuditTexts.DescribeRebuilt(protocol, new UpdateLeak(0, 70)),
+                Membership = new MembershipRisk(70, 35, 12),
+                History = new DossierHistory(2, ["earlier"], 1, ["south"]),
+            },
+        });
+        return Flatten("", JsonSerializer.SerializeToElement(dossier with { Statements = [] }))
+            .Concat(dossier.Statements.SelectMany(s => s.Fields.Select(f => $"Statements.{s.Name}.{f.Name}: {f.InThisStudy}")));
+    });
+
+    [Fact]
+    public void Methods_say_what_is_recorded() => TrainingWays.CompareWithRecord("test/Lamella.Evidence.Tests/methods.txt", protocol =>
+        protocol.EachModel().SelectMany(model => MethodsSection.Build(new ReportView(ExampleReports.Model(
+            model with { Reporting = model.Reporting with { Bootstrap = 10 } }, testPerSite: 10))).Elements("p"))
+            .Select(paragraph => paragraph.Value).Where(text => !text.StartsWith("Software:", StringComparison.Ordinal)));
+
+    /// <summary>Gets a line for each value, and for each record of values.</summary>
+    private static IEnumerable<string> Flatten(string path, JsonElement node) => node.ValueKind switch
+    {
+        JsonValueKind.Array => node.EnumerateArray().SelectMany(item => Flatten(path, item)),
+        JsonValueKind.Object when path.Length > 0 && node.EnumerateObject().ToLookup(IsValue) is var keys =>
+            keys[false].SelectMany(key => Flatten($"{path}{key.Name}.", key.Value))
+                .Append($"{path} {string.Join(" | ", keys[true].Select(key => key.Value))}"),
+        JsonValueKind.Object => node.EnumerateObject().SelectMany(key => Flatten($"{key.Name}.", key.Value)),
+        _ => [$"{path} {node}"],
+    };
+
+    private static bool IsValue(JsonProperty key) => key.Value.ValueKind is not (JsonValueKind.Array or JsonValueKind.Object);
+}

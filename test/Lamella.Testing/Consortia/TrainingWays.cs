@@ -1,0 +1,87 @@
+using Lamella.Protocols;
+
+namespace Lamella.Testing;
+
+/// <summary>One small study in every way in which a model can be trained and protected.</summary>
+public static class TrainingWays
+{
+    private const string Text = """
+        study: small
+        title: Ways of training
+        seeds: [1, 2]
+        sites: [{id: north}, {id: south}, {id: west}]
+        dictionary:
+          - {name: age, type: number, typical: 60, spread: 10, knownAt: diagnosis}
+          - {name: grade, type: code, codes: [low, high], knownAt: diagnosis}
+          - {name: relapse, type: code, codes: [no, yes], knownAt: later}
+          - {name: days, type: number, typical: 500, spread: 300, knownAt: later}
+          - {name: death, type: number, knownAt: later}
+        task: {kind: binary, outcome: relapse, positive: yes}
+        inputs: {clinical: [age, grade], standardise: declared}
+        split: {kind: seeded, testShare: 0.3}
+        reporting: {minimumCell: 5}
+
+        """;
+
+    private const string One = """
+        model: {head: logistic}
+        training: {rounds: 3, roundSteps: 2, batch: 16, optimiser: {kind: sgd, learningRate: 0.1}}
+        strategies: [{kind: fedavg}]
+        """;
+
+    private const string Several = """
+        models:
+          - name: clinical
+            reads: clinical
+            model: {head: logistic}
+            training: {rounds: 12, roundEpochs: 1, batch: 16, optimiser: {kind: adam, learningRate: 0.001}}
+            strategy: {kind: lbfgs}
+          - name: network
+            fusion: late
+            model: {head: attention, clinicalSpeed: 10}
+            training: {rounds: 4, roundSteps: 2, batch: 16, optimiser: {kind: adam, learningRate: 0.001}}
+            strategy: {kind: fedavg}
+        primary: network
+        """;
+
+    private const string Regression = "strategies=[{kind: lbfgs}]", Masks = "secureAggregation={blur: off}",
+        Perturbed = "secureAggregation={}", Private = "privacy={epsilon: 5}", Two = "sites=[{id: north}, {id: south}]",
+        Sums = "inputs.standardise=federated", Bags = "inputs.bags={dimension: 8, standardise: reusable}";
+
+    /// <summary>Gets the settings of each way; those that start with "several" have two models.</summary>
+    public static ImmutableSortedDictionary<string, string[]> Settings { get; } = new Dictionary<string, string[]>
+    {
+        ["steps"] = [],
+        ["steps-kinds"] = ["strategies=[{kind: fedprox, mu: 0.9}, {kind: scaffold}, {kind: fedadam, serverLearningRate: 0.1}, "
+            + "{kind: fedadagrad, serverLearningRate: 0.1}, {kind: fedavgm, rounds: 2}, {kind: cyclic}]"],
+        ["steps-masked"] = [Perturbed, "training.earlyStopping={share: 0.2, patience: 2}"],
+        ["exact"] = [Regression, Sums, "baselines.fineTuned=true"],
+        ["exact-masked"] = [Regression, Masks, Sums],
+        ["exact-masked-two"] = [Regression, Masks, Two],
+        ["perturbed"] = [Regression, Perturbed, Sums],
+        ["perturbed-folds"] = [Regression, Perturbed, "split={kind: cross-validation, folds: 3}"],
+        ["perturbed-two"] = [Regression, Perturbed, Two],
+        ["perturbed-mixed"] = ["strategies=[{kind: lbfgs}, {kind: fedavg}]", Perturbed, "split.seed=7"],
+        ["private"] = [Regression, Private],
+        ["private-alone"] = [Regression, Private, "sites=[{id: north}]"],
+        ["private-steps"] = [Private],
+        ["private-survival"] = [Regression, Private, "task={kind: survival, time: days, event: death}", "model.head=cox"],
+        ["several"] = [Bags],
+        ["several-perturbed"] = [Bags, Perturbed],
+        ["several-private"] = [Bags, Private],
+    }.ToImmutableSortedDictionary(StringComparer.Ordinal);
+
+    /// <summary>Gets the protocol's text, to which a way's settings are applied.</summary>
+    public static string TextOf(string way) => Text + (way.StartsWith("several", StringComparison.Ordinal) ? Several : One);
+
+    public static StudyProtocol Of(string way, params string[] more)
+    {
+        var reading = ProtocolReader.Read(TextOf(way), [.. Settings[way], .. more]);
+        return reading.Protocol ?? throw new InvalidOperationException($"{way}: {string.Join("; ", reading.Faults)}");
+    }
+
+    /// <summary>Compares what is said about each way with a record, which has each distinct line once, followed by its ways.</summary>
+    public static void CompareWithRecord(string file, Func<StudyProtocol, IEnumerable<string>> describe) => RecordedLines.Compare(file,
+        Settings.Keys.SelectMany(way => describe(Of(way)).Distinct().Select(line => (Way: way, Line: line))).GroupBy(s => s.Line, s => s.Way)
+            .Select(ways => $"{ways.Key}  <- {(ways.Count() == Settings.Count ? "all" : string.Join(' ', ways))}"));
+}
