@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Lamella.Pathology;
 
 /// <summary>
@@ -8,6 +10,7 @@ internal sealed class OverviewStatistics
 {
     private readonly long[] red = new long[256], green = new long[256], blue = new long[256];
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public OverviewStatistics(RgbImage overview, PixelKind[] kinds, TissueMethod method)
     {
         (Kinds, Levels) = (kinds, new byte[kinds.Length]);

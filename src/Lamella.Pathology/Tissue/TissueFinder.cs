@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Lamella.Pathology;
 
 /// <summary>Finds tissue on an overview of a slide.</summary>
@@ -57,6 +59,7 @@ public static class TissueFinder
             found.Count * micronsPerPixel * micronsPerPixel / 1e6);
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static (PixelKind[] Kinds, bool[] Pen, int Black, int White) Kinds(RgbImage overview, double micronsPerPixel,
         RegionMask? regions)
     {
@@ -87,6 +90,7 @@ public static class TissueFinder
         return (kinds, pen, black, white);
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static bool[] Threshold(RgbImage overview, PixelKind[] kinds, TissueOptions options)
     {
         var (width, height, pixels) = (overview.Width, overview.Height, overview.Pixels);
