@@ -48,7 +48,7 @@ internal sealed class DeepMilSites : IDisposable
         System.Numerics.Tensors.TensorPrimitives.Subtract(trained, model, delta);
         return new SiteStateStore(job.StateOf(order.Run)).Commit(order, new SiteTrainingState(order.Round, [], [], null),
             update => Safetensors.Write(update, shape.Manifest, [(UpdateLayout.Delta, delta)]),
-            (bytes, sha256) => new(sha256, bytes, NetworkRounds.Samples, 0, RealSizeStudy.Steps, null, null, 0, file.Length)).Update;
+            new("", 0, NetworkRounds.Samples, 0, RealSizeStudy.Steps, null, null, 0, file.Length)).Update;
     }
 
     public void Dispose() => Array.ForEach(trainers, trainer => trainer.Dispose());

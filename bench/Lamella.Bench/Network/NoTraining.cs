@@ -23,7 +23,7 @@ internal sealed class NoTraining(ParameterManifest manifest, int number)
         piece.AsSpan().Fill((number + 1) * 1e-6f);
         piece[0] = order.Round * 1e-9f;
         return new SiteStateStore(job.StateOf(order.Run)).Commit(order, new SiteTrainingState(order.Round, [], [], null), Write,
-            (bytes, sha256) => new UpdateMade(sha256, bytes, NetworkRounds.Samples, order.Round - 1, 1, null, null, 0, received)).Update;
+            new UpdateMade("", 0, NetworkRounds.Samples, order.Round - 1, 1, null, null, 0, received)).Update;
     }
 
     private long Read(string path)

@@ -9,7 +9,7 @@ internal static class PrivacyFindingsWriter
     /// <summary>Writes the results of the trial attacks; with noise, the guarantee and the accuracy to expect.</summary>
     public static void Write(StudyProtocol protocol, StudyFindings found, TextWriter output)
     {
-        if (protocol.Privacy is { } privacy)
+        if (protocol.Plan.Guarantee is { } privacy)
         {
             WriteGuarantee(protocol, privacy, output);
             WriteAccuracy(protocol, found, output);
@@ -47,9 +47,9 @@ internal static class PrivacyFindingsWriter
     {
         foreach (var forecast in found.Forecasts)
             WriteForecast(forecast, protocol.Strategies.Length > 1 ? $" of {forecast.Strategy}" : "", output);
-        if (found.Sites.Count == 0 && protocol.Strategies.Any(s => s is LbfgsSpec))
+        if (found.Sites.Count == 0 && protocol.Plan.HasRegression)
             output.WriteLine("To measure what the noise costs in accuracy, add --data FOLDER.");
-        if (protocol.Strategies.Where(s => s is not LbfgsSpec).Select(s => s.Name).ToList() is { Count: > 0 } networks)
+        if (protocol.Plan.Methods.Where(m => !m.IsRegression).Select(m => m.Name).ToList() is { Count: > 0 } networks)
             output.WriteLine($"No accuracy is promised for {string.Join(", ", networks)}: noise can leave a network at chance, and only "
                 + "regressions (lbfgs) are tried here. Simulate the study first.");
     }

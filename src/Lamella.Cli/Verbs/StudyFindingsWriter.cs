@@ -55,8 +55,8 @@ internal static class StudyFindingsWriter
     }
 
     private static string DescribeNoise(StudyProtocol protocol) =>
-        protocol.Privacy is { } privacy ? $"; differential privacy with epsilon {privacy.Epsilon:0.##}"
-        : protocol.SecureAggregation is { Blur: true } && protocol.Strategies.Any(s => s is LbfgsSpec)
+        protocol.Plan.Guarantee is { } privacy ? $"; differential privacy with epsilon {privacy.Epsilon:0.##}"
+        : protocol.Plan.PerturbsGradients
             ? "; regressions are blurred, which is no guarantee" : "";
 
     private static void DescribeModels(StudyProtocol protocol, TextWriter output)

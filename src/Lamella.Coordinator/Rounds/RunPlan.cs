@@ -24,20 +24,16 @@ public sealed record RunPlan
     /// <exception cref="LamellaException">The protocol's model is invalid.</exception>
     public static RunPlan Of(StudyProtocol protocol, RunId run)
     {
-        protocol = protocol.ForModel(run.Strategy);
-        var spec = protocol.Strategies.First(s => s.Name == run.Strategy);
-        var strategy = FederatedStrategies.Create(spec);
-        var shape = UpdateLayout.ShapeOf(protocol);
-        var rounds = RunLength.Visits(protocol, spec);
+        var method = protocol.Plan[run.Strategy];
         return new RunPlan
         {
             Run = run,
-            Protocol = protocol,
-            Strategy = strategy,
-            Model = shape.Manifest,
-            Manifest = shape.Manifest.Shared(),
-            TotalRounds = RunLength.Rounds(protocol, spec),
-            VisitsPerSite = rounds,
+            Protocol = method.Model,
+            Strategy = method.Strategy,
+            Model = method.Shape.Manifest,
+            Manifest = method.Shape.Manifest.Shared(),
+            TotalRounds = RunLength.Rounds(protocol, method.Spec),
+            VisitsPerSite = RunLength.Visits(protocol, method.Spec),
         };
     }
 }

@@ -7,7 +7,7 @@ public static class AuditTexts
     private const int High = 30;
 
     /// <summary>Describes the attack on a hospital's own rows; null if the study trains without noise and none was run.</summary>
-    public static string? DescribeRebuilt(StudyProtocol protocol, UpdateLeak? leak) => protocol.Privacy is not null
+    public static string? DescribeRebuilt(StudyProtocol protocol, UpdateLeak? leak) => protocol.Plan.Guarantee is not null
         ? "No trial attack is run on updates with noise: the guarantee bounds every attack on them."
         : leak is { } found ? $"{found.Description} {DescribeAttacked(protocol)}" : null;
 
@@ -19,12 +19,12 @@ public static class AuditTexts
     public static string DescribeUnmasked(StudyProtocol protocol) =>
         "Under each hospital's name, without masks or noise: its results on test patients"
         + (protocol.Reporting.MinimumCell > 1 ? $" (withheld below {protocol.Reporting.MinimumCell} patients of a class)" : "")
-        + $", its numbers of patients{(protocol.Privacy is null ? "" : " (those for training rounded up)")}, and the names "
+        + $", its numbers of patients{(protocol.Plan.RoundsCounts ? " (those for training rounded up)" : "")}, and the names "
         + "and roles of those who approve. The ledger keeps these without time limit.";
 
     /// <summary>Describes what the attack on rows was given, and its limit.</summary>
-    public static string DescribeAttacked(StudyProtocol protocol) => (protocol.SecureAggregation is not { } masks ? ""
-        : $"It had the updates before masking{(masks.Blur && HasRegression(protocol) ? " (for regressions, blurred at random)" : "")}; "
+    public static string DescribeAttacked(StudyProtocol protocol) => (!protocol.Plan.Sum.IsMasked ? ""
+        : $"It had the updates before masking{(protocol.Plan.PerturbsGradients ? " (for regressions, blurred at random)" : "")}; "
             + "others get only sums over hospitals. ") + "A better attack may find more.";
 
     /// <summary>Describes who can be recognised as a training patient, one or two sentences a line; empty if nothing is trained.</summary>
@@ -34,12 +34,12 @@ public static class AuditTexts
     {
         if (protocol.IsEvaluation)
             return [];
-        if (protocol.Privacy is not null)
+        if (protocol.Plan.Guarantee is not null)
             return [Disclosure.DescribeGuarantee(protocol)];
         const string Assume = "Assume that whoever holds patients' data can tell who took part.";
         return risk switch
         {
-            null when HasRegression(protocol) => ["Whoever holds patients' data may be able to tell who took part. A training "
+            null when protocol.Plan.HasRegression => ["Whoever holds patients' data may be able to tell who took part. A training "
                 + "hospital measures this on its own patients (site check)."],
             null => [$"Lamella measures who can be recognised only for regressions (lbfgs). {Assume}"],
             { FromSums: { } sums, FromModel: { } model } => DescribeMeasured(protocol, risk.Patients, sums, model, isOneHospital),
@@ -47,8 +47,6 @@ public static class AuditTexts
                 + $"{MembershipRisk.MinPatients}. {Assume}"],
         };
     }
-
-    internal static bool HasRegression(StudyProtocol protocol) => protocol.Strategies.Any(s => s is LbfgsSpec);
 
     private static IEnumerable<string> DescribeMeasured(StudyProtocol protocol, int patients, int sums, int model, bool isOneHospital)
     {
@@ -58,9 +56,9 @@ public static class AuditTexts
         yield return !isOneHospital || protocol.MainSites.Length == 1
             ? $"Measured on {patients:N0} patients; a better attack may find more."
             : $"Measured on this hospital's {patients:N0} patients alone. For this attack "
-                + (protocol.SecureAggregation is null ? "the figure of the model is" : "each figure is")
+                + (protocol.Plan.Sum.IsMasked ? "each figure is" : "the figure of the model is")
                 + " an upper estimate, since other hospitals' patients hide yours; a better attack may find more.";
-        if (protocol.Strategies.Any(s => s is not LbfgsSpec))
+        if (protocol.Plan.HasNetwork)
             yield return "Only the regressions were measured; the other models may reveal more.";
         if (sums >= High)
             yield return "That is high. To lower it, the researcher can use fewer columns"

@@ -20,16 +20,16 @@ internal static class MessageTexts
         [.. Words.Append(DescribeUpdate(protocol)).Select(w => Of(w.Name, w.WhatFor, w.Recipient, w.Retention, volume))];
 
     /// <summary>Gets how long the coordinator keeps an update.</summary>
-    public static string DescribeUpdateRetention(StudyProtocol protocol) => protocol.SecureAggregation is null
-        ? "until the round is recorded, then deleted" : "masked, until the next round is recorded at the latest, then deleted";
+    public static string DescribeUpdateRetention(StudyProtocol protocol) => protocol.Plan.Sum.IsMasked
+        ? "masked, until the next round is recorded at the latest, then deleted" : "until the round is recorded, then deleted";
 
     private static (string Name, string WhatFor, string Recipient, string Retention) DescribeUpdate(StudyProtocol protocol) => (
         "update",
         "Sends the changes to the model from one round of training. They are computed from all training patients of the site and name none "
-            + "of them." + (protocol.Privacy is null ? "" : " The site adds noise.")
-            + (protocol.SecureAggregation is null || protocol.MainSites.Length == 1 ? ""
+            + "of them." + (protocol.Plan.Guarantee is null ? "" : " The site adds noise.")
+            + (!protocol.Plan.Sum.HidesHospitals ? ""
                 : " The site masks the file, so that only the sum of all hospitals' files can be read."),
-        protocol.SecureAggregation is not null && AuditTexts.HasRegression(protocol)
+        protocol.Plan.Sum.IsMasked && protocol.Plan.HasRegression
             ? "the coordinator; in a regression also the other training hospitals" : "the coordinator only",
         $"at the coordinator: {DescribeUpdateRetention(protocol)}");
 

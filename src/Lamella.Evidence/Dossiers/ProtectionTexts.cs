@@ -33,7 +33,7 @@ internal static class ProtectionTexts
                 "The site can delete a study's files automatically, a set number of days after its end. A person can delete them at any "
                     + "time after the end."),
             .. protocol.IsEvaluation ? [] : OfTraining(subject, protocol),
-            new("Differential privacy", protocol.Privacy is null ? Off : On, protocol.Privacy is { } privacy
+            new("Differential privacy", protocol.Plan.Guarantee is null ? Off : On, protocol.Plan.Guarantee is { } privacy
                 ? $"Each hospital adds noise (epsilon {Number(privacy.Epsilon)}, delta 0.00001). {Disclosure.DescribeGuarantee(protocol)}"
                 : "Nothing bounds what can be learned about a single patient. A hospital's policy can demand such a guarantee."),
             new("Encryption at rest", None, "Not available. Only the owner's account can read the folders; use the operating "
@@ -56,8 +56,8 @@ internal static class ProtectionTexts
             KrumSpec => "Krum: only the updates closest to the others are used.",
             _ => "Large updates are scaled down to a maximum norm.",
         }),
-        new("Secure aggregation", RecipientTexts.IsMasked(protocol) ? On : Off, RecipientTexts.DescribeMasks(subject)),
-        .. RecipientTexts.IsMasked(protocol) ? OfMasks(protocol, subject.Hospital?.History) : [],
+        new("Secure aggregation", protocol.Plan.Sum.HidesHospitals ? On : Off, RecipientTexts.DescribeMasks(subject)),
+        .. protocol.Plan.Sum.HidesHospitals ? OfMasks(protocol, subject.Hospital?.History) : [],
     ];
 
     private static IEnumerable<DossierProtection> OfMasks(StudyProtocol protocol, DossierHistory? history)
@@ -65,12 +65,12 @@ internal static class ProtectionTexts
         yield return new("Confirmed keys", history is null ? ByHospital : history.UnconfirmedSites.IsEmpty ? On : Off,
             "Hospitals confirm each other's keys at a meeting (site roll-call), so that the coordinator cannot pose as one of them."
                 + (history is { UnconfirmedSites.IsEmpty: false } ? $" Unconfirmed: {string.Join(", ", history.UnconfirmedSites)}." : ""));
-        if (protocol.EachModel().Any(RareCodes.AreCounted))
+        if (protocol.Plan.CountsCodes)
             yield return new("Rare codes dropped", On, "Regressions omit columns that few patients of the whole federation have, or that "
                 + "only one hospital has.");
-        if (protocol.Privacy is not null || !AuditTexts.HasRegression(protocol))
+        if (!protocol.Plan.RepeatsSteps)
             yield break;
-        yield return new("Blur", protocol.SecureAggregation!.Blur ? On : Off, protocol.SecureAggregation.Blur
+        yield return new("Blur", protocol.Plan.PerturbsGradients ? On : Off, protocol.Plan.PerturbsGradients
             ? "In regressions each patient has a secret weight, and each sum of gradients a little noise. This hinders the known ways to "
                 + "compute rows from sums. It is no guarantee."
             : "Regressions send exact sums of gradients, from which the rows of small groups can be computed.");

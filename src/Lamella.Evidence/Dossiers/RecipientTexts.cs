@@ -3,9 +3,6 @@ namespace Lamella.Evidence;
 /// <summary>Describes who sees what of a hospital's data.</summary>
 internal static class RecipientTexts
 {
-    /// <summary>Gets whether masks hide a hospital; those of a single one hide nothing.</summary>
-    public static bool IsMasked(StudyProtocol protocol) => SecureAggregationSpec.GetMinSites(protocol) > 1;
-
     /// <summary>Gets what the coordinator sees of one hospital.</summary>
     public static string CoordinatorSees(DossierSubject subject) => subject.Protocol.IsEvaluation
         ? $"Nothing is trained. Hospitals test the finished model {Readable.Hash(subject.Protocol.Start!.Model)}, and the coordinator sees "
@@ -16,7 +13,7 @@ internal static class RecipientTexts
     public static string DescribeMasks(DossierSubject subject)
     {
         var seen = Disclosure.Describe(subject.Protocol, Disclosure.ForEveryone);
-        return $"{char.ToUpperInvariant(seen[0])}{seen[1..]}." + (!IsMasked(subject.Protocol) ? ""
+        return $"{char.ToUpperInvariant(seen[0])}{seen[1..]}." + (!subject.Protocol.Plan.Sum.HidesHospitals ? ""
             : subject.Hospital?.History is { UnconfirmedSites.IsEmpty: true } ? " This hospital has confirmed the keys of all the others."
             : " This holds if the coordinator has invented no hospital and replaced no key.");
     }
@@ -33,14 +30,14 @@ internal static class RecipientTexts
             new("All members", AuditTexts.DescribeUnmasked(protocol)),
             .. protocol.IsEvaluation ? [] : (DossierLine[])
                 [new("Whoever gets the model", "Its weights and the study's report. The coordinator can pass both on."
-                    + (protocol.EachModel().Any(RareCodes.AreCounted) ? " The report describes all hospitals' patients together, from "
+                    + (protocol.Plan.CountsCodes ? " The report describes all hospitals' patients together, from "
                         + "blurred sums: shares of codes and of missing values, means and standard deviations." : ""))],
         ];
     }
 
     private static string DescribeNoise(StudyProtocol protocol) =>
-        protocol.Privacy is not null ? "Noise hides single training patients (differential privacy)."
-        : protocol.SecureAggregation is { Blur: true } && AuditTexts.HasRegression(protocol)
+        protocol.Plan.Guarantee is not null ? "Noise hides single training patients (differential privacy)."
+        : protocol.Plan.PerturbsGradients
             ? "The sums of regressions are blurred, which makes it harder to compute single patients but is no guarantee."
         : "No noise is added to hide single patients.";
 
@@ -48,7 +45,7 @@ internal static class RecipientTexts
     {
         1 => "The final model.",
         2 => "The model of every round. Each of the two training hospitals can work out the other's updates.",
-        _ when !IsMasked(protocol) => "The model of every round. All others together can work out one hospital's updates.",
+        _ when !protocol.Plan.Sum.HidesHospitals => "The model of every round. All others together can work out one hospital's updates.",
         _ => "The same sums. Hospitals that cooperate can subtract their own parts; this hospital's part stays mixed with the rest, "
             + "unless all others cooperate. Comparing sums with and without a hospital shows its approximate totals.",
     };

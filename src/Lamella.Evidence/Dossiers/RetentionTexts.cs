@@ -18,9 +18,9 @@ internal static class RetentionTexts
         new("egress log: every message sent", "hospital", Open),
         new("register of released sums: the sums, and keyed hashes of the patients behind them", "hospital",
             $"{Open}; it prevents a second sum that would reveal single patients"),
-        .. protocol.SecureAggregation is null ? [] : (DossierRetention[])
+        .. !protocol.Plan.Sum.IsMasked ? [] : (DossierRetention[])
             [new("mask keys", "hospital", "until the study ends here; keep them out of backups")],
-        .. protocol.Privacy is null ? [] : (DossierRetention[])
+        .. protocol.Plan.Guarantee is null ? [] : (DossierRetention[])
             [new("privacy budget: what each study has spent, with keyed hashes of its patients", "hospital", Open)],
         new("who approved, rejected or revoked, and with which account", "hospital", Open),
         new("copy of the ledger", "hospital", $"{Open}; deleting an entry would break the chain of hashes"),

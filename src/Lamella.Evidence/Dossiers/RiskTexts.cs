@@ -17,9 +17,9 @@ internal static class RiskTexts
         [
             new("An update can contain a patient's values", DescribeRows(subject)),
             new("The final model may reveal who it was trained on", DescribeMembership(subject)),
-            .. RecipientTexts.IsMasked(protocol) ? OfMasks(protocol) : [],
+            .. protocol.Plan.Sum.HidesHospitals ? OfMasks(protocol) : [],
             new("Patient counts are shared",
-                $"Each update states its number of training patients{(protocol.Privacy is null ? "" : ", rounded up")}, whatever the "
+                $"Each update states its number of training patients{(protocol.Plan.RoundsCounts ? ", rounded up" : "")}, whatever the "
                 + "smallest cell and the hospital's policy say, because training needs that number. "
                 + "An approval states the number only if the hospital's policy shares counts; otherwise it states a rounded limit."),
             new("The training program could hide data in weights", "The hospital can protect itself by building the program from source."),
@@ -53,13 +53,13 @@ internal static class RiskTexts
     public static string DescribeRows(DossierSubject subject)
     {
         var protocol = subject.Protocol;
-        if (protocol.Privacy is not null)
+        if (protocol.Plan.Guarantee is not null)
             return "The noise bounds what any attack learns from the updates, whichever model the coordinator sends.";
         var trial = subject.Hospital?.Leak ?? "Each training hospital attacks its own updates before it approves; a better attack may "
             + "find more.";
-        return trial + (protocol.SecureAggregation is null
+        return trial + (!protocol.Plan.Sum.IsMasked
             ? " The hospital must trust the coordinator's staff not to try, or reject the study."
-            : protocol.Strategies.All(s => s is LbfgsSpec)
+            : !protocol.Plan.HasNetwork
                 ? " A coordinator that chooses the model can extract patients from sums; in a regression it needs a hospital's help."
                 : " A coordinator that chooses the weights of a network can extract patients from sums, and no hospital would notice.");
     }
@@ -74,7 +74,7 @@ internal static class RiskTexts
             + "those of the rest; if all others cooperate, they read it."),
         new("Sums with and without a hospital reveal its totals", "This is possible when a hospital drops out, which the coordinator can "
             + "feign, or across studies. The totals are approximate under blur or noise; sums that scale inputs are exact. One approval "
-            + $"covers {protocol.SecureAggregation!.Attempts} attempts, of which one may have fewer hospitals."),
+            + $"covers {protocol.Plan.Sum.Attempts} attempts, of which one may have fewer hospitals."),
         new("Test results are not masked", "Each hospital's results leave under its name, without blur or noise. Results from before and "
             + "after a withdrawal of consent can reveal that patient's outcome."),
         new("A hospital can spoil the model unnoticed", "Masks also hide a manipulated update."),

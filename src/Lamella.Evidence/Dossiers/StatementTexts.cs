@@ -71,7 +71,7 @@ internal static class StatementTexts
 
     private static string Use(DossierSubject subject, string statement, string field) => (statement, field) switch
     {
-        ("mask-key-offered", _) when subject.Protocol.SecureAggregation is null => FieldUse.NotAsked,
+        ("mask-key-offered", _) when !subject.Protocol.Plan.Sum.IsMasked => FieldUse.NotAsked,
         ("update-submitted", "loss") => Loss(subject, SiteMetrics.TrainingLoss),
         ("update-submitted", "holdoutLoss" or "holdoutSamples") => Loss(subject, SiteMetrics.HoldoutLoss),
         ("model-scored", "calibration") => Figure(subject, SiteMetrics.TestCalibration),
@@ -86,7 +86,7 @@ internal static class StatementTexts
 
     private static string Loss(DossierSubject subject, string metric) => Figure(subject, metric) switch
     {
-        FieldUse.Requested when subject.Protocol.SecureAggregation is not null => FieldUse.Masked,
+        FieldUse.Requested when subject.Protocol.Plan.Sum.IsMasked => FieldUse.Masked,
         var use => use,
     };
 

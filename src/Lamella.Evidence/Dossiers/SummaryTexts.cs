@@ -58,12 +58,12 @@ internal static class SummaryTexts
     {
         yield return new("Privacy budget", $"The policy lets studies with noise spend epsilon {policy.Budget:0.##} of each patient; "
             + (history.SpentEpsilon > 0 ? $"up to {history.SpentEpsilon:0.##} is spent. " : "nothing is spent. ")
-            + (protocol.Privacy is { } privacy
+            + (protocol.Plan.Guarantee is { } privacy
                 ? $"This study has epsilon {privacy.Epsilon:0.##}; several studies together cost less than the sum of their epsilons."
                 : "This study has no such noise, so the budget does not cover it."));
         yield return new("Other studies without noise", history.StudiesWithoutNoise.IsEmpty ? "None in this federation's ledger."
             : $"{List(history.StudiesWithoutNoise)}. No guarantee covers what they reveal.");
-        if (protocol.SecureAggregation is { Blur: true })
+        if (protocol.Plan.Protection == Protection.Perturbation)
             yield return new("Earlier attempts", (history.EarlierAttempts == 0 ? "None" : $"Up to {history.EarlierAttempts}")
                 + " in masked studies on an outcome of this name. Each repetition on the same patients weakens the blur.");
     }

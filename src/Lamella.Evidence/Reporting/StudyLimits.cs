@@ -22,7 +22,7 @@ public static class StudyLimits
             yield return small;
         if (view.IsOneModel)
             yield return "All seeds gave the same federated model: the split is fixed, and "
-                + $"{(view.Protocol.SecureAggregation is { Blur: true } ? "they share one fit" : "the fit has no chance in it")}. "
+                + $"{(view.Protocol.Plan.Protection == Protection.Perturbation ? "they share one fit" : "the fit has no chance in it")}. "
                 + "The seeds are one look at the data, not several.";
         if (!view.IsAtChance && Calibration(view) is { } calibration)
             yield return calibration;

@@ -14,8 +14,7 @@ internal static class TrainingAdvice
         var curves =
             model.Curves.Where(p => p.Arm == ArmNames.Federated && p.Strategy == strategy && p.Loss is not null).GroupBy(p => p.Seed)
             .ToList();
-        if (curves.Count == 0 || model.Protocol.Training.EarlyStopping is not null
-            || model.Protocol.Strategies.First(s => s.Name == strategy) is LbfgsSpec)
+        if (curves.Count == 0 || model.Protocol.Training.EarlyStopping is not null || model.Protocol.Plan[strategy].IsRegression)
             return false;
         var (first, last) = (curves.Average(c => c.First().Loss), curves.Average(c => c.Last().Loss));
         double? Tested(string metric) => model.Results.Runs.Where(r => r.Arm == ArmNames.Federated && r.Strategy == strategy)
@@ -41,7 +40,7 @@ internal static class TrainingAdvice
     /// <summary>Says that a model overfits, and what helps.</summary>
     public static string ForOverfitted(StudyProtocol protocol) =>
         "The model overfits: it has learned its training patients by heart, and more rounds would make it worse. "
-        + (!protocol.Training.KeepLocal.IsEmpty || protocol.Strategies.Any(s => s is CyclicSpec) ? "Lower training.rounds."
+        + (!protocol.Training.KeepLocal.IsEmpty || protocol.Plan.Methods.Any(m => m.TrainsInTurn) ? "Lower training.rounds."
             : $"Add earlyStopping: {{{(protocol.Split.ValidationShare is null ? "share: 0.2, " : "")}patience: 5}} to its training.");
 
     /// <summary>Says why a comparison with the hospitals' own models has no answer yet, and what helps.</summary>
@@ -49,14 +48,14 @@ internal static class TrainingAdvice
     {
         if (mean.IsOverfitted is true)
             return ForOverfitted(study.ForModel(mean.Strategy));
-        var strategy = study.Strategies.First(s => s.Name == mean.Strategy);
-        var (rounds, setting) = (RunLength.Visits(study, strategy), study.RoundsPathOf(strategy));
-        if (strategy is not LbfgsSpec)
+        var method = study.Plan[mean.Strategy];
+        var (rounds, setting) = (RunLength.Visits(study, method.Spec), study.RoundsPathOf(method.Spec));
+        if (!method.IsRegression)
             return $"Training had not come to its end, so the difference may be due to the learning rate. Raise {setting}, or try another "
                 + "learningRate.";
         return $"Training had not come to its end: the regression had not converged after {rounds} rounds. "
             + (rounds >= LbfgsSpec.MaxRounds ? "Check the scale of its numbers (typical and spread), or raise the strategy\u2019s ridge."
-                : study.SecureAggregation is { Blur: true } ? $"Raise {setting}, up to {LbfgsSpec.MaxRounds}."
+                : method.EndsWhenConverged ? $"Raise {setting}, up to {LbfgsSpec.MaxRounds}."
                 : $"Raise {setting}, up to {LbfgsSpec.MaxRounds}. A hospital needs more training patients than all regressions have "
                     + "rounds; if that leaves no room, raise the strategy\u2019s ridge, or give the smallest hospital role: external.");
     }

@@ -21,7 +21,7 @@ public static class Convergence
     {
         if (rounds is [.., { IsConverged: { } hasEnded }])
             return hasEnded;
-        if (strategy is not LbfgsSpec)
+        if (!FederatedStrategies.Create(strategy).SendsGradient)
             return IsReached([.. rounds.Select(r => r.Loss)], [.. rounds.Select(r => r.HoldoutLoss)]);
 
         // A fit's loss is exact, so that it stops changing at the optimum, however little there was to learn. A last step that

@@ -1,6 +1,3 @@
-using System.Collections.Concurrent;
-using System.Runtime.CompilerServices;
-
 namespace Lamella.Federation;
 
 /// <summary>Defines the layout of update files for both sides.</summary>
@@ -15,47 +12,32 @@ public static class UpdateLayout
     /// <summary>Maximum size of an update's header, in bytes.</summary>
     private const int HeaderBytes = 1 << 20;
 
-    /// <summary>The format of each strategy's updates; a site needs them in every round.</summary>
-    private static readonly ConditionalWeakTable<StudyProtocol, ConcurrentDictionary<string, VectorFormat>> Files = [];
-
     /// <summary>Gets the vectors in a strategy's updates.</summary>
     public static IReadOnlyList<string> Parts(IFederatedStrategy strategy) => strategy.HasControl ? [Delta, Control] : [Delta];
 
     /// <summary>Validates the file of a training update without masks: returns the fault, or null.</summary>
     /// <param name="file">The file, seekable.</param>
     public static string? GetFormatError(Stream file, StudyProtocol protocol, string strategy) =>
-        FileOf(protocol, strategy).GetFormatError(file);
+        protocol.Plan[strategy].Format.GetFormatError(file);
 
     /// <summary>Gets the number of shared parameters of all models together.</summary>
     public static long Parameters(StudyProtocol protocol) => protocol.EachModel().Sum(m => (long)ShapeOf(m).Manifest.Shared().TotalCount);
 
     /// <summary>Gets the exact size of a strategy's update files, in bytes.</summary>
-    public static long Length(StudyProtocol protocol, string strategy) =>
-        MaskedLayout.Of(protocol, strategy)?.LengthOf(RoundKind.Training) ?? FileOf(protocol, strategy).Length;
+    public static long Length(StudyProtocol protocol, string strategy) => protocol.Plan[strategy].Releases[^1].Bytes;
 
     /// <summary>Gets the maximum size of a strategy's updates, in bytes, header included.</summary>
     public static long GetMaxUpdateBytes(StudyProtocol protocol, string strategy) =>
-        protocol.SecureAggregation is not null ? Math.Max(Length(protocol, strategy), RunLength.PreparationBytes(protocol, strategy))
-        : HeaderBytes + Math.Max(RunLength.SumsBytes(protocol),
-            Parameters(protocol.ForModel(strategy)) * sizeof(float) * PartsOf(protocol, strategy).Count);
+        protocol.Plan[strategy] is var method && protocol.Plan.Sum.IsMasked ? method.Releases.Max(r => r.Bytes)
+        : HeaderBytes + Math.Max(RunLength.SumsBytes(protocol), Parameters(method.Model) * sizeof(float) * Parts(method.Strategy).Count);
 
     /// <summary>
     /// Gets the maximum size of a file that a site receives in a round (model, control, totals or fits), in bytes, header included.
     /// </summary>
     public static long GetMaxModelBytes(StudyProtocol protocol) =>
         HeaderBytes + Math.Max(RunLength.SumsBytes(protocol), Parameters(protocol) * sizeof(float))
-        + protocol.Strategies.Max(s => MaskedLayout.Of(protocol, s.Name)?.Fits is not { } fits ? 0
-            : (fits.MaxStateValues * sizeof(float)) + GetMaxUpdateBytes(protocol, s.Name));
-
-    private static VectorFormat FileOf(StudyProtocol protocol, string strategy) =>
-        Files.GetValue(protocol, _ => []).GetOrAdd(strategy, _ =>
-        {
-            var model = protocol.ForModel(strategy);
-            return new VectorFormat(ShapeOf(model).Manifest.Shared(), PartsOf(protocol, strategy), model.Training.UpdatePrecision);
-        });
-
-    private static IReadOnlyList<string> PartsOf(StudyProtocol protocol, string strategy) =>
-        Parts(FederatedStrategies.Create(protocol.Strategies.First(s => s.Name == strategy)));
+        + protocol.Plan.Methods.Max(m => m.Layout?.Fits is not { } fits ? 0
+            : (fits.MaxStateValues * sizeof(float)) + GetMaxUpdateBytes(protocol, m.Name));
 
     /// <summary>Gets the model that a study trains.</summary>
     public static ModelShape ShapeOf(StudyProtocol protocol) => protocol.Models is not null

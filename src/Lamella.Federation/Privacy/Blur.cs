@@ -7,10 +7,10 @@ namespace Lamella.Federation;
 public sealed class Blur
 {
     /// <summary>Standard deviation of the noise on each gradient sum, over all hospitals.</summary>
-    public const double Jitter = 0.1;
+    public const double Jitter = PerturbedGradient.Noise;
 
     /// <summary>The lowest weight of a patient; the highest is 1 more.</summary>
-    public const double MinWeight = 0.5;
+    public const double MinWeight = PerturbedGradient.MinWeight;
 
     private readonly DrawSource draws;
     private readonly Dictionary<string, double> weights;
@@ -33,7 +33,10 @@ public sealed class Blur
 
     /// <summary>Adds fresh Gaussian noise to the gradients of a round.</summary>
     public float[] AddToGradients(double[] sums, double deviation, RunId run, int round) =>
-        Add(sums, deviation, draws.Open(run.Seed, $"{Purposes.GradientNoise}:{run.Strategy}", (ulong)round));
+        Add(sums, deviation, OpenNoise(run, round));
+
+    /// <summary>Opens the draws for the noise of a round.</summary>
+    internal RandomStream OpenNoise(RunId run, int round) => draws.Open(run.Seed, $"{Purposes.GradientNoise}:{run.Strategy}", (ulong)round);
 
     private static float[] Add(double[] values, double deviation, RandomStream stream) =>
         Array.ConvertAll(values, value => (float)(value + (deviation * stream.NextGaussian())));

@@ -43,9 +43,8 @@ public sealed class RareCodes
     /// <summary>Gets the format of a hospital's counts and the table's sums.</summary>
     public VectorFormat Format { get; }
 
-    /// <summary>Gets whether a model's runs count codes: under blur, if a dropped column's weight stays 0.</summary>
-    public static bool AreCounted(StudyProtocol model) =>
-        model is { SecureAggregation.Blur: true, Inputs.Clinical.IsEmpty: false } && CovariateLayout.StartsAtZero(model);
+    /// <summary>Gets whether a model's runs count codes.</summary>
+    public static bool AreCounted(StudyProtocol model) => model.Plan.CountsCodes;
 
     /// <summary>Counts a hospital's patients: who has each code and who has not, then where two columns agree and differ.</summary>
     /// <param name="rows">The columns of each patient, not scaled.</param>

@@ -5,7 +5,7 @@ internal static class AttemptReducer
 {
     public static StudyState Open(StudyState study, AttemptOpened e, FederationState state, long time)
     {
-        RunReducer.Require(study is { Protocol.SecureAggregation: not null, Cancellation: null }, "The study has no attempts.");
+        RunReducer.Require(study is { Plan.Sum.IsMasked: true, Cancellation: null }, "The study has no attempts.");
         RunReducer.Require(e.Attempt == (study.Attempt?.Number ?? 0) + 1, $"Attempt {e.Attempt} is not the next one.");
         RunReducer.Require(e.Sites.SequenceEqual(AttemptRules.GetAbleSites(state, study, time).Where(e.Sites.Contains)),
             "The attempt includes a site that may not take part.");
@@ -51,7 +51,7 @@ internal static class AttemptReducer
     {
         RunReducer.Require(run.Masks is not null && e.Attempt == study.Attempt?.Number && e.Attempt > run.Masks.Attempt,
             $"The run cannot enter attempt {e.Attempt}.");
-        var (masks, model) = (run.Masks!, study.Protocol.ForModel(e.Run.Strategy));
+        var (masks, method) = (run.Masks!, study.Plan[e.Run.Strategy]);
         run = run with
         {
             CurrentRound = null,
@@ -70,7 +70,7 @@ internal static class AttemptReducer
         {
             return run with
             {
-                Round = -RunLength.PreparationRounds(model),
+                Round = -method.PreparationRounds,
                 Model = masks.FirstFiles[0],
                 ServerState = masks.FirstFiles[1..],
                 Aggregates = null,
@@ -80,7 +80,7 @@ internal static class AttemptReducer
         }
 
         // Codes are counted again, since their carriers may have left; then training continues.
-        return !RareCodes.AreCounted(model) || run.Round < 0 ? run
+        return !method.CountsCodes || run.Round < 0 ? run
             : run with { Round = -1, Masks = run.Masks with { ContinuesAfter = run.Round } };
     }
 }

@@ -14,7 +14,7 @@ public static class AttemptRules
     /// <param name="time">Milliseconds since 1970 UTC.</param>
     public static AttemptOpened? DecideNext(FederationState state, StudyState study, long time)
     {
-        if (study.Protocol.SecureAggregation is null || study.Cancellation is not null)
+        if (!study.Plan.Sum.IsMasked || study.Cancellation is not null)
             return null;
         var able = GetAbleSites(state, study, time);
         if (study.Attempt is not { } attempt)
@@ -58,7 +58,7 @@ public static class AttemptRules
     {
         if (study.Attempt is not { } attempt || attempt.Keys.ContainsKey(site) || !attempt.Sites.ContainsKey(site))
             return null;
-        var (use, covered) = (study.UseOf(site).Enter(attempt), study.Protocol.SecureAggregation!.Attempts);
+        var (use, covered) = (study.UseOf(site).Enter(attempt), study.Plan.Sum.Attempts);
         return use.Attempts > covered ? $"must approve again: its approval covers {covered} attempts"
             : use.Shortenings > MaxShortenings ? "must approve again: its approval covers one attempt with fewer hospitals" : null;
     }
@@ -69,7 +69,7 @@ public static class AttemptRules
         if (study.Attempt is not { } attempt)
             return null;
         var used = sites.Where(attempt.Sites.ContainsKey).Max(s => (int?)study.UseOf(s).Attempts + (attempt.Keys.ContainsKey(s) ? 0 : 1));
-        var left = study.Protocol.SecureAggregation!.Attempts - used;
+        var left = study.Plan.Sum.Attempts - used;
         return $"attempt {attempt.Number} with {Names(attempt.Sites.Keys)}"
             + (attempt.Reason.Length > 0 ? $", because {attempt.Reason}" : "")
             + (left is null ? "" : left < 0 ? "; it needs a new approval"
@@ -81,7 +81,7 @@ public static class AttemptRules
     public static string? DescribeWait(FederationState state, RunState run, long time)
     {
         var study = state.StudyOf(run.Run);
-        if (study.Protocol.SecureAggregation is null)
+        if (!study.Plan.Sum.IsMasked)
             return null;
         if (study.Attempt is not { } attempt)
         {
@@ -106,7 +106,7 @@ public static class AttemptRules
     /// <summary>Gets what an attempt with these sites lacks; null if nothing.</summary>
     internal static string? GetShortfall(StudyState study, ImmutableArray<SiteId> sites, long time)
     {
-        var needed = SecureAggregationSpec.GetMinSites(study.Protocol);
+        var needed = study.Plan.Sum.MinSites;
         var approved = study.TrainingSites.ToDictionary(s => s, s => study.ApprovalOf(s, time)?.MostSamples ?? 0);
         return sites.Length < needed ? $"{sites.Length} of at least {needed} sites"
             : Quorum.GetShortfall(study.Protocol, study.TrainingSites, sites.ToDictionary(s => s, s => approved[s]), approved.Values.Sum());
@@ -124,8 +124,7 @@ public static class AttemptRules
                 .Select(s => s.Site)],
             DeadlineOf(state.StudyOf(run.Run), run.CurrentRound.PublishedAt));
 
-    private static long DeadlineOf(StudyState study, long since) =>
-        since + (long)TimeSpan.FromHours(study.Protocol.SecureAggregation!.DeadlineHours).TotalMilliseconds;
+    private static long DeadlineOf(StudyState study, long since) => since + (long)study.Plan.Sum.Deadline.TotalMilliseconds;
 
     private static string Names(IEnumerable<SiteId> sites) => string.Join(", ", sites.Order());
 

@@ -180,7 +180,7 @@ public sealed record FederationState
                     throw Invalid($"{update.Site}'s update contains an invalid count.");
                 var submitted = ApplyRoundStatement(update.Run, update.Round, update.Site, RunStep.SubmitUpdate,
                     run => RunReducer.Submit(run, update), run => RunReducer.SubmitLate(run, update));
-                return update.Round > 0 && StudyOf(update.Run) is { Protocol.Privacy: not null } noised
+                return update.Round > 0 && StudyOf(update.Run) is { Plan.Guarantee: not null } noised
                     ? submitted.WithStudy(AttemptReducer.Count(noised, update)) : submitted;
             case WorkFailed failed:
                 var step = failed.Final ? RunStep.ExcludeSite : RunStep.FailSite;
@@ -295,7 +295,7 @@ public sealed record FederationState
         var state = StudyNamed(study);
         if (state.Protocol.Sites.All(s => s.Id != answer.Site))
             throw Invalid($"The study does not name {answer.Site}.");
-        if (state.Protocol.SecureAggregation is not null)
+        if (state.Plan.Sum.IsMasked)
             state = AttemptReducer.Answer(state, answer, time);
         return WithStudy(state with { Answers = state.Answers.SetItem(answer.Site, answer) });
     }

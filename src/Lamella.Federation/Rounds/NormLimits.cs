@@ -26,7 +26,7 @@ internal static class NormLimits
         var usual = Math.Max(Median(peers.Select(p => p.Norm)), Median(peers.Select(p => run.FirstNorms.GetValueOrDefault(p.Update.Site))));
         var patients = Median(peers.Select(p => (double)p.Update.Samples));
         var factor = protocol.NormFactor ?? RoundRules.DefaultNormFactor;
-        var isGradient = protocol.Strategies.First(s => s.Name == run.Run.Strategy) is LbfgsSpec;
+        var isGradient = protocol.Plan[run.Run.Strategy].IsRegression;
         var outliers = new RejectOutliers(
             [.. round.Accepted.Where(s => s.Norm > factor * Expected(s.Update!)).Select(s => (s.Site, Reason(s.Update!, s.Norm)))],
             [.. run.LateUpdatesToCount.Where(l => l.Norm > factor * Expected(l.Update)).Select(l => (l, Reason(l.Update, l.Norm)))]);

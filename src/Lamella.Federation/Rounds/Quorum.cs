@@ -48,8 +48,8 @@ public static class Quorum
         var sites = study.Protocol.MainSites;
         var allowed = sites.Where(s => study.GetBlockingReason(state.Sites.GetValueOrDefault(s), time) is null)
             .ToDictionary(s => s, s => study.ApprovalOf(s, time)!.MostSamples);
-        return study.Protocol.SecureAggregation is null ? GetShortfall(study.Protocol, sites, allowed, allowed.Values.Sum())
-            : AttemptRules.GetShortfall(study, [.. allowed.Keys], time);
+        return study.Plan.Sum.IsMasked ? AttemptRules.GetShortfall(study, [.. allowed.Keys], time)
+            : GetShortfall(study.Protocol, sites, allowed, allowed.Values.Sum());
     }
 
     /// <summary>

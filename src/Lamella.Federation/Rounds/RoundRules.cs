@@ -13,7 +13,7 @@ public sealed class RoundRules : IRoundRules
     {
         var study = state.StudyOf(run.Run);
         return Quorum.GetApprovalShortfall(state, study, time) is null
-            && (study.Protocol.SecureAggregation is null || study.Attempt is not null);
+            && (!study.Plan.Sum.IsMasked || study.Attempt is not null);
     }
 
     public SitesSelected SelectSites(FederationState state, RunState run, IFederatedStrategy strategy, long time)

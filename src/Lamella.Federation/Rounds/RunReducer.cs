@@ -9,20 +9,18 @@ internal static class RunReducer
         if (FoldFits.FindLeader(study.Protocol, e.Run) is { } leader)
             return Follow(run, e, state.RunOf(leader));
         Require(Quorum.GetApprovalShortfall(state, study, time) is null, "The run starts without the necessary approvals.");
-        Require(study.Protocol.SecureAggregation is null || study.Attempt is not null, "The masked run starts outside an attempt.");
-        var start = study.Protocol.Start;
+        Require(!study.Plan.Sum.IsMasked || study.Attempt is not null, "The masked run starts outside an attempt.");
+        var (start, method) = (study.Protocol.Start, study.Plan[e.Run.Strategy]);
         Require(start is null || e.Model == start.Model, "The run does not start from the protocol's model.");
         return run with
         {
             Model = e.Model,
             ServerState = e.ServerState,
             Aggregates = start?.Scaling,
-            Round = -RunLength.PreparationRounds(study.Protocol.ForModel(e.Run.Strategy)),
+            Round = -method.PreparationRounds,
             Status = RunStatus.Running,
-            Masks = study.Attempt is null ? null : new MaskedRun(study.Attempt.Number)
-            {
-                FirstFiles = study.Protocol.Privacy is null && SpecOf(study, e.Run) is LbfgsSpec ? [e.Model, .. e.ServerState] : [],
-            },
+            Masks = study.Attempt is null ? null
+                : new MaskedRun(study.Attempt.Number) { FirstFiles = method.RepeatsSteps ? [e.Model, .. e.ServerState] : [] },
         };
     }
 
@@ -49,8 +47,7 @@ internal static class RunReducer
         var rounds = RunLength.Rounds(study.Protocol, SpecOf(study, e.Run));
         Require(e.Round <= rounds, $"Round {e.Round} exceeds the protocol's {rounds} rounds.");
         Require(e.Model == run.Model && e.ServerState.SequenceEqual(run.ServerState), "The round does not start from the run's model.");
-        Require(e.Kind == RunLength.KindOf(study.Protocol.ForModel(e.Run.Strategy), e.Round),
-            $"Round {e.Round} cannot be a {e.Kind} round.");
+        Require(e.Kind == study.Plan[e.Run.Strategy].KindOf(e.Round), $"Round {e.Round} cannot be a {e.Kind} round.");
         RequireCurrentAttempt(run, study);
         Require(study.Attempt?.HasAllKeys is not false && run.Masks?.IsConverged is not true,
             "The attempt lacks a key, or the fits have ended.");
@@ -71,7 +68,7 @@ internal static class RunReducer
             Require(study.GetExclusionReason(state.Sites.GetValueOrDefault(excluded.Site), time) is not null,
                 $"{excluded.Site} was excluded without a reason.");
         var asked = round.Kind != RoundKind.Training ? study.TrainingSites
-            : FederatedStrategies.Create(SpecOf(study, e.Run)).Select(e.Round, study.TrainingSites);
+            : study.Plan[e.Run.Strategy].Strategy.Select(e.Round, study.TrainingSites);
         Require(asked.Order().SequenceEqual(e.Invited.Concat(e.Excluded.Select(x => x.Site)).Order()),
             "The selected sites are not those of the strategy.");
         var sites = e.Invited.Select(s => new SiteInRound(s, SiteStage.Invited))
@@ -202,7 +199,7 @@ internal static class RunReducer
         {
             Attempt = masks?.Attempt,
             Dropped = masks?.Dropped,
-            IsConverged = isRegression && study.Protocol.SecureAggregation!.Blur ? masks!.IsConverged : null,
+            IsConverged = study.Plan[e.Run.Strategy].EndsWhenConverged ? masks!.IsConverged : null,
         };
 
         // The validation loss of a regression is that of its last weights.

@@ -91,15 +91,12 @@ public static class SiteRules
         if (study.GetBlockingReason(view.Sites.GetValueOrDefault(me), time) is not null
             || study.ApprovalOf(me, time) is not { } approval || run.Masks?.Attempt != study.Attempt?.Number)
             return null;
-        var spec = study.Protocol.Strategies.First(s => s.Name == run.Run.Strategy);
-        var (isTraining, hasFits) =
-            (run.CurrentRound.Kind == RoundKind.Training, MaskedLayout.Of(study.Protocol, spec.Name)?.Fits is not null);
-        var control = isTraining && (hasFits || FederatedStrategies.Create(spec).HasControl)
-            ? run.CurrentRound.ServerState.FirstOrDefault() : null;
+        var method = study.Plan[run.Run.Strategy];
+        var (isTraining, hasFits) = (run.CurrentRound.Kind == RoundKind.Training, method.Layout?.Fits is not null);
+        var control = isTraining && (hasFits || method.Strategy.HasControl) ? run.CurrentRound.ServerState.FirstOrDefault() : null;
         return new RoundOrder(
             run.Run, run.CurrentRound.Round, run.CurrentRound.Kind, run.CurrentRound.Base, control, run.Aggregates,
-            RunLength.Visits(study.Protocol, spec),
-            [.. SiteMetrics.AskedInRounds(study.Protocol.ForModel(spec.Name)).Where(approval.Metrics.Contains)])
+            RunLength.Visits(study.Protocol, method.Spec), [.. SiteMetrics.AskedInRounds(method.Model).Where(approval.Metrics.Contains)])
         {
             Attempt = run.Masks is not { } masks ? null
                 : new AttemptOrder(masks.Attempt, study.Attempt!.Sites.Count, masks.Dropped, KeepsState: isTraining && !hasFits)

@@ -42,7 +42,7 @@ public static class CovariateLayout
 
     /// <summary>Gets whether a model's weights of clinical columns start at 0, so that one that is not trained has no effect.</summary>
     public static bool StartsAtZero(StudyProtocol model) =>
-        model.Strategies.All(s => s is LbfgsSpec) || model is { Inputs.Fusion: Fusion.Late, Model.ClinicalSpeed: not null };
+        !model.Plan.HasNetwork || model is { Inputs.Fusion: Fusion.Late, Model.ClinicalSpeed: not null };
 
     private static IEnumerable<string> ColumnsOf(Variable variable) => variable.Type switch
     {

@@ -16,6 +16,5 @@ public sealed record SecureAggregationSpec
     public int Attempts { get; init; } = 3;
 
     /// <summary>Gets the fewest hospitals that a study's sums can include; 1 without masks.</summary>
-    public static int GetMinSites(StudyProtocol protocol) => protocol.SecureAggregation is null ? 1
-        : Math.Max(Quorum.GetRequiredSites(protocol), Math.Min(UsualMinSites, protocol.MainSites.Length));
+    public static int GetMinSites(StudyProtocol protocol) => protocol.Plan.Sum.MinSites;
 }

@@ -50,8 +50,7 @@ public static class SiteMetrics
             asked.Add(ColumnSums);
         if (protocol.Split.ValidationShare is not null || protocol.EachModel().Any(m => m.Training.EarlyStopping is not null))
             asked.Add(HoldoutLoss);
-        if (protocol.Privacy is null
-            && (protocol.SecureAggregation is not { Blur: true } || protocol.Strategies.Any(s => s is not LbfgsSpec)))
+        if (protocol.Plan.Methods.Any(m => m.ReportsLoss))
             asked.Add(TrainingLoss);
         return asked.ToImmutable();
     }

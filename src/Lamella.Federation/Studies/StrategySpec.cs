@@ -27,6 +27,9 @@ public abstract record StrategySpec
 
     /// <summary>Gets the number of rounds; null: the protocol's.</summary>
     public int? Rounds { get; init; }
+
+    /// <summary>Describes how updates are combined, for the methods of a paper.</summary>
+    internal virtual string Describe() => "weighted mean of the hospitals\u2019 models by patients (McMahan et al. 2017)";
 }
 
 /// <summary>Federated averaging, McMahan et al. 2017: x + sum of n_k/n times the sites' deltas.</summary>
@@ -37,6 +40,8 @@ public sealed record FedProxSpec : StrategySpec
 {
     /// <summary>Gets the weight of the proximal term, at least 0.</summary>
     public required double Mu { get; init; }
+
+    internal override string Describe() => $"as FedAvg, with a proximal term of weight {Mu} (Li et al. 2020)";
 }
 
 /// <summary>How Scaffold weighs sites.</summary>
@@ -60,6 +65,9 @@ public sealed record ScaffoldSpec : StrategySpec
 
     /// <summary>Gets whether controls stay zero, which makes it FedAvg; only for tests.</summary>
     public bool HoldControlsAtZero { get; init; }
+
+    internal override string Describe() => $"control variates (Karimireddy et al. 2020), server learning rate {ServerLearningRate}, "
+        + "hospitals weighted " + (Weighting == ScaffoldWeighting.Uniform ? "equally" : "by patients");
 }
 
 /// <summary>Adaptive server optimisers of Reddi et al. 2021 (Algorithm 2), without bias correction.</summary>
@@ -83,6 +91,9 @@ public abstract record FedOptSpec : StrategySpec
 
     /// <summary>Gets the start of the second moment; the paper recommends at least tau^2.</summary>
     public double? InitialSecondMoment { get; init; }
+
+    internal override string Describe() => $"adaptive server optimiser (Reddi et al. 2021), server learning rate {ServerLearningRate}, "
+        + $"beta {Beta1}{(this is FedAdagradSpec ? "" : $", {Beta2}")}, tau {Tau}";
 }
 
 /// <summary>FedAdagrad: v = v + d^2.</summary>
@@ -102,12 +113,17 @@ public sealed record FedAvgMSpec : StrategySpec
 
     /// <summary>Gets the server step.</summary>
     public double ServerLearningRate { get; init; } = 1.0;
+
+    internal override string Describe() => $"server momentum {Momentum} (Hsu et al. 2019), server learning rate {ServerLearningRate}";
 }
 
 /// <summary>
 /// Cyclic weight transfer, Chang et al. 2018: in each round the sites train one after the other on the same model, in site-id order.
 /// </summary>
-public sealed record CyclicSpec : StrategySpec;
+public sealed record CyclicSpec : StrategySpec
+{
+    internal override string Describe() => "the hospitals train one after the other on the same model (Chang et al. 2018)";
+}
 
 /// <summary>
 /// Fits a linear head to convergence by the sites' gradients, L-BFGS of Liu and Nocedal 1989. Hospitals' own models and the pooled one are
@@ -131,4 +147,7 @@ public sealed record LbfgsSpec : StrategySpec
 
     /// <summary>Gets the penalty for a model.</summary>
     public double RidgeFor(ModelShape shape) => Ridge ?? ColumnRidge * (shape.Covariates + (shape.UsesBags ? shape.Input.Width : 0));
+
+    internal override string Describe() =>
+        "a regression fitted with L-BFGS (Liu and Nocedal 1989) on the gradient over all training patients";
 }

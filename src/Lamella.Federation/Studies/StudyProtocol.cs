@@ -92,6 +92,9 @@ public sealed record StudyProtocol
     /// <summary>Gets the model that runs start from; null: its weights are drawn.</summary>
     public StartSpec? Start { get; init; }
 
+    /// <summary>Gets how the study trains, and what leaves its hospitals.</summary>
+    internal TrainingPlan Plan => TrainingPlan.Of(this);
+
     /// <summary>Gets whether nothing is trained: all sites only test the model that the protocol names.</summary>
     [JsonIgnore]
     public bool IsEvaluation => Start is not null && !NeedsSums && Training is { Rounds: 0, EarlyStopping: null }

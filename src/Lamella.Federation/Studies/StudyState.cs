@@ -37,6 +37,8 @@ public sealed record StudyState(string Study, StudyProtocol Protocol, StudyPropo
     public ImmutableArray<SiteId> TrainingSites { get; } =
         [.. Protocol.Sites.Where(s => s.Role == SiteRole.Train).Select(s => s.Id).Order()];
 
+    internal TrainingPlan Plan => Protocol.Plan;
+
     /// <summary>Gets what a site has done in a masked study.</summary>
     public AttemptUse UseOf(SiteId site) => Uses.GetValueOrDefault(site, AttemptUse.None);
 

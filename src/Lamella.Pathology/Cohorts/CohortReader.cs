@@ -157,7 +157,7 @@ public static class CohortReader
         }
 
         return split.Split is CrossValidation ? ([.. patients], [.. patients])
-            : Divide(patients, protocol.Privacy is null ? PatientSplit.DrawBeside([], patients, split, protocol.Task, draws)
+            : Divide(patients, protocol.Plan.Guarantee is null ? PatientSplit.DrawBeside([], patients, split, protocol.Task, draws)
                 : PatientSplit.DrawEach(patients, (SeededSplit)split.Split, draws, split.Seed));
     }
 

@@ -19,5 +19,5 @@ internal sealed record ArmKey(string Arm, string? Strategy, ulong Seed)
     /// Gets the arm that ends in the same model and needs no rounds: a federated regression ends where the pooled one does.
     /// </summary>
     public static ArmKey OfSameModel(ArmKey arm, StudyProtocol protocol) =>
-        protocol.Strategies.FirstOrDefault(s => s.Name == arm.Strategy) is LbfgsSpec ? new ArmKey(ArmNames.Pooled, null, arm.Seed) : arm;
+        protocol.Plan.Regressions.Any(m => m.Name == arm.Strategy) ? new ArmKey(ArmNames.Pooled, null, arm.Seed) : arm;
 }

@@ -7,7 +7,7 @@ internal static class ArmPlanner
     private const double PredictionCost = 1.0 / 3;
 
     /// <summary>Counts the passes of an arm that trains in one place.</summary>
-    public static int CountCentralUnits(StudyProtocol protocol) => protocol.Strategies.Any(s => s is LbfgsSpec) ? 1
+    public static int CountCentralUnits(StudyProtocol protocol) => protocol.Plan.HasRegression ? 1
         : protocol.Baselines.Epochs > 0 ? protocol.Baselines.Epochs : protocol.Training.Rounds;
 
     /// <summary>Plans an arm. A unit costs the rows that pass through the model.</summary>
@@ -26,6 +26,6 @@ internal static class ArmPlanner
         return new PlannedArm(key.Label, $"{key.Arm} {key.Strategy}",
             strategy is null ? CountCentralUnits(protocol) : RunLength.Rounds(protocol, strategy),
             Math.Max(1, (visits * rows.DefaultIfEmpty().Average()) + (PredictionCost * validated)),
-            training.EarlyStopping is not null || (strategy is LbfgsSpec && protocol.SecureAggregation is { Blur: true }));
+            training.EarlyStopping is not null || (strategy is not null && protocol.Plan[strategy.Name].EndsWhenConverged));
     }
 }

@@ -38,8 +38,8 @@ internal sealed class ArmTrainer(SimulationOptions options, SemaphoreSlim gate, 
         var sites = protocol.Sites.Count(s => s.Role == SiteRole.Train);
         var arms = (protocol.Baselines.Local || protocol.Baselines.Ensemble ? sites : 0) + (protocol.Baselines.Pooled ? 1 : 0);
         return (arms * ArmPlanner.CountCentralUnits(protocol))
-            + protocol.Strategies.Where(s => !isPart || s is not LbfgsSpec)
-                .Sum(s => RunLength.Rounds(protocol, s));
+            + protocol.Plan.Methods.Where(m => !isPart || !m.IsRegression)
+                .Sum(m => RunLength.Rounds(protocol, m.Spec));
     }
 
     /// <summary>Overlaps seeds, so that no core waits for a seed's last arm. Throws the error of the first seed that has one.</summary>

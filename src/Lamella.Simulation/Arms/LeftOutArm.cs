@@ -18,7 +18,7 @@ internal sealed class LeftOutArm(Study study, OutputFolder folder, ArmTrainer tr
         var hospitals = protocol.Sites.Where(s => s.Role == SiteRole.Train).ToImmutableArray();
         var without = protocol with { Sites = [.. hospitals.Skip(1)] };
         return protocol.Baselines.LeftOut is not true ? 0
-            : hospitals.Length * protocol.Strategies.Sum(s => s is LbfgsSpec ? 1 : RunLength.Rounds(without, s));
+            : hospitals.Length * protocol.Plan.Methods.Sum(m => m.IsRegression ? 1 : RunLength.Rounds(without, m.Spec));
     }
 
     /// <summary>Trains and tests the models of a seed.</summary>
@@ -50,12 +50,9 @@ internal sealed class LeftOutArm(Study study, OutputFolder folder, ArmTrainer tr
     }
 
     /// <summary>Gets a protocol in which a hospital is only tested on.</summary>
-    private StudyProtocol Without(SiteId hospital, TuneSetting setting, ArmKey key) => setting.ApplyTo(protocol) with
+    private StudyProtocol Without(SiteId hospital, TuneSetting setting, ArmKey key) => setting.ApplyTo(protocol).Plan.Without(hospital) with
     {
         Seeds = [key.Seed],
-        Sites = [.. protocol.Sites.Select(s => s.Id == hospital ? s with { Role = SiteRole.External } : s)],
         Baselines = setting.Baselines with { Pooled = true, FineTuned = null },
-        Quorum = new QuorumSpec(),
-        SecureAggregation = protocol.MainSites.Length < SecureAggregationSpec.UsualMinSites ? null : protocol.SecureAggregation,
     };
 }

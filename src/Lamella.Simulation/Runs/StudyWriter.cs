@@ -94,7 +94,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
     }
 
     private bool IsFinished(ArmRecord arm) => arm.Key.Arm != ArmNames.Federated ? CurvePoint.IsFinished(arm.Curve)
-        : study.Protocol.Privacy is not null
+        : study.Protocol.Plan.Guarantee is not null
             || Convergence.IsReached(SettingTuner.SettingsOf(study.Protocol)
                 .First(s => arm.Setting is null || s.Name == arm.Setting).Strategies.First(s => s.Name == arm.Key.Strategy),
                 arm.Outcomes) is not false;

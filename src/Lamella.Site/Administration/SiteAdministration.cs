@@ -65,7 +65,7 @@ public sealed class SiteAdministration(
         var against = policies.GetBlockingReason(study) ?? PolicyLimits
             .OfHospital(policies.Read(), study.Protocol, id, found.MinTrained ?? patients, found.Leak?.Rebuilt).FirstOrDefault()?.Reason;
         long? told = code.Length == 0 && policies.Read().SharesPatientCounts && policies.GetBlockingReason(study) is null ? patients : null;
-        if (told > 0 && study.Protocol.Privacy is not null)
+        if (told > 0 && study.Plan.Guarantee is not null)
             told = PrivacySpec.RoundUp(patients);
         if (request.ReportsResult)
         {

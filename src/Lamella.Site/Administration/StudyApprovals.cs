@@ -38,7 +38,7 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
         var own = all.Require(cohort);
 
         // Under differential privacy each patient draws a lot, so the sizes of the sets depend on the site's secret.
-        var secret = study.Protocol.Privacy is null ? null : new StudySecrets(folder).Of(study.Study);
+        var secret = study.Plan.Guarantee is null ? null : new StudySecrets(folder).Of(study.Study);
         var use = await cohortService.DescribeAsync(own, null,
             new StudyUse(CohortService.JsonOf(study.Protocol), site, secret, TriesLeak: true) { Trained = cohortService.GetTrained(study) },
             cancellation);
@@ -96,7 +96,7 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
                 cohorts.Bind(answer.Study, review.Cohort, review.Fingerprint);
                 var (by, role) = first is null ? (answer.By, answer.Role) : ($"{first.By}; {answer.By}", $"{first.Role}; {answer.Role}");
                 var (least, most) = PolicyRules.GetReportedPatients(policies.Read(),
-                    study.Protocol.Privacy is null ? review.MaxPatients : PrivacySpec.RoundUp(review.MaxPatients));
+                    study.Plan.GetReported(review.MaxPatients));
                 agent.Approve(answer.Study, review.Purpose, answer.Metrics, by, role, answer.Expires, least, most, review.Fingerprint);
                 break;
             case StudyAnswerKind.Refuse:
@@ -122,7 +122,7 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
     internal async Task<JobRefusal?> FindReleaseConflictAsync(StudyState study, SiteCohort cohort, CancellationToken cancellation)
     {
         var releases = new ReleaseRegister(folder);
-        if (!study.TrainingSites.Contains(site) || (study.Protocol.Privacy is null && !(study.Protocol.NeedsSums && releases.HasSums)))
+        if (!study.TrainingSites.Contains(site) || (study.Plan.Guarantee is null && !(study.Protocol.NeedsSums && releases.HasSums)))
             return null;
         var found = await cohortService.DescribeAsync(cohort, releases.NameKey, cohortService.UseOf(study, site), cancellation);
         var patients = found.Splits[0].Summed.Select(p => found.Patients[p]);
@@ -130,7 +130,7 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
         {
             foreach (var model in study.Protocol.EachModel().Where(m => m.NeedsSums))
                 releases.Find(model, cohort.ToMap(), patients);
-            if (study.Protocol.Privacy is not null)
+            if (study.Plan.Guarantee is not null)
                 new PrivacyBudget(folder) { GetLimit = () => policies.Read().Budget }
                     .RequireCovered(study, patients, ReadView is null ? [] : FindOthersWithNoise(await ReadView(), study));
             return null;
@@ -142,7 +142,7 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
     }
 
     private StudyState[] FindOthersWithNoise(FederationState view, StudyState study) =>
-        [.. view.OpenRuns.Select(view.StudyOf).DistinctBy(s => s.Study).Where(s => s.Study != study.Study && s.Protocol.Privacy is not null
+        [.. view.OpenRuns.Select(view.StudyOf).DistinctBy(s => s.Study).Where(s => s.Study != study.Study && s.Plan.Guarantee is not null
             && s.TrainingSites.Contains(site) && s.ApprovalOf(site, time.GetUtcNow().ToUnixTimeMilliseconds()) is not null)];
 
     /// <summary>Validates the texts for the ledger.</summary>

@@ -7,7 +7,7 @@ internal static class StudyHistory
     /// <exception cref="LamellaException">A file of the site is damaged.</exception>
     public static DossierHistory Read(FederationState view, StudyState study, SiteId site, SiteFolder folder)
     {
-        var (withoutNoise, keys) = (view.Studies.Values.Where(s => s.Protocol.Privacy is null).ToList(), new ConfirmedKeys(folder));
+        var (withoutNoise, keys) = (view.Studies.Values.Where(s => s.Plan.Guarantee is null).ToList(), new ConfirmedKeys(folder));
         bool HasTrained(StudyState other) =>
             other.UseOf(site).Updates > 0 || other.Runs.Any(run => view.RunOf(run).Samples.ContainsKey(site));
         bool IsConfirmed(SiteId other) => view.Sites.TryGetValue(other, out var known) && keys.IsConfirmed(other, known.PublicKey);

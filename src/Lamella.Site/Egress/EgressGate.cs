@@ -157,16 +157,15 @@ public sealed class EgressGate : ICoordinatorConnection, IDisposable
         using var file = File.OpenRead(path);
         if (file.Length != update.Bytes)
             return $"the file has {file.Length} bytes instead of {update.Bytes}";
-        var study = Volatile.Read(ref allowed).StudyOf(update.Run).Protocol;
-        var protocol = study.ForModel(update.Run.Strategy);
-        if (MaskedLayout.Of(study, update.Run.Strategy) is { } masked)
-            return file.Length == masked.LengthOf(RunLength.KindOf(protocol, update.Round)) ? null : "it is not a masked file of its round";
+        var method = Volatile.Read(ref allowed).StudyOf(update.Run).Plan[update.Run.Strategy];
+        if (method.Layout is { } masked)
+            return file.Length == masked.LengthOf(method.KindOf(update.Round)) ? null : "it is not a masked file of its round";
         if (update.Round > 0)
-            return UpdateLayout.GetFormatError(file, protocol, update.Run.Strategy);
-        if (ColumnSums.GetFormatError(file, protocol) is { } whyNot)
+            return method.Format.GetFormatError(file);
+        if (ColumnSums.GetFormatError(file, method.Model) is { } whyNot)
             return whyNot;
         file.Position = 0;
-        return releases.Contains(ColumnSums.Read(file, protocol, "The file")) ? null
+        return releases.Contains(ColumnSums.Read(file, method.Model, "The file")) ? null
             : "its sums over patients are not registered as released (releases.json)";
     }
 

@@ -50,7 +50,7 @@ public sealed class UpdatePipeline(ReleaseRegister releases, IUpdateStore update
         var masker = new UpdateMasker(Masks!, write => updates.Save(order.Run, write), order, study,
             await work.DescribeDataAsync(cancellation));
         StepChecker.Require(order, study.Protocol, work.OpenPrevious);
-        if (study.Protocol.Privacy is not null && order.Kind == RoundKind.Training && Budget is not null)
+        if (study.Plan.Guarantee is not null && order.Kind == RoundKind.Training && Budget is not null)
             await Budget.BookAsync(study, order, () => work.DescribeSumsAsync(releases.NameKey, cancellation));
         return masker;
     }

@@ -52,7 +52,7 @@ public static class PolicyLimits
             : "Add patients, or a larger hospital.";
         if (rebuilt > policy.MaxRebuiltPatients)
         {
-            var gradients = RunLength.GradientsOfSite(protocol);
+            var gradients = protocol.Plan.ExactGradients;
             yield return new(
                 CheckMax("updates.maxRebuilt", "an attacker can reconstruct the rows of", rebuilt.Value, policy.MaxRebuiltPatients.Value,
                     "patients"),
@@ -120,7 +120,7 @@ public static class PolicyLimits
     /// <summary>Gets the settings with which the regressions send some gradients fewer; null if too few would be left for a fit.</summary>
     private static string? FewerRounds(StudyProtocol protocol, long excess)
     {
-        var regressions = protocol.Strategies.OfType<LbfgsSpec>().ToList();
+        var regressions = protocol.Plan.Regressions.Select(m => m.Spec).ToList();
         var each = (regressions.Sum(s => RunLength.Visits(protocol, s)) - excess) / regressions.Count;
         return each < LbfgsSpec.MinUsefulRounds ? null
             : "Set " + string.Join(' ', regressions.Select(s => $"{protocol.RoundsPathOf(s)}={each}").Distinct());

@@ -97,17 +97,15 @@ public static class PolicyRules
     /// large part of the earlier ones, only the last step counts.
     /// </summary>
     private static long PatientsOf(StudyProtocol protocol, long steps, long patients) =>
-        // A regression, and a model with noise, send the gradient of all training patients.
-        protocol.Privacy is not null || protocol.Strategies.All(s => s is LbfgsSpec) ? patients
-        : protocol.Strategies.Any(s => ForgottenShare(protocol, s) > MaxForgottenShare)
+        protocol.Plan.Methods.All(m => m.UsesAllPatients) ? patients
+        : protocol.Plan.Methods.Any(m => ForgottenShare(m) > MaxForgottenShare)
             ? BatchSchedule.GetMinRows(patients, protocol.Training.Batch, protocol.Training.Accumulate)
         : steps == 0 ? patients
         : BatchSchedule.GetMinRows(patients, protocol.Training.Batch, MiniBatches(protocol, steps));
 
     /// <summary>Gets the share of earlier steps that a step undoes, through weight decay and through FedProx.</summary>
-    private static double ForgottenShare(StudyProtocol protocol, StrategySpec strategy) =>
-        (strategy.Optimiser ?? protocol.Training.Optimiser) is var optimiser
-            ? optimiser.LearningRate * (optimiser.WeightDecay + (strategy is FedProxSpec prox ? prox.Mu : 0)) : 0;
+    private static double ForgottenShare(TrainingMethod method) =>
+        method.Optimiser.LearningRate * (method.Optimiser.WeightDecay + method.ProximalWeight);
 
     private static long MiniBatches(StudyProtocol protocol, long steps) => steps * protocol.Training.Accumulate;
 

@@ -7,25 +7,26 @@ internal static class PrivacyLimits
 {
     public static IEnumerable<PolicyObjection> Of(SitePolicy policy, StudyProtocol protocol)
     {
-        var (sites, masks) = (SecureAggregationSpec.GetMinSites(protocol), protocol.SecureAggregation);
+        var plan = protocol.Plan;
+        var (sites, isMasked) = (plan.Sum.MinSites, plan.Sum.IsMasked);
         if (sites < policy.MinSites)
-            yield return new(masks is null ? $"updates.minimumSites: {Disclosure.ForHospital}; the policy requires sums over "
+            yield return new(!isMasked ? $"updates.minimumSites: {Disclosure.ForHospital}; the policy requires sums over "
                     + $"{policy.MinSites:N0} sites"
                 : CheckMin("updates.minimumSites", "a sum may include", sites, policy.MinSites, "sites"),
                 protocol.MainSites.Length < policy.MinSites ? "Add training hospitals, or remove this one from 'sites'."
-                : $"Set {(masks is null ? "'secureAggregation={}' " : "")}quorum.sites={policy.MinSites}");
-        else if (sites == 2 && policy.MinSites != 2 && masks!.Blur)
+                : $"Set {(isMasked ? "" : "'secureAggregation={}' ")}quorum.sites={policy.MinSites}");
+        else if (sites == 2 && policy.MinSites != 2 && plan.Protection == Protection.Perturbation)
             yield return new("updates.minimumSites: the other hospital can read this one's blurred updates, which needs minimumSites: 2",
                 "Add a third training hospital or differential privacy, or work without masks: set secureAggregation=~"
                     + (protocol.Split is CrossValidation ? " 'split={kind: seeded, testShare: 0.3}'" : "")
                     + (protocol.Inputs.Clinical.IsEmpty ? "" : $" inputs.smallestGroup={InputSpec.UsualSmallestGroup}"));
-        if (policy is { MinSites: > 1, AllowsExactSums: false } && masks is not null && RunLength.GradientsOfSite(protocol) > 0)
+        if (policy is { MinSites: > 1, AllowsExactSums: false } && isMasked && plan.ExactGradients > 0)
             yield return new("updates.exactSums: the study's regressions send exact gradients", "Set secureAggregation.blur=on");
 
         var allowed = Math.Min(policy.MaxEpsilon ?? policy.Budget, policy.Budget);
-        if (protocol.Privacy is { } privacy ? privacy.Epsilon > allowed : policy.MaxEpsilon is not null)
-            yield return new($"privacy.{(allowed < policy.Budget || protocol.Privacy is null ? "epsilon" : "budget")}: the study has "
-                + $"{(protocol.Privacy is null ? "no differential privacy" : $"epsilon {protocol.Privacy.Epsilon:0.##}")}; the maximum is "
+        if (plan.Guarantee is { } privacy ? privacy.Epsilon > allowed : policy.MaxEpsilon is not null)
+            yield return new($"privacy.{(allowed < policy.Budget || plan.Guarantee is null ? "epsilon" : "budget")}: the study has "
+                + $"{(plan.Guarantee is null ? "no differential privacy" : $"epsilon {plan.Guarantee.Epsilon:0.##}")}; the maximum is "
                 + $"epsilon {allowed:0.##}", $"Set 'privacy={{epsilon: {allowed:0.##}}}'");
     }
 }

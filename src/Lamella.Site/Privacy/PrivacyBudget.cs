@@ -82,7 +82,7 @@ public sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
         .DefaultIfEmpty().Max();
 
     private static Account AccountOf(ImmutableDictionary<string, Account> accounts, StudyState study) =>
-        accounts.GetValueOrDefault(study.Study) ?? new Account(study.Protocol.Privacy!.GetStepCost(), 0, [], [], 0);
+        accounts.GetValueOrDefault(study.Study) ?? new Account(study.Plan.Guarantee!.GetStepCost(), 0, [], [], 0);
 
     private void Require(StudyState study, double spent, double asked)
     {

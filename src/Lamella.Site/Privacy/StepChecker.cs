@@ -11,7 +11,7 @@ internal static class StepChecker
     /// <exception cref="LamellaException">It does not (<see cref="ErrorCodes.SumInvalid"/>).</exception>
     public static void Require(RoundOrder order, StudyProtocol protocol, Func<string, Stream> open)
     {
-        if (protocol.Privacy is not null || MaskedLayout.Of(protocol, order.Run.Strategy) is not { Fits: { } fits } layout)
+        if (protocol.Plan[order.Run.Strategy] is not { RepeatsSteps: true, Layout: { Fits: { } fits } layout })
             return;
         var run = order.Attempt!.Run!;
         var step = run.Masks!.Previous is { } previous ? MaskedStep.Compute(layout, previous, run.Masks.Dropped, open) : null;

@@ -61,7 +61,7 @@ internal static class StudySummary
                 Line("", EventDescriber.Plain(ModelWords.DescribeRelease(protocol.ForModel(model.Name))));
             if (protocol.NeedsSums)
                 Line("", "before training, sums over all patients, which bring the inputs to one scale");
-            if (protocol.EachModel().Any(RareCodes.AreCounted))
+            if (protocol.Plan.CountsCodes)
                 Line("", "before training, and changed a little at random: how often each code occurs, to leave out rare ones, and sums "
                     + "for the report's table of patients (shares, means, spreads, missing values)");
         }
@@ -110,9 +110,8 @@ internal static class StudySummary
     private static string DescribeReportedPatients(StudyProtocol protocol, StudyReview review)
     {
         var policy = PolicyReader.ParseOrThrow(review.Policy, SiteFolder.PolicyName);
-        var (least, most) = PolicyRules.GetReportedPatients(policy,
-            protocol.Privacy is null ? review.MaxPatients : PrivacySpec.RoundUp(review.MaxPatients));
+        var (least, most) = PolicyRules.GetReportedPatients(policy, protocol.Plan.GetReported(review.MaxPatients));
         return $"the number of training patients: at first only that it is {Number(least)} to {Number(most)}, and during training "
-            + (protocol.Privacy is null ? "exactly" : "rounded up");
+            + (protocol.Plan.RoundsCounts ? "rounded up" : "exactly");
     }
 }

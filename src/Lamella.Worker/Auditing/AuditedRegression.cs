@@ -2,26 +2,25 @@ namespace Lamella.Worker;
 
 /// <summary>A regression of a study, with the training patients on whom it is audited.</summary>
 /// <param name="Hospitals">The training patients of each hospital at hand; none is empty.</param>
-internal sealed record AuditedRegression(StudyProtocol Study, LbfgsSpec Spec, IReadOnlyList<IReadOnlyList<Example>> Hospitals)
+internal sealed record AuditedRegression(TrainingMethod Method, IReadOnlyList<IReadOnlyList<Example>> Hospitals)
 {
     /// <summary>The parts into which an audit divides the patients; each is held out once.</summary>
     public const int Parts = 5;
 
-    /// <summary>Gets the protocol of this model alone.</summary>
-    public StudyProtocol Model { get; } = Study.ForModel(Spec.Name);
+    public StudyProtocol Model => Method.Model;
 
-    public ModelShape Shape { get; } = UpdateLayout.ShapeOf(Study.ForModel(Spec.Name));
+    public ModelShape Shape => Method.Shape;
 
     public int PatientCount => Hospitals.Sum(h => h.Count);
 
     /// <summary>Prepares the gradients of some patients of one hospital.</summary>
     public RegressionGradient GradientOf(IReadOnlyList<Example> patients) => new(Shape, Model.Task, Model.Training.ClassWeights, patients);
 
-    /// <summary>Deals the patients of each hospital into parts with similar outcomes [hospital][patient].</summary>
-    /// <param name="deal">The number of the deal; the same number gives the same parts.</param>
-    public int[][] Deal(int parts, int deal)
+    /// <summary>Assigns the patients of each hospital to parts with similar outcomes [hospital][patient].</summary>
+    /// <param name="draw">The number of the draw; the same number gives the same parts.</param>
+    public int[][] Assign(int parts, int draw)
     {
-        var (stream, next) = (new RandomStream((ulong)deal, Spec.Name, Purposes.Audit, 0), 0);
+        var (stream, next) = (new RandomStream((ulong)draw, Method.Name, Purposes.Audit, 0), 0);
         return [.. Hospitals.Select(patients =>
         {
             var (order, partOf) = (Enumerable.Range(0, patients.Count).ToArray(), new int[patients.Count]);

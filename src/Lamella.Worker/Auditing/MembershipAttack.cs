@@ -13,7 +13,7 @@ internal static class MembershipAttack
 
         // Without masks the coordinator has the sums of each hospital.
         var sums = new MemberScores();
-        foreach (var summed in regression.Study.SecureAggregation is not null ? [regression]
+        foreach (var summed in regression.Method.Plan.Sum.IsMasked ? [regression]
             : regression.Hospitals.Select(patients => regression with { Hospitals = [patients] }))
             SumsAttack.Create(summed).AddScores(sums);
 
@@ -25,12 +25,11 @@ internal static class MembershipAttack
     /// <summary>Scores patients by how well the fitted model predicts their outcome.</summary>
     private static MemberScores AttackModel(AuditedRegression regression)
     {
-        var (scores, parts) = (new MemberScores(), regression.Deal(AuditedRegression.Parts, 0));
+        var (scores, parts) = (new MemberScores(), regression.Assign(AuditedRegression.Parts, 0));
         var gradients = regression.Hospitals.Select(regression.GradientOf).ToList();
         for (var heldOut = 0; heldOut < AuditedRegression.Parts; heldOut++)
         {
-            var weights = RegressionFit.RunRounds(regression.Model, regression.Spec, regression.Shape,
-                regression.Select(parts, part => part != heldOut));
+            var weights = RegressionFit.RunRounds(regression.Method, regression.Select(parts, part => part != heldOut));
             foreach (var (gradient, partOf) in gradients.Zip(parts))
             {
                 foreach (var (score, part) in ScoreFit(regression.Model.Task, gradient, weights).Zip(partOf))

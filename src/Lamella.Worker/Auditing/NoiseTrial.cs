@@ -11,8 +11,8 @@ internal static class NoiseTrial
 
     public static NoiseForecast Run(AuditedRegression regression)
     {
-        var (metric, parts) = (MetricSet.For(regression.Model.Task).Primary, regression.Deal(AuditedRegression.Parts, 0));
-        var unknown = new NoiseForecast(regression.Spec.Name, metric.Name, regression.PatientCount, null, []);
+        var (metric, parts) = (MetricSet.For(regression.Model.Task).Primary, regression.Assign(AuditedRegression.Parts, 0));
+        var unknown = new NoiseForecast(regression.Method.Name, metric.Name, regression.PatientCount, null, []);
         if (regression.PatientCount < MembershipRisk.MinPatients)
             return unknown;
         try
@@ -30,34 +30,20 @@ internal static class NoiseTrial
     /// <summary>Gets the metric on one part: first without noise, then for each draw.</summary>
     private static double?[] TryPart(AuditedRegression regression, int[][] parts, int heldOut, Metric metric)
     {
-        var (task, sites) = (regression.Model.Task, regression.Study.MainSites.Length);
+        var (method, task, sites) = ((PrivateGradient)regression.Method, regression.Model.Task, regression.Model.MainSites.Length);
         List<Example> tested = [.. regression.Select(parts, part => part == heldOut).SelectMany(h => h)];
-        var trained = regression.GradientOf([.. regression.Select(parts, part => part != heldOut).SelectMany(h => h)]);
-        var (scored, deviation) = (regression.GradientOf(tested), regression.Study.Privacy!.GetDeviation(sites) * Math.Sqrt(sites));
+        var (scored, fits) = (regression.GradientOf(tested), method.Layout!.Fits!);
+        var clipped = regression.GradientOf([.. regression.Select(parts, part => part != heldOut).SelectMany(h => h)])
+            .Clipped(fits, method.Guarantee);
+        var reported = regression.Hospitals.Sum(h => method.Plan.GetReported(h.Count))
+            * (AuditedRegression.Parts - 1) / AuditedRegression.Parts;
         return [.. Enumerable.Range(0, 1 + Draws).Select(draw =>
         {
-            var noise = new RandomStream((ulong)draw, regression.Spec.Name, Purposes.Audit, 1 + (ulong)heldOut);
-            var scores = OutputScores.Of(task, scored.Score(Fit(regression, trained, draw == 0 ? 0 : deviation, noise)));
-            return metric.Compute(new ScoredPatients([.. tested.Select(p => p.Outcome.Value)], scores, task.Outputs,
-                task is SurvivalTask ? [.. tested.Select(p => p.Outcome.Time)] : null));
+            var source = draw == 0 ? clipped : clipped.WithNoise(method.Guarantee.GetDeviation(sites) * Math.Sqrt(sites), (_, round) =>
+                new RandomStream((ulong)draw, method.Name, Purposes.Audit, (ulong)((heldOut * PrivacySpec.Steps) + round)));
+            var weights = fits.Run(source, regression.Model.Seeds[0], PrivacySpec.Steps, reported).Weights;
+            return metric.Compute(new ScoredPatients([.. tested.Select(p => p.Outcome.Value)], OutputScores.Of(task, scored.Score(weights)),
+                task.Outputs, task is SurvivalTask ? [.. tested.Select(p => p.Outcome.Time)] : null));
         })];
-    }
-
-    /// <param name="deviation">The standard deviation of the noise of all hospitals together.</param>
-    private static float[] Fit(AuditedRegression regression, RegressionGradient patients, double deviation, RandomStream noise)
-    {
-        var plan = MaskedLayout.Of(regression.Study, regression.Spec.Name)!.Fits!;
-        var reported = regression.Hospitals.Sum(h => PrivacySpec.RoundUp(h.Count))
-            * (AuditedRegression.Parts - 1) / AuditedRegression.Parts;
-        var state = plan.Start(regression.Study.Seeds[0]);
-        for (var round = 1; round <= PrivacySpec.Steps; round++)
-        {
-            var sums = patients.SumClipped(state.Weights, plan.Unit, regression.Study.Privacy!.Cuts);
-            foreach (ref var sum in sums.AsSpan())
-                sum += deviation * noise.NextGaussian();
-            plan.Step(state, sums, round, reported, []);
-        }
-
-        return state.Weights;
     }
 }

@@ -11,7 +11,7 @@ public static class PrivacyAudit
     /// <exception cref="LamellaException">The data are missing or invalid.</exception>
     public static MembershipRisk? MeasureMembership(StudyProtocol study, IReadOnlyList<(SiteSpec Site, SiteSource Source)> sites)
     {
-        var risks = study.Privacy is not null ? [] : LoadRegressions(study, sites).Select(MembershipAttack.Measure).ToList();
+        var risks = study.Plan.Guarantee is not null ? [] : LoadRegressions(study, sites).Select(MembershipAttack.Measure).ToList();
         return risks.Count == 0 ? null
             : new MembershipRisk(risks.Min(r => r.Patients), risks.Max(r => r.FromSums), risks.Max(r => r.FromModel));
     }
@@ -21,35 +21,33 @@ public static class PrivacyAudit
     /// <exception cref="LamellaException">The data are missing or invalid.</exception>
     public static IReadOnlyList<NoiseForecast> ForecastNoise(StudyProtocol study,
         IReadOnlyList<(SiteSpec Site, SiteSource Source)> sites) =>
-        study.Privacy is null ? [] : [.. LoadRegressions(study, sites).Select(NoiseTrial.Run)];
+        study.Plan.Guarantee is null ? [] : [.. LoadRegressions(study, sites).Select(NoiseTrial.Run)];
 
     private static IEnumerable<AuditedRegression> LoadRegressions(StudyProtocol study,
         IEnumerable<(SiteSpec Site, SiteSource Source)> sites)
     {
         var training = sites.Where(s => s.Site.Role == SiteRole.Train).ToList();
-        foreach (var spec in training.Count == 0 ? [] : study.Strategies.OfType<LbfgsSpec>())
+        foreach (var method in training.Count == 0 ? [] : study.Plan.Regressions)
         {
-            var model = study.ForModel(spec.Name);
-            var data = training.ConvertAll(s => new SiteDataLoader(model, s.Site, s.Source).Load(study.Seeds[0]));
-            yield return new AuditedRegression(study, spec, Encode(study, spec, data));
+            var data = training.ConvertAll(s => new SiteDataLoader(method.Model, s.Site, s.Source).Load(study.Seeds[0]));
+            yield return new AuditedRegression(method, Encode(method, data));
         }
     }
 
     /// <summary>Gets the training patients as a run sees them: scaled over all hospitals at hand, and without rare codes.</summary>
-    private static List<IReadOnlyList<Example>> Encode(StudyProtocol study, LbfgsSpec spec, List<SiteData> data)
+    private static List<IReadOnlyList<Example>> Encode(TrainingMethod method, List<SiteData> data)
     {
-        var (model, sums) = (study.ForModel(spec.Name), data.Select(d => d.Sums).OfType<ColumnSums>().ToList());
+        var (model, sums) = (method.Model, data.Select(d => d.Sums).OfType<ColumnSums>().ToList());
         var totals = sums.Count == 0 ? null : ColumnSums.Add(sums, sums[0].Count.Length);
         var patients = data.ConvertAll(d => model.Inputs.IsHarmonised ? d.WithOwnSums() : d.WithTotals(totals));
 
         // A hospital alone cannot know which codes the federation drops, so it keeps all.
-        if (data.Count == study.MainSites.Length && MaskedLayout.Of(study, spec.Name) is { Codes: { } codes } layout)
+        if (data.Count == model.MainSites.Length && method.Layout?.Codes is { } codes)
         {
-            var summands = data.ConvertAll(d => new MaskedSummands(model, new RunId("", spec.Name, study.Seeds[0]), d, layout));
-            var attempt = new AttemptOrder(1, data.Count, [], KeepsState: false);
-            var counts = summands.ConvertAll(s => s.Count(attempt));
-            attempt = attempt with { Dropped = codes.Choose([.. counts[0].Select((_, i) => counts.Sum(own => (double)own[i]))]) };
-            patients = [.. summands.Zip(patients, (own, shown) => own.Hide(shown, attempt))];
+            var sites = data.ConvertAll(d => new LocalStatistics(method, new RunId("", method.Name, model.Seeds[0]), d));
+            var counts = sites.ConvertAll(s => s.Count(new AttemptOrder(1, data.Count, [], KeepsState: false)));
+            var dropped = codes.Choose([.. counts[0].Select((_, i) => counts.Sum(own => (double)own[i]))]);
+            patients = [.. sites.Zip(patients, (own, shown) => own.Hide(shown, dropped))];
         }
 
         return [.. patients.Select(p => p.Train).Where(train => train.Count > 0)];

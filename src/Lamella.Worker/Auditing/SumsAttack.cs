@@ -1,7 +1,7 @@
 namespace Lamella.Worker;
 
 /// <summary>
-/// Recognises members in the first sums of a regression, which carry the study's secret weights and jitter. The attacker holds the rows of
+/// Recognises members in the first sums of a regression, which carry the study's secret weights and noise. The attacker holds the rows of
 /// members and outsiders alike, and solves each sum for every row's share in it. A patient's score is the logarithm of the likelihood ratio
 /// that this share is her own slope rather than 0; it needs her outcome, and nobody else's.
 /// </summary>
@@ -20,7 +20,7 @@ internal sealed class SumsAttack
     private readonly List<RegressionGradient> gradients;
     private readonly float[] start;
     private readonly int[] columns;
-    private readonly double jitter;
+    private readonly double deviation;
     private readonly RowSolver solver;
 
     /// <summary>The share that each patient has as a member [patients, outputs], and the variance that the others add to it.</summary>
@@ -31,8 +31,7 @@ internal sealed class SumsAttack
         var (shape, patients) = (regression.Shape, regression.Hospitals.SelectMany(h => h));
         (this.regression, gradients) = (regression, [.. regression.Hospitals.Select(regression.GradientOf)]);
         columns = [.. Enumerable.Range(0, columnCount).Select(c => (int)((long)c * Width / columnCount))];
-        jitter = regression.Study.SecureAggregation is { Blur: true }
-            ? Blur.Jitter * MaskedLayout.Of(regression.Study, regression.Spec.Name)!.Fits!.Unit : 0;
+        deviation = regression.Method is PerturbedGradient method ? PerturbedGradient.Noise * method.Layout!.Fits!.Unit : 0;
 
         // A fit reaches the mean of a numeric outcome at once.
         start = new float[shape.Manifest.TotalCount];
@@ -40,7 +39,8 @@ internal sealed class SumsAttack
         var slopes = gradients.SelectMany(g => g.GetSlopes(start)).ToArray();
         var variance = Math.Max(1e-12, slopes.Average(s => s * s));
         var rows = regression.Hospitals.Zip(gradients).SelectMany(h => h.First.Select((_, p) => h.Second.GetRow(p)));
-        solver = new RowSolver([.. rows.Select(row => (double[])[.. columns.Select(c => row.Span[c]), 1])], jitter * jitter / variance);
+        solver = new RowSolver([.. rows.Select(row => (double[])[.. columns.Select(c => row.Span[c]), 1])],
+            deviation * deviation / variance);
         expected = [.. slopes.Select((slope, i) => slope * solver.Leverages[i / Outputs])];
         noise = Array.ConvertAll(solver.Leverages, leverage => variance * leverage * Math.Max(MinNoise, 1 - leverage));
     }
@@ -55,26 +55,26 @@ internal sealed class SumsAttack
         const int Slices = 100;
         var columns = Math.Min(regression.Shape.Blocks[0].In.Width, MaxColumnsPerPatient * regression.PatientCount);
         var kept = Math.Min(1, Math.Cbrt(MaxWork / (regression.PatientCount * columns * columns)));
-        var patients = regression.Select(regression.Deal(Slices, 0), slice => slice < kept * Slices).FindAll(h => h.Count > 0);
+        var patients = regression.Select(regression.Assign(Slices, 0), slice => slice < kept * Slices).FindAll(h => h.Count > 0);
         return new SumsAttack(regression with { Hospitals = patients }, (int)Math.Ceiling(kept * columns));
     }
 
     /// <summary>Holds out each part of the patients in turn, and scores everybody.</summary>
     public void AddScores(MemberScores scores)
     {
-        var (parts, folds) = (regression.Deal(AuditedRegression.Parts, 0), FoldFits.FoldsOf(regression.Study));
-        var deals = Enumerable.Range(1, folds == 0 ? 0 : regression.Study.Seeds.Length)
-            .Select(seed => regression.Deal(folds, seed)).ToList();
+        var (parts, folds) = (regression.Assign(AuditedRegression.Parts, 0), FoldFits.FoldsOf(regression.Model));
+        var draws = Enumerable.Range(1, folds == 0 ? 0 : regression.Model.Seeds.Length)
+            .Select(seed => regression.Assign(folds, seed)).ToList();
         for (var heldOut = 0; heldOut < AuditedRegression.Parts; heldOut++)
         {
-            var stream = new RandomStream((ulong)heldOut, regression.Spec.Name, Purposes.Audit, 1);
-            double[][] weights = [.. parts.Select(own =>
-                Array.ConvertAll(own, part => part == heldOut ? 0 : jitter > 0 ? Blur.MinWeight + stream.NextDouble() : 1))];
+            var stream = new RandomStream((ulong)heldOut, regression.Method.Name, Purposes.Audit, 1);
+            double[][] weights = [.. parts.Select(own => Array.ConvertAll(own, part =>
+                part == heldOut ? 0 : deviation > 0 ? PerturbedGradient.MinWeight + stream.NextDouble() : 1))];
             double[] SolveFit(Func<int, int, bool> isInFit) => Solve(gradients
                 .Select((own, h) => own.SumWeighted(start, [.. weights[h].Select((weight, p) => isInFit(h, p) ? weight : 0)]))
-                .Aggregate(new double[start.Length].Select(_ => jitter * stream.NextGaussian()).ToArray(), Add));
+                .Aggregate(new double[start.Length].Select(_ => deviation * stream.NextGaussian()).ToArray(), Add));
 
-            var ratios = deals.Select(deal => ScoreFolds([.. Enumerable.Range(0, folds).Select(f => SolveFit((h, p) => deal[h][p] != f))]))
+            var ratios = draws.Select(fold => ScoreFolds([.. Enumerable.Range(0, folds).Select(f => SolveFit((h, p) => fold[h][p] != f))]))
                 .Aggregate(ScoreTotal(SolveFit((_, _) => true)), Add);
             foreach (var (ratio, part) in ratios.Zip(parts.SelectMany(own => own)))
                 scores.Add(ratio, part != heldOut);

@@ -33,9 +33,7 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
 
     /// <summary>Gets the numbers of patients that the site reports.</summary>
     public PatientCounts GetReportedCounts(Cohort cohort) =>
-        new(protocol.Privacy is null || cohort.Drawn.IsEmpty ? cohort.Drawn.Length - Aside(cohort)
-            : (int)PrivacySpec.RoundUp(cohort.Drawn.Length),
-            Aside(cohort), cohort.DrawnTests.Length);
+        new((int)protocol.Plan.GetReported(cohort.Drawn.Length - Aside(cohort)), Aside(cohort), cohort.DrawnTests.Length);
 
     /// <summary>Opens the bags on the first call, if the study uses any. All seeds share them.</summary>
     /// <param name="cohort">The patients whose bags to open; null for all bags.</param>
@@ -66,7 +64,7 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
     {
         // A finished model is tested as others will use it: nothing is learned from these patients. With noise, no patient's
         // value may fill the gap of another.
-        var encoder = protocol.IsEvaluation || protocol.Privacy is not null ? CovariateEncoder.ForOthers(protocol)
+        var encoder = protocol.IsEvaluation || protocol.Plan.Guarantee is not null ? CovariateEncoder.ForOthers(protocol)
             : CovariateEncoder.Fit(protocol, cohort);
         var folds = cohort.DealFolds?.Invoke(seed);
         var validation = DrawValidation(cohort, seed);

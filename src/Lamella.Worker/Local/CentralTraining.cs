@@ -21,7 +21,7 @@ public sealed class CentralTraining(StudyProtocol protocol, ModelShape shape, Dr
         CancellationToken cancellation)
     {
         // A linear head is fitted to its end, whatever the budget of the federated runs.
-        if (protocol.Strategies.OfType<LbfgsSpec>().FirstOrDefault() is { } regression)
+        if (protocol.Plan.Regressions.FirstOrDefault()?.Regression is { } regression)
         {
             int? steps = null;
             var models = FoldModels.Fit(protocol, fold =>

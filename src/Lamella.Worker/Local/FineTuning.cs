@@ -14,7 +14,7 @@ public sealed class FineTuning(StudyProtocol protocol, StrategySpec strategy, Mo
     public float[] Run(float[] federated, IReadOnlyList<Example> patients, SiteId site, DrawSource draws, ulong seed,
         CancellationToken cancellation)
     {
-        if (strategy is LbfgsSpec regression)
+        if (protocol.Plan[strategy.Name].Regression is { } regression)
         {
             return FoldModels.Fit(protocol, fold =>
                 RegressionFit.Run(protocol, regression, shape, [FoldModels.Without(patients, fold)], seed, cancellation,

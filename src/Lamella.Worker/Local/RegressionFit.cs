@@ -9,9 +9,6 @@ public static class RegressionFit
     /// <summary>More evaluations than any well-posed fit needs.</summary>
     private const int MaxSteps = 500;
 
-    /// <summary>Largest change of a weight at which a fit has ended; float32 has no finer steps near 1.</summary>
-    private const float Tolerance = 1e-7f;
-
     /// <summary>Fits the model.</summary>
     /// <param name="hospitals">The training patients of each hospital.</param>
     /// <param name="onGradient">Receives minus the gradient of each step, which a site would send.</param>
@@ -24,39 +21,35 @@ public static class RegressionFit
             cancellation);
 
     /// <summary>Fits the model with no more steps than the study has rounds.</summary>
-    internal static float[] RunRounds(StudyProtocol protocol, LbfgsSpec spec, ModelShape shape,
-        IEnumerable<IReadOnlyList<Example>> hospitals) =>
-        Fit(protocol, spec, shape, hospitals, (new float[shape.Manifest.TotalCount], null, RunLength.Visits(protocol, spec) + 1), null,
-            CancellationToken.None).Weights;
+    internal static float[] RunRounds(TrainingMethod method, IEnumerable<IReadOnlyList<Example>> hospitals) =>
+        Fit(method.Model, method.Regression!, method.Shape, hospitals,
+            (new float[method.Shape.Manifest.TotalCount], null, RunLength.Visits(method.Model, method.Spec) + 1), null, default).Weights;
 
     private static (float[] Weights, int Steps, double Loss) Fit(StudyProtocol protocol, LbfgsSpec spec, ModelShape shape,
         IEnumerable<IReadOnlyList<Example>> hospitals, (float[] First, float[]? Towards, int Steps) course, Action<float[]>? onGradient,
         CancellationToken cancellation)
     {
-        var strategy = FederatedStrategies.Create(spec);
         var parts = hospitals.Where(h => h.Count > 0).Select(h => (h.Count, Gradient: new RegressionGradient(shape, protocol.Task,
             protocol.Training.ClassWeights, h))).ToList();
-        var patients = parts.Sum(p => p.Count);
-        var (weights, towards, steps) = course;
-        var state = Enumerable.Range(0, strategy.ServerStateVectors).Select(_ => new float[weights.Length].AsMemory()).ToArray();
-        for (var step = 1; ; step++)
+        var (patients, loss) = (parts.Sum(p => p.Count), 0.0);
+        var (weights, steps) = new PooledRegression(spec, shape, course.First, course.Steps).Run(MeanGradient, 0, course.Steps, patients);
+        return (weights, steps, loss);
+
+        double[] MeanGradient(FitState state, int round)
         {
             cancellation.ThrowIfCancellationRequested();
-            var (loss, delta) = (0.0, new double[weights.Length]);
+            var sum = new double[state.Weights.Length];
+            loss = 0;
             foreach (var (count, hospital) in parts)
             {
-                var (mean, gradient) = hospital.At(weights, spec.RidgeFor(shape) / patients, towards);
+                var (mean, gradient) = hospital.At(state.Weights, spec.RidgeFor(shape) / patients, course.Towards);
                 loss += mean * count / patients;
-                for (var i = 0; i < delta.Length; i++)
-                    delta[i] -= gradient[i] * count / patients;
+                for (var i = 0; i < sum.Length; i++)
+                    sum[i] += gradient[i] * count / patients;
             }
 
-            onGradient?.Invoke(Array.ConvertAll(delta, d => (float)d));
-            var next = new float[weights.Length];
-            strategy.Apply(weights, delta, [], state, next);
-            if (step == steps || weights.Zip(next).All(w => Math.Abs(w.First - w.Second) < Tolerance))
-                return (weights, step, loss);
-            weights = next;
+            onGradient?.Invoke(Array.ConvertAll(sum, slope => (float)-slope));
+            return sum;
         }
     }
 }

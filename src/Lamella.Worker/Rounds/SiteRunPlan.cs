@@ -46,27 +46,41 @@ public sealed record SiteRunPlan
     public IBatchSchedule? Schedule { get; init; }
 
     /// <summary>Gets what the site adds to the sums of a masked run; null without masks.</summary>
-    internal MaskedSummands? Summands { get; init; }
+    internal LocalStatistics? Statistics { get; init; }
 
     /// <summary>Creates a site's settings from the protocol.</summary>
     public static SiteRunPlan Create(StudyProtocol protocol, RunId run, SiteData data, ModelShape shape)
     {
-        var spec = protocol.Strategies.First(s => s.Name == run.Strategy);
+        var method = protocol.Plan[run.Strategy];
         return new SiteRunPlan
         {
             Site = data.Site.Id,
             Run = run,
-            Strategy = FederatedStrategies.Create(spec),
+            Strategy = method.Strategy,
             Manifest = shape.Manifest,
             Training = protocol.Training,
-            Optimiser = spec.Optimiser ?? protocol.Training.Optimiser,
+            Optimiser = method.Optimiser,
             Patients = data.WithTotals,
             Draws = data.Draws,
             ReportedCounts = data.ReportedCounts,
             Sums = data.Sums,
-            Summands = MaskedLayout.Of(protocol, run.Strategy) is { } layout ? new MaskedSummands(protocol, run, data, layout) : null,
+            Statistics = protocol.Plan.Sum.IsMasked ? new LocalStatistics(method, run, data) : null,
             MinimumCell = protocol.Reporting.MinimumCell,
-            Ridge = spec is not LbfgsSpec regression ? 0 : regression.RidgeFor(shape) / protocol.Sites.Count(s => s.Role == SiteRole.Train),
+            Ridge = method.Regression?.RidgeFor(shape) / protocol.Sites.Count(s => s.Role == SiteRole.Train) ?? 0,
+        };
+    }
+
+    /// <summary>Creates the work for a kind of round.</summary>
+    internal IRoundWork CreateWork(RoundKind kind)
+    {
+        var shared = Manifest.Shared();
+        var format = new VectorFormat(shared, UpdateLayout.Parts(Strategy), Training.UpdatePrecision);
+        return kind switch
+        {
+            RoundKind.Preparation => new ColumnSumsWork(),
+            RoundKind.Counting => new CodeCountWork(Statistics!),
+            _ when Statistics is { Layout.Fits: not null } => new SummedGradientWork(Statistics),
+            _ => Strategy.SendsGradient ? new MeanGradientWork(shared, format) : new LocalStepsWork(shared, format),
         };
     }
 }

@@ -39,14 +39,12 @@ public sealed class SiteStateStore(string folder)
     internal (UpdateMade Update, string Path) Put(RoundOrder order, Action<Stream> write, UpdateMade report)
     {
         var path = Path.Combine(FolderOf(order), JobFolder.Update);
-        return (WriteUpdate(path, write, (bytes, sha256) => report with { Update = sha256, Bytes = bytes }), path);
+        return (WriteUpdate(path, write, report), path);
     }
 
     /// <summary>Commits update, state and report together, replacing an earlier result of the same order.</summary>
     /// <param name="state">The site's state after the round.</param>
-    /// <param name="makeReport">Creates the report from the update's size and hash.</param>
-    internal (UpdateMade Update, string Path) Commit(RoundOrder order, SiteTrainingState state, Action<Stream> writeUpdate,
-        Func<long, string, UpdateMade> makeReport)
+    internal (UpdateMade Update, string Path) Commit(RoundOrder order, SiteTrainingState state, Action<Stream> write, UpdateMade report)
     {
         var temporary = Path.Combine(folder, "committing");
         if (Directory.Exists(temporary))
@@ -54,7 +52,7 @@ public sealed class SiteStateStore(string folder)
         DurableFile.CreateFolder(folder);
 
         // The update is not flushed: the site makes its own copy durable before it sends it, and a lost one is made again.
-        var report = WriteUpdate(Path.Combine(temporary, JobFolder.Update), writeUpdate, makeReport);
+        report = WriteUpdate(Path.Combine(temporary, JobFolder.Update), write, report);
         DurableFile.Write(Path.Combine(temporary, StateFile), stream =>
         {
             using var writer = new BinaryWriter(stream, System.Text.Encoding.UTF8, leaveOpen: true);
@@ -85,16 +83,16 @@ public sealed class SiteStateStore(string folder)
         return (report, Path.Combine(committed, JobFolder.Update));
     }
 
-    private static UpdateMade WriteUpdate(string path, Action<Stream> write, Func<long, string, UpdateMade> makeReport)
+    /// <summary>Writes an update, and adds its size and hash to its report.</summary>
+    private static UpdateMade WriteUpdate(string path, Action<Stream> write, UpdateMade report)
     {
-        UpdateMade? report = null;
         DurableFile.WriteUnflushed(path, file =>
         {
             using var hashed = new HashingStream(file);
             write(hashed);
-            report = makeReport(hashed.Length, hashed.Sha256);
+            report = report with { Update = hashed.Sha256, Bytes = hashed.Length };
         });
-        return report!;
+        return report;
     }
 
     private static void WriteArray(BinaryWriter writer, float[] values)

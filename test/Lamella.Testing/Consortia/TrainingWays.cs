@@ -82,6 +82,7 @@ public static class TrainingWays
 
     /// <summary>Compares what is said about each way with a record, which has each distinct line once, followed by its ways.</summary>
     public static void CompareWithRecord(string file, Func<StudyProtocol, IEnumerable<string>> describe) => RecordedLines.Compare(file,
-        Settings.Keys.SelectMany(way => describe(Of(way)).Distinct().Select(line => (Way: way, Line: line))).GroupBy(s => s.Line, s => s.Way)
+        Settings.Keys.SelectMany(way => describe(Of(way)).Distinct().Select(line => (Way: way, Line: line)))
+            .GroupBy(s => s.Line, s => s.Way)
             .Select(ways => $"{ways.Key}  <- {(ways.Count() == Settings.Count ? "all" : string.Join(' ', ways))}"));
 }

@@ -38,6 +38,6 @@ internal static class MadeUpRegression
                 _ => new Outcome(risk > 0 ? 1 : 0),
             });
         }).ToList();
-        return new AuditedRegression(study, (LbfgsSpec)study.Strategies[0], [.. all.Chunk((patients + Sites.Length - 1) / Sites.Length)]);
+        return new AuditedRegression(study.Plan.Methods[0], [.. all.Chunk((patients + Sites.Length - 1) / Sites.Length)]);
     }
 }

@@ -39,7 +39,7 @@ internal sealed class SummedStudy : IDisposable
     /// <summary>Fits the model in an attempt, whose number decides the secret draws.</summary>
     public (float[] Weights, int Rounds) Fit(int attempt, int rounds = 40)
     {
-        var summands = sites.ConvertAll(s => new MaskedSummands(protocol, run, s.Data, layout));
+        var summands = sites.ConvertAll(s => new LocalStatistics(protocol.Plan["fit"], run, s.Data));
         var order = new AttemptOrder(attempt, sites.Count, [], false);
         order = order with { Dropped = layout.Codes?.Choose(Add(summands.Select(s => s.Count(order)))) ?? [] };
         var (state, round) = (layout.Fits!.Start(run.Seed), 0);
@@ -54,7 +54,7 @@ internal sealed class SummedStudy : IDisposable
 
     /// <summary>Gets the first sum of gradients of an attempt, without a patient if one is named.</summary>
     public double[] FirstGradient(int attempt, string? without = null) => Add(Hospitals.Select((patients, i) => Gradients(
-        new MaskedSummands(protocol, run, sites[i].Data, layout), i, [.. patients.Where(p => p.PatientId != without)],
+        new LocalStatistics(protocol.Plan["fit"], run, sites[i].Data), i, [.. patients.Where(p => p.PatientId != without)],
         layout.Fits!.Start(run.Seed), new AttemptOrder(attempt, sites.Count, [], false), 1)));
 
     /// <summary>Gets the first metric over the test patients of all hospitals.</summary>
@@ -72,12 +72,10 @@ internal sealed class SummedStudy : IDisposable
             [.. sum.Zip(next, (a, b) => a + b)]),
         FixedPoint.Decode);
 
-    private float[] Gradients(MaskedSummands summands, int site, IReadOnlyList<Example> patients, FitState state, AttemptOrder attempt,
+    private float[] Gradients(LocalStatistics summands, int site, IReadOnlyList<Example> patients, FitState state, AttemptOrder attempt,
         int round)
     {
-        var shown = attempt.Dropped.IsEmpty ? patients : summands.Hide(sites[site].Data.WithTotals(totals), attempt).Train;
-        return summands.SumGradients(new RoundOrder(run, round, RoundKind.Training, "", null, null, 1, []) { Attempt = attempt }, state,
-            shown,
-            sites[site].Trainer, CancellationToken.None);
+        var shown = attempt.Dropped.IsEmpty ? patients : summands.Hide(sites[site].Data.WithTotals(totals), attempt.Dropped).Train;
+        return Array.ConvertAll(summands.OpenGradients(attempt, shown, sites[site].Trainer, default)(state, round), sum => (float)sum);
     }
 }

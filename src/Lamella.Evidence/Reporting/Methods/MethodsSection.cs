@@ -18,7 +18,7 @@ internal static class MethodsSection
         El("p", string.Join(' ', TrainingText.Federated(view))),
         El("p", string.Join(' ', TrainingText.Baselines(view))),
         ModelsSection.Methods(view),
-        view.Protocol.SecureAggregation is null ? null
+        !view.Protocol.Plan.Sum.IsMasked ? null
             : new[] { El("h3", "Privacy"), El("p", string.Join(' ', PrivacyText.Describe(view))) },
         El("h3", "Statistical analysis"),
         El("p", Verdict(view)),
@@ -34,7 +34,7 @@ internal static class MethodsSection
         return $"The study included {view.Basis.DescribePatients(sites.Sum(s => s.CountPatients(p)))}"
             + $" of {ReportFormat.Count(p.Sites.Length, "hospital")}"
             + (p.Sites.Length - sites.Count(s => s.CountPatients(p) > 0) is > 0 and var silent ? $" ({silent} of them reported none)" : "")
-            + (p.Split is FoldSplit or CrossValidation || p.Privacy is not null ? ". "
+            + (p.Split is FoldSplit or CrossValidation || p.Plan.RoundsCounts ? ". "
                 : $": {train:#,0} for training and {test:#,0} for testing{view.Basis.Words.Counted}. ")
             + (p.Include is { } criteria ? $"Inclusion criteria: {string.Join("; ", criteria.Select(c => c.Describe()))}. Patients in whom "
                 + "one of these was unknown were excluded. " : "")
@@ -46,7 +46,7 @@ internal static class MethodsSection
 
     private static string Split(StudyProtocol p)
     {
-        var strata = p.Privacy is not null ? ", by one lot for each patient" : p.Task is RegressionTask ? ""
+        var strata = p.Plan.Guarantee is not null ? ", by one lot for each patient" : p.Task is RegressionTask ? ""
             : $", stratified by {(p.Task is SurvivalTask ? "event" : "class")}";
         return p.Split switch
         {

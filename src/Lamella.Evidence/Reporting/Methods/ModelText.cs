@@ -21,7 +21,7 @@ internal static class ModelText
             {
                 BinaryTask => "a logistic regression",
                 MulticlassTask => "a multinomial logistic regression",
-                SurvivalTask when p.Privacy is not null => "a discrete-time hazard regression",
+                SurvivalTask when p.Plan.Guarantee is not null => "a discrete-time hazard regression",
                 SurvivalTask => "a Cox proportional hazards regression",
                 _ => "a linear regression",
             };
@@ -64,7 +64,7 @@ internal static class ModelText
 
     private static string Loss(StudyProtocol p) => p.Task switch
     {
-        SurvivalTask when p.Privacy is not null => "negative log likelihood of the discrete-time hazard",
+        SurvivalTask when p.Plan.Guarantee is not null => "negative log likelihood of the discrete-time hazard",
         SurvivalTask { Loss: CoxLoss.BatchMean } => "Cox partial likelihood over the rows of a batch, in the form of the TCGA-BRCA "
             + "benchmark",
         SurvivalTask => "negative log partial likelihood (Cox, ties after Breslow)",

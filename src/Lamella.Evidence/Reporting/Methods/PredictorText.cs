@@ -34,7 +34,7 @@ internal static class PredictorText
             yield return "The protocol declares that all clinical predictors are known at diagnosis.";
             yield return view.Model.Patients.Length > 0 && view.Model.Patients.All(x => x.Values.All(v => !double.IsNaN(v)))
                 ? "None of their values is missing."
-                : p.IsEvaluation || p.Privacy is not null
+                : p.IsEvaluation || p.Plan.Guarantee is not null
                     ? "A missing number counted as the average, and a missing code as none of the codes."
                 : "A missing number was replaced by the median, and a missing code by the most frequent code, of "
                     + $"{OwnPatients(p)}. If a hospital had no value of a variable at all, its number was set to 0"

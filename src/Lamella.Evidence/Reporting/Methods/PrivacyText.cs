@@ -6,18 +6,18 @@ internal static class PrivacyText
     public static IEnumerable<string> Describe(ReportView view)
     {
         var p = view.Protocol;
-        if (p.SecureAggregation is not { } masks)
+        if (!p.Plan.Sum.IsMasked)
             yield break;
         yield return "Hospitals masked their updates in pairs (ECDH on P-256, AES-256 in counter mode), so that only the sum over all of "
             + "them could be read. Results on each hospital\u2019s test patients were not masked.";
-        if (p.Privacy is null && p.Strategies.Any(s => s is LbfgsSpec))
+        if (p.Plan.RepeatsSteps)
             yield return "Every hospital repeated each step of a regression from the signed sums.";
-        if (masks.Blur && p.Strategies.Any(s => s is LbfgsSpec))
+        if (p.Plan.PerturbsGradients)
             yield return $"Each patient had a secret weight between {Blur.MinWeight} and {Blur.MinWeight + 1} in the fit, and each sum of "
                 + $"gradients carried Gaussian jitter of standard deviation {Blur.Jitter}; a fit ended when its gradient was shorter than "
                 + "twice the jitter\u2019s expected length, or too short for the loss to fall much. "
                 + "Weights and jitter are measured heuristics, not a guarantee of privacy.";
-        if (RareCodes.AreCounted(p))
+        if (p.Plan.CountsCodes)
             yield return $"Columns that fewer than about {RareCodes.MinCount} patients had, counting at most {RareCodes.Cap} of a "
                 + "hospital, were left out of the federated model, as were columns that nearly repeat an earlier one or would reveal "
                 + "the rare ones: "
@@ -25,7 +25,7 @@ internal static class PrivacyText
         if (view.Model.Attempts > 1)
             yield return $"Training took {view.Model.Attempts} attempts, because hospitals or patients changed; regressions started again "
                 + "each time, other models continued.";
-        if (p.Privacy is not { } privacy)
+        if (p.Plan.Guarantee is not { } privacy)
             yield break;
         yield return $"Training had differential privacy for each training patient (epsilon {privacy.Epsilon}, delta 1e-5"
             + $"{(privacy.SharedBy > 1 ? $", shared by {privacy.SharedBy} models" : "")}): {PrivacySpec.Steps} steps of gradient "

@@ -10,11 +10,11 @@ internal static class TrainingText
         if (p.Start is { } start)
             yield return $"{(p.IsEvaluation ? "The study trained nothing: it tested" : "Training started from")} a finished model, whose "
                 + $"weights have the SHA-256 {start.Model}.";
-        if (p.Privacy is not null)
+        if (p.Plan.Guarantee is not null)
             yield return "The federated model was trained with noise; see Privacy.";
-        if (p.IsEvaluation || p.Privacy is not null)
+        if (p.IsEvaluation || p.Plan.Guarantee is not null)
             yield break;
-        if (p.Strategies.Any(s => s is not LbfgsSpec))
+        if (p.Plan.HasNetwork)
         {
             yield return $"Federated training took {(t.EarlyStopping is null ? "" : "at most ")}{ReportFormat.Count(t.Rounds, "round")} "
                 + $"of {Length(t)} at each hospital, with batches "
@@ -31,12 +31,8 @@ internal static class TrainingText
                     + ", and the model of the best round was used.";
         }
 
-        foreach (var strategy in p.Strategies)
-        {
-            yield return $"{strategy.Name}: {Strategy(p, strategy)}"
-                + (strategy is LbfgsSpec || strategy.Rounds is not { } rounds ? "" : $"; {ReportFormat.Count(rounds, "round")}")
-                + (strategy is LbfgsSpec || strategy.Optimiser is not { } own ? "" : $"; optimiser: {Optimiser(own)}") + ".";
-        }
+        foreach (var method in p.Plan.Methods)
+            yield return $"{method.Name}: {method.Spec.Describe()}{(method.IsRegression ? OfRegression(method) : OfSteps(method.Spec))}.";
 
         if (p.Tune is { } tune)
             yield return $"The settings of each model were chosen on its training patients, by cross-validation with {tune.Folds} folds, "
@@ -63,9 +59,9 @@ internal static class TrainingText
         if (names.Length > 0)
         {
             var start = $"For comparison, {string.Join(" and ", names)} {(names.Length > 1 ? "were" : "was")} ";
-            yield return p.Strategies.Any(s => s is LbfgsSpec)
-                ? start + (p.Privacy is null ? "fitted as the same regression with the same penalty" : "fitted as a ridge regression")
-                    + (p.SecureAggregation is { Blur: true } ? ", on all columns and without secret weights or jitter" : "")
+            yield return p.Plan.HasRegression
+                ? start + "fitted as " + (p.Plan.Guarantee is null ? "the same regression with the same penalty" : "a ridge regression")
+                    + (p.Plan.PerturbsGradients ? ", on all columns and without secret weights or jitter" : "")
                     + ", until no weight changed by more than 1e-7."
                 : start + $"trained from the same initial weights with the same loss: {Budget(p)}, with batches of "
                     + $"{ReportFormat.Count(b.Batch > 0 ? b.Batch : p.Training.Batch, "patient")}; optimiser: "
@@ -78,15 +74,15 @@ internal static class TrainingText
                 + (p.Task is SurvivalTask ? ", each standardised on the patients on whom it was trained." : ".");
         if (b.FineTuned is true)
             yield return "Each hospital also adapted the federated model to its own training patients, and tested it on its own test "
-                + "patients. " + (p.Strategies.Any(s => s is LbfgsSpec)
+                + "patients. " + (p.Plan.HasRegression
                     ? "A regression was fitted to them, with the same penalty on the distance from the federated weights."
                     : $"It took {BaselineSpec.FineTuningPasses} passes at {BaselineSpec.FineTuningRate} times the learning rate.");
         if (b.LeftOut is true)
             yield return "For each hospital, a federated model was also trained without it, and tested on its test patients.";
-        yield return p.Privacy is not null ? "Only the federated model was trained with noise."
-            : p.Strategies.All(s => s is LbfgsSpec) && p.SecureAggregation is { Blur: true }
+        yield return p.Plan.Guarantee is not null ? "Only the federated model was trained with noise."
+            : !p.Plan.HasNetwork && p.Plan.PerturbsGradients
             ? "A seed decides who is in the test set, unless the tables do; secret weights are the same under all seeds."
-            : p.Strategies.All(s => s is LbfgsSpec)
+            : !p.Plan.HasNetwork
             ? "Such a fit has no chance in it; seeds differ only where the split does."
             : "A seed decides the initial weights, the order of the patients and dropout"
                 + (p.Split is SeededSplit { Seed: null } or FoldSplit ? ", and who is in the test set." : ".");
@@ -119,22 +115,15 @@ internal static class TrainingText
     }) + $", learning rate {o.LearningRate}" + (o.Schedule == Schedule.Cosine ? " falling to 0 along a cosine" : "")
         + (o.WeightDecay > 0 ? $", weight decay {o.WeightDecay}" : "");
 
-    private static string Strategy(StudyProtocol p, StrategySpec strategy) => strategy switch
-    {
-        FedProxSpec s => $"as FedAvg, with a proximal term of weight {s.Mu} (Li et al. 2020)",
-        ScaffoldSpec s => $"control variates (Karimireddy et al. 2020), server learning rate {s.ServerLearningRate}, "
-            + "hospitals weighted " + (s.Weighting == ScaffoldWeighting.Uniform ? "equally" : "by patients"),
-        FedOptSpec s => $"adaptive server optimiser (Reddi et al. 2021), server learning rate {s.ServerLearningRate}, beta "
-            + $"{s.Beta1}{(s is FedAdagradSpec ? "" : $", {s.Beta2}")}, tau {s.Tau}",
-        FedAvgMSpec s => $"server momentum {s.Momentum} (Hsu et al. 2019), server learning rate {s.ServerLearningRate}",
-        CyclicSpec => "the hospitals train one after the other on the same model (Chang et al. 2018)",
-        LbfgsSpec s => "a regression fitted with L-BFGS (Liu and Nocedal 1989) on the gradient over all training patients, "
-            + (p.SecureAggregation is { Blur: true } ? "at most " : "")
-            + $"{ReportFormat.Count(s.Rounds ?? p.Training.Rounds, "round")} of one gradient each, without batches or a learning rate"
-            + (p.Training.EarlyStopping is null ? "" : "; patients of the validation sets were left out")
-            + $"; ridge penalty {s.RidgeFor(UpdateLayout.ShapeOf(p)):0.#####} on half the sum of squared weights, "
-            + "beside the sum of the patients\u2019 losses"
-            + (p.Task is SurvivalTask ? "; each hospital has its own baseline hazard" : ""),
-        _ => "weighted mean of the hospitals\u2019 models by patients (McMahan et al. 2017)",
-    };
+    private static string OfSteps(StrategySpec strategy) =>
+        (strategy.Rounds is { } rounds ? $"; {ReportFormat.Count(rounds, "round")}" : "")
+        + (strategy.Optimiser is { } own ? $"; optimiser: {Optimiser(own)}" : "");
+
+    private static string OfRegression(TrainingMethod method) => (method.EndsWhenConverged ? ", at most " : ", ")
+        + ReportFormat.Count(RunLength.Visits(method.Model, method.Spec), "round")
+        + " of one gradient each, without batches or a learning rate"
+        + (method.Model.Training.EarlyStopping is null ? "" : "; patients of the validation sets were left out")
+        + $"; ridge penalty {method.Regression!.RidgeFor(method.Shape):0.#####} on half the sum of squared weights, "
+        + "beside the sum of the patients\u2019 losses"
+        + (method.Model.Task is SurvivalTask ? "; each hospital has its own baseline hazard" : "");
 }

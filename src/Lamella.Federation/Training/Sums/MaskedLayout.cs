@@ -1,6 +1,3 @@
-using System.Collections.Concurrent;
-using System.Runtime.CompilerServices;
-
 namespace Lamella.Federation;
 
 /// <summary>
@@ -15,21 +12,13 @@ public sealed class MaskedLayout
     /// <summary>Values of each summed column: its count, and its sum and sum of squares, both split.</summary>
     private const int ColumnValues = 5;
 
-    private static readonly ConditionalWeakTable<StudyProtocol, ConcurrentDictionary<string, MaskedLayout>> Known = [];
-
-    private readonly StrategySpec spec;
-    private readonly VectorFormat update;
+    private readonly TrainingMethod method;
     private readonly int columns;
 
-    private MaskedLayout(StudyProtocol study, string strategy)
+    internal MaskedLayout(TrainingMethod method)
     {
-        var model = study.ForModel(strategy);
-        spec = model.Strategies.First(s => s.Name == strategy);
-        var shape = UpdateLayout.ShapeOf(model);
-        Codes = RareCodes.AreCounted(model) ? new RareCodes(model) : null;
-        Fits = FitPlan.Create(study, spec, shape);
-        update = Fits?.Format ?? new VectorFormat(shape.Manifest.Shared(), UpdateLayout.Parts(FederatedStrategies.Create(spec)));
-        columns = CovariateLayout.Summed(model).Length;
+        (this.method, columns) = (method, CovariateLayout.Summed(method.Model).Length);
+        (Codes, Fits) = (method.CountsCodes ? new RareCodes(method.Model) : null, method.CreateFits());
     }
 
     /// <summary>Gets how rare codes are counted; null if the run does not count them.</summary>
@@ -39,11 +28,10 @@ public sealed class MaskedLayout
     public FitPlan? Fits { get; }
 
     /// <summary>Gets the layout of a strategy's runs; null in a study without masks.</summary>
-    public static MaskedLayout? Of(StudyProtocol study, string strategy) => study.SecureAggregation is null ? null
-        : Known.GetValue(study, _ => []).GetOrAdd(strategy, _ => new MaskedLayout(study, strategy));
+    public static MaskedLayout? Of(StudyProtocol study, string strategy) => study.Plan[strategy].Layout;
 
     /// <summary>Gets the format in which the worker writes its part of a counting or training round.</summary>
-    public VectorFormat FormatOf(RoundKind kind) => kind == RoundKind.Counting ? Codes!.Format : update;
+    public VectorFormat FormatOf(RoundKind kind) => kind == RoundKind.Counting ? Codes!.Format : method.Format;
 
     /// <summary>Gets the number of values of a round.</summary>
     public long CountOf(RoundKind kind) => kind == RoundKind.Preparation ? (long)ColumnValues * columns
@@ -54,7 +42,8 @@ public sealed class MaskedLayout
 
     /// <summary>Gets the factor that turns what a worker wrote into a sum: the change of a network counts once for each patient.</summary>
     public long FactorOf(RoundKind kind, long samples) =>
-        kind != RoundKind.Training || Fits is not null || spec is ScaffoldSpec { Weighting: ScaffoldWeighting.Uniform } ? 1 : samples;
+        kind != RoundKind.Training || Fits is not null || method.Spec is ScaffoldSpec { Weighting: ScaffoldWeighting.Uniform } ? 1
+        : samples;
 
     /// <summary>Gets the values of a site's losses.</summary>
     public static double[] Encode(UpdateMade update) =>

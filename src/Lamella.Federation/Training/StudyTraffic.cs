@@ -16,27 +16,22 @@ public sealed record StudyTraffic(long ParameterCount, long MaxUpdateBytes, long
     /// </summary>
     public static StudyTraffic Of(StudyProtocol protocol)
     {
-        var lengths = protocol.Strategies.Select(s => UpdateLayout.Length(protocol, s.Name)).ToList();
-        var up = RunLength.BytesOfSite(protocol);
+        var methods = protocol.Plan.Methods;
         var received = protocol with
         {
             SecureAggregation = null,
             Training = protocol.Training with { UpdatePrecision = null },
             Models = protocol.Models?.Select(m => m with { Training = m.Training with { UpdatePrecision = null } }).ToImmutableArray(),
         };
+
+        // To repeat the steps of a regression, a site downloads the files of all sites, and the fits.
+        var repeated = methods.Where(m => m.IsRegression && protocol.Plan.Sum.IsMasked)
+            .Sum(m => m.TrainedRuns * (protocol.MainSites.Length + 1L) * m.Releases.Sum(r => r.Count * r.Bytes));
         return new StudyTraffic(
             UpdateLayout.Parameters(protocol),
-            Math.Max(lengths.Max(), protocol.Strategies.Max(s => RunLength.PreparationBytes(protocol, s.Name))),
-            protocol.Strategies.Sum(s => FoldFits.CountTrainedRuns(protocol, s.Name)
-                * (RunLength.RoundsOfSite(protocol, s) + RunLength.PreparationRounds(protocol.ForModel(s.Name)))),
-            up,
-            RunLength.BytesOfSite(received) + protocol.Strategies.OfType<LbfgsSpec>().Sum(s => CountRepeatedBytes(protocol, s))
-                + (protocol.Seeds.Length * protocol.Strategies.Sum(s => UpdateLayout.Length(received, s.Name))));
+            methods.Max(m => Math.Max(m.Releases[^1].Bytes, m.Releases.SkipLast(1).Sum(r => r.Bytes))),
+            methods.Sum(m => m.TrainedRuns * m.Releases.Sum(r => r.Count)),
+            RunLength.BytesOfSite(protocol),
+            RunLength.BytesOfSite(received) + repeated + (protocol.Seeds.Length * received.Plan.Methods.Sum(m => m.Format.Length)));
     }
-
-    /// <summary>Counts what a site downloads to repeat the steps of a masked regression: the files of all sites, and the fits.</summary>
-    private static long CountRepeatedBytes(StudyProtocol protocol, LbfgsSpec spec) => protocol.SecureAggregation is null ? 0
-        : FoldFits.CountTrainedRuns(protocol, spec.Name) * (protocol.MainSites.Length + 1L)
-            * ((UpdateLayout.Length(protocol, spec.Name) * RunLength.RoundsOfSite(protocol, spec))
-                + RunLength.PreparationBytes(protocol, spec.Name));
 }

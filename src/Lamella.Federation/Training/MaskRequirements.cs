@@ -8,6 +8,8 @@ public static class MaskRequirements
     /// <summary>Maximum number of fits in one vector: each further one averages jitter away.</summary>
     public const int MaxFits = 51;
 
+    internal const double MaxDeadlineHours = 1e5;
+
     private const string WithoutMasks = "or remove secureAggregation";
 
     /// <summary>Gets the settings of a study that contradict each other.</summary>
@@ -17,7 +19,7 @@ public static class MaskRequirements
 
     private static (bool Applies, MaskConflict Conflict)[] OfMasks(StudyProtocol p) => p.SecureAggregation is not { } masks ? [] :
     [
-        (masks is not { DeadlineHours: > 0 and <= 1e5, Attempts: > 0 },
+        (masks is not { DeadlineHours: > 0 and <= MaxDeadlineHours, Attempts: > 0 },
             new("secureAggregation", "Its limits are invalid.", "positive limits")),
         (p.IsEvaluation, new("secureAggregation", "The study trains nothing.", "without secureAggregation")),
         (p.MainSites.Length > FixedPoint.MaxSites || (p.MainSites.Length < 2 && p.Privacy is null),
@@ -25,15 +27,15 @@ public static class MaskRequirements
         (p.Aggregation is not null || p.NormFactor is not null, new(p.Aggregation is null ? "normFactor" : "aggregation",
             "It needs each hospital's update, which masks hide.", $"the weighted mean; {WithoutMasks}")),
         (p.Late is not null, new("late", "The masks of a round cancel only in that round.", $"without late; {WithoutMasks}")),
-        (p.Strategies.Any(s => s is CyclicSpec),
+        (p.Plan.Methods.Any(m => m.TrainsInTurn),
             new("strategies", "A round of cyclic has one update.", $"another strategy; {WithoutMasks}")),
         (p.Training.UpdatePrecision == UpdatePrecision.Bfloat16,
             new("training.updatePrecision", "Masked updates are exact integers.", $"float32; {WithoutMasks}")),
-        (p.Start is not null && !p.IsEvaluation && (p.Privacy is not null || p.Strategies.Any(s => s is LbfgsSpec)),
+        (p.Start is not null && !p.IsEvaluation && (p.Privacy is not null || p.Plan.HasRegression),
             new("start", "Masked regressions and models with noise begin at fixed weights.", $"without start; {WithoutMasks}")),
-        (masks.Blur && p.Strategies.Any(s => s is LbfgsSpec) && p.Task is SurvivalTask { Loss: not CoxLoss.Breslow },
+        (p.Plan.PerturbsGradients && p.Task is SurvivalTask { Loss: not CoxLoss.Breslow },
             new("task.loss", "Secret weights need Breslow's loss.", "breslow; or secureAggregation: {blur: off}")),
-        (masks.Blur && p.Strategies.Any(s => s is LbfgsSpec) && p.Inputs.Standardise == Standardisation.None && HasNumbers(p),
+        (p.Plan.PerturbsGradients && p.Inputs.Standardise == Standardisation.None && HasNumbers(p),
             new("inputs.standardise", "Jitter is measured in each number's spread.", "declared, site or federated")),
     ];
 
@@ -41,7 +43,7 @@ public static class MaskRequirements
     [
         (p.SecureAggregation is not { Blur: true }, new("split", "The exact gradients of all folds together reveal patients.",
             "cross-validation with secureAggregation and its blur; or split: {kind: seeded, testShare: 0.3}")),
-        (p.Strategies.Any(s => s is not LbfgsSpec) || folds.ValidationShare is not null || p.Training.EarlyStopping is not null,
+        (p.Plan.HasNetwork || folds.ValidationShare is not null || p.Training.EarlyStopping is not null,
             new("split", "Only regressions are cross-validated in one run.", "lbfgs alone; or split: {kind: seeded, testShare: 0.3}")),
         (p.Tune is not null || p.Inputs.IsHarmonised, new("split", "Settings and scales would be chosen on tested patients.",
             "without tune and harmonised inputs; or split: {kind: folds, folds: 5}")),
@@ -65,7 +67,7 @@ public static class MaskRequirements
             || p.Inputs.Bags?.Standardise is Standardisation.Site or Standardisation.Harmonised,
             new("inputs", "A hospital's own scale lets one patient change the rows of all others.",
                 "standardise: declared; for bags, reusable")),
-        (p.Task is SurvivalTask && p.Strategies.Any(s => s is not LbfgsSpec), new("privacy",
+        (p.Task is SurvivalTask && p.Plan.HasNetwork, new("privacy",
             "Cox's loss mixes patients, so a network cannot learn survival with noise.", "a regression; draft it with --head linear")),
         (p.Task is SurvivalTask
             ? privacy.Cuts is not { IsEmpty: false } cuts || cuts.Prepend(0).Zip(cuts).Any(c => c.First >= c.Second)

@@ -23,7 +23,7 @@ public static class UpdateAttack
     /// <exception cref="LamellaException">The data are missing or invalid.</exception>
     public static UpdateLeak? TryMeasure(StudyProtocol protocol, SiteSpec site, SiteSource source)
     {
-        if (site.Role != SiteRole.Train || protocol.Privacy is not null)
+        if (site.Role != SiteRole.Train || protocol.Plan.Guarantee is not null)
             return null;
         try
         {
@@ -62,7 +62,7 @@ public static class UpdateAttack
         var seeds = model.Seeds.Take(model.Inputs.Bags is null && model.Split is not CrossValidation ? MaxSeeds : 1)
             .Select(loader.Load).ToList();
         var leak = Measure(model, seeds);
-        var exposed = !model.Strategies.Any(s => s is LbfgsSpec) ? 0
+        var exposed = !model.Plan.HasRegression ? 0
             : GradientExposure.Count(study, seeds.ConvertAll(s => s.WithOwnSums().Train));
         return leak with { Rebuilt = Math.Max(leak.Rebuilt, exposed) };
     }
@@ -84,41 +84,39 @@ public static class UpdateAttack
     private static (UpdateLeak Leak, IReadOnlySet<string> Patients) Find(StudyProtocol protocol, IReadOnlyList<SiteData> seeds)
     {
         var shape = UpdateLayout.ShapeOf(protocol);
-        var strategies = protocol.Strategies.DistinctBy(s => (s.Optimiser, (s as FedProxSpec)?.Mu)).ToList();
+        var strategies = protocol.Plan.Methods.DistinctBy(m => (m.Spec.Optimiser, m.ProximalWeight, m.IsRegression)).ToList();
         var most = Math.Max(1, (shape.Input.Stage == Stage.Matrix ? MaxBagSteps : MaxTableSteps) / (strategies.Count * seeds.Count));
         var findings = new AttackFindings();
         foreach (var (index, data) in seeds.Index())
         {
             var patients = data.WithOwnSums().Train;
             findings.Begin(patients, shape);
-            foreach (var strategy in strategies)
-                Attack(protocol, shape, strategy, protocol.Seeds[index], data, patients, most, findings);
+            foreach (var method in strategies)
+                Attack(method, protocol.Seeds[index], data, patients, most, findings);
         }
 
         return findings.Conclude();
     }
 
-    private static void Attack(
-        StudyProtocol protocol, ModelShape shape, StrategySpec strategy, ulong seed, SiteData data, IReadOnlyList<Example> patients,
-        int maxSteps, AttackFindings findings)
+    private static void Attack(TrainingMethod method, ulong seed, SiteData data, IReadOnlyList<Example> patients, int maxSteps,
+        AttackFindings findings)
     {
-        var spec = strategy.Optimiser ?? protocol.Training.Optimiser;
+        var (protocol, shape, spec) = (method.Model, method.Shape, method.Optimiser);
         var schedule = new BatchSchedule(seed, data.Draws, patients.Count, protocol.Training.Batch);
         var steps = Math.Min(maxSteps, protocol.Training.RoundSteps > 0 ? protocol.Training.RoundSteps
             : protocol.Training.StepsOf(protocol.Training.RoundEpochs, schedule));
         var control = new float[shape.Manifest.SharedCount];
-        if (strategy is LbfgsSpec regression)
+        if (method.Regression is { } regression)
         {
             // A gradient over all patients is attacked like an update; so is the change from one to the next.
             var (last, sent) = (new float[control.Length], 0);
             var blur = new Blur(data.Draws, data.Site.Id, 1, []);
-            var jitter = protocol.SecureAggregation is { Blur: true } ? Blur.Jitter / patients.Count : 0;
+            var jitter = method.Protection == Protection.Perturbation ? PerturbedGradient.Noise / patients.Count : 0;
             RegressionFit.Run(protocol, regression, shape, [patients], seed, CancellationToken.None, exact =>
             {
                 if (sent++ >= RunLength.Visits(protocol, regression))
                     return;
-                var gradient = blur.AddToGradients(Array.ConvertAll(exact, g => (double)g), jitter, new RunId("", strategy.Name, seed),
-                    sent);
+                var gradient = blur.AddToGradients(Array.ConvertAll(exact, g => (double)g), jitter, new RunId("", method.Name, seed), sent);
                 foreach (var row in PatientLayer.Of(shape).SelectMany(l => Candidates(shape.Manifest, l, control, gradient)
                     .Concat(Candidates(shape.Manifest, l, last, gradient))))
                     findings.Match(isTile: false, row);
@@ -142,7 +140,7 @@ public static class UpdateAttack
                 FirstStep = (long)round * steps,
                 Steps = steps,
                 TotalSteps = (long)protocol.Training.Rounds * steps,
-                Correction = FederatedStrategies.Create(strategy).Correct(weights.AsMemory(0, control.Length), control, control),
+                Correction = method.Strategy.Correct(weights.AsMemory(0, control.Length), control, control),
                 Seed = seed,
                 Draws = data.Draws,
             });

@@ -4,8 +4,7 @@ namespace Lamella.Federation;
 /// Trains with differential privacy: gradient descent with momentum on noisy sums of clipped gradients. The model is the mean of the second
 /// half of the steps. A survival model has one further parameter for each interval: the baseline of a discrete-time hazard.
 /// </summary>
-internal sealed class NoisyDescent(StudyProtocol protocol, StrategySpec spec, ModelShape shape)
-    : FitPlan(protocol, shape, protocol.Privacy!.Cuts?.Length + 1 ?? 0, 2)
+internal sealed class NoisyDescent(PrivateGradient method) : FitPlan(method, method.Guarantee.Cuts?.Length + 1 ?? 0, 2)
 {
     private const double Rate = 1, Momentum = 0.5, Decay = 0.01;
     private const int Averaged = PrivacySpec.Steps / 2;
@@ -16,9 +15,9 @@ internal sealed class NoisyDescent(StudyProtocol protocol, StrategySpec spec, Mo
     /// <summary>The logit of the hazard at the start.</summary>
     private const float FirstBaseline = -2.5f;
 
-    private readonly ParameterManifest manifest = shape.Manifest;
-    private readonly bool isRegression = spec is LbfgsSpec;
-    private readonly int biases = shape.Outputs;
+    private readonly ParameterManifest manifest = method.Shape.Manifest;
+    private readonly bool isRegression = method.IsRegression;
+    private readonly int biases = method.Shape.Outputs;
 
     private protected override float[] GetFirstWeights(ulong seed)
     {

@@ -15,17 +15,10 @@ public static class FoldFits
     public static int IndexOf(StudyProtocol protocol, ulong seed, int fold) =>
         1 + (protocol.Seeds.IndexOf(seed) * FoldsOf(protocol)) + fold;
 
-    /// <summary>
-    /// Gets the run that trains the fits of another; null if the run trains its own. Seeds with the same training patients share their
-    /// fits, since repeated ones would average the jitter away.
-    /// </summary>
+    /// <summary>Gets the run that trains the fits of another; null if the run trains its own.</summary>
     public static RunId? FindLeader(StudyProtocol study, RunId run) =>
-        AreShared(study, run.Strategy) && study.Seeds.Min() is var first && first != run.Seed ? run with { Seed = first } : null;
+        study.Plan[run.Strategy].SharesFits && study.Seeds.Min() is var first && first != run.Seed ? run with { Seed = first } : null;
 
     /// <summary>Gets the number of a strategy's runs that have rounds.</summary>
-    public static int CountTrainedRuns(StudyProtocol study, string strategy) => AreShared(study, strategy) ? 1 : study.Seeds.Length;
-
-    private static bool AreShared(StudyProtocol study, string strategy) => study.SecureAggregation is { Blur: true }
-        && (study.Split is CrossValidation || study.Split.IsSameForAllSeeds)
-        && study.Strategies.First(s => s.Name == strategy) is LbfgsSpec;
+    public static int CountTrainedRuns(StudyProtocol study, string strategy) => study.Plan[strategy].TrainedRuns;
 }

@@ -1,8 +1,8 @@
 namespace Lamella.Federation;
 
 /// <summary>
-/// The fits of a masked run whose sites send sums of gradients, all in one vector. A step is a pure function of the state and the sum, in
-/// scalar arithmetic, so that coordinator and sites compute the same bytes.
+/// The server's optimiser for sums of gradients, with all fits of a run in one vector. A step is a pure function of the state and the sum,
+/// in scalar arithmetic, so that coordinator and sites compute the same bytes.
 /// </summary>
 public abstract class FitPlan
 {
@@ -10,13 +10,17 @@ public abstract class FitPlan
 
     /// <param name="extra">Parameters of a fit beyond the model's.</param>
     /// <param name="vectors">Vectors that the optimiser remembers for each fit.</param>
-    private protected FitPlan(StudyProtocol protocol, ModelShape shape, int extra, int vectors)
+    private protected FitPlan(ModelShape shape, int fits, Variable? outcome, int extra, int vectors)
     {
-        (model, Count, Size) = (shape.Manifest, FoldFits.Count(protocol), shape.Manifest.TotalCount + extra);
+        (model, Count, Size, Outcome) = (shape.Manifest, fits, shape.Manifest.TotalCount + extra, outcome);
         weights = new([new("weights", [Count, Size], InitLaw.Zeros, 0), new("stopped", [Count], InitLaw.Zeros, 0)]);
         memory = new([new("memory", [Count, vectors, Size], InitLaw.Zeros, 0)]);
         Format = new VectorFormat(new ParameterManifest([new("gradients", [Count, Size], InitLaw.Zeros, 0)]), [""]);
-        Outcome = protocol.Task is RegressionTask ? protocol.Dictionary.First(v => v.Name == protocol.Task.OutcomeVariables[0]) : null;
+    }
+
+    private protected FitPlan(TrainingMethod method, int extra, int vectors) : this(method.Shape, FoldFits.Count(method.Model),
+        method.Model.Task is RegressionTask task ? method.Model.Dictionary.First(v => v.Name == task.Outcome) : null, extra, vectors)
+    {
     }
 
     /// <summary>Gets the number of fits.</summary>
@@ -75,10 +79,15 @@ public abstract class FitPlan
             remembered is null ? [] : Safetensors.Read(remembered, memory, "The optimiser's memory"));
     }
 
-    /// <summary>Creates the plan of a strategy in a masked study; null if its sites train the model themselves.</summary>
-    internal static FitPlan? Create(StudyProtocol study, StrategySpec spec, ModelShape shape) =>
-        study.Privacy is not null ? new NoisyDescent(study.ForModel(spec.Name), spec, shape)
-        : spec is LbfgsSpec regression ? new MaskedRegression(study.ForModel(spec.Name), regression, shape) : null;
+    /// <summary>Takes in one place the steps that coordinator and sites otherwise take between them, one in each round.</summary>
+    /// <returns>The weights of all fits, and the number of gradients.</returns>
+    internal (float[] Weights, int Rounds) Run(GradientSource source, ulong seed, int maxRounds, long patients)
+    {
+        var (state, round) = (Start(seed), 0);
+        while (round < maxRounds && state.Stopped.Contains(0))
+            Step(state, source(state, ++round), round, patients, []);
+        return (state.Weights, round);
+    }
 
     private protected abstract float[] GetFirstWeights(ulong seed);
 

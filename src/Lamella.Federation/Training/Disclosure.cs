@@ -12,9 +12,8 @@ public static class Disclosure
     /// <summary>Describes what others see of the updates of a study.</summary>
     /// <param name="unmasked">The words for a study without masks.</param>
     public static string Describe(StudyProtocol protocol, string unmasked) =>
-        (protocol.SecureAggregation is null ? 0 : SecureAggregationSpec.GetMinSites(protocol)) switch
+        !protocol.Plan.Sum.IsMasked ? unmasked : protocol.Plan.Sum.MinSites switch
         {
-            0 => unmasked,
             1 => "the coordinator sees the one hospital's model updates, with noise",
             2 => "the coordinator sees only sums over both hospitals; each hospital can subtract its own part and read the other's updates",
             var sites => $"updates are masked: the coordinator and the hospitals see only sums over at least {sites} hospitals",

@@ -13,7 +13,7 @@ internal static class GradientExposure
     /// <param name="seeds">The hospital's training patients under some seeds.</param>
     public static int Count(StudyProtocol protocol, IReadOnlyList<IReadOnlyList<Example>> seeds)
     {
-        var gradients = RunLength.GradientsOfSite(protocol);
+        var gradients = protocol.Plan.ExactGradients;
         return gradients == 0 ? 0
             : seeds.SelectMany(patients => gradients >= patients.Count ? patients.Select(p => p.PatientId) : InSmallGroups(patients))
                 .Distinct().Count();

@@ -1,0 +1,86 @@
+namespace Lamella.Federation;
+
+/// <summary>The way in which one model of a study is trained. Its defaults are those of a gradient over all training patients.</summary>
+internal abstract class TrainingMethod(TrainingPlan plan, StrategySpec spec)
+{
+    public TrainingPlan Plan => plan;
+
+    public StrategySpec Spec => spec;
+
+    public string Name => spec.Name;
+
+    /// <summary>Gets the protocol of this model alone.</summary>
+    public StudyProtocol Model => field ??= plan.Study.ForModel(spec.Name);
+
+    public ModelShape Shape => field ??= UpdateLayout.ShapeOf(Model);
+
+    public IFederatedStrategy Strategy => field ??= FederatedStrategies.Create(spec);
+
+    /// <summary>Gets the settings of a linear head that is fitted to its end; null for other models.</summary>
+    public LbfgsSpec? Regression => spec as LbfgsSpec;
+
+    public bool IsRegression => Regression is not null;
+
+    /// <summary>Gets the optimiser of local steps.</summary>
+    public OptimiserSpec Optimiser => spec.Optimiser ?? Model.Training.Optimiser;
+
+    /// <summary>Gets the weight with which local steps are pulled towards the round's model.</summary>
+    public double ProximalWeight => (spec as FedProxSpec)?.Mu ?? 0;
+
+    /// <summary>Gets whether hospitals train one after the other.</summary>
+    public bool TrainsInTurn => spec is CyclicSpec;
+
+    /// <summary>Gets what hides single patients in the updates.</summary>
+    public virtual Protection Protection => Protection.None;
+
+    /// <summary>Gets whether every update rests on all of a hospital's training patients.</summary>
+    public virtual bool UsesAllPatients => true;
+
+    /// <summary>Gets whether hospitals are asked for their training loss, which would be exact.</summary>
+    public bool ReportsLoss => Protection == Protection.None;
+
+    /// <summary>Gets whether each hospital repeats the coordinator's last step. A new attempt then starts the fit again.</summary>
+    public virtual bool RepeatsSteps => false;
+
+    /// <summary>Gets whether the coordinator ends the run when all fits have converged.</summary>
+    public virtual bool EndsWhenConverged => false;
+
+    /// <summary>Gets whether the run of the first seed trains the fits of all seeds.</summary>
+    public virtual bool SharesFits => false;
+
+    /// <summary>Gets whether rare codes are counted before training: under perturbation, if a dropped column's weight stays 0.</summary>
+    public bool CountsCodes =>
+        plan.Protection == Protection.Perturbation && !Model.Inputs.Clinical.IsEmpty && CovariateLayout.StartsAtZero(Model);
+
+    /// <summary>Gets what the hospitals add up in each kind of round; null without masks.</summary>
+    public MaskedLayout? Layout => plan.Sum.IsMasked ? field ??= new MaskedLayout(this) : null;
+
+    /// <summary>Gets the format of a training update before it is masked.</summary>
+    public VectorFormat Format => field ??= Layout?.Fits?.Format
+        ?? new VectorFormat(Shape.Manifest.Shared(), UpdateLayout.Parts(Strategy), Model.Training.UpdatePrecision);
+
+    /// <summary>Gets the number of runs that have rounds.</summary>
+    public int TrainedRuns => SharesFits ? 1 : plan.Study.Seeds.Length;
+
+    public long RoundsOfSite => RunLength.RoundsOfSite(plan.Study, spec);
+
+    public int PreparationRounds => (Model.NeedsSums ? 1 : 0) + (CountsCodes ? 1 : 0);
+
+    /// <summary>Gets all files that a training hospital sends in a run, in the order of their rounds.</summary>
+    public IReadOnlyList<Release> Releases => field ??=
+    [
+        .. Model.NeedsSums ? [Describe(RoundKind.Preparation, 1, RunLength.SumsBytes(Model), Protection.None)] : (Release[])[],
+        .. CountsCodes ? [Describe(RoundKind.Counting, 1, 0, Protection.Perturbation)] : (Release[])[],
+        Describe(RoundKind.Training, RoundsOfSite, Format.Length, Protection),
+    ];
+
+    /// <summary>Gets the work of a round. Before round 1, sums for scaling come first, then counts of codes.</summary>
+    public RoundKind KindOf(int round) =>
+        round > 0 ? RoundKind.Training : round == 0 && CountsCodes ? RoundKind.Counting : RoundKind.Preparation;
+
+    /// <summary>Creates the optimiser that steps by masked sums of gradients; null if hospitals train the model themselves.</summary>
+    public abstract FitPlan? CreateFits();
+
+    private Release Describe(RoundKind kind, long count, long plainBytes, Protection protection) =>
+        new(kind, count, Layout?.LengthOf(kind) ?? plainBytes, protection);
+}

@@ -1,0 +1,41 @@
+namespace Lamella.Federation;
+
+/// <summary>Computes the length of a run from its protocol.</summary>
+public static class RunLength
+{
+    /// <summary>
+    /// Gets the number of training rounds. With early stopping, a round judges the model of the previous one, so that there is one more.
+    /// </summary>
+    public static int Rounds(StudyProtocol protocol, StrategySpec spec) =>
+        FederatedStrategies.Create(spec).RoundsOnRecord(Visits(protocol, spec), protocol.Sites.Count(s => s.Role == SiteRole.Train))
+        + JudgingRounds(protocol, spec);
+
+    /// <summary>Gets the number of rounds that the protocol gives a strategy.</summary>
+    public static int Visits(StudyProtocol protocol, StrategySpec spec) => spec.Rounds ?? protocol.ForModel(spec.Name).Training.Rounds;
+
+    /// <summary>Gets the maximum number of training rounds that include a site; where sites train in turn, only its own.</summary>
+    public static long RoundsOfSite(StudyProtocol protocol, StrategySpec spec) =>
+        (long)Visits(protocol, spec) + JudgingRounds(protocol, spec);
+
+    /// <summary>Gets the number of exact gradients that all regressions of a study send over one training set.</summary>
+    public static long GradientsOfSite(StudyProtocol protocol) => protocol.Plan.ExactGradients;
+
+    /// <summary>Gets the maximum size of all updates and sums that a site sends in a study, in bytes; never overflows.</summary>
+    public static long BytesOfSite(StudyProtocol protocol) => (long)Int128.Min(long.MaxValue, protocol.Plan.Methods
+        .SelectMany(m => m.Releases.Select(r => (Int128)m.TrainedRuns * r.Count * r.Bytes)).Aggregate(Int128.Zero, (a, b) => a + b));
+
+    /// <summary>Gets the maximum size of the sums that a site sends before the first round, in bytes; 0 if it sends none.</summary>
+    public static long SumsBytes(StudyProtocol protocol) =>
+        protocol.EachModel().Max(m => m.NeedsSums ? ColumnSums.GetMaxBytes(CovariateLayout.Summed(m).Length) : 0);
+
+    /// <summary>Gets whether early stopping, or the end of all fits, ends the run now.</summary>
+    public static bool IsStopped(StudyProtocol protocol, RunState run) => run.Masks is { IsConverged: true }
+        || (run.BestModel is { } best
+            && protocol.ForModel(run.Run.Strategy).Training.EarlyStopping?.StopsAfter(run.Round, best.Round) is true);
+
+    /// <summary>Gets the work of a model's round.</summary>
+    public static RoundKind KindOf(StudyProtocol model, int round) => model.Plan.Methods[0].KindOf(round);
+
+    private static int JudgingRounds(StudyProtocol protocol, StrategySpec spec) =>
+        protocol.ForModel(spec.Name).Training.EarlyStopping is null ? 0 : 1;
+}

@@ -1,0 +1,16 @@
+namespace Lamella.Federation;
+
+/// <summary>How the updates of a study are summed.</summary>
+/// <param name="IsMasked">Whether rounds take place in attempts, and only the sum over an attempt's hospitals can be read.</param>
+/// <param name="MinSites">The fewest hospitals that a sum can include.</param>
+/// <param name="Attempts">The number of attempts that one approval covers.</param>
+/// <param name="Deadline">How long an absent hospital is waited for before an attempt begins without it.</param>
+internal sealed record Summation(bool IsMasked, int MinSites, int Attempts, TimeSpan Deadline)
+{
+    /// <summary>Gets whether masks hide a hospital; those of a single one hide nothing.</summary>
+    public bool HidesHospitals => MinSites > 1;
+
+    public static Summation Of(StudyProtocol study) => study.SecureAggregation is not { } masks ? new(false, 1, 0, TimeSpan.Zero)
+        : new(true, Math.Max(Quorum.GetRequiredSites(study), Math.Min(SecureAggregationSpec.UsualMinSites, study.MainSites.Length)),
+            masks.Attempts, TimeSpan.FromHours(Math.Clamp(masks.DeadlineHours, 0, MaskRequirements.MaxDeadlineHours)));
+}

@@ -1,0 +1,79 @@
+using System.Runtime.CompilerServices;
+
+namespace Lamella.Federation;
+
+/// <summary>
+/// How the models of a study are trained, how updates are summed, and what leaves a hospital under which protection. Worker, site,
+/// coordinator, policy, drafts, dossier and report all read it, so they cannot disagree (ADR 44).
+/// </summary>
+internal sealed class TrainingPlan
+{
+    private static readonly ConditionalWeakTable<StudyProtocol, TrainingPlan> Compiled = [];
+
+    private TrainingPlan(StudyProtocol study)
+    {
+        (Study, Guarantee, Sum) = (study, study.Privacy, Summation.Of(study));
+        Protection = Guarantee is not null ? Protection.DifferentialPrivacy
+            : study.SecureAggregation is { Blur: true } ? Protection.Perturbation : Protection.None;
+        Methods = [.. study.Strategies.Select(TrainingMethod (spec) => (Protection, spec) switch
+        {
+            (Protection.DifferentialPrivacy, _) => new PrivateGradient(this, spec),
+            (Protection.Perturbation, LbfgsSpec) => new PerturbedGradient(this, spec),
+            (_, LbfgsSpec) => new ExactGradient(this, spec),
+            _ => new LocalSteps(this, spec),
+        })];
+    }
+
+    public StudyProtocol Study { get; }
+
+    /// <summary>Gets the method of each strategy, in the protocol's order.</summary>
+    public ImmutableArray<TrainingMethod> Methods { get; }
+
+    public Summation Sum { get; }
+
+    /// <summary>Gets what the study asks for; each <see cref="Release"/> says what it gets.</summary>
+    public Protection Protection { get; }
+
+    /// <summary>Gets the differential privacy of every training patient; null for none.</summary>
+    public PrivacySpec? Guarantee { get; }
+
+    public IEnumerable<TrainingMethod> Regressions => Methods.Where(m => m.IsRegression);
+
+    public bool HasRegression => Methods.Any(m => m.IsRegression);
+
+    public bool HasNetwork => Methods.Any(m => !m.IsRegression);
+
+    /// <summary>Gets whether any gradient has secret weights and noise.</summary>
+    public bool PerturbsGradients => Methods.Any(m => m.Protection == Protection.Perturbation);
+
+    /// <summary>Gets whether hospitals repeat the coordinator's steps of any model, and so receive each other's masked files.</summary>
+    public bool RepeatsSteps => Methods.Any(m => m.RepeatsSteps);
+
+    public bool CountsCodes => Methods.Any(m => m.CountsCodes);
+
+    /// <summary>Gets whether hospitals report their number of training patients only rounded up.</summary>
+    public bool RoundsCounts => Guarantee is not null;
+
+    /// <summary>
+    /// Gets the number of exact gradients that all regressions send over one training set. Other seeds have other training sets, which
+    /// nobody else knows; on the same one they repeat the fit, but for its first gradient.
+    /// </summary>
+    public long ExactGradients => Methods.OfType<ExactGradient>().ToList() is var exact && exact.Count == 0 ? 0
+        : exact.Sum(m => m.RoundsOfSite)
+            + (Study.Split.IsSameForAllSeeds ? (Study.Seeds.Length - 1) * (Study.Models is null ? 1 : exact.Count) : 0);
+
+    public TrainingMethod this[string strategy] => Methods.First(m => m.Name == strategy);
+
+    public static TrainingPlan Of(StudyProtocol study) => Compiled.GetValue(study, protocol => new TrainingPlan(protocol));
+
+    /// <summary>Gets the number of training patients that a hospital reports.</summary>
+    public long GetReported(long patients) => RoundsCounts && patients > 0 ? PrivacySpec.RoundUp(patients) : patients;
+
+    /// <summary>Gets the protocol in which a hospital only tests. A single hospital that remains has nobody to be summed with.</summary>
+    public StudyProtocol Without(SiteId hospital) => Study with
+    {
+        Sites = [.. Study.Sites.Select(s => s.Id == hospital ? s with { Role = SiteRole.External } : s)],
+        Quorum = new QuorumSpec(),
+        SecureAggregation = Study.MainSites.Length < SecureAggregationSpec.UsualMinSites ? null : Study.SecureAggregation,
+    };
+}
