@@ -13,7 +13,8 @@ public static class ProtocolReader
     /// </param>
     public static ProtocolReading Read(string text, IEnumerable<string>? overrides = null) => Read(text, "the protocol", overrides);
 
-    private static ProtocolReading Read(string text, string source, IEnumerable<string>? overrides)
+    /// <param name="hasRun">Whether the text records a finished study, whose inputs stay scaled as they were.</param>
+    private static ProtocolReading Read(string text, string source, IEnumerable<string>? overrides, bool hasRun = false)
     {
         var faults = new FaultList();
         if (DocumentReader.Read(text, source, faults) is not { } root)
@@ -24,6 +25,7 @@ public static class ProtocolReader
         if (protocol is not null && root["tune"] is { } tune)
             protocol = TuneChecks.AddSettings(protocol, tune, setting => Read(text, [.. overrides ?? [], .. setting]), faults);
         protocol = protocol is null ? null : NoiseSettings.Apply(protocol, root);
+        protocol = protocol is null || hasRun ? protocol : NoiseSettings.WithoutSums(protocol, root, faults);
         foreach (var (key, fault, allowed) in protocol is null ? [] : MaskRequirements.FindConflicts(protocol))
             faults.Add(key.Split('.').Aggregate(root, (node, part) => node[part] ?? node), key, fault, $"Allowed: {allowed}.");
         return new ProtocolReading(faults.Count > 0 ? null : protocol, faults.Sorted())
@@ -38,20 +40,18 @@ public static class ProtocolReader
 
     /// <summary>Reads a protocol from a file, or throws with all its faults.</summary>
     /// <exception cref="LamellaException"><see cref="ErrorCodes.FileMissing"/>, <see cref="ErrorCodes.ProtocolInvalid"/>.</exception>
-    public static StudyProtocol ReadOrThrow(string path, IEnumerable<string>? overrides = null)
-    {
-        var reading = ReadFile(path, overrides);
-        return reading.Protocol ?? throw SourceFile.Invalid(ErrorCodes.ProtocolInvalid, path, reading.Faults);
-    }
+    public static StudyProtocol ReadOrThrow(string path, IEnumerable<string>? overrides = null) =>
+        Require(ReadFile(path, overrides), path);
 
     /// <summary>Reads a protocol from a text, or throws with all its faults.</summary>
     /// <param name="source">Where the text is from, for the message.</param>
     /// <exception cref="LamellaException"><see cref="ErrorCodes.ProtocolInvalid"/>.</exception>
-    public static StudyProtocol ParseOrThrow(string text, string source)
-    {
-        var reading = Read(text, source, null);
-        return reading.Protocol ?? throw SourceFile.Invalid(ErrorCodes.ProtocolInvalid, source, reading.Faults);
-    }
+    public static StudyProtocol ParseOrThrow(string text, string source) => Require(Read(text, source, null), source);
+
+    /// <summary>Reads the protocol in the results of a study.</summary>
+    /// <exception cref="LamellaException">As for <see cref="ReadOrThrow"/>.</exception>
+    internal static StudyProtocol ReadFinished(string path) =>
+        Require(Read(SourceFile.ReadText(path, "study protocol"), path, null, hasRun: true), path);
 
     /// <summary>Checks the sections of a document against each other, and builds its protocol; null if there is any fault.</summary>
     internal static StudyProtocol? ReadOneModel(DocumentNode root, FaultList faults)
@@ -62,6 +62,9 @@ public static class ProtocolReader
         ModelChecks.CheckLayout(root, faults);
         return faults.Count > 0 ? null : StudyBuilder.Build(root);
     }
+
+    private static StudyProtocol Require(ProtocolReading reading, string source) =>
+        reading.Protocol ?? throw SourceFile.Invalid(ErrorCodes.ProtocolInvalid, source, reading.Faults);
 
     private static string? NameOf(DocumentNode element) => element["id"]?.Text ?? StudyBuilder.StrategyName(element);
 }

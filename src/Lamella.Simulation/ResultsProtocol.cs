@@ -11,7 +11,7 @@ public static class ResultsProtocol
     public static StudyProtocol Read(string results)
     {
         var file = Path.Combine(results, ProtocolYaml.FileName);
-        return (File.Exists(file) ? null : FindInLedger(results)) ?? ProtocolReader.ReadOrThrow(file);
+        return (File.Exists(file) ? null : FindInLedger(results)) ?? ProtocolReader.ReadFinished(file);
     }
 
     private static StudyProtocol? FindInLedger(string results)

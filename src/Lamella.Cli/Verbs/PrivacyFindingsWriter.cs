@@ -33,7 +33,7 @@ internal static class PrivacyFindingsWriter
     {
         output.WriteLine($"Guarantee: {Disclosure.DescribeGuarantee(protocol)}");
         output.WriteLine($"  'privacy' sets: masks without blur, one seed, one split into training and test patients, {PrivacySpec.Steps} "
-            + "steps on clipped gradients, no early stopping, no hospitals' own models and no verdict.");
+            + "steps on clipped gradients, no sums that scale inputs, no early stopping, no hospitals' own models and no verdict.");
         if (privacy.SharedBy > 1)
             output.WriteLine($"  {privacy.SharedBy} models share the epsilon; with fewer, each gets less noise.");
         if (privacy.Cuts is { } cuts)

@@ -19,8 +19,8 @@ public static class AuditTexts
     public static string DescribeUnmasked(StudyProtocol protocol) =>
         "Under each hospital's name, without masks or noise: its results on test patients"
         + (protocol.Reporting.MinimumCell > 1 ? $" (withheld below {protocol.Reporting.MinimumCell} patients of a class)" : "")
-        + $", its numbers of patients{(protocol.Plan.RoundsCounts ? " (those for training rounded up)" : "")}, and the names "
-        + "and roles of those who approve. The ledger keeps these without time limit.";
+        + $", its numbers of patients{(protocol.Plan.RoundsCounts ? " (those for training do carry noise)" : "")}, and the "
+        + "names and roles of those who approve. The ledger keeps these without time limit.";
 
     /// <summary>Describes what the attack on rows was given, and its limit.</summary>
     public static string DescribeAttacked(StudyProtocol protocol) => (!protocol.Plan.Sum.IsMasked ? ""

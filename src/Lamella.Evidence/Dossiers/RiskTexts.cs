@@ -19,7 +19,7 @@ internal static class RiskTexts
             new("The final model may reveal who it was trained on", DescribeMembership(subject)),
             .. protocol.Plan.Sum.HidesHospitals ? OfMasks(protocol) : [],
             new("Patient counts are shared",
-                $"Each update states its number of training patients{(protocol.Plan.RoundsCounts ? ", rounded up" : "")}, whatever the "
+                $"Each update states its number of training patients{(protocol.Plan.RoundsCounts ? " (with noise)" : "")}, whatever the "
                 + "smallest cell and the hospital's policy say, because training needs that number. "
                 + "An approval states the number only if the hospital's policy shares counts; otherwise it states a rounded limit."),
             new("The training program could hide data in weights", "The hospital can protect itself by building the program from source."),

@@ -34,7 +34,7 @@ internal static class StatementTexts
         ("update-submitted", "Identifies the site's update for a round by its hash.", Fields(
             ("run", Run), ("round", Round), ("base", "hash of the model it started from"), ("update", "hash of the update"),
             ("bytes", "size of the update in bytes"),
-            ("samples", "number of training patients; rounded up with differential privacy"),
+            ("samples", "number of training patients; under differential privacy with noise, and rounded up"),
             ("firstStep", "number of training steps before this round"),
             ("steps", "number of training steps in this round"), ("loss", "mean training loss"),
             ("holdoutLoss", "loss on the validation set"), ("holdoutSamples", "number of patients in the validation set"),
@@ -43,7 +43,7 @@ internal static class StatementTexts
             Fields(("run", Run), ("round", Round), ("code", "error code"), ("final", "true if the site will not retry"))),
         ("model-scored", "The site tested a finished model on the hospital's own test patients.", Fields(
             ("run", Run), ("arm", "federated model, the hospital's own model, or the federated one fine-tuned there"),
-            ("model", "hash of the model"),
+            ("model", "hash of the model; salted, if the model stays at the hospital"),
             ("patients", "number of test patients; 0 if there are fewer than the smallest cell"),
             ("withheld", "why the metrics are withheld"), ("metrics", "metrics over all test patients, such as AUC, with intervals"),
             ("difference", "federated model minus the hospital's own: one number for each seed, the variance of their mean, and whether "
@@ -79,6 +79,7 @@ internal static class StatementTexts
             FieldUse.NotAsked,
         ("model-scored", _) => Figure(subject, SiteMetrics.TestMetrics),
         ("tiles-reviewed", _) => Figure(subject, SiteMetrics.TileCounts),
+        ("data-checked", "trainingPatients") when subject.Protocol.Plan.RoundsCounts => FieldUse.NotAsked,
         ("data-checked", "trainingPatients") =>
             subject.Hospital is { } own ? own.Policy.SharesPatientCounts ? FieldUse.Always : FieldUse.BlockedByPolicy : FieldUse.ByPolicy,
         _ => FieldUse.Always,

@@ -108,8 +108,10 @@ public sealed record ModelPassport
             Answer = AnswerOf(view),
             Privacy =
             [
-                "Differential privacy: none. No noise was added and no budget was spent. The model may reveal information about single "
-                    + "patients.",
+                $"In training, {Disclosure.Describe(protocol, Disclosure.ForEveryone)}.",
+                protocol.Plan.Guarantee is { } guarantee
+                    ? $"Differential privacy: epsilon {guarantee.Epsilon:0.##}, delta 0.00001. {Disclosure.DescribeGuarantee(protocol)}"
+                    : "Differential privacy: none. The model may reveal information about single patients.",
                 $"Results on fewer than {protocol.Reporting.MinimumCell} patients of an outcome were withheld.",
             ],
             Limits = [.. view.Basis.GetLimits(view)],

@@ -7,7 +7,7 @@ internal static class DeployedSites
         "Hospitals and their patients, as signed by each hospital. Training patients: in the last accepted update. Test patients: "
             + "largest number in any one run. Patients who withdraw consent are left out of later work but still counted."
             + (view.Protocol.Split is CrossValidation ? " In a cross-validation every patient trains and is tested." : "")
-            + (!view.Protocol.Plan.RoundsCounts ? "" : " Training patients are rounded up to 10, 20, 50, 100 and so on."),
+            + (!view.Protocol.Plan.RoundsCounts ? "" : " Numbers of training patients have noise, and are rounded up."),
         ["Hospital", "Role", "Training patients", "Test patients", "Models tested"],
         view.Basis.ScoringStatuses.Select(told =>
         {

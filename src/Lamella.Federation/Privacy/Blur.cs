@@ -33,10 +33,15 @@ public sealed class Blur
 
     /// <summary>Adds fresh Gaussian noise to the gradients of a round.</summary>
     public float[] AddToGradients(double[] sums, double deviation, RunId run, int round) =>
-        Add(sums, deviation, OpenNoise(run, round));
+        Add(sums, deviation, draws.Open(run.Seed, $"{Purposes.GradientNoise}:{run.Strategy}", (ulong)round));
 
-    /// <summary>Opens the draws for the noise of a round.</summary>
-    internal RandomStream OpenNoise(RunId run, int round) => draws.Open(run.Seed, $"{Purposes.GradientNoise}:{run.Strategy}", (ulong)round);
+    /// <summary>
+    /// Opens the draws for the noise of an order. They depend on all that its sum depends on: equal noise on two different sums would
+    /// cancel in their difference.
+    /// </summary>
+    internal RandomStream OpenNoise(RoundOrder order) => draws.Open(order.Run.Seed,
+        $"{Purposes.GradientNoise}:{order.Run.Strategy}:{order.ModelSha256}:{order.ControlSha256}:{order.AggregatesSha256}:"
+            + $"{order.Attempt!.Sites}:{JsonSerializer.Serialize(order.Attempt.Dropped)}", (ulong)order.Round);
 
     private static float[] Add(double[] values, double deviation, RandomStream stream) =>
         Array.ConvertAll(values, value => (float)(value + (deviation * stream.NextGaussian())));

@@ -42,12 +42,18 @@ public static class Purposes
     /// <summary>Held-out patients, weights and noise of a privacy audit.</summary>
     public const string Audit = "audit";
 
-    /// <summary>The weight of each patient in a blurred regression.</summary>
+    /// <summary>The weight of each patient in a perturbed regression.</summary>
     public const string SecretWeights = "secret-weights";
 
     /// <summary>Noise on the counts of codes.</summary>
     public const string CountNoise = "count-noise";
 
-    /// <summary>Jitter, or the noise of differential privacy; step is the round.</summary>
+    /// <summary>The noise on a sum of gradients; step is the round.</summary>
     public const string GradientNoise = "gradient-noise";
+
+    /// <summary>Noise on the number of training patients, under differential privacy.</summary>
+    internal const string PatientCountNoise = "patient-count-noise";
+
+    /// <summary>The salt of the hashes of a hospital's own models.</summary>
+    internal const string ModelSalt = "model-salt";
 }

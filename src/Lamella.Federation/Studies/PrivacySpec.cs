@@ -2,7 +2,7 @@ namespace Lamella.Federation;
 
 /// <summary>
 /// Differential privacy for every training patient: each model takes a fixed number of steps on the sum of clipped gradients, with Gaussian
-/// noise. All models of a study share its epsilon.
+/// noise. All models of a study share its epsilon, which compares data with and without one patient.
 /// </summary>
 public sealed record PrivacySpec
 {
@@ -29,7 +29,7 @@ public sealed record PrivacySpec
     /// <summary>Gets the cost of one step: one over the squared noise multiplier.</summary>
     public double GetStepCost() => GetCost() / ((double)Steps * SharedBy);
 
-    /// <summary>Gets the standard deviation of one hospital's noise: half of the hospitals together add all that is needed.</summary>
+    /// <summary>Gets the least standard deviation of one hospital's noise: half of the hospitals together add what a step costs.</summary>
     public double GetDeviation(int sites) => Clip / Math.Sqrt(GetStepCost() * ((sites + 1) / 2));
 
     /// <summary>Rounds a number of patients up to 10, 20, 50, 100, 200 and so on.</summary>

@@ -20,9 +20,14 @@ public static class Disclosure
         };
 
     /// <summary>Describes what the differential privacy of a study promises, and what it leaves out.</summary>
-    public static string DescribeGuarantee(StudyProtocol protocol) =>
-        $"Whoever holds patients' data can recognise at most {100 * PrivacyAccountant.GetMembersFound(protocol.Privacy!.GetCost()):0} % of "
-        + $"the training patients, at {100 * PrivacyAccountant.FalseAlarms:0} % false alarms, if half of the hospitals are real and "
-        + "honest. The guarantee does not cover the results on test patients"
-        + (protocol.NeedsSums ? ", nor the masked sums that scale inputs." : ".");
+    public static string DescribeGuarantee(StudyProtocol protocol)
+    {
+        // A changed record moves a clipped sum twice as far as an added one.
+        var cost = protocol.Privacy!.GetCost();
+        return $"Whoever holds patients' data can recognise at most {100 * PrivacyAccountant.GetMembersFound(cost):0} % of the training "
+            + $"patients, at {100 * PrivacyAccountant.FalseAlarms:0} % false alarms, if half of the study's hospitals are real and honest. "
+            + "Epsilon compares the study with and without one patient; for a changed record of a known participant it is "
+            + $"{PrivacyAccountant.GetEpsilon(4 * cost, PrivacySpec.Delta):0.#}. The guarantee does not cover the results on test patients"
+            + (protocol.NeedsSums ? ", nor the exact sums that scale inputs, from which patients can be recognised." : ".");
+    }
 }

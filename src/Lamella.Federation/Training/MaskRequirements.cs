@@ -66,7 +66,7 @@ public static class MaskRequirements
         ((HasNumbers(p) && p.Inputs.Standardise is Standardisation.Site or Standardisation.Harmonised)
             || p.Inputs.Bags?.Standardise is Standardisation.Site or Standardisation.Harmonised,
             new("inputs", "A hospital's own scale lets one patient change the rows of all others.",
-                "standardise: declared; for bags, reusable")),
+                "standardise: declared; for bags, no standardise")),
         (p.Task is SurvivalTask && p.Plan.HasNetwork, new("privacy",
             "Cox's loss mixes patients, so a network cannot learn survival with noise.", "a regression; draft it with --head linear")),
         (p.Task is SurvivalTask

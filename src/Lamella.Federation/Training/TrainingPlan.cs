@@ -8,6 +8,9 @@ namespace Lamella.Federation;
 /// </summary>
 internal sealed class TrainingPlan
 {
+    /// <summary>The part of a guarantee's cost that pays for the noise on a hospital's number of patients: that of one more step.</summary>
+    public const double CountShare = 1.0 / (PrivacySpec.Steps + 1);
+
     private static readonly ConditionalWeakTable<StudyProtocol, TrainingPlan> Compiled = [];
 
     private TrainingPlan(StudyProtocol study)
@@ -51,7 +54,7 @@ internal sealed class TrainingPlan
 
     public bool CountsCodes => Methods.Any(m => m.CountsCodes);
 
-    /// <summary>Gets whether hospitals report their number of training patients only rounded up.</summary>
+    /// <summary>Gets whether hospitals report their number of training patients only with noise, and rounded up.</summary>
     public bool RoundsCounts => Guarantee is not null;
 
     /// <summary>
@@ -66,8 +69,11 @@ internal sealed class TrainingPlan
 
     public static TrainingPlan Of(StudyProtocol study) => Compiled.GetValue(study, protocol => new TrainingPlan(protocol));
 
-    /// <summary>Gets the number of training patients that a hospital reports.</summary>
-    public long GetReported(long patients) => RoundsCounts && patients > 0 ? PrivacySpec.RoundUp(patients) : patients;
+    /// <summary>Gets the number of training patients that a hospital reports; the same draws give the same number.</summary>
+    /// <param name="draws">The hospital's secret draws for the study.</param>
+    public long GetReported(long patients, DrawSource draws) => Guarantee is null || patients == 0 ? patients
+        : PrivacySpec.RoundUp(patients + (long)Math.Round(
+            draws.Open(0, Purposes.PatientCountNoise).NextGaussian() / Math.Sqrt(CountShare * Guarantee.GetCost())));
 
     /// <summary>Gets the protocol in which a hospital only tests. A single hospital that remains has nobody to be summed with.</summary>
     public StudyProtocol Without(SiteId hospital) => Study with

@@ -160,7 +160,9 @@ public sealed class LocalTrainer : IDisposable
         return regression.Value.Gradient;
     }
 
-    /// <summary>Computes the sum of the patients' gradients, each clipped to <see cref="PrivacySpec.Clip"/>.</summary>
+    /// <summary>
+    /// Computes the sum of the patients' gradients, each clipped to <see cref="PrivacySpec.Clip"/>. One that is not finite counts as zero.
+    /// </summary>
     /// <param name="step">The step, for dropout and the draw of tiles.</param>
     public double[] SumClipped(ReadOnlySpan<float> weights, IReadOnlyList<Example> examples, DrawSource draws, ulong seed, long step,
         CancellationToken cancellation)
@@ -178,7 +180,8 @@ public sealed class LocalTrainer : IDisposable
             parameters.ClearGradients();
             gradient.Add([patient], 1, cancellation);
             parameters.CollectGradients();
-            WeightedSum.Add(sum, parameters.Gradients, Math.Min(1, PrivacySpec.Clip / Math.Sqrt(SquaredDistance.Of(parameters.Gradients))));
+            if (Math.Sqrt(SquaredDistance.Of(parameters.Gradients)) is var norm && double.IsFinite(norm))
+                WeightedSum.Add(sum, parameters.Gradients, Math.Min(1, PrivacySpec.Clip / norm));
         }
 
         return sum;

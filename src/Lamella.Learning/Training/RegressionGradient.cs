@@ -62,7 +62,8 @@ public sealed class RegressionGradient
         : SurvivalSlopes.OfWeightedCox(Score(weights), outcomes, patientWeights));
 
     /// <summary>
-    /// Computes the sum of the patients' gradients, each divided by a unit and then clipped to <see cref="PrivacySpec.Clip"/>.
+    /// Computes the sum of the patients' gradients, each divided by a unit and then clipped to <see cref="PrivacySpec.Clip"/>. One
+    /// that is not finite counts as zero: a model that overflows for a single patient must not make the round fail.
     /// </summary>
     /// <param name="weights">The model's parameters; in a survival study, followed by the baseline of each interval.</param>
     /// <param name="cuts">The times between the intervals of a survival study; null for other tasks.</param>
@@ -78,6 +79,12 @@ public sealed class RegressionGradient
             own[0] += intervals.Sum();
             var squares = (own.ToArray().Sum(s => s * s) * (1 + SquaredDistance.Of(rows.AsSpan(patient * width, width))))
                 + intervals.Sum(s => s * s);
+            if (!double.IsFinite(squares))
+            {
+                own.Clear();
+                continue;
+            }
+
             var factor = Math.Min(1, PrivacySpec.Clip / Math.Sqrt(squares));
             foreach (ref var slope in own)
                 slope *= factor;
@@ -116,7 +123,8 @@ public sealed class RegressionGradient
         {
             var (patient, output) = Math.DivRem(i, outputs);
             gradient[(outputs * width) + output] += slopes[i];
-            AddMultiple(slopes[i], rows.AsSpan(patient * width, width), gradient.AsSpan(output * width, width));
+            if (slopes[i] != 0)
+                AddMultiple(slopes[i], rows.AsSpan(patient * width, width), gradient.AsSpan(output * width, width));
         }
 
         return gradient;

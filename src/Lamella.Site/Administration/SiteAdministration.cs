@@ -64,20 +64,19 @@ public sealed class SiteAdministration(
             found.Splits.Select(s => s.Drawn).DefaultIfEmpty(0).Min());
         var against = policies.GetBlockingReason(study) ?? PolicyLimits
             .OfHospital(policies.Read(), study.Protocol, id, found.MinTrained ?? patients, found.Leak?.Rebuilt).FirstOrDefault()?.Reason;
-        long? told = code.Length == 0 && policies.Read().SharesPatientCounts && policies.GetBlockingReason(study) is null ? patients : null;
-        if (told > 0 && study.Plan.Guarantee is not null)
-            told = PrivacySpec.RoundUp(patients);
+        long? reported = code.Length == 0 && policies.Read().SharesPatientCounts && !study.Plan.RoundsCounts
+            && policies.GetBlockingReason(study) is null ? patients : null;
         if (request.ReportsResult)
         {
             await site.RunAsync(agent =>
             {
-                agent.SubmitCheck(request.Study, code, told);
+                agent.SubmitCheck(request.Study, code, reported);
                 return true;
             });
         }
 
         log.Checked(study.Protocol.Study, code.Length == 0 ? "no problems" : code);
-        return new StudyCheck(found, against, code, told);
+        return new StudyCheck(found, against, code, reported);
     }
 
     /// <summary>

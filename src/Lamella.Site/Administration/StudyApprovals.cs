@@ -37,7 +37,7 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
     {
         var own = all.Require(cohort);
 
-        // Under differential privacy each patient draws a lot, so the sizes of the sets depend on the site's secret.
+        // Under differential privacy the sizes of the sets, and their noise, depend on the site's secret.
         var secret = study.Plan.Guarantee is null ? null : new StudySecrets(folder).Of(study.Study);
         var use = await cohortService.DescribeAsync(own, null,
             new StudyUse(CohortService.JsonOf(study.Protocol), site, secret, TriesLeak: true) { Trained = cohortService.GetTrained(study) },
@@ -95,8 +95,7 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
                 // Bind the cohort before the first order can arrive. The ledger gets both approvers.
                 cohorts.Bind(answer.Study, review.Cohort, review.Fingerprint);
                 var (by, role) = first is null ? (answer.By, answer.Role) : ($"{first.By}; {answer.By}", $"{first.Role}; {answer.Role}");
-                var (least, most) = PolicyRules.GetReportedPatients(policies.Read(),
-                    study.Plan.GetReported(review.MaxPatients));
+                var (least, most) = PolicyRules.GetReportedPatients(policies.Read(), review.GetReportedPatients(study.Plan));
                 agent.Approve(answer.Study, review.Purpose, answer.Metrics, by, role, answer.Expires, least, most, review.Fingerprint);
                 break;
             case StudyAnswerKind.Refuse:

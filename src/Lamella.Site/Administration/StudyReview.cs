@@ -58,6 +58,9 @@ public sealed record StudyReview
     [JsonIgnore]
     public long MaxPatients => Patients.Max(s => s.Train);
 
+    /// <summary>Gets the most training patients that the site's updates will report.</summary>
+    internal long GetReportedPatients(TrainingPlan plan) => plan.RoundsCounts ? MinTrained!.Value : MaxPatients;
+
     /// <summary>Gets the hash of the review: SHA-256, lower-case hex.</summary>
     [JsonIgnore]
     public string Hash => Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(this)));

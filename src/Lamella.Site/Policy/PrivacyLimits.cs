@@ -23,6 +23,10 @@ internal static class PrivacyLimits
         if (policy is { MinSites: > 1, AllowsExactSums: false } && isMasked && plan.ExactGradients > 0)
             yield return new("updates.exactSums: the study's regressions send exact gradients", "Set secureAggregation.blur=on");
 
+        if (policy.MaxEpsilon is not null && plan.Guarantee is not null && protocol.NeedsSums)
+            yield return new("privacy.epsilon: the study sends exact sums to scale its inputs, which no guarantee covers",
+                "Propose the study again with this version of Lamella, which leaves these sums out.");
+
         var allowed = Math.Min(policy.MaxEpsilon ?? policy.Budget, policy.Budget);
         if (plan.Guarantee is { } privacy ? privacy.Epsilon > allowed : policy.MaxEpsilon is not null)
             yield return new($"privacy.{(allowed < policy.Budget || plan.Guarantee is null ? "epsilon" : "budget")}: the study has "

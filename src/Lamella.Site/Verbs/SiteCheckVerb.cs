@@ -33,7 +33,7 @@ internal static class SiteCheckVerb
                     {
                         null => ", no numbers.",
                         0 => ".",
-                        { } patients => $", {Number(patients)} training patients{(protocol.Plan.RoundsCounts ? ", rounded up" : "")}.",
+                        { } patients => $", {Number(patients)} training patients.",
                     });
             return result.Code.Length == 0 && result.PolicyObjection is null && disk.Verdict != HealthVerdict.Fail ? 0 : 1;
         });

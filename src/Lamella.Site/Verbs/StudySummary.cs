@@ -110,8 +110,8 @@ internal static class StudySummary
     private static string DescribeReportedPatients(StudyProtocol protocol, StudyReview review)
     {
         var policy = PolicyReader.ParseOrThrow(review.Policy, SiteFolder.PolicyName);
-        var (least, most) = PolicyRules.GetReportedPatients(policy, protocol.Plan.GetReported(review.MaxPatients));
+        var (least, most) = PolicyRules.GetReportedPatients(policy, review.GetReportedPatients(protocol.Plan));
         return $"the number of training patients: at first only that it is {Number(least)} to {Number(most)}, and during training "
-            + (protocol.Plan.RoundsCounts ? "rounded up" : "exactly");
+            + (protocol.Plan.RoundsCounts ? "with noise, and rounded up" : "exactly");
     }
 }

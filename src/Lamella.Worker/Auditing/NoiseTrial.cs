@@ -35,11 +35,11 @@ internal static class NoiseTrial
         var (scored, fits) = (regression.GradientOf(tested), method.Layout!.Fits!);
         var clipped = regression.GradientOf([.. regression.Select(parts, part => part != heldOut).SelectMany(h => h)])
             .Clipped(fits, method.Guarantee);
-        var reported = regression.Hospitals.Sum(h => method.Plan.GetReported(h.Count))
+        var reported = regression.Hospitals.Sum(h => PrivacySpec.RoundUp(h.Count))
             * (AuditedRegression.Parts - 1) / AuditedRegression.Parts;
         return [.. Enumerable.Range(0, 1 + Draws).Select(draw =>
         {
-            var source = draw == 0 ? clipped : clipped.WithNoise(method.Guarantee.GetDeviation(sites) * Math.Sqrt(sites), (_, round) =>
+            var source = draw == 0 ? clipped : clipped.WithNoise(method.GetNoise(sites) * Math.Sqrt(sites), round =>
                 new RandomStream((ulong)draw, method.Name, Purposes.Audit, (ulong)((heldOut * PrivacySpec.Steps) + round)));
             var weights = fits.Run(source, regression.Model.Seeds[0], PrivacySpec.Steps, reported).Weights;
             return metric.Compute(new ScoredPatients([.. tested.Select(p => p.Outcome.Value)], OutputScores.Of(task, scored.Score(weights)),

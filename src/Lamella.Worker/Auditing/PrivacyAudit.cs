@@ -44,7 +44,7 @@ public static class PrivacyAudit
         // A hospital alone cannot know which codes the federation drops, so it keeps all.
         if (data.Count == model.MainSites.Length && method.Layout?.Codes is { } codes)
         {
-            var sites = data.ConvertAll(d => new LocalStatistics(method, new RunId("", method.Name, model.Seeds[0]), d));
+            var sites = data.ConvertAll(d => new LocalStatistics(method, d));
             var counts = sites.ConvertAll(s => s.Count(new AttemptOrder(1, data.Count, [], KeepsState: false)));
             var dropped = codes.Choose([.. counts[0].Select((_, i) => counts.Sum(own => (double)own[i]))]);
             patients = [.. sites.Zip(patients, (own, shown) => own.Hide(shown, dropped))];

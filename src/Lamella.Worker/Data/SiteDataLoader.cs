@@ -33,7 +33,7 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
 
     /// <summary>Gets the numbers of patients that the site reports.</summary>
     public PatientCounts GetReportedCounts(Cohort cohort) =>
-        new((int)protocol.Plan.GetReported(cohort.Drawn.Length - Aside(cohort)), Aside(cohort), cohort.DrawnTests.Length);
+        new((int)protocol.Plan.GetReported(cohort.Drawn.Length - Aside(cohort), draws), Aside(cohort), cohort.DrawnTests.Length);
 
     /// <summary>Opens the bags on the first call, if the study uses any. All seeds share them.</summary>
     /// <param name="cohort">The patients whose bags to open; null for all bags.</param>

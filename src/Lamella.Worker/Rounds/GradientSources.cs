@@ -15,10 +15,10 @@ internal static class GradientSources
         (state, _) => patients.SumClipped(state.Weights, fits.Unit, guarantee.Cuts);
 
     /// <param name="open">Opens the draws of a round.</param>
-    public static GradientSource WithNoise(this GradientSource source, double deviation, Func<FitState, int, RandomStream> open) =>
+    public static GradientSource WithNoise(this GradientSource source, double deviation, Func<int, RandomStream> open) =>
         (state, round) =>
         {
-            var noise = open(state, round);
+            var noise = open(round);
             return Array.ConvertAll(source(state, round), sum => sum + (deviation * noise.NextGaussian()));
         };
 }

@@ -4,7 +4,7 @@ namespace Lamella.Worker;
 /// Computes a site's part of the sums of a masked run: counts of codes, and gradients. The same order on the same patients gives the same
 /// bytes. The site masks them.
 /// </summary>
-internal sealed class LocalStatistics(TrainingMethod method, RunId run, SiteData data)
+internal sealed class LocalStatistics(TrainingMethod method, SiteData data)
 {
     private readonly StudyProtocol protocol = method.Model;
     private (int Attempt, Blur Draws)? secret;
@@ -42,20 +42,19 @@ internal sealed class LocalStatistics(TrainingMethod method, RunId run, SiteData
     }
 
     /// <summary>Gets the gradients that the method lets leave: the one place where a method meets its protection.</summary>
-    public GradientSource OpenGradients(AttemptOrder attempt, IReadOnlyList<Example> patients, LocalTrainer trainer,
+    public GradientSource OpenGradients(RoundOrder order, IReadOnlyList<Example> patients, LocalTrainer trainer,
         CancellationToken cancellation)
     {
-        var (fits, draws) = (Layout.Fits!, DrawsOf(attempt));
-        RandomStream OpenNoise(FitState state, int round) => draws.OpenNoise(run, round);
+        var (fits, draws, sites) = (Layout.Fits!, DrawsOf(order.Attempt!), order.Attempt!.Sites);
         double[] WeightsOf(int fit) => [.. patients.Select(p => IsLeftOut(p, fit) ? 0 : draws.WeightOf(p.PatientId))];
         return method switch
         {
-            PrivateGradient { Guarantee: var guarantee } => (method.IsRegression
-                    ? trainer.RegressionOf(patients).Clipped(fits, guarantee)
-                    : (state, round) => trainer.SumClipped(state.Weights, patients, data.Draws, run.Seed, round, cancellation))
-                .WithNoise(guarantee.GetDeviation(attempt.Sites), OpenNoise),
+            PrivateGradient guaranteed => (method.IsRegression
+                    ? trainer.RegressionOf(patients).Clipped(fits, guaranteed.Guarantee)
+                    : (state, round) => trainer.SumClipped(state.Weights, patients, data.Draws, order.Run.Seed, round, cancellation))
+                .WithNoise(guaranteed.GetNoise(sites), _ => draws.OpenNoise(order)),
             PerturbedGradient => trainer.RegressionOf(patients).Weighted(fits, WeightsOf)
-                .WithNoise(PerturbedGradient.Noise / Math.Sqrt(attempt.Sites), OpenNoise),
+                .WithNoise(PerturbedGradient.Noise / Math.Sqrt(sites), _ => draws.OpenNoise(order)),
             _ => trainer.RegressionOf(patients).Exact(fits, patients.Count),
         };
     }

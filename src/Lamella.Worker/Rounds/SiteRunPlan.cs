@@ -64,7 +64,7 @@ public sealed record SiteRunPlan
             Draws = data.Draws,
             ReportedCounts = data.ReportedCounts,
             Sums = data.Sums,
-            Statistics = protocol.Plan.Sum.IsMasked ? new LocalStatistics(method, run, data) : null,
+            Statistics = protocol.Plan.Sum.IsMasked ? new LocalStatistics(method, data) : null,
             MinimumCell = protocol.Reporting.MinimumCell,
             Ridge = method.Regression?.RidgeFor(shape) / protocol.Sites.Count(s => s.Role == SiteRole.Train) ?? 0,
         };

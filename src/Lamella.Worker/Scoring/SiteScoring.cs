@@ -41,7 +41,14 @@ public sealed class SiteScoring(JobFolder folder, StudyProtocol study, RunId run
         var calibration = arm == ArmNames.Federated && scores.Withheld is null && patients.AllFinite
             && SiteCalibration.IsAsked(protocol, run.Seed)
             ? SiteCalibration.Of(patients, asked.ProbabilityBins!.Value, asked.MinimumCell) : null;
-        return new SiteScore(arm, model.Sha256, data.ReportedCounts.Test, scores.Withheld ?? "", [.. scores.Metrics.Select(Round)],
-            Calibration: calibration);
+        return new SiteScore(arm, arm == ArmNames.Federated ? model.Sha256 : AddSalt(model.Sha256), data.ReportedCounts.Test,
+            scores.Withheld ?? "", [.. scores.Metrics.Select(Round)], Calibration: calibration);
+    }
+
+    /// <summary>A model that stays at the hospital follows from its table alone, so its plain hash would confirm a guessed table.</summary>
+    private string AddSalt(string sha256)
+    {
+        var salt = data.Draws.Open(run.Seed, Purposes.ModelSalt);
+        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{salt.NextUInt64()}:{salt.NextUInt64()}:{sha256}")));
     }
 }

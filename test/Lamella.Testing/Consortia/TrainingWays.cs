@@ -1,3 +1,4 @@
+using Lamella.Pathology;
 using Lamella.Protocols;
 
 namespace Lamella.Testing;
@@ -78,6 +79,38 @@ public static class TrainingWays
     {
         var reading = ProtocolReader.Read(TextOf(way), [.. Settings[way], .. more]);
         return reading.Protocol ?? throw new InvalidOperationException($"{way}: {string.Join("; ", reading.Faults)}");
+    }
+
+    /// <summary>Writes a hospital's table, bags and map. The first feature of its tiles, and the age, predict a relapse.</summary>
+    /// <param name="features">Features of a tile, which are far from standard normal.</param>
+    public static SiteSource WriteHospital(string data, string site, int patients, int features = 8)
+    {
+        var (folder, random) = (Directory.CreateDirectory(Path.Combine(data, site)).FullName, new RandomStream(1, site, "ways", 0));
+        var bags = Directory.CreateDirectory(Path.Combine(folder, "bags")).FullName;
+        var contract = new FeatureContract
+        {
+            EncoderSha256 = "made-up",
+            MicronsPerPixel = 1,
+            TileSize = 100,
+            Preprocessing = "none",
+            Dimension = features,
+        };
+        List<string> rows = ["id,age,grade,relapse,days,death"];
+        foreach (var id in Enumerable.Range(0, patients).Select(i => $"{site}{i:000}"))
+        {
+            double[] own = [.. Enumerable.Range(0, features + 1).Select(_ => random.NextGaussian())];
+            var risk = own[0] + own[^1] + random.NextGaussian();
+            rows.Add($"{id},{60 + (10 * own[^1]):0},{(random.NextInt(2) == 0 ? "low" : "high")},{(risk > 0 ? "yes" : "no")},"
+                + $"{1 + (400 * Math.Exp(-risk / 2)):0},{random.NextInt(2)}");
+            float[] tiles = [.. Enumerable.Range(0, 3 * features).Select(i => i % features)
+                .Select(f => (float)((f % 5) + ((1 + (f % 3)) * (own[f] + (0.3 * random.NextGaussian())))))];
+            BagFile.Write(Path.Combine(bags, id + ".h5"), new FeatureBag(id, 3, tiles, contract, [0, 0, 100, 0, 200, 0]));
+        }
+
+        var map = Path.Combine(folder, "map.yaml");
+        File.WriteAllLines(Path.Combine(folder, "table.csv"), rows);
+        File.WriteAllText(map, "tables: [{file: table.csv, patient: id}]\nbags: bags\n");
+        return new SiteSource(MapReader.ReadOrThrow(map), map, folder);
     }
 
     /// <summary>Compares what is said about each way with a record, which has each distinct line once, followed by its ways.</summary>

@@ -19,7 +19,14 @@ internal sealed class SummedStudy : IDisposable
         var samples = Path.Combine(SharedData.RepositoryRoot, "samples");
         protocol = ProtocolReader.ReadOrThrow(Path.Combine(samples, sample + ".yaml"),
             ["strategies=[{kind: lbfgs, name: fit, ridge: 10}]", "training.rounds=40", "secureAggregation={}", "inputs.smallestGroup=~",
-                "inputs.standardise=federated", .. settings]);
+                "inputs.standardise=" + (settings.Any(s => s.StartsWith("privacy", StringComparison.Ordinal)) ? "none" : "federated"),
+                .. settings]);
+        if (protocol.Privacy is not null)
+        {
+            using var exact = new SummedStudy(sample, maps, data, "secureAggregation=~");
+            protocol = WithDraftedScale(protocol, Standardiser.FromSums([exact.totals!]));
+        }
+
         (layout, run) = (MaskedLayout.Of(protocol, "fit")!, new RunId("", "fit", protocol.Seeds[0]));
         sites = [.. protocol.Sites.Select(site =>
         {
@@ -27,7 +34,7 @@ internal sealed class SummedStudy : IDisposable
             return (new SiteDataLoader(protocol, site, new SiteSource(MapReader.ReadOrThrow(map), map, data)).Load(run.Seed),
                 new LocalTrainer(Shape, protocol.Task, protocol.Training));
         })];
-        totals = ColumnSums.Add([.. sites.Select(s => s.Data.Sums!)], sites[0].Data.Sums!.Count.Length);
+        totals = !protocol.NeedsSums ? null : ColumnSums.Add([.. sites.Select(s => s.Data.Sums!)], sites[0].Data.Sums!.Count.Length);
     }
 
     public ModelShape Shape => UpdateLayout.ShapeOf(protocol);
@@ -39,7 +46,7 @@ internal sealed class SummedStudy : IDisposable
     /// <summary>Fits the model in an attempt, whose number decides the secret draws.</summary>
     public (float[] Weights, int Rounds) Fit(int attempt, int rounds = 40)
     {
-        var summands = sites.ConvertAll(s => new LocalStatistics(protocol.Plan["fit"], run, s.Data));
+        var summands = sites.ConvertAll(s => new LocalStatistics(protocol.Plan["fit"], s.Data));
         var order = new AttemptOrder(attempt, sites.Count, [], false);
         order = order with { Dropped = layout.Codes?.Choose(Add(summands.Select(s => s.Count(order)))) ?? [] };
         var (state, round) = (layout.Fits!.Start(run.Seed), 0);
@@ -54,7 +61,7 @@ internal sealed class SummedStudy : IDisposable
 
     /// <summary>Gets the first sum of gradients of an attempt, without a patient if one is named.</summary>
     public double[] FirstGradient(int attempt, string? without = null) => Add(Hospitals.Select((patients, i) => Gradients(
-        new LocalStatistics(protocol.Plan["fit"], run, sites[i].Data), i, [.. patients.Where(p => p.PatientId != without)],
+        new LocalStatistics(protocol.Plan["fit"], sites[i].Data), i, [.. patients.Where(p => p.PatientId != without)],
         layout.Fits!.Start(run.Seed), new AttemptOrder(attempt, sites.Count, [], false), 1)));
 
     /// <summary>Gets the first metric over the test patients of all hospitals.</summary>
@@ -67,6 +74,23 @@ internal sealed class SummedStudy : IDisposable
 
     public void Dispose() => sites.ForEach(s => s.Trainer.Dispose());
 
+    /// <summary>Declares each number's scale as roughly as a draft does: the spread to two digits, and the mean to the first.</summary>
+    private static StudyProtocol WithDraftedScale(StudyProtocol study, Standardiser exact) => study with
+    {
+        Inputs = study.Inputs with { Standardise = Standardisation.Declared },
+        Dictionary = [.. study.Dictionary.Select(variable =>
+        {
+            if (CovariateLayout.Numbers(study).IndexOf(variable.Name) is not (>= 0 and var c))
+                return variable;
+            var step = Math.Pow(10, Math.Floor(Math.Log10(exact.Deviation[c])));
+            return variable with
+            {
+                Typical = Math.Round(exact.Mean[c] / step) * step,
+                Spread = Math.Round(exact.Deviation[c] / step, 1) * step,
+            };
+        })],
+    };
+
     private static double[] Add(IEnumerable<float[]> summands) => Array.ConvertAll(summands
         .Select(values => Array.ConvertAll(values, v => FixedPoint.Encode(v))).Aggregate((sum, next) =>
             [.. sum.Zip(next, (a, b) => a + b)]),
@@ -76,6 +100,7 @@ internal sealed class SummedStudy : IDisposable
         int round)
     {
         var shown = attempt.Dropped.IsEmpty ? patients : summands.Hide(sites[site].Data.WithTotals(totals), attempt.Dropped).Train;
-        return Array.ConvertAll(summands.OpenGradients(attempt, shown, sites[site].Trainer, default)(state, round), sum => (float)sum);
+        var order = new RoundOrder(run, round, RoundKind.Training, "", null, null, 1, []) { Attempt = attempt };
+        return Array.ConvertAll(summands.OpenGradients(order, shown, sites[site].Trainer, default)(state, round), sum => (float)sum);
     }
 }

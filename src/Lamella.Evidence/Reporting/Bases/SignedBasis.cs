@@ -98,7 +98,6 @@ internal sealed class SignedBasis(Deployment ledger) : ReportBasis
     {
         Federation = ledger.Federation,
         Ledger = ledger.Head,
-        Privacy = ["Slides, tables and names stayed at the hospitals. Their updates of the model left, and the coordinator saw each one.",
-            .. passport.Privacy],
+        Privacy = ["Slides, tables and names stayed at the hospitals.", .. passport.Privacy],
     };
 }

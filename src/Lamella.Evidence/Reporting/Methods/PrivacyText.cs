@@ -30,8 +30,9 @@ internal static class PrivacyText
         yield return $"Training had differential privacy for each training patient (epsilon {privacy.Epsilon}, delta 1e-5"
             + $"{(privacy.SharedBy > 1 ? $", shared by {privacy.SharedBy} models" : "")}): {PrivacySpec.Steps} steps of gradient "
             + $"descent with momentum on all patients\u2019 gradients, each clipped to norm {PrivacySpec.Clip}, with Gaussian noise of "
-            + $"multiplier {1 / Math.Sqrt(privacy.GetStepCost()):0.#} from every half of the hospitals; the last "
-            + $"{PrivacySpec.Steps / 2} models were averaged. {Disclosure.DescribeGuarantee(p).Replace('\'', '\u2019')}";
+            + $"multiplier {((PrivateGradient)p.Plan.Methods[0]).RequiredNoise:0.#} from every half of the hospitals; the last "
+            + $"{PrivacySpec.Steps / 2} models were averaged. Each hospital\u2019s number of training patients carried noise too. "
+            + Disclosure.DescribeGuarantee(p).Replace('\'', '\u2019');
         if (privacy.Cuts is { } cuts)
             yield return $"Survival was modelled as a discrete-time hazard with one baseline, with cuts at {string.Join(", ", cuts)}.";
     }

@@ -7,5 +7,16 @@ internal sealed class PrivateGradient(TrainingPlan plan, StrategySpec spec) : Tr
 
     public override Protection Protection => Protection.DifferentialPrivacy;
 
+    /// <summary>Gets the standard deviation of the noise that the honest hospitals must add together.</summary>
+    public double RequiredNoise => PrivacySpec.Clip / Math.Sqrt(Guarantee.GetStepCost() * (1 - TrainingPlan.CountShare));
+
+    /// <summary>
+    /// Gets the standard deviation of one hospital's noise. Half of the study's hospitals are assumed to be honest, and those that an
+    /// attempt lacks may all be among them, since a coordinator can feign their loss.
+    /// </summary>
+    /// <param name="sites">The number of hospitals in the attempt.</param>
+    public double GetNoise(int sites) =>
+        RequiredNoise / Math.Sqrt(Math.Max(1, ((Model.MainSites.Length + 1) / 2) - (Model.MainSites.Length - sites)));
+
     public override FitPlan CreateFits() => new NoisyDescent(this);
 }

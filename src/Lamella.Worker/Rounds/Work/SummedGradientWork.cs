@@ -7,7 +7,7 @@ internal sealed class SummedGradientWork(LocalStatistics statistics) : IRoundWor
     {
         var (fits, patients, order) = (statistics.Layout.Fits!, round.Patients.Train, round.Order);
         var state = fits.Read(round.Inputs.ServerControl!);
-        var sums = statistics.OpenGradients(order.Attempt!, patients, round.Trainer, round.Cancellation)(state, order.Round);
+        var sums = statistics.OpenGradients(order, patients, round.Trainer, round.Cancellation)(state, order.Round);
 
         // A fit may end in any round, so each reports the validation loss.
         var model = state.Weights[..round.Plan.Manifest.SharedCount];
