@@ -47,6 +47,7 @@ public static class PolicyReader
             MaxWidth = (int?)updates?["maxWidth"]?.Integer,
             MaxDropout = updates?["maxDropout"]?.Number,
             MaxRebuiltPatients = (int?)updates?["maxRebuilt"]?.Integer,
+            MaxOutcomesRead = (int?)updates?["maxOutcomesRead"]?.Integer,
             MaxSeeds = (int?)updates?["maxSeeds"]?.Integer,
             MaxParameters = updates?["maximumParameters"]?.Integer ?? defaults.MaxParameters,
             MaxUpdateBytes = updates?["roundBytes"]?.Integer ?? defaults.MaxUpdateBytes,

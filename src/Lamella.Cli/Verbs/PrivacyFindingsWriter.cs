@@ -27,6 +27,8 @@ internal static class PrivacyFindingsWriter
             return;
         foreach (var (index, line) in AuditTexts.DescribeMembership(protocol, found.Membership, isOneHospital: false).Index())
             output.WriteLine(index == 0 ? $"Who took part: {line}" : $"  {line}");
+        if (AuditTexts.DescribeOutcomes(found.Membership) is { } outcomes)
+            output.WriteLine($"Outcomes: {outcomes}");
     }
 
     private static void WriteGuarantee(StudyProtocol protocol, PrivacySpec privacy, TextWriter output)

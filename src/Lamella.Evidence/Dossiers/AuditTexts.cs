@@ -48,6 +48,11 @@ public static class AuditTexts
         };
     }
 
+    /// <summary>Says in one sentence whether outcomes can be read from the sums; null if that was not measured.</summary>
+    public static string? DescribeOutcomes(MembershipRisk? risk) => risk?.Outcomes is not { } read ? null
+        : $"In a trial, an attacker who holds a patient's predictors read the outcome from the sums for {read.OfMembers} % of "
+            + $"the training patients, and guessed it for {read.OfOthers} % of patients who did not take part.";
+
     private static IEnumerable<string> DescribeMeasured(StudyProtocol protocol, int patients, int sums, int model, bool isOneHospital)
     {
         var alarms = $"{100 * PrivacyAccountant.FalseAlarms:0} %";

@@ -17,6 +17,9 @@ internal static class RiskTexts
         [
             new("An update can contain a patient's values", DescribeRows(subject)),
             new("The final model may reveal who it was trained on", DescribeMembership(subject)),
+            .. protocol.Plan.Guarantee is not null ? [] : (DossierLine[])[new("Updates may reveal a patient's outcome",
+                AuditTexts.DescribeOutcomes(subject.Hospital?.Membership) ?? "Whoever holds a patient's predictors may be able to read the "
+                    + "outcome from the sums. For regressions, each training hospital measures this before it approves.")],
             .. protocol.Plan.Sum.HidesHospitals ? OfMasks(protocol) : [],
             new("Patient counts are shared",
                 $"Each update states its number of training patients{(protocol.Plan.RoundsCounts ? " (with noise)" : "")}, whatever the "

@@ -51,6 +51,9 @@ public sealed record SitePolicy
     /// </summary>
     public int? MaxRebuiltPatients { get; init; }
 
+    /// <summary>Gets the highest percentage of training patients whose outcome the hospital's trial attack may read; null: any.</summary>
+    public int? MaxOutcomesRead { get; init; }
+
     /// <summary>Gets the maximum number of seeds of a study, because each trains on other patients; null: any.</summary>
     public int? MaxSeeds { get; init; }
 

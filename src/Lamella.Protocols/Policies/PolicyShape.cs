@@ -44,6 +44,8 @@ internal static class PolicyShape
         new("maxDropout", new NumberShape(0, 1, isMaxExclusive: true), "Highest dropout in a model with such a layer."),
         new("maxRebuilt", CountOrZero(1_000_000),
             "Most patients whose row may be rebuilt when the hospital attacks its own updates before an approval."),
+        new("maxOutcomesRead", new IntegerShape(1, 100),
+            "Highest percentage of training patients whose outcome the trial attack may read from a regression's sums."),
         new("maxSeeds", Count(10_000), "Most seeds of a study: each trains on other patients."),
         new("maximumParameters", Count(10_000_000_000), "Most numbers of the model that travels."),
         new("roundBytes", Count(MaxBytes), "Most bytes of one update."),

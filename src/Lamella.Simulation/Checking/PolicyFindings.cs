@@ -17,6 +17,8 @@ public sealed record PolicyFindings(IReadOnlyList<PolicyObjection> Refusals, boo
             .. PolicyLimits.OfProtocol(policy, protocol),
             .. from site in sites.OrderByDescending(s => s.MinTrained)
                from objection in PolicyLimits.OfHospital(policy, protocol, site.Site.Id, site.MinTrained, site.Leak?.Rebuilt)
+                   .Concat(PolicyLimits.OfAudit(policy, policy.MaxOutcomesRead is null || site.Source is not { } source ? null
+                       : PrivacyAudit.MeasureMembership(protocol, [(site.Site, source)])))
                select objection with { Reason = $"{site.Site.Id}: {objection.Reason}" },
         ];
         return new PolicyFindings(refusals, isBinding,

@@ -63,7 +63,8 @@ public sealed class SiteAdministration(
         var (code, patients) = (found.Faults.Select(f => f.Code).FirstOrDefault(""),
             found.Splits.Select(s => s.Drawn).DefaultIfEmpty(0).Min());
         var against = policies.GetBlockingReason(study) ?? PolicyLimits
-            .OfHospital(policies.Read(), study.Protocol, id, found.MinTrained ?? patients, found.Leak?.Rebuilt).FirstOrDefault()?.Reason;
+            .OfHospital(policies.Read(), study.Protocol, id, found.MinTrained ?? patients, found.Leak?.Rebuilt)
+            .Concat(PolicyLimits.OfAudit(policies.Read(), found.Membership)).FirstOrDefault()?.Reason;
         long? reported = code.Length == 0 && policies.Read().SharesPatientCounts && !study.Plan.RoundsCounts
             && policies.GetBlockingReason(study) is null ? patients : null;
         if (request.ReportsResult)

@@ -27,7 +27,8 @@ public sealed record SiteDossier(SiteId Site, SiteStudy Study, StudyReview Revie
     public IEnumerable<string> ListObstacles()
     {
         var (protocol, policy) = (ReadProtocol(), ReadPolicy());
-        var own = PolicyLimits.OfHospital(policy, protocol, Site, Review.MinTrained ?? Review.MinPatients, Review.Leak?.Rebuilt).ToList();
+        var own = PolicyLimits.OfHospital(policy, protocol, Site, Review.MinTrained ?? Review.MinPatients, Review.Leak?.Rebuilt)
+            .Concat(PolicyLimits.OfAudit(policy, Review.Membership)).ToList();
         if (string.Join("; ", own.Select(o => o.Reason).Prepend(Study.Against).OfType<string>()) is { Length: > 0 } against)
             yield return $"This hospital's policy forbids the study, so an approval will be refused: {against}";
         foreach (var remedy in PolicyLimits.OfProtocol(policy, protocol).Concat(own).Select(o => o.Remedy).Distinct())

@@ -83,7 +83,8 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
                 }
 
                 // A3 apply the policy
-                policies.Require(study, answer.By, account, answer.Metrics, review.MinTrained ?? review.MinPatients, review.Leak?.Rebuilt);
+                policies.Require(study, answer.By, account, answer.Metrics, review.MinTrained ?? review.MinPatients, review.Leak?.Rebuilt,
+                    review.Membership);
                 if (review.ReleaseConflict is { } conflict)
                     throw new LamellaException(conflict.Code, conflict.Fault, conflict.Remedy);
                 if (!HasEnough(answer, account, out var first))

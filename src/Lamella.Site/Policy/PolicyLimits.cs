@@ -68,6 +68,15 @@ public static class PolicyLimits
             yield return new(tooFew, patients < policy.MinPatients ? testOnly : "Raise the batch, or the steps of a round.");
     }
 
+    /// <summary>Gets the objections that follow from a hospital's audit of the study's regressions.</summary>
+    /// <param name="risk">What it measured on its own patients; null for nothing.</param>
+    public static IEnumerable<PolicyObjection> OfAudit(SitePolicy policy, MembershipRisk? risk)
+    {
+        if (risk?.Outcomes?.OfMembers is { } read && read > policy.MaxOutcomesRead)
+            yield return new($"updates.maxOutcomesRead: an attacker can read the outcomes of {read} % of the training patients; the "
+                + $"maximum is {policy.MaxOutcomesRead} %", "Use fewer columns, or set 'privacy={epsilon: 5}'");
+    }
+
     private static IEnumerable<PolicyObjection> OfVolume(SitePolicy policy, StudyProtocol protocol)
     {
         var (parameters, update, _, all, _) = StudyTraffic.Of(protocol);

@@ -118,11 +118,16 @@ public sealed class SitePolicies : IWorkPolicy
     /// <exception cref="LamellaException">The policy forbids it (<see cref="ErrorCodes.PolicyRefused"/>); the message lists all
     /// reasons.</exception>
     public void Require(StudyState study, string person, string account, ImmutableArray<string> metrics, long minPatients,
-        int? rebuiltPatients)
+        int? rebuiltPatients) => Require(study, person, account, metrics, minPatients, rebuiltPatients, null);
+
+    /// <param name="risk">What the hospital's audit measured; null for nothing.</param>
+    internal void Require(StudyState study, string person, string account, ImmutableArray<string> metrics, long minPatients,
+        int? rebuiltPatients, MembershipRisk? risk)
     {
         var policy = Read();
         var against = PolicyRules.OfStudy(policy, Coordinator, study)
-            .Concat(PolicyRules.OfApproval(policy, study.Protocol, person, account, metrics, minPatients, rebuiltPatients)).ToList();
+            .Concat(PolicyRules.OfApproval(policy, study.Protocol, person, account, metrics, minPatients, rebuiltPatients))
+            .Concat(PolicyLimits.OfAudit(policy, risk).Select(o => o.Reason)).ToList();
         if (against.Count > 0)
             throw new LamellaException(ErrorCodes.PolicyRefused,
                 $"This hospital's policy forbids the approval: {string.Join("; ", against)}.",

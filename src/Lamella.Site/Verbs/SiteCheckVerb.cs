@@ -74,6 +74,8 @@ internal static class SiteCheckVerb
             output.WriteLine($"  updates: {rebuilt}");
         foreach (var (index, line) in AuditTexts.DescribeMembership(protocol, found.Membership, isOneHospital: true).Index())
             output.WriteLine(index == 0 ? $"  who took part: {line}" : $"    {line}");
+        if (AuditTexts.DescribeOutcomes(found.Membership) is { } outcomes)
+            output.WriteLine($"  outcomes: {outcomes}");
     }
 
     private static string Counts(ImmutableSortedDictionary<string, long> classes) =>

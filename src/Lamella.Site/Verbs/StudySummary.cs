@@ -78,7 +78,8 @@ internal static class StudySummary
         var unmasked = AuditTexts.DescribeUnmasked(protocol);
         Line(protocol.IsEvaluation ? "sees it" : "", $"all members see, {char.ToLowerInvariant(unmasked[0])}{unmasked[1..]}");
         IEnumerable<string?> ofTraining = review.MaxPatients == 0 ? [] : [AuditTexts.DescribeRebuilt(protocol, review.Leak),
-            .. AuditTexts.DescribeMembership(protocol, review.Membership, isOneHospital: true)];
+            .. AuditTexts.DescribeMembership(protocol, review.Membership, isOneHospital: true),
+            AuditTexts.DescribeOutcomes(review.Membership)];
         foreach (var (i, line) in ofTraining.OfType<string>().Append($"In special cases, {AuditTexts.RevealingResults}").Index())
             Line(i == 0 ? "risks" : "", line);
         return lines;

@@ -11,4 +11,15 @@ public sealed record MembershipRisk(int Patients, int? FromSums, int? FromModel)
 {
     /// <summary>With fewer patients, the rate of false alarms would rest on fewer than five of them.</summary>
     public const int MinPatients = 50;
+
+    /// <summary>Gets how often the attacker read a patient's outcome from the sums; null if it was not measured.</summary>
+    public OutcomeRisk? Outcomes { get; init; }
 }
+
+/// <summary>
+/// How often an attacker who holds a patient's predictors names her outcome from the sums, in percent and as a mean over the outcomes.
+/// For a number the outcome is its side of the mean, and for survival the event.
+/// </summary>
+/// <param name="OfMembers">For training patients.</param>
+/// <param name="OfOthers">For patients who did not take part, whose outcome the sums can only predict.</param>
+public sealed record OutcomeRisk(int OfMembers, int OfOthers);

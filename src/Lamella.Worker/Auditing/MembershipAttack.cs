@@ -1,25 +1,25 @@
 namespace Lamella.Worker;
 
 /// <summary>
-/// Tries to tell a regression's training patients from others. Each fifth of the patients is held out in turn, so everybody is scored as a
-/// member and as an outsider. Better attacks may find more.
+/// Tries to tell a regression's training patients from others, and to read their outcomes. Each fifth of the patients is held out in turn,
+/// so everybody is scored as a member and as an outsider. Better attacks may find more.
 /// </summary>
 internal static class MembershipAttack
 {
     public static MembershipRisk Measure(AuditedRegression regression)
     {
-        if (regression.PatientCount < MembershipRisk.MinPatients)
-            return new MembershipRisk(regression.PatientCount, null, null);
-
         // Without masks the coordinator has the sums of each hospital.
-        var sums = new MemberScores();
+        var (sums, outcomes) = (new MemberScores(), new OutcomeGuesses());
         foreach (var summed in regression.Method.Plan.Sum.IsMasked ? [regression]
             : regression.Hospitals.Select(patients => regression with { Hospitals = [patients] }))
-            SumsAttack.Create(summed).AddScores(sums);
+            SumsAttack.Create(summed).AddScores(sums, outcomes);
+        var risk = new MembershipRisk(regression.PatientCount, null, null) { Outcomes = outcomes.ToRisk() };
+        if (regression.PatientCount < MembershipRisk.MinPatients)
+            return risk;
 
         // Whoever has the sums has the model too.
         var fromModel = AttackModel(regression).GetPercentFound();
-        return new MembershipRisk(regression.PatientCount, Math.Max(sums.GetPercentFound(), fromModel), fromModel);
+        return risk with { FromSums = Math.Max(sums.GetPercentFound(), fromModel), FromModel = fromModel };
     }
 
     /// <summary>Scores patients by how well the fitted model predicts their outcome.</summary>

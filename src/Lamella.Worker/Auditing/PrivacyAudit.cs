@@ -1,8 +1,7 @@
 namespace Lamella.Worker;
 
 /// <summary>
-/// Measures on training patients what a study's regressions reveal, and what noise costs them. The same data give the same figures. They
-/// inform people; no policy reads them.
+/// Measures on training patients what a study's regressions reveal, and what noise costs them. The same data give the same figures.
 /// </summary>
 public static class PrivacyAudit
 {
@@ -11,9 +10,13 @@ public static class PrivacyAudit
     /// <exception cref="LamellaException">The data are missing or invalid.</exception>
     public static MembershipRisk? MeasureMembership(StudyProtocol study, IReadOnlyList<(SiteSpec Site, SiteSource Source)> sites)
     {
-        var risks = study.Plan.Guarantee is not null ? [] : LoadRegressions(study, sites).Select(MembershipAttack.Measure).ToList();
+        var risks = study.Plan.Guarantee is not null ? []
+            : LoadRegressions(study, sites).Where(r => r.PatientCount > 0).Select(MembershipAttack.Measure).ToList();
         return risks.Count == 0 ? null
-            : new MembershipRisk(risks.Min(r => r.Patients), risks.Max(r => r.FromSums), risks.Max(r => r.FromModel));
+            : new MembershipRisk(risks.Min(r => r.Patients), risks.Max(r => r.FromSums), risks.Max(r => r.FromModel))
+            {
+                Outcomes = risks.Select(r => r.Outcomes).MaxBy(outcomes => outcomes?.OfMembers),
+            };
     }
 
     /// <summary>Forecasts the accuracy of each regression under the study's noise; empty without noise.</summary>

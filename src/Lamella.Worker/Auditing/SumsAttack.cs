@@ -3,7 +3,8 @@ namespace Lamella.Worker;
 /// <summary>
 /// Recognises members in the first sums of a regression, which carry the study's secret weights and noise. The attacker holds the rows of
 /// members and outsiders alike, and solves each sum for every row's share in it. A patient's score is the logarithm of the likelihood ratio
-/// that this share is her own slope rather than 0; it needs her outcome, and nobody else's.
+/// that this share is her own slope rather than 0; it needs her outcome, and nobody else's. An attacker who lacks her
+/// outcome reads it from the sign of that share.
 /// </summary>
 internal sealed class SumsAttack
 {
@@ -59,8 +60,8 @@ internal sealed class SumsAttack
         return new SumsAttack(regression with { Hospitals = patients }, (int)Math.Ceiling(kept * columns));
     }
 
-    /// <summary>Holds out each part of the patients in turn, and scores everybody.</summary>
-    public void AddScores(MemberScores scores)
+    /// <summary>Holds out each part of the patients in turn, scores everybody, and guesses their outcomes.</summary>
+    public void AddScores(MemberScores scores, OutcomeGuesses guesses)
     {
         var (parts, folds) = (regression.Assign(AuditedRegression.Parts, 0), FoldFits.FoldsOf(regression.Model));
         var draws = Enumerable.Range(1, folds == 0 ? 0 : regression.Model.Seeds.Length)
@@ -74,10 +75,15 @@ internal sealed class SumsAttack
                 .Select((own, h) => own.SumWeighted(start, [.. weights[h].Select((weight, p) => isInFit(h, p) ? weight : 0)]))
                 .Aggregate(new double[start.Length].Select(_ => deviation * stream.NextGaussian()).ToArray(), Add));
 
+            var shares = Centre(SolveFit((_, _) => true));
             var ratios = draws.Select(fold => ScoreFolds([.. Enumerable.Range(0, folds).Select(f => SolveFit((h, p) => fold[h][p] != f))]))
-                .Aggregate(ScoreTotal(SolveFit((_, _) => true)), Add);
-            foreach (var (ratio, part) in ratios.Zip(parts.SelectMany(own => own)))
-                scores.Add(ratio, part != heldOut);
+                .Aggregate(ScoreTotal(shares), Add);
+            foreach (var (i, (patient, part)) in regression.Hospitals.SelectMany(h => h).Zip(parts.SelectMany(own => own)).Index())
+            {
+                scores.Add(ratios[i], part != heldOut);
+                guesses.Add(Outputs > 1 ? Enumerable.Range(0, Outputs).MinBy(o => shares[(i * Outputs) + o]) : shares[i] < 0 ? 1 : 0,
+                    Outputs > 1 ? (int)patient.Outcome.Value : patient.Outcome.Value > start[^1] ? 1 : 0, part != heldOut);
+            }
         }
     }
 
@@ -91,11 +97,16 @@ internal sealed class SumsAttack
         return [.. expected.Select((_, i) => shares[i % Outputs][i / Outputs])];
     }
 
-    /// <summary>Scores the sum over all members. The true effect of the predictors is further noise to the attacker.</summary>
-    private double[] ScoreTotal(double[] shares)
+    /// <summary>Removes from each share what the mean slope of the other patients adds to it.</summary>
+    private double[] Centre(double[] shares)
     {
         var means = Enumerable.Range(0, Outputs).Select(o => shares.Where((_, i) => i % Outputs == o).Average()).ToArray();
-        double[] centred = [.. shares.Select((share, i) => share - ((1 - solver.Leverages[i / Outputs]) * means[i % Outputs]))];
+        return [.. shares.Select((share, i) => share - ((1 - solver.Leverages[i / Outputs]) * means[i % Outputs]))];
+    }
+
+    /// <summary>Scores the sum over all members. The true effect of the predictors is further noise to the attacker.</summary>
+    private double[] ScoreTotal(double[] centred)
+    {
         var signal = Math.Max(0, centred.Average(s => s * s) - expected.Average(s => s * s) - noise.Average());
         return [.. noise.Select((own, patient) => GetLogRatio(patient, i => centred[i], own + signal))];
     }

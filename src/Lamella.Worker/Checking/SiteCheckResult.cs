@@ -35,7 +35,6 @@ public sealed record SiteCheckResult(SiteSpec Site, Cohort? Cohort, FeatureContr
             var source = new SiteSource(map, mapFile, folder).Shared();
             return Review(protocol, site, source) with
             {
-                Source = source,
                 Cohort = cohort,
                 Contract = contract,
                 Notes = bags is null ? [] : [.. BagNotes.Of([.. patients.SelectMany(bags.Headers)])],
@@ -54,6 +53,7 @@ public sealed record SiteCheckResult(SiteSpec Site, Cohort? Cohort, FeatureContr
         var loader = new SiteDataLoader(protocol, site, source);
         return new SiteCheckResult(site, null, null, null)
         {
+            Source = source,
             Leak = UpdateAttack.TryMeasure(protocol, site, source),
             MinTrained = protocol.Seeds.Min(seed => loader.GetReportedCounts(loader.ReadCohort(seed)).Train),
         };

@@ -34,9 +34,31 @@ public sealed class MembershipAttackTests(ITestOutputHelper output)
             return study with { Dictionary = study.Dictionary.Add(outcome), Task = task };
         }
 
-        Assert.InRange(Measure(Study(3), 200).FromSums!.Value, 5, 18);
-        Assert.InRange(Measure(Study(250), 200).FromSums!.Value, 80, 100);
+        var (narrow, wide) = (Measure(Study(3), 200), Measure(Study(250), 200));
+        Assert.InRange(narrow.FromSums!.Value, 5, 18);
+        Assert.InRange(wide.FromSums!.Value, 80, 100);
+        Assert.InRange(narrow.Outcomes!.OfMembers - narrow.Outcomes.OfOthers, -5, 8);
+        Assert.InRange(wide.Outcomes!.OfMembers, 85, 100);
     }
+
+    /// <summary>The best possible guess of these outcomes is right for 70 % of the patients.</summary>
+    [Theory]
+    [InlineData(3, 650, 66, 75, 66, 75)]
+    [InlineData(768, 210, 97, 100, 40, 62)]
+    [InlineData(100, 20, 97, 100, 20, 80)]
+    public void Outcomes_are_read_from_wide_sums_and_only_predicted_from_narrow_ones(int columns, int patients, int minRead, int maxRead,
+        int minGuessed, int maxGuessed)
+    {
+        var outcomes = Measure(MadeUpRegression.Study(columns), patients).Outcomes!;
+        Assert.InRange(outcomes.OfMembers, minRead, maxRead);
+        Assert.InRange(outcomes.OfOthers, minGuessed, maxGuessed);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3)]
+    public void A_hospital_of_very_few_patients_gives_its_outcomes_away(int patients) =>
+        Assert.Equal(100, Measure(MadeUpRegression.Study(20), patients).Outcomes!.OfMembers);
 
     [Fact]
     public void Folds_reveal_more_than_one_fit_and_unmasked_sums_more_than_masked_ones()
@@ -62,7 +84,7 @@ public sealed class MembershipAttackTests(ITestOutputHelper output)
     {
         var made = MadeUpRegression.Create(MadeUpRegression.Study(4), 100);
         var risk = MembershipAttack.Measure(made with { Hospitals = [[.. Enumerable.Repeat(made.Hospitals[0][0], 100)]] });
-        Assert.Equal(new MembershipRisk(100, 10, 10), risk);
+        Assert.Equal(new MembershipRisk(100, 10, 10), risk with { Outcomes = null });
     }
 
     [Fact]
@@ -71,7 +93,7 @@ public sealed class MembershipAttackTests(ITestOutputHelper output)
 
     [Fact]
     public void Too_few_patients_give_no_figure() =>
-        Assert.Equal(new MembershipRisk(49, null, null), Measure(MadeUpRegression.Study(5), 49));
+        Assert.Equal(new MembershipRisk(49, null, null), Measure(MadeUpRegression.Study(5), 49) with { Outcomes = null });
 
     private MembershipRisk Measure(StudyProtocol study, int patients)
     {
