@@ -45,7 +45,10 @@ internal sealed class RunSession : IDisposable
     /// <exception cref="LamellaException">The test failed.</exception>
     public ImmutableArray<SiteScore> Score(ScoreJob spec, Action<StepProgress> progress, CancellationToken cancellation)
     {
-        var patients = data.WithTotals(StudyPatients.ReadTotals(folder, spec, protocol));
+        var totals = StudyPatients.ReadTotals(folder, spec, protocol);
+        var patients = data.WithTotals(totals);
+        if (totals is not null)
+            DurableFile.Replace(Path.Combine(folder.LocalOf(study, Run), StartSpec.ScalingName), totals.Write);
         using var file = Open(spec, JobFolder.Model)!;
         var published = Safetensors.Read(file, shape.Manifest.Shared(), "The final model");
         using var fits = Open(spec, JobFolder.Control);

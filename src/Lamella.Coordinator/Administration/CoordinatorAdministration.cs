@@ -148,9 +148,9 @@ internal sealed class CoordinatorAdministration(
         }
     });
 
-    /// <summary>Opens the model of a run; the caller disposes the stream.</summary>
+    /// <summary>Opens the model of a run, or the sums that scale its inputs; the caller disposes the stream.</summary>
     /// <exception cref="LamellaException">No run has this model.</exception>
-    public Stream OpenModel(string sha256) => host.State.Runs.Values.Any(r => r.Model == sha256)
+    public Stream OpenModel(string sha256) => host.State.Runs.Values.Any(r => r.Model == sha256 || r.Aggregates == sha256)
         ? blobs.OpenRead(sha256)
         : throw new LamellaException(ErrorCodes.RequestRefused, $"No run has a model {sha256}.",
             "List the models: ./lamella study status STUDY --at FOLDER --json");

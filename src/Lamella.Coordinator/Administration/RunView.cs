@@ -6,4 +6,8 @@ namespace Lamella.Coordinator;
 /// <param name="Model">SHA-256 of the current model; empty before the run starts.</param>
 /// <param name="Waiting">The reason why the run is waiting; empty when it is not.</param>
 public sealed record RunView(string Strategy, ulong Seed, RunStatus Status, int Round, int Rounds, double? Loss, string Model,
-    string Waiting);
+    string Waiting)
+{
+    /// <summary>Gets the SHA-256 of the sums that scale the model's inputs; null without any.</summary>
+    public string? Scaling { get; init; }
+}

@@ -52,5 +52,8 @@ internal sealed class StudyViewFactory(
         run.LastOutcome?.Loss,
         run.Model,
         run.Phase == RunPhase.Ended ? run.Reason
-            : RunWaitingReason.Of(state, run, connected, atWork, stuck.GetValueOrDefault(run.Run), now));
+            : RunWaitingReason.Of(state, run, connected, atWork, stuck.GetValueOrDefault(run.Run), now))
+    {
+        Scaling = run.Aggregates,
+    };
 }

@@ -39,6 +39,7 @@ internal static class DossierBuilder
         {
             Summary = new DossierSummary(SummaryTexts.ListFacts(subject), SummaryTexts.LegalBases, RecipientTexts.Of(subject),
                 SummaryTexts.ListRisks(subject)),
+            Releases = protocol.IsEvaluation ? [] : [.. MessageTexts.ListReleases(protocol.Plan)],
         };
     }
 

@@ -33,7 +33,7 @@ internal static class DossierPage
                 Part("messages", El("p", "Nothing else leaves the hospital. The site writes each message to its log before sending it, "
                     + "and never sends one above its size limit."), Messages(dossier.Messages)),
                 Statements(dossier.Statements),
-                Volume(dossier.Volume),
+                Volume(dossier.Volume, dossier.Releases),
                 Part("sites", Table("Hospitals in the protocol.", ["Site", "Name", "Role"],
                     dossier.Sites.Select(s => (object?[])[s.Id, s.Name.Length > 0 ? s.Name : "\u2013", s.Role]))),
                 Part("protections", Table("Protections and their state in this study.", ["Protection", "State", "What it is"],
@@ -107,8 +107,11 @@ internal static class DossierPage
         "li", El("code", field.Name), $" {field.Words}",
         field.InThisStudy == FieldUse.Always ? null : El("span", Class("use"), $" \u2013 {field.InThisStudy}"));
 
-    private static XElement Volume(DossierVolume volume) => Part(
+    private static XElement Volume(DossierVolume volume, IReadOnlyList<DossierRelease> releases) => Part(
         "volume",
+        releases.Count == 0 ? null : Table("The files that a training hospital sends. A run may end early; a new attempt repeats rounds.",
+            ["Model", "What", "Files", "Size of each", "Masked", "Hides single patients"],
+            releases.Select(r => (object?[])[r.Model, r.What, Number(r.Files), Bytes(r.MostBytes), r.Masked ? "yes" : "no", r.Protection])),
         Facts("The most that one training hospital sends and receives in weights and sums. The signed statements and the requests "
             + "come on top; with a small model they are larger than the updates.", [
             ("Model weights exchanged", Number(volume.Parameters)), ("Largest update (weights or sums)", Bytes(volume.LongestUpdate)),

@@ -19,6 +19,22 @@ internal static class MessageTexts
     public static IReadOnlyList<DossierMessage> Of(StudyProtocol protocol, StudyTraffic volume) =>
         [.. Words.Append(DescribeUpdate(protocol)).Select(w => Of(w.Name, w.WhatFor, w.Recipient, w.Retention, volume))];
 
+    /// <summary>Lists the files of the plan, which the site's egress gate lets leave.</summary>
+    public static IEnumerable<DossierRelease> ListReleases(TrainingPlan plan) =>
+        from method in plan.Methods
+        from release in method.Releases
+        select new DossierRelease(method.Name, release.Kind.ToString().ToLowerInvariant(), release.Kind switch
+        {
+            RoundKind.Preparation => "sums that scale the inputs",
+            RoundKind.Counting => "counts of codes, and sums for the table of patients",
+            _ => method.UsesAllPatients ? "gradients over all training patients" : "changes of the weights",
+        }, method.TrainedRuns * release.Count, release.Bytes, plan.Sum.HidesHospitals, release.Protection switch
+        {
+            Protection.Perturbation => "secret weights and noise",
+            Protection.DifferentialPrivacy => "differential privacy",
+            _ => "none",
+        });
+
     /// <summary>Gets how long the coordinator keeps an update.</summary>
     public static string DescribeUpdateRetention(StudyProtocol protocol) => protocol.Plan.Sum.IsMasked
         ? "masked, until the next round is recorded at the latest, then deleted" : "until the round is recorded, then deleted";

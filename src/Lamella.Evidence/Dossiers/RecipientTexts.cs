@@ -30,6 +30,7 @@ internal static class RecipientTexts
             new("All members", AuditTexts.DescribeUnmasked(protocol)),
             .. protocol.IsEvaluation ? [] : (DossierLine[])
                 [new("Whoever gets the model", "Its weights and the study's report. The coordinator can pass both on."
+                    + (!protocol.NeedsSums ? "" : " The sums that scale inputs stay with the members; the model has them only with noise.")
                     + (protocol.Plan.CountsCodes ? " The report describes all hospitals' patients together, from "
                         + "blurred sums: shares of codes and of missing values, means and standard deviations." : ""))],
         ];

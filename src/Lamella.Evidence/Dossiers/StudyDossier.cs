@@ -29,7 +29,14 @@ internal sealed record StudyDossier(
 
     /// <summary>Gets the opening pages.</summary>
     public required DossierSummary Summary { get; init; }
+
+    public required IReadOnlyList<DossierRelease> Releases { get; init; }
 }
+
+/// <summary>A kind of file that a training hospital sends for a model.</summary>
+/// <param name="Round">The kind of round, as the ledger names it.</param>
+/// <param name="Files">The most files of all runs in one attempt.</param>
+internal sealed record DossierRelease(string Model, string Round, string What, long Files, long MostBytes, bool Masked, string Protection);
 
 /// <summary>The two pages that a data protection officer signs.</summary>
 /// <param name="Facts">Purpose, patients, data and period.</param>

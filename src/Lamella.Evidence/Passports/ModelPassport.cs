@@ -57,6 +57,12 @@ public sealed record ModelPassport
     /// <summary>Gets when it was made, as text.</summary>
     public required string Written { get; init; }
 
+    /// <summary>
+    /// Gets the SHA-256 of the weights as the study trained them, if the passport has others for a scale with noise; otherwise null.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? TrainedSha256 { get; init; }
+
     /// <summary>Gets the SHA-256 of each file beside the passport.</summary>
     public ImmutableSortedDictionary<string, string> Files { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 

@@ -51,7 +51,7 @@ public sealed class PassportFolder
     /// <summary>Writes a passport's folder.</summary>
     /// <param name="folder">Created if missing; earlier files are replaced.</param>
     /// <param name="weights">The model's file.</param>
-    /// <param name="totals">The sums that scale its inputs; null if it needs none.</param>
+    /// <param name="totals">The sums that scale its inputs, which the folder gets only with noise; null if it needs none.</param>
     /// <param name="signer">Signs it.</param>
     /// <param name="scheme">The name of its signatures.</param>
     public static PassportFolder Write(string folder, ModelPassport passport, StudyProtocol protocol, Stream weights, ColumnSums? totals,
@@ -63,14 +63,22 @@ public sealed class PassportFolder
         {
             var path = Path.Combine(folder, name);
             DurableFile.Replace(path, write);
-            files.Add(name, HashOf(path)!);
+            files[name] = HashOf(path)!;
         }
 
         Add(ProtocolName, stream => stream.Write(ProtocolEncoding.Encode(protocol)));
         protocol = protocol.ForModel(passport.Strategy);
         Add(Weights, weights.CopyTo);
-        if (totals is not null)
+        if (totals is { } exact && protocol.Training.KeepLocal.IsEmpty)
+        {
+            var manifest = UpdateLayout.ShapeOf(protocol).Manifest;
+            var trained = Safetensors.Read(new MemoryStream(File.ReadAllBytes(Path.Combine(folder, Weights))), manifest, "The model");
+            passport = passport with { TrainedSha256 = files[Weights], Privacy = passport.Privacy.Add(DescribeScale(protocol)) };
+            totals = PublishedScale.AddNoise(protocol, exact);
+            Add(Weights, stream => Safetensors.Write(stream, manifest, PublishedScale.Convert(protocol, trained, exact, totals)));
             Add(Totals, totals.Write);
+        }
+
         if (IsWhole(protocol))
         {
             using var file = File.OpenRead(Path.Combine(folder, Weights));
@@ -163,7 +171,7 @@ public sealed class PassportFolder
     /// <summary>Opens the model's weights.</summary>
     public FileStream OpenWeights() => File.OpenRead(Path.Combine(folder, Weights));
 
-    /// <summary>Reads the sums that scale the inputs; null if the model needs none.</summary>
+    /// <summary>Reads the sums that scale the inputs of these weights; null if the model needs none.</summary>
     public ColumnSums? ReadTotals(StudyProtocol protocol)
     {
         if (!Passport.Files.ContainsKey(Totals))
@@ -171,6 +179,10 @@ public sealed class PassportFolder
         using var file = File.OpenRead(Path.Combine(folder, Totals));
         return ColumnSums.Read(file, protocol, Totals);
     }
+
+    private static string DescribeScale(StudyProtocol protocol) => PublishedScale.IsHidden(protocol)
+        ? "The means and deviations that scale the inputs carry noise, and the weights make up for it. They do not describe the patients."
+        : "This model needs the means and deviations of its study almost exactly. Whoever holds the data may recognise patients by them.";
 
     private static void WriteOnnx(Stream to, StudyProtocol protocol, Stream weights, ColumnSums? totals) => OnnxModel.Write(to, protocol,
         Safetensors.Read(weights, UpdateLayout.ShapeOf(protocol).Manifest, "The model"), InputScales.FromTotals(protocol, totals));

@@ -9,19 +9,24 @@ public static class ResultsModels
     public static string FileOf(string results, string arm, string? strategy, ulong seed) =>
         Path.Combine(results, FolderName, Path.ChangeExtension(PredictionsCsv.FileName(arm, strategy, seed), ".safetensors"));
 
-    /// <summary>
-    /// Reads the sums that scale the inputs of all hospitals, under every seed. A simulation has them beside its models, a deployed study
-    /// in its passport.
-    /// </summary>
+    /// <summary>Gets the path of the exact sums that scale the inputs of the models beside it, whether or not it exists.</summary>
+    internal static string ScalingOf(string results) => Path.Combine(results, FolderName, StartSpec.ScalingName);
+
+    /// <summary>Reads the exact sums that scale the inputs of all hospitals, under every seed.</summary>
     /// <returns>Null if the study has no such sums, or the folder does not contain them.</returns>
     /// <exception cref="LamellaException">The file is damaged.</exception>
     public static ColumnSums? ReadTotals(string results, StudyProtocol protocol)
     {
-        var path = new[] { FolderName, ResultsPassport.FolderName }.Select(inner => Path.Combine(results, inner, StartSpec.ScalingName))
-            .FirstOrDefault(File.Exists);
-        if (path is null || !protocol.Inputs.UsesSums || protocol.Inputs.IsHarmonised)
+        if (!protocol.Inputs.UsesSums || protocol.Inputs.IsHarmonised)
             return null;
-        using var file = File.OpenRead(path);
-        return ColumnSums.Read(file, protocol, $"'{path}'");
+        if (!File.Exists(ScalingOf(results)))
+            return ReadFromPassport(Path.Combine(results, ResultsPassport.FolderName), protocol);
+        using var file = File.OpenRead(ScalingOf(results));
+        return ColumnSums.Read(file, protocol, $"'{file.Name}'");
     }
+
+    /// <summary>Results that 0.2.0 fetched have the exact sums only in their passport.</summary>
+    private static ColumnSums? ReadFromPassport(string folder, StudyProtocol protocol) =>
+        File.Exists(Path.Combine(folder, StartSpec.ScalingName)) && PassportFolder.Open(folder) is { Passport.TrainedSha256: null } passport
+            ? passport.ReadTotals(protocol) : null;
 }

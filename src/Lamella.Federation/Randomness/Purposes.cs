@@ -56,4 +56,7 @@ public static class Purposes
 
     /// <summary>The salt of the hashes of a hospital's own models.</summary>
     internal const string ModelSalt = "model-salt";
+
+    /// <summary>Noise on the scale of a passport's inputs.</summary>
+    internal const string PublishedScale = "published-scale";
 }

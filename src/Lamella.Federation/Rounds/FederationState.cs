@@ -272,8 +272,8 @@ public sealed record FederationState
 
     /// <summary>Finds the runs that ended with a model, and those that trained the models from which they started.</summary>
     private ImmutableArray<RunId> FindRuns(StartSpec? start) => start is null ? []
-        : [.. Runs.Values.Where(r => r.IsScorable && r.Model == start.Model).SelectMany(r => StudyOf(r.Run).ModelRuns.Prepend(r.Run))
-            .Distinct()];
+        : [.. Runs.Values.Where(r => r.IsScorable && (r.Model == start.Model || r.Model == start.Origin))
+            .SelectMany(r => StudyOf(r.Run).ModelRuns.Prepend(r.Run)).Distinct()];
 
     private FederationState Skip(string study) =>
         this with { SkippedStudies = SkippedStudies.Add(study), OpenRuns = OpenRuns.RemoveAll(run => run.ProtocolSha256 == study) };

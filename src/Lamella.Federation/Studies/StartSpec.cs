@@ -12,6 +12,12 @@ public sealed record StartSpec(string Model, string? Scaling = null)
     /// <summary>Names of the files wherever a finished model is kept.</summary>
     public const string ModelName = "model.safetensors", ScalingName = "scaling.json";
 
+    /// <summary>
+    /// Gets the SHA-256 of the weights that a study trained, from which a passport derived these; null if they are the same. Hospitals
+    /// find the model's training patients by it.
+    /// </summary>
+    public string? Origin { get; init; }
+
     /// <summary>Gets the hashes of its files.</summary>
     [JsonIgnore]
     public ImmutableArray<string> Files => Scaling is null ? [Model] : [Model, Scaling];

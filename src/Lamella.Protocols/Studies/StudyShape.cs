@@ -51,7 +51,8 @@ internal static class StudyShape
     private static GroupShape StartShape() => new(
         new("model", Sha256, "Hash of its file of weights, model.safetensors in the folder with the study's name.", true),
         new("scaling", Sha256, "Hash of scaling.json beside it: the sums that scaled its inputs; left out: hospitals release sums if "
-            + "inputs need them."));
+            + "inputs need them."),
+        new("origin", Sha256, "Hash of the weights as they were trained, if a passport changed them: hospitals test on other patients."));
 
     private static GroupShape SiteShape() => new(
         new("id", Id, "The site's short name.", true),

@@ -167,10 +167,10 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
     {
         var cohort = store.Require(request.Cohort);
         var hasPart = study is not null && bindings.Find(study.Study)?.Cohort == cohort.Name;
-        var own = study is null ? "" : Path.Combine(
-            new JobFolder(folder.JobsOf(study.Study)).LocalOf(study.Protocol, new RunId(study.Study, model.Strategy, model.Seed)),
-            JobFolder.LocalModel);
-        var models = new PassportModel(request.Model, hasPart && File.Exists(own) ? own : null);
+        var own = !hasPart ? null
+            : new JobFolder(folder.JobsOf(study!.Study)).LocalOf(study.Protocol, new RunId(study.Study, model.Strategy, model.Seed));
+        string? FindOwn(string name) => own is not null && Path.Combine(own, name) is var path && File.Exists(path) ? path : null;
+        var models = new PassportModel(request.Model, FindOwn(JobFolder.LocalModel)) { OwnScaling = FindOwn(StartSpec.ScalingName) };
         var job = new ExplainJobBuilder(models, cohort.ToMap(), cohort.MapFile, request.Output)
             .ForTestPatients(hasPart ? UseOf(study!, site) : null)
             .WithPage(request.Cases, request.Regions, request.Choices)

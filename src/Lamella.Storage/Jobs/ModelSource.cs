@@ -16,7 +16,10 @@ public abstract record ModelSource
 /// <param name="OwnModel">The file of the hospital's own model, to show beside it; null for none.</param>
 public sealed record PassportModel(string Folder, string? OwnModel = null) : ModelSource
 {
-    internal override IEnumerable<string> Reads => new[] { Folder, OwnModel }.OfType<string>();
+    /// <summary>Gets the file of the exact sums that scale the own model's inputs; null if there is none.</summary>
+    public string? OwnScaling { get; init; }
+
+    internal override IEnumerable<string> Reads => new[] { Folder, OwnModel, OwnScaling }.OfType<string>();
 }
 
 /// <summary>The models in a simulation's results.</summary>

@@ -29,7 +29,8 @@ public static class EvaluationDrafter
         if (Directory.Exists(path))
         {
             var passport = PassportFolder.Open(ResultsPassport.Find(path));
-            return new GivenModel(TrainedModel.Open(passport), passport.Passport.Strategy, !passport.ProvesIdentity);
+            return new GivenModel(TrainedModel.Open(passport), passport.Passport.Strategy, !passport.ProvesIdentity,
+                passport.ProvesIdentity ? passport.Passport.TrainedSha256 : null);
         }
 
         if (protocolFile is null)
@@ -71,7 +72,10 @@ public static class EvaluationDrafter
         var folder = Path.Combine(Path.GetDirectoryName(file)!, name);
         var start = new StartSpec(
             Save(Path.Combine(folder, StartSpec.ModelName), stream => Safetensors.Write(stream, manifest, model.Weights)),
-            model.Totals is null ? null : Save(Path.Combine(folder, StartSpec.ScalingName), model.Totals.Write));
+            model.Totals is null ? null : Save(Path.Combine(folder, StartSpec.ScalingName), model.Totals.Write))
+        {
+            Origin = given.Origin,
+        };
         var protocol = EvaluationOf(model.Protocol, given.Strategy, name, sites, start);
         DurableFile.ReplaceText(file, ProtocolYaml.Write(protocol, protocol.Seeds));
 
@@ -120,5 +124,5 @@ public static class EvaluationDrafter
         };
 
     /// <param name="Strategy">The strategy that trained it.</param>
-    private sealed record GivenModel(TrainedModel Model, string Strategy, bool IsSimulated);
+    private sealed record GivenModel(TrainedModel Model, string Strategy, bool IsSimulated, string? Origin = null);
 }

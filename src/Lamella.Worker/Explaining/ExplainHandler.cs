@@ -34,8 +34,10 @@ internal static class ExplainHandler
         if (hasPage)
         {
             List<ExplainedModel> models = [new(Federated, model.Weights)];
-            if (source.OwnModel is { } own)
-                models.Add(new(Alone, ModelFile.Read(UpdateLayout.ShapeOf(protocol), own, isShared: false, model.Seed)));
+            if (ReadOwn(source, passport, model) is { } own)
+                models.Add(new(Alone, own));
+            else if (source.OwnModel is not null)
+                cautions.Add("The hospital's own model is not shown, because it was stored without its scale. The viewer shows it.");
             cautions.AddRange(CasePage.Write(job, protocol, models, patients, job.Study?.Site, progress, cancellation));
         }
 
@@ -47,6 +49,18 @@ internal static class ExplainHandler
             ExampleWithoutSlides = without.FirstOrDefault(),
             Cautions = [.. cautions],
         };
+    }
+
+    /// <summary>Reads the hospital's own model for inputs that are scaled as the passport says; null if that is impossible.</summary>
+    private static float[]? ReadOwn(PassportModel source, PassportFolder passport, TrainedModel model)
+    {
+        var isExact = passport.Passport.TrainedSha256 is null;
+        if (source.OwnModel is null || (!isExact && source.OwnScaling is null))
+            return null;
+        var weights = ModelFile.Read(UpdateLayout.ShapeOf(model.Protocol), source.OwnModel, isShared: false, model.Seed);
+        using var file = isExact ? null : File.OpenRead(source.OwnScaling!);
+        return file is null ? weights
+            : PublishedScale.Convert(model.Protocol, weights, ColumnSums.Read(file, model.Protocol, "The own scale"), model.Totals!);
     }
 
     private static ModelApplied Show(ExplainJob job, ResultModels source, StudyUse study, Action<JobProgress> progress,

@@ -23,8 +23,7 @@ public static class StudyDownload
         foreach (var run in view.Runs.Where(r => r.Status is RunStatus.Completed or RunStatus.CompletedDegraded))
         {
             var file = ResultsModels.FileOf(folder, ArmNames.Federated, run.Strategy, run.Seed);
-            await SaveAsync(file, to => client.CopyModelAsync(run.Model, to, cancellation));
-            RequireHash(file, run.Model);
+            await SaveBlobAsync(client, run.Model, file, cancellation);
             models.Add((file, run.Model));
             if (view.Models.Contains(run.Strategy))
             {
@@ -33,20 +32,19 @@ public static class StudyDownload
             }
         }
 
-        await FetchPassportAsync(client, view.Study, null, folder, cancellation);
+        await FetchPassportAsync(client, view, null, folder, cancellation);
         foreach (var model in view.Models)
-            await FetchPassportAsync(client, view.Study, model, Path.Combine(folder, StudyFiles.ByModelName, model),
-                cancellation);
+            await FetchPassportAsync(client, view, model, Path.Combine(folder, StudyFiles.ByModelName, model), cancellation);
         using var ledger = LedgerSource.Open(Path.Combine(folder, Ledger));
         return (DeployedStudy.Write(ledger, view.Study, folder, $"./lamella ledger report {Ledger} --study {view.Study} --out ."), models);
     }
 
-    private static async Task FetchPassportAsync(LocalClient client, string study, string? model, string results,
+    private static async Task FetchPassportAsync(LocalClient client, StudyView view, string? model, string results,
         CancellationToken cancellation)
     {
         var folder = Path.Combine(Directory.CreateDirectory(results).FullName, Passport);
         var archive = folder + ".zip";
-        await SaveAsync(archive, to => client.CopyPassportAsync(study, model, to, cancellation));
+        await SaveAsync(archive, to => client.CopyPassportAsync(view.Study, model, to, cancellation));
         var hasPassport = new FileInfo(archive).Length > 0;
 
         // The report in the folder must be kept with its own model, not with the next.
@@ -56,7 +54,9 @@ public static class StudyDownload
         if (hasPassport)
         {
             ZipFile.ExtractToDirectory(archive, folder, overwriteFiles: true);
-            PassportFolder.Open(folder);
+            var passport = PassportFolder.Open(folder).Passport;
+            if (view.Runs.First(r => r.Strategy == passport.Strategy && r.Seed == passport.Seed).Scaling is { } exact)
+                await SaveBlobAsync(client, exact, ResultsModels.ScalingOf(results), cancellation);
         }
 
         File.Delete(archive);
@@ -85,8 +85,10 @@ public static class StudyDownload
         File.Move(beside, path, overwrite: true);
     }
 
-    private static void RequireHash(string path, string sha256)
+    private static async Task SaveBlobAsync(LocalClient client, string sha256, string path, CancellationToken cancellation)
     {
+        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+        await SaveAsync(path, to => client.CopyModelAsync(sha256, to, cancellation));
         if (HashOf(File.OpenRead(path)) != sha256)
             throw new LamellaException(ErrorCodes.BlobCorrupt, $"'{path}' is corrupt: its hash differs from the ledger's ({sha256}).",
                 "Repeat the command.");

@@ -30,6 +30,7 @@ internal static class FormatNames
             "model.clinicalSpeed", "model.head: attention", "model.outcomeScale", "models", "primary", "privacy", "secureAggregation",
             "split.kind: cross-validation", "split.validationShare", "training.updatePrecision",
         ]),
+        (4, ["start.origin"]),
     ];
 
     private static readonly FrozenDictionary<string, int> Formats =

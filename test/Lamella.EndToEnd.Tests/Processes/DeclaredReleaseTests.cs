@@ -1,0 +1,91 @@
+namespace Lamella.EndToEnd.Tests;
+
+/// <summary>What a steward reads before the approval is what the site's egress log shows afterwards, for each way of training.</summary>
+public sealed class DeclaredReleaseTests : FolderTests
+{
+    [Theory]
+    [InlineData("steps")]
+    [InlineData("exact")]
+    [InlineData("perturbed")]
+    [InlineData("private")]
+    [InlineData("steps-masked", Traits = ["Tier", "long"])]
+    [InlineData("exact-masked", Traits = ["Tier", "long"])]
+    [InlineData("perturbed-folds", Traits = ["Tier", "long"])]
+    [InlineData("private-steps", Traits = ["Tier", "long"])]
+    public async Task The_egress_log_has_exactly_the_files_that_the_dossier_declares(string way)
+    {
+        await using var consortium = await ProposeAsync(way);
+        foreach (var site in consortium.Hospitals)
+            await consortium.ApproveAsync(site);
+        await consortium.FetchAsync();
+        await consortium.EndSitesAsync();
+
+        var dossier = JsonElement.Parse(File.ReadAllText(consortium.PathOf("dossiers", "north", DossierWriter.DocumentName)));
+        var declared = dossier.GetProperty("releases").EnumerateArray().ToDictionary(r => r.GetProperty("round").GetString()!);
+        using var ledger = LedgerSource.Open(consortium.PathOf("fetched", StudyDownload.Ledger));
+        var events = ledger.Select(entry => EventEncoding.Decode(entry.Body.AsSpan())).ToList();
+        var kinds = events.OfType<RoundOpened>().ToDictionary(e => $"{e.Run.ToText()} round {e.Round}", e => e.Kind.ToString());
+        using var log = EgressLog.OpenText(new SiteFolder(consortium.PlaceOf("north")).EgressLog);
+        var records = EgressLog.Read(log).ToList();
+        var sent = records.Where(r => r.Kind == EgressKinds.Update.Name).DistinctBy(r => (r.About, r.Sha256))
+            .ToLookup(r => kinds[r.About].ToLowerInvariant(), r => r.Offset + r.Bytes);
+
+        Assert.Equal(declared.Keys.Order(), sent.Select(files => files.Key).Order());
+        foreach (var (kind, release) in declared)
+        {
+            var bytes = release.GetProperty("mostBytes").GetInt64();
+            Assert.Equal(release.GetProperty("files").GetInt32(), sent[kind].Count());
+
+            // Only sums in JSON have no fixed length.
+            var isJson = kind == "preparation" && !release.GetProperty("masked").GetBoolean();
+            Assert.All(sent[kind], length => Assert.InRange(length, isJson ? 1 : bytes, bytes));
+        }
+
+        Assert.Empty(records.Select(r => r.Kind).Except(dossier.GetProperty("messages").EnumerateArray().Select(NameOf)));
+        var statements = dossier.GetProperty("statements").EnumerateArray().ToDictionary(NameOf);
+        foreach (var statement in events.OfType<SiteStatement>().Where(s => s.Site.Value == "north"))
+        {
+            var signed = JsonElement.Parse(EventEncoding.Encode(statement).AsSpan());
+            var kept = statements[signed.GetProperty("event").GetString()!].GetProperty("fields").EnumerateArray()
+                .Where(field => field.GetProperty("inThisStudy").GetString() is not ("always" or "asked for")).Select(NameOf);
+            Assert.DoesNotContain(kept, name => signed.TryGetProperty(name, out var value) && value.GetRawText() is not ("null" or "0"));
+        }
+
+        static string NameOf(JsonElement named) => named.GetProperty("name").GetString()!;
+    }
+
+    [Fact]
+    public async Task A_policy_limits_the_outcomes_that_can_be_read_in_the_check_and_at_the_approval_alike()
+    {
+        string[] wide = ["inputs={bags: {dimension: 8, pool: [mean, spread, quartiles]}}"];
+        await using var consortium = await ProposeAsync("perturbed", wide);
+        await consortium.HearOfStudyAsync("north");
+        var policy = new SiteFolder(consortium.PlaceOf("north")).Policy;
+        await File.WriteAllTextAsync(policy, DefaultPolicy.CreateText("*").Replace("# maxOutcomesRead", "maxOutcomesRead"));
+        await consortium.DoAtAsync("north", "site", "cohort", "add", consortium.PlaceOf("north"), "all", "--map",
+            PathOf("data", "north", "map.yaml"));
+
+        var checks = StudyChecker.Check(PathOf("study.yaml"), PathOf("data"), [.. TrainingWays.Settings["perturbed"], .. wide], policy);
+        var refusal = await Assert.ThrowsAsync<InvalidOperationException>(() => consortium.ReadAndApproveAsync("north", "small", "Dr North"));
+
+        const string Reason = "updates.maxOutcomesRead: an attacker can read the outcomes of 100 % of the training patients";
+        Assert.Contains(checks.Policy!.Refusals, objection => objection.Reason.StartsWith($"north: {Reason}", StringComparison.Ordinal));
+        Assert.Contains(Reason, refusal.Message);
+    }
+
+    private async Task<DeployedConsortium> ProposeAsync(string way, params string[] settings)
+    {
+        foreach (var site in DeployedConsortium.Sites)
+            TrainingWays.WriteHospital(PathOf("data"), site, 40);
+        await File.WriteAllTextAsync(PathOf("study.yaml"), TrainingWays.TextOf(way));
+        var consortium = new DeployedConsortium(PathOf("study.yaml"), PathOf("data"))
+        {
+            Processes = [],
+
+            // Two rounds end before a fit converges, so that the number of files is the declared one.
+            Set = [.. TrainingWays.Settings[way], "training.rounds=2", "reporting.bootstrap=20", .. settings],
+        };
+        await consortium.ProposeAsync();
+        return consortium;
+    }
+}
