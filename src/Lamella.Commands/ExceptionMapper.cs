@@ -11,7 +11,7 @@ public static class ExceptionMapper
             several.InnerExceptions.Select(ToUserError).FirstOrDefault(f => f is not null),
         IOException or UnauthorizedAccessException when Disk.IsFull(e) => Disk.CreateDiskFullException("the output folder", e),
         IOException => new LamellaException(ErrorCodes.FileMissing, e.Message,
-            "Check the path, the disk and the share, then repeat the command.", e),
+            "Check the path, the disk and the share, then try again.", e),
         _ => null,
     };
 

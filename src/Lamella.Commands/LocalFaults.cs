@@ -14,7 +14,7 @@ public static partial class LocalFaults
     public static LocalFault Describe(Exception e, ILogger log)
     {
         if (ExceptionMapper.ToUserError(e) is { } fault)
-            return new LocalFault(fault.Code, fault.Fault, fault.Remedy);
+            return LocalFault.Of(fault);
         Bug(log, ErrorCodes.ProgramFault, ExceptionMapper.DescribeBug(e));
         return new LocalFault(ErrorCodes.ProgramFault, $"{e.GetType()}: this is a bug.", "Please report it.");
     }

@@ -18,7 +18,7 @@ public static class FormatVersion
         if (found > supported)
             throw new LamellaException(ErrorCodes.FormatTooNew,
                 $"A newer Lamella wrote '{source}': its format has version {found}, and this program reads up to version {supported}.",
-                "Upgrade Lamella, and repeat the command.");
+                "Upgrade Lamella, and try again.");
     }
 
     /// <summary>Throws if a tag that ends in a version, such as <c>feature-bag-2</c>, is newer than the supported one.</summary>

@@ -8,6 +8,10 @@ namespace Lamella.Federation;
 public class LamellaException(string code, string message, string remedy, Exception? inner = null)
     : Exception($"{code}: {message} {remedy}", inner)
 {
+    /// <summary>Creates an error whose remedy a page can put in its own words.</summary>
+    public LamellaException(string code, string message, NextStep step)
+        : this(code, message, step.ToString()) => Step = step;
+
     /// <summary>Gets the stable code, <c>LMLnnnn</c>.</summary>
     public string Code { get; } = code;
 
@@ -16,4 +20,7 @@ public class LamellaException(string code, string message, string remedy, Except
 
     /// <summary>Gets what to do.</summary>
     public string Remedy { get; } = remedy;
+
+    /// <summary>Gets the remedy as data; null if its words suit a terminal and a page alike.</summary>
+    public NextStep? Step { get; init; }
 }

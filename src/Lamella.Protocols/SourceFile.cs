@@ -15,5 +15,5 @@ internal static class SourceFile
         code,
         $"'{path}' has {(faults.Length == 1 ? "a fault" : $"{faults.Length} faults")}:\n"
             + string.Join("\n", faults.Select(f => "  " + f)) + "\n",
-        "Fix each line above, and run the command again.");
+        "Fix each line above, and try again.");
 }

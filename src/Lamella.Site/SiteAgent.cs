@@ -66,7 +66,7 @@ public sealed class SiteAgent
     /// <exception cref="LamellaException">The study does not exist.</exception>
     public StudyState RequireStudy(string hash) => View.Studies.GetValueOrDefault(hash)
         ?? throw new LamellaException(ErrorCodes.RequestRefused, $"Unknown study: {hash}.",
-            "List the studies: ./lamella site status FOLDER");
+            new NextStep("List the studies", "site status"));
 
     /// <summary>Approves a study within limits.</summary>
     /// <exception cref="LamellaException">The study does not exist, or has another purpose.</exception>
@@ -211,7 +211,7 @@ public sealed class SiteAgent
     {
         if (Append(create) is { } refusal)
             throw new LamellaException(ErrorCodes.RequestRefused, $"Nothing was changed: {refusal}.",
-                "Check the study's status: ./lamella site status FOLDER");
+                new NextStep("Check the study's status", "site status"));
         Advance();
     }
 

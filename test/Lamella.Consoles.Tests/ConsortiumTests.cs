@@ -71,12 +71,17 @@ public sealed partial class ConsortiumTests : ConsoleTests
     }
 
     [Theory]
-    [InlineData("Resume: ./lamella site resume FOLDER", "Resume: open the page “Health”.", null)]
-    [InlineData("Create one: ./lamella coordinator invite FOLDER fir --replace", null, "Create one: open the page “Hospitals”.")]
-    [InlineData("Join again: ./lamella site join FOLDER", null, null)]
-    public void A_remedy_names_the_page_of_its_own_console_and_keeps_any_other_command(string remedy, string? site, string? coordinator) =>
-        Assert.Equal((site ?? remedy, coordinator ?? remedy),
-            (PageRemedies.Rewrite(remedy, SiteConsole.Kind), PageRemedies.Rewrite(remedy, CoordinatorConsole.Kind)));
+    [InlineData("site resume", "Do it: open the page “Health”.", null)]
+    [InlineData("coordinator invite", null, "Do it: open the page “Hospitals”.")]
+    [InlineData("site join", null, null)]
+    public void A_remedy_names_the_page_of_its_own_console_and_keeps_any_other_command(string verb, string? site, string? coordinator)
+    {
+        var sent = LocalFault.Of(new LamellaException(ErrorCodes.UsageWrong, "No.", new NextStep("Do it", verb)));
+        var fault = JsonSerializer.Deserialize<LocalFault>(JsonSerializer.Serialize(sent, LocalJson.Options), LocalJson.Options)!;
+
+        Assert.Equal(($"Do it: ./lamella {verb} FOLDER", site, coordinator),
+            (fault.Remedy, SiteConsole.Kind.Advise(fault.Step!), CoordinatorConsole.Kind.Advise(fault.Step!)));
+    }
 
     [Fact]
     public async Task The_ledger_is_filtered_and_read_in_pages_without_a_gap()

@@ -21,8 +21,8 @@ internal sealed class CoordinatorAdministration(
         {
             throw new LamellaException(
                 ErrorCodes.RequestRefused, $"A site named \"{site}\" has already joined. {connections.DescribeLastSeen(site)}",
-                $"For another hospital, choose another name. To replace this site: ./lamella coordinator invite "
-                    + $"{ShellWord.Quote(folder.Root)} {site} --replace");
+                new NextStep("For another hospital, choose another name. To replace this site", "coordinator invite",
+                    $"{ShellWord.Quote(folder.Root)} {site} --replace"));
         }
 
         var (code, hours) = enrolment.CreateCode(site);
@@ -63,7 +63,7 @@ internal sealed class CoordinatorAdministration(
     {
         var site = host.State.Sites.GetValueOrDefault(RequireSite(request.Site))
             ?? throw new LamellaException(ErrorCodes.RequestRefused, $"Unknown site: {request.Site}.",
-                $"List the sites: ./lamella coordinator status {ShellWord.Quote(folder.Root)}");
+                new NextStep("List the sites", "coordinator status", ShellWord.Quote(folder.Root)));
         programs.Assume(site, request.Format);
         log.FormatAssumed(site.Site, request.Format, account);
         return true;

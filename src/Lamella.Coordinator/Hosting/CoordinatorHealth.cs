@@ -68,8 +68,8 @@ internal sealed class CoordinatorHealth(CoordinatorHost host, SitePort port, Sit
 
         return problems.Count == 0
             ? new("runs", HealthVerdict.Pass, $"{coordinator.State.OpenRuns.Length} open, no run is blocked.")
-            : new("runs", HealthVerdict.Warn, string.Join("; ", problems) + ".",
-                "Call these hospitals. Details: ./lamella coordinator status FOLDER");
+            : new HealthFinding("runs", HealthVerdict.Warn, string.Join("; ", problems) + ".")
+                .With(new NextStep("Call these hospitals. Details", "coordinator status"));
     }
 
     private HealthFinding CheckSites()

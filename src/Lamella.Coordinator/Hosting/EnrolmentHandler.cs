@@ -55,18 +55,18 @@ internal sealed class EnrolmentHandler(
     {
         if (Waiting().Where(w => w.Site == site).Select(w => w.PublicKey).FirstOrDefault() is not { } key)
             throw new LamellaException(ErrorCodes.RequestRefused, $"Site '{site}' is not waiting for admission.",
-                "List the sites: ./lamella coordinator status FOLDER");
+                new NextStep("List the sites", "coordinator status"));
         var (typed, known) = (words.Split([' ', ',', ';', '\t', '\n'], StringSplitOptions.RemoveEmptyEntries), WordsOf(key).Split(' '));
         if (typed.Length != known.Length)
             throw new LamellaException(ErrorCodes.UsageWrong, $"There are {typed.Length} words instead of {known.Length}.",
-                "Repeat the command, and type all words that the hospital reads out.");
+                "Try again, and type all words that the hospital reads out.");
         if (!typed.SequenceEqual(known, StringComparer.OrdinalIgnoreCase))
         {
             var replace = host.State.Sites.GetValueOrDefault(site) is { IsRemoved: false } ? " --replace" : "";
             throw new LamellaException(
                 ErrorCodes.NotAdmitted, $"The six words do not match the site that joined as {site}.",
-                "Ask the hospital to read them out again. If they still differ, someone else has used the join code. Create a new one: "
-                    + $"./lamella coordinator invite FOLDER {site}{replace}");
+                new NextStep("Ask the hospital to read them out again. If they still differ, someone else has used the join code. "
+                    + "Create a new one", "coordinator invite", $"FOLDER {site}{replace}"));
         }
 
         return await host.AskAsync(c =>

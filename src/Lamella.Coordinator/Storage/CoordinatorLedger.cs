@@ -50,7 +50,7 @@ public sealed class CoordinatorLedger(IEventStore store, ISigner signer, TimePro
     public void Append(LedgerEvent e)
     {
         if (EventValidator.GetError(e) is { } wrong)
-            throw new LamellaException(ErrorCodes.LedgerBroken, $"An event's {wrong}.", "Correct this value and repeat the command.");
+            throw new LamellaException(ErrorCodes.LedgerBroken, $"An event's {wrong}.", "Correct this value and try again.");
         var body = EventEncoding.Encode(e);
         var (index, at) = (State.Head.Index + 1, Now);
         var hash = LedgerHash.OfEntry(index, State.Head.Hash, at, LedgerHash.OfContent(Signer.Coordinator, body.AsSpan()));

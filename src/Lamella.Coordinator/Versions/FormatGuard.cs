@@ -48,7 +48,7 @@ internal sealed class FormatGuard(KnownPrograms programs, CoordinatorFolder fold
         if (needed is not null)
             throw new LamellaException(ErrorCodes.VersionRefused,
                 $"The program of {site} ({program.Describe()}) cannot read this federation's ledger, which needs ledger format {needed}.",
-                $"Upgrade the site to Lamella {own.Program}. Then start it, or repeat the command.");
+                $"Upgrade the site to Lamella {own.Program}. Then start it, or try again.");
     }
 
     /// <summary>Gets whether the ledger already requires this format of a site, so that one more entry changes nothing for it.</summary>
@@ -68,6 +68,6 @@ internal sealed class FormatGuard(KnownPrograms programs, CoordinatorFolder fold
             $"{(e is StudyProposed ? "The proposal" : "An entry of the ledger")} is held back: it needs ledger format {format.Number} "
                 + $"({string.Join(", ", names)}), and may stop these sites: "
                 + $"{string.Join(", ", outdated.Select(s => $"{s.Site} ({s.Program.Describe()})"))}.",
-            UpgradeRemedy + (e is StudyProposed ? " When they have connected, repeat the command." : "") + assumption);
+            UpgradeRemedy + (e is StudyProposed ? " When they have connected, try again." : "") + assumption);
     }
 }

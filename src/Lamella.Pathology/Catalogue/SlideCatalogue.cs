@@ -185,7 +185,7 @@ public sealed class SlideCatalogue : IDisposable
     private static LamellaException Fault(string what, SqliteException fault) => fault.SqliteErrorCode switch
     {
         13 or 10 => new LamellaException(ErrorCodes.DiskFull, $"Writing the catalogue failed: {fault.Message}",
-            "Free some disk space, then repeat the command.", fault),
+            "Free some disk space, then try again.", fault),
         _ => new LamellaException(ErrorCodes.StoreUnusable, $"Reading {what} failed: {fault.Message}", "Restore it from a backup, or "
             + "extract into a new folder.", fault),
     };

@@ -54,7 +54,7 @@ public sealed class SlidePatients
         var slides = slideColumn ?? Usual(table, SlideColumns);
         var patient = patientColumn ?? table.Columns.FirstOrDefault(PatientColumnName.IsUsual) ?? throw new LamellaException(
             ErrorCodes.ColumnUnknown, $"'{Path.GetFileName(path)}' has no column with a usual "
-                + "name for the patient's id.", $"Add --patient-column with one of: {string.Join(", ", table.Columns)}.");
+                + "name for the patient's id.", $"Name the column (--patient-column), one of: {string.Join(", ", table.Columns)}.");
         return new SlidePatients(table, patient, slides);
     }
 

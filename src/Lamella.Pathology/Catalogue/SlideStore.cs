@@ -204,7 +204,7 @@ public sealed class SlideStore : IDisposable
             {
                 if (wait is null)
                     throw new LamellaException(ErrorCodes.StoreUnusable, $"Another program is writing to '{folder}'.",
-                        "Wait until it has finished, then repeat the command.", fault);
+                        "Wait until it has finished, then try again.", fault);
                 wait();
             }
         }

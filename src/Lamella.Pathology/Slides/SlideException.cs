@@ -38,6 +38,6 @@ public sealed class SlideException(string code, string finding, string message, 
         (reason, var remedy) = inner is FileNotFoundException or DirectoryNotFoundException && new FileInfo(path).LinkTarget is not null
             ? ("it is a link, and its target is missing", "Check the link and the network share") : (reason, "Check the network share");
         return new(ErrorCodes.SlideUnreachable, FindingCodes.Unreachable, $"The file is unreachable: {reason}.",
-            $"{remedy}, then repeat the command.", inner);
+            $"{remedy}, then try again.", inner);
     }
 }

@@ -33,11 +33,11 @@ internal sealed class SiteRollCalls(
         if (words.Length != RollCallWords.Count)
             throw new LamellaException(ErrorCodes.UsageWrong,
                 $"Nothing was confirmed: a roll call has {RollCallWords.Count} words, and you entered {words.Length}.",
-                "Repeat the command, with all words in one pair of quotes.");
+                new NextStep("Repeat the command, with all words in one pair of quotes.") { OnPage = "Type all of them." });
         if (string.Join(' ', words) != RollCallWords.Compute(state))
             throw new LamellaException(ErrorCodes.LedgerForked, "Nothing was confirmed: the words differ from this site's.",
-                "Ask the hospital to read them again. Never accept words from the coordinator. If they still differ, check that both sites "
-                    + "are connected, and compare their lists of members: ./lamella site roll-call FOLDER");
+                new NextStep("Ask the hospital to read them again. Never accept words from the coordinator. If they still differ, check "
+                    + "that both sites are connected, and compare their lists of members", "site roll-call"));
     }
 
     /// <summary>Checks the entry that this hospital vouches for when it says that its words are the same.</summary>
@@ -45,14 +45,14 @@ internal sealed class SiteRollCalls(
     {
         var own = state.Sites.GetValueOrDefault(identity.Site)
             ?? throw new LamellaException(ErrorCodes.NotAdmitted, $"{identity.Site} is missing from this site's copy of the ledger.",
-                "Start the site, and check that it is admitted and connected: ./lamella site status FOLDER");
+                new NextStep("Start the site, and check that it is admitted and connected", "site status"));
         if (own.IsRemoved)
             throw new LamellaException(ErrorCodes.CallerRefused, $"{identity.Site} was revoked, so it is no longer a member.",
                 "Ask the coordinator's administrator for a new join code, then run: ./lamella site rejoin FOLDER");
         if (own.PublicKey != EcdsaP256.SignerOf(identity.Key).PublicKey)
             throw new LamellaException(ErrorCodes.SiteReplaced, $"The ledger lists {identity.Site} with another key than this site's own.",
-                "Tell the other hospitals to confirm nothing. If this site has just rejoined, wait until it is connected; otherwise call "
-                    + "the coordinator's administrator. Check the connection: ./lamella site status FOLDER");
+                new NextStep("Tell the other hospitals to confirm nothing. If this site has just rejoined, wait until it is connected; "
+                    + "otherwise call the coordinator's administrator. Check the connection", "site status"));
     }
 
     private void Confirm(FederationState state, RollCallRequest request, string account)
@@ -60,7 +60,7 @@ internal sealed class SiteRollCalls(
         if (request.Words is null || string.IsNullOrWhiteSpace(request.By) || request.By.Length > MaxNameLength)
             throw new LamellaException(ErrorCodes.UsageWrong,
                 $"A confirmation needs the twelve words, and your name in 1 to {MaxNameLength} characters.",
-                "Give both: ./lamella site roll-call FOLDER --confirm \"TWELVE WORDS\" --by NAME");
+                new NextStep("Give both", "site roll-call", "FOLDER --confirm \"TWELVE WORDS\" --by NAME"));
         RequireSameWords(state, request.Words);
         var keys = RollCallWords.GetMembers(state).ToImmutableSortedDictionary(m => m.Site.Value, m => m.PublicKey, StringComparer.Ordinal);
         confirmed.Replace(new KeyConfirmation(request.By, account, time.GetUtcNow(), keys));

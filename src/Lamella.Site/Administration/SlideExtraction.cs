@@ -124,7 +124,7 @@ public sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetting
 
     private static LamellaException WithSlides(LamellaException fault, IReadOnlyList<string> slides) =>
         new(fault.Code, $"{fault.Fault} It was reading {string.Join(", ", slides)}.",
-            "One of these slides may end every worker. Exclude it with --overrides, then repeat the command.", fault);
+            "One of these slides may end every worker. Exclude it with --overrides, then try again.", fault);
 
     private static JobResult? IsDone(JobResult result) => result.Slides is null ? null : result;
 

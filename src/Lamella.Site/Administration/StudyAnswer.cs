@@ -34,6 +34,6 @@ public sealed record StudyAnswer
     internal static long? GetExpiry(DateOnly? lastDay, TimeProvider time) => lastDay is not { Year: < 9999 } day ? null
         : day < DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime)
             ? throw new LamellaException(ErrorCodes.UsageWrong, $"The date {day:yyyy-MM-dd} is in the past.",
-                "Choose a later day. To revoke an approval: ./lamella site revoke FOLDER STUDY --by NAME --reason WHY")
+                new NextStep("Choose a later day. To revoke an approval", "site revoke", "FOLDER STUDY --by NAME --reason WHY"))
             : new DateTimeOffset(day.AddDays(1), TimeOnly.MinValue, TimeSpan.Zero).ToUnixTimeMilliseconds();
 }

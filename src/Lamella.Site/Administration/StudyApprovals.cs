@@ -78,8 +78,8 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
                     throw new LamellaException(
                         ErrorCodes.ReviewOutdated,
                         "Nothing was signed: the study, cohort, patients, policy, dossier or program have changed since the review.",
-                        $"Review the study again: ./lamella site review {ShellWord.Quote(folder.FullName)} {study.Protocol.Study} "
-                            + $"--cohort {answer.Cohort} --out dossier");
+                        new NextStep("Review the study again", "site review",
+                            $"{ShellWord.Quote(folder.FullName)} {study.Protocol.Study} --cohort {answer.Cohort} --out dossier"));
                 }
 
                 // A3 apply the policy

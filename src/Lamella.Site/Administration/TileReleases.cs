@@ -31,7 +31,10 @@ public sealed class TileReleases(SiteFolder folder, SiteId site)
         var minimum = study.Protocol.Reporting.MinimumCell;
         if (reading.Tiles.Count == 0 || reading.Count(minimum) is not { } counts)
             throw new LamellaException(ErrorCodes.RequestRefused, $"There is nothing to send: no count rests on {minimum} patients.",
-                "Name more of the tiles. If all are named, draw tiles of more patients, with --patients.");
+                new NextStep("Name more of the tiles. If all are named, draw tiles of more patients, with --patients.")
+                {
+                    OnPage = "Name more of the tiles.",
+                });
         releases.RequireUncounted(PatientsOf(reading));
         return new TileRelease(counts, false);
     }
@@ -45,7 +48,7 @@ public sealed class TileReleases(SiteFolder folder, SiteId site)
             return release;
         if (JsonSerializer.Serialize(release.Counts) != JsonSerializer.Serialize(request.Seen))
             throw new LamellaException(ErrorCodes.ReviewOutdated,
-                "Nothing was signed: the readers' answers have changed since you saw the counts.", "Repeat the command.");
+                "Nothing was signed: the readers' answers have changed since you saw the counts.", "Try again.");
         agent.SubmitTileCounts(FindRun(agent, agent.RequireStudy(request.Study)).Run, release.Counts,
             () => releases.Record(request.Study, release.Counts, PatientsOf(ReadingOf(request))));
         return release with { IsSent = true };
@@ -70,5 +73,5 @@ public sealed class TileReleases(SiteFolder folder, SiteId site)
             && (study.Protocol.Models is null || r.Run.Strategy == StudyModels.FindPrimary(agent.View, study)))
         ?? throw new LamellaException(ErrorCodes.RequestRefused,
             $"Study {study.Protocol.Study} does not ask for tiles, or its model is not finished.",
-            "Check the study's status: ./lamella site status FOLDER");
+            new NextStep("Check the study's status", "site status"));
 }

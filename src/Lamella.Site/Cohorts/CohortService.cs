@@ -216,7 +216,7 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
         {
             throw new LamellaException(
                 ErrorCodes.CohortChanged, $"Study {study.Protocol.Study} has no approved cohort at this site.",
-                "Approve the study with a cohort: ./lamella site approve FOLDER STUDY --cohort NAME --by NAME --role ROLE");
+                new NextStep("Approve the study with a cohort", "site approve", "FOLDER STUDY --cohort NAME --by NAME --role ROLE"));
         }
 
         var cohort = store.Require(binding.Cohort);

@@ -52,7 +52,7 @@ public sealed partial class CohortStore(SiteFolder folder)
         catch (IOException fault)
         {
             throw new LamellaException(ErrorCodes.RequestRefused,
-                "Another program is changing this hospital's cohorts. Nothing was changed.", "Repeat the command.", fault);
+                "Another program is changing this hospital's cohorts. Nothing was changed.", "Try again.", fault);
         }
     }
 

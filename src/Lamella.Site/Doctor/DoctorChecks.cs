@@ -87,8 +87,8 @@ public static class DoctorChecks
         catch (OperationCanceledException)
         {
             throw new LamellaException(ErrorCodes.WorkerDied, $"The worker did not answer within {timeout.TotalSeconds:0} seconds.",
-                cluster is null ? "Repeat the command."
-                    : "Check whether the cluster's queue has room for a short job. Then repeat the command.");
+                cluster is null ? "Try again."
+                    : "Check whether the cluster's queue has room for a short job. Then try again.");
         }
         finally
         {

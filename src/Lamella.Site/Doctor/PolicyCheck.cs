@@ -33,7 +33,7 @@ public sealed class PolicyCheck(string path, string? coordinator) : IDoctorCheck
     internal static HealthFinding Judge(SitePolicy policy) =>
         policy.Studies.IsEmpty || policy.Purposes.IsEmpty || policy.Approvers.IsEmpty || policy.Accounts.IsEmpty
             || policy.Coordinators.IsEmpty
-            ? new(CheckName, HealthVerdict.Warn, "The policy forbids all studies, because one of its lists is empty.",
-                "Show the policy: ./lamella site policy FOLDER")
+            ? new HealthFinding(CheckName, HealthVerdict.Warn, "The policy forbids all studies, because one of its lists is empty.")
+                .With(new NextStep("Show the policy", "site policy"))
             : new(CheckName, HealthVerdict.Pass, "The policy is valid.");
 }

@@ -186,6 +186,6 @@ public sealed class EgressGate : ICoordinatorConnection, IDisposable
         log.Append(EgressRecord.BlockedPrefix + kind.Name, $"{about}: {blockingReason}", 0, "");
         throw new LamellaException(ErrorCodes.EgressRefused,
             $"This site did not send a message of kind '{kind.Name}' ({about}): {blockingReason}.",
-            "Check the study's approval: ./lamella site status FOLDER");
+            new NextStep("Check the study's approval", "site status"));
     }
 }

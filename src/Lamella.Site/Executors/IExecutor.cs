@@ -13,7 +13,7 @@ public interface IExecutor : IAsyncDisposable
     string? QueueState => null;
 
     /// <summary>Gets what a person can do whose request has failed because the worker crashed.</summary>
-    string CrashRemedy => "Repeat the command.";
+    string CrashRemedy => "Try again.";
 
     /// <summary>Judges how jobs are isolated; a failure prevents work.</summary>
     HealthFinding JudgeSandbox() => new("sandbox", HealthVerdict.Pass, Description);

@@ -22,7 +22,7 @@ public abstract class WorkerExecutor : IExecutor
 
     public virtual string? QueueState => null;
 
-    public virtual string CrashRemedy => "Repeat the command.";
+    public virtual string CrashRemedy => "Try again.";
 
     /// <summary>Gets the workers' sandbox.</summary>
     protected abstract WorkerSandbox Sandbox { get; }

@@ -46,10 +46,9 @@ internal static class SiteHealth
             : new("version", HealthVerdict.Pass, found);
     }
 
-    private static HealthFinding Work(SiteAgent agent, SiteWorker worker) => new(
-        "work", agent.IsPaused ? HealthVerdict.Warn : HealthVerdict.Pass,
-        agent.IsPaused ? "New work is paused." : SiteStatus.WorkOf(agent, worker) ?? "Ready.",
-        agent.IsPaused ? "Resume: ./lamella site resume FOLDER" : "");
+    private static HealthFinding Work(SiteAgent agent, SiteWorker worker) => agent.IsPaused
+        ? new HealthFinding("work", HealthVerdict.Warn, "New work is paused.").With(new NextStep("Resume", "site resume"))
+        : new HealthFinding("work", HealthVerdict.Pass, SiteStatus.WorkOf(agent, worker) ?? "Ready.");
 
     /// <summary>Without a valid policy no work starts.</summary>
     private static HealthFinding Policy(SitePolicies policies)

@@ -83,5 +83,5 @@ public sealed class SiteMasks(SiteId site, IMaskStore store)
 
     private static LamellaException Ended(StudyState study, string reason) => new(ErrorCodes.AttemptEnded,
         $"This site leaves attempt {study.Attempt!.Number} of study {study.Protocol.Study}: {reason}. Others do not learn the reason.",
-        "A new attempt begins by itself. To see whether it needs a new approval: ./lamella site status FOLDER");
+        new NextStep("A new attempt begins by itself. To see whether it needs a new approval", "site status"));
 }

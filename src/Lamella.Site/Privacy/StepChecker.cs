@@ -22,7 +22,7 @@ internal static class StepChecker
         if (wrong is not null)
             throw new LamellaException(ErrorCodes.SumInvalid,
                 $"The {wrong} of round {order.Round} does not follow from the hospitals' sums, so this site sends nothing for it.",
-                "Tell the other hospitals, and revoke the approval: ./lamella site revoke FOLDER STUDY --by NAME --reason WHY");
+                new NextStep("Tell the other hospitals, and revoke the approval", "site revoke", "FOLDER STUDY --by NAME --reason WHY"));
     }
 
     private static string Hash(byte[] file) => Convert.ToHexStringLower(SHA256.HashData(file));

@@ -31,7 +31,8 @@ public sealed class StudyDataDeletion(SiteFolder folder, WorkerIncidentLog log, 
         {
             throw new LamellaException(
                 ErrorCodes.StudyNotEnded, $"The data of study {study.Protocol.Study} cannot be deleted yet: {blockingReason}.",
-                "Wait until the study ends, or revoke this hospital's approval: ./lamella site revoke FOLDER STUDY --by NAME --reason WHY");
+                new NextStep("Wait until the study ends, or revoke this hospital's approval", "site revoke",
+                    "FOLDER STUDY --by NAME --reason WHY"));
         }
 
         var proof = new PurgeProof { Study = study.Study, Name = study.Protocol.Study, By = requestedBy, Asked = time.GetUtcNow() };

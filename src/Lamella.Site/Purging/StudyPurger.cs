@@ -38,7 +38,7 @@ public sealed class StudyPurger(ISiteAccess site, SiteId id, SiteFolder folder, 
             catch (TimeoutException)
             {
                 throw new LamellaException(ErrorCodes.StudyNotEnded, $"Work for study {begun.Name} has not stopped yet.",
-                    "No new work starts for it. Repeat the command in a few minutes.");
+                    "No new work starts for it. Try again in a few minutes.");
             }
 
             await worker.ReleaseStudyAsync(study);

@@ -168,7 +168,7 @@ public sealed class LocalClient : IDisposable
                 ? new LamellaException(ErrorCodes.RequestRefused,
                     $"The running program does not know the request '{request.RequestUri?.OriginalString}' ({(int)response.StatusCode}).",
                     Restart)
-                : new LamellaException(fault.Code, fault.Fault, fault.Remedy);
+                : new LamellaException(fault.Code, fault.Fault, fault.Remedy) { Step = fault.Step };
         }
     }
 

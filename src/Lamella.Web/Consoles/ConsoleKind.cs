@@ -17,9 +17,10 @@ public sealed record ConsoleKind(string Host, string Title, IReadOnlyList<Consol
     /// <summary>Gets the routes of the pages that do what verbs of <see cref="Host"/> do.</summary>
     public IReadOnlyList<(string Verb, string Route)> PagesOfVerbs { get; init; } = [];
 
-    /// <summary>Gets the label of the page that replaces a command; null for none.</summary>
-    internal string? FindPage(string host, string verb) =>
-        host == Host ? Pages.FirstOrDefault(page => PagesOfVerbs.Contains((verb, page.Route))).Label : null;
+    /// <summary>Puts a remedy in this console's words; null if it needs a terminal.</summary>
+    internal string? Advise(NextStep step) => step.OnPage
+        ?? (Pages.FirstOrDefault(page => PagesOfVerbs.Any(p => p.Route == page.Route && $"{Host} {p.Verb}" == step.Verb)).Label is { } label
+            ? $"{step.Advice}: open the page “{label}”." : null);
 }
 
 /// <param name="Description">What a person with the role does.</param>

@@ -28,7 +28,11 @@ public abstract class ConsolePart : ComponentBase
     protected static string Capital(string text) => text.Length == 0 ? text : char.ToUpperInvariant(text[0]) + text[1..];
 
     /// <summary>Words a remedy for this console.</summary>
-    protected string Advise(string remedy) => PageRemedies.Rewrite(remedy, Call.RequestServices.GetService<ConsoleKind>());
+    protected string Advise(string remedy) => Advise(remedy, null);
+
+    /// <param name="step">The remedy as data; null if it is only a text.</param>
+    private protected string Advise(string remedy, NextStep? step) =>
+        (step is null ? null : Call.RequestServices.GetService<ConsoleKind>()?.Advise(step)) ?? CommandName.Rename(remedy);
 
     /// <summary>Reads what the part shows.</summary>
     /// <exception cref="LamellaException">It does not exist, or the program does not answer.</exception>

@@ -44,7 +44,7 @@ public static class PageRoutes
         }
         catch (LamellaException e)
         {
-            call.Features.Set(new Refusal(act, new LocalFault(e.Code, e.Fault, e.Remedy)));
+            call.Features.Set(new Refusal(act, LocalFault.Of(e)));
             await new RazorComponentResult<TPage> { StatusCode = Problems.StatusOf(call.Request, e.Code) }.ExecuteAsync(call);
         }
     }

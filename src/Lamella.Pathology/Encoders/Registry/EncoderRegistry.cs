@@ -136,7 +136,7 @@ public sealed class EncoderRegistry
     {
         if (!IsSha256(made.Sha256) || !made.FileNames.All(file => OnnxWeights.IsPlain(file)
             && new FileInfo(Path.Combine(imported, file)) is { Exists: true, LinkTarget: null, Length: > 0 }))
-            throw new LamellaException(ErrorCodes.EncoderRefused, "The encoder's files were not written.", "Repeat the command.");
+            throw new LamellaException(ErrorCodes.EncoderRefused, "The encoder's files were not written.", "Try again.");
         RequireUnchanged(made with { File = Path.Combine(imported, made.FileNames.First()) });
         var known = List();
         var there = known.FirstOrDefault(other => other.Sha256 == made.Sha256);

@@ -21,7 +21,7 @@ public sealed class ClusterExecutor(ClusterSettings settings, WorkerCommand comm
     public override string? QueueState => latest?.State;
 
     public override string CrashRemedy => "If the cluster has refused the job, correct 'cluster' in site.json and restart the "
-        + "site. Then repeat the command.";
+        + "site. Then try again.";
 
     /// <summary>Otherwise a study would go back into the queue whenever another one has had its turn.</summary>
     protected override bool KeepsWorkers => true;
