@@ -321,6 +321,14 @@ public sealed class DraftTests
         var reading = ProtocolReader.Read(draft.Protocol, ["title=A study", "question=Why?"]);
         Assert.Empty(reading.Faults);
         Assert.All(draft.Maps.Values, map => Assert.Empty(MapReader.Read(map).Faults));
+
+        // What was checked against the policy is what was printed.
+        Assert.Equal(Encoding.UTF8.GetString(ProtocolEncoding.Encode(draft.Checked! with
+        {
+            Title = "A study",
+            Question = "Why?",
+            Sites = [.. draft.Checked.Sites.OrderBy(s => s.Id)],
+        })), Encoding.UTF8.GetString(ProtocolEncoding.Encode(reading.Protocol!)));
         return reading.Protocol!;
     }
 

@@ -10,7 +10,7 @@ public sealed class SavedFileTests : FolderTests
     ]);
 
     private static readonly string Protocol = DraftWriter.Write([Table], new DraftOptions()).Protocol
-        .Replace($"\"{DraftWriter.Title}\"", "Gr\u00f6\u00dfe in 5\u00a0mm").Replace(DraftWriter.Question, "Why?");
+        .Replace($"\"{DraftBuilder.Title}\"", "Gr\u00f6\u00dfe in 5\u00a0mm").Replace(DraftBuilder.Question, "Why?");
 
     [Theory]
     [InlineData(1252)]

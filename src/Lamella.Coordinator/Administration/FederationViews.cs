@@ -20,7 +20,7 @@ internal sealed class FederationViews(CoordinatorHost host, EnrolmentHandler enr
     /// <exception cref="LamellaException">No study matches, or several do.</exception>
     public static StudyState Find(FederationState state, string name) => StudyNames.Find(
         state.Studies.Values, name, s => s.Protocol.Study, s => s.Study, s => s.Cancellation is not null, $"Unknown study: '{name}'.",
-        new NextStep("List the studies", "coordinator status"));
+        "List the studies: ./lamella coordinator status FOLDER");
 
     public async Task<FederationView> ShowAsync()
     {

@@ -69,6 +69,12 @@ internal sealed class TrainingPlan
 
     public static TrainingPlan Of(StudyProtocol study) => Compiled.GetValue(study, protocol => new TrainingPlan(protocol));
 
+    /// <summary>Gets whether the exact gradients determine all rows of a hospital: they do if there are as many as patients.</summary>
+    public bool ExposesRows(long patients) => ExactGradients >= Math.Max(1, patients);
+
+    /// <summary>Gets the most training patients that a model's early stopping sets aside, where the split has no validation set.</summary>
+    public int CountSetAside(int patients) => Methods.Max(m => m.Model.Training.EarlyStopping?.CountValidation(patients) ?? 0);
+
     /// <summary>Gets the number of training patients that a hospital reports; the same draws give the same number.</summary>
     /// <param name="draws">The hospital's secret draws for the study.</param>
     public long GetReported(long patients, DrawSource draws) => Guarantee is null || patients == 0 ? patients

@@ -1,36 +1,42 @@
 namespace Lamella.Protocols;
 
-/// <summary>Writes a column as a line of a drafted dictionary.</summary>
+/// <summary>Makes a column a variable of a drafted dictionary, and writes its line.</summary>
 internal static class DictionaryLine
 {
-    public static string Of(DraftColumn column, DraftPlan plan)
+    public static Variable ToVariable(DraftColumn column, DraftPlan plan)
     {
-        var use = plan.Uses[column];
         var (type, codes) = column == plan.Time || column == plan.Event ? ("number", []) : DraftGuess.TypeOf(column);
-        var missing = DraftGuess.Missing(column);
-        List<string> keys = [$"name: {YamlText.Of(column.Name)}", $"type: {type}"], remarks = [];
-        if (use.Reason.Length > 0)
-            remarks.Add((use.IsDoubtful ? "CHECK: " : use.Role == ColumnRole.LeftOut ? "left out: " : "") + use.Reason);
-        if (column.Cells.Count(c => c.Length == 0 || missing.Contains(c)) is > 0 and var gaps)
-            remarks.Add($"{gaps} missing");
-        if (column == plan.Time && plan.Tables[0].Decisions.Times.GetValueOrDefault(column.Name) is { From.Length: > 0 })
-            keys.Add("unit: days");
-        if (type == "code")
-            keys.Add($"codes: {YamlText.ListOf(codes)}");
 
         // Other numbers than predictors get a scale too, so that one edit makes them predictors; that of an outcome scales noise.
-        if (type == "number" && column != plan.Event)
+        var scale = type == "number" && column != plan.Event ? DraftScale.Of(column) : default((double Typical, double Spread, bool)?);
+        return new Variable
         {
-            var (typical, spread, isKnown) = DraftScale.Of(column);
-            keys.Add($"typical: {typical}, spread: {spread}");
-            if (!isKnown)
-                remarks.Add("scale from the table");
-        }
+            Name = column.Name,
+            Type = Enum.Parse<VariableType>(type, ignoreCase: true),
+            Unit = column == plan.Time && plan.Tables[0].Decisions.Times.GetValueOrDefault(column.Name) is { From.Length: > 0 } ? "days"
+                : "",
+            Codes = type == "code" ? [.. codes] : [],
+            Typical = scale?.Typical,
+            Spread = scale?.Spread,
+            Missing = [.. DraftGuess.Missing(column)],
+            KnownAt = plan.Uses[column].Role is ColumnRole.Outcome or ColumnRole.Later ? KnownAt.Later : KnownAt.Diagnosis,
+        };
+    }
 
-        if (missing.Length > 0)
-            keys.Add($"missing: {YamlText.ListOf(missing)}");
-        keys.Add($"knownAt: {(use.Role is ColumnRole.Outcome or ColumnRole.Later ? "later" : "diagnosis")}");
-        return $"  {(use.Role == ColumnRole.LeftOut ? "# " : "")}- {{{string.Join(", ", keys)}}}"
+    public static string Of(DraftColumn column, DraftPlan plan)
+    {
+        var (use, v, remarks) = (plan.Uses[column], ToVariable(column, plan), new List<string>());
+        if (use.Reason.Length > 0)
+            remarks.Add((use.IsDoubtful ? "CHECK: " : use.Role == ColumnRole.LeftOut ? "left out: " : "") + use.Reason);
+        if (column.Cells.Count(c => c.Length == 0 || v.Missing.Contains(c)) is > 0 and var gaps)
+            remarks.Add($"{gaps} missing");
+        if (v.Typical is not null && !DraftScale.Of(column).IsKnown)
+            remarks.Add("scale from the table");
+        return $"  {(use.Role == ColumnRole.LeftOut ? "# " : "")}- " + YamlText.MapOf($"name: {YamlText.Of(v.Name)}",
+            $"type: {YamlText.Of(v.Type)}", v.Unit.Length > 0 ? $"unit: {v.Unit}" : "",
+            v.Type == VariableType.Code ? $"codes: {YamlText.ListOf(v.Codes)}" : "",
+            v.Typical is null ? "" : $"typical: {v.Typical}, spread: {v.Spread}",
+            v.Missing.IsEmpty ? "" : $"missing: {YamlText.ListOf(v.Missing)}", $"knownAt: {YamlText.Of(v.KnownAt)}")
             + (remarks.Count == 0 ? "" : $"   # {string.Join("; ", remarks)}");
     }
 }

@@ -25,13 +25,7 @@ internal sealed class DraftCriteria
     /// <summary>Gets whether a row meets all criteria.</summary>
     public bool Includes(DraftTable table, int row) => included[table][row];
 
-    /// <summary>Gets the protocol's line; null without criteria.</summary>
-    public string? ToLine() =>
-        criteria.Count == 0 ? null : $"include: [{string.Join(", ", criteria.Select(c => $"{{{ToKeys(c.Criterion)}}}"))}]";
-
-    private static string ToKeys(Criterion criterion) => $"variable: {YamlText.Of(criterion.Variable)}"
-        + (criterion.Codes is { } codes ? $", codes: {YamlText.ListOf(codes)}" : "")
-        + (criterion.Min is { } min ? $", min: {min}" : "") + (criterion.Max is { } max ? $", max: {max}" : "");
+    public ImmutableArray<Criterion> All => [.. criteria.Select(c => c.Criterion)];
 
     private static (Criterion, DraftColumn) Parse(string text, CommonColumns common)
     {

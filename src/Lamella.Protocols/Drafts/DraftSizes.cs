@@ -1,114 +1,90 @@
 namespace Lamella.Protocols;
 
 /// <summary>
-/// Fits a draft to the sizes of its hospitals. Where three of them can train, updates are masked and blurred. Otherwise each round of a
-/// regression sends an exact gradient, and a hospital may send fewer of these than it has training patients: so the smallest hospital that
-/// trains sets the rounds, and one that is smaller still only tests.
+/// Fits a draft to the sizes of its hospitals, by asking the starting policy about each protocol that it could be. Where three hospitals
+/// can train, updates are masked. Otherwise the smallest hospital that trains sets the rounds, and one that is smaller still only tests.
 /// </summary>
 internal sealed class DraftSizes
 {
-    public const int Seeds = 5, MinimumCell = 5;
-    public const double TestShare = 0.3, ValidationShare = 0.15;
-
     /// <summary>With fewer validation patients, chance decides between two models, and training misses these patients.</summary>
     private const int MinToChoose = 30;
 
-    /// <summary>
-    /// The fewest rounds of a regression: as a rule, and where most patients are in hospitals that are too small for that.
-    /// </summary>
-    private const int UsualRounds = 18, UsualRoundsOfTwo = 28, MinRounds = LbfgsSpec.MinUsefulRounds;
+    /// <summary>The rounds of one regression and of two without masks; fewer only where most patients could not train otherwise.</summary>
+    private const int UsualRounds = 18, UsualRoundsOfTwo = 28;
 
-    /// <summary>The fewest training patients of a hospital under the starting policy.</summary>
-    private const int MinTrained = 10;
+    private readonly List<Hospital> hospitals;
+    private readonly List<string> notes = [];
 
-    /// <summary>The most rounds, over all regressions, that each hospital can take part in without masks.</summary>
-    private readonly Dictionary<string, int> allowed;
-
-    /// <summary>The gradients that further seeds add on a fixed split, and the rounds that a hospital must afford to train.</summary>
-    private readonly int repeated, needed;
-
-    /// <summary>The hospitals that are large enough to train under masks.</summary>
-    private readonly List<string> masked;
-
-    private readonly string patient;
-
-    /// <summary>Decides which hospitals train, and for how many rounds.</summary>
-    /// <param name="plan">The tables.</param>
-    /// <param name="wanted">The rounds in which each regression is sure to converge.</param>
-    /// <param name="hasTiles">Whether the study reads tiles, whose maps are checked on patients that the model has not seen.</param>
-    /// <param name="hasNetwork">Whether a network competes with the regression on slides.</param>
-    public DraftSizes(DraftPlan plan, int[] wanted, bool hasTiles, bool hasNetwork)
+    public DraftSizes(DraftPlan plan, DraftBuilder builder)
     {
-        patient = plan.Criteria.ToLine() is null ? "patient" : "included patient";
-        var counts = plan.Sites.ToDictionary(s => s.Id, s => Count(plan, s.Table, s.Cell));
-        Chooses = hasNetwork && ValidationShare * counts.Values.Sum(c => c.All) >= MinToChoose;
-        var split = new ColumnSplit { ValidationShare = Chooses ? ValidationShare : null };
-        repeated = plan.Split is null ? 0 : (Seeds - 1) * wanted.Length;
-        Empty = [.. counts.Where(c => c.Value.All == 0).Select(c => c.Key)];
-        allowed = counts.Where(c => c.Value.All > 0)
-            .ToDictionary(c => c.Key, c => c.Value.Train - split.CountValidation(c.Value.All, MinimumCell) - repeated - 1);
-
-        // A network's validation patients come out of the training set, which must stay as large as a regression needs it.
-        var usual = Math.Min(wanted.Sum(), wanted.Length > 1 ? UsualRoundsOfTwo : UsualRounds);
-        var fewest = Math.Max(MinRounds * wanted.Length, MinRounds + (hasNetwork && !Chooses ? MinimumCell : 0));
-        needed = Enumerable.Range(fewest, usual - fewest + 1).LastOrDefault(LeavesAFederation, fewest);
-        CrossValidates = plan.Split is null && !hasTiles;
-        masked = [.. allowed.Keys.Where(site => MinTrained <= (CrossValidates ? counts[site].All : counts[site].Train
-            - (hasNetwork && !Chooses ? MinimumCell : split.CountValidation(counts[site].All, MinimumCell))))];
-        CrossValidates &= IsMasked;
-        CanDeploy = IsMasked || allowed.Values.Any(rounds => rounds >= needed);
-        var total = allowed.Values.Where(rounds => rounds >= needed).Append(wanted.Sum()).Min();
-
-        // Both get half, and what one does not need goes to the other.
-        var first = wanted.Length == 1 ? total : Math.Min(wanted[0], Math.Max(total / 2, total - wanted[1]));
-        Rounds = IsMasked ? [.. wanted.Select(_ => LbfgsSpec.MaxRounds)] : wanted.Length == 1 ? [total] : [first, total - first];
-
-        bool LeavesAFederation(int rounds)
+        var counted = plan.Sites.Select(s => Count(plan, s.Id, s.Table, s.Cell)).ToLookup(h => h.All > 0);
+        hospitals = [.. counted[true]];
+        var (wanted, chooses) =
+            (builder.WantedRounds, builder.HasNetwork && DraftBuilder.ValidationShare * hospitals.Sum(h => h.All) >= MinToChoose);
+        var study = builder.Build(isMasked: true, chooses, [.. wanted.Select(_ => LbfgsSpec.MaxRounds)]);
+        var (required, training) = (study, FindTraining(study));
+        if (training.Count is < SecureAggregationSpec.UsualMinSites or > FixedPoint.MaxSites)
         {
-            var training = allowed.Where(a => a.Value >= rounds).Select(a => counts[a.Key].All).ToList();
-            return training.Count >= Math.Min(2, allowed.Count) && 2 * training.Sum() >= counts.Values.Sum(c => c.All);
+            var fewest = LbfgsSpec.MinUsefulRounds * wanted.Length;
+            var candidates = Enumerable.Range(fewest, wanted.Sum() - fewest + 1)
+                .Select(total => builder.Build(isMasked: false, chooses, Share(total, wanted))).ToList();
+            required = candidates.Take((wanted.Length > 1 ? UsualRoundsOfTwo : UsualRounds) - fewest + 1)
+                .LastOrDefault(LeavesAFederation, candidates[0]);
+            training = FindTraining(required);
+            study = candidates.Last(candidate => training.TrueForAll(h => IsAdmitted(candidate, h)));
         }
+
+        CanDeploy = training.Count > 0;
+        var testing = CanDeploy ? hospitals.Except(training).ToList() : [];
+        var canLoseOne = study.Plan.Sum.IsMasked && training.Count > SecureAggregationSpec.UsualMinSites;
+        Protocol = study with
+        {
+            Sites = [.. hospitals.Select(h => new SiteSpec(h.Id, testing.Contains(h) ? SiteRole.External : SiteRole.Train, h.Name))],
+            Quorum = new() { Sites = canLoseOne ? training.Count - 1 : 0 },
+        };
+
+        var size = $"{Enumerable.Range(1, int.MaxValue).First(patients => IsAdmitted(required, patients))} training patients";
+        if (counted[false].Any())
+            notes.Add($"Left out, because no {(study.Include is null ? "" : "included ")}patient has an outcome: {Names(counted[false])}.");
+        if (!CanDeploy)
+            notes.Add($"No hospital has the {size} that the starting policy needs for this study, so it can only be simulated.");
+        if (testing.Count > 0)
+            notes.Add($"Test-only (role: external), because the starting policy needs {size} for this study: {Names(testing)}.");
+        if (CanDeploy)
+            notes.AddRange(PolicyObjections.OfProtocol(StartingPolicy.Value, Protocol)
+                .Select(o => $"The starting policy objects: {o.Reason}. {o.Remedy}"));
     }
 
-    /// <summary>Gets whether there are enough patients to choose the primary model on a validation set.</summary>
-    public bool Chooses { get; }
-
-    /// <summary>Gets whether enough hospitals train to hide each among the others.</summary>
-    public bool IsMasked => masked.Count is >= SecureAggregationSpec.UsualMinSites and <= FixedPoint.MaxSites;
-
-    /// <summary>Gets whether every patient is tested.</summary>
-    public bool CrossValidates { get; }
-
-    /// <summary>Gets the number of hospitals that train.</summary>
-    public int TrainingCount => allowed.Keys.Count(site => !IsTestOnly(site));
+    public StudyProtocol Protocol { get; }
 
     /// <summary>Gets whether any hospital is large enough to train under the starting policy.</summary>
     public bool CanDeploy { get; }
 
-    /// <summary>Gets the rounds of each regression.</summary>
-    public ImmutableArray<int> Rounds { get; }
+    /// <summary>Gets sentences that name the hospitals which cannot take part in full, and what else the policy objects to.</summary>
+    public IReadOnlyList<string> Notes => notes;
 
-    /// <summary>Gets the hospitals in which no included patient has an outcome.</summary>
-    public ImmutableArray<string> Empty { get; }
+    /// <summary>Divides rounds between regressions: both get half, and what one does not need goes to the other.</summary>
+    private static ImmutableArray<int> Share(int total, ImmutableArray<int> wanted) => wanted is [var table, var slides]
+        && Math.Min(table, Math.Max(total / 2, total - slides)) is var first ? [first, total - first] : [total];
 
-    /// <summary>Gets whether a hospital is too small to train.</summary>
-    public bool IsTestOnly(string site) => IsMasked ? !masked.Contains(site) : CanDeploy && allowed[site] < needed;
+    private static string Names(IEnumerable<Hospital> some) => string.Join(", ", some.Select(h => h.Id));
 
-    /// <summary>Names the hospitals that cannot take part in full, and says why.</summary>
-    public IEnumerable<string> Describe()
+    private static bool IsAdmitted(StudyProtocol study, long trained) => trained > 0 && !PolicyObjections
+        .OfHospital(StartingPolicy.Value, study, default, trained, study.Plan.ExposesRows(trained) ? (int)trained : 0).Any();
+
+    private static bool IsAdmitted(StudyProtocol study, Hospital hospital)
     {
-        var size = $"{(IsMasked ? MinTrained : needed + repeated + 1)} training patients";
-        if (!Empty.IsEmpty)
-            yield return $"Left out, because no {patient} has an outcome: {string.Join(", ", Empty)}.";
-        if (!CanDeploy)
-            yield return $"No hospital has the {size} that the starting policy needs for this study, so it can only be simulated.";
-        if (allowed.Keys.Where(IsTestOnly).ToList() is { Count: > 0 } small)
-            yield return $"Test-only (role: external), because the starting policy needs {size} for this study: "
-                + $"{string.Join(", ", small)}.";
+        var drawn = study.Split switch
+        {
+            SeededSplit split => hospital.All - (int)Math.Ceiling(hospital.All * split.TestShare),
+            ColumnSplit => hospital.MarkedTrain,
+            _ => hospital.All,
+        };
+        return IsAdmitted(study, drawn - (study.Split.ValidationShare is null ? study.Plan.CountSetAside(drawn)
+            : study.Split.CountValidation(hospital.All, study.Reporting.MinimumCell)));
     }
 
-    /// <summary>Counts a hospital's included patients with an outcome, and those of them who are not tested.</summary>
-    private static (int All, int Train) Count(DraftPlan plan, DraftTable table, string cell)
+    private static Hospital Count(DraftPlan plan, string id, DraftTable table, string cell)
     {
         DraftColumn Own(DraftColumn common) => CommonColumns.Named(table, common.Name)!;
         var outcomes = new[] { plan.Outcome, plan.Time, plan.Event }.OfType<DraftColumn>()
@@ -117,8 +93,16 @@ internal sealed class DraftSizes
             && plan.Criteria.Includes(table, row.Index)
             && outcomes.TrueForAll(o => o.Cells[row.Index] is { Length: > 0 } value && !o.Missing.Contains(value)))
             .DistinctBy(row => row.Item).ToList();
-        return (rows.Count, plan.Split is { } column && Own(column) is var split
-            ? rows.Count(row => CodeNormaliser.KeyOf(split.Cells[row.Index]) == "train")
-            : rows.Count - (int)Math.Ceiling(rows.Count * TestShare));
+        return new Hospital(new SiteId(id), cell, rows.Count, plan.Split is { } column && Own(column) is var split
+            ? rows.Count(row => CodeNormaliser.KeyOf(split.Cells[row.Index]) == "train") : 0);
     }
+
+    private List<Hospital> FindTraining(StudyProtocol study) => hospitals.FindAll(hospital => IsAdmitted(study, hospital));
+
+    private bool LeavesAFederation(StudyProtocol study) => FindTraining(study) is var training
+        && training.Count >= Math.Min(2, hospitals.Count) && 2 * training.Sum(h => h.All) >= hospitals.Sum(h => h.All);
+
+    /// <param name="All">Its included patients with an outcome.</param>
+    /// <param name="MarkedTrain">Those of them whom a column of the table marks for training.</param>
+    private sealed record Hospital(SiteId Id, string Name, int All, int MarkedTrain);
 }

@@ -11,43 +11,60 @@ internal static class NetworkRecipe
     /// </summary>
     private const double Decay = 2, UsualDimension = 768;
 
-    private static readonly (string Head, string Options, double Rate)[] Recipes =
+    private static readonly (string Head, HeadOptions Options, double Rate)[] Recipes =
     [
-        ("attention", "", 0.003),
-        ("deepmil", "", 0.001),
-        ("chowder", ", width: 32, hidden: []", 0.003),
-        ("weldon", "", 0.001),
-        ("meanpool", "", 0.001),
-        ("transformer", ", width: 64, heads: 4, layers: 1, feedForward: 64", 0.001),
-        ("transmil", ", width: 64, heads: 4, landmarks: 64", 0.001),
+        ("attention", new(), 0.003),
+        ("deepmil", new(), 0.001),
+        ("chowder", new() { Width = 32, Hidden = [] }, 0.003),
+        ("weldon", new(), 0.001),
+        ("meanpool", new(), 0.001),
+        ("transformer", new() { Width = 64, Heads = 4, Layers = 1, FeedForward = 64 }, 0.001),
+        ("transmil", new() { Width = 64, Heads = 4, Landmarks = 64 }, 0.001),
     ];
 
     /// <summary>Gets the heads that can be drafted; the first is the default.</summary>
     public static ImmutableArray<string> Heads { get; } = [.. Recipes.Select(r => r.Head)];
 
-    /// <summary>Gets the keys of the model.</summary>
-    /// <param name="name">The head; empty for the default.</param>
-    /// <param name="dimension">Features of a tile.</param>
-    /// <param name="outcome">The scale of a numeric outcome; null for other tasks.</param>
+    /// <summary>Gets the options of a head as a protocol has them, after a comma; empty for none.</summary>
+    public static string OptionsOf(string head) => string.Concat(Recipes.Where(r => r.Head == head)
+        .SelectMany(r => JsonSerializer.SerializeToElement(r.Options, JsonSerializerOptions.Web).EnumerateObject())
+        .Where(key => key.Value.ValueKind != JsonValueKind.Null).Select(key => $", {key.Name}: {key.Value}"));
+
+    /// <param name="outcome">A numeric outcome; null for other tasks.</param>
     /// <param name="hasValidation">Whether the split has validation patients.</param>
-    public static string[] Lines(string name, int dimension, OutcomeScale? outcome, bool hasValidation)
+    public static StudyModel Build(DraftOptions draft, Variable? outcome, int batch, bool hasValidation)
     {
-        var (head, options, usualRate) = Recipes.First(r => name.Length == 0 || r.Head == name);
-        var factor = Math.Clamp(Math.Round(Math.Sqrt(UsualDimension / dimension)), 1, 3);
+        var (head, options, usualRate) = Recipes.First(r => draft.Head.Length == 0 || r.Head == draft.Head);
+        var factor = Math.Clamp(Math.Round(Math.Sqrt(UsualDimension / draft.BagDimension)), 1, 3);
         var rate = Math.Round(usualRate * factor, 4);
-        var aside = hasValidation ? "" : $"share: 0.2, minPatients: {DraftSizes.MinimumCell}, ";
-        var scale = outcome is null ? "" : $", outcomeScale: {{typical: {outcome.Typical}, spread: {outcome.Spread}}}";
-        return
-        [
-            $"model: {{head: {head}{options}, clinicalSpeed: {ClinicalRate / rate:0.#}{scale}}}",
-            "training:",
-            "  rounds: 24",
-            "  roundSteps: 8",
-            "  batch: 16",
-            "  tilesPerStep: 256",
-            $"  optimiser: {{kind: adamW, learningRate: {rate}, weightDecay: {Decay / factor:0.#}, schedule: cosine, keepState: true}}",
-            $"  earlyStopping: {{{aside}minRounds: 14, patience: 5}}",
-            "strategy: {kind: fedavg}",
-        ];
+        return new StudyModel
+        {
+            Name = "network",
+            Model = HeadPresets.Create(head, options) with
+            {
+                ClinicalSpeed = Math.Round(ClinicalRate / rate, 1),
+                OutcomeScale = outcome is null ? null : new OutcomeScale(outcome.Typical!.Value, outcome.Spread!.Value),
+            },
+            Training = new TrainingSpec
+            {
+                Rounds = 24,
+                RoundSteps = 8,
+                Batch = batch,
+                TilesPerStep = 256,
+                Optimiser = new OptimiserSpec
+                {
+                    Kind = OptimiserKind.AdamW,
+                    LearningRate = rate,
+                    WeightDecay = Math.Round(Decay / factor, 1),
+                    Schedule = Schedule.Cosine,
+                    KeepState = true,
+                },
+                EarlyStopping = new EarlyStopping(StoppingData.SiteHoldout, hasValidation ? 0 : 0.2, Patience: 5)
+                {
+                    MinRounds = 14,
+                    MinPatients = hasValidation ? null : StartingPolicy.Value.MinCellSize,
+                },
+            },
+        };
     }
 }

@@ -10,6 +10,12 @@ internal static partial class YamlText
         ? text
         : $"\"{text.Replace("\\", "\\\\").Replace("\"", "\\\"").Replace("\n", "\\n").Replace("\r", "\\r").Replace("\t", "\\t")}\"";
 
+    /// <summary>A choice as protocols spell it.</summary>
+    public static string Of(Enum choice) => JsonNamingPolicy.CamelCase.ConvertName(choice.ToString());
+
+    /// <summary>A flow map of keys with their values; empty ones are left out.</summary>
+    public static string MapOf(params string[] keys) => $"{{{string.Join(", ", keys.Where(key => key.Length > 0))}}}";
+
     /// <summary>A flow list.</summary>
     public static string ListOf(IEnumerable<string> texts) => $"[{string.Join(", ", texts.Select(Of))}]";
 

@@ -19,7 +19,7 @@ internal static class NoiseSettings
         SecureAggregation = (study.SecureAggregation ?? new()) with { Blur = false },
         Seeds = [study.Seeds[0]],
         Split = study.Split is ColumnSplit or SeededSplit ? study.Split with { ValidationShare = null }
-            : new SeededSplit(DraftSizes.TestShare),
+            : new SeededSplit(DraftBuilder.TestShare),
         Inputs = study.Inputs with { SmallestGroup = null },
         Training = WithSteps(study.Training),
         Strategies = [.. study.Strategies.Select(s => s with { Rounds = null })],

@@ -38,8 +38,9 @@ internal static class RoundShapes
 
     /// <summary>How updates are masked.</summary>
     public static readonly GroupShape SecureAggregation = new(
-        new("blur", new SwitchShape(),
-            "on (default): regressions use secret weights and jitter, and rare codes are counted over all hospitals; off: exact sums."),
+        new("perturbation", new SwitchShape(),
+            "on (default): regressions get secret weights and noise, and rare codes are counted over all hospitals; off: exact sums."),
+        new("blur", new SwitchShape(), "The name of perturbation in ledgers and results; it counts where perturbation is left out."),
         new("deadlineHours", new NumberShape(0, 1e5, isMinExclusive: true),
             "How long an absent hospital is waited for before an attempt begins without it; left out: 72."),
         new("attempts", Count(1000),

@@ -15,6 +15,8 @@ internal static class StudyBuilder
         study.AsObject().Remove("tune");
         // These sections have shorthands of their own and are decoded below.
         (study["dictionary"], study["task"], study["model"]) = (new JsonArray(), null, null);
+        if (study["secureAggregation"] is JsonObject masks && masks.Remove("perturbation", out var perturbation))
+            masks["blur"] = perturbation;
         var general = study["training"]!["optimiser"]!.AsObject();
         foreach (var strategy in study["strategies"]!.AsArray())
         {

@@ -10,8 +10,8 @@ internal static class StudyChecks
     public static void Check(DocumentNode root, FaultList faults)
     {
         var dictionary = new DictionaryView(root, faults);
-        Written(root, "title", DraftWriter.Title, faults);
-        Written(root, "question", DraftWriter.Question, faults);
+        Written(root, "title", DraftBuilder.Title, faults);
+        Written(root, "question", DraftBuilder.Question, faults);
         DictionaryChecks.Check(root, faults);
         CriterionChecks.Check(root, dictionary, faults);
         TaskChecks.Check(root, dictionary, faults);

@@ -15,7 +15,7 @@ public sealed partial class StudyCohorts(SiteFolder folder)
 
     /// <summary>Gets the cohort of a study; null when it was never approved.</summary>
     public CohortBinding? Find(string protocolSha256) => JsonFile.Read<CohortBinding>(FileOf(protocolSha256), Json,
-        new NextStep("Approve the study again", "site approve", "FOLDER STUDY --cohort NAME --by NAME --role ROLE"));
+        "Approve the study again: ./lamella site approve FOLDER STUDY --cohort NAME --by NAME --role ROLE");
 
     private string FileOf(string protocolSha256) => Hash().IsMatch(protocolSha256)
         ? Path.Combine(folder.Studies, protocolSha256 + ".json")

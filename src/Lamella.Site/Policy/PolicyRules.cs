@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using static Lamella.Protocols.PolicyObjections;
 
 namespace Lamella.Site;
 
@@ -8,9 +9,6 @@ namespace Lamella.Site;
 /// </summary>
 public static class PolicyRules
 {
-    /// <summary>Maximum share of earlier steps that a step may undo; usual training stays below a thousandth.</summary>
-    private const double MaxForgottenShare = .05;
-
     /// <summary>Gets the reasons why the policy forbids a proposed study.</summary>
     /// <param name="coordinator">The coordinator's address, host:port.</param>
     public static IReadOnlyList<string> OfStudy(SitePolicy policy, string coordinator, StudyState study)
@@ -53,8 +51,7 @@ public static class PolicyRules
     /// Gets the reason why the policy forbids this number of training patients; null for none. Zero is allowed: the site only tests.
     /// </summary>
     public static string? OfPatients(SitePolicy policy, StudyProtocol protocol, long patients) =>
-        patients > 0 && protocol.EachModel().Min(m => PatientsOf(m, m.Training.RoundSteps, patients)) is var seen
-        && seen < policy.MinPatients ? Patients(policy, seen) : null;
+        patients > 0 ? CheckPatients(policy, protocol, patients) : null;
 
     /// <summary>
     /// Gets the range of training patients that an approval reports: the largest number, or only its order of magnitude if the policy hides
@@ -82,43 +79,12 @@ public static class PolicyRules
 
     /// <summary>Gets the reason why an update may not leave, whoever approved its study; null when it may.</summary>
     public static string? OfUpdate(SitePolicy policy, StudyState study, int round, UpdateMade update) =>
-        PatientsOf(study.Protocol, round > 0 ? update.Steps : 0, update.Samples) is var seen && seen < policy.MinPatients
-            ? Patients(policy, seen)
-        : update.Bytes > policy.MaxUpdateBytes
-            ? CheckMax("updates.roundBytes", "the update has", update.Bytes, policy.MaxUpdateBytes, "bytes")
-        : null;
+        CheckUpdate(policy, study.Protocol, round > 0 ? update.Steps : 0, update.Samples) ?? (update.Bytes > policy.MaxUpdateBytes
+            ? CheckMax("updates.roundBytes", "the update has", update.Bytes, policy.MaxUpdateBytes, "bytes") : null);
 
     /// <summary>Gets whether work may start at a local time of day.</summary>
     public static bool IsWorkingTime(SitePolicy policy, TimeOnly now) =>
         policy is not { WorkFrom: { } from, WorkUntil: { } until } || from == until || now.IsBetween(from, until);
-
-    /// <summary>
-    /// Gets the minimum number of different patients behind an update of so many steps; 0 steps means all patients. If each step undoes a
-    /// large part of the earlier ones, only the last step counts.
-    /// </summary>
-    private static long PatientsOf(StudyProtocol protocol, long steps, long patients) =>
-        protocol.Plan.Methods.All(m => m.UsesAllPatients) ? patients
-        : protocol.Plan.Methods.Any(m => ForgottenShare(m) > MaxForgottenShare)
-            ? BatchSchedule.GetMinRows(patients, protocol.Training.Batch, protocol.Training.Accumulate)
-        : steps == 0 ? patients
-        : BatchSchedule.GetMinRows(patients, protocol.Training.Batch, MiniBatches(protocol, steps));
-
-    /// <summary>Gets the share of earlier steps that a step undoes, through weight decay and through FedProx.</summary>
-    private static double ForgottenShare(TrainingMethod method) =>
-        method.Optimiser.LearningRate * (method.Optimiser.WeightDecay + method.ProximalWeight);
-
-    private static long MiniBatches(StudyProtocol protocol, long steps) => steps * protocol.Training.Accumulate;
-
-    private static string Patients(SitePolicy policy, long found) =>
-        CheckMin("updates.minimumPatients", "an update is based on", found, policy.MinPatients, "patients");
-
-    internal static string CheckMin(string field, string what, long found, long min, string unit) =>
-        $"{field}: {what} {Number(found)} {unit}; the minimum is {Number(min)}";
-
-    internal static string CheckMax(string field, string what, long found, long max, string unit) =>
-        $"{field}: {what} {Number(found)} {unit}; the maximum is {Number(max)}";
-
-    private static string Number(long number) => number.ToString("N0");
 
     private static bool Fits(ImmutableArray<string> allowed, string text) => allowed.Any(pattern =>
         pattern == text

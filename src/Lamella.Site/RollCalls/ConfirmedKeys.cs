@@ -18,7 +18,7 @@ public sealed class ConfirmedKeys(SiteFolder folder)
 
     /// <summary>Reads the last confirmation; null before the first.</summary>
     internal KeyConfirmation? Read() => JsonFile.Read<KeyConfirmation>(folder.RollCall, Json,
-        new NextStep("Restore the file from a backup. Or delete it, and repeat the roll call", "site roll-call"));
+        "Restore the file from a backup. Or delete it, and repeat the roll call: ./lamella site roll-call FOLDER");
 
     /// <summary>Replaces the last confirmation durably, so that a member's earlier key is no longer confirmed.</summary>
     internal void Replace(KeyConfirmation confirmation) => JsonFile.Replace(folder.RollCall, confirmation, Json);

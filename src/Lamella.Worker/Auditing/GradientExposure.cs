@@ -11,13 +11,9 @@ internal static class GradientExposure
 
     /// <summary>Counts the patients of a hospital.</summary>
     /// <param name="seeds">The hospital's training patients under some seeds.</param>
-    public static int Count(StudyProtocol protocol, IReadOnlyList<IReadOnlyList<Example>> seeds)
-    {
-        var gradients = protocol.Plan.ExactGradients;
-        return gradients == 0 ? 0
-            : seeds.SelectMany(patients => gradients >= patients.Count ? patients.Select(p => p.PatientId) : InSmallGroups(patients))
-                .Distinct().Count();
-    }
+    public static int Count(StudyProtocol protocol, IReadOnlyList<IReadOnlyList<Example>> seeds) => protocol.Plan.ExactGradients == 0 ? 0
+        : seeds.SelectMany(patients => protocol.Plan.ExposesRows(patients.Count) ? patients.Select(p => p.PatientId)
+            : InSmallGroups(patients)).Distinct().Count();
 
     /// <summary>Gets the patients who, among few, differ from all others in a column, or in whether two columns agree.</summary>
     private static IEnumerable<string> InSmallGroups(IReadOnlyList<Example> patients)

@@ -163,7 +163,7 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
 
     /// <summary>Gets the size of the validation set; of several models, the largest.</summary>
     private int Aside(Cohort cohort) => protocol.Split.ValidationShare is not null ? cohort.Validation.Count
-        : protocol.EachModel().Max(m => m.Training.EarlyStopping?.CountValidation(cohort.Drawn.Length) ?? 0);
+        : protocol.Plan.CountSetAside(cohort.Drawn.Length);
 
     private LamellaException NoTotals() => new(
         ErrorCodes.UpdateRefused, $"Site {site.Id}: the study scales its numbers by totals over all "

@@ -1,11 +1,11 @@
-using static Lamella.Site.PolicyRules;
+using static Lamella.Protocols.PolicyObjections;
 
-namespace Lamella.Site;
+namespace Lamella.Protocols;
 
 /// <summary>Compares a study's masks, blur and noise with what a policy demands.</summary>
 internal static class PrivacyLimits
 {
-    public static IEnumerable<PolicyObjection> Of(SitePolicy policy, StudyProtocol protocol)
+    public static IEnumerable<Objection> Of(SitePolicy policy, StudyProtocol protocol)
     {
         var plan = protocol.Plan;
         var (sites, isMasked) = (plan.Sum.MinSites, plan.Sum.IsMasked);

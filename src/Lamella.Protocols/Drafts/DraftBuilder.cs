@@ -1,0 +1,130 @@
+namespace Lamella.Protocols;
+
+/// <summary>Builds the protocol of a draft: a regression for a table, and with slides the models that a paper compares.</summary>
+internal sealed class DraftBuilder
+{
+    public const double TestShare = 0.3, ValidationShare = 0.15;
+
+    /// <summary>What a draft has until its author has written title and question.</summary>
+    public const string Title = "Title of the study, in one line", Question = "Question of the study, in plain language";
+
+    /// <summary>The positive class where no code is named like one. It is no code, so the protocol is refused until it is written.</summary>
+    public const string Positive = "the code that is predicted";
+
+    /// <summary>Rounds in which a regression converges: on pooled tiles, and on a table for no column and at most.</summary>
+    private const int PooledRounds = 20, BaseRounds = 12, MaxTableRounds = 36;
+
+    private const int Seeds = 5;
+
+    private readonly DraftPlan plan;
+    private readonly DraftOptions options;
+    private readonly ImmutableArray<Variable> dictionary;
+    private readonly ImmutableArray<string> clinical;
+    private readonly TaskSpec task;
+    private readonly bool hasBags, isSingle;
+
+    public DraftBuilder(DraftPlan plan, DraftOptions options)
+    {
+        (this.plan, this.options, task, hasBags) = (plan, options, TaskOf(plan), options.BagDimension > 0);
+        dictionary = [.. plan.Variables.Select(column => DictionaryLine.ToVariable(column, plan))];
+        clinical = [.. plan.Variables.Where(plan.IsPredictor).Select(c => c.Name)];
+        var isRegressionOnly = options.Head is "linear" or "logistic" or "cox";
+        HasNetwork = hasBags && options.HasTiles && !isRegressionOnly;
+        if (options.Head.Length > 0 && !isRegressionOnly && !(HasNetwork && NetworkRecipe.Heads.Contains(options.Head)))
+            throw new LamellaException(ErrorCodes.UsageWrong, $"The head '{options.Head}' cannot be drafted for these data.",
+                HasNetwork ? $"Choose one of {string.Join(", ", NetworkRecipe.Heads)}; or --head linear for the regression alone."
+                : "Remove --head, or name bags with several tiles a patient with --bags.");
+
+        isSingle = !hasBags || isRegressionOnly || (!HasNetwork && clinical.IsEmpty);
+        var columns = dictionary.IntersectBy(clinical, v => v.Name).Sum(v => Math.Max(1, v.Codes.Length));
+        var isBinary = plan.Outcome is not null && DraftGuess.TypeOf(plan.Outcome).Codes.Length == 2;
+        var table = Math.Min(MaxTableRounds, BaseRounds + (columns * (isBinary ? 1 : 2)));
+        WantedRounds = !hasBags ? [table] : !clinical.IsEmpty && !isSingle ? [table, PooledRounds] : [PooledRounds];
+    }
+
+    /// <summary>Gets whether a network competes with the regression on slides.</summary>
+    public bool HasNetwork { get; }
+
+    /// <summary>Gets the rounds in which each regression is sure to converge.</summary>
+    public ImmutableArray<int> WantedRounds { get; }
+
+    /// <summary>Builds the protocol, without its hospitals.</summary>
+    /// <param name="chooses">Whether validation patients choose the primary model.</param>
+    /// <param name="rounds">The rounds of each regression.</param>
+    public StudyProtocol Build(bool isMasked, bool chooses, ImmutableArray<int> rounds)
+    {
+        var models = BuildModels(chooses, rounds);
+
+        // Maps of tiles are checked on patients whom the model has not seen.
+        SplitSpec split = plan.Split is not null ? new ColumnSplit()
+            : isMasked && !(hasBags && options.HasTiles) ? new CrossValidation() : new SeededSplit(TestShare);
+        return new StudyProtocol
+        {
+            Study = options.Study,
+            Title = Title,
+            Question = Question,
+            Seeds = [.. Enumerable.Range(42, Seeds).Select(seed => (ulong)seed)],
+            Sites = [],
+            Dictionary = dictionary,
+            Include = plan.Criteria.All is { IsEmpty: false } criteria ? criteria : null,
+            Task = task,
+            Inputs = isSingle ? models[0].Select(BuildInputs(isMasked)) : BuildInputs(isMasked),
+            Split = split with { ValidationShare = chooses ? ValidationShare : null },
+            Model = models[0].Model,
+            Training = models[0].Training,
+            Strategies = [.. models.Select(StrategySpec (m) => m.Training.RoundSteps > 0 ? new FedAvgSpec { Name = m.Name }
+                : new LbfgsSpec { Name = isSingle ? StrategyShapes.PublishedNames["lbfgs"] : m.Name })],
+            Models = isSingle ? null : models,
+            Primary = isSingle ? null : chooses ? StudyModels.ByValidation : "regression",
+            Baselines = new BaselineSpec(),
+            SecureAggregation = isMasked ? new SecureAggregationSpec() : null,
+            Reporting = new ReportingSpec { MinimumCell = StartingPolicy.Value.MinCellSize, Verdict = new VerdictSpec { Margin = 0.05 } },
+        };
+    }
+
+    private static TaskSpec TaskOf(DraftPlan plan)
+    {
+        if (plan.Outcome is not { Name: var outcome })
+            return new SurvivalTask(plan.Time!.Name, plan.Event!.Name);
+        var (type, codes) = DraftGuess.TypeOf(plan.Outcome);
+        return type == "number" ? new RegressionTask(outcome)
+            : DraftGuess.Positives(codes) is [var first, .. var others]
+                ? new BinaryTask(outcome, first) { AlsoPositive = others is [] ? null : [.. others] }
+            : codes.Length > 2 ? new MulticlassTask(outcome, [.. codes]) : new BinaryTask(outcome, Positive);
+    }
+
+    private InputSpec BuildInputs(bool isMasked) => new()
+    {
+        Clinical = clinical,
+        Standardise = clinical.IsEmpty ? Standardisation.None : Standardisation.Declared,
+        SmallestGroup = clinical.IsEmpty || isMasked ? null : InputSpec.UsualSmallestGroup,
+        Bags = !hasBags ? null : new BagInput
+        {
+            Dimension = options.BagDimension,
+            Standardise = Standardisation.Reusable,
+            ContractSha256 = options.BagContract ?? "",
+        },
+    };
+
+    private ImmutableArray<StudyModel> BuildModels(bool chooses, ImmutableArray<int> rounds)
+    {
+        var (isFused, batch) = (hasBags && !clinical.IsEmpty, StartingPolicy.Value.MinBatchSize!.Value);
+        StudyModel Regression(string name, int count) => new()
+        {
+            Name = name,
+            Model = HeadPresets.Create(task switch { SurvivalTask => "cox", RegressionTask => "linear", _ => "logistic" }),
+            Training = new TrainingSpec { Rounds = count, RoundEpochs = 1, Batch = batch, Optimiser = new() { LearningRate = 0.001 } },
+        };
+
+        List<StudyModel> models = rounds.Length > 1 ? [Regression("clinical", rounds[0]) with { Reads = ModelInputs.Clinical }] : [];
+        models.Add(Regression("regression", rounds[^1]) with
+        {
+            Pool = options.HasTiles ? [TileStatistic.Mean, TileStatistic.Spread, TileStatistic.Quartiles] : [TileStatistic.Mean],
+            Fusion = isFused ? Fusion.Early : Fusion.None,
+        });
+        var outcome = task is RegressionTask ? dictionary.First(v => v.Name == plan.Outcome!.Name) : null;
+        if (HasNetwork)
+            models.Add(NetworkRecipe.Build(options, outcome, batch, chooses) with { Fusion = isFused ? Fusion.Late : Fusion.None });
+        return [.. models];
+    }
+}

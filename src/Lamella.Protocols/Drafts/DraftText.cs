@@ -1,0 +1,136 @@
+using static Lamella.Protocols.YamlText;
+
+namespace Lamella.Protocols;
+
+/// <summary>Prints a drafted protocol for its author: without the defaults, and with remarks on what to check.</summary>
+internal sealed class DraftText(DraftPlan plan, DraftSizes sizes)
+{
+    private readonly StudyProtocol study = sizes.Protocol;
+
+    private string RoundsRemark => "# lbfgs reads only the rounds; " + (study.Plan.PerturbsGradients
+        ? "a fit ends earlier when it has converged" : "a hospital needs more training patients than all regressions have rounds");
+
+    public string Write() => string.Concat(Head().Concat(Dictionary()).Append(Task()).Append(Inputs()).Append(Split()).Concat(Models())
+        .Concat(Protection()).Select(line => line + "\n"));
+
+    private static string OneLine(string text) => text.ReplaceLineEndings(" ");
+
+    private static string Pool(ImmutableArray<TileStatistic>? pool) => pool is null ? "" : $"pool: {ListOf(pool.Value.Select(s => Of(s)))}";
+
+    private static string Fuse(Fusion fusion) => fusion == Fusion.None ? "" : $"fusion: {Of(fusion)}";
+
+    private static string Model(ModelSpec model) => "model: " + MapOf([$"head: {model.Head}{NetworkRecipe.OptionsOf(model.Head)}",
+        model.ClinicalSpeed is { } speed ? $"clinicalSpeed: {speed}" : "",
+        model.OutcomeScale is { } scale ? $"outcomeScale: {{typical: {scale.Typical}, spread: {scale.Spread}}}" : ""]);
+
+    /// <summary>A regression reads little of its training, which so takes one line.</summary>
+    private static string[] Training(TrainingSpec t)
+    {
+        var (optimiser, length) = (t.Optimiser, t.RoundSteps > 0 ? $"roundSteps: {t.RoundSteps}" : $"roundEpochs: {t.RoundEpochs}");
+        string[] keys = [$"rounds: {t.Rounds}", length, $"batch: {t.Batch}", t.TilesPerStep is { } tiles ? $"tilesPerStep: {tiles}" : "",
+            "optimiser: " + MapOf([$"kind: {Of(optimiser.Kind)}", $"learningRate: {optimiser.LearningRate}",
+                optimiser.WeightDecay > 0 ? $"weightDecay: {optimiser.WeightDecay}" : "",
+                optimiser.Schedule == Schedule.Constant ? "" : $"schedule: {Of(optimiser.Schedule)}",
+                optimiser.KeepState ? "keepState: true" : ""])];
+        return t.EarlyStopping is not { } stop ? [$"training: {MapOf(keys)}"] : ["training:", .. keys.Select(key => "  " + key),
+            "  earlyStopping: " + MapOf([stop.Share > 0 ? $"share: {stop.Share}, minPatients: {stop.MinPatients}" : "",
+                $"minRounds: {stop.MinRounds}, patience: {stop.Patience}"])];
+    }
+
+    private IEnumerable<string> Head() =>
+    [
+        $"# Drafted from {OneLine(plan.File)} ({plan.Tables.Sum(t => t.Columns.Max(c => c.Cells.Length))} rows). Write the lines marked "
+            + "WRITE, confirm those marked CHECK, which hold a guess, then run 'study check'.",
+        $"study: {study.Study}",
+        $"title: {Of(study.Title)}   # WRITE",
+        $"question: {Of(study.Question)}   # WRITE: the report opens with it",
+        $"runs: {(sizes.CanDeploy ? "deployed" : "simulated")}   # deployed: 'study check' fails where hospitals would refuse the study; "
+            + "simulated: it does not",
+        $"seeds: [{string.Join(", ", study.Seeds)}]   # an answer needs at least five",
+        "sites:   # role: external is for a hospital that is only tested on",
+        .. study.Sites.Select(s => "  - " + MapOf([$"id: {s.Id}, role: {Of(s.Role)}", s.Name.Length > 0 ? $"name: {Of(s.Name)}" : ""])),
+        .. sizes.Notes.Select(note => $"  # {note}"),
+    ];
+
+    private IEnumerable<string> Dictionary()
+    {
+        yield return "dictionary:   # knownAt is a guess: only what is known at diagnosis may predict";
+        yield return "  # typical and spread scale a number. A scale from the table is a rounded mean and deviation without the extreme "
+            + "values. The protocol goes to everybody: prefer general knowledge where you have it.";
+        foreach (var column in plan.Uses.Keys)
+            yield return DictionaryLine.Of(column, plan);
+        if (plan.Identifiers.Count > 0)
+            yield return "  # left out, because they may identify patients or only count rows: "
+                + $"{OneLine(string.Join(", ", plan.Identifiers.Select(c => Of(c.Name))))}. If one is a measurement, add it here: "
+                + "- {name: COLUMN, type: number, typical: 50, spread: 10, knownAt: diagnosis}";
+        foreach (var column in plan.Empty)
+            yield return $"  # column {OneLine(column.Name)} holds no value and is left out";
+        foreach (var (name, files) in plan.Partial)
+            yield return $"  # column {OneLine(name)} is only in {OneLine(files)} and is left out. Where other tables name it differently, "
+                + "add it here and write columns: {variable: own column} into their maps";
+        if (plan.OtherOutcomes.Count > 0)
+            yield return $"# CHECK the outcome. Also named like one: {string.Join(", ", plan.OtherOutcomes.Select(c => Of(c.Name)))}";
+        if (study.Include is { } criteria)
+            yield return $"include: [{string.Join(", ", criteria.Select(c => MapOf([$"variable: {Of(c.Variable)}",
+                c.Codes is { } codes ? $"codes: {ListOf(codes)}" : "", c.Min is null ? "" : $"min: {c.Min}",
+                c.Max is null ? "" : $"max: {c.Max}"])))}]";
+    }
+
+    private string Task() => (study.Task, Of(study.Task.OutcomeVariables[0])) switch
+    {
+        (SurvivalTask task, _) => $"task: {{kind: survival, time: {Of(task.Time)}, event: {Of(task.Event)}}}   # CHECK: "
+            + "the event is 1 where it happened",
+        (BinaryTask task, var outcome) => $"task: {{kind: binary, outcome: {outcome}, positive: "
+            + $"{(task.AlsoPositive is { } others ? ListOf(others.Prepend(task.Positive)) : Of(task.Positive))}}}"
+            + (task.Positive != DraftBuilder.Positive ? ""
+                : $"   # WRITE: the positive class, one of {OneLine(string.Join(", ", DraftGuess.TypeOf(plan.Outcome!).Codes))}"),
+        (MulticlassTask task, var outcome) => $"task: {{kind: multiclass, outcome: {outcome}, classes: {ListOf(task.Classes)}}}   "
+            + $"# CHECK; for two classes: {{kind: binary, outcome: {outcome}, positive: [the codes that mean yes]}}",
+        var (_, outcome) => $"task: {{kind: regression, outcome: {outcome}}}",
+    };
+
+    private string Inputs()
+    {
+        var (inputs, isAll) = (study.Inputs, plan.Uses.Values.All(use => use.Role != ColumnRole.Criterion));
+        return "inputs: " + MapOf([
+            inputs.Clinical.IsEmpty ? "" : $"clinical: {(isAll ? "all" : ListOf(inputs.Clinical))}",
+            inputs.Standardise == Standardisation.None ? "" : $"standardise: {Of(inputs.Standardise)}",
+            inputs.SmallestGroup is { } smallest ? $"smallestGroup: {smallest}" : "",
+            inputs.Bags is not { } bags ? "" : "bags: " + MapOf([$"dimension: {bags.Dimension}, standardise: {Of(bags.Standardise!.Value)}",
+                Pool(bags.Pool), bags.ContractSha256.Length > 0 ? $"contractSha256: \"{bags.ContractSha256}\"" : ""]),
+            Fuse(inputs.Fusion)]) + (inputs.Clinical.IsEmpty ? "" : "   # clinical: all, or a list of names");
+    }
+
+    private string Split() => study.Split is CrossValidation folds
+        ? $"split: {{kind: cross-validation, folds: {folds.Folds}}}   # every patient is tested; the model is a final fit on all"
+        : "split: " + MapOf([study.Split is SeededSplit seeded ? $"kind: seeded, testShare: {seeded.TestShare}" : "kind: column",
+            study.Split.ValidationShare is { } share ? $"validationShare: {share}" : ""]);
+
+    private IEnumerable<string> Models() => study.Models is not { } models
+        ? [Model(study.Model), .. Training(study.Training), "strategies:", $"  - {{kind: lbfgs}}   {RoundsRemark}"]
+        :
+        [
+            $"models:   {RoundsRemark}",
+            .. models.SelectMany(m => ((string[])[m.Reads == ModelInputs.All ? "" : $"reads: {Of(m.Reads)}", Pool(m.Pool), Fuse(m.Fusion),
+                Model(m.Model), .. Training(m.Training), $"strategy: {{kind: {(study.Plan[m.Name].IsRegression ? "lbfgs" : "fedavg")}}}"])
+                .Where(key => key.Length > 0).Select(key => "    " + key).Prepend($"  - name: {m.Name}")),
+            $"primary: {study.Primary}   # " + (study.Primary == StudyModels.ByValidation
+                ? "validation patients choose the model that answers the study; or name one"
+                : "answers the study" + (study.Plan.HasNetwork ? "; there are too few patients to choose on a validation set" : "")),
+        ];
+
+    private IEnumerable<string> Protection()
+    {
+        if (study.SecureAggregation is { } masks)
+            yield return $"secureAggregation: {{deadlineHours: {masks.DeadlineHours}, attempts: {masks.Attempts}}}   # only sums over "
+                + "hospitals can be read; regressions also get secret weights and a little noise";
+        else if (study.MainSites.Length == 2)
+            yield return "# No masks, which need three training hospitals: the coordinator sees each hospital's updates, and each hospital "
+                + "can compute the other's from the model. Rare codes are hidden instead.";
+        if (study.Quorum.Sites > 0)
+            yield return $"quorum: {{sites: {study.Quorum.Sites}}}   # after the deadline, one absent hospital is left out";
+        yield return "# privacy: {epsilon: 5}   # a guarantee for each patient, at a cost in accuracy that 'study check' states";
+        yield return $"reporting: {{minimumCell: {study.Reporting.MinimumCell}, verdict: {{margin: {study.Reporting.Verdict!.Margin}}}}}   "
+            + "# margin: a difference that does not matter";
+    }
+}

@@ -1,0 +1,162 @@
+namespace Lamella.Protocols;
+
+/// <summary>
+/// Compares what a study releases, over all its models, with the limits of a policy. A draft, a researcher's check and a hospital's
+/// approval all use it, so that they agree.
+/// </summary>
+internal static class PolicyObjections
+{
+    /// <summary>Maximum ratio of two class weights.</summary>
+    private const double MaxWeightRatio = 20;
+
+    /// <summary>Maximum share of earlier steps that a step may undo; usual training stays below a thousandth.</summary>
+    private const double MaxForgottenShare = .05;
+
+    private const string Smaller = "Choose a smaller head, or lower its width.";
+
+    /// <summary>Gets the objections that follow from the protocol alone.</summary>
+    public static IEnumerable<Objection> OfProtocol(SitePolicy policy, StudyProtocol protocol)
+    {
+        foreach (var metric in SiteMetrics.NeededBy(protocol).Where(m => !policy.Metrics.Contains(m)))
+            yield return new($"metrics: the study requires {metric}", metric switch
+            {
+                SiteMetrics.ColumnSums => "Scale inputs and bags with 'standardise: site'.",
+                SiteMetrics.HoldoutLoss => "Remove earlyStopping and split.validationShare; of several models, name the primary one.",
+                _ => $"Ask the hospital to add {metric} to the metrics of its policy.",
+            });
+        if (protocol.Reporting.MinimumCell is var cell && cell < policy.MinCellSize)
+            yield return new(CheckMin("smallestCell", "the study may report on groups of", cell, policy.MinCellSize, "patients"),
+                $"Set reporting.minimumCell={policy.MinCellSize}");
+        if (protocol.IsEvaluation)
+            yield break;
+
+        var ofModels = protocol.EachModel().SelectMany(m => OfModel(policy, m, protocol.PathOf(m.Strategies[0].Name)));
+        foreach (var objection in OfVolume(policy, protocol).Concat(ofModels))
+            yield return objection;
+        if (protocol.Seeds.Length > policy.MaxSeeds)
+            yield return new(CheckMax("updates.maxSeeds", "the study has", protocol.Seeds.Length, policy.MaxSeeds.Value, "seeds"),
+                FewerSeeds(protocol, policy.MaxSeeds.Value));
+        foreach (var objection in PrivacyLimits.Of(policy, protocol))
+            yield return objection;
+    }
+
+    /// <summary>Gets the objections that follow from a hospital's patients.</summary>
+    /// <param name="patients">The fewest patients that it trains on; 0 if it only tests.</param>
+    /// <param name="rebuilt">The patients that its trial attack reconstructed; null if there was no attack.</param>
+    public static IEnumerable<Objection> OfHospital(SitePolicy policy, StudyProtocol protocol, SiteId site, long patients,
+        int? rebuilt)
+    {
+        var testOnly = protocol.MainSites.Length > 1 ? $"Let the hospital only test: set sites.{site}.role=external"
+            : "Add patients, or a larger hospital.";
+        if (rebuilt > policy.MaxRebuiltPatients)
+        {
+            var gradients = protocol.Plan.ExactGradients;
+            yield return new(
+                CheckMax("updates.maxRebuilt", "an attacker can reconstruct the rows of", rebuilt.Value, policy.MaxRebuiltPatients.Value,
+                    "patients"),
+                patients > 0 && protocol.Plan.ExposesRows(patients) && rebuilt >= patients
+                    ? $"The regressions send {gradients} gradients, one a round; a hospital needs more training patients. "
+                        + (FewerRounds(protocol, gradients - patients + 1) ?? testOnly)
+                : gradients > 0 && protocol.Inputs is { Clinical.IsEmpty: false, SmallestGroup: null or < InputSpec.UsualSmallestGroup }
+                    ? $"Hide rare codes: set inputs.smallestGroup={InputSpec.UsualSmallestGroup}"
+                : testOnly);
+        }
+
+        if (patients > 0 && CheckPatients(policy, protocol, patients) is { } tooFew)
+            yield return new(tooFew, patients < policy.MinPatients ? testOnly : "Raise the batch, or the steps of a round.");
+    }
+
+    /// <summary>Gets the reason why a hospital has too few training patients for any of a study's models; null if it has enough.</summary>
+    public static string? CheckPatients(SitePolicy policy, StudyProtocol protocol, long patients) =>
+        CheckSeen(policy, protocol.Plan.Methods.Min(m => PatientsOf(m.Model, m.Model.Training.RoundSteps, patients)));
+
+    /// <summary>Gets the reason why an update of so many steps rests on too few patients; null if it does not.</summary>
+    public static string? CheckUpdate(SitePolicy policy, StudyProtocol protocol, long steps, long patients) =>
+        CheckSeen(policy, PatientsOf(protocol, steps, patients));
+
+    public static string CheckMin(string field, string what, long found, long min, string unit) =>
+        $"{field}: {what} {found:N0} {unit}; the minimum is {min:N0}";
+
+    public static string CheckMax(string field, string what, long found, long max, string unit) =>
+        $"{field}: {what} {found:N0} {unit}; the maximum is {max:N0}";
+
+    private static string? CheckSeen(SitePolicy policy, long seen) => seen < policy.MinPatients
+        ? CheckMin("updates.minimumPatients", "an update is based on", seen, policy.MinPatients, "patients") : null;
+
+    /// <summary>
+    /// Gets the minimum number of different patients behind an update of so many steps; 0 steps means all patients. If each step undoes a
+    /// large part of the earlier ones, only the last step counts.
+    /// </summary>
+    private static long PatientsOf(StudyProtocol protocol, long steps, long patients) =>
+        protocol.Plan.Methods.All(m => m.UsesAllPatients) ? patients
+        : protocol.Plan.Methods.Any(m => ForgottenShare(m) > MaxForgottenShare)
+            ? BatchSchedule.GetMinRows(patients, protocol.Training.Batch, protocol.Training.Accumulate)
+        : steps == 0 ? patients
+        : BatchSchedule.GetMinRows(patients, protocol.Training.Batch, steps * protocol.Training.Accumulate);
+
+    /// <summary>Gets the share of earlier steps that a step undoes, through weight decay and through FedProx.</summary>
+    private static double ForgottenShare(TrainingMethod method) =>
+        method.Optimiser.LearningRate * (method.Optimiser.WeightDecay + method.ProximalWeight);
+
+    private static IEnumerable<Objection> OfVolume(SitePolicy policy, StudyProtocol protocol)
+    {
+        var (parameters, update, _, all, _) = StudyTraffic.Of(protocol);
+        if (parameters > policy.MaxParameters)
+            yield return new(CheckMax("updates.maximumParameters", protocol.Models is null ? "the shared model has" : "the models have",
+                parameters, policy.MaxParameters, "numbers"), Smaller);
+        if (update > policy.MaxUpdateBytes)
+            yield return new(CheckMax("updates.roundBytes", "an update has up to", update, policy.MaxUpdateBytes, "bytes"), Smaller);
+        if (all > policy.MaxStudyBytes)
+            yield return new(CheckMax("updates.studyBytes", "all updates of the study have up to", all, policy.MaxStudyBytes, "bytes"),
+                "Train fewer rounds, or a smaller head.");
+    }
+
+    private static IEnumerable<Objection> OfModel(SitePolicy policy, StudyProtocol model, string path)
+    {
+        var training = model.Training;
+        var batch = (long)training.Batch * training.Accumulate;
+        var perStep = training.RoundSteps > 0 ? ((policy.MinPatients - 1) / training.RoundSteps) + 1 : 0;
+        var largerBatch = $"Set {path}training.batch={Math.Max(perStep, policy.MinBatchSize ?? 0)}";
+        if (training.RoundSteps > 0 && (Int128)batch * training.RoundSteps is var seen && seen < policy.MinPatients)
+            yield return new(
+                CheckMin("updates.minimumPatients", "an update can be based on at most", (long)seen, policy.MinPatients, "patients"),
+                largerBatch);
+        if (batch < policy.MinBatchSize)
+            yield return new(CheckMin("updates.minBatch", "a training step uses", batch, policy.MinBatchSize.Value, "patients"),
+                largerBatch);
+        if (training.ClassWeights is { IsDefaultOrEmpty: false } weights && weights.Max() > MaxWeightRatio * weights.Min())
+            yield return new($"updates.minimumPatients: one class has more than {MaxWeightRatio} times the weight of another, so an update "
+                + "depends on its few patients", $"Remove {path}training.classWeights.");
+
+        var shape = UpdateLayout.ShapeOf(model);
+        if (PatientLayer.Of(shape).Where(l => l.IsHidden && !l.SeesTiles).Max(l => (int?)l.Units) is not { } width)
+            yield break;
+        var withoutLayer = shape.Input.Stage == Stage.Matrix ? $"Set {(path.Length == 0 ? "inputs." : path)}fusion=late"
+            : $"Use a regression: set '{path}model={{head: linear}}'";
+        if (width > policy.MaxWidth)
+            yield return new(
+                CheckMax("updates.maxWidth", "a hidden layer with clinical values as input has", width, policy.MaxWidth.Value, "units"),
+                withoutLayer);
+        if (model.Model.Blocks.OfType<DropoutBlock>().Max(b => (double?)b.Rate) is { } dropout && dropout > policy.MaxDropout)
+            yield return new($"updates.maxDropout: the model drops {dropout:0.##} of its units; the maximum is {policy.MaxDropout:0.##}",
+                withoutLayer);
+    }
+
+    private static string FewerSeeds(StudyProtocol protocol, int max) =>
+        protocol.Split is not FoldSplit { Seed: null, Folds: var folds } ? $"List at most {max} seeds."
+        : max / (protocol.Seeds.Length / folds) is >= 2 and var fewer ? $"Each fold counts as a seed: set split.folds={fewer}"
+        : $"Each fold counts as a seed: seeds times split.folds may be at most {max}.";
+
+    /// <summary>Gets the settings with which the regressions send some gradients fewer; null if too few would be left for a fit.</summary>
+    private static string? FewerRounds(StudyProtocol protocol, long excess)
+    {
+        var regressions = protocol.Plan.Regressions.Select(m => m.Spec).ToList();
+        var each = (regressions.Sum(s => RunLength.Visits(protocol, s)) - excess) / regressions.Count;
+        return each < LbfgsSpec.MinUsefulRounds ? null
+            : "Set " + string.Join(' ', regressions.Select(s => $"{protocol.RoundsPathOf(s)}={each}").Distinct());
+    }
+}
+
+/// <param name="Reason">The limit that is exceeded; starts with the policy's key.</param>
+/// <param name="Remedy">What the researcher can change.</param>
+internal sealed record Objection(string Reason, string Remedy);

@@ -1,0 +1,48 @@
+namespace Lamella.Protocols;
+
+/// <summary>The policy with which every site starts, and to which drafts are fitted.</summary>
+internal static class StartingPolicy
+{
+    /// <summary>Gets it for any coordinator.</summary>
+    public static SitePolicy Value { get; } = PolicyReader.ParseOrThrow(CreateText("*"), "the starting policy");
+
+    public static string CreateText(string coordinator) => $$"""
+        # What this hospital allows, for all studies. Everything else is forbidden. Changes take effect at once.
+        # Keys: docs/policy.md. Check this file: ./lamella site policy FOLDER
+
+        coordinators: ["{{coordinator}}"]
+        studies: ["*"]              # short names or hashes; * matches any text
+        purposes: ["*"]             # purposes of studies, as proposed
+
+        approval:
+          names: ["*"]              # who may approve, e.g. ["Dr Ada Lovelace"]
+          accounts: ["*"]           # accounts on this machine that may approve
+          persons: 1                # 2: two people must approve, each with their own account
+
+        metrics: [training-loss, holdout-loss, column-sums, test-metrics]   # metrics about patients that may leave, besides weights
+        smallestCell: 5             # minimum number of patients of each class behind a reported number
+        tellCounts: false           # true: the coordinator gets the number of patients from 'site check'
+
+        updates:                    # limits what one update can reveal
+          minimumPatients: 10       # minimum number of different training patients behind an update
+          minBatch: 16              # minimum number of patients in a training step
+          maxWidth: 0               # units of a hidden layer with clinical values as input; a unit can reveal one patient's row
+          maxDropout: 0.25          # maximum dropout of a model with such a layer
+          maxRebuilt: 0             # patients whose row a simulated attack may reconstruct; it runs before each approval
+          # maxOutcomesRead: 80     # percent of patients whose outcome that attack may read; regressions on slides rarely stay below it
+          maxSeeds: 20              # maximum number of seeds; each trains on other patients
+          maximumParameters: 10000000
+          roundBytes: 100000000
+          studyBytes: 10000000000
+          minimumSites: 1           # 3: only masked studies, with sums over at least three hospitals; 1: also studies without masks
+
+        privacy:                    # differential privacy; add 'epsilon: 5' to demand it of every study
+          budget: 10                # the epsilon that all such studies together may spend of one patient
+
+        confinement: required       # optional: work also starts without a sandbox
+
+        # hours: {from: "18:00", until: "06:00"}   # local time in which work may start
+        # retention: 90                              # days after a study's end until its data here are deleted
+        # machine: {cores: 2, bandwidth: 2000000}  # maximum processors, and bytes per second for files
+        """ + "\n";
+}
