@@ -10,7 +10,7 @@ public static class MapReader
         var faults = new FaultList();
         if (DocumentReader.Read(text, source, faults) is not { } root)
             return new MapReading(null, faults.Sorted());
-        MapShape.Root.Check(root, "", faults);
+        MapSchema.Root.Check(root, "", faults);
         Check(root, faults);
         return faults.Count > 0 ? new MapReading(null, faults.Sorted()) : new MapReading(Build(root), []);
     }
@@ -37,7 +37,7 @@ public static class MapReader
 
     private static SiteMap Build(DocumentNode root)
     {
-        var map = MapShape.Root.Json(root);
+        var map = MapSchema.Root.Json(root);
         foreach (var table in map["tables"]!.AsArray().Where(t => (string?)t!["separator"] == "tab"))
             table!["separator"] = "\t";
         if (map["declaredContract"] is { } contract)

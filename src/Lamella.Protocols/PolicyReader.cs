@@ -10,7 +10,7 @@ public static class PolicyReader
         var faults = new FaultList();
         if (DocumentReader.Read(text, path, faults) is { } root)
         {
-            PolicyShape.Root.Check(root, "", faults);
+            PolicySchema.Root.Check(root, "", faults);
             if (faults.Count == 0)
                 return Build(root);
         }
@@ -61,7 +61,7 @@ public static class PolicyReader
             WorkFrom = TimeOf(root["hours"]?["from"]),
             WorkUntil = TimeOf(root["hours"]?["until"]),
             RetentionDays = (int?)root["retention"]?.Integer,
-            AllowsUnconfinedWork = root["confinement"]?.Text == PolicyShape.Optional,
+            AllowsUnconfinedWork = root["confinement"]?.Text == PolicySchema.Optional,
             MaxCores = (int?)machine?["cores"]?.Integer,
             MaxBytesPerSecond = machine?["bandwidth"]?.Integer,
         };

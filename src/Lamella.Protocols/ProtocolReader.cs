@@ -20,7 +20,7 @@ public static class ProtocolReader
         if (DocumentReader.Read(text, source, faults) is not { } root)
             return new ProtocolReading(null, faults.Sorted());
         Overrides.Apply(root, (overrides ?? []).SelectMany(setting => SeveralModelsReader.ForEachModel(root, setting)), NameOf, faults);
-        StudyShape.Root.Check(root, "", faults);
+        StudySchema.Root.Check(root, "", faults);
         var protocol = root["models"] is null ? ReadOneModel(root, faults) : SeveralModelsReader.Read(root, faults);
         if (protocol is not null && root["tune"] is { } tune)
             protocol = TuneChecks.AddSettings(protocol, tune, setting => Read(text, [.. overrides ?? [], .. setting]), faults);

@@ -19,7 +19,7 @@ public static class ProtocolSchema
             ["$schema"] = "http://json-schema.org/draft-07/schema#",
             ["title"] = "Lamella study protocol",
         };
-        foreach (var (key, value) in StudyShape.Root.Schema())
+        foreach (var (key, value) in StudySchema.Root.Schema())
             schema[key] = value?.DeepClone();
         return schema.ToJsonString(Format) + "\n";
     }

@@ -62,7 +62,7 @@ internal static class StudyRoutes
         });
     }
 
-    private static async Task<SiteStudy> FindAsync(Act act) => (await act.Client.GetDeskAsync(act["study"], CancellationToken.None)).Study;
+    private static async Task<SiteStudy> FindAsync(Act act) => (await act.Client.GetStudyAsync(act["study"], CancellationToken.None)).Study;
 
     private static async Task<Done> MapAsync(Act act)
     {
@@ -76,8 +76,8 @@ internal static class StudyRoutes
 
     private static async Task<Done> ApproveAsync(Act act)
     {
-        var desk = await act.Client.GetDeskAsync(act["study"], CancellationToken.None);
-        var study = desk.Study;
+        var details = await act.Client.GetStudyAsync(act["study"], CancellationToken.None);
+        var study = details.Study;
         var answer = new StudyAnswer
         {
             Study = study.Study,
@@ -95,7 +95,7 @@ internal static class StudyRoutes
             return new Done(AddressOf(study.Study), await act.Client.AnswerAsync(answer, CancellationToken.None)
                 ? $"Approved and signed: this hospital takes part in {study.Name}."
                 : $"Your approval of {study.Name} is saved. The policy requires a second data steward to approve the same."
-                    + (desk.FirstApproval is { } other && other.By != act.By
+                    + (details.FirstApproval is { } other && other.By != act.By
                         ? $" It replaces that of {other.By}, whose dossier, last day or results were different." : ""));
         }
         catch (LamellaException fault) when (fault.Code == ErrorCodes.ReviewOutdated)

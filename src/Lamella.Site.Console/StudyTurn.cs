@@ -9,8 +9,8 @@ internal sealed record StudyTurn(string Words, string Tone, bool NeedsDecision =
         study is { Purged: null, Status: StudyStatus.Proposed or StudyStatus.Approved or StudyStatus.Running };
 
     /// <summary>Gets whether a study asks for counts of tissue that the hospital's approval does not let leave.</summary>
-    public static bool WithholdsTissue(DeskStudy desk) =>
-        desk.Study.Metrics.Contains(SiteMetrics.TileCounts) && desk.Signed?.Metrics.Contains(SiteMetrics.TileCounts) is false;
+    public static bool WithholdsTissue(StudyDetails details) =>
+        details.Study.Metrics.Contains(SiteMetrics.TileCounts) && details.Signed?.Metrics.Contains(SiteMetrics.TileCounts) is false;
 
     public static StudyTurn Of(SiteStudy study) => study switch
     {

@@ -18,7 +18,7 @@ internal static class LargeCaseBook
     {
         WritePyramid(folder, Path.Combine(folder, "slides", "large"));
         var random = new RandomStream(1, "pages", Purposes.Synthetic, 0);
-        var proof = new ModelProof("", new MeanInterval(1, 0.5, 1.5), null,
+        var proof = new FaithfulnessTest("", new MeanInterval(1, 0.5, 1.5), null,
             new ProofCurves(new ProofCurve([0.1, 0.5], [1, 2], [0.1, 0.2]), null), null);
         var book = new CaseBookFolder(folder, new SlideFiles(new Dictionary<string, SlideRecord>()));
         for (var i = 0; i < tiles.Length; i++)

@@ -57,7 +57,7 @@ internal static class StudyFindingsWriter
     private static string DescribeNoise(StudyProtocol protocol) =>
         protocol.Plan.Guarantee is { } privacy ? $"; differential privacy with epsilon {privacy.Epsilon:0.##}"
         : protocol.Plan.PerturbsGradients
-            ? "; regressions are blurred, which is no guarantee" : "";
+            ? "; regressions are perturbed, which is no guarantee" : "";
 
     private static void DescribeModels(StudyProtocol protocol, TextWriter output)
     {

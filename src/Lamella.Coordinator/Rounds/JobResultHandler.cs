@@ -12,21 +12,21 @@ internal static class JobResultHandler
             case (PrepareRun, ModelCreated made) when run.Phase == RunPhase.Queued && rules.CanOpen(ledger.State, run, now):
                 ledger.Append(new RunOpened(run.Run, made.Model, made.ServerState));
                 break;
-            case (JudgeUpdate judge, _) when run.CurrentRound is { } round && round.Round == judge.Round
+            case (JudgeUpdate check, _) when run.CurrentRound is { } round && round.Round == check.Round
                 && ledger.State.StateMachine.CanTake(run.Phase, RunStep.AcceptUpdate)
-                && round.Sites.GetValueOrDefault(judge.Site) is { Stage: SiteStage.Submitted } site && site.Update!.Update == judge.Update:
+                && round.Sites.GetValueOrDefault(check.Site) is { Stage: SiteStage.Submitted } site && site.Update!.Update == check.Update:
                 // Check the site's statement again: its approval may have expired during the job.
                 if (rules.FaultOf(ledger.State.StudyOf(run.Run), run, round, site.Update, now) is { } fault)
                     result = new UpdateInvalid(ErrorCodes.UpdateRefused, fault);
                 ledger.Append(result switch
                 {
-                    UpdateValid holds => new UpdateAccepted(run.Run, judge.Round, judge.Site, judge.Update, holds.Norm),
-                    UpdateInvalid fails => new UpdateRejected(run.Run, judge.Round, judge.Site, judge.Update, fails.Code, fails.Reason),
+                    UpdateValid holds => new UpdateAccepted(run.Run, check.Round, check.Site, check.Update, holds.Norm),
+                    UpdateInvalid fails => new UpdateRejected(run.Run, check.Round, check.Site, check.Update, fails.Code, fails.Reason),
                     _ => throw new InvalidOperationException($"A judged update cannot give {result}."),
                 });
                 break;
-            case (JudgeUpdate judge, _) when run.LateUpdatesToJudge.FirstOrDefault(
-                u => u.Site == judge.Site && u.Round == judge.Round && u.Update == judge.Update) is { } late:
+            case (JudgeUpdate check, _) when run.LateUpdatesToJudge.FirstOrDefault(
+                u => u.Site == check.Site && u.Round == check.Round && u.Update == check.Update) is { } late:
                 var aside = rules.GetDiscardReason(ledger.State, run, late, now)
                     ?? (result is UpdateInvalid bad ? $"{bad.Code}: {bad.Reason}" : null);
                 ledger.Append(new UpdateLate(

@@ -17,7 +17,7 @@ public sealed class RoundJobExecutor(IBlobStore blobs)
             return job switch
             {
                 PrepareRun => sum.Prepare(),
-                JudgeUpdate judge => Validate(judge, run, sum),
+                JudgeUpdate check => Validate(check, run, sum),
                 AggregateRound => sum.Aggregate(run),
                 _ => throw new ArgumentException($"Unknown job: {job.GetType().Name}.", nameof(job)),
             };

@@ -64,7 +64,7 @@ public sealed class RoundRunner(CoordinatorLedger ledger, IRoundRules rules, IBl
             ExcludeUnapprovedSites(Run(), now);
 
         // R5 receive and validate updates
-        JudgeUpdates(plan, Run(), now);
+        ValidateUpdates(plan, Run(), now);
 
         // R6 close on quorum
         attempts.KeepCurrent(id, now);
@@ -84,7 +84,7 @@ public sealed class RoundRunner(CoordinatorLedger ledger, IRoundRules rules, IBl
     public void ResolveLateUpdates(RunId id, long now)
     {
         var run = ledger.State.RunOf(id);
-        JudgeLate(jobs.PlanOf(ledger.State.StudyOf(id).Protocol, id), run, now);
+        ValidateLate(jobs.PlanOf(ledger.State.StudyOf(id).Protocol, id), run, now);
     }
 
     private bool EndIfDue(RunPlan plan, RunState run, long now)
@@ -112,7 +112,7 @@ public sealed class RoundRunner(CoordinatorLedger ledger, IRoundRules rules, IBl
         }
     }
 
-    private void JudgeUpdates(RunPlan plan, RunState run, long now)
+    private void ValidateUpdates(RunPlan plan, RunState run, long now)
     {
         if (run.Phase is RunPhase.Collecting or RunPhase.Waiting)
         {
@@ -127,10 +127,10 @@ public sealed class RoundRunner(CoordinatorLedger ledger, IRoundRules rules, IBl
             }
         }
 
-        JudgeLate(plan, run, now);
+        ValidateLate(plan, run, now);
     }
 
-    private void JudgeLate(RunPlan plan, RunState run, long now)
+    private void ValidateLate(RunPlan plan, RunState run, long now)
     {
         foreach (var late in run.LateUpdatesToJudge)
         {

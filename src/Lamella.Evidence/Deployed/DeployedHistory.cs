@@ -75,9 +75,9 @@ internal sealed class DeployedHistory
                 times[x.Run] = (times.GetValueOrDefault(x.Run).Opened, entry.Time);
                 break;
             case RoundRecorded x:
-                if (!rounds.TryGetValue(x.Run, out var told))
-                    rounds[x.Run] = told = [];
-                State.RunOf(x.Run).LastOutcome!.AddTo(told);
+                if (!rounds.TryGetValue(x.Run, out var signed))
+                    rounds[x.Run] = signed = [];
+                State.RunOf(x.Run).LastOutcome!.AddTo(signed);
                 break;
         }
     }

@@ -113,10 +113,10 @@ internal sealed class DeployedResults
     {
         foreach (var metric in metrics)
         {
-            var told = Counted.Select(scoreOf).Where(s => Value(s, metric) is not null).ToList();
-            if (told.Count > 0)
-                yield return new MetricResult(ScopeNames.MeanOfSites, metric, told.Average(s => Value(s, metric)), null, null,
-                    (int)told.Sum(s => s!.Patients), Sites: told.Count);
+            var signed = Counted.Select(scoreOf).Where(s => Value(s, metric) is not null).ToList();
+            if (signed.Count > 0)
+                yield return new MetricResult(ScopeNames.MeanOfSites, metric, signed.Average(s => Value(s, metric)), null, null,
+                    (int)signed.Sum(s => s!.Patients), Sites: signed.Count);
         }
     }
 
@@ -134,21 +134,21 @@ internal sealed class DeployedResults
 
         foreach (var site in Sites)
         {
-            var told = seedsOf(site).OfType<ModelScored>().ToList();
-            if (told.Count > 0)
-                yield return Summary(arm == ArmNames.OwnModels ? ArmNames.Local(site) : arm, strategy, site, told);
+            var signed = seedsOf(site).OfType<ModelScored>().ToList();
+            if (signed.Count > 0)
+                yield return Summary(arm == ArmNames.OwnModels ? ArmNames.Local(site) : arm, strategy, site, signed);
         }
     }
 
-    private ArmSummary Summary(string arm, string? strategy, SiteId site, List<ModelScored> told)
+    private ArmSummary Summary(string arm, string? strategy, SiteId site, List<ModelScored> signed)
     {
-        var (scope, patients) = (ScopeNames.Site(site), Patients(told));
-        if (told.FirstOrDefault(s => s.Withheld.Length > 0) is { } withheld)
+        var (scope, patients) = (ScopeNames.Site(site), Patients(signed));
+        if (signed.FirstOrDefault(s => s.Withheld.Length > 0) is { } withheld)
             return new ArmSummary(arm, strategy, scope, null, null, null, null, 0, patients, withheld.Withheld);
-        var spread = Spread.Of(told.Select(s => Value(s)));
+        var spread = Spread.Of(signed.Select(s => Value(s)));
 
         // A mean over seeds has no interval: that would need the patients.
-        var only = told.Count == 1 ? told[0].Metrics[0] : null;
+        var only = signed.Count == 1 ? signed[0].Metrics[0] : null;
         return new ArmSummary(arm, strategy, scope, spread.Mean, spread.Deviation, only?.Low, only?.High, spread.Count, patients);
     }
 

@@ -130,9 +130,9 @@ public static class DeployedStudy
         var arms = ArmNames.ScoredBySites(history.Study.Protocol, history.Study.TrainingSites.Contains(site));
         var own = arms.Contains(ArmNames.OwnModels) ? ended.Select(r => r.Seed).Distinct().ToList() : [];
         var asked = (from run in ended from arm in arms where arm != ArmNames.OwnModels select run.FindScore(site, arm)).ToList();
-        List<ModelScored> told = [.. asked.Concat(own.Select(seed => history.Own(site, seed))).OfType<ModelScored>()];
-        return new SiteScoringStatus(site, told.Count, asked.Count + own.Count,
-            told.Select(t => t.Withheld).FirstOrDefault(w => w.Length > 0) ?? "", counts);
+        List<ModelScored> signed = [.. asked.Concat(own.Select(seed => history.Own(site, seed))).OfType<ModelScored>()];
+        return new SiteScoringStatus(site, signed.Count, asked.Count + own.Count,
+            signed.Select(t => t.Withheld).FirstOrDefault(w => w.Length > 0) ?? "", counts);
     }
 
     private static string Date(long time) => DateTimeOffset.FromUnixTimeMilliseconds(time).ToString("d MMMM yyyy");

@@ -24,7 +24,7 @@ public static class AuditTexts
 
     /// <summary>Describes what the attack on rows was given, and its limit.</summary>
     public static string DescribeAttacked(StudyProtocol protocol) => (!protocol.Plan.Sum.IsMasked ? ""
-        : $"It had the updates before masking{(protocol.Plan.PerturbsGradients ? " (for regressions, blurred at random)" : "")}; "
+        : $"It had the updates before masking{(protocol.Plan.PerturbsGradients ? " (for regressions, perturbed)" : "")}; "
             + "others get only sums over hospitals. ") + "A better attack may find more.";
 
     /// <summary>Describes who can be recognised as a training patient, one or two sentences a line; empty if nothing is trained.</summary>

@@ -42,7 +42,7 @@ internal static class DataTexts
         new("researchers", "names of those who propose or cancel the study. Every site keeps them in its copy of the ledger."),
     ];
 
-    private static string Masked(StudyProtocol protocol) => protocol.Plan.Sum.IsMasked ? ", masked but without blur or noise" : "";
+    private static string Masked(StudyProtocol protocol) => protocol.Plan.Sum.IsMasked ? ", masked but without noise" : "";
 
     private static string DescribeSums(StudyProtocol protocol, BagInput bags) => bags.Standardise != Standardisation.Reusable
         ? $"Of their features, {SumsLeave}{Masked(protocol)}"

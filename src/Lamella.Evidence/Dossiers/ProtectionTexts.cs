@@ -70,7 +70,7 @@ internal static class ProtectionTexts
                 + "only one hospital has.");
         if (!protocol.Plan.RepeatsSteps)
             yield break;
-        yield return new("Blur", protocol.Plan.PerturbsGradients ? On : Off, protocol.Plan.PerturbsGradients
+        yield return new("Perturbation", protocol.Plan.PerturbsGradients ? On : Off, protocol.Plan.PerturbsGradients
             ? "In regressions each patient has a secret weight, and each sum of gradients a little noise. This hinders the known ways to "
                 + "compute rows from sums. It is no guarantee."
             : "Regressions send exact sums of gradients, from which the rows of small groups can be computed.");

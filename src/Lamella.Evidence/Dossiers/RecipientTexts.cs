@@ -32,14 +32,14 @@ internal static class RecipientTexts
                 [new("Whoever gets the model", "Its weights and the study's report. The coordinator can pass both on."
                     + (!protocol.NeedsSums ? "" : " The sums that scale inputs stay with the members; the model has them only with noise.")
                     + (protocol.Plan.CountsCodes ? " The report describes all hospitals' patients together, from "
-                        + "blurred sums: shares of codes and of missing values, means and standard deviations." : ""))],
+                        + "perturbed sums: shares of codes and of missing values, means and standard deviations." : ""))],
         ];
     }
 
     private static string DescribeNoise(StudyProtocol protocol) =>
         protocol.Plan.Guarantee is not null ? "Noise hides single training patients (differential privacy)."
         : protocol.Plan.PerturbsGradients
-            ? "The sums of regressions are blurred, which makes it harder to compute single patients but is no guarantee."
+            ? "The sums of regressions are perturbed, which makes it harder to compute single patients but is no guarantee."
         : "No noise is added to hide single patients.";
 
     private static string DescribePartners(StudyProtocol protocol) => protocol.MainSites.Length switch

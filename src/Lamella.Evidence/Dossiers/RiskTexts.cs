@@ -76,9 +76,9 @@ internal static class RiskTexts
         new("Hospitals that cooperate see more", "They can subtract their own parts from a sum. This hospital's part stays mixed with "
             + "those of the rest; if all others cooperate, they read it."),
         new("Sums with and without a hospital reveal its totals", "This is possible when a hospital drops out, which the coordinator can "
-            + "feign, or across studies. The totals are approximate under blur or noise; sums that scale inputs are exact. One approval "
+            + "feign, or across studies. The totals are approximate where there is noise; sums that scale inputs are exact. One approval "
             + $"covers {protocol.Plan.Sum.Attempts} attempts, of which one may have fewer hospitals."),
-        new("Test results are not masked", "Each hospital's results leave under its name, without blur or noise. Results from before and "
+        new("Test results are not masked", "Each hospital's results leave under its name, without noise. Results from before and "
             + "after a withdrawal of consent can reveal that patient's outcome."),
         new("A hospital can spoil the model unnoticed", "Masks also hide a manipulated update."),
     ];

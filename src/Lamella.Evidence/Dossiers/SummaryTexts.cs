@@ -67,7 +67,7 @@ internal static class SummaryTexts
             : $"{List(history.StudiesWithoutNoise)}. No guarantee covers what they reveal.");
         if (protocol.Plan.Protection == Protection.Perturbation)
             yield return new("Earlier attempts", (history.EarlierAttempts == 0 ? "None" : $"Up to {history.EarlierAttempts}")
-                + " in masked studies on an outcome of this name. Each repetition on the same patients weakens the blur.");
+                + " in masked studies on an outcome of this name. Each repetition on the same patients weakens the perturbation.");
     }
 
     private static string List(IReadOnlyList<string> names) =>

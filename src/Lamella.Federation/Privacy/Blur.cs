@@ -2,7 +2,7 @@ namespace Lamella.Federation;
 
 /// <summary>
 /// Draws a hospital's secret weights and noise for one attempt. They also depend on who its patients are, so that two sums never differ by
-/// one patient alone. Weights and jitter are measured heuristics; only the noise of differential privacy gives a guarantee.
+/// one patient alone. Weights and this noise are measured heuristics; only the noise of differential privacy gives a guarantee.
 /// </summary>
 public sealed class Blur
 {

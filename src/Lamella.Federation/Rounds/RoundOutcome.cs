@@ -23,7 +23,7 @@ public sealed record RoundOutcome(
     int Round, RoundResult Result, string BaseModelSha256, string ModelSha256, ImmutableArray<Participation> Sites, double? Loss,
     double? HoldoutLoss)
 {
-    /// <summary>Gets whether all fits of a blurred regression had ended; null for other models.</summary>
+    /// <summary>Gets whether all fits of a perturbed regression had ended; null for other models.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? IsConverged { get; init; }
 

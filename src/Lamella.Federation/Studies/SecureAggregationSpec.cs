@@ -6,7 +6,7 @@ public sealed record SecureAggregationSpec
     /// <summary>With fewer hospitals, each can subtract its own update from the sum and read the other's.</summary>
     public const int UsualMinSites = 3;
 
-    /// <summary>Gets whether regressions use secret weights and jitter, and rare codes are counted over all hospitals.</summary>
+    /// <summary>Gets whether regressions use secret weights and noise, and rare codes are counted over all hospitals.</summary>
     public bool Blur { get; init; } = true;
 
     /// <summary>Gets how long an absent hospital is waited for before an attempt begins without it.</summary>

@@ -1,11 +1,11 @@
 namespace Lamella.Federation;
 
 /// <summary>
-/// Lists what masks, blur, cross-validation and noise need of a protocol. Readers of files and of the ledger both apply it.
+/// Lists what masks, perturbation, cross-validation and noise need of a protocol. Readers of files and of the ledger both apply it.
 /// </summary>
 public static class MaskRequirements
 {
-    /// <summary>Maximum number of fits in one vector: each further one averages jitter away.</summary>
+    /// <summary>Maximum number of fits in one vector: each further one averages the noise away.</summary>
     public const int MaxFits = 51;
 
     internal const double MaxDeadlineHours = 1e5;
@@ -34,15 +34,15 @@ public static class MaskRequirements
         (p.Start is not null && !p.IsEvaluation && (p.Privacy is not null || p.Plan.HasRegression),
             new("start", "Masked regressions and models with noise begin at fixed weights.", $"without start; {WithoutMasks}")),
         (p.Plan.PerturbsGradients && p.Task is SurvivalTask { Loss: not CoxLoss.Breslow },
-            new("task.loss", "Secret weights need Breslow's loss.", "breslow; or secureAggregation: {blur: off}")),
+            new("task.loss", "Secret weights need Breslow's loss.", "breslow; or secureAggregation: {perturbation: off}")),
         (p.Plan.PerturbsGradients && p.Inputs.Standardise == Standardisation.None && HasNumbers(p),
-            new("inputs.standardise", "Jitter is measured in each number's spread.", "declared, site or federated")),
+            new("inputs.standardise", "The noise is measured in each number's spread.", "declared, site or federated")),
     ];
 
     private static (bool Applies, MaskConflict Conflict)[] OfFolds(StudyProtocol p) => p.Split is not CrossValidation folds ? [] :
     [
         (p.SecureAggregation is not { Blur: true }, new("split", "The exact gradients of all folds together reveal patients.",
-            "cross-validation with secureAggregation and its blur; or split: {kind: seeded, testShare: 0.3}")),
+            "cross-validation with secureAggregation and its perturbation; or split: {kind: seeded, testShare: 0.3}")),
         (p.Plan.HasNetwork || folds.ValidationShare is not null || p.Training.EarlyStopping is not null,
             new("split", "Only regressions are cross-validated in one run.", "lbfgs alone; or split: {kind: seeded, testShare: 0.3}")),
         (p.Tune is not null || p.Inputs.IsHarmonised, new("split", "Settings and scales would be chosen on tested patients.",
@@ -50,7 +50,7 @@ public static class MaskRequirements
         (p.Baselines.LeftOut is true && p.MainSites.Length < SecureAggregationSpec.UsualMinSites,
             new("baselines.leftOut", "Without one of two hospitals there is no masked sum.", "three training sites or more")),
         (folds.Folds < 2 || (long)folds.Folds * p.Seeds.Length >= MaxFits,
-            new("split", "Each further fit averages jitter away.", $"seeds times folds of at most {MaxFits - 1}")),
+            new("split", "Each further fit averages the noise away.", $"seeds times folds of at most {MaxFits - 1}")),
     ];
 
     private static (bool Applies, MaskConflict Conflict)[] OfNoise(StudyProtocol p, int models) => p.Privacy is not { } privacy ? [] :

@@ -8,14 +8,14 @@ public static class RunLength
     /// </summary>
     public static int Rounds(StudyProtocol protocol, StrategySpec spec) =>
         FederatedStrategies.Create(spec).RoundsOnRecord(Visits(protocol, spec), protocol.Sites.Count(s => s.Role == SiteRole.Train))
-        + JudgingRounds(protocol, spec);
+        + ValidationRounds(protocol, spec);
 
     /// <summary>Gets the number of rounds that the protocol gives a strategy.</summary>
     public static int Visits(StudyProtocol protocol, StrategySpec spec) => spec.Rounds ?? protocol.ForModel(spec.Name).Training.Rounds;
 
     /// <summary>Gets the maximum number of training rounds that include a site; where sites train in turn, only its own.</summary>
     public static long RoundsOfSite(StudyProtocol protocol, StrategySpec spec) =>
-        (long)Visits(protocol, spec) + JudgingRounds(protocol, spec);
+        (long)Visits(protocol, spec) + ValidationRounds(protocol, spec);
 
     /// <summary>Gets the number of exact gradients that all regressions of a study send over one training set.</summary>
     public static long GradientsOfSite(StudyProtocol protocol) => protocol.Plan.ExactGradients;
@@ -36,6 +36,6 @@ public static class RunLength
     /// <summary>Gets the work of a model's round.</summary>
     public static RoundKind KindOf(StudyProtocol model, int round) => model.Plan.Methods[0].KindOf(round);
 
-    private static int JudgingRounds(StudyProtocol protocol, StrategySpec spec) =>
+    private static int ValidationRounds(StudyProtocol protocol, StrategySpec spec) =>
         protocol.ForModel(spec.Name).Training.EarlyStopping is null ? 0 : 1;
 }

@@ -41,7 +41,7 @@ public sealed class Extractor : IDisposable
     public static ExtractionSummary Run(ExtractionJob job, SlideStore store, CancellationToken cancellationToken = default)
     {
         var folder = SlideSearch.List(job.SlideFolder, store.Folder, job.Retry, cancellationToken);
-        NamesakeFinder.RequireClearOverrides(job, folder.Slides);
+        DuplicateNameCheck.RequireClearOverrides(job, folder.Slides);
         var unusedRegions = RegionFiles.FindUnused(job, folder.Slides);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var committer = new BagCommitter(job, store);

@@ -15,7 +15,7 @@ public static class SharedExtraction
     public static void Plan(ExtractionJob job, SlideStore store, string queue, CancellationToken cancellationToken = default)
     {
         var folder = SlideSearch.List(job.SlideFolder, store.Folder, job.Retry, cancellationToken);
-        NamesakeFinder.RequireClearOverrides(job, folder.Slides);
+        DuplicateNameCheck.RequireClearOverrides(job, folder.Slides);
         _ = RegionFiles.FindUnused(job, folder.Slides);
         var slides = new SlideQueue(store.Folder, queue);
 

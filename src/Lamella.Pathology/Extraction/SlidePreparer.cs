@@ -15,7 +15,7 @@ internal sealed class SlidePreparer
     private readonly Lazy<HashSet<long>> goneSizes;
     private readonly SlideExaminer examiner;
     private readonly SlideFileIndex index = new();
-    private readonly NamesakeFinder namesakes;
+    private readonly DuplicateNameCheck namesakes;
     private readonly string contract;
 
     /// <param name="files">All slides of the folder; none for a worker, which sees only its own.</param>
@@ -27,7 +27,7 @@ internal sealed class SlidePreparer
         knownInputs = [.. known.Values.Select(slide => slide.Inputs)];
         goneSizes = new(() => [.. known.Values.Where(old => old.BagSha256.Length > 0 && !File.Exists(old.File)).Select(old => old.Bytes)]);
         examiner = new SlideExaminer(job);
-        namesakes = new NamesakeFinder(job, files, known.Values);
+        namesakes = new DuplicateNameCheck(job, files, known.Values);
         contract = job.Contract.ToFeatureContract(job.Encoder.Dimension).Hash();
         Bytes = files.Sum(GetBytes);
     }

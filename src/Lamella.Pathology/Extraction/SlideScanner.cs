@@ -41,11 +41,11 @@ public static class SlideScanner
     public static SlideScan Run(ExtractionJob job, CancellationToken cancellationToken = default)
     {
         var folder = SlideSearch.List(job.SlideFolder, except: null, job.Retry, cancellationToken);
-        NamesakeFinder.RequireClearOverrides(job, folder.Slides);
+        DuplicateNameCheck.RequireClearOverrides(job, folder.Slides);
         var unusedRegions = RegionFiles.FindUnused(job, folder.Slides);
         var slides = new ScannedSlide[folder.Slides.Count];
         var digests = new string[slides.Length];
-        var namesakes = new NamesakeFinder(job, folder.Slides, []);
+        var namesakes = new DuplicateNameCheck(job, folder.Slides, []);
         var gate = new Lock();
         var (done, sampledTiles, sampledTime, examineTime) = (0, 0L, TimeSpan.Zero, TimeSpan.Zero);
         var started = job.Time.GetTimestamp();

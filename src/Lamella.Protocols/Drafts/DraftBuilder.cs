@@ -73,7 +73,7 @@ internal sealed class DraftBuilder
             Model = models[0].Model,
             Training = models[0].Training,
             Strategies = [.. models.Select(StrategySpec (m) => m.Training.RoundSteps > 0 ? new FedAvgSpec { Name = m.Name }
-                : new LbfgsSpec { Name = isSingle ? StrategyShapes.PublishedNames["lbfgs"] : m.Name })],
+                : new LbfgsSpec { Name = isSingle ? StrategySchemas.PublishedNames["lbfgs"] : m.Name })],
             Models = isSingle ? null : models,
             Primary = isSingle ? null : chooses ? StudyModels.ByValidation : "regression",
             Baselines = new BaselineSpec(),

@@ -49,7 +49,7 @@ internal sealed class DraftPlan
             throw new LamellaException(ErrorCodes.UsageWrong, $"Column '{Outcome.Name}' is neither a number nor a short list of codes, so "
                 + "it cannot be an outcome.", "Choose another --outcome, or recode the column.");
         Identifiers = [.. rest.Where(c => c != Split && !IsOutcome(c) && !Criteria.Reads(c) && common.IsIdentifier(c))];
-        Uses = new ColumnJudge(this, tables).Judge(
+        Uses = new ColumnClassifier(this, tables).Judge(
             rest.Except(Identifiers).Where(c => c != Split && !DraftGuess.IsOfBags(c.Name) && c.Cells.Any(x => x.Length > 0))
                 .Union(common.All.Where(Criteria.Reads)),
             options.BagDimension > 0);

@@ -2,7 +2,7 @@ using static Lamella.Protocols.PolicyObjections;
 
 namespace Lamella.Protocols;
 
-/// <summary>Compares a study's masks, blur and noise with what a policy demands.</summary>
+/// <summary>Compares a study's masks, perturbation and noise with what a policy demands.</summary>
 internal static class PrivacyLimits
 {
     public static IEnumerable<Objection> Of(SitePolicy policy, StudyProtocol protocol)
@@ -16,12 +16,12 @@ internal static class PrivacyLimits
                 protocol.MainSites.Length < policy.MinSites ? "Add training hospitals, or remove this one from 'sites'."
                 : $"Set {(isMasked ? "" : "'secureAggregation={}' ")}quorum.sites={policy.MinSites}");
         else if (sites == 2 && policy.MinSites != 2 && plan.Protection == Protection.Perturbation)
-            yield return new("updates.minimumSites: the other hospital can read this one's blurred updates, which needs minimumSites: 2",
+            yield return new("updates.minimumSites: the other hospital can read this one's perturbed updates, which needs minimumSites: 2",
                 "Add a third training hospital or differential privacy, or work without masks: set secureAggregation=~"
                     + (protocol.Split is CrossValidation ? " 'split={kind: seeded, testShare: 0.3}'" : "")
                     + (protocol.Inputs.Clinical.IsEmpty ? "" : $" inputs.smallestGroup={InputSpec.UsualSmallestGroup}"));
         if (policy is { MinSites: > 1, AllowsExactSums: false } && isMasked && plan.ExactGradients > 0)
-            yield return new("updates.exactSums: the study's regressions send exact gradients", "Set secureAggregation.blur=on");
+            yield return new("updates.exactSums: the study's regressions send exact gradients", "Set secureAggregation.perturbation=on");
 
         if (policy.MaxEpsilon is not null && plan.Guarantee is not null && protocol.NeedsSums)
             yield return new("privacy.epsilon: the study sends exact sums to scale its inputs, which no guarantee covers",

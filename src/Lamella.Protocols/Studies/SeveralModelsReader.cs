@@ -86,7 +86,7 @@ internal static class SeveralModelsReader
             ("inputs", With(inputs, ("bags", bags is null ? null : With(bags, ("pool", element["pool"]))), ("fusion", element["fusion"]))));
 
         var own = new FaultList();
-        StudyShape.Root.Check(single, "", own);
+        StudySchema.Root.Check(single, "", own);
         var protocol = ProtocolReader.ReadOneModel(single, own);
         foreach (var fault in own.Sorted())
             faults.Add(fault.Line, Relocate(fault.Path.Replace("strategies[0]", "strategies"), path), fault.Wrong, fault.Allowed);

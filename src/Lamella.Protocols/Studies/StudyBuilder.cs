@@ -11,7 +11,7 @@ internal static class StudyBuilder
     /// <summary>The whole protocol, without the settings of <c>tune</c>.</summary>
     public static StudyProtocol Build(DocumentNode root)
     {
-        var study = StudyShape.Root.Json(root);
+        var study = StudySchema.Root.Json(root);
         study.AsObject().Remove("tune");
         // These sections have shorthands of their own and are decoded below.
         (study["dictionary"], study["task"], study["model"]) = (new JsonArray(), null, null);
@@ -20,7 +20,7 @@ internal static class StudyBuilder
         var general = study["training"]!["optimiser"]!.AsObject();
         foreach (var strategy in study["strategies"]!.AsArray())
         {
-            strategy!["name"] ??= StrategyShapes.PublishedNames[(string)strategy["kind"]!];
+            strategy!["name"] ??= StrategySchemas.PublishedNames[(string)strategy["kind"]!];
             CompleteOptimiser(strategy, general);
         }
 
@@ -41,7 +41,7 @@ internal static class StudyBuilder
     /// <summary>The data dictionary, <c>names</c> written out.</summary>
     public static ImmutableArray<Variable> Dictionary(DocumentNode root)
     {
-        var variables = StudyShape.Root.Json(root, "dictionary")!.AsArray().Zip(root["dictionary"]!.Elements);
+        var variables = StudySchema.Root.Json(root, "dictionary")!.AsArray().Zip(root["dictionary"]!.Elements);
         return
         [
             .. variables.SelectMany(v => DictionaryView.NamesOf(v.Second).Select(named =>
@@ -55,7 +55,7 @@ internal static class StudyBuilder
     /// <summary>The task. Several positive codes stand in the order of the dictionary, so that the same study has the same hash.</summary>
     public static TaskSpec Task(DocumentNode root)
     {
-        var task = StudyShape.Root.Json(root, "task")!;
+        var task = StudySchema.Root.Json(root, "task")!;
         var codes = new DictionaryView(root, new FaultList()).CodesOf(root["task"]!["outcome"]?.Text ?? "");
         if (root["task"]!["positive"] is { } given)
         {
@@ -74,7 +74,7 @@ internal static class StudyBuilder
     /// <summary>The inputs, <c>all</c> written out.</summary>
     public static InputSpec Inputs(DocumentNode root)
     {
-        var inputs = Decode<InputSpec>(StudyShape.Root.Json(root, "inputs")!);
+        var inputs = Decode<InputSpec>(StudySchema.Root.Json(root, "inputs")!);
         return root["inputs"]!["clinical"]?.Text == "all"
             ? inputs with { Clinical = [.. new DictionaryView(root, new FaultList()).Predictors(TaskChecks.Outcomes(root))] }
             : inputs;
@@ -83,7 +83,7 @@ internal static class StudyBuilder
     /// <summary>The head: a preset with its options, or a composed chain.</summary>
     public static ModelSpec Model(DocumentNode root)
     {
-        var model = StudyShape.Root.Json(root, "model")!;
+        var model = StudySchema.Root.Json(root, "model")!;
         var preset = (string?)model["head"] is { } head ? HeadPresets.Create(head, Decode<HeadOptions>(model)) : null;
         model["head"] ??= "composed";
         model["blocks"] ??= new JsonArray();
@@ -93,7 +93,7 @@ internal static class StudyBuilder
 
     /// <summary>Name of a strategy's arm: as given, or the published spelling.</summary>
     public static string? StrategyName(DocumentNode strategy) =>
-        strategy["name"]?.Text ?? StrategyShapes.PublishedNames.GetValueOrDefault(strategy["kind"]?.Text ?? "");
+        strategy["name"]?.Text ?? StrategySchemas.PublishedNames.GetValueOrDefault(strategy["kind"]?.Text ?? "");
 
     /// <summary>
     /// Takes what an arm's optimiser leaves out from the general one; moments and momentum only where the rule is the same.

@@ -25,7 +25,7 @@ public static class SiteExtensions
         services.AddSingleton<SiteHost>().AddHostedService(s => s.GetRequiredService<SiteHost>());
         services.AddSingleton<ISiteAccess>(s => s.GetRequiredService<SiteHost>())
             .AddSingleton(s => s.GetRequiredService<SiteHost>().StudyPurger);
-        services.AddSingleton<SiteDossiers>().AddDesk();
+        services.AddSingleton<SiteDossiers>().AddConsoleServices();
         services.AddHealthChecks().AddCheck<SiteHealthCheck>("site");
         return services;
     }
@@ -40,7 +40,7 @@ public static class SiteExtensions
     public static void MapSite(this IEndpointRouteBuilder routes)
     {
         var console = routes.MapForGuest(GuestSocket.Console);
-        console.MapDesk();
+        console.MapConsoleServices();
         routes.MapForGuest(GuestSocket.Viewer).MapViewer();
         console.MapGet("/status", (SiteHost site) => site.GetStatusAsync());
         routes.MapGet("/ledger", async (SiteHost site) => Results.Stream(await site.ExportLedgerAsync()));

@@ -17,7 +17,7 @@ public sealed class ActLog(ConsoleOptions options, TimeProvider time)
     /// <param name="describe">Says what has happened.</param>
     public async Task<T> RecordAsync<T>(HttpContext call, string what, Func<Task<T>> perform, Func<T, string> describe)
     {
-        var entry = new ActEntry(RandomNumberGenerator.GetHexString(8, lowercase: true), time.GetUtcNow(), call.GetAccount(),
+        var entry = new ActivityEntry(RandomNumberGenerator.GetHexString(8, lowercase: true), time.GetUtcNow(), call.GetAccount(),
             call.GetName(),
             $"{call.Connection.RemoteIpAddress}", what);
         Append(entry);
@@ -40,20 +40,20 @@ public sealed class ActLog(ConsoleOptions options, TimeProvider time)
     }
 
     /// <summary>Reads the latest acts, newest first.</summary>
-    internal List<ActEntry> ReadLatest()
+    internal List<ActivityEntry> ReadLatest()
     {
         using var file = new FileStream(path, FileMode.OpenOrCreate, FileAccess.Read, FileShare.ReadWrite);
         file.Position = Math.Max(0, file.Length - ShownBytes);
         using var reader = new StreamReader(file);
-        return [.. Enumerable.Reverse(reader.ReadToEnd().Split('\n')).Select(Parse).OfType<ActEntry>().DistinctBy(entry => entry.Id)];
+        return [.. Enumerable.Reverse(reader.ReadToEnd().Split('\n')).Select(Parse).OfType<ActivityEntry>().DistinctBy(entry => entry.Id)];
     }
 
     /// <summary>Parses a line; null if it was cut off.</summary>
-    private static ActEntry? Parse(string line)
+    private static ActivityEntry? Parse(string line)
     {
         try
         {
-            return line.StartsWith('{') ? JsonSerializer.Deserialize<ActEntry>(line, JsonSerializerOptions.Web) : null;
+            return line.StartsWith('{') ? JsonSerializer.Deserialize<ActivityEntry>(line, JsonSerializerOptions.Web) : null;
         }
         catch (JsonException)
         {
@@ -61,7 +61,7 @@ public sealed class ActLog(ConsoleOptions options, TimeProvider time)
         }
     }
 
-    private void Append(ActEntry entry)
+    private void Append(ActivityEntry entry)
     {
         lock (writing)
         {
@@ -77,7 +77,7 @@ public sealed class ActLog(ConsoleOptions options, TimeProvider time)
 /// <summary>A line of the log of acts.</summary>
 /// <param name="Id">The same in both lines of an act.</param>
 /// <param name="From">The browser's network address.</param>
-internal sealed record ActEntry(string Id, DateTimeOffset At, string Account, string Name, string From, string What)
+internal sealed record ActivityEntry(string Id, DateTimeOffset At, string Account, string Name, string From, string What)
 {
     /// <summary>Gets whether it was done or refused; null before either.</summary>
     public bool? IsDone { get; init; }

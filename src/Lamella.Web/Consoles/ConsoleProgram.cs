@@ -46,7 +46,7 @@ public static class ConsoleProgram
     {
         var builder = WebProgram.CreateBuilder(options.Address, new GuestSocket(GuestSocket.Console, options.Host),
             $"./lamella {kind.Host} run {ShellWord.Quote(options.Host)}", options.State, Session);
-        builder.Services.AddSingleton(kind).AddSingleton(options).AddSingleton<ActLog>().AddSingleton<OnceRegister>()
+        builder.Services.AddSingleton(kind).AddSingleton(options).AddSingleton<ActLog>().AddSingleton<IdempotencyStore>()
             .AddSingleton<Notices>().AddSingleton<PlaceName>().AddAccounts(options, kind)
             .AddAntiforgery(forms =>
             {

@@ -35,7 +35,7 @@ public static class PageRoutes
         var act = new Act(call, form);
         try
         {
-            var done = await services.GetRequiredService<OnceRegister>().RunAsync(act, () =>
+            var done = await services.GetRequiredService<IdempotencyStore>().RunAsync(act, () =>
                 services.GetRequiredService<ActLog>().RecordAsync(call, act.Describe(what), () => perform(act), done => done.Message));
             if (done.Entered is { } person)
                 await call.SignInAsync(person.ToPrincipal());

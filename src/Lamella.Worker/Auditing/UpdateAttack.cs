@@ -110,13 +110,13 @@ public static class UpdateAttack
         {
             // A gradient over all patients is attacked like an update; so is the change from one to the next.
             var (last, sent) = (new float[control.Length], 0);
-            var blur = new Blur(data.Draws, data.Site.Id, 1, []);
-            var jitter = method.Protection == Protection.Perturbation ? PerturbedGradient.Noise / patients.Count : 0;
+            var draws = new Blur(data.Draws, data.Site.Id, 1, []);
+            var noise = method.Protection == Protection.Perturbation ? PerturbedGradient.Noise / patients.Count : 0;
             RegressionFit.Run(protocol, regression, shape, [patients], seed, CancellationToken.None, exact =>
             {
                 if (sent++ >= RunLength.Visits(protocol, regression))
                     return;
-                var gradient = blur.AddToGradients(Array.ConvertAll(exact, g => (double)g), jitter, new RunId("", method.Name, seed), sent);
+                var gradient = draws.AddToGradients(Array.ConvertAll(exact, g => (double)g), noise, new RunId("", method.Name, seed), sent);
                 foreach (var row in PatientLayer.Of(shape).SelectMany(l => Candidates(shape.Manifest, l, control, gradient)
                     .Concat(Candidates(shape.Manifest, l, last, gradient))))
                     findings.Match(isTile: false, row);

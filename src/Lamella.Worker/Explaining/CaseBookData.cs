@@ -6,7 +6,7 @@ namespace Lamella.Worker;
 /// <param name="IsMarkedFor">Whether marked areas speak for the output in the main model; null without any.</param>
 /// <param name="Range">Contribution, times the number of tiles, at which the map's colours end: one scale for all slides.</param>
 internal sealed record CaseIndex(string Title, string Caution, string Output, string[]? Classes, bool? IsMarkedFor,
-    ImmutableArray<ModelProof> Models, double[] Range, ImmutableArray<CaseEntry> Cases)
+    ImmutableArray<FaithfulnessTest> Models, double[] Range, ImmutableArray<CaseEntry> Cases)
 {
     /// <summary>Gets the attention at which each model's colours end, as a multiple of the average tile's; null without any.</summary>
     public ImmutableArray<double?> AttentionRange { get; init; } = [];
@@ -28,7 +28,7 @@ internal sealed record CaseIndex(string Title, string Caution, string Output, st
 /// <param name="Truth">
 /// How well the map tells marked tiles from others, in the direction of the main model: mean of the AUC over patients; null without marks.
 /// </param>
-internal sealed record ModelProof(string Name, MeanInterval? Needed, MeanInterval? Enough, ProofCurves Curves, MeanInterval? Truth)
+internal sealed record FaithfulnessTest(string Name, MeanInterval? Needed, MeanInterval? Enough, ProofCurves Curves, MeanInterval? Truth)
 {
     /// <summary>Gets the number of patients behind <see cref="Truth"/>.</summary>
     public int Marked { get; init; }

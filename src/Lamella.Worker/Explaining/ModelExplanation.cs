@@ -89,7 +89,7 @@ internal sealed class ModelExplanation : IDisposable
 
     /// <summary>Sums up the tests.</summary>
     /// <param name="isMarkedFor">Whether marked tiles speak for a high result in the main model.</param>
-    public ModelProof Prove(bool? isMarkedFor) =>
+    public FaithfulnessTest Prove(bool? isMarkedFor) =>
         new(model.Name, MeanInterval.Of(needed.ConvertAll(n => n.Gain)), MeanInterval.Of(enough.ConvertAll(n => n.Gain)),
             new ProofCurves(Average(needed), Average(enough)),
             MeanInterval.Of(truth.ConvertAll(auc => isMarkedFor is false ? 1 - auc : auc))?.Within(MetricNames.Auc))

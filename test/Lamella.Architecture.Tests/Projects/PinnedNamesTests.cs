@@ -25,7 +25,7 @@ public sealed class PinnedNamesTests
         "Worker.TestedPatients", "Coordinator.KnownProgram", "Site.KeyConfirmation",
 
         // Files of a console, and its API.
-        "Web.PeopleFile+Content", "Web.ActEntry", "Web.ProviderSettings", "Coordinator.StudyProgress", "Commands.LedgerExcerpt",
+        "Web.PeopleFile+Content", "Web.ActivityEntry", "Web.ProviderSettings", "Coordinator.StudyProgress", "Commands.LedgerExcerpt",
 
         // Results.
         "Simulation.ArmRecord", "Simulation.OutputFolder+Identity", "Evidence.StudyResults", "Evidence.StudyComparisons",

@@ -46,7 +46,7 @@ internal static class MethodsSection
 
     private static string Split(StudyProtocol p)
     {
-        var strata = p.Plan.Guarantee is not null ? ", by one lot for each patient" : p.Task is RegressionTask ? ""
+        var strata = p.Plan.Guarantee is not null ? ", for each patient independently" : p.Task is RegressionTask ? ""
             : $", stratified by {(p.Task is SurvivalTask ? "event" : "class")}";
         return p.Split switch
         {

@@ -1,6 +1,6 @@
 namespace Lamella.Evidence;
 
-/// <summary>Describes masks, blur and differential privacy for the methods of a paper.</summary>
+/// <summary>Describes masks, perturbation and differential privacy for the methods of a paper.</summary>
 internal static class PrivacyText
 {
     public static IEnumerable<string> Describe(ReportView view)
@@ -13,10 +13,10 @@ internal static class PrivacyText
         if (p.Plan.RepeatsSteps)
             yield return "Every hospital repeated each step of a regression from the signed sums.";
         if (p.Plan.PerturbsGradients)
-            yield return $"Each patient had a secret weight between {Blur.MinWeight} and {Blur.MinWeight + 1} in the fit, and each sum of "
-                + $"gradients carried Gaussian jitter of standard deviation {Blur.Jitter}; a fit ended when its gradient was shorter than "
-                + "twice the jitter\u2019s expected length, or too short for the loss to fall much. "
-                + "Weights and jitter are measured heuristics, not a guarantee of privacy.";
+            yield return $"Each patient had a secret weight between {PerturbedGradient.MinWeight} and {PerturbedGradient.MinWeight + 1} "
+                + $"in the fit, and each sum of gradients carried Gaussian noise of standard deviation {PerturbedGradient.Noise}; a fit "
+                + "ended when its gradient was shorter than twice the noise\u2019s expected length, or too short for the loss to fall "
+                + "much. Weights and this noise are measured heuristics, not a guarantee of privacy.";
         if (p.Plan.CountsCodes)
             yield return $"Columns that fewer than about {RareCodes.MinCount} patients had, counting at most {RareCodes.Cap} of a "
                 + "hospital, were left out of the federated model, as were columns that nearly repeat an earlier one or would reveal "

@@ -61,7 +61,7 @@ internal static class TrainingText
             var start = $"For comparison, {string.Join(" and ", names)} {(names.Length > 1 ? "were" : "was")} ";
             yield return p.Plan.HasRegression
                 ? start + "fitted as " + (p.Plan.Guarantee is null ? "the same regression with the same penalty" : "a ridge regression")
-                    + (p.Plan.PerturbsGradients ? ", on all columns and without secret weights or jitter" : "")
+                    + (p.Plan.PerturbsGradients ? ", on all columns and without secret weights or noise" : "")
                     + ", until no weight changed by more than 1e-7."
                 : start + $"trained from the same initial weights with the same loss: {Budget(p)}, with batches of "
                     + $"{ReportFormat.Count(b.Batch > 0 ? b.Batch : p.Training.Batch, "patient")}; optimiser: "

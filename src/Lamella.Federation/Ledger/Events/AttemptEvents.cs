@@ -31,6 +31,6 @@ public sealed record MaskedTotals
     /// <summary>Gets the table of the patients of all hospitals; null unless the round counted codes.</summary>
     public ImmutableArray<TableRowSummary>? Patients { get; init; }
 
-    /// <summary>Gets whether all fits of a blurred regression have ended; null (and not written) if not.</summary>
+    /// <summary>Gets whether all fits of a perturbed regression have ended; null (and not written) if not.</summary>
     public bool? IsConverged { get; init; }
 }

@@ -18,5 +18,5 @@ internal sealed class PrivateGradient(TrainingPlan plan, StrategySpec spec) : Tr
     public double GetNoise(int sites) =>
         RequiredNoise / Math.Sqrt(Math.Max(1, ((Model.MainSites.Length + 1) / 2) - (Model.MainSites.Length - sites)));
 
-    public override FitPlan CreateFits() => new NoisyDescent(this);
+    public override FitPlan CreateFits() => new PrivateGradientDescent(this);
 }

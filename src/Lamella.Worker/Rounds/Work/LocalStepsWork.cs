@@ -28,9 +28,9 @@ internal sealed class LocalStepsWork(ParameterManifest shared, VectorFormat form
         }
 
         // Early stopping needs the validation loss of each round; a choice between models needs only the last.
-        var isJudged = plan.Training.EarlyStopping?.Judges(order.Round) ?? order.Round == order.VisitsPerSite;
+        var isValidated = plan.Training.EarlyStopping?.Judges(order.Round) ?? order.Round == order.VisitsPerSite;
         return new CreatedUpdate(stream => format.Write(stream, update),
-            round.Report(before.Step, result.Steps, () => result.MeanLoss, isJudged ? weights : null), state);
+            round.Report(before.Step, result.Steps, () => result.MeanLoss, isValidated ? weights : null), state);
     }
 
     private static TrainingResult Train(SiteRound round, float[] weights, LocalCorrection correction)

@@ -10,8 +10,8 @@ internal sealed class MeanGradientWork(ParameterManifest shared, VectorFormat fo
         var (loss, gradient) = round.Trainer.Gradient(model, patients, plan.Ridge / patients.Count);
 
         // A fit is not stopped early. The validation loss of its last round chooses between models.
-        var isJudged = plan.Training.EarlyStopping is null && round.Order.Round == round.Order.VisitsPerSite;
+        var isValidated = plan.Training.EarlyStopping is null && round.Order.Round == round.Order.VisitsPerSite;
         return new CreatedUpdate(stream => format.Write(stream, Array.ConvertAll(gradient, slope => (float)-slope)),
-            round.Report(before.Step, 1, () => loss, isJudged ? model : null), before with { Step = before.Step + 1 });
+            round.Report(before.Step, 1, () => loss, isValidated ? model : null), before with { Step = before.Step + 1 });
     }
 }

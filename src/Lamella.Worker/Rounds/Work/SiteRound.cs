@@ -25,13 +25,13 @@ internal sealed class SiteRound(SiteRunPlan plan, LocalTrainer trainer, SiteStat
         plan.Strategy.HasControl ? new float[plan.Manifest.SharedCount] : [], null);
 
     /// <summary>Describes a training update with the losses that the order asks for; its file is not known yet.</summary>
-    /// <param name="judged">The weights whose loss on validation patients is reported; null for none.</param>
-    public UpdateMade Report(long firstStep, long steps, Func<double> getLoss, float[]? judged)
+    /// <param name="validated">The weights whose loss on validation patients is reported; null for none.</param>
+    public UpdateMade Report(long firstStep, long steps, Func<double> getLoss, float[]? validated)
     {
-        var isJudged = judged is not null && Patients.Validation.Count > 0 && order.Metrics.Contains(SiteMetrics.HoldoutLoss);
+        var isValidated = validated is not null && Patients.Validation.Count > 0 && order.Metrics.Contains(SiteMetrics.HoldoutLoss);
         return new UpdateMade("", 0, Patients.Train.Count, firstStep, steps,
             order.Metrics.Contains(SiteMetrics.TrainingLoss) ? getLoss() : null,
-            isJudged ? trainer.Loss(judged, Patients.Validation, Cancellation) : null, isJudged ? Patients.Validation.Count : 0, 0);
+            isValidated ? trainer.Loss(validated, Patients.Validation, Cancellation) : null, isValidated ? Patients.Validation.Count : 0, 0);
     }
 
     private ColumnSums? ReadTotals() =>

@@ -1,0 +1,128 @@
+using System.Text.RegularExpressions;
+
+namespace Lamella.Protocols;
+
+/// <summary>Decides which columns of a draft predict.</summary>
+internal sealed partial class ColumnClassifier
+{
+    /// <summary>Share of wrong guesses that one column must avoid to determine another.</summary>
+    private const double Determined = 0.9;
+
+    /// <summary>Fewer wrong guesses tell nothing about two columns.</summary>
+    private const int MinErrors = 10;
+
+    private readonly DraftPlan plan;
+    private readonly TaskSpec task;
+
+    /// <summary>The first row of each included patient who has an outcome.</summary>
+    private readonly List<(int Row, string Hospital, float Outcome, float Time)> patients;
+
+    public ColumnClassifier(DraftPlan plan, IReadOnlyList<DraftTable> tables)
+    {
+        this.plan = plan;
+        var outcome = plan.Outcome ?? plan.Event!;
+        var (type, codes) = DraftGuess.TypeOf(outcome);
+        task = plan.Time is { } time ? new SurvivalTask(time.Name, outcome.Name)
+            : type == "number" ? new RegressionTask(outcome.Name) : new MulticlassTask(outcome.Name, [.. codes]);
+        var outcomes = DraftGuess.ValuesOf(outcome, codes);
+        if (DraftGuess.Positives(codes) is { Length: > 0 } positives)
+            outcomes = Array.ConvertAll(outcomes, o => double.IsNaN(o) ? o : positives.Contains(codes[(int)o]) ? 1 : 0);
+        var times = plan.Time is null ? new double[outcomes.Length] : DraftGuess.ValuesOf(plan.Time, []);
+        patients = [.. tables.SelectMany(t => plan.PatientOf(t).Cells
+                .Select((id, row) => (id, Hospital: plan.Site?.Cells[row] ?? t.File, IsIncluded: plan.Criteria.Includes(t, row))))
+            .Index().Where(r => r.Item.IsIncluded && !double.IsNaN(outcomes[r.Index] + times[r.Index])).DistinctBy(r => r.Item)
+            .Select(r => (r.Index, r.Item.Hospital, (float)outcomes[r.Index], (float)times[r.Index]))];
+    }
+
+    /// <summary>Judges columns. If nothing else is left to predict from, doubtful ones stay predictors, and the report warns.</summary>
+    public Dictionary<DraftColumn, ColumnUse> Judge(IEnumerable<DraftColumn> columns, bool hasBags)
+    {
+        var uses = columns.ToDictionary(c => c, c => Judge(c) is var use && use.Role == ColumnRole.LeftOut && plan.Criteria.Reads(c)
+            ? new(ColumnRole.Criterion, "it only selects the patients") : use);
+        return hasBags || uses.Values.Any(u => u.Role == ColumnRole.Predictor) ? uses
+            : uses.ToDictionary(u => u.Key, u => u.Value.IsDoubtful ? u.Value with { Role = ColumnRole.Predictor } : u.Value);
+    }
+
+    private ColumnUse Judge(DraftColumn column)
+    {
+        if (plan.IsOutcome(column))
+            return new(ColumnRole.Outcome, "outcome");
+        var (type, codes) = DraftGuess.TypeOf(column);
+        var variable = new Variable
+        {
+            Name = column.Name,
+            Type = type == "code" ? VariableType.Code : VariableType.Number,
+            KnownAt = KnownAt.Diagnosis,
+        };
+        if (plan.Tables.Any(t => t.Decisions.Times.Values.Any(time => time.To.Contains(CommonColumns.OwnName(t, column)))))
+            return new(ColumnRole.Later, "it is part of the outcome");
+        if (OutcomeLeak.Find(task, variable, []) is { } named)
+            return new(ColumnRole.Later, named.Reason);
+        if (type == "text")
+            return new(ColumnRole.Text, "never a predictor");
+        if (plan.Tables.Any(t => t.Decisions.OfVisits.Contains(CommonColumns.OwnName(t, column))))
+            return new(ColumnRole.LeftOut, "it differs between the rows of a patient");
+        if (FormStatus().IsMatch(column.Name) && plan.Tables[0].Columns.Any(c => RedcapColumn().IsMatch(c.Name)))
+            return new(ColumnRole.LeftOut, "it describes REDCap's forms");
+
+        var values = DraftGuess.ValuesOf(column, codes);
+        var leak = OutcomeLeak.Find(task, variable, patients.Select(p => (values[p.Row], p.Outcome, p.Time)));
+        if (leak is { IsLikely: true })
+            return new(ColumnRole.Later, leak.Reason, IsDoubtful: true);
+
+        // Models read single precision, so values that differ only beyond it are the same.
+        var known = patients.Select(p => (p.Hospital, Value: (float)values[p.Row])).Where(p => !float.IsNaN(p.Value)).ToList();
+        var words = ColumnName.ToWords(column.Name);
+        var tellsHospital = type == "code" ? AvoidedErrors(known.ConvertAll(p => (p.Value, p.Hospital))) : 0;
+        return GetExclusionReason(words, known, tellsHospital) is { } reason ? new(ColumnRole.LeftOut, reason)
+            : (leak?.Reason ?? GetDoubt(words, known.Count, tellsHospital)) is { } doubt ? new(ColumnRole.Predictor, doubt, true)
+            : new(ColumnRole.Predictor);
+    }
+
+    private string? GetExclusionReason(string words, List<(string Hospital, float Value)> known, double tellsHospital) =>
+        5 * known.Count < patients.Count ? "it is missing for more than 80 % of the patients"
+        : known.TrueForAll(p => p.Value == known[0].Value) ? "it is the same for all patients"
+        : Hospital().IsMatch(words) || (Place().IsMatch(words) && tellsHospital > 0.5) || AvoidedErrors(known) >= Determined
+            ? "it only tells the hospital or cohort"
+        : Equipment().IsMatch(words) ? "it describes how images were made"
+        : null;
+
+    private string? GetDoubt(string words, int known, double tellsHospital) =>
+        Treatment().IsMatch(words) ? "a treatment may predict only if it is decided at diagnosis"
+        : Place().IsMatch(words) ? "it may name the hospital"
+        : tellsHospital >= Determined ? "each hospital has codes of its own"
+        : 2 * known < patients.Count ? "it is missing for most patients"
+        : null;
+
+    /// <summary>Gets the share of wrong guesses that knowing another column avoids (Goodman and Kruskal's lambda).</summary>
+    private static double AvoidedErrors<TKnown, TGuessed>(List<(TKnown Known, TGuessed Guessed)> rows)
+        where TGuessed : notnull
+    {
+        static int Errors(List<TGuessed> values) => values.Count - values.CountBy(v => v).Select(v => v.Value).DefaultIfEmpty().Max();
+        var errors = Errors(rows.ConvertAll(r => r.Guessed));
+        return errors < MinErrors ? 0 : 1 - ((double)rows.GroupBy(r => r.Known, r => r.Guessed).Sum(g => Errors([.. g])) / errors);
+    }
+
+    [GeneratedRegex(@"^((study |treating )?(hospital|clinic|cent(er|re)|institut(e|ion)|cohort)|data ?set|study|trial|lab(oratory)?"
+        + @"|(study|trial|(tissue )?source) site|klinik|zentrum|krankenhaus)( (id|name|code))?\z")]
+    private static partial Regex Hospital();
+
+    [GeneratedRegex(@"^(redcap_|record_id\z|Record ID\z)")]
+    private static partial Regex RedcapColumn();
+
+    [GeneratedRegex(@"^redcap_|_complete\z|^Complete\?\z")]
+    private static partial Regex FormStatus();
+
+    // A hospital, or a place in the body.
+    [GeneratedRegex(@"^(site|source)( (id|name|code))?\z")]
+    private static partial Regex Place();
+
+    [GeneratedRegex(@"\b(scanner|manufacturer|vendor|magnification|mpp|batch|acquisition|pixel (size|spacing)|(slice|section) thickness"
+        + @"|(num|number of|n) (slices|phases|frames)|field strength|(echo|repetition|inversion) time|flip angle|kvp|fat suppress\w*"
+        + @"|window (cent(er|re)|width)|image (rows|columns|width|height)|high bit|bit depth|bilateral mri)\b|^view\z")]
+    private static partial Regex Equipment();
+
+    [GeneratedRegex(@"^(?!.*\b(pre|prior|previous|before|age)\b)(?!pret).*(therap|treatment|adjuvant|regimen|ectomy|surgery"
+        + @"|\b(chemo|nact?|radiation)\b)")]
+    private static partial Regex Treatment();
+}

@@ -1,0 +1,67 @@
+using static Lamella.Protocols.SharedSchemas;
+
+namespace Lamella.Protocols;
+
+/// <summary>Every key of a site's map.</summary>
+internal static class MapSchema
+{
+    private static readonly SchemaNode File = new TextSchema(@"^(?![/\\]|[A-Za-z]:)(?!(.*[/\\])?\.\.([/\\]|$)).+$",
+        "a path inside the site's data folder, relative, without '..'");
+
+    private static readonly SchemaNode Values = new EitherSchema(Text, new ListSchema(Text, 1));
+
+    /// <summary>The whole file.</summary>
+    public static readonly GroupSchema Root = new(
+        new("tables", new ListSchema(TableSchema(), 1, 100),
+            "Patient tables, joined by patient; the first says which patients there are.", true),
+        new("where", new DictionarySchema(Values, "column: value or list of values"),
+            "Rows are kept when every named column has one of its values."),
+        new("columns", new DictionarySchema(Text, "variable: column"),
+            "Variable to column; a variable left out is the column of the same name."),
+        new("codes", new DictionarySchema(new DictionarySchema(Text, "site's code: study's code"), "variable: {site's code: study's code}"),
+            "The site's codes as the study's."),
+        new("missing", Texts, "Cells that mean 'not known' in every column, beside the empty cell."),
+        new("missingIn", new DictionarySchema(Values, "variable: cell or list of cells"), "Cells that mean 'not known' for one variable."),
+        new("times", new DictionarySchema(TimeSchema(), "variable: {from: column, to: column or list of columns}"),
+            "Variables that are calculated from several columns."),
+        new("split", SplitSchema(), "The column that tells train from test."),
+        new("slides", SlideSchema(), "Slide to patient; left out: bags are named after patients."),
+        new("bags", File, "Folder with the bags."),
+        new("declaredContract", ContractSchema(), "Contract of bags whose files do not prove one."),
+        new("limit", LimitSchema(), "For trying things out: use only some training rows."));
+
+    private static GroupSchema TableSchema() => new(
+        new("file", File, "Delimited text, or an Excel workbook.", true),
+        new("patient", Text, "Column with the patient's id, kept as text.", true),
+        new("separator", new ChoiceSchema(",", ";", "tab"), "Found out unless given."),
+        new("decimal", new ChoiceSchema(".", ","), "Decimal mark; found out unless given."),
+        new("encoding", Text, "Such as utf-8, windows-1252 or shift_jis; found out unless given."),
+        new("sheet", Text, "Sheet of a workbook; left out: the largest."),
+        new("headerRow", Count(1_000_000), "Line with the column names; found out unless given."),
+        new("dates", new ChoiceSchema(DateCell.DayFirst, DateCell.MonthFirst), "How 03/04/2020 is read; found out unless given."));
+
+    private static GroupSchema TimeSchema() => new(
+        new("from", Text, "Column with the first date: the variable is the days since; left out: 'to' holds the time itself."),
+        new("to", Values, "Columns of which the first known one counts, such as death and last contact.", true));
+
+    private static GroupSchema SplitSchema() => new(
+        new("column", Text, "The column.", true),
+        new("train", Values, "Its values for training rows.", true),
+        new("test", Values, "Its values for test rows.", true));
+
+    private static GroupSchema SlideSchema() => new(
+        new("file", File, "Delimited text, or an Excel workbook.", true),
+        new("slide", Text, "Column with the slide's name.", true),
+        new("patient", Text, "Column with the patient's id.", true));
+
+    private static GroupSchema ContractSchema() => new(
+        new("encoderSha256", Text, "SHA-256 of the encoder file, or builtin:name:version.", true),
+        new("micronsPerPixel", new NumberSchema(0, 100), "Micrometres per pixel of the encoded tiles; 0: not known.", true),
+        new("tileSize", Count(100_000), "Side of a tile in pixels.", true),
+        new("preprocessing", Text, "Preprocessing in one line.", true),
+        new("dimension", Count(65_536), "Features per tile.", true));
+
+    private static GroupSchema LimitSchema() => new(
+        new("train", Count(10_000_000), "Training patients kept.", true),
+        new("positives", CountOrZero(10_000_000), "How many of them are of the positive class; left out: as they come."));
+}

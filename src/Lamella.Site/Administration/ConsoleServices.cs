@@ -1,0 +1,69 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Mvc;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
+
+namespace Lamella.Site;
+
+/// <summary>Adds what console and viewer ask of a running site. The console's routes take no path, and return no secret or row.</summary>
+internal static class ConsoleServices
+{
+    public static void AddConsoleServices(this IServiceCollection services)
+    {
+        foreach (var guest in new[] { GuestSocket.Console, GuestSocket.Viewer })
+            services.AddSingleton(s => new GuestSocket(guest, s.GetRequiredService<SiteFolder>().FullName));
+        services.AddOptions<SiteOptions>().Validate(o =>
+            o.Data is null || new DataFolder(o.Data, new SiteFolder(o.Folder)).Root is not null);
+        services.AddSingleton(s =>
+            new DataFolder(s.GetRequiredService<IOptions<SiteOptions>>().Value.Data, s.GetRequiredService<SiteFolder>()));
+        services.AddSingleton<SiteJobs>().AddSingleton<StudyService>().AddSingleton<HospitalService>().AddSingleton<ExtractionService>()
+            .AddSingleton<TissueService>().AddSingleton<ViewerJobs>().AddSingleton<ViewerTickets>().AddSingleton<TableOutlines>();
+    }
+
+    public static void MapConsoleServices(this IEndpointRouteBuilder routes)
+    {
+        routes.MapGet("/name", (SiteIdentity identity) => Results.Json(identity.Site.Value));
+        routes.MapGet("/studies/{study}", (string study, StudyService service) => service.ShowAsync(study));
+        routes.MapGet("/studies/{study}/dossier", (string study, StudyService service, CancellationToken cancellation) =>
+            service.GetDossierAsync(study, cancellation));
+        routes.MapGet("/data", (DataFolder data) => data.List());
+        routes.MapGet("/data/outline", (string table, TableOutlines outlines, CancellationToken cancellation) =>
+            outlines.GetAsync(table, cancellation));
+        routes.MapPost("/data/outline", (TableOutlines outlines) =>
+        {
+            outlines.Prepare();
+            return true;
+        });
+        routes.MapGet("/jobs", (SiteJobs jobs) => jobs.List());
+        routes.MapPost("/jobs/{id}/cancellation", (string id, SiteJobs jobs) => jobs.CancelAsync(id));
+        routes.MapPost("/jobs/mappings", (MappingRequest request, StudyService service, HttpContext call) =>
+            service.MapAsync(request, LocalCaller.AccountOf(call), CancellationToken.None));
+        routes.MapPost("/jobs/checks", (ReviewRequest request, StudyService service, HttpContext call) =>
+            service.CheckAsync(request, LocalCaller.AccountOf(call)));
+        routes.MapPost("/jobs/extractions", (ExtractionRequest request, ExtractionService service, HttpContext call) =>
+            service.Extract(request, LocalCaller.AccountOf(call)));
+        routes.MapGet("/studies/{study}/tissue", (string study, TissueService service) => service.Show(study));
+        routes.MapPost("/studies/{study}/tissue", (string study, TissueService service, HttpContext call) =>
+            service.CountAsync(study, LocalCaller.AccountOf(call), call.RequestAborted));
+        routes.MapPost("/studies/{study}/tissue/release", (string study, TileCounts seen, TissueService service, HttpContext call) =>
+            service.SendAsync(study, seen, LocalCaller.AccountOf(call)));
+        routes.MapGet("/policy", (HospitalService service) => Results.Json(service.ReadPolicy()));
+        routes.MapPost("/policy", (PolicyChange change, HospitalService service) => service.ReplacePolicy(change));
+        routes.MapGet("/protection", (HospitalService service) => service.ShowProtection());
+        routes.MapPost("/withdrawals", (Withdrawal request, SiteAdministration people) =>
+            people.WithdrawAsync(request, CancellationToken.None));
+        routes.MapGet("/egress/lines", (HospitalService service) => service.ReadEgress());
+        routes.MapPost("/viewer/tickets", (ViewerVisit visit, ViewerTickets tickets) => tickets.Issue(visit));
+    }
+
+    public static void MapViewer(this IEndpointRouteBuilder routes)
+    {
+        routes.MapPost("/viewer/visits", ([FromBody] string ticket, ViewerTickets tickets) => tickets.Redeem(ticket));
+        routes.MapGet("/viewer/studies/{study}", (string study, ViewerJobs jobs, CancellationToken cancellation) =>
+            jobs.CreateAsync(study, cancellation));
+        routes.MapGet("/viewer/studies/{study}/tiles", (string study, ViewerJobs jobs, CancellationToken cancellation) =>
+            jobs.CreateTilesJobAsync(study, cancellation));
+    }
+}

@@ -1,0 +1,63 @@
+namespace Lamella.Site;
+
+/// <summary>Shows and changes in the console what holds for all studies: policy, budget, withdrawals and the egress log.</summary>
+internal sealed class HospitalService(SiteFolder folder, SitePolicies policies)
+{
+    /// <summary>Number of the egress log's last lines that are shown, and the bytes that are read for them.</summary>
+    private const int MaxLines = 100, MaxBytes = 1 << 17;
+
+    private readonly Lock editing = new();
+
+    /// <summary>Gets the policy's text, also if it is invalid.</summary>
+    public string ReadPolicy() => File.Exists(folder.Policy) ? TextBytes.Decode(File.ReadAllBytes(folder.Policy)) : "";
+
+    /// <summary>Replaces the policy.</summary>
+    /// <exception cref="LamellaException">The text is invalid, the file has changed since it was read, or the sandbox would go.</exception>
+    public bool ReplacePolicy(PolicyChange change)
+    {
+        lock (editing)
+        {
+            if (PolicyReader.ParseOrThrow(change.Text, SiteFolder.PolicyName).AllowsUnconfinedWork && !policies.AllowsUnconfinedWork())
+                throw new LamellaException(ErrorCodes.PolicyRefused, "The console cannot switch the sandbox off.",
+                    $"Keep 'confinement: required', or ask the administrator of this machine to edit {SiteFolder.PolicyName}.");
+            if (change.Before != PolicyChange.HashOf(ReadPolicy()))
+                throw new LamellaException(ErrorCodes.RequestRefused, "The policy has changed since you opened it. Nothing was saved.",
+                    "Copy your text, open the page again, and repeat your change.");
+            DurableFile.ReplaceText(folder.Policy, change.Text);
+            return true;
+        }
+    }
+
+    /// <exception cref="LamellaException">The policy is invalid.</exception>
+    public PatientProtection ShowProtection() =>
+        new(new PrivacyBudget(folder).GetSpent(), policies.Read().Budget, policies.Read().MaxEpsilon,
+        [.. new CohortStore(folder).List().SelectMany(cohort => cohort.Exclusions).DistinctBy(e => e.Patient).OrderByDescending(e => e.At)
+            .Select(e => new PastWithdrawal(e.At, e.By))]);
+
+    /// <summary>Reads the last lines of the egress log, newest first, without verifying their chain.</summary>
+    public List<EgressRecord> ReadEgress()
+    {
+        using var file = new FileStream(folder.EgressLog, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
+        file.Position = Math.Max(0, file.Length - MaxBytes);
+        using var reader = new StreamReader(file);
+        return [.. reader.ReadToEnd().Split('\n').Select(EgressRecord.Parse).OfType<EgressRecord>().TakeLast(MaxLines).Reverse()];
+    }
+}
+
+/// <summary>Requests a new policy.</summary>
+/// <param name="Before">The hash of the text that the person has edited.</param>
+internal sealed record PolicyChange(string Text, string Before)
+{
+    public static string HashOf(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+}
+
+/// <summary>Requests the exclusion of a patient from all cohorts.</summary>
+internal sealed record Withdrawal(string Patient, string By, string Reason);
+
+/// <summary>Describes a withdrawal without its patient.</summary>
+internal sealed record PastWithdrawal(DateTimeOffset At, string By);
+
+/// <summary>Describes the privacy budget and the withdrawals.</summary>
+/// <param name="Spent">The highest epsilon that a patient has spent.</param>
+/// <param name="Demanded">The epsilon that the policy demands of every study; null for none.</param>
+internal sealed record PatientProtection(double Spent, double Budget, double? Demanded, IReadOnlyList<PastWithdrawal> Withdrawals);

@@ -1,0 +1,108 @@
+namespace Lamella.Site;
+
+/// <summary>Leads a data steward from a proposed study to its approval: matches a table, checks the study and writes its dossier.</summary>
+internal sealed class StudyService(SiteHost host, SiteAdministration administration, SiteDossiers dossiers, SiteJobs jobs, DataFolder data,
+    SiteFolder folder, SiteIdentity identity)
+{
+    /// <param name="study">The study's hash, or its first digits.</param>
+    /// <exception cref="LamellaException">The study does not exist.</exception>
+    public async Task<StudyDetails> ShowAsync(string study)
+    {
+        var found = await host.GetStudyAsync(study);
+        var (federation, answer) = await host.RunAsync(agent =>
+            (agent.View.Federation, agent.RequireStudy(found.Study).Answers.GetValueOrDefault(identity.Site)));
+        var check = jobs.Find<CheckedStudy>(SubjectOf(found.Study));
+        return new StudyDetails(identity.Site.Value, federation, found, new StudyCohorts(folder).Find(found.Study)?.Cohort,
+            [.. new CohortStore(folder).List().Select(cohort => cohort.Name)])
+        {
+            CheckJob = check?.Job,
+            Checked = found.Purged is null ? check?.Result : null,
+            FirstApproval = administration.FindFirstApproval(found.Study),
+            Signed = answer is StudyApproved signed ? new SignedTerms(signed.Approver, signed.Metrics) : null,
+            IsCheckCurrent = check?.Result?.Dossier is { } read && read.Review.LastAnswer == answer?.Number,
+        };
+    }
+
+    /// <summary>Gets the dossier of the last check with the study's current status; without a check, that of the approved cohort.</summary>
+    /// <exception cref="LamellaException">The study has neither, or its data do not fit any more.</exception>
+    public async Task<SiteDossier> GetDossierAsync(string study, CancellationToken cancellation) => await ShowAsync(study) switch
+    {
+        { Checked.Dossier: { } dossier } details => dossier with { Study = details.Study },
+        { Cohort: { } cohort } details => await dossiers.CreateAsync(new ReviewRequest(details.Study.Study, cohort), cancellation),
+        _ => throw new LamellaException(ErrorCodes.RequestRefused, "The study has no dossier yet.", "Check it with your data first."),
+    };
+
+    /// <summary>Writes a map, adds it as the study's own cohort, and starts the check.</summary>
+    /// <exception cref="LamellaException">A choice is not in the data folder, or the map is invalid.</exception>
+    public async Task<SiteJob> MapAsync(MappingRequest request, string account, CancellationToken cancellation)
+    {
+        var study = await host.GetStudyAsync(request.Study);
+        _ = data.Require(request.Map.Tables[0].File, choices => choices.Tables);
+        var bags = request.Bags is null ? null : data.Require(request.Bags, choices => choices.Bags);
+        var text = MapWriter.Write(request.Map) + request.MoreLines;
+        _ = MapReader.ParseOrThrow(text, "the map");
+
+        // A name of its own, because changing a cohort ends the approvals of all studies with it.
+        var letters = string.Concat(study.Name.ToLowerInvariant().Where(char.IsAsciiLetterOrDigit).Take(40).DefaultIfEmpty('s'));
+        var name = $"{letters}-{study.Study[..6]}";
+        var file = Path.Combine(folder.Maps, name + ".yaml");
+        DurableFile.ReplaceText(file, text);
+        await administration.AddCohortAsync(new CohortRequest(name, file, data.Root!,
+            Store: bags is null || SlideStoreFolder.IsStore(bags) ? bags : SlideStoreFolder.BagsIn(bags)), cancellation);
+        return await CheckAsync(new ReviewRequest(study.Study, name), account);
+    }
+
+    /// <summary>Starts to check a study with a cohort, and to write its dossier.</summary>
+    /// <exception cref="LamellaException">The study does not exist, or is being checked.</exception>
+    public async Task<SiteJob> CheckAsync(ReviewRequest request, string account)
+    {
+        var study = await host.GetStudyAsync(request.Study);
+        return jobs.Start(SubjectOf(study.Study), $"Check study {study.Name} with cohort {request.Cohort}", account,
+            async (progress, stop) =>
+        {
+            progress(new JobProgress(0, 2));
+            var check = await administration.CheckAsync(new CheckRequest(study.Study, request.Cohort, ReportsResult: true), stop);
+            progress(new JobProgress(1, 2));
+            var dossier = check.Code.Length == 0 ? await dossiers.CreateAsync(request with { Study = study.Study }, stop) : null;
+            var disk = DiskCheck.Judge(DiskCheck.GetFreeSiteBytes(folder.FullName), check.Result.Bytes);
+            return (dossier is null ? "The data do not fit the study." : "The data fit the study.",
+                new CheckedStudy(request.Cohort, check, disk, dossier));
+        });
+    }
+
+    private static string SubjectOf(string study) => $"check {study}";
+}
+
+/// <summary>Describes a study to the person who decides on it.</summary>
+/// <param name="Cohort">The cohort that it was approved with; null before.</param>
+/// <param name="Cohorts">The names of all cohorts.</param>
+internal sealed record StudyDetails(string Site, string Federation, SiteStudy Study, string? Cohort, IReadOnlyList<string> Cohorts)
+{
+    /// <summary>Gets the last check since the site started; null for none.</summary>
+    public SiteJob? CheckJob { get; init; }
+
+    /// <summary>Gets its result; null unless it is done.</summary>
+    public CheckedStudy? Checked { get; init; }
+
+    /// <summary>Gets the approval that waits for a second person; null for none.</summary>
+    public StudyAnswer? FirstApproval { get; init; }
+
+    /// <summary>Gets whether the check was made after the hospital's last answer.</summary>
+    public bool IsCheckCurrent { get; init; }
+
+    /// <summary>Gets the hospital's approval; null unless that is its last answer.</summary>
+    public SignedTerms? Signed { get; init; }
+}
+
+/// <summary>Says who has approved a study, and which metrics may leave.</summary>
+internal sealed record SignedTerms(string By, ImmutableArray<string> Metrics);
+
+/// <summary>Contains what a check has found.</summary>
+/// <param name="Dossier">Null if the data do not fit the study.</param>
+internal sealed record CheckedStudy(string Cohort, StudyCheck Check, HealthFinding Disk, SiteDossier? Dossier);
+
+/// <summary>Requests a cohort for a study from a form.</summary>
+/// <param name="Map">What was matched; its table is one of the <see cref="DataChoices"/>.</param>
+/// <param name="Bags">The chosen bags; null for none.</param>
+/// <param name="MoreLines">Further keys of the map, as YAML.</param>
+internal sealed record MappingRequest(string Study, SiteMap Map, string? Bags, string MoreLines);
