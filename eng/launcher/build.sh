@@ -29,7 +29,7 @@ is_current() {
   local part=$1 stamp=$stamps/$1 folders=("$root/src" "$root/eng")
   [[ -f $stamp && $(<"$stamp") == "$(build_identity)" ]] || return 1
   case $part in
-    all | bench | faults | fuzz) folders+=("$root/test" "$root/bench") ;;
+    all | bench | faults | fuzz) folders+=("$root/test" "$root/bench" "$root/samples/csharp") ;;
   esac
   [[ $part == all || -f $(program_of "$part") ]] || return 1
   local files=("$root"/Directory.* "$root"/*.slnx "$root/global.json" "$root/nuget.config" "$root/.editorconfig")

@@ -18,6 +18,10 @@ public static class Simulation
         TorchEngine.UseThreads(LearningOptions.Default.Threads);
         var protocol = study.Protocol;
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Parallel, 1);
+        if (protocol.Plan.Methods.FirstOrDefault(m => m.Custom is { Code: null }) is { } lacking)
+            throw new LamellaException(ErrorCodes.UsageWrong, $"The custom strategy '{lacking.Name}' has no code.",
+                "Run the study from the C# program that has it (docs/csharp.md), or remove the strategy.");
+
         // Seeds that the folder already contains stay in the results.
         var asked = options.Seeds.Count == 0 ? protocol.Seeds
             : protocol.Split is FoldSplit { Seed: null } folds ? folds.RunsOf(options.Seeds) : options.Seeds;

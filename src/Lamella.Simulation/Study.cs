@@ -44,6 +44,30 @@ public sealed class Study
     public static Study Load(string protocolFile, string dataFolder, IReadOnlyList<string>? overrides = null) =>
         Locate(ProtocolReader.ReadOrThrow(protocolFile, overrides ?? []), protocolFile, dataFolder);
 
+    /// <summary>Checks a protocol that a program has built as one in a file is checked, and reads the maps.</summary>
+    /// <param name="dataFolder">Has a folder for each site, with its <c>map.yaml</c>.</param>
+    /// <exception cref="LamellaException">The protocol or a map is invalid.</exception>
+    public static Study Create(StudyProtocol protocol, string dataFolder) =>
+        Locate(Check(protocol), Path.Combine(dataFolder, ProtocolYaml.FileName), dataFolder);
+
+    /// <summary>Gets a study on the same data with a changed protocol, which may have fewer sites.</summary>
+    /// <exception cref="LamellaException">The changed protocol is invalid, or names a further site.</exception>
+    public Study With(Func<StudyProtocol, StudyProtocol> change)
+    {
+        var changed = Check(change(Protocol));
+        foreach (var site in changed.Sites)
+            FindSite(site.Id.Value);
+        return With(changed);
+    }
+
+    /// <summary>Reads a protocol back from its text, which has everything but the code of strategies.</summary>
+    private static StudyProtocol Check(StudyProtocol built)
+    {
+        var read = ProtocolReader.ParseOrThrow(ProtocolYaml.Write(built, built.Seeds), "the program's protocol");
+        var own = built.Plan.Methods.Select(m => m.Custom).ToList();
+        return read with { Strategies = [.. read.Strategies.Select(s => own.Find(custom => custom?.Name == s.Name) ?? s)] };
+    }
+
     private static Study Locate(StudyProtocol protocol, string protocolFile, string dataFolder)
     {
         if (!Directory.Exists(dataFolder))

@@ -34,8 +34,9 @@ internal static class PrivacyFindingsWriter
     private static void WriteGuarantee(StudyProtocol protocol, PrivacySpec privacy, TextWriter output)
     {
         output.WriteLine($"Guarantee: {Disclosure.DescribeGuarantee(protocol)}");
-        output.WriteLine($"  'privacy' sets: masks, no perturbation, one seed, one split into training and test patients, {PrivacySpec.Steps} "
-            + "steps on clipped gradients, no sums that scale inputs, no early stopping, no hospitals' own models and no verdict.");
+        output.WriteLine("  'privacy' sets: masks, no perturbation, one seed, one split into training and test patients, "
+            + $"{PrivacySpec.Steps} steps on clipped gradients, no sums that scale inputs, no early stopping, "
+            + "no hospitals' own models and no verdict.");
         if (privacy.SharedBy > 1)
             output.WriteLine($"  {privacy.SharedBy} models share the epsilon; with fewer, each gets less noise.");
         if (privacy.Cuts is { } cuts)

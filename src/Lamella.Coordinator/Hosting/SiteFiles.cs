@@ -41,7 +41,7 @@ internal sealed class SiteFiles(Func<FederationState> state, FileBlobStore blobs
             throw new LamellaException(ErrorCodes.UpdateRefused, $"The update has {length} bytes; at most {most} are allowed.",
                 "Install the same version of Lamella at the site and the coordinator.");
 
-        // U5 receive
+        // U6 receive
         return Task.Run<IUpdateUpload>(
             () => new Incoming(incoming.OpenOrResume(site.Value, sha256), () => arrived.Add(site, sha256), meters));
     }

@@ -16,6 +16,7 @@ internal sealed class MaskedSumJobs(IBlobStore blobs, RunPlan plan, ModelAggrega
 
     public override ModelCreated Aggregate(RunState run)
     {
+        // U7 sum and step
         var round = run.CurrentRound!;
         if (round.Kind == RoundKind.Training && layout.Fits is null)
             return AggregateNetwork(round);

@@ -69,7 +69,6 @@ public sealed class ModelAggregator(IFederatedStrategy strategy, IAggregationRul
             var state = Array.ConvertAll(output.State, vector => vector.AsMemory(0, count));
             files.ReadServer(from, baseModel.AsSpan(0, count), state);
 
-            // U6 sum and apply
             var (delta, control) = sum.Next(count);
             strategy.Apply(baseModel.AsSpan(0, count), delta.Span, control.Span, state, output.Model.AsSpan(0, count));
             RequireFinite(output.Model.AsSpan(0, count), state);

@@ -72,6 +72,7 @@ public enum TileStatistic
     Share,
 }
 
+/// <summary>How the features of a patient's slides enter the model.</summary>
 public sealed record BagInput
 {
     /// <summary>Tiles or slide-level embeddings.</summary>

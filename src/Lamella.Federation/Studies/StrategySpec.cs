@@ -13,6 +13,7 @@ namespace Lamella.Federation;
 [JsonDerivedType(typeof(FedAvgMSpec), "fedavgm")]
 [JsonDerivedType(typeof(CyclicSpec), "cyclic")]
 [JsonDerivedType(typeof(LbfgsSpec), "lbfgs")]
+[JsonDerivedType(typeof(CustomStrategySpec), "custom")]
 public abstract record StrategySpec
 {
     private protected StrategySpec()
@@ -123,6 +124,19 @@ public sealed record FedAvgMSpec : StrategySpec
 public sealed record CyclicSpec : StrategySpec
 {
     internal override string Describe() => "the hospitals train one after the other on the same model (Chang et al. 2018)";
+}
+
+/// <summary>A program's own strategy. Only a simulation can run it, because no code travels to hospitals.</summary>
+public sealed record CustomStrategySpec : StrategySpec
+{
+    /// <summary>Gets what it does, for the report's methods. Change it with the code: it is all that the protocol's hash covers.</summary>
+    public required string Description { get; init; }
+
+    /// <summary>Gets its code; null in a protocol that was read from a file.</summary>
+    [JsonIgnore]
+    public ICustomStrategy? Code { get; init; }
+
+    internal override string Describe() => $"{Description} (the authors\u2019 own code, which the protocol does not contain)";
 }
 
 /// <summary>

@@ -1,5 +1,6 @@
 namespace Lamella.Federation;
 
+/// <summary>The kind of value that a variable has.</summary>
 public enum VariableType
 {
     /// <summary>A finite number, with a unit.</summary>

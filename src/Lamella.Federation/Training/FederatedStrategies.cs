@@ -14,6 +14,7 @@ public static class FederatedStrategies
         FedAvgMSpec s => new FedAvgM(s),
         CyclicSpec s => new Cyclic(s),
         LbfgsSpec s => new Lbfgs(s),
+        CustomStrategySpec s => new CustomStrategy(s),
         _ => throw new ArgumentException($"No strategy executes {spec.GetType().Name}.", nameof(spec)),
     };
 }

@@ -8,7 +8,7 @@ internal sealed class DraftBuilder
     /// <summary>What a draft has until its author has written title and question.</summary>
     public const string Title = "Title of the study, in one line", Question = "Question of the study, in plain language";
 
-    /// <summary>The positive class where no code is named like one. It is no code, so the protocol is refused until it is written.</summary>
+    /// <summary>The positive class where no code is named like one. The protocol is refused until a code replaces it.</summary>
     public const string Positive = "the code that is predicted";
 
     /// <summary>Rounds in which a regression converges: on pooled tiles, and on a table for no column and at most.</summary>

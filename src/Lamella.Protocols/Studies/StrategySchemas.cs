@@ -28,7 +28,7 @@ internal static class StrategySchemas
         {
             new("fedavg", "FedAvg"), new("fedprox", "FedProx"), new("scaffold", "Scaffold"), new("fedadagrad", "FedAdagrad"),
             new("fedadam", "FedAdam"), new("fedyogi", "FedYogi"), new("fedavgm", "FedAvgM"), new("cyclic", "Cyclic"),
-            new("lbfgs", "L-BFGS"),
+            new("lbfgs", "L-BFGS"), new("custom", "Custom"),
         });
 
     public static readonly KindSchema Strategy = new(
@@ -51,6 +51,8 @@ internal static class StrategySchemas
             new("serverLearningRate", Rate, "Server step (default 1)."),
         ]),
         ("cyclic", "Cyclic weight transfer, Chang et al. 2018.", Shared),
+        ("custom", "A C# program's own strategy, for simulations only (docs/csharp.md).",
+            [.. Shared, new("description", new TextSchema(@"^\S.{0,499}$", "one line of text"), "What it does, for the report.", true)]),
         ("lbfgs", "Linear head fitted to convergence, Liu and Nocedal 1989; a round is one gradient of each site.",
         [
             .. Shared,

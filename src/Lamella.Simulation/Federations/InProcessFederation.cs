@@ -22,6 +22,7 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
     private readonly SqliteEventStore store;
     private readonly RoundJobExecutor jobs;
     private readonly FederationCoordinator coordinator;
+    private readonly TrainingPlan trainingPlan;
     private readonly Task loop;
     private Exception? broken;
     private bool awaitsScores;
@@ -35,6 +36,7 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
         ISimulatedWork work, TimeProvider time, SitePolicy? policy = null)
     {
         Directory.CreateDirectory(folder);
+        trainingPlan = protocol.Plan;
         Blobs = new FileBlobStore(Path.Combine(folder, "blobs"));
         jobs = new RoundJobExecutor(Blobs);
         store = new SqliteEventStore(Path.Combine(folder, "ledger.db"));
@@ -128,7 +130,8 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
     {
         try
         {
-            var result = jobs.Execute(job, plan, run);
+            // The ledger's copy of the protocol lacks the code of a program's own strategy.
+            var result = jobs.Execute(job, plan with { Strategy = trainingPlan[plan.Run.Strategy].Strategy }, run);
             Post(() => coordinator.CompleteJob(job, result));
         }
         catch (Exception fault)

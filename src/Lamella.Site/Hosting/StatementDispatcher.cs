@@ -30,7 +30,7 @@ internal sealed class StatementDispatcher(EgressGate gate, Func<SiteStatement, S
             if (ReferenceEquals(statement, sent))
                 return;
 
-            // U4 send
+            // U5 send
             var files = StatementFile.ListOf(statement.Statement);
             if (files.All(uploaded.Contains))
                 SendNow(statement, []);

@@ -83,7 +83,6 @@ public sealed class UpdatePipeline(ReleaseRegister releases, IUpdateStore update
     /// <summary>Copies an update and hashes it in the same pass, so that the worker cannot change what was checked.</summary>
     private UpdateMade? Import(RunId run, StudyProtocol protocol, UpdateMade report, Stream file)
     {
-        // U3 check and keep
         if (UpdateLayout.GetFormatError(file, protocol, run.Strategy) is not null)
             return null;
         try

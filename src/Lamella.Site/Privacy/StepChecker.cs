@@ -11,6 +11,7 @@ internal static class StepChecker
     /// <exception cref="LamellaException">It does not (<see cref="ErrorCodes.SumInvalid"/>).</exception>
     public static void Require(RoundOrder order, StudyProtocol protocol, Func<string, Stream> open)
     {
+        // U2 repeat the step
         if (protocol.Plan[order.Run.Strategy] is not { RepeatsSteps: true, Layout: { Fits: { } fits } layout })
             return;
         var run = order.Attempt!.Run!;

@@ -20,6 +20,7 @@ internal sealed class UpdateMasker(SiteMasks masks, Func<Action<Stream>, string>
     /// <summary>Masks counts, or an update with its losses, in one pass; returns null if the file has another format.</summary>
     public UpdateMade? Import(UpdateMade report, Stream file)
     {
+        // U4 mask and keep
         var format = layout.FormatOf(order.Kind);
         if (format.GetFormatError(file) is not null)
             return null;

@@ -23,7 +23,7 @@ internal sealed class WorkerJobs(SiteFolder folder, IExecutor executor, TimeProv
         await turn.WaitAsync(cancellation);
         try
         {
-            // U2 work
+            // U3 work
             var job = last = last?.FullName == place ? last : new JobFolder(place);
             job.LinkJob(spec, files.ByName());
             return await executor.RunAsync(job, progress, cancellation) switch

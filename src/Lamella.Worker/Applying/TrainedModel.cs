@@ -11,6 +11,24 @@ public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] We
     /// <summary>Fewer patients give no usable mean and spread: a single one would always be the average patient.</summary>
     private const int MinScaling = 20;
 
+    /// <summary>Opens the model in a study's results, or in a passport's folder, after checking the passport.</summary>
+    /// <exception cref="LamellaException">The folder has no model, or its passport is invalid.</exception>
+    public static TrainedModel Open(string folder) => Open(PassportFolder.Open(ResultsPassport.Find(folder)));
+
+    /// <summary>Predicts for the patients of a map. Those who have no slides, although the model needs some, are left out.</summary>
+    /// <param name="mapFile">The map; its paths start in its folder.</param>
+    /// <exception cref="LamellaException">The data are missing, or were made in another way than the study's.</exception>
+    public IReadOnlyList<Prediction> Predict(string mapFile, CancellationToken cancellation = default) => Predict(Read(
+        MapReader.WithFullPaths(MapReader.ReadOrThrow(mapFile), Path.GetDirectoryName(Path.GetFullPath(mapFile))!), mapFile), cancellation);
+
+    internal List<Prediction> Predict(IReadOnlyList<Example> patients, CancellationToken cancellation)
+    {
+        using var bags = new BagCache(0);
+        using var trainer = new LocalTrainer(UpdateLayout.ShapeOf(Protocol), Protocol.Task, Protocol.Training, bags: bags);
+        var scores = OutputScores.Of(Protocol.Task, trainer.Predict(Weights, patients, cancellation)).Chunk(Protocol.Task.Outputs);
+        return [.. patients.Zip(scores, (patient, own) => new Prediction(patient.PatientId, [.. own], IsUnlike(Protocol, patient)))];
+    }
+
     /// <summary>Opens a model, after checking its passport.</summary>
     /// <exception cref="LamellaException">The passport is invalid, or the model has layers that stayed at the hospitals.</exception>
     public static TrainedModel Open(PassportFolder passport)

@@ -11,7 +11,7 @@ public sealed partial class MarkTests
 
     [Theory]
     [InlineData("one-round.md", 'R', 8)]
-    [InlineData("one-round.md", 'U', 6)]
+    [InlineData("one-round.md", 'U', 7)]
     [InlineData("one-approval.md", 'A', 8)]
     public void The_page_names_its_marks_in_order(string page, char letter, int count)
     {

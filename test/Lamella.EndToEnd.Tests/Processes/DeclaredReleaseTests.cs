@@ -66,7 +66,8 @@ public sealed class DeclaredReleaseTests : FolderTests
             PathOf("data", "north", "map.yaml"));
 
         var checks = StudyChecker.Check(PathOf("study.yaml"), PathOf("data"), [.. TrainingWays.Settings["perturbed"], .. wide], policy);
-        var refusal = await Assert.ThrowsAsync<InvalidOperationException>(() => consortium.ReadAndApproveAsync("north", "small", "Dr North"));
+        var refusal = await Assert.ThrowsAsync<InvalidOperationException>(() =>
+            consortium.ReadAndApproveAsync("north", "small", "Dr North"));
 
         const string Reason = "updates.maxOutcomesRead: an attacker can read the outcomes of 100 % of the training patients";
         Assert.Contains(checks.Policy!.Refusals, objection => objection.Reason.StartsWith($"north: {Reason}", StringComparison.Ordinal));

@@ -52,7 +52,7 @@ public sealed class PublishedScaleTests : FolderTests
             row.Select((x, f) => (x - (f % 5)) * ((sums.Sum[f] / sums.Count[f]) - (f % 5)) / Math.Pow(1 + (f % 3), 2)).Sum();
     }
 
-    /// <summary>The weights are all that such a passport has of the training patients; the attacker has their slides and outcomes.</summary>
+    /// <summary>Only the passport's weights rest on the training patients; the attacker has their slides and outcomes.</summary>
     [Fact]
     public async Task At_epsilon_five_a_passport_recognises_no_more_patients_than_the_dossier_says()
     {
@@ -64,7 +64,8 @@ public sealed class PublishedScaleTests : FolderTests
         Assert.Contains(passport.Passport.Privacy, line => line.Contains("at most 44 %", StringComparison.Ordinal));
         Assert.InRange(GetShareFound(Hospitals.SelectMany(Score), [.. Score("others")], model.Weights), 0, 0.44);
 
-        IEnumerable<Func<float[], double>> Score(string site) => ReadRows(site).Zip(File.ReadLines(PathOf("data", site, "table.csv")).Skip(1),
+        IEnumerable<Func<float[], double>> Score(string site) => ReadRows(site).Zip(
+            File.ReadLines(PathOf("data", site, "table.csv")).Skip(1),
             Func<float[], double> (row, line) => weights =>
                 (line.Contains("yes", StringComparison.Ordinal) ? 1 : -1) * row.Select((x, f) => (x - (f % 5)) * weights[f]).Sum());
     }
@@ -81,7 +82,8 @@ public sealed class PublishedScaleTests : FolderTests
         .Select(tiles => tiles[0].Select((_, f) => tiles.Average(tile => tile[f])).ToArray());
 
     private SiteMap MapOf(string site) => MapReader.ReadOrThrow(PathOf("data", site, "map.yaml")) is var map
-        ? map with { Tables = [map.Tables[0] with { File = PathOf("data", site, "table.csv") }], Bags = PathOf("data", site, "bags") } : map;
+        ? map with { Tables = [map.Tables[0] with { File = PathOf("data", site, "table.csv") }], Bags = PathOf("data", site, "bags") }
+        : map;
 
     private Dictionary<string, float> Predict(TrainedModel model, string site)
     {

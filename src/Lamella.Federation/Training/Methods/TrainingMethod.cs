@@ -30,6 +30,9 @@ internal abstract class TrainingMethod(TrainingPlan plan, StrategySpec spec)
     /// <summary>Gets whether hospitals train one after the other.</summary>
     public bool TrainsInTurn => spec is CyclicSpec;
 
+    /// <summary>Gets the strategy if it is a program's own; otherwise null.</summary>
+    public CustomStrategySpec? Custom => spec as CustomStrategySpec;
+
     /// <summary>Gets what hides single patients in the updates.</summary>
     public virtual Protection Protection => Protection.None;
 

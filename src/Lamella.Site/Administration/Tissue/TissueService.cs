@@ -1,7 +1,8 @@
 namespace Lamella.Site;
 
 /// <summary>Counts the tissue that pathologists have named in the viewer, and sends the counts that a data steward has seen.</summary>
-internal sealed class TissueService(ViewerJobs viewer, SiteAdministration administration, SiteJobs jobs, SiteFolder folder, IExecutor executor)
+internal sealed class TissueService(ViewerJobs viewer, SiteAdministration administration, SiteJobs jobs, SiteFolder folder,
+    IExecutor executor)
 {
     /// <summary>Gets the last count of a study since the site started, and its job; both are null before the first.</summary>
     public TissueCount Show(string study) =>

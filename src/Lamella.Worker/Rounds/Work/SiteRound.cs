@@ -31,7 +31,8 @@ internal sealed class SiteRound(SiteRunPlan plan, LocalTrainer trainer, SiteStat
         var isValidated = validated is not null && Patients.Validation.Count > 0 && order.Metrics.Contains(SiteMetrics.HoldoutLoss);
         return new UpdateMade("", 0, Patients.Train.Count, firstStep, steps,
             order.Metrics.Contains(SiteMetrics.TrainingLoss) ? getLoss() : null,
-            isValidated ? trainer.Loss(validated, Patients.Validation, Cancellation) : null, isValidated ? Patients.Validation.Count : 0, 0);
+            isValidated ? trainer.Loss(validated, Patients.Validation, Cancellation) : null,
+            isValidated ? Patients.Validation.Count : 0, 0);
     }
 
     private ColumnSums? ReadTotals() =>

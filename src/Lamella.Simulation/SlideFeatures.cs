@@ -1,0 +1,34 @@
+namespace Lamella.Simulation;
+
+/// <summary>Extracts feature bags from slides in this process, without the sandbox of <c>slides extract</c>.</summary>
+public static class SlideFeatures
+{
+    /// <summary>Extracts every slide of a folder into a store. A repeated call keeps the bags that are finished.</summary>
+    /// <param name="slides">The folder of slides, which is only read.</param>
+    /// <param name="store">The folder for the bags, which a hospital's map then names.</param>
+    /// <param name="encoder">Turns tiles into features; null for the built-in one. Its contract says how tiles are cut.</param>
+    /// <param name="table">The clinical table that links slides to patients; null if each slide is a patient.</param>
+    /// <exception cref="LamellaException">A folder is unreadable, or the store has bags of another encoder.</exception>
+    public static ExtractionSummary Extract(string slides, string store, ITileEncoder? encoder = null, string? table = null,
+        CancellationToken cancellation = default)
+    {
+        var contract = encoder?.Contract is not { } own ? ExtractionContract.Usual : ExtractionContract.Usual with
+        {
+            Encoder = own.Hash(),
+            MicronsPerPixel = own.MicronsPerPixel,
+            TileSize = own.TileSize,
+        };
+        contract.Check("the encoder's contract");
+        using var builtIn = encoder is null ? ContractEncoder.Open(contract, null, null) : null;
+        var job = new ExtractionJob
+        {
+            SlideFolder = slides,
+            Contract = contract,
+            Encoder = encoder ?? builtIn!,
+            Patients = table is null ? null : SlidePatients.Read(table, null, null),
+        };
+        job.RequirePatients(SlideSearch.List(slides, store, job.Retry, cancellation).Slides);
+        using var opened = SlideStore.OpenForWriting(store, contract);
+        return Extractor.Run(job, opened, cancellation);
+    }
+}
