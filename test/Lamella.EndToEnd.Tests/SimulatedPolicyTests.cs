@@ -20,7 +20,9 @@ public sealed class SimulatedPolicyTests : IDisposable
         {
             var run = outcome.Results.Runs.Single(r => r.Seed == score.Run.Seed && (score.Arm == ArmNames.OwnModels
                 ? r.Arm == ArmNames.Local(score.Site) : (r.Arm, r.Strategy) == (score.Arm, score.Run.Strategy)));
-            Assert.Equal(run.ModelSha256, score.Model);
+
+            // The hash of a model that stays at its hospital is salted.
+            Assert.Equal(score.Arm == ArmNames.Federated, run.ModelSha256 == score.Model);
             Assert.Equal(run.Metrics.Where(m => m.Scope == ScopeNames.Site(score.Site))
                 .Select(m => new ScoredMetric(m.Name, Short(m.Value), Short(m.Low), Short(m.High))), score.Metrics);
         }

@@ -107,11 +107,15 @@ internal sealed class WorkResults(SiteAgentDependencies setup, SiteStatements st
         return rules.GetBlockingReason(statements.View, all) is null ? all : all with { Calibration = null };
     }
 
+    /// <summary>A number with noise is cut to the approved one. Otherwise the noise, or one patient, could stop the study.</summary>
+    private long GetReported(RoundOrder order, UpdateMade update) => statements.View.StudyOf(order.Run) is { Plan.RoundsCounts: true } study
+        && study.ApprovalOf(setup.Site, setup.Now()) is { } approval ? Math.Min(update.Samples, approval.MostSamples) : update.Samples;
+
     private SiteStatement ToStatement(RoundOrder order, WorkResult result, long number, Head seen) => result switch
     {
         UpdateMade u => new UpdateSubmitted(
-            setup.Site, number, seen, order.Run, order.Round, order.ModelSha256, u.Update, u.Bytes, u.Samples, u.FirstStep, u.Steps,
-            u.Loss, u.HoldoutLoss, u.HoldoutSamples, u.BytesReceived),
+            setup.Site, number, seen, order.Run, order.Round, order.ModelSha256, u.Update, u.Bytes, GetReported(order, u), u.FirstStep,
+            u.Steps, u.Loss, u.HoldoutLoss, u.HoldoutSamples, u.BytesReceived),
         WorkFailure w => new WorkFailed(setup.Site, number, seen, order.Run, order.Round, w.Code, w.IsFinal),
         _ => throw new ArgumentException($"Unknown result: {result.GetType().Name}.", nameof(result)),
     };

@@ -259,6 +259,7 @@ public sealed partial class JobFolder(string folder)
         [StateName, _, var round] =>
             isFolder && (round is "committing" or SumsName || round.StartsWith("round-", StringComparison.Ordinal)),
         [StateName, _, _, Update or "state.bin" or "report.json"] => !isFolder,
+        [LocalName, _, StartSpec.ScalingName or StartSpec.ScalingName + DurableFile.TemporaryExtension] => !isFolder,
         [LocalName, _, LocalModel or LocalCheckpoint or LocalUnfinished or LocalModel + DurableFile.TemporaryExtension
             or LocalCheckpoint + DurableFile.TemporaryExtension or LocalUnfinished + DurableFile.TemporaryExtension] => !isFolder,
         _ => false,

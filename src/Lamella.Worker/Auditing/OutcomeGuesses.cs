@@ -1,6 +1,6 @@
 namespace Lamella.Worker;
 
-/// <summary>Collects an attack's guesses of outcomes. Each outcome counts the same, so guessing the common one gains nothing.</summary>
+/// <summary>Collects an attack's guesses of outcomes. Each outcome counts the same, however few patients have it.</summary>
 internal sealed class OutcomeGuesses
 {
     private readonly List<(bool IsMember, int Outcome, bool IsRight)> guesses = [];

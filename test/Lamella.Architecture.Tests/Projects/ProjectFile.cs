@@ -6,8 +6,8 @@ namespace Lamella.Architecture.Tests;
 internal sealed record ProjectFile(string Name, IReadOnlyList<string> Projects, IReadOnlyList<string> Packages,
     IReadOnlyList<string> ForeignSources)
 {
-    /// <summary>Source of the build itself, which no assembly contains; its test compiles it.</summary>
-    private const string BuildStep = "/eng/native/";
+    /// <summary>Sources that no assembly contains, so that their tests compile them: a step of the build, and the samples.</summary>
+    private static readonly string[] OfNoProject = ["/eng/native/", "/samples/csharp/"];
 
     /// <summary>All projects below a folder of the repository, by name.</summary>
     public static IReadOnlyList<ProjectFile> Below(string folder) =>
@@ -19,7 +19,7 @@ internal sealed record ProjectFile(string Name, IReadOnlyList<string> Projects, 
             Path.GetFileNameWithoutExtension(path),
             [.. Includes(path, "ProjectReference").Select(NameOfProject)],
             [.. PackagesOf(path)],
-            [.. Includes(path, "Compile").Where(f => f.StartsWith("..", StringComparison.Ordinal) && !f.Contains(BuildStep))]);
+            [.. Includes(path, "Compile").Where(f => f.StartsWith("..", StringComparison.Ordinal) && !OfNoProject.Any(f.Contains))]);
 
     /// <summary>References of the project itself and of the property files it imports; what every project gets is not counted.</summary>
     private static IEnumerable<string> PackagesOf(string path) =>

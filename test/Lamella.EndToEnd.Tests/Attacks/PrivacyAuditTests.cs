@@ -13,6 +13,10 @@ public sealed class PrivacyAuditTests : IDisposable
 
     private readonly TableConsortium hospitals = new(patients: 80);
 
+    /// <summary>Declares the numbers' scale, which a study with noise needs.</summary>
+    public PrivacyAuditTests() => File.WriteAllText(hospitals.StudyFile,
+        File.ReadAllText(hospitals.StudyFile).Replace("type: number,", "type: number, typical: 0, spread: 1,"));
+
     public void Dispose() => hospitals.Dispose();
 
     [Fact]
@@ -87,8 +91,7 @@ public sealed class PrivacyAuditTests : IDisposable
 
         // Under noise no exact number of training patients leaves, whatever the policy allows.
         await File.AppendAllTextAsync(new SiteFolder(home).Policy, "\ntellCounts: true\n");
-        AssertHas(await DeployedConsortium.DoAsync("site", "check", home, "noised", "--cohort", "all"),
-            "100 training patients, rounded up");
+        AssertHas(await DeployedConsortium.DoAsync("site", "check", home, "noised", "--cohort", "all"), ", no numbers.");
     }
 
     private static void AssertHas(string output, params string[] parts) => Assert.All(parts, part => Assert.Contains(part, output));

@@ -55,10 +55,10 @@ internal sealed class ReleasedFederation : IAsyncDisposable
     }
 
     /// <summary>Checks that results have the model in which the study ended under the release.</summary>
-    public void AssertModelOfRelease(string results)
+    /// <param name="tolerance">By default, what another processor than the recording one may round differently.</param>
+    public void AssertModelOfRelease(string results, double tolerance = 1e-5)
     {
-        // Another processor than the recording one may round differently.
-        Assert.Equal(ReadModel(PathOf("fetched")), ReadModel(PathOf(results)), (a, b) => Math.Abs(a - b) < 1e-5);
+        Assert.Equal(ReadModel(PathOf("fetched")), ReadModel(PathOf(results)), (a, b) => Math.Abs(a - b) < tolerance);
 
         static float[] ReadModel(string results)
         {

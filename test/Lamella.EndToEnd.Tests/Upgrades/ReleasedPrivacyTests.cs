@@ -25,7 +25,9 @@ public sealed class ReleasedPrivacyTests
         Assert.Equal("completed", run.GetProperty("status").GetString());
         Assert.Equal(done + 1, added.OfType<RoundRecorded>().First().Round);
         Assert.DoesNotContain(added, e => e is AttemptOpened or MaskKeyOffered or WorkFailed or StatementRefused);
-        federation.AssertModelOfRelease("continued");
+
+        // Noise is drawn for each model, which 0.2.0 did not do. So the weights agree only within the noise on a gradient.
+        federation.AssertModelOfRelease("continued", tolerance: 0.05);
         await AssertBudgetSpentAsync(federation);
     }
 

@@ -49,9 +49,20 @@ public sealed class ReleasedResultsTests
 
         var after = folders.HashFiles("simulated");
         Assert.All(before, file => Assert.Contains(after, now => now.Value == file.Value && now.Key.EndsWith(file.Key)));
-        PassportFolder.Open(ResultsPassport.Find(folders.PathOf("simulated")));
+        var passport = PassportFolder.Open(ResultsPassport.Find(folders.PathOf("simulated"))).Passport;
+        Assert.Equal(passport.Files.ContainsKey(StartSpec.ScalingName), passport.TrainedSha256 is not null);
         Assert.Contains("Nothing was changed", await DeployedConsortium.DoAsync(folders.Simulation));
         Assert.Equal(after, folders.HashFiles("simulated"));
+    }
+
+    [Fact]
+    public void The_exact_sums_of_fetched_results_are_found_in_their_passport()
+    {
+        using var folders = new ReleaseFolders(ReleaseFolders.Latest);
+        var (results, protocol) = (folders.PathOf("fetched"), ResultsProtocol.Read(folders.PathOf("fetched")));
+
+        Assert.Equal(PassportFolder.Open(ResultsPassport.Find(results)).ReadTotals(protocol)!.Sum,
+            ResultsModels.ReadTotals(results, protocol)!.Sum);
     }
 
     [Fact]

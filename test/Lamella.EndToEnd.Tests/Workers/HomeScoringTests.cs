@@ -39,7 +39,10 @@ public class HomeScoringTests
             var scores = await work.ScoreAsync(order, SampleStudy.StateOf(study.Protocol),
                 new RoundFiles(model, null, home.File("totals")), default);
             Assert.Equal(["federated", "local"], scores.Select(s => s.Arm));
-            Assert.Equal(expected.Select(r => r.ModelSha256), scores.Select(s => s.Model));
+            Assert.Equal([expected[0].ModelSha256, expected[1].ModelSha256],
+                [scores[0].Model, HashOf(Directory.GetFiles(folder.FullName, JobFolder.LocalModel, SearchOption.AllDirectories)
+                    .Single(path => path.Contains("local", StringComparison.Ordinal)))]);
+            Assert.NotEqual(expected[1].ModelSha256, scores[1].Model);
             foreach (var (run1, score) in expected.Zip(scores))
             {
                 var metrics = run1.Metrics.Where(m => m.Scope == ScopeNames.Site(site)).ToList();

@@ -123,7 +123,8 @@ public sealed class DossierTests : IDisposable
             hospital.stand hospital.worker messages[].fields[].inThisStudy
             messages[].fields[].name messages[].fields[].words messages[].mostBytes messages[].name messages[].recipient
             messages[].retention messages[].whatFor notice
-            people[].name people[].words protections[].name protections[].state protections[].words retention[].limit retention[].what
+            people[].name people[].words protections[].name protections[].state protections[].words releases[].files releases[].masked
+            releases[].model releases[].mostBytes releases[].protection releases[].round releases[].what retention[].limit retention[].what
             retention[].where risks[].name
             risks[].words schema sites[].id sites[].name sites[].role statements[].fields[].inThisStudy statements[].fields[].name
             statements[].fields[].words

@@ -7,7 +7,7 @@ namespace Lamella.Federation.Tests;
 public sealed class LedgerFormatTests
 {
     /// <summary>The first digits of the hash of each format's names. Add one for a new format; never change one that is released.</summary>
-    private static readonly string[] Fingerprints = ["9310bc2f2f63", "659e69bb716e", "6de612ed2f70"];
+    private static readonly string[] Fingerprints = ["9310bc2f2f63", "659e69bb716e", "6de612ed2f70", "451fa0299663"];
 
     private static readonly JsonSerializerOptions Options = new()
     {
@@ -31,6 +31,7 @@ public sealed class LedgerFormatTests
         [""] = (1, Plain with { Split = new FoldSplit(5, Seed: 1), Title = "models" }),
         [FormatNames.FoldsWithoutSeed] = (2, Plain with { Split = new FoldSplit(5) }),
         ["strategies.kind: lbfgs"] = (2, Plain with { Strategies = [new LbfgsSpec { Name = "fit" }] }),
+        ["strategies.kind: custom"] = (4, Plain with { Strategies = [new CustomStrategySpec { Name = "own", Description = "a mean" }] }),
         ["primary"] = (3, Plain with { Primary = "fedavg" }),
         ["split.validationShare"] = (3, Plain with { Split = new ColumnSplit { ValidationShare = 0.2 } }),
         ["model.head: attention"] = (3, Plain with { Model = HeadPresets.Create("attention") }),

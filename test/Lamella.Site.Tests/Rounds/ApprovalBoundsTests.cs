@@ -32,4 +32,25 @@ public class ApprovalBoundsTests : FolderTests
         agent.Approve(study, agent.View.Studies[study].Proposal.Purpose, [], "Dr North", "data steward", null, 1, most + 1);
         Assert.Equal(1, hands.Trained?.Round);
     }
+
+    [Fact]
+    public void A_number_with_noise_is_cut_to_the_approved_one()
+    {
+        using var store = new SqliteEventStore(PathOf("copy.db"));
+        var (ledger, hands) = (new LedgerBuilder("test", Me, Other), new SiteHands());
+        var agent = hands.AgentOf(Folder, store);
+        hands.Now = DateTimeOffset.FromUnixTimeMilliseconds(ledger.Time);
+        var protocol = TrainingWays.Of("private-alone", "sites=[{id: north}]");
+        var study = ledger.Propose(protocol, Me);
+        using var key = new MaskKey(MaskKey.ToSecret(new byte[32]));
+        ledger.Append(new AttemptOpened(study, 1, [Me], ""));
+        ledger.AppendStatement(Me, (number, seen) => new MaskKeyOffered(Me, number, seen, study, 1, key.PublicKey));
+        ledger.OpenRound(new RunId(study, protocol.Strategies[0].Name, protocol.Seeds[0]), Me);
+        agent.Receive(ledger.Entries);
+        var most = agent.View.Studies[study].ApprovalOf(Me, hands.Ticks)!.MostSamples;
+
+        agent.Complete(hands.Take(hands.Trained!), new UpdateMade(Blob, 100, 2 * most, 0, 1, null, null, 0, 100));
+
+        Assert.Equal(most, Assert.IsType<UpdateSubmitted>(hands.Statements[0]).Samples);
+    }
 }
