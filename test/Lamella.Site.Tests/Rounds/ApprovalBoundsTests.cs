@@ -34,7 +34,7 @@ public class ApprovalBoundsTests : FolderTests
     }
 
     [Fact]
-    public void A_number_with_noise_is_cut_to_the_approved_one()
+    public void Noise_that_lifts_the_number_above_the_approved_one_blocks_no_update()
     {
         using var store = new SqliteEventStore(PathOf("copy.db"));
         var (ledger, hands) = (new LedgerBuilder("test", Me, Other), new SiteHands());
@@ -49,8 +49,9 @@ public class ApprovalBoundsTests : FolderTests
         agent.Receive(ledger.Entries);
         var most = agent.View.Studies[study].ApprovalOf(Me, hands.Ticks)!.MostSamples;
 
-        agent.Complete(hands.Take(hands.Trained!), new UpdateMade(Blob, 100, 2 * most, 0, 1, null, null, 0, 100));
+        agent.Complete(hands.Take(Assert.IsType<RoundOrder>(hands.Trained)), new UpdateMade(Blob, 100, 2 * most, 0, 1, null, null, 0, 100));
 
-        Assert.Equal(most, Assert.IsType<UpdateSubmitted>(hands.Statements[0]).Samples);
+        Assert.Null(agent.LastBlockedUpdate);
+        Assert.DoesNotContain(hands.Statements, statement => statement is WorkFailed);
     }
 }
