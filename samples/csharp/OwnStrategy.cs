@@ -6,7 +6,7 @@ namespace Samples;
 
 /// <summary>
 /// Compares a strategy of your own with federated averaging, on three hospitals with made-up patients, and applies its model.
-/// The first argument is a folder for the data and the results.
+/// The first argument is an empty folder for the data and the results.
 /// </summary>
 internal static class OwnStrategy
 {
@@ -19,16 +19,17 @@ internal static class OwnStrategy
         var protocol = new StudyProtocol
         {
             Study = "own-strategy",
-            Title = "Relapse from the size of nuclei",
+            Title = "Relapse from two features of nuclei",
             Seeds = [1],
             Sites = [.. Hospitals.Select(name => new SiteSpec(new SiteId(name), SiteRole.Train))],
             Dictionary =
             [
                 new Variable { Name = "size", Type = VariableType.Number, KnownAt = KnownAt.Diagnosis },
+                new Variable { Name = "mitoses", Type = VariableType.Number, KnownAt = KnownAt.Diagnosis },
                 new Variable { Name = "relapse", Type = VariableType.Code, Codes = ["no", "yes"], KnownAt = KnownAt.Later },
             ],
             Task = new BinaryTask("relapse", "yes"),
-            Inputs = new InputSpec { Clinical = ["size"] },
+            Inputs = new InputSpec { Clinical = ["size", "mitoses"] },
             Split = new SeededSplit(0.3),
             Model = HeadPresets.Create("logistic"),
             Training = new TrainingSpec { Rounds = 10, RoundEpochs = 1, Batch = 16, Optimiser = new OptimiserSpec { LearningRate = 0.05 } },
@@ -61,11 +62,13 @@ internal static class OwnStrategy
         foreach (var (number, hospital) in Hospitals.Index())
         {
             var folder = Directory.CreateDirectory(Path.Combine(data, hospital)).FullName;
-            var rows = Enumerable.Range(1, 60 * (number + 1)).Select(id => (Id: id, Size: (4 * chance.NextDouble()) - 2))
-                .Select(p => $"{p.Id},{p.Size:F3},{(p.Size + (4 * chance.NextDouble()) > 2 ? "yes" : "no")}");
-            File.WriteAllLines(Path.Combine(folder, "patients.csv"), rows.Prepend("id,size,relapse"));
+            var rows = Enumerable.Range(1, 60 * (number + 1)).Select(id => (Id: id, Size: Draw(), Mitoses: Draw()))
+                .Select(p => $"{p.Id},{p.Size:F3},{p.Mitoses:F3},{(p.Size + (p.Mitoses / 2) + Draw() > 0 ? "yes" : "no")}");
+            File.WriteAllLines(Path.Combine(folder, "patients.csv"), rows.Prepend("id,size,mitoses,relapse"));
             File.WriteAllText(Path.Combine(folder, "map.yaml"), "tables: [{file: patients.csv, patient: id}]");
         }
+
+        double Draw() => (4 * chance.NextDouble()) - 2;
     }
 
     private sealed class Smoothed : ICustomStrategy

@@ -12,6 +12,9 @@ public static class SlideFeatures
     public static ExtractionSummary Extract(string slides, string store, ITileEncoder? encoder = null, string? table = null,
         CancellationToken cancellation = default)
     {
+        if (encoder is not null && encoder.Dimension != encoder.Contract.Dimension)
+            throw new LamellaException(ErrorCodes.UsageWrong, $"The encoder gives {encoder.Dimension} features, and its contract states "
+                + $"{encoder.Contract.Dimension}.", "Let Dimension return Contract.Dimension.");
         var contract = encoder?.Contract is not { } own ? ExtractionContract.Usual : ExtractionContract.Usual with
         {
             Encoder = own.Hash(),

@@ -7,9 +7,10 @@ internal static class PassportVerb
     {
         var model = new Argument<string>("model") { Description = "Folder of a model with its passport, or of a study's results." };
         var map = new Option<string?>("--map") { Description = "Map of patients on whom to compare the ONNX file. Default: made-up ones." };
+        var data = new ModelArguments().Data;
         var check = new Command("check", "Check that a model is as it was signed, and that its ONNX file gives the same results.")
         {
-            model, map
+            model, map, data
         };
         check.SetAction(parsed =>
         {
@@ -25,7 +26,7 @@ internal static class PassportVerb
             if (!passport.HasOwnOnnx())
                 Console.WriteLine(DescribeOther(PassportFolder.Onnx));
             else if (passport.ReadOnnx() is { } onnx)
-                Compare(TrainedModel.Open(passport), onnx, parsed.GetValue(map));
+                Compare(TrainedModel.Open(passport), onnx, parsed.GetValue(map), parsed.GetValue(data));
             Console.WriteLine(passport.HasOwnCard() ? $"Read before use: {Path.Combine(Path.GetFullPath(folder), PassportFolder.Card)}"
                 : DescribeOther(PassportFolder.Card));
         });
@@ -35,9 +36,9 @@ internal static class PassportVerb
     private static string DescribeOther(string file) => $"{file} is not what this version writes for the model: another version made "
         + "it, or those who signed changed it. Open it only if you trust them, or ask them to fetch the study again with this version.";
 
-    private static void Compare(TrainedModel model, byte[] onnx, string? map)
+    private static void Compare(TrainedModel model, byte[] onnx, string? map, string? data)
     {
-        var patients = map is null ? null : model.Read(ModelArguments.ReadMap(map), map);
+        var patients = map is null ? null : model.Read(ModelArguments.ReadMap(map, data), map);
         var difference = OnnxCheck.Compare(onnx, model.Protocol, model.Weights, InputScales.FromTotals(model.Protocol, model.Totals),
             patients);
         Console.WriteLine($"{PassportFolder.Onnx} gives the same results{(patients is null ? "" : $" for {patients.Count} patients")}: "

@@ -6,6 +6,9 @@ public static class AuditTexts
     /// <summary>The percentage of recognised patients from which a remedy is offered.</summary>
     private const int High = 30;
 
+    /// <summary>The percentage points above guessing from which outcomes count as revealed.</summary>
+    private const int HighGain = 20;
+
     /// <summary>Describes the attack on a hospital's own rows; null if the study trains without noise and none was run.</summary>
     public static string? DescribeRebuilt(StudyProtocol protocol, UpdateLeak? leak) => protocol.Plan.Guarantee is not null
         ? "No trial attack is run on updates with noise: the guarantee bounds every attack on them."
@@ -19,8 +22,8 @@ public static class AuditTexts
     public static string DescribeUnmasked(StudyProtocol protocol) =>
         "Under each hospital's name, without masks or noise: its results on test patients"
         + (protocol.Reporting.MinimumCell > 1 ? $" (withheld below {protocol.Reporting.MinimumCell} patients of a class)" : "")
-        + $", its numbers of patients{(protocol.Plan.RoundsCounts ? " (those for training do carry noise)" : "")}, and the "
-        + "names and roles of those who approve. The ledger keeps these without time limit.";
+        + $", its numbers of {(protocol.Plan.RoundsCounts ? "test " : "")}patients, and the names and roles of those who approve. "
+        + (protocol.Plan.RoundsCounts ? "Its number of training patients has noise. " : "") + "The ledger keeps these without time limit.";
 
     /// <summary>Describes what the attack on rows was given, and its limit.</summary>
     public static string DescribeAttacked(StudyProtocol protocol) => (!protocol.Plan.Sum.IsMasked ? ""
@@ -50,7 +53,8 @@ public static class AuditTexts
 
     /// <summary>Says in one sentence whether outcomes can be read from the sums; null if that was not measured.</summary>
     public static string? DescribeOutcomes(MembershipRisk? risk) => risk?.Outcomes is not { } read ? null
-        : $"In a trial, an attacker who holds a patient's predictors read the outcome from the sums for {read.OfMembers} % of "
+        : (read.OfMembers - read.OfOthers >= HighGain ? "The sums reveal outcomes: in" : "In")
+            + $" a trial, an attacker who holds a patient's predictors read the outcome from the sums for {read.OfMembers} % of "
             + $"the training patients, and guessed it for {read.OfOthers} % of patients who did not take part.";
 
     private static IEnumerable<string> DescribeMeasured(StudyProtocol protocol, int patients, int sums, int model, bool isOneHospital)

@@ -31,9 +31,9 @@ internal static class DossierPage
                 Part("coordinator", El("p", Class("seen"), dossier.CoordinatorSees)),
                 Data(dossier),
                 Part("messages", El("p", "Nothing else leaves the hospital. The site writes each message to its log before sending it, "
-                    + "and never sends one above its size limit."), Messages(dossier.Messages)),
+                    + "and never sends one above its size limit."), Releases(dossier.Releases), Messages(dossier.Messages)),
                 Statements(dossier.Statements),
-                Volume(dossier.Volume, dossier.Releases),
+                Volume(dossier.Volume),
                 Part("sites", Table("Hospitals in the protocol.", ["Site", "Name", "Role"],
                     dossier.Sites.Select(s => (object?[])[s.Id, s.Name.Length > 0 ? s.Name : "\u2013", s.Role]))),
                 Part("protections", Table("Protections and their state in this study.", ["Protection", "State", "What it is"],
@@ -107,17 +107,22 @@ internal static class DossierPage
         "li", El("code", field.Name), $" {field.Words}",
         field.InThisStudy == FieldUse.Always ? null : El("span", Class("use"), $" \u2013 {field.InThisStudy}"));
 
-    private static XElement Volume(DossierVolume volume, IReadOnlyList<DossierRelease> releases) => Part(
+    /// <summary>Each cell can be read without its heading, which a narrow page leaves out.</summary>
+    private static XElement? Releases(IReadOnlyList<DossierRelease> releases) => releases.Count == 0 ? null : Table(
+        "The updates that a training hospital sends. A run may end early, a new attempt repeats rounds, and a file may be sent again.",
+        ["Model", "What", "How much", "Protection"],
+        releases.Select(r => (object?[])[r.Model, r.What,
+            $"{Number(r.Files)} {(r.Files == 1 ? "file" : "files")} of {Bytes(r.MostBytes)}",
+            $"{(r.Masked ? "masked" : "not masked")}; {r.Protection}"]));
+
+    private static XElement Volume(DossierVolume volume) => Part(
         "volume",
-        releases.Count == 0 ? null : Table("The files that a training hospital sends. A run may end early; a new attempt repeats rounds.",
-            ["Model", "What", "Files", "Size of each", "Masked", "Hides single patients"],
-            releases.Select(r => (object?[])[r.Model, r.What, Number(r.Files), Bytes(r.MostBytes), r.Masked ? "yes" : "no", r.Protection])),
         Facts("The most that one training hospital sends and receives in weights and sums. The signed statements and the requests "
             + "come on top; with a small model they are larger than the updates.", [
             ("Model weights exchanged", Number(volume.Parameters)), ("Largest update (weights or sums)", Bytes(volume.LongestUpdate)),
             ("Updates", Number(volume.Updates)),
             ("Weights and sums sent", Bytes(volume.BytesUp)), ("Weights and sums received", Bytes(volume.BytesDown)),
-            .. (volume.Models ?? []).Select(m => ($"Of this, model \u201C{m.Name}\u201D", m.Words))]));
+            .. (volume.Models ?? []).Select(m => ($"Sent for model \u201C{m.Name}\u201D", m.Words))]));
 
     private static XElement Hospital(DossierTerms hospital) => Part(
         "hospital",

@@ -19,7 +19,7 @@ internal static class MessageTexts
     public static IReadOnlyList<DossierMessage> Of(StudyProtocol protocol, StudyTraffic volume) =>
         [.. Words.Append(DescribeUpdate(protocol)).Select(w => Of(w.Name, w.WhatFor, w.Recipient, w.Retention, volume))];
 
-    /// <summary>Lists the files of the plan, which the site's egress gate lets leave.</summary>
+    /// <summary>Lists the files of the plan.</summary>
     public static IEnumerable<DossierRelease> ListReleases(TrainingPlan plan) =>
         from method in plan.Methods
         from release in method.Releases
@@ -30,9 +30,9 @@ internal static class MessageTexts
             _ => method.UsesAllPatients ? "gradients over all training patients" : "changes of the weights",
         }, method.TrainedRuns * release.Count, release.Bytes, plan.Sum.HidesHospitals, release.Protection switch
         {
-            Protection.Perturbation => "secret weights and noise",
+            Protection.Perturbation => "perturbed, without a guarantee",
             Protection.DifferentialPrivacy => "differential privacy",
-            _ => "none",
+            _ => "no noise",
         });
 
     /// <summary>Gets how long the coordinator keeps an update.</summary>

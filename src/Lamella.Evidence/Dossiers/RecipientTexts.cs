@@ -24,7 +24,8 @@ internal static class RecipientTexts
         var protocol = subject.Protocol;
         return
         [
-            new("Only the hospital", "Slides, tables, outcomes and patient ids. No message contains them."),
+            new("Only the hospital",
+                "Slides, tables, outcomes and patient ids. No message contains them, but see the risks for what can be computed."),
             new("The coordinator", CoordinatorSees(subject)),
             .. protocol.IsEvaluation ? [] : (DossierLine[])[new("The other hospitals", DescribePartners(protocol))],
             new("All members", AuditTexts.DescribeUnmasked(protocol)),

@@ -17,9 +17,7 @@ internal static class RiskTexts
         [
             new("An update can contain a patient's values", DescribeRows(subject)),
             new("The final model may reveal who it was trained on", DescribeMembership(subject)),
-            .. protocol.Plan.Guarantee is not null ? [] : (DossierLine[])[new("Updates may reveal a patient's outcome",
-                AuditTexts.DescribeOutcomes(subject.Hospital?.Membership) ?? "Whoever holds a patient's predictors may be able to read the "
-                    + "outcome from the sums. For regressions, each training hospital measures this before it approves.")],
+            new("Updates may reveal a patient's outcome", DescribeOutcomes(subject)),
             .. protocol.Plan.Sum.HidesHospitals ? OfMasks(protocol) : [],
             new("Patient counts are shared",
                 $"Each update states its number of training patients{(protocol.Plan.RoundsCounts ? " (with noise)" : "")}, whatever the "
@@ -71,12 +69,19 @@ internal static class RiskTexts
     public static string DescribeMembership(DossierSubject subject) =>
         string.Join(' ', AuditTexts.DescribeMembership(subject.Protocol, subject.Hospital?.Membership, isOneHospital: true));
 
+    /// <summary>Describes whether an attacker can read a training patient's outcome.</summary>
+    public static string DescribeOutcomes(DossierSubject subject) => subject.Protocol.Plan.Guarantee is not null
+        ? "The noise bounds this too, as it does every change of one patient's record."
+        : AuditTexts.DescribeOutcomes(subject.Hospital?.Membership) ?? "Whoever holds a patient's predictors may be able to read the "
+            + "outcome from the sums. For regressions, each training hospital measures this before it approves.";
+
     private static IEnumerable<DossierLine> OfMasks(StudyProtocol protocol) =>
     [
         new("Hospitals that cooperate see more", "They can subtract their own parts from a sum. This hospital's part stays mixed with "
             + "those of the rest; if all others cooperate, they read it."),
         new("Sums with and without a hospital reveal its totals", "This is possible when a hospital drops out, which the coordinator can "
-            + "feign, or across studies. The totals are approximate where there is noise; sums that scale inputs are exact. One approval "
+            + "feign, or across studies. The totals are approximate where there is noise"
+            + $"{(protocol.NeedsSums ? "; sums that scale inputs are exact" : "")}. One approval "
             + $"covers {protocol.Plan.Sum.Attempts} attempts, of which one may have fewer hospitals."),
         new("Test results are not masked", "Each hospital's results leave under its name, without noise. Results from before and "
             + "after a withdrawal of consent can reveal that patient's outcome."),

@@ -45,9 +45,8 @@ internal static class SummaryTexts
         [
             new("Can a patient's data be computed?", RiskTexts.DescribeRows(subject)),
             new("Can an attacker tell who took part?", RiskTexts.DescribeMembership(subject)),
+            new("Can an attacker read outcomes?", RiskTexts.DescribeOutcomes(subject)),
         ];
-        if (trains && AuditTexts.DescribeOutcomes(hospital?.Membership) is { } outcomes)
-            risks.Add(new("Can an attacker read outcomes?", outcomes));
         risks.Add(new("Can results reveal a patient?", $"Yes, in special cases: {AuditTexts.RevealingResults}"));
         if (trains && hospital?.History is { } history)
             risks.AddRange(DescribeHistory(protocol, hospital.Policy, history));

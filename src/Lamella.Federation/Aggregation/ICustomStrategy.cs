@@ -26,15 +26,22 @@ internal sealed class CustomStrategy(CustomStrategySpec spec) : IFederatedStrate
 {
     public StrategySpec Spec => spec;
 
-    public int ServerStateVectors => spec.Code?.StateVectors ?? 0;
+    public int ServerStateVectors => Math.Max(0, spec.Code?.StateVectors ?? 0);
 
     public double[] Weights(ReadOnlySpan<Contribution> contributions)
     {
         double[] weights = [.. contributions.ToArray().Select(c => spec.Code!.Weigh(c.Samples))];
         var sum = weights.Sum();
-        return Array.ConvertAll(weights, weight => weight / sum);
+        return double.IsFinite(sum) && sum > 0 && weights.Min() >= 0 ? Array.ConvertAll(weights, weight => weight / sum)
+            : throw new LamellaException(ErrorCodes.TrainingDiverged, $"The strategy gave the weights {string.Join(", ", weights)}.",
+                "Let Weigh return finite numbers of 0 or more, and not 0 for all hospitals.");
     }
 
     public void Apply(ReadOnlySpan<float> model, ReadOnlySpan<double> meanDelta, ReadOnlySpan<double> controlChange,
-        ReadOnlySpan<Memory<float>> state, Span<float> next) => spec.Code!.Apply(model, meanDelta, state, next);
+        ReadOnlySpan<Memory<float>> state, Span<float> next)
+    {
+        // A weight that the strategy forgets then fails the run.
+        next.Fill(float.NaN);
+        spec.Code!.Apply(model, meanDelta, state, next);
+    }
 }

@@ -129,7 +129,7 @@ public sealed record CyclicSpec : StrategySpec
 /// <summary>A program's own strategy. Only a simulation can run it, because no code travels to hospitals.</summary>
 public sealed record CustomStrategySpec : StrategySpec
 {
-    /// <summary>Gets what it does, for the report's methods. Change it with the code: it is all that the protocol's hash covers.</summary>
+    /// <summary>Gets what it does, for the report's methods.</summary>
     public required string Description { get; init; }
 
     /// <summary>Gets its code; null in a protocol that was read from a file.</summary>

@@ -63,6 +63,7 @@ public enum StoppingData
     SiteHoldout,
 }
 
+/// <summary>Ends training when the validation loss no longer falls.</summary>
 /// <param name="On">The data that decide.</param>
 /// <param name="Share">Share of training patients in the validation set, above 0 and below .5.</param>
 /// <param name="Patience">Rounds without a better loss before training stops; the best round's model is used.</param>

@@ -38,7 +38,8 @@ public static class MaskRequirements
         (p.Plan.PerturbsGradients && p.Task is SurvivalTask { Loss: not CoxLoss.Breslow },
             new("task.loss", "Secret weights need Breslow's loss.", "breslow; or secureAggregation: {perturbation: off}")),
         (p.Plan.PerturbsGradients && p.Inputs.Standardise == Standardisation.None && HasNumbers(p),
-            new("inputs.standardise", "The noise is measured in each number's spread.", "declared, site or federated")),
+            new("inputs.standardise", "Masks bring perturbation, whose noise needs numbers on a common scale.",
+                "declared, site or federated")),
     ];
 
     private static (bool Applies, MaskConflict Conflict)[] OfFolds(StudyProtocol p) => p.Split is not CrossValidation folds ? [] :

@@ -55,5 +55,7 @@ internal sealed class FederatedArm(ArmContext context, ArmKey key, StrategySpec 
 
     private LamellaException Failed(string reason) => new(
         ErrorCodes.QuorumMissed, $"{key.Label}: {reason}",
-        "Fix the problems that the sites report, or lower quorum.sites in the protocol if the study can continue without them.");
+        reason.StartsWith(ErrorCodes.TrainingDiverged, StringComparison.Ordinal)
+            ? "Lower the learning rates, or scale the inputs; with a custom strategy, check its code."
+            : "Fix the problems that the sites report, or lower quorum.sites in the protocol if the study can continue without them.");
 }

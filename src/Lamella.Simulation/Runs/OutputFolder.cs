@@ -56,6 +56,8 @@ internal sealed class OutputFolder : IDisposable
         return folder;
     }
 
+    public static bool IsStarted(string path) => File.Exists(Path.Combine(path, IdentityFile));
+
     /// <summary>Gets the seeds with finished arms or unfinished runs in a folder; none if it does not exist.</summary>
     public static IEnumerable<ulong> SeedsIn(string path)
     {

@@ -18,8 +18,9 @@ public static class PolicyLimits
     /// <param name="risk">What it measured on its own patients; null for nothing.</param>
     public static IEnumerable<PolicyObjection> OfAudit(SitePolicy policy, MembershipRisk? risk)
     {
-        if (risk?.Outcomes?.OfMembers is { } read && read > policy.MaxOutcomesRead)
+        if (risk?.Outcomes is var (read, guessed) && read > policy.MaxOutcomesRead)
             yield return new($"updates.maxOutcomesRead: an attacker can read the outcomes of {read} % of the training patients; the "
-                + $"maximum is {policy.MaxOutcomesRead} %", "Use fewer columns, or set 'privacy={epsilon: 5}'");
+                + $"maximum is {policy.MaxOutcomesRead} %, and guessing reaches {guessed} %",
+                "Set 'privacy={epsilon: 5}', or use fewer clinical variables or statistics in inputs.bags.pool");
     }
 }

@@ -48,6 +48,8 @@ internal static class SiteCheckVerb
             output.WriteLine($"  patients: {Counts(found.Splits[0].Train)}; all train, and each is tested by a fit on others");
         foreach (var split in isCrossValidated ? [] : found.Splits)
             output.WriteLine($"  seed {split.Seed}: train {Counts(split.Train)}; test {Counts(split.Test)}");
+        if (protocol.Plan.Guarantee is not null && !found.Splits.IsEmpty)
+            output.WriteLine("  This is a trial split. The study draws its own, whose numbers 'site review' shows.");
         foreach (var note in found.Splits.SelectMany(s => s.Notes).Distinct())
             output.WriteLine($"  {EventDescriber.Plain(note)}");
         if (found.Contract is { } contract)

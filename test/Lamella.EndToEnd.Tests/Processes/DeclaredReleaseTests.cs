@@ -72,6 +72,10 @@ public sealed class DeclaredReleaseTests : FolderTests
         const string Reason = "updates.maxOutcomesRead: an attacker can read the outcomes of 100 % of the training patients";
         Assert.Contains(checks.Policy!.Refusals, objection => objection.Reason.StartsWith($"north: {Reason}", StringComparison.Ordinal));
         Assert.Contains(Reason, refusal.Message);
+        var dossier = await File.ReadAllTextAsync(consortium.PathOf("dossiers", "north", DossierWriter.DocumentName));
+        Assert.Contains($"It forbids this study: {Reason}", dossier);
+        Assert.Contains("The sums reveal outcomes", dossier);
+        Assert.Contains("at most 80 % of", await DeployedConsortium.DoAsync("site", "policy", consortium.PlaceOf("north")));
     }
 
     private async Task<DeployedConsortium> ProposeAsync(string way, params string[] settings)

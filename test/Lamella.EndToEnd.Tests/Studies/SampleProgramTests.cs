@@ -18,6 +18,7 @@ public sealed class SampleProgramTests : FolderTests
         Assert.All(tested.TestRows(ScopeNames.Site(new SiteId("birch"))),
             row => Assert.Equal(row.Scores[0], predicted[row.Id].Scores[0], 1e-5));
 
+        Assert.Contains("never continues", (await Assert.ThrowsAsync<LamellaException>(() => Samples.OwnStrategy.Main([Folder]))).Fault);
         Assert.Equal("kind: custom", Assert.Single(Capability.Refused(protocol)).Key);
         var fault = await Assert.ThrowsAsync<LamellaException>(() =>
             Simulation.Simulation.RunAsync(Study.Create(protocol, PathOf("data")), new SimulationOptions { Output = PathOf("again") }));
@@ -42,6 +43,24 @@ public sealed class SampleProgramTests : FolderTests
             () => study.With(p => p with { Inputs = p.Inputs with { Clinical = ["weight"] } })).Fault);
     }
 
+    [Theory]
+    [InlineData(-1, true, "gave the weights -1")]
+    [InlineData(0, true, "gave the weights 0")]
+    [InlineData(1, false, "not finite")]
+    public async Task A_strategy_with_invalid_numbers_fails_and_is_named_as_the_cause(double weight, bool writes, string reason)
+    {
+        foreach (var site in DeployedConsortium.Sites)
+            TrainingWays.WriteHospital(PathOf("data"), site, 20);
+        var own = new CustomStrategySpec { Name = "own", Description = "a mistake", Code = new Mistaken(weight, writes) };
+        var study = Study.Create(TrainingWays.Of("steps", "seeds=[1]") with { Strategies = [own] }, PathOf("data"));
+
+        var fault = await Assert.ThrowsAsync<LamellaException>(() =>
+            Simulation.Simulation.RunAsync(study, new SimulationOptions { Output = PathOf("results") }));
+
+        Assert.Contains(reason, fault.Fault);
+        Assert.Contains("check its code", fault.Remedy);
+    }
+
     [Fact]
     public async Task An_own_encoder_fills_a_store_that_takes_no_other()
     {
@@ -57,6 +76,17 @@ public sealed class SampleProgramTests : FolderTests
         using var encoder = new Samples.OwnEncoder();
         Assert.Equal(1, SlideFeatures.Extract(slides, store, encoder).Kept);
         Assert.Contains("encoder", Assert.Throws<LamellaException>(() => SlideFeatures.Extract(slides, store)).Fault);
+    }
+
+    private sealed class Mistaken(double weight, bool writes) : ICustomStrategy
+    {
+        public double Weigh(long patients) => weight;
+
+        public void Apply(ReadOnlySpan<float> model, ReadOnlySpan<double> meanChange, ReadOnlySpan<Memory<float>> state, Span<float> next)
+        {
+            if (writes)
+                model.CopyTo(next);
+        }
     }
 
     private sealed class Mean : ICustomStrategy

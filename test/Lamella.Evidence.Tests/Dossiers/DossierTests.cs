@@ -202,7 +202,7 @@ public sealed class DossierTests : IDisposable
         .SelectMany(row => row.Descendants("code").Select(c => $"{row.Element("th")!.Value}.{c.Value}")).Order();
 
     private static IEnumerable<string> Rows(XDocument page, string part) =>
-        Section(page, part).Descendants("tbody").Single().Elements("tr").Select(r => r.Element("th")!.Value);
+        Section(page, part).Descendants("tbody").Last().Elements("tr").Select(r => r.Element("th")!.Value);
 
     private static string Part(XDocument page, string part) => Section(page, part).Value;
 

@@ -29,8 +29,9 @@ internal static class PrivacyText
             yield break;
         yield return $"Training had differential privacy for each training patient (epsilon {privacy.Epsilon}, delta 1e-5"
             + $"{(privacy.SharedBy > 1 ? $", shared by {privacy.SharedBy} models" : "")}): {PrivacySpec.Steps} steps of gradient "
-            + $"descent with momentum on all patients\u2019 gradients, each clipped to norm {PrivacySpec.Clip}, with Gaussian noise of "
-            + $"multiplier {((PrivateGradient)p.Plan.Methods[0]).RequiredNoise:0.#} from every half of the hospitals; the last "
+            + $"descent with momentum on all patients\u2019 gradients, each clipped to norm {PrivacySpec.Clip}, with Gaussian noise whose "
+            + $"multiplier was {((PrivateGradient)p.Plan.Methods[0]).RequiredNoise:0.#} in the sum over any half of the hospitals; "
+            + "the last "
             + $"{PrivacySpec.Steps / 2} models were averaged. Each hospital\u2019s number of training patients carried noise too. "
             + Disclosure.DescribeGuarantee(p).Replace('\'', '\u2019');
         if (privacy.Cuts is { } cuts)

@@ -27,11 +27,9 @@ public sealed record SiteDossier(SiteId Site, SiteStudy Study, StudyReview Revie
     public IEnumerable<string> ListObstacles()
     {
         var (protocol, policy) = (ReadProtocol(), ReadPolicy());
-        var own = PolicyLimits.OfHospital(policy, protocol, Site, Review.MinTrained ?? Review.MinPatients, Review.Leak?.Rebuilt)
-            .Concat(PolicyLimits.OfAudit(policy, Review.Membership)).ToList();
-        if (string.Join("; ", own.Select(o => o.Reason).Prepend(Study.Against).OfType<string>()) is { Length: > 0 } against)
+        if (DescribeObjections() is { } against)
             yield return $"This hospital's policy forbids the study, so an approval will be refused: {against}";
-        foreach (var remedy in PolicyLimits.OfProtocol(policy, protocol).Concat(own).Select(o => o.Remedy).Distinct())
+        foreach (var remedy in PolicyLimits.OfProtocol(policy, protocol).Concat(ListOwnObjections()).Select(o => o.Remedy).Distinct())
             yield return $"For the researcher: {remedy}";
         if (Review.ReleaseConflict is { } conflict)
             yield return $"An approval will be refused ({conflict.Code}). {conflict.Fault} {conflict.Remedy}";
@@ -39,6 +37,14 @@ public sealed record SiteDossier(SiteId Site, SiteStudy Study, StudyReview Revie
 
     /// <summary>Lists the requested figures that the policy does not allow; an approval must leave them out.</summary>
     public IEnumerable<string> ListForbiddenMetrics() => Study.Metrics.Except(ReadPolicy().Metrics);
+
+    private IEnumerable<PolicyObjection> ListOwnObjections() =>
+        PolicyLimits.OfHospital(ReadPolicy(), ReadProtocol(), Site, Review.MinTrained ?? Review.MinPatients, Review.Leak?.Rebuilt)
+            .Concat(PolicyLimits.OfAudit(ReadPolicy(), Review.Membership));
+
+    private string? DescribeObjections() =>
+        string.Join("; ", ListOwnObjections().Select(o => o.Reason).Prepend(Study.Against).OfType<string>()) is { Length: > 0 } all
+            ? all : null;
 
     private StudyProtocol ReadProtocol() => Study.ReadProtocol();
 
@@ -53,7 +59,7 @@ public sealed record SiteDossier(SiteId Site, SiteStudy Study, StudyReview Revie
         Status = $"{DescribeStatus()}, at {Site}",
         Hospital = new DossierHospital(Site, Review.Coordinator, ReadPolicy(), Review.Cohort,
             StudySummary.DescribePatients(ReadProtocol(), Review), AuditTexts.DescribeRebuilt(ReadProtocol(), Review.Leak), Review.Hash,
-            Study.Against, Study.WhyNot, Worker, IsConfined)
+            DescribeObjections(), Study.WhyNot, Worker, IsConfined)
         {
             Membership = Review.Membership,
             History = History,
