@@ -35,6 +35,12 @@ internal static class StudyDraftVerbs
         var sheet = new Option<string>("--sheet") { Description = "Sheet of a workbook. Default: the largest." };
         var header = new Option<int?>("--header-row") { Description = "Line with the column names. Default: detected." };
         var seen = new Option<string>("--event") { Description = "Event column of a survival study." };
+        var censored = new Option<string>("--censored") { Description = "In place of --event: a column with 1 for a censored patient." };
+        var positive = new Option<string[]>("--positive")
+        {
+            Description = "The codes of the outcome that count as positive; all others are negative. Default: guessed.",
+            AllowMultipleArgumentsPerToken = true
+        };
         var patient = new Option<string[]>("--id", "--patient", "--patient-column")
         {
             Description = "Column with the patient's id: one for all tables, or one for each table in the same order. Default: detected by "
@@ -59,7 +65,8 @@ internal static class StudyDraftVerbs
         var force = new Option<bool>("--force") { Description = "Replace an existing protocol and its maps." };
         var command = new Command("new", "Draft a commented protocol from a table; doubtful guesses are marked CHECK.")
         {
-            table, sheet, header, bags, output, outcome, time, start, seen, patient, site, include, head, encoder, force,
+            table, sheet, header, bags, output, outcome, positive, time, start, seen, censored, patient, site, include, head, encoder,
+            force,
         };
         command.SetAction(parsed => Draft(
             new StudyDraftRequest(
@@ -69,6 +76,8 @@ internal static class StudyDraftVerbs
             {
                 FurtherTimes = [.. parsed.GetValue(time)?.Skip(1) ?? []],
                 Include = parsed.GetValue(include) ?? [],
+                Censored = parsed.GetValue(censored) ?? "",
+                Positive = parsed.GetValue(positive) ?? [],
                 Start = parsed.GetValue(start) ?? "",
                 Sheet = parsed.GetValue(sheet) ?? "",
                 HeaderRow = parsed.GetValue(header),

@@ -25,7 +25,7 @@ internal sealed partial class ColumnClassifier
         task = plan.Time is { } time ? new SurvivalTask(time.Name, outcome.Name)
             : type == "number" ? new RegressionTask(outcome.Name) : new MulticlassTask(outcome.Name, [.. codes]);
         var outcomes = DraftGuess.ValuesOf(outcome, codes);
-        if (DraftGuess.Positives(codes) is { Length: > 0 } positives)
+        if ((plan.Outcome is null ? DraftGuess.Positives(codes) : plan.Task.Positives) is { Length: > 0 } positives)
             outcomes = Array.ConvertAll(outcomes, o => double.IsNaN(o) ? o : positives.Contains(codes[(int)o]) ? 1 : 0);
         var times = plan.Time is null ? new double[outcomes.Length] : DraftGuess.ValuesOf(plan.Time, []);
         patients = [.. tables.SelectMany(t => plan.PatientOf(t).Cells

@@ -30,7 +30,7 @@ internal static class ColumnNotes
         if (plan.Event is not null && DraftGuess.Censoring([plan.Event]) is not null
             && plan.Tables.Any(t => !t.Decisions.Codes.ContainsKey(CommonColumns.OwnName(t, plan.Event))))
             yield return $"Column {YamlText.Of(plan.Event.Name)} is named like censoring, but 1 is read as the event. If 1 means censored, "
-                + $"add to the map of each table with 0 and 1: codes: {{{YamlText.Of(plan.Event.Name)}: {{0: 1, 1: 0}}}}";
+                + $"draft again with --force, and in place of --event: --censored {YamlText.Of(plan.Event.Name)}";
         var merged = plan.Variables.Where(c => DraftGuess.TypeOf(c) is ("code", var codes)
             && c.Cells.Except([.. DraftGuess.Missing(c), ""]).Select(CodeNormaliser.Of).Distinct().Count() > codes.Length).ToList();
         if (merged.Count > 0)

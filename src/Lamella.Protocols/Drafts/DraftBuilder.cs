@@ -8,9 +8,6 @@ internal sealed class DraftBuilder
     /// <summary>What a draft has until its author has written title and question.</summary>
     public const string Title = "Title of the study, in one line", Question = "Question of the study, in plain language";
 
-    /// <summary>The positive class where no code is named like one. The protocol is refused until a code replaces it.</summary>
-    public const string Positive = "the code that is predicted";
-
     /// <summary>Rounds in which a regression converges: on pooled tiles, and on a table for no column and at most.</summary>
     private const int PooledRounds = 20, BaseRounds = 12, MaxTableRounds = 36;
 
@@ -25,7 +22,7 @@ internal sealed class DraftBuilder
 
     public DraftBuilder(DraftPlan plan, DraftOptions options)
     {
-        (this.plan, this.options, task, hasBags) = (plan, options, TaskOf(plan), options.BagDimension > 0);
+        (this.plan, this.options, task, hasBags) = (plan, options, plan.Task.Spec, options.BagDimension > 0);
         dictionary = [.. plan.Variables.Select(column => DictionaryLine.ToVariable(column, plan))];
         clinical = [.. plan.Variables.Where(plan.IsPredictor).Select(c => c.Name)];
         var isRegressionOnly = options.Head is "linear" or "logistic" or "cox";
@@ -37,7 +34,7 @@ internal sealed class DraftBuilder
 
         isSingle = !hasBags || isRegressionOnly || (!HasNetwork && clinical.IsEmpty);
         var columns = dictionary.IntersectBy(clinical, v => v.Name).Sum(v => Math.Max(1, v.Codes.Length));
-        var isBinary = plan.Outcome is not null && DraftGuess.TypeOf(plan.Outcome).Codes.Length == 2;
+        var isBinary = plan.Task.Codes.Length == 2;
         var table = Math.Min(MaxTableRounds, BaseRounds + (columns * (isBinary ? 1 : 2)));
         WantedRounds = !hasBags ? [table] : !clinical.IsEmpty && !isSingle ? [table, PooledRounds] : [PooledRounds];
     }
@@ -80,17 +77,6 @@ internal sealed class DraftBuilder
             SecureAggregation = isMasked ? new SecureAggregationSpec() : null,
             Reporting = new ReportingSpec { MinimumCell = StartingPolicy.Value.MinCellSize, Verdict = new VerdictSpec { Margin = 0.05 } },
         };
-    }
-
-    private static TaskSpec TaskOf(DraftPlan plan)
-    {
-        if (plan.Outcome is not { Name: var outcome })
-            return new SurvivalTask(plan.Time!.Name, plan.Event!.Name);
-        var (type, codes) = DraftGuess.TypeOf(plan.Outcome);
-        return type == "number" ? new RegressionTask(outcome)
-            : DraftGuess.Positives(codes) is [var first, .. var others]
-                ? new BinaryTask(outcome, first) { AlsoPositive = others is [] ? null : [.. others] }
-            : codes.Length > 2 ? new MulticlassTask(outcome, [.. codes]) : new BinaryTask(outcome, Positive);
     }
 
     private InputSpec BuildInputs(bool isMasked) => new()

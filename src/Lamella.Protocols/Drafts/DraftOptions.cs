@@ -26,6 +26,12 @@ public sealed record DraftOptions
     /// <summary>Event column of a survival study; empty: guessed, or none.</summary>
     public string Event { get; init; } = "";
 
+    /// <summary>Gets whether <see cref="Event"/> has 1 for a censored patient, and 0 for an event.</summary>
+    public bool IsEventCensoring { get; init; }
+
+    /// <summary>Gets the codes of the outcome that are the positive class; empty: guessed.</summary>
+    public IReadOnlyList<string> Positive { get; init; } = [];
+
     /// <summary>Column that names the hospital, for a table of several; empty: one site.</summary>
     public string Site { get; init; } = "";
 

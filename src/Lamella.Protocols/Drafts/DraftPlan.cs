@@ -39,8 +39,8 @@ internal sealed class DraftPlan
             (Time, Event) = (null, null);
         else if (Time is not null && Event is null && DraftGuess.Censoring(rest) is { } censoring)
             throw new LamellaException(ErrorCodes.UsageWrong, $"'{File}' has a censoring column, '{censoring.Name}', and no event column.",
-                $"If it tells for whom the event did not happen, add: --event {YamlText.Of(censoring.Name)}. Then confirm in the "
-                    + "draft how its values are read.");
+                $"If 1 or yes means that the event did not happen, add: --censored {YamlText.Of(censoring.Name)}. If it means the event, "
+                    + $"add: --event {YamlText.Of(censoring.Name)}");
         else if (Time is null || Event is null)
             throw new LamellaException(ErrorCodes.UsageWrong, $"No column of '{File}' is clearly the one to predict.",
                 $"Name it with --outcome COLUMN, or with --time COLUMN and --event COLUMN for survival. "
@@ -48,6 +48,7 @@ internal sealed class DraftPlan
         if (Outcome is not null && DraftGuess.TypeOf(Outcome).Type == "text")
             throw new LamellaException(ErrorCodes.UsageWrong, $"Column '{Outcome.Name}' is neither a number nor a short list of codes, so "
                 + "it cannot be an outcome.", "Choose another --outcome, or recode the column.");
+        Task = new DraftTask(this, options.Positive);
         Identifiers = [.. rest.Where(c => c != Split && !IsOutcome(c) && !Criteria.Reads(c) && common.IsIdentifier(c))];
         Uses = new ColumnClassifier(this, tables).Judge(
             rest.Except(Identifiers).Where(c => c != Split && !DraftGuess.IsOfBags(c.Name) && c.Cells.Any(x => x.Length > 0))
@@ -79,6 +80,8 @@ internal sealed class DraftPlan
     public DraftColumn? Time { get; }
 
     public DraftColumn? Event { get; }
+
+    public DraftTask Task { get; }
 
     /// <summary>Gets further columns that are named like an outcome, if the outcome was guessed.</summary>
     public IReadOnlyList<DraftColumn> OtherOutcomes { get; } = [];

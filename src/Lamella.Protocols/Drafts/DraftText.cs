@@ -82,8 +82,8 @@ internal sealed class DraftText(DraftPlan plan, DraftSizes sizes)
             + "the event is 1 where it happened",
         (BinaryTask task, var outcome) => $"task: {{kind: binary, outcome: {outcome}, positive: "
             + $"{(task.AlsoPositive is { } others ? ListOf(others.Prepend(task.Positive)) : Of(task.Positive))}}}"
-            + (task.Positive != DraftBuilder.Positive ? ""
-                : $"   # WRITE: the positive class, one of {OneLine(string.Join(", ", DraftGuess.TypeOf(plan.Outcome!).Codes))}"),
+            + (plan.Task.LacksPositive ? $"   # WRITE: the positive class, one of {OneLine(string.Join(", ", plan.Task.Codes))}"
+                : plan.Task.IsGuessed ? "   # CHECK: the rarer class is the positive one" : ""),
         (MulticlassTask task, var outcome) => $"task: {{kind: multiclass, outcome: {outcome}, classes: {ListOf(task.Classes)}}}   "
             + $"# CHECK; for two classes: {{kind: binary, outcome: {outcome}, positive: [the codes that mean yes]}}",
         var (_, outcome) => $"task: {{kind: regression, outcome: {outcome}}}",

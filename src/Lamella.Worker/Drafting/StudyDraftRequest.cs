@@ -9,6 +9,11 @@ public sealed record StudyDraftRequest(
 
     public IReadOnlyList<string> Include { get; init; } = [];
 
+    /// <summary>Gets the column that has 1 for a censored patient, in place of <see cref="Event"/>.</summary>
+    public string Censored { get; init; } = "";
+
+    public IReadOnlyList<string> Positive { get; init; } = [];
+
     public string Start { get; init; } = "";
 
     public string Sheet { get; init; } = "";

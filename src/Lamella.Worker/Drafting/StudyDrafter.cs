@@ -14,6 +14,9 @@ public static class StudyDrafter
         if (request.Bags.Count > 1 && request.Bags.Count != request.Tables.Count)
             throw new LamellaException(ErrorCodes.UsageWrong, $"There are {request.Tables.Count} tables and {request.Bags.Count} folders "
                 + "of bags.", "Give one folder with --bags, or one for each table.");
+        if (request.Censored.Length > 0 && request.Event + request.Outcome != "")
+            throw new LamellaException(ErrorCodes.UsageWrong, "--censored names the event column of a survival study.",
+                "Leave out --event and --outcome, or --censored.");
         var data = DataFolder(request);
         var sites = SitesOf(request.Tables).ToList();
         var bag = request.Bags.Count > 0 ? FirstOf(SlideStoreFolder.BagsIn(request.Bags[0])) : null;
@@ -34,7 +37,9 @@ public static class StudyDrafter
                 Time = request.Time,
                 FurtherTimes = request.FurtherTimes,
                 Start = request.Start,
-                Event = request.Event,
+                Event = request.Censored.Length > 0 ? request.Censored : request.Event,
+                IsEventCensoring = request.Censored.Length > 0,
+                Positive = request.Positive,
                 Site = request.Site,
                 Include = request.Include,
                 BagDimension = bag?.Dimension ?? 0,

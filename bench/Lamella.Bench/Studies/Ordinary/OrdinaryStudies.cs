@@ -22,17 +22,13 @@ internal static class OrdinaryStudies
             new OrdinaryStudy("mosaics-second", "another network on the same slides, after the study 'mosaics'", "--head", "weldon")),
         new("tcga/breast", raw => raw.UseHiptBagsAsync(),
             new OrdinaryStudy("tcga-breast", "ductal or lobular carcinoma, from real bags of real hospitals",
-                "--site", "hospital", "--outcome", "oncotree_code", "--include", "oncotree_code=IDC,ILC")),
+                "--site", "hospital", "--outcome", "oncotree_code", "--include", "oncotree_code=IDC,ILC", "--positive", "ILC")),
         new("tcga/kidney", raw => raw.UseHiptBagsAsync(),
             new OrdinaryStudy("tcga-kidney", "three subtypes of kidney cancer, from real bags of real hospitals",
                 "--site", "hospital", "--outcome", "oncotree_code")),
         new("tcga/kidney", raw => raw.UseHiptBagsAsync(),
             new OrdinaryStudy("tcga-survival", "survival with clear-cell carcinoma, from real bags of real hospitals",
-                "--site", "hospital", "--time", "survival_months", "--event", "censorship", "--include", "oncotree_code=CCRCC")
-            {
-                // The table has 1 for a censored patient.
-                MapLine = "codes: {censorship: {0: 1, 1: 0}}",
-            }),
+                "--site", "hospital", "--time", "survival_months", "--censored", "censorship", "--include", "oncotree_code=CCRCC")),
     ];
 
     public static IEnumerable<OrdinaryStudy> Studies => All.SelectMany(series => series.Studies);

@@ -2,8 +2,4 @@ namespace Lamella.Bench;
 
 /// <summary>A study as a researcher drafts it.</summary>
 /// <param name="Options">Its options of <c>study new</c>, besides those that name tables and bags.</param>
-internal sealed record OrdinaryStudy(string Name, string Summary, params string[] Options)
-{
-    /// <summary>Gets a line that <c>study new</c> asks for in each hospital's map; null if the maps stay as drafted.</summary>
-    public string? MapLine { get; init; }
-}
+internal sealed record OrdinaryStudy(string Name, string Summary, params string[] Options);

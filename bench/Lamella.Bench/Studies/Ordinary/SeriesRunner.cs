@@ -54,12 +54,6 @@ internal sealed class SeriesRunner(StudySeries series, string folder, bool isDep
         data ??= await series.PrepareAsync(new RawData(source, Path.Combine(folder, "data"), terminal, cancellation));
         var draft = new DraftedStudy(Cli.Commands.All, Path.Combine(folder, study.Name + ".yaml"), data.Folder);
         terminal.Show(draft.Draft([.. data.Options, .. study.Options]));
-        if (study.MapLine is not null)
-        {
-            foreach (var map in Directory.GetFiles(Path.Combine(folder, study.Name)))
-                await File.AppendAllLinesAsync(map, [study.MapLine], cancellation);
-        }
-
         await terminal.ShowAsync(cancellation, "study", "check", draft.File, "--data", draft.Data);
         var results = Path.Combine(folder, study.Name + "-results");
         string[] simulate = ["simulate", draft.File, "--data", draft.Data, "--policy", DefaultPolicy.Name];

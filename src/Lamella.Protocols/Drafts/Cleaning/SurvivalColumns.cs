@@ -20,9 +20,13 @@ internal static partial class SurvivalColumns
         var seen = options.Outcome.Length > 0 ? null : CommonColumns.Named(table, options.Event)
             ?? (options.Time.Length == 0 && DraftGuess.Survival(table.Columns).Time is null ? null
                 : table.Columns.FirstOrDefault(c => DraftGuess.IsNamedLikeEvent(c.Name)
-                    && c.Cells.Any(cell => ValueOf(cell, c) is not null)));
+                    && c.Cells.Any(cell => ValueOf(cell, c, isCensoring: false) is not null)));
         return seen is null ? table
-            : table with { Columns = table.Columns.Replace(seen, TableCleaner.Rewrite(seen, cell => Event(table, seen, cell))) };
+            : table with
+            {
+                Columns = table.Columns.Replace(seen,
+                    TableCleaner.Rewrite(seen, cell => Event(table, seen, cell, options.IsEventCensoring))),
+            };
     }
 
     /// <exception cref="LamellaException">The time is a date, and its start or its order of day and month is unknown.</exception>
@@ -50,22 +54,24 @@ internal static partial class SurvivalColumns
         };
     }
 
-    private static string Event(DraftTable table, DraftColumn column, string cell)
+    private static string Event(DraftTable table, DraftColumn column, string cell, bool isCensoring)
     {
-        if (ValueOf(cell, column) is not { } value)
+        if (ValueOf(cell, column, isCensoring) is not { } value)
             return cell;
         table.Decisions.Translate(column.Name, cell, value);
         return value;
     }
 
     /// <summary>Gets 1 for a cell that means an event, 0 for one that means none; null if it is unknown or needs no translation.</summary>
-    private static string? ValueOf(string cell, DraftColumn column)
+    /// <param name="isCensoring">Whether the author says that 1 and yes mean censored.</param>
+    private static string? ValueOf(string cell, DraftColumn column, bool isCensoring)
     {
         var key = CodeNormaliser.KeyOf(cell);
 
         // "Yes" in a column named censored or alive is no event. Tables use 1 in a column named censored for either.
-        var answer = key is "0" or "1" && DraftGuess.IsNamedLikeAlive(column.Name) ? key == "1" : YesNo.Of(cell, column.Cells);
-        return answer is { } isYes ? isYes == (DraftGuess.Censoring([column]) is null) ? "1" : "0"
+        var answer = key is "0" or "1" && (isCensoring || DraftGuess.IsNamedLikeAlive(column.Name)) ? key == "1"
+            : YesNo.Of(cell, column.Cells);
+        return answer is { } isYes ? isYes == (!isCensoring && DraftGuess.Censoring([column]) is null) ? "1" : "0"
             : Numbered().Match(key) is { Success: true } both ? both.Groups[1].Value
             : Happened().IsMatch(key) ? "1" : Censored().IsMatch(key) ? "0" : null;
     }
