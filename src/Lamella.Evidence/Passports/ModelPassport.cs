@@ -142,7 +142,7 @@ public sealed record ModelPassport
     private static string AnswerOf(ReportView view)
     {
         var answer = StudyVerdict.Of(view);
-        return string.Join(' ', [answer.Headline, .. answer.Sentences.Take(1)]);
+        return string.Join(' ', [view.Overall?.Headline, answer.Headline, .. answer.Sentences.Take(1)]).TrimStart();
     }
 }
 

@@ -26,11 +26,12 @@ internal static class ReportStyle
         nav a:hover{text-decoration:underline}
         footer{margin-top:3rem;padding-bottom:3rem;border-top:1px solid var(--rule)}
         .summary h2{margin-top:1.75rem}
-        .verdict{margin:.6rem 0 1.2rem;padding:1rem 1.2rem;border-radius:.5rem;border-left:.35rem solid var(--soft);background:var(--panel)}
+        .verdict,.overall{margin:.6rem 0 1.2rem;padding:1rem 1.2rem;border-radius:.5rem;
+          border-left:.35rem solid var(--soft);background:var(--panel)}
         .verdict.better{background:var(--good);border-color:var(--goodink)}
         .verdict.worse{background:var(--bad);border-color:var(--badink)}
-        .verdict .headline{margin-top:0;font-size:1.25rem;line-height:1.35;font-weight:700;text-wrap:balance}
-        .verdict p:last-child{margin-bottom:0}
+        .verdict .headline,.overall .lead{margin-top:0;font-size:1.25rem;line-height:1.35;font-weight:700;text-wrap:balance}
+        .verdict p:last-child,.overall p:last-child{margin-bottom:0}
         .tiles{display:grid;grid-template-columns:repeat(auto-fit,minmax(10rem,1fr));gap:.75rem;margin:1.25rem 0;font-family:var(--sans)}
         .tiles div{padding:.7rem .85rem .8rem;border:1px solid var(--rule);border-top:.25rem solid var(--soft);border-radius:.4rem}
         .tiles .federated{border-top-color:var(--federated)}
@@ -132,7 +133,8 @@ internal static class ReportStyle
         --low:#0072b2;--high:#c2570c;--good:#e3f3ec;--goodink:#08573f;--bad:#fbe9e1;--badink:#8a3205;--warn:#fdf3d8;--warnink:#6a4b00}
         @page{margin:18mm}*{print-color-adjust:exact;-webkit-print-color-adjust:exact}body{font-size:10.5pt}
         header,main,footer{max-width:none;padding:0}nav,.skip{display:none}
-        h2,h3{break-after:avoid}figure,.verdict,.tiles,tr,.notice{break-inside:avoid}.scroll,.plot{overflow:visible;background:none}
+        h2,h3{break-after:avoid}figure,.verdict,.overall,.tiles,tr,.notice{break-inside:avoid}
+        .scroll,.plot{overflow:visible;background:none}
         table{font-size:8.5pt}
         th,td{padding:.3rem .45rem;white-space:normal}}
         """;

@@ -42,6 +42,9 @@ internal sealed class ReportView
     /// <summary>Gets whether the main strategy's model may tell the outcomes apart no better than chance.</summary>
     public bool IsAtChance => Main is not null && ChanceCheck.IsAtChance(Protocol, Model.Results, Model.Comparisons, Main);
 
+    /// <summary>Gets the result over all test patients; null if there is none.</summary>
+    public OverallResult? Overall => OverallResult.Of(Protocol, Model.Comparisons);
+
     /// <summary>Gets the key of the primary metric.</summary>
     public string Metric => Model.Comparisons.Metric;
 
@@ -96,6 +99,10 @@ internal sealed class ReportView
 
     public IEnumerable<PredictionTable> Tables((string Arm, string? Strategy) arm) =>
         Model.Predictions.Where(p => p.Arm == arm.Arm && p.Strategy == arm.Strategy).OrderBy(p => p.Seed);
+
+    /// <summary>Gets whether any round counted an update of a hospital; before the first round, whether it is to train.</summary>
+    public bool HasTrained(SiteSpec site) => Model.Participation.Any(p => p.Contributed > 0)
+        ? Model.Participation.Any(p => p.Site == site.Id && p.Contributed + p.Late > 0) : site.Role == SiteRole.Train;
 
     public string SiteName(string site) => siteNames.GetValueOrDefault(site, site);
 

@@ -33,6 +33,8 @@ public sealed class ArmComparer
         var main = RunScorer.MainScope(protocol);
         if (main == ScopeNames.MeanOfSites && OwnModels() is { Length: > 0 } own)
             summaries = summaries.Append(Summarise(own, main));
+        if (!protocol.IsEvaluation && protocol.Sites.Length - protocol.MainSites.Length > 1)
+            summaries = summaries.Concat(arms.Where(arm => arm[0].Arm == ArmNames.Federated).Select(SummariseExternal));
         var comparisons =
             from federated in arms
             where federated[0].Arm == ArmNames.Federated
@@ -92,6 +94,12 @@ public sealed class ArmComparer
         return new OwnModelDifference(site.Site, tests.Values.SelectMany(t => t.Patients).Distinct().Count(),
             [.. tests.Select(t => new SeedDifference(t.Key, metric.Compute(t.Value.First) - metric.Compute(t.Value.Second)))],
             SiteDifference.Of(protocol, tests, site.TestShare));
+    }
+
+    private ArmSummary SummariseExternal(PredictionTable[] arm)
+    {
+        var external = Array.ConvertAll(arm, t => t with { Rows = t.Rows.RemoveAll(row => protocol.MainSites.Contains(row.Site)) });
+        return Summarise(external, ScopeNames.Pooled) with { Scope = ScopeNames.External };
     }
 
     private ArmSummary Summarise(PredictionTable[] arm, string scope)

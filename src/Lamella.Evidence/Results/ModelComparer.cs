@@ -21,7 +21,10 @@ public static class ModelComparer
                select new ModelResult(model.Name, ModelWords.Describe(view.Protocol), model.Name == primary, model.ValidationLoss,
                    view.Summary(ArmNames.Federated, model.Name, view.MainScope),
                    view.OwnModels.FirstOrDefault(c => c.Scope == ScopeNames.MeanOfSites),
-                   study.ClinicalBaselineOf(model.Name) is { } clinical ? OverClinical(model, named[clinical], view.IsAtChance) : null),
+                   study.ClinicalBaselineOf(model.Name) is { } clinical ? OverClinical(model, named[clinical], view.IsAtChance) : null)
+               {
+                   Overall = view.Summary(ArmNames.Federated, model.Name, ScopeNames.Pooled),
+               },
         ];
         var hash = ProtocolEncoding.Hash(study);
         return [.. models.Select(m => m with

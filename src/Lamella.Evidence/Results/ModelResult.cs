@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Evidence;
 
 /// <summary>The main figures of one model in a study with several.</summary>
@@ -9,4 +11,9 @@ namespace Lamella.Evidence;
 /// <param name="OverOwn">The federated model minus the hospitals' own models of this kind; null if unknown.</param>
 /// <param name="OverClinical">The federated model minus the one on clinical variables alone; null if unknown.</param>
 public sealed record ModelResult(string Name, string Description, bool IsPrimary, double? ValidationLoss, ArmSummary? Federated,
-    ArmComparison? OverOwn, ArmComparison? OverClinical);
+    ArmComparison? OverOwn, ArmComparison? OverClinical)
+{
+    /// <summary>Gets the first metric over all test patients; null (and not written) where predictions stay at the hospitals.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ArmSummary? Overall { get; init; }
+}

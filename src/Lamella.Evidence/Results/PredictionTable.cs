@@ -35,6 +35,8 @@ public sealed record PredictionTable(string Arm, string? Strategy, ulong Seed, I
         rows.Count > 0 && rows[0].Time is not null ? [.. rows.Select(r => r.Time ?? float.NaN)] : null)
     {
         Groups = rows.Count > 0 && rows[0].Group is not null ? [.. rows.Select(r => r.Group ?? 0)] : [],
+        Once = rows is [{ Group: not null }, ..] && rows.DistinctBy(r => (r.Site, r.Id)).ToList() is var once && once.Count < rows.Count
+            ? Score(once) : null,
     };
 
     /// <summary>Joins the runs that test one fold each to complete cross-validations; other splits stay as they are.</summary>

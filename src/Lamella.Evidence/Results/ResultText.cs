@@ -5,13 +5,21 @@ public static class ResultText
 {
     private const int MaxWidth = 100, CellWidth = 25;
 
+    /// <summary>The most hospitals whose own models each get a row.</summary>
+    private const int MaxListed = 6;
+
     /// <summary>Writes the result of each arm, then the answer of a study that trains models.</summary>
     public static void Write(TextWriter output, StudyProtocol protocol, StudyComparisons study)
     {
-        if (study.Models is { } models)
-            WriteModels(output, study, models);
+        if (OverallResult.Of(protocol, study) is { } overall)
+        {
+            WriteLines(output, overall.Headline);
+            output.WriteLine();
+        }
 
-        WriteTable(output, [("mean (interval)", study)]);
+        if (study.Models is { } models)
+            WriteModels(output, protocol, study, models);
+        WriteTable(output, [("mean (interval)", study)], protocol.MainSites.Length);
         if (protocol.IsEvaluation)
             return;
         output.WriteLine();
@@ -19,12 +27,11 @@ public static class ResultText
         var reason = mean is { IsUnfinished: true } or { IsOverfitted: true } ? " " + TrainingAdvice.ForUnfinished(protocol, mean)
             : mean is { Verdict: VerdictKind.NotShown, PerSeed.Length: < MeanDifference.MinSeeds and var seeds }
                 ? $" An answer needs at least {MeanDifference.MinSeeds} seeds; this study has {seeds}." : "";
-        foreach (var line in Wrap(StudyVerdict.GetHeadline(VerdictOf(study), mean, study.Metric) + reason))
-            output.WriteLine(Plain(line));
+        WriteLines(output, StudyVerdict.GetHeadline(VerdictOf(study), mean, study.Metric, protocol) + reason);
         if (OwnModelComparer.GetBlockingReason(protocol) is { } alone)
             output.WriteLine(alone);
         if (study.Models?.Single(m => m.Name == study.Model).OverClinical is { } gain)
-            output.WriteLine(SlidesVerdict.GetHeadline(gain));
+            WriteLines(output, SlidesVerdict.GetHeadline(gain, new(gain.Sites, protocol)));
     }
 
     /// <summary>Writes studies side by side, three at a time.</summary>
@@ -40,13 +47,15 @@ public static class ResultText
         }
     }
 
-    private static void WriteModels(TextWriter output, StudyComparisons study, ImmutableArray<ModelResult> models)
+    private static void WriteModels(TextWriter output, StudyProtocol protocol, StudyComparisons study, ImmutableArray<ModelResult> models)
     {
-        var cells = models.Any(m => m.OverClinical is not null) ? 3 : 2;
-        WriteRow(output, "model", new[] { "federated", "minus own models", "minus clinical" }[..cells]);
+        // Of four columns, the line has no room for the mean over hospitals; the primary model's follows in the next table.
+        var columns = ModelColumn.List(models, protocol);
+        if (columns.Count == MaxWidth / CellWidth)
+            columns.RemoveAt(1);
+        WriteRow(output, "model", columns.Select(c => c.Head));
         foreach (var model in models)
-            WriteRow(output, model.Name + (model.IsPrimary ? " (primary)" : ""),
-                new[] { Value(model.Federated), Difference(model.OverOwn), Difference(model.OverClinical) }[..cells]);
+            WriteRow(output, model.Name + (model.IsPrimary ? " (primary)" : ""), columns.Select(c => c.Of(model)).Select(Value));
         output.WriteLine();
         output.WriteLine($"The {models.Single(m => m.Name == study.Model).Description}:");
     }
@@ -54,19 +63,21 @@ public static class ResultText
     private static string Difference(ArmComparison? difference) => difference is { Mean: not null }
         ? Value(ReportFormat.Difference(difference.Mean), difference.Low, difference.High, isSigned: true) : "-";
 
-    private static void WriteTable(TextWriter output, (string Name, StudyComparisons Study)[] studies)
+    /// <param name="hospitals">The hospitals that could be in a mean; 0 if unknown.</param>
+    private static void WriteTable(TextWriter output, (string Name, StudyComparisons Study)[] studies, int hospitals = 0)
     {
         var arms = studies.Select(s => MainScope(s.Study).ToList()).ToList();
         WriteRow(output, ReportFormat.Metric(studies[0].Study.Metric).Replace("\u00B2", "2"), studies.Select(s => s.Name));
         foreach (var (arm, strategy) in arms.SelectMany(a => a).Select(a => (a.Arm, a.Strategy)).Distinct()
-            .OrderBy(a => ArmNames.OrderOf(a.Arm)))
+            .Where(a => hospitals <= MaxListed || ArmNames.SiteOf(a.Arm) is null).OrderBy(a => ArmNames.OrderOf(a.Arm)))
         {
             WriteRow(output, Name(arm, strategy), arms.Select(a => Value(a.Find(x => x.Arm == arm && x.Strategy == strategy))));
         }
 
         WriteRow(output, "seeds", arms.Select(a => $"{a.Select(x => x.Seeds).DefaultIfEmpty().Max()}"));
         if (arms.Exists(a => a.Exists(x => x.Sites is not null)))
-            WriteRow(output, "hospitals in the mean", arms.Select(a => $"{a.Select(x => x.Sites).Max()}"));
+            WriteRow(output, "hospitals in the mean",
+                arms.Select(a => a.Max(x => x.Sites)).Select(inMean => inMean < hospitals ? $"{inMean} of {hospitals}" : $"{inMean}"));
         WriteRow(output, "test patients", arms.Select(a => $"{a.Select(x => x.N).DefaultIfEmpty().Max()}"));
         if (studies.Any(s => MeanOf(s.Study) is not null))
             WriteRow(output, "federated - own models", studies.Select(s => Difference(MeanOf(s.Study))));
@@ -98,11 +109,20 @@ public static class ResultText
         : Value(ReportFormat.Value(arm.Mean), arm.Low, arm.High, isSigned: false);
 
     private static string Value(string value, double? low, double? high, bool isSigned) =>
-        low is null ? value : $"{value} ({ReportFormat.Range(low, high, isSigned).Replace(" to ", "..")})";
+        Value((value, low is null ? null : ReportFormat.Range(low, high, isSigned)));
+
+    private static string Value((string Value, string? Range) figure) =>
+        figure.Range is null ? figure.Value : $"{figure.Value} ({figure.Range.Replace(" to ", "..")})";
 
     private static void WriteRow(TextWriter output, string label, IEnumerable<string> cells) => output.WriteLine(Plain(
         string.Concat(cells.Prepend(label).Select(c => (c.Length < CellWidth ? c : c[..(CellWidth - 4)] + "...").PadRight(CellWidth)))
             .TrimEnd()));
+
+    private static void WriteLines(TextWriter output, string text)
+    {
+        foreach (var line in Wrap(text))
+            output.WriteLine(Plain(line));
+    }
 
     private static IEnumerable<string> Wrap(string text)
     {

@@ -26,13 +26,9 @@ internal static class ShortcutWarning
             : null;
     }
 
-    /// <summary>Gets what can still make the inputs tell less: the signature rests on tiles or, without any, on the predictors.</summary>
-    private static string Advice(InputSpec inputs) => inputs.Bags switch
-    {
-        null => " Repeat the study without the predictors in which \u201Cstudy check\u201D finds that hospitals differ.",
-        { Standardise: Standardisation.Site or Standardisation.Harmonised } => "",
-        _ => " Repeat the study with bags that are scaled at each site (standardise: site).",
-    };
+    /// <summary>Scaling bags at each hospital is no remedy: where hospitals differ in outcome, it removes disease too.</summary>
+    private static string Advice(InputSpec inputs) => inputs.Bags is not null ? ""
+        : " Repeat the study without the predictors in which \u201Cstudy check\u201D finds that hospitals differ.";
 
     /// <summary>Gets a shortcut's result; null if it was not measured.</summary>
     public static ArmSummary? Find(StudyComparisons comparisons, string name) => comparisons.Shortcuts?.FirstOrDefault(s => s.Arm == name);

@@ -182,7 +182,7 @@ public sealed class DeployedStudyTests : FolderTests
     {
         var page = Write(new DeployedExample().Score([DeployedExample.North, DeployedExample.Port], withheld: DeployedExample.Port));
         var text = page.Root!.Value;
-        Assert.Contains("averaged over 1 hospital", text);
+        Assert.Contains("averaged over 1 of 3 hospitals", text);
         Assert.Contains("Hospital C (", text);
         Assert.Contains("fewer than 5 patients of a class", text);
     }

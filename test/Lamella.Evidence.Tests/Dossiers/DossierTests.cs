@@ -198,7 +198,7 @@ public sealed class DossierTests : IDisposable
             .Select(f => $"{m.GetProperty("name").GetString()}.{f.GetProperty("name").GetString()}")).Order();
 
     private static IEnumerable<string> FieldsOn(XDocument page, string part) =>
-        Section(page, part).Descendants("tbody").Single().Elements("tr")
+        Section(page, part).Descendants("tbody").Last().Elements("tr")
         .SelectMany(row => row.Descendants("code").Select(c => $"{row.Element("th")!.Value}.{c.Value}")).Order();
 
     private static IEnumerable<string> Rows(XDocument page, string part) =>

@@ -39,7 +39,9 @@ public sealed class PatientTableTests
         Assert.Equal(["withheld", "2 (100.0 %)", "withheld", "withheld", "withheld"], rows["grade = low"]);
         Assert.Equal(["withheld", "0 (0.0 %)", "withheld", "withheld", "withheld"], rows["grade = high"]);
         Assert.Equal(["withheld", "0 (0.0 %)", "withheld", "withheld", "withheld"], rows["age, missing"]);
-        Assert.All(rows["Events"], cell => Assert.Equal("withheld", cell));
+
+        // Two withheld hospitals together have three events, and their total reveals neither.
+        Assert.Equal(["withheld", "withheld", "3 (50.0 %)", "withheld", "withheld"], rows["Events"]);
         Assert.Equal("60.0 (10.0)", rows["age (years), mean (SD)"][0]);
     }
 

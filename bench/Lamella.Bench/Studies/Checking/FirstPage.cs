@@ -4,8 +4,8 @@ using System.Xml.Linq;
 namespace Lamella.Bench;
 
 /// <summary>What a reader sees first in a report.</summary>
-/// <param name="Answer">The first line of the summary's first box.</param>
-/// <param name="Value">The first AUC or C-index in that box; null if it has no such figure.</param>
+/// <param name="Answer">The first line of the summary's first answer.</param>
+/// <param name="Value">The first AUC or C-index in the summary's first box; null if it has no such figure.</param>
 /// <param name="Cohort">The study's size, below its title; null if the report does not count patients.</param>
 internal sealed partial record FirstPage(string Answer, double? Value, PatientGroup? Cohort)
 {
@@ -16,7 +16,8 @@ internal sealed partial record FirstPage(string Answer, double? Value, PatientGr
     {
         var page = XDocument.Parse(html);
         var box = Find("verdict") ?? throw new InvalidDataException("The report has no box with an answer.");
-        var (figure, size) = (FirstFigure().Match(box.Value), Size().Match(Find("byline")?.Value ?? ""));
+        var figure = FirstFigure().Match((Find("overall") ?? box).Value);
+        var size = Size().Match(Find("byline")?.Value ?? "");
         return new FirstPage(box.Elements().First().Value, figure.Success ? double.Parse(figure.Groups[1].Value) : null,
             size.Success ? new PatientGroup(Count(1), Count(2)) : null);
 

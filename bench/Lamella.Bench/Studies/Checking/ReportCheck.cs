@@ -26,9 +26,9 @@ internal sealed record ReportCheck(string Answer, Figure? Headline, double? Repr
         var cohort = FirstPage.Read(simulated).Cohort ?? throw new InvalidDataException("The report does not count its patients.");
         var overAll = predictions.ComputeOverAll();
 
-        // The headline is the mean over the hospitals that have a comparison with their own model, or the figure over all patients.
-        var basis = new[] { predictions.ComputeMeanOver(GetComparedHospitals(reported.Comparisons)), overAll }.OfType<Figure>().ToList();
-        var source = basis.Find(figure => AgreementRule.IsSameFigure(figure.Value, page.Value)) ?? basis.FirstOrDefault();
+        // The headline is the figure over all patients where the report has one; otherwise the mean over the compared hospitals.
+        var source = reported.Comparisons.Summaries.Any(s => s is { Scope: ScopeNames.Pooled, Mean: not null }) ? overAll
+            : predictions.ComputeMeanOver(GetComparedHospitals(reported.Comparisons));
         var headline = page.Value is { } value ? new Figure(value, source?.Group ?? new PatientGroup(0, 0)) : null;
         return new ReportCheck(page.Answer, headline, source?.Value, overAll, cohort)
         {

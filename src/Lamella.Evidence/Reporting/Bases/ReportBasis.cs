@@ -55,7 +55,7 @@ internal abstract class ReportBasis
     public abstract string DescribeSize(ReportView view);
 
     /// <summary>Describes how exact an arm's figure is.</summary>
-    public abstract string DescribeFigure(ArmSummary arm);
+    public abstract string DescribeFigure(ArmSummary arm, HospitalShare share);
 
     /// <summary>Counts the included patients, for Methods.</summary>
     public abstract string DescribePatients(int patients);

@@ -59,7 +59,7 @@ internal sealed class SignedBasis(Deployment ledger) : ReportBasis
 
     public override string DescribeSize(ReportView view) => $"federation {ledger.Federation}";
 
-    public override string DescribeFigure(ArmSummary arm) => $"mean of {ReportFormat.Count(arm.Sites ?? 0, "hospital")}";
+    public override string DescribeFigure(ArmSummary arm, HospitalShare share) => $"mean of {share}";
 
     public override string DescribePatients(int patients) => "patients";
 

@@ -47,7 +47,7 @@ internal sealed class SimulatedBasis : ReportBasis
     public override SiteCalibration? GetCalibration(ReportView view, SiteId site) =>
         PredictionTable.Score(view.MainPredictions()!.TestRows(ScopeNames.Site(site))) is { Count: > 0 } patients
         && MinimumCell.GetSuppressionReason(view.Protocol.Task, patients, view.Protocol.Reporting.MinimumCell) is null
-            ? SiteCalibration.Of(patients, 1, 1) : null;
+            ? SiteCalibration.Of(patients.Distinct, 1, 1) : null;
 
     public override IReadOnlyList<(int Patients, SiteDifference Difference)> CompareWithClinical(ModelReport model, ModelReport clinical) =>
         [.. ModelComparer.Measure(model.Report, clinical.Report)];
@@ -57,7 +57,8 @@ internal sealed class SimulatedBasis : ReportBasis
     public override string DescribeSize(ReportView view) =>
         ReportFormat.Count(view.Model.Sites.Sum(s => s.CountPatients(view.Protocol)), "patient");
 
-    public override string DescribeFigure(ArmSummary arm) => ReportFormat.Range(arm.Low, arm.High);
+    public override string DescribeFigure(ArmSummary arm, HospitalShare share) =>
+        ReportFormat.Range(arm.Low, arm.High) + (arm.Sites is null ? "" : $", mean of {share}");
 
     public override string DescribePatients(int patients) => $"{patients:#,0} patients";
 

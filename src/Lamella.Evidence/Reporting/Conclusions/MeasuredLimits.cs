@@ -7,12 +7,15 @@ internal static class MeasuredLimits
     {
         var sites = view.Protocol.Sites;
         var without = sites.Where(s => !HasResult(ArmNames.Federated, s)).ToList();
-        if (!view.Protocol.IsEvaluation && !sites.Any(s => HasResult(s.Role == SiteRole.Train ? ArmNames.LeftOut : ArmNames.Federated, s)))
-            yield return (sites.Any(s => s.Role != SiteRole.Train) ? "No hospital that only tests has a result."
+        if (sites.Where(s => s.Role == SiteRole.Train && !view.HasTrained(s)).ToList() is { Count: > 0 } absent)
+            yield return $"No round of training included {string.Join(", ", absent.Select(s => view.SiteName(s.Id.Value)))}.";
+        if (!view.Protocol.IsEvaluation && view.Summary(ArmNames.Federated, StrategyOf(view), ScopeNames.External)?.Mean is null
+            && !sites.Any(s => HasResult(view.HasTrained(s) ? ArmNames.LeftOut : ArmNames.Federated, s)))
+            yield return (!sites.All(view.HasTrained) ? "No hospital that only tests has a result."
                 : without.Count > 0 ? "All hospitals with results trained the model." : "All hospitals in this study trained the model.")
                 + " How well it works at other hospitals was not measured.";
         if (without.Count > 0)
-            yield return "The study does not show how well the model works at hospitals whose results are withheld, undefined or "
+            yield return "The study does not show how well the model works at single hospitals whose results are withheld, undefined or "
                 + $"missing: {string.Join(", ", without.Select(s => view.SiteName(s.Id.Value)))}.";
         if (view.Protocol.Task is BinaryTask or MulticlassTask
             && view.Model.Sites.Where(s => s.Outcomes.Count(o => o.Train > 0) == 1).ToList() is { Count: > 0 } oneClass)

@@ -5,20 +5,20 @@ internal static class SlidesVerdict
 {
     /// <summary>Gets the answer in one line.</summary>
     /// <param name="gain">The model on slides minus the one on clinical variables alone; null if unknown.</param>
-    public static string GetHeadline(ArmComparison? gain) => gain?.Verdict switch
+    public static string GetHeadline(ArmComparison? gain, HospitalShare share) => gain?.Verdict switch
     {
-        VerdictKind.Better => "Yes: the slides add to the clinical data.",
-        VerdictKind.Worse => "No: with the slides this model predicts worse than the clinical data alone.",
+        VerdictKind.Better => share.Answer("Yes", "the slides add to the clinical data."),
+        VerdictKind.Worse => share.Answer("No", "with the slides this model predicts worse than the clinical data alone."),
         null => "This study cannot say whether the slides add to the clinical data.",
-        _ => "This study does not show that the slides add to the clinical data.",
+        _ => share.Answer(null, "This study does not show that the slides add to the clinical data."),
     };
 
     /// <summary>Gets the figures behind the answer.</summary>
-    public static string GetEvidence(ArmComparison? gain, string metric) => gain is null
+    public static string GetEvidence(ArmComparison? gain, string metric, HospitalShare share) => gain is null
         ? "No hospital has results for both models under every seed: they are pending, or withheld because it tested too few patients."
         : $"On the same test patients, the {metric} of the federated model with slides minus that on clinical data alone is "
             + $"{ReportFormat.Difference(gain.Mean)}{StudyVerdict.DescribeInterval(gain)}, averaged over "
-            + $"{ReportFormat.Count(gain.Sites ?? 0, "hospital")} and {ReportFormat.Count(gain.PerSeed.Length, "seed")}."
+            + $"{share} and {ReportFormat.Count(gain.PerSeed.Length, "seed")}."
             + (gain.Verdict != VerdictKind.NotShown ? ""
                 : gain.PerSeed.Length < MeanDifference.MinSeeds ? $" An answer needs at least {MeanDifference.MinSeeds} seeds."
                 : gain.IsAtChance is true ? " The model with slides may be no better than chance."

@@ -9,44 +9,47 @@ namespace Lamella.Evidence;
 /// <param name="Sentences">The details.</param>
 internal sealed record StudyVerdict(VerdictKind Kind, string Headline, ImmutableArray<string> Sentences)
 {
-    /// <summary>Fewer hospitals say nothing about a further one.</summary>
-    private const int MinHospitals = 3;
+    /// <summary>Gets the hospitals behind the answer.</summary>
+    public HospitalShare Share { get; private init; }
 
     /// <summary>Reads the answer from the comparison with the hospitals' own models.</summary>
     public static StudyVerdict Of(ReportView view)
     {
         if (view.Protocol.IsEvaluation)
-            return EvaluationResult.Of(view, [.. Next(view), .. Others(view), .. Open(view)]);
+            return EvaluationResult.Of(view, [.. LeftOut(view), .. Others(view), .. Open(view)]);
         if (view.OwnModels.FirstOrDefault(c => c.Scope == ScopeNames.MeanOfSites) is not { Mean: not null } mean)
             return new StudyVerdict(VerdictKind.Unknown, view.Basis.IsComplete(view)
                 ? GetHeadline(VerdictKind.Unknown) : "It is too early to say whether training together helps.",
                 [GetUnknownReason(view), .. Others(view), .. External(view), .. Open(view)]);
         var kind = mean.Verdict ?? VerdictKind.NotShown;
-        return new StudyVerdict(kind, GetHeadline(kind, mean, view.Metric),
+        return new StudyVerdict(kind, GetHeadline(kind, mean, view.Metric, view.Protocol),
             [
-                Difference(view, mean), Reason(view, mean, kind) + Near(view, mean, kind), .. Named(view), .. Next(view), .. Others(view),
-                .. External(view), .. Open(view),
-            ]);
+                Difference(view, mean), Reason(view, mean, kind) + Near(view, mean, kind), .. Named(view), .. LeftOut(view),
+                .. Others(view), .. External(view), .. Open(view),
+            ])
+        {
+            Share = new(mean.Sites, view.Protocol),
+        };
     }
 
     /// <summary>Gets the answer in one line, after a warning where the federated model may be no better than chance.</summary>
     /// <param name="mean">The comparison that answers the study; null if there is none.</param>
     /// <param name="metric">The study's first metric.</param>
-    public static string GetHeadline(VerdictKind kind, ArmComparison? mean, string metric) =>
-        mean?.IsAtChance is not true ? GetHeadline(kind)
+    public static string GetHeadline(VerdictKind kind, ArmComparison? mean, string metric, StudyProtocol protocol) =>
+        (mean?.IsAtChance is not true ? ""
         : $"The federated model does not tell the outcomes apart: its {ReportFormat.Metric(metric)} may be {ReportFormat.Chance(metric)} "
             + "or lower. "
-            + (kind == VerdictKind.Worse ? "" : "So the comparison says little. ") + GetHeadline(kind);
+            + (kind == VerdictKind.Worse ? "" : "So the comparison says little. ")) + GetHeadline(kind, new(mean?.Sites, protocol));
 
     /// <summary>Gets the answer in one line.</summary>
-    public static string GetHeadline(VerdictKind kind) => kind switch
+    public static string GetHeadline(VerdictKind kind, HospitalShare share = default) => kind switch
     {
-        VerdictKind.Better => "Yes: on average over the hospitals, the federated model is better for their patients than their own models.",
-        VerdictKind.Worse => "No: on average over the hospitals, the federated model is worse for their patients than their own models.",
-        VerdictKind.NotInferior => "The federated model is not inferior to the hospitals\u2019 own models. "
-            + "This study does not show that it is better.",
-        VerdictKind.NotShown =>
-            "This study does not show whether the federated model is better for the hospitals\u2019 patients than their own models.",
+        VerdictKind.Better or VerdictKind.Worse => share.Answer(kind == VerdictKind.Better ? "Yes" : "No", "on average over the hospitals, "
+            + $"the federated model is {(kind == VerdictKind.Better ? "better" : "worse")} for their patients than their own models."),
+        VerdictKind.NotInferior => share.Answer(null, "The federated model is not inferior to the hospitals\u2019 own models. "
+            + "This study does not show that it is better."),
+        VerdictKind.NotShown => share.Answer(null,
+            "This study does not show whether the federated model is better for the hospitals\u2019 patients than their own models."),
         _ => "This study cannot say whether training together helps.",
     };
 
@@ -57,7 +60,8 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
         return $"On each hospital\u2019s own test patients the federated model ({view.Main}) reached {view.MetricName} "
             + $"{ReportFormat.Value(Level(h => view.Summary(ArmNames.Federated, view.Main, h.Scope!)))} and the hospital\u2019s own model "
             + $"{ReportFormat.Value(Level(h => view.Summary(h.Arm, null, h.Scope!)))}, averaged over "
-            + $"{ReportFormat.Count(mean.Sites ?? 0, "hospital")} and {ReportFormat.Count(mean.PerSeed.Length, "seed")}. "
+            + $"{new HospitalShare(mean.Sites, view.Protocol)} with {ReportFormat.Count(mean.N, "test patient")}, and "
+            + $"{ReportFormat.Count(mean.PerSeed.Length, "seed")}. "
             + $"The difference is {ReportFormat.Difference(mean.Mean)}{DescribeInterval(mean)}.";
     }
 
@@ -128,29 +132,12 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
                 + $"{Math.Max(2, view.Protocol.Reporting.MinimumCell)} patients of an outcome were tested: {absent}.";
     }
 
-    /// <summary>Says what to expect in a hospital that did not take part.</summary>
-    private static IEnumerable<string> Next(ReportView view)
+    private static IEnumerable<string> LeftOut(ReportView view)
     {
-        if (view.Metric is not (MetricNames.Auc or MetricNames.CIndex))
-            yield break;
-        var leftOut = view.Summary(ArmNames.LeftOut, view.Main, ScopeNames.MeanOfSites);
-        if (leftOut?.Mean is { } measured)
+        if (view.Metric != MetricNames.R2 && view.Summary(ArmNames.LeftOut, view.Main, ScopeNames.MeanOfSites) is { Mean: not null } left)
             yield return $"At hospitals that were left out of training, each in turn, the federated model reached {view.MetricName} "
-                + $"{ReportFormat.Value(measured)} ({ReportFormat.Range(leftOut.Low, leftOut.High)}), averaged over hospitals.";
-
-        // A few patients cannot say how well a hospital is served, nor how much hospitals differ.
-        var isNew = view.Protocol.IsEvaluation;
-        var hospitals = (isNew ? view.Protocol.MainSites.Select(ScopeNames.Site)
-            : view.OwnModels.Where(c => c.Scope != ScopeNames.MeanOfSites && c.Verdict is not null).Select(c => c.Scope!))
-            .Select(scope => view.FederatedAt(scope, leftOut is null ? ArmNames.Federated : ArmNames.LeftOut))
-            .OfType<(double Value, double Variance)>().Where(h => h.Variance > 0).ToList();
-        if (hospitals.Count < MinHospitals)
-            yield break;
-        var next = NextHospital.Of(hospitals);
-        yield return $"Estimated {view.MetricName} in a hospital that did not take part: {ReportFormat.Value(next.Mean)} (95 % "
-            + $"prediction interval {ReportFormat.Range(next.Low, next.High)}). This was not measured: how much hospitals differ is "
-            + "assumed from published models of cardiovascular disease; models of slides may differ more."
-            + (leftOut is null && !isNew ? " It is estimated from hospitals that also trained the model, so it may be too high." : "");
+                + $"{ReportFormat.Value(left.Mean)} ({ReportFormat.Range(left.Low, left.High)}), averaged over "
+                + $"{new HospitalShare(left.Sites, view.Protocol)}.";
     }
 
     private static IEnumerable<string> Others(ReportView view)
@@ -161,9 +148,10 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
                 + $"{Versus(view, ensemble)}";
         if (isFederated && view.Comparison(ArmNames.Pooled) is { Mean: not null } pooled)
             yield return $"Pooling all data in one place, which only a simulation can do, {Versus(view, pooled)}";
-        if (view.Main is not null && view.Summary(ArmNames.Federated, view.Main, view.MainScope)?.Mean is { } value
-            && view.Metric != MetricNames.R2)
-            yield return Reading(view.Metric, value);
+        if (view.Overall is null && view.Summary(ArmNames.Federated, view.Main, view.MainScope) is { Mean: { } value } mean
+            && new HospitalShare(mean.Sites, view.Protocol) is var share
+            && OverallResult.Explain(view.Metric, value, share.IsPart ? $" at {share}" : "") is { } meaning)
+            yield return meaning;
     }
 
     private static string Versus(ReportView view, ArmComparison comparison)
@@ -178,16 +166,6 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
         return $"reached {reached}; federated minus that is {ReportFormat.Difference(comparison.Mean)} (95 % interval "
             + $"{ReportFormat.Range(comparison.Low, comparison.High, signed: true)}"
             + (clear ? ")." : "), so the study does not show a difference.");
-    }
-
-    private static string Reading(string metric, double value)
-    {
-        var right = Math.Round(100 * value).ToString("0");
-        return metric == MetricNames.CIndex
-            ? "What this means: of two patients, the model gave the higher risk to the one whose event came first in about "
-                + $"{right} of 100 pairs. Tossing a coin gives 50."
-            : "What this means: of one patient with the finding and one without, the model gave the higher score to the "
-                + $"patient with the finding in about {right} of 100 pairs. Tossing a coin gives 50.";
     }
 
     private static IEnumerable<string> External(ReportView view)

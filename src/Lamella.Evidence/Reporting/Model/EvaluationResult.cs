@@ -12,7 +12,8 @@ internal static class EvaluationResult
         var mean = view.Summary(ArmNames.Federated, view.Main, view.MainScope);
         return new StudyVerdict(VerdictKind.Unknown, hospitals.Count == 0 || mean?.Mean is null ? "No hospital has a result yet."
             : $"The model reached {view.MetricName} {Show(mean)} "
-                + (hospitals.Count == 1 ? $"at {hospitals[0].Name}." : $"on average over {hospitals.Count} hospitals."),
+                + (hospitals.Count == 1 ? $"at {hospitals[0].Name}."
+                    : $"on average over {new HospitalShare(hospitals.Count, view.Protocol)}."),
             [.. hospitals.Select(h => $"{h.Name}: {Show(h.Result!)}, {ReportFormat.Count(h.Result!.N, "patient")}."), .. others]);
     }
 
@@ -31,6 +32,6 @@ internal static class EvaluationResult
             : s with { Low = s.Mean - Side(x => x.Low), High = s.Mean + Side(x => x.High) })];
     }
 
-    private static string Show(ArmSummary result) => ReportFormat.Value(result.Mean)
+    public static string Show(ArmSummary result) => ReportFormat.Value(result.Mean)
         + (result.Low is null ? "" : $" (95 % interval {ReportFormat.Range(result.Low, result.High)})");
 }

@@ -17,24 +17,22 @@ internal static class ModelsSection
         if (view.Model.DeclaredProtocol!.ClinicalBaselineOf(shown.Name) is not null)
         {
             yield return El("h3", "Do the slides add to the clinical data?");
-            yield return El("div", Class($"verdict {shown.OverClinical?.Verdict}".ToLowerInvariant()),
-                El("p", Class("headline"), SlidesVerdict.GetHeadline(shown.OverClinical)),
-                El("p", SlidesVerdict.GetEvidence(shown.OverClinical, view.MetricName)));
+            var (gain, share) = (shown.OverClinical, new HospitalShare(shown.OverClinical?.Sites, view.Protocol));
+            yield return El("div", Class(share.GetStyle(gain?.Verdict)), El("p", Class("headline"), SlidesVerdict.GetHeadline(gain, share)),
+                El("p", SlidesVerdict.GetEvidence(gain, view.MetricName, share)));
         }
 
         var models = view.Model.Comparisons.Models!.Value;
-        var columns = models.Any(m => m.OverClinical is not null) ? 4 : 3;
+        var columns = ModelColumn.List(models, view.Protocol);
         yield return Table(
-            $"All models, on the same test patients ({view.MetricName}). Each name leads to that model\u2019s report. Choosing the best "
-                + "one after seeing this table would overstate its performance.",
-            new[] { "Model", "Federated", "Minus own models", "Minus clinical data alone" }[..columns],
-            models.Select(m => new object?[]
-            {
+            $"All federated models, on the same test patients ({view.MetricName}). Each name leads to that model\u2019s report. Choosing "
+                + "the best one after seeing this table would overstate its performance.",
+            columns.Select(c => char.ToUpperInvariant(c.Head[0]) + c.Head[1..]).Prepend("Model"),
+            models.Select(m => (object?[])[
                 new object?[] { Link(view, m), m.IsPrimary ? " (primary)" : null, El("br"), El("span", Class("small"), m.Description) },
-                Figure(ReportFormat.Value(m.Federated?.Mean), m.Federated?.Low, m.Federated?.High, isSigned: false),
-                Difference(m.OverOwn),
-                Difference(m.OverClinical),
-            }[..columns]));
+                .. columns.Select(c => c.Of(m)).Select(figure => figure.Range is null ? (object[])[figure.Value]
+                    : [figure.Value, El("br"), El("span", Class("small"), figure.Range)]),
+            ]));
         yield return El("h3", $"The {shown.Description}");
     }
 
@@ -63,10 +61,4 @@ internal static class ModelsSection
 
     private static XElement Link(ReportView view, ModelResult model) =>
         El("a", At("href", $"{view.Model.ModelsLink}/{model.Name}/{ReportWriter.FileName}"), model.Name);
-
-    private static object[] Difference(ArmComparison? difference) => difference is null ? ["\u2013"]
-        : Figure(ReportFormat.Difference(difference.Mean), difference.Low, difference.High, isSigned: true);
-
-    private static object[] Figure(string value, double? low, double? high, bool isSigned) =>
-        low is null ? [value] : [value, El("br"), El("span", Class("small"), ReportFormat.Range(low, high, isSigned))];
 }

@@ -5,6 +5,9 @@ internal static class SitesSection
 {
     private const double Width = 720, Left = 250, Right = 560, RowHeight = 21, GroupGap = 16;
 
+    /// <summary>Fewer hospitals say nothing about a further one.</summary>
+    private const int MinHospitals = 3;
+
     public static XElement Build(ReportView view)
     {
         var groups = view.Scopes().Select(s => (s.Name, s.Scope, Rows: Rows(view, s.Scope).ToArray()))
@@ -20,8 +23,28 @@ internal static class SitesSection
                     Legend(view),
                     view.Model.Comparisons.Summaries.Any(s => s.Withheld is not null)
                         ? $" Withheld: an outcome group has fewer than {view.Protocol.Reporting.MinimumCell} test patients." : null),
+            EstimateNext(view),
             FineTuned(view),
             SubgroupTable.Build(view));
+    }
+
+    /// <summary>Says what to expect in a hospital that did not take part. It rests on an assumption, so the summary omits it.</summary>
+    private static XElement? EstimateNext(ReportView view)
+    {
+        // A few patients cannot say how well a hospital is served, nor how much hospitals differ.
+        var isNew = view.Protocol.IsEvaluation;
+        var hasLeftOut = view.Summary(ArmNames.LeftOut, view.Main, ScopeNames.MeanOfSites) is not null;
+        var hospitals = (isNew ? view.Protocol.MainSites.Select(ScopeNames.Site)
+            : view.OwnModels.Where(c => c.Scope != ScopeNames.MeanOfSites && c.Verdict is not null).Select(c => c.Scope!))
+            .Select(scope => view.FederatedAt(scope, hasLeftOut ? ArmNames.LeftOut : ArmNames.Federated))
+            .OfType<(double Value, double Variance)>().Where(h => h.Variance > 0).ToList();
+        if (view.Metric is not (MetricNames.Auc or MetricNames.CIndex) || hospitals.Count < MinHospitals)
+            return null;
+        var next = NextHospital.Of(hospitals);
+        return El("p", $"Estimated {view.MetricName} in a hospital that did not take part: {ReportFormat.Value(next.Mean)} (95 % "
+            + $"prediction interval {ReportFormat.Range(next.Low, next.High)}). This was not measured: how much hospitals differ is "
+            + "assumed from published models of cardiovascular disease; models of slides may differ more."
+            + (hasLeftOut || isNew ? "" : " It is estimated from hospitals that also trained the model, so it may be too high."));
     }
 
     /// <summary>Shows what further training at each hospital changes; null if the study did without.</summary>

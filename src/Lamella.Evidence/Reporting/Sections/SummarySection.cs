@@ -15,10 +15,11 @@ internal static class SummarySection
             El("h3", "Question"),
             El("p", Question(view)),
             ModelsSection.Subject(view),
+            Overall(view.Overall),
             El("h3", view.Protocol.IsEvaluation ? "How well does the model work here?" : "Does training together help here?"),
             El(
                 "div",
-                Class("verdict " + verdict.Kind.ToString().ToLowerInvariant()),
+                Class(verdict.Share.GetStyle(verdict.Kind)),
                 El("p", Class("headline"), verdict.Headline),
                 verdict.Sentences.Take(2).Select(s => El("p", s))),
             ShortcutWarning.Of(view.Model.Comparisons, view.Protocol.Inputs) is { } warning ? El("p", Class("notice"), warning) : null,
@@ -30,6 +31,12 @@ internal static class SummarySection
             El("h3", "What cannot be concluded"),
             El("ul", view.Basis.GetLimits(view).Select(l => El("li", l))));
     }
+
+    private static XElement[] Overall(OverallResult? result) => result is null ? [] :
+    [
+        El("h3", "How well does the model predict?"),
+        El("div", Class("overall"), El("p", Class("lead"), result.Headline), result.Sentences.Select(s => El("p", s))),
+    ];
 
     /// <summary>Warns of overfitting, unless the answer already gives it as its reason.</summary>
     private static XElement? Overfitting(ReportView view) =>
@@ -52,6 +59,6 @@ internal static class SummarySection
                 "dd",
                 El("span", Class("figure"), a.Withheld is null ? ReportFormat.Value(a.Mean) : "\u2013"),
                 El("span", Class("unit"), a.Withheld is { } reason ? "withheld: " + reason
-                    : $"{view.MetricName}, {view.Basis.DescribeFigure(a)}")))));
+                    : $"{view.MetricName}, {view.Basis.DescribeFigure(a, new(a.Sites, view.Protocol))}")))));
     }
 }

@@ -1,25 +1,33 @@
 namespace Lamella.Evidence;
 
 /// <summary>
-/// Describes the patients of each hospital, as the first table of a paper does. A hospital's cells of a variable are withheld if one of its
-/// groups is smaller than the protocol's minimum cell; then the totals are withheld, too, as they would reveal them.
+/// Describes the patients of each hospital, as the first table of a paper does. Among many, those too small for counts of outcomes share a
+/// column. A column's cells of a variable are withheld if one of its groups is smaller than the protocol's minimum cell; the total is
+/// withheld only if it would reveal such a group.
 /// </summary>
 internal sealed class PatientTable
 {
     /// <summary>Name of the table in the output folder.</summary>
     public const string FileName = "patients.csv";
 
+    /// <summary>The most hospitals that all get a column of their own.</summary>
+    private const int MaxColumns = 6;
+
     private const string Withheld = "withheld";
     private readonly StudyProtocol protocol;
     private readonly int minimum;
     private readonly ImmutableArray<SiteSummary> sites;
+    private readonly List<SiteSummary[]> hospitals;
     private readonly List<StudyPatient[]> columns;
 
     /// <summary>Describes the patients of a report.</summary>
     public PatientTable(ReportModel model)
     {
         (protocol, minimum, sites) = (model.Protocol, model.Protocol.Reporting.MinimumCell, [.. model.Sites.OrderBy(s => s.Site)]);
-        columns = [.. sites.Select(s => model.Patients.Where(p => p.Site == s.Site).ToArray())];
+        SiteSummary[] small = [.. sites.Where(s => IsCell(s.CountPatients(protocol)) || WithholdsOutcomes(s))];
+        hospitals = small.Length < 2 || sites.Length <= MaxColumns ? [.. sites.Select(s => new[] { s })]
+            : [.. sites.Except(small).Select(s => new[] { s }), small];
+        columns = hospitals.ConvertAll(some => model.Patients.Where(p => some.Any(s => s.Site == p.Site)).ToArray());
     }
 
     /// <summary>Gets whether training and test patients differ; in a cross-validation everybody is both.</summary>
@@ -28,9 +36,10 @@ internal sealed class PatientTable
     /// <summary>Gets the heads of the columns.</summary>
     /// <param name="nameOf">Gets the name of a hospital.</param>
     public IEnumerable<string> Heads(Func<string, string> nameOf) =>
-        ["", .. sites.Select(s => nameOf(s.Site.Value)), "All", .. HasSets ? ["Training", "Test"] : Array.Empty<string>()];
+        ["", .. hospitals.Select(some => some is [var one] ? nameOf(one.Site.Value) : $"{some.Length} hospitals with small groups"), "All",
+            .. HasSets ? ["Training", "Test"] : Array.Empty<string>()];
 
-    /// <summary>Gets the rows: a label, a cell for each hospital in site-id order, and one for each group of all hospitals.</summary>
+    /// <summary>Gets the rows: a label, a cell for each column of hospitals, and one for each group of all hospitals.</summary>
     public IEnumerable<string[]> Rows()
     {
         yield return Row("Patients", p => $"{p.Length}", _ => false);
@@ -51,8 +60,13 @@ internal sealed class PatientTable
     private IEnumerable<string[]> Outcomes()
     {
         // Who could subtract the counts of the training patients from these would know withheld ones of the test patients.
-        bool IsSmall(StudyPatient[] patients) => sites.Where(s => patients.Any(p => p.Site == s.Site))
-            .Any(s => s.WithholdsOutcomes(minimum, isTest: false) || s.WithholdsOutcomes(minimum, isTest: true));
+        bool IsSmall(StudyPatient[] patients) => sites.Where(s => patients.Any(p => p.Site == s.Site)).ToList() switch
+        {
+            [var one] => WithholdsOutcomes(one),
+            var some when HasSets && patients.Length < columns.Sum(c => c.Count(p => some.Exists(s => s.Site == p.Site))) =>
+                some.Exists(WithholdsOutcomes),
+            _ => patients.CountBy(p => p.Outcome).Any(outcome => IsCell(outcome.Value)),
+        };
         string Share(StudyPatient[] patients, float value) => Count(patients.Count(p => p.Outcome == value), patients.Length);
         switch (protocol.Task)
         {
@@ -103,9 +117,13 @@ internal sealed class PatientTable
         var cells = columns.ConvertAll(patients => patients.Length == 0 ? "\u2013" : isSmall(patients) ? Withheld : cell(patients));
         StudyPatient[] all = [.. columns.SelectMany(c => c)];
         StudyPatient[][] groups = HasSets ? [all, [.. all.Where(p => !p.IsTest)], [.. all.Where(p => p.IsTest)]] : [all];
-        return [label, .. cells, .. groups.Select((g, i) => cells.Contains(Withheld) || (i > 0 && groups[1..].Any(isSmall)) ? Withheld
-            : g.Length == 0 ? "\u2013" : cell(g))];
+        StudyPatient[] hidden = [.. columns.Where((_, c) => cells[c] == Withheld).SelectMany(c => c)];
+        bool IsWithheld(int group) => group == 0 ? hidden.Length > 0 && isSmall(hidden) : hidden.Length > 0 || groups[1..].Any(isSmall);
+        return [label, .. cells, .. groups.Select((g, i) => IsWithheld(i) ? Withheld : g.Length == 0 ? "\u2013" : cell(g))];
     }
+
+    private bool WithholdsOutcomes(SiteSummary site) =>
+        site.WithholdsOutcomes(minimum, isTest: false) || site.WithholdsOutcomes(minimum, isTest: true);
 
     private bool IsCell(int patients) => patients > 0 && patients < minimum;
 

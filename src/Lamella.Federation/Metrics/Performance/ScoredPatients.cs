@@ -41,6 +41,12 @@ public sealed class ScoredPatients
     /// </summary>
     public int[] Groups { get; init; } = [];
 
+    /// <summary>Gets each patient once: at a hospital that only tests, the model of every fold scores all of them.</summary>
+    internal ScoredPatients Distinct => Once ?? this;
+
+    /// <summary>Gets the first entry of each patient; null if nobody has several.</summary>
+    internal ScoredPatients? Once { get; init; }
+
     /// <summary>Gets the number of patients.</summary>
     public int Count => Outcome.Length;
 

@@ -13,6 +13,7 @@ public static class MinimumCell
     {
         if (minimum <= 1)
             return null;
+        patients = patients.Distinct;
         var cells = task switch
         {
             RegressionTask => [patients.Count],
@@ -37,7 +38,7 @@ public static class MinimumCell
     {
         if (metric is not (MetricNames.Accuracy or MetricNames.BalancedAccuracy or MetricNames.Sensitivity or MetricNames.Specificity))
             return false;
-        var table = Classification.Confusion(patients);
+        var table = Classification.Confusion(patients.Distinct);
         return Enumerable.Range(0, table.GetLength(0)).Any(row =>
         {
             var (right, all) = (table[row, row], Enumerable.Range(0, table.GetLength(1)).Sum(column => table[row, column]));

@@ -9,6 +9,9 @@ public static class ScopeNames
     /// <summary>The unweighted mean of each training site's value on its own test patients.</summary>
     public const string MeanOfSites = "mean-of-sites";
 
+    /// <summary>The patients of all sites that only test, together.</summary>
+    public const string External = "external";
+
     private const string SitePrefix = "site:";
 
     /// <summary>Gets the scope of one site's test patients.</summary>

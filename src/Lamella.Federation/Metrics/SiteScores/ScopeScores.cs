@@ -17,14 +17,14 @@ public sealed record ScopeScores(int Patients, string? Withheld, ImmutableArray<
     {
         var metrics = MetricSet.For(protocol.Task).Metrics;
         if (MinimumCell.GetSuppressionReason(protocol.Task, patients, protocol.Reporting.MinimumCell) is { } reason)
-            return new ScopeScores(patients.Count, reason, [.. metrics.Select(m => new ScoredMetric(m.Name, null, null, null))]);
+            return new ScopeScores(patients.Distinct.Count, reason, [.. metrics.Select(m => new ScoredMetric(m.Name, null, null, null))]);
         var draws = new BootstrapDraws(seed, scope, Bootstrap.Strata(protocol.Task, patients), Math.Max(1, protocol.Reporting.Bootstrap));
-        return new ScopeScores(patients.Count, null, [.. metrics.Select(metric =>
+        return new ScopeScores(patients.Distinct.Count, null, [.. metrics.Select(metric =>
         {
             var value = MinimumCell.TellsFew(metric.Name, patients, protocol.Reporting.MinimumCell) ? null : metric.Compute(patients);
             var interval = value is null ? null
                 : metric.Name == MetricNames.Auc ? AucInterval.Of(protocol.Task, patients)
-                : Bootstrap.Percentile95(Bootstrap.Replicates(metric.Prepare(patients), draws));
+                : Bootstrap.Percentile95(Bootstrap.Replicates(metric.Prepare(patients), draws))?.Including(value);
             return new ScoredMetric(metric.Name, value, interval?.Low, interval?.High);
         })]);
     }

@@ -59,8 +59,9 @@ public sealed record SiteDifference(ImmutableArray<double> PerSeed, double Patie
         if (rarest < 2)
             return null;
 
-        // Training sets of different seeds overlap (Nadeau and Bengio 2003).
-        var overlap = 1 + (testShare / (1 - testShare));
+        // Training sets of different seeds overlap (Nadeau and Bengio 2003). In a cross-validation each patient's outcome also shapes
+        // the scores of the others, so that every pair counts twice.
+        var overlap = protocol.Split is CrossValidation or FoldSplit ? 2 : 1 + (testShare / (1 - testShare));
         var isSmall = protocol.Task is not RegressionTask && rarest < SmallGroup;
         return new SiteDifference(differences.ToImmutable(), overlap * Covariance(influences), isSmall)
         {

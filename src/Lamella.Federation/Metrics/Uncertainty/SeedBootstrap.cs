@@ -61,6 +61,7 @@ public static class SeedBootstrap
 
         for (var r = 0; r < replicates; r++)
             sums[r] = defined[r] == 0 ? double.NaN : sums[r] / defined[r];
-        return new SeedMean(Spread.Of(perSeed).Mean, Bootstrap.Percentile95(sums), perSeed.ToImmutable(), stratum.Count);
+        var mean = Spread.Of(perSeed).Mean;
+        return new SeedMean(mean, Bootstrap.Percentile95(sums)?.Including(mean), perSeed.ToImmutable(), stratum.Count);
     }
 }
