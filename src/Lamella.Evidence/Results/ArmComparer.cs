@@ -74,7 +74,7 @@ public sealed class ArmComparer
         {
             if (arms.FirstOrDefault(a => a[0].Arm == ArmNames.Local(site.Site)) is not { } own)
                 continue;
-            if (CompareAt(site, federated, own) is { } found)
+            if (CompareAt(site, federated, own, SiteDifference.Of) is { } found)
                 hospitals.Add(found.Difference is null || !unfinished.Contains((own[0].Arm, null)) ? found
                     : found with { Difference = found.Difference with { OwnIsUnfinished = true } });
         }
@@ -84,7 +84,7 @@ public sealed class ArmComparer
     }
 
     /// <summary>Compares two models on a hospital's test patients; null if its results are withheld.</summary>
-    internal OwnModelDifference? CompareAt(SiteSummary site, PredictionTable[] first, PredictionTable[] second)
+    internal OwnModelDifference? CompareAt(SiteSummary site, PredictionTable[] first, PredictionTable[] second, SiteDifference.Comparison compare)
     {
         var tests = first.Join(second, f => f.Seed, o => o.Seed, (f, o) => (f.Seed, Scores: Pair(f, o, ScopeNames.Site(site.Site))))
             .ToDictionary(t => t.Seed, t => t.Scores);
@@ -93,7 +93,7 @@ public sealed class ArmComparer
             return null;
         return new OwnModelDifference(site.Site, tests.Values.SelectMany(t => t.Patients).Distinct().Count(),
             [.. tests.Select(t => new SeedDifference(t.Key, metric.Compute(t.Value.First) - metric.Compute(t.Value.Second)))],
-            SiteDifference.Of(protocol, tests, site.TestShare));
+            compare(protocol, tests, site.TestShare));
     }
 
     private ArmSummary SummariseExternal(PredictionTable[] arm)

@@ -79,7 +79,8 @@ public static class ModelComparer
         var comparer = new ArmComparer(model.Protocol, model.Predictions);
         foreach (var site in model.Sites.Where(s => model.Protocol.MainSites.Contains(s.Site)))
         {
-            if (comparer.CompareAt(site, Federated(model), Federated(clinical)) is { Difference: { } difference } found)
+            if (comparer.CompareAt(site, Federated(model), Federated(clinical), SiteDifference.OfDifferentInputs)
+                is { Difference: { } difference } found)
                 yield return (found.Patients, difference);
         }
 

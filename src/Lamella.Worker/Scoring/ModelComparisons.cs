@@ -19,13 +19,15 @@ internal sealed class ModelComparisons(JobFolder folder, StudyProtocol study, Ru
         DurableFile.Replace(FileOf(run), stream => JsonSerializer.Serialize(stream, tested, Json));
         if (Read(run.Strategy) is not { } seeds)
             return score;
-        var own = study.Baselines.Local ? Compare(seeds) : null;
+        var own = study.Baselines.Local ? Compare(seeds, SiteDifference.Of) : null;
         return score with
         {
             Difference = own is not null && seeds.Values.Any(s => s.OwnIsUnfinished) ? own with { OwnIsUnfinished = true } : own,
             OverClinical = study.ClinicalBaselineOf(run.Strategy) is { } name && Read(name) is { } clinical
                 && seeds.All(s => !s.Value.Patients.Except(clinical[s.Key].Patients).Any())
-                ? Compare(seeds.ToDictionary(s => s.Key, s => s.Value with { Own = ScoresOf(s.Value.Patients, clinical[s.Key]) })) : null,
+                ? Compare(seeds.ToDictionary(s => s.Key, s => s.Value with { Own = ScoresOf(s.Value.Patients, clinical[s.Key]) }),
+                    SiteDifference.OfDifferentInputs)
+                : null,
         };
     }
 
@@ -36,11 +38,11 @@ internal sealed class ModelComparisons(JobFolder folder, StudyProtocol study, Ru
         return [.. patients.SelectMany(patient => scores[patient])];
     }
 
-    private SiteDifference? Compare(Dictionary<ulong, TestedPatients> seeds)
+    private SiteDifference? Compare(Dictionary<ulong, TestedPatients> seeds, SiteDifference.Comparison compare)
     {
         var tests = PairedScores.JoinFolds(study.Split, seeds.ToDictionary(s => s.Key, s => s.Value.ToPairs(study.Task.Outputs)));
         return tests.Values.Any(t => MinimumCell.GetSuppressionReason(study.Task, t.First, study.Reporting.MinimumCell) is not null) ? null
-            : SiteDifference.Of(study, tests, testShare);
+            : compare(study, tests, testShare);
     }
 
     /// <summary>Reads a strategy's scores under every seed; null while one is missing.</summary>

@@ -33,8 +33,8 @@ public class MetricsTests : FolderTests
         Assert.Equal(9, seen["lamella_updates_received_total"]);
         Assert.DoesNotContain(seen.Keys, k => k.StartsWith("lamella_updates_rejected_total", StringComparison.Ordinal));
         Assert.InRange(seen["lamella_ledger_entries"], before, after);
-        // Entries that follow from one another are appended at once.
-        Assert.InRange(seen["lamella_ledger_append_duration_seconds_count"], before / 3, before);
+        // How many entries share an append depends on when they arrive, but no round opens and closes in the same one.
+        Assert.InRange(seen["lamella_ledger_append_duration_seconds_count"], 3 + 1, after);
         Assert.InRange(seen["lamella_disk_free_bytes"], 1, 1e15);
         Assert.InRange(seen["lamella_authority_expires_in_seconds"], 3649 * 86400.0, 3650 * 86400.0);
         Assert.InRange(seen["lamella_certificates_expire_in_seconds"], 89 * 86400.0, 90 * 86400.0);
@@ -44,6 +44,27 @@ public class MetricsTests : FolderTests
             SearchOption.AllDirectories).Single()).Length;
         Assert.InRange(seen["lamella_received_bytes_total"], 9 * model, 20 * model);
         Assert.InRange(seen["lamella_sent_bytes_total"], 9 * model, 20 * model);
+    }
+
+    [Fact]
+    public async Task Each_append_to_the_ledger_is_timed_once()
+    {
+        await using var host = await StartAsync(PathOf("quiet"), AnyPort);
+        using var scrape = new Scrape(host.Operations!);
+        var before = await scrape.MetricsAsync();
+        foreach (var site in new[] { "alpha", "beta" })
+        {
+            await host.AskAsync(c =>
+            {
+                c.Enrol(new SiteId(site), Convert.ToBase64String([.. Enumerable.Repeat((byte)site[0], 91)]));
+                return true;
+            });
+        }
+
+        var after = await scrape.MetricsAsync();
+        Assert.All(
+            ["lamella_ledger_entries", "lamella_ledger_append_duration_seconds_count"],
+            name => Assert.Equal(before.GetValueOrDefault(name) + 2, after[name]));
     }
 
     [Fact]

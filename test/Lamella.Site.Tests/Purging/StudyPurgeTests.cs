@@ -200,15 +200,14 @@ public sealed class StudyPurgeTests : FolderTests
     }
 
     /// <summary>
-    /// What the kernel has of locks on an open file (proc_locks(5)): kind, process and range, by the file's number on its disk.
+    /// The locks of this process on an open file (proc_pid_fdinfo(5)). /proc/locks repeats and skips lines while other processes lock.
     /// </summary>
-    private static List<string> LocksOn(string path)
-    {
-        var handle = Directory.EnumerateFiles("/proc/self/fd").First(f => new FileInfo(f).LinkTarget == path);
-        var number = File.ReadLines($"/proc/self/fdinfo/{Path.GetFileName(handle)}")
-            .First(l => l.StartsWith("ino:", StringComparison.Ordinal))[4..].Trim();
-        return [.. File.ReadLines("/proc/locks").Where(l => l.Contains($":{number} ")).Select(l => l[(l.IndexOf(':') + 1)..])];
-    }
+    private static List<string> LocksOn(string path) =>
+    [
+        .. Directory.EnumerateFiles("/proc/self/fd").Where(f => new FileInfo(f).LinkTarget == path)
+            .SelectMany(f => File.ReadLines($"/proc/self/fdinfo/{Path.GetFileName(f)}"))
+            .Where(l => l.StartsWith("lock:", StringComparison.Ordinal)),
+    ];
 
     private PurgeProof Begin() => purge.Begin(State(), null, "Dr North");
 

@@ -75,8 +75,7 @@ internal static class MethodsSection
         if (!view.Basis.CanHaveInterval(p))
             return question + "The hospitals did not sign what its interval needs.";
         return question + "Its interval covers chance in training (variance over seeds) and in the choice of patients (DeLong or "
-            + "infinitesimal jackknife, enlarged for overlapping training sets after Nadeau and Bengio, or doubled in a cross-validation), "
-            + "combined as in reader studies "
+            + "infinitesimal jackknife, enlarged for overlapping training sets after Nadeau and Bengio), combined as in reader studies "
             + "(Obuchowski and Rockette). It is a 95 % interval, or a 99 % interval if a hospital tested fewer than 20 patients of the "
             + "rarer outcome, counting every patient who was tested under any seed. "
             + "By a rule fixed beforehand, the federated model is called better or worse if the interval excludes 0 and the "

@@ -14,6 +14,9 @@ namespace Lamella.Federation;
 /// <param name="IsSmall">Whether fewer than <see cref="SmallGroup"/> patients of the rarer outcome were tested.</param>
 public sealed record SiteDifference(ImmutableArray<double> PerSeed, double PatientVariance, bool IsSmall)
 {
+    /// <summary>Is <see cref="Of"/> or <see cref="OfDifferentInputs"/>.</summary>
+    internal delegate SiteDifference? Comparison(StudyProtocol protocol, IReadOnlyDictionary<ulong, PairedScores> tests, double testShare);
+
     /// <summary>
     /// Gets whether the training of the hospital's own model had not come to its end under a seed; null (and not written) if it had.
     /// </summary>
@@ -39,7 +42,27 @@ public sealed record SiteDifference(ImmutableArray<double> PerSeed, double Patie
     /// </summary>
     /// <param name="tests">The scores under each seed, with the folds of a cross-validation joined: the federated model's first.</param>
     /// <param name="testShare">Share of the site's patients that are tested at a time.</param>
-    public static SiteDifference? Of(StudyProtocol protocol, IReadOnlyDictionary<ulong, PairedScores> tests, double testShare)
+    public static SiteDifference? Of(StudyProtocol protocol, IReadOnlyDictionary<ulong, PairedScores> tests, double testShare) =>
+        Measure(protocol, tests, GetOverlap(testShare));
+
+    /// <summary>
+    /// Compares two models that read different inputs. In a cross-validation, each patient's outcome shapes the scores of the others, so
+    /// every pair of patients counts twice. Between models on the same inputs, most of that cancels.
+    /// </summary>
+    internal static SiteDifference? OfDifferentInputs(
+        StudyProtocol protocol, IReadOnlyDictionary<ulong, PairedScores> tests, double testShare) =>
+        Measure(protocol, tests, protocol.Split is CrossValidation or FoldSplit ? 2 : GetOverlap(testShare));
+
+    /// <summary>Gets whether the numbers are possible in a study, and no more than it asks for.</summary>
+    public bool Fits(StudyProtocol protocol) =>
+        protocol.Reporting.Verdict is not null && !PerSeed.IsDefault
+        && PerSeed.Length == protocol.Seeds.Select(protocol.Split.RepetitionOf).Distinct().Count()
+        && PerSeed.All(double.IsFinite) && double.IsFinite(PatientVariance);
+
+    /// <summary>Gets the factor by which overlapping training sets enlarge the variance (Nadeau and Bengio 2003).</summary>
+    private static double GetOverlap(double testShare) => 1 + (testShare / (1 - testShare));
+
+    private static SiteDifference? Measure(StudyProtocol protocol, IReadOnlyDictionary<ulong, PairedScores> tests, double overlap)
     {
         var differences = ImmutableArray.CreateBuilder<double>();
         var influences = new List<Dictionary<string, double>>();
@@ -59,21 +82,12 @@ public sealed record SiteDifference(ImmutableArray<double> PerSeed, double Patie
         if (rarest < 2)
             return null;
 
-        // Training sets of different seeds overlap (Nadeau and Bengio 2003). In a cross-validation each patient's outcome also shapes
-        // the scores of the others, so that every pair counts twice.
-        var overlap = protocol.Split is CrossValidation or FoldSplit ? 2 : 1 + (testShare / (1 - testShare));
         var isSmall = protocol.Task is not RegressionTask && rarest < SmallGroup;
         return new SiteDifference(differences.ToImmutable(), overlap * Covariance(influences), isSmall)
         {
             IsTiny = rarest < TinyGroup ? true : null,
         };
     }
-
-    /// <summary>Gets whether the numbers are possible in a study, and no more than it asks for.</summary>
-    public bool Fits(StudyProtocol protocol) =>
-        protocol.Reporting.Verdict is not null && !PerSeed.IsDefault
-        && PerSeed.Length == protocol.Seeds.Select(protocol.Split.RepetitionOf).Distinct().Count()
-        && PerSeed.All(double.IsFinite) && double.IsFinite(PatientVariance);
 
     private static (double Difference, double[] Influence)? Compare(TaskSpec task, PairedScores scores)
     {
