@@ -48,6 +48,11 @@ internal static class StudyDraftVerbs
             AllowMultipleArgumentsPerToken = true
         };
         var site = new Option<string>("--site") { Description = "Column with the hospital, if a table contains several." };
+        var external = new Option<string[]>("--external")
+        {
+            Description = "Hospitals that only test the model, for an external validation.",
+            AllowMultipleArgumentsPerToken = true
+        };
         var include = new Option<string[]>("--include")
         {
             Description = "Inclusion criteria, with codes or a range: grade=2,3 age=18..",
@@ -65,8 +70,8 @@ internal static class StudyDraftVerbs
         var force = new Option<bool>("--force") { Description = "Replace an existing protocol and its maps." };
         var command = new Command("new", "Draft a commented protocol from a table; doubtful guesses are marked CHECK.")
         {
-            table, sheet, header, bags, output, outcome, positive, time, start, seen, censored, patient, site, include, head, encoder,
-            force,
+            table, sheet, header, bags, output, outcome, positive, time, start, seen, censored, patient, site, external, include, head,
+            encoder, force,
         };
         command.SetAction(parsed => Draft(
             new StudyDraftRequest(
@@ -76,6 +81,7 @@ internal static class StudyDraftVerbs
             {
                 FurtherTimes = [.. parsed.GetValue(time)?.Skip(1) ?? []],
                 Include = parsed.GetValue(include) ?? [],
+                External = parsed.GetValue(external) ?? [],
                 Censored = parsed.GetValue(censored) ?? "",
                 Positive = parsed.GetValue(positive) ?? [],
                 Start = parsed.GetValue(start) ?? "",

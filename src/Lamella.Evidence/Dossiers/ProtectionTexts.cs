@@ -66,8 +66,10 @@ internal static class ProtectionTexts
             "Hospitals confirm each other's keys at a meeting (site roll-call), so that the coordinator cannot pose as one of them."
                 + (history is { UnconfirmedSites.IsEmpty: false } ? $" Unconfirmed: {string.Join(", ", history.UnconfirmedSites)}." : ""));
         if (protocol.Plan.CountsCodes)
-            yield return new("Rare codes dropped", On, "Regressions omit columns that few patients of the whole federation have, or that "
-                + "only one hospital has.");
+            yield return new("Rare codes dropped", On, "Regressions omit columns that few patients of the whole federation have"
+                + (protocol.Plan.CommonCode is not { } common ? ", or that only one hospital has."
+                    : $". A column stays if about {common} patients of one hospital have it. If no other hospital has it, its sums "
+                        + "describe that hospital's patients alone, despite the masks."));
         if (!protocol.Plan.RepeatsSteps)
             yield break;
         yield return new("Perturbation", protocol.Plan.PerturbsGradients ? On : Off, protocol.Plan.PerturbsGradients

@@ -84,7 +84,8 @@ public sealed class ArmComparer
     }
 
     /// <summary>Compares two models on a hospital's test patients; null if its results are withheld.</summary>
-    internal OwnModelDifference? CompareAt(SiteSummary site, PredictionTable[] first, PredictionTable[] second, SiteDifference.Comparison compare)
+    internal OwnModelDifference? CompareAt(SiteSummary site, PredictionTable[] first, PredictionTable[] second,
+        SiteDifference.Comparison compare)
     {
         var tests = first.Join(second, f => f.Seed, o => o.Seed, (f, o) => (f.Seed, Scores: Pair(f, o, ScopeNames.Site(site.Site))))
             .ToDictionary(t => t.Seed, t => t.Scores);

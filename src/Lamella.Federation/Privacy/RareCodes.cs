@@ -7,7 +7,7 @@ namespace Lamella.Federation;
 /// </summary>
 public sealed class RareCodes
 {
-    /// <summary>What one hospital adds to a count at most, so that no column stays on the strength of a single hospital.</summary>
+    /// <summary>What one hospital adds to a count at most, unless the protocol calls a group of that size common.</summary>
     public const double Cap = 10;
 
     /// <summary>The smallest count of a column that stays.</summary>
@@ -16,11 +16,15 @@ public sealed class RareCodes
     /// <summary>Standard deviation of the noise on each count, over all hospitals.</summary>
     public const double Noise = 1;
 
+    /// <summary>The smallest <see cref="SecureAggregationSpec.CommonCode"/>, which drafts have too.</summary>
+    internal const int MinCommon = 30;
+
     /// <summary>Maximum number of columns that are compared in pairs.</summary>
     private const int MaxPaired = 512;
 
     private readonly (string Name, Variable Variable)[] columns;
     private readonly (int First, int Second)[] pairs;
+    private readonly int? common;
 
     public RareCodes(StudyProtocol model)
     {
@@ -32,7 +36,7 @@ public sealed class RareCodes
                     from first in paired
                     where first < second && columns[first].Variable.Name != columns[second].Variable.Name
                     select (first, second)];
-        Table = new FirstTable(model);
+        (Table, common) = (new FirstTable(model), model.Plan.CommonCode);
         Format = new VectorFormat(new ParameterManifest([new("counts", [columns.Length + pairs.Length, 2], InitLaw.Zeros, 0),
             new("table", [Table.Length], InitLaw.Zeros, 0)]), [""]);
     }
@@ -70,9 +74,11 @@ public sealed class RareCodes
         double Sum(Func<double[], bool> isCounted)
         {
             var sum = 0.0;
-            for (var patient = 0; patient < rows.Count && sum < Cap; patient++)
+            for (var patient = 0; patient < rows.Count && sum < (common ?? Cap); patient++)
                 sum += isCounted(rows[patient]) ? weights[patient] : 0;
-            return Math.Min(Cap, sum);
+
+            // Enough that noise does not bring the total below the minimum.
+            return sum >= common ? MinCount + (5 * Noise) : Math.Min(Cap, sum);
         }
     }
 

@@ -9,6 +9,12 @@ public sealed record SecureAggregationSpec
     /// <summary>Gets whether regressions use secret weights and noise, and rare codes are counted over all hospitals.</summary>
     public bool Blur { get; init; } = true;
 
+    /// <summary>
+    /// Gets how many patients of a single hospital keep a column in the model; null: no number does. The column's sums can then describe
+    /// that hospital alone.
+    /// </summary>
+    public int? CommonCode { get; init; }
+
     /// <summary>Gets how long an absent hospital is waited for before an attempt begins without it.</summary>
     public double DeadlineHours { get; init; } = 72;
 

@@ -21,6 +21,8 @@ public static class MaskRequirements
     [
         (masks is not { DeadlineHours: > 0 and <= MaxDeadlineHours, Attempts: > 0 },
             new("secureAggregation", "Its limits are invalid.", "positive limits")),
+        (masks.CommonCode < RareCodes.MinCommon, new("secureAggregation.commonCode",
+            "The sums over so few patients of one hospital reveal too much.", $"{RareCodes.MinCommon} or more")),
         (p.IsEvaluation, new("secureAggregation", "The study trains nothing.", "without secureAggregation")),
         (p.MainSites.Length > FixedPoint.MaxSites || (p.MainSites.Length < 2 && p.Privacy is null),
             new("secureAggregation", "Masks hide a hospital among others.", $"2 to {FixedPoint.MaxSites} training sites; {WithoutMasks}")),

@@ -54,6 +54,9 @@ internal sealed class TrainingPlan
 
     public bool CountsCodes => Methods.Any(m => m.CountsCodes);
 
+    /// <summary>Gets the size from which one hospital's group keeps a column that is counted; null if none does.</summary>
+    public int? CommonCode => Study.SecureAggregation?.CommonCode;
+
     /// <summary>Gets whether hospitals report their number of training patients only with noise, and rounded up.</summary>
     public bool RoundsCounts => Guarantee is not null;
 

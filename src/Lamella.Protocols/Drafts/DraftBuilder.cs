@@ -74,7 +74,7 @@ internal sealed class DraftBuilder
             Models = isSingle ? null : models,
             Primary = isSingle ? null : chooses ? StudyModels.ByValidation : "regression",
             Baselines = new BaselineSpec(),
-            SecureAggregation = isMasked ? new SecureAggregationSpec() : null,
+            SecureAggregation = isMasked ? new SecureAggregationSpec { CommonCode = clinical.IsEmpty ? null : RareCodes.MinCommon } : null,
             Reporting = new ReportingSpec { MinimumCell = StartingPolicy.Value.MinCellSize, Verdict = new VerdictSpec { Margin = 0.05 } },
         };
     }

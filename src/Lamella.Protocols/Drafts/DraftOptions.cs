@@ -35,6 +35,9 @@ public sealed record DraftOptions
     /// <summary>Column that names the hospital, for a table of several; empty: one site.</summary>
     public string Site { get; init; } = "";
 
+    /// <summary>Gets the hospitals that are held out for external validation, by name or id.</summary>
+    public IReadOnlyList<string> External { get; init; } = [];
+
     /// <summary>Gets the inclusion criteria: <c>grade=2,3</c>, <c>age=18..</c> or <c>age=18..65</c>.</summary>
     public IReadOnlyList<string> Include { get; init; } = [];
 

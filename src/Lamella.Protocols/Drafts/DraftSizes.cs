@@ -15,10 +15,12 @@ internal sealed class DraftSizes
     private readonly List<Hospital> hospitals;
     private readonly List<string> notes = [];
 
-    public DraftSizes(DraftPlan plan, DraftBuilder builder)
+    /// <param name="external">The names or ids of the hospitals that the author holds out.</param>
+    /// <exception cref="LamellaException"><see cref="ErrorCodes.UsageWrong"/>: one is unknown, or none is left to train.</exception>
+    public DraftSizes(DraftPlan plan, DraftBuilder builder, IReadOnlyList<string> external)
     {
         var counted = plan.Sites.Select(s => Count(plan, s.Id, s.Table, s.Cell)).ToLookup(h => h.All > 0);
-        hospitals = [.. counted[true]];
+        hospitals = WithoutExternal([.. counted[true]], external);
         var (wanted, chooses) =
             (builder.WantedRounds, builder.HasNetwork && DraftBuilder.ValidationShare * hospitals.Sum(h => h.All) >= MinToChoose);
         var study = builder.Build(isMasked: true, chooses, [.. wanted.Select(_ => LbfgsSpec.MaxRounds)]);
@@ -39,7 +41,8 @@ internal sealed class DraftSizes
         var canLoseOne = study.Plan.Sum.IsMasked && training.Count > SecureAggregationSpec.UsualMinSites;
         Protocol = study with
         {
-            Sites = [.. hospitals.Select(h => new SiteSpec(h.Id, testing.Contains(h) ? SiteRole.External : SiteRole.Train, h.Name))],
+            Sites = [.. counted[true].Select(h =>
+                new SiteSpec(h.Id, hospitals.Contains(h) && !testing.Contains(h) ? SiteRole.Train : SiteRole.External, h.Name))],
             Quorum = new() { Sites = canLoseOne ? training.Count - 1 : 0 },
         };
 
@@ -62,6 +65,16 @@ internal sealed class DraftSizes
 
     /// <summary>Gets sentences that name the hospitals which cannot take part in full, and what else the policy objects to.</summary>
     public IReadOnlyList<string> Notes => notes;
+
+    private static List<Hospital> WithoutExternal(List<Hospital> all, IReadOnlyList<string> external)
+    {
+        Hospital? Find(string name) => all.Find(h => h.Id.Value == name || h.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
+        var rest = all.Except(external.SelectMany(given => Find(given) is null ? given.Split(',', StringSplitOptions.TrimEntries) : [given])
+            .Select(name => Find(name) ?? throw new LamellaException(ErrorCodes.UsageWrong,
+                $"--external names '{name}', which is no hospital with patients in this study.", $"Choose from: {Names(all)}."))).ToList();
+        return rest.Count > 0 || all.Count == 0 ? rest : throw new LamellaException(ErrorCodes.UsageWrong,
+            "--external names every hospital, so none would train.", "Name fewer hospitals.");
+    }
 
     /// <summary>Divides rounds between regressions: both get half, and what one does not need goes to the other.</summary>
     private static ImmutableArray<int> Share(int total, ImmutableArray<int> wanted) => wanted is [var table, var slides]

@@ -122,8 +122,9 @@ internal sealed class DraftText(DraftPlan plan, DraftSizes sizes)
     private IEnumerable<string> Protection()
     {
         if (study.SecureAggregation is { } masks)
-            yield return $"secureAggregation: {{deadlineHours: {masks.DeadlineHours}, attempts: {masks.Attempts}}}   # only sums over "
-                + "hospitals can be read; regressions also get perturbation: secret weights and a little noise";
+            yield return "secureAggregation: " + MapOf([$"deadlineHours: {masks.DeadlineHours}, attempts: {masks.Attempts}",
+                    masks.CommonCode is { } common ? $"commonCode: {common}" : ""])
+                + "   # only sums over hospitals can be read; regressions also get perturbation: secret weights and a little noise";
         else if (study.MainSites.Length == 2)
             yield return "# No masks, which need three training hospitals: the coordinator sees each hospital's updates, and each hospital "
                 + "can compute the other's from the model. Rare codes are hidden instead.";

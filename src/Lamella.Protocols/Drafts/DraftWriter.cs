@@ -13,7 +13,7 @@ public static class DraftWriter
         options = SurvivalColumns.WithGdcColumns(tables[0], options);
         tables = TableCleaner.Clean(tables, options);
         var plan = new DraftPlan(tables, options);
-        var sizes = new DraftSizes(plan, new DraftBuilder(plan, options));
+        var sizes = new DraftSizes(plan, new DraftBuilder(plan, options), options.External);
         return new ProtocolDraft(new DraftText(plan, sizes).Write(),
             plan.Sites.IntersectBy(sizes.Protocol.Sites.Select(s => s.Id.Value), s => s.Id)
                 .ToImmutableSortedDictionary(s => s.Id, s => DraftMap.Write(s.Table, plan, s.Cell), StringComparer.Ordinal),

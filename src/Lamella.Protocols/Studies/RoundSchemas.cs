@@ -41,6 +41,8 @@ internal static class RoundSchemas
         new("perturbation", new SwitchSchema(),
             "on (default): regressions get secret weights and noise, and rare codes are counted over all hospitals; off: exact sums."),
         new("blur", new SwitchSchema(), "The name of perturbation in ledgers and results; it counts where perturbation is left out."),
+        new("commonCode", Count(1_000_000),
+            "Patients of a single hospital that keep a code in the model; left out: a code needs patients of several hospitals."),
         new("deadlineHours", new NumberSchema(0, 1e5, isMinExclusive: true),
             "How long an absent hospital is waited for before an attempt begins without it; left out: 72."),
         new("attempts", Count(1000),

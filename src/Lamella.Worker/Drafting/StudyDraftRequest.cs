@@ -14,6 +14,9 @@ public sealed record StudyDraftRequest(
 
     public IReadOnlyList<string> Positive { get; init; } = [];
 
+    /// <summary>Gets the hospitals that only test.</summary>
+    public IReadOnlyList<string> External { get; init; } = [];
+
     public string Start { get; init; } = "";
 
     public string Sheet { get; init; } = "";

@@ -41,6 +41,7 @@ public static class StudyDrafter
                 IsEventCensoring = request.Censored.Length > 0,
                 Positive = request.Positive,
                 Site = request.Site,
+                External = request.External,
                 Include = request.Include,
                 BagDimension = bag?.Dimension ?? 0,
                 HasTiles = bag is not null && HasTiles(SlideStoreFolder.BagsIn(request.Bags[0])),

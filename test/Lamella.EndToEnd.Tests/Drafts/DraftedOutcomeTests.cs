@@ -47,6 +47,20 @@ public sealed class DraftedOutcomeTests : FolderTests
     }
 
     [Theory]
+    [InlineData("H2", "h0 h1")]
+    [InlineData("h0,h2", "h1")]
+    [InlineData("h0 h2", "h1")]
+    public void The_draft_fits_the_hospitals_that_are_not_held_out(string external, string training)
+    {
+        var protocol = Draft($"--outcome lost --external {external}");
+
+        Assert.Equal((3, training), (protocol.Sites.Length, string.Join(' ', protocol.MainSites)));
+        Assert.Null(protocol.SecureAggregation);
+    }
+
+    [Theory]
+    [InlineData("--outcome lost --external h3", "h0, h1, h2")]
+    [InlineData("--outcome lost --external h0 h1 h2", "Name fewer")]
     [InlineData("--outcome histology --positive ductal", "chromophobe, clear, mixed, papillary")]
     [InlineData("--outcome histology --include histology=clear,mixed --positive clear mixed", "but not all")]
     [InlineData("--outcome histology --include histology=clear", "Widen --include")]

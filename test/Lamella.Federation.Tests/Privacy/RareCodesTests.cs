@@ -25,6 +25,16 @@ public sealed class RareCodesTests
     public void A_code_of_one_hospital_is_lost_however_many_have_it() =>
         Assert.Equal(["node=no", "node=yes"], Dropped((site, i) => [i % 3, site == 0 ? i / 3 % 2 : 0, i / 6 % 2, i]));
 
+    [Theory]
+    [InlineData(29, "node=no node=yes")]
+    [InlineData(30, "")]
+    public void A_code_of_one_hospital_stays_where_the_protocol_calls_it_common(int patients, string dropped) => Assert.Equal(dropped,
+        string.Join(' ', Dropped((site, i) => [i % 3, site == 0 && i < patients ? 1 : 0, i / 6 % 2, i], new() { CommonCode = 30 })));
+
+    [Fact]
+    public void A_small_group_cannot_be_called_common() => Assert.Contains("secureAggregation.commonCode",
+        MaskRequirements.FindConflicts(Study with { SecureAggregation = new() { CommonCode = 29 } }).Select(conflict => conflict.Key));
+
     [Fact]
     public void Of_two_columns_that_differ_in_few_patients_the_later_goes() =>
         Assert.Equal(["stage=early", "stage=late"], Dropped((_, i) => [i % 3, i / 3 % 2, i == 0 ? 1 : i / 3 % 2, i]));
@@ -55,9 +65,9 @@ public sealed class RareCodesTests
         new() { Name = name, Type = VariableType.Code, Codes = [.. codes], KnownAt = KnownAt.Diagnosis };
 
     /// <param name="values">The three codes and the number of a hospital's patient.</param>
-    private static string[] Dropped(Func<int, int, int[]> values)
+    private static string[] Dropped(Func<int, int, int[]> values, SecureAggregationSpec? masks = null)
     {
-        var codes = new RareCodes(Study);
+        var codes = new RareCodes(Study with { SecureAggregation = masks });
         double[] Encode(int[] v) => [.. Study.Dictionary.SelectMany((d, i) =>
             d.Type == VariableType.Number ? [v[i]] : d.Codes.Select((_, code) => v[i] == code ? 1.0 : 0))];
         var counts = Enumerable.Range(0, 3).Select(site =>

@@ -19,7 +19,8 @@ internal static class PrivacyText
                 + "much. Weights and this noise are measured heuristics, not a guarantee of privacy.";
         if (p.Plan.CountsCodes)
             yield return $"Columns that fewer than about {RareCodes.MinCount} patients had, counting at most {RareCodes.Cap} of a "
-                + "hospital, were left out of the federated model, as were columns that nearly repeat an earlier one or would reveal "
+                + "hospital" + (p.Plan.CommonCode is { } common ? $" that had fewer than {common}" : "")
+                + ", were left out of the federated model, as were columns that nearly repeat an earlier one or would reveal "
                 + "the rare ones: "
                 + (view.Model.DroppedColumns.IsEmpty ? "none" : string.Join("; ", view.Model.DroppedColumns)) + ".";
         if (view.Model.Attempts > 1)

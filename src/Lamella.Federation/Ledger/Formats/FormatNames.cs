@@ -30,7 +30,7 @@ internal static class FormatNames
             "model.clinicalSpeed", "model.head: attention", "model.outcomeScale", "models", "primary", "privacy", "secureAggregation",
             "split.kind: cross-validation", "split.validationShare", "training.updatePrecision",
         ]),
-        (4, ["start.origin", "strategies.kind: custom"]),
+        (4, ["secureAggregation.commonCode", "start.origin", "strategies.kind: custom"]),
     ];
 
     private static readonly FrozenDictionary<string, int> Formats =
