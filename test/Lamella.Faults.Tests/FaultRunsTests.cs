@@ -31,5 +31,6 @@ public class FaultRunsTests
     [InlineData(6867)]
     [InlineData(9401)]
     [InlineData(122519)]
+    [InlineData(1257095849)]
     public void What_was_found_once_is_not_found_again(ulong seed) => Assert.Empty(FaultRuns.Run(seed).Violations);
 }

@@ -98,11 +98,8 @@ internal sealed class CoordinatorNode : IJobRunner, ISiteConnections
     /// <summary>Receives bytes that an attacker sends in a site's name.</summary>
     public void ReceiveGarbage(SiteId site, byte[] body, byte[] signature) => Guard(() => coordinator!.Receive(site, body, signature));
 
-    public void Fetch(string blob, Action<byte[]> answer) => Guard(() =>
-    {
-        if (Disk.Blobs.TryGetValue(blob, out var bytes))
-            answer(bytes);
-    });
+    /// <summary>Answers with null for a file that is gone, as the real coordinator refuses one of a round that has ended.</summary>
+    public void Fetch(string blob, Action<byte[]?> answer) => Guard(() => answer(Disk.Blobs.GetValueOrDefault(blob)));
 
     public void Start(CoordinatorJob job, RunPlan plan, RunState run)
     {

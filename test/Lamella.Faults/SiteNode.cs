@@ -191,7 +191,7 @@ internal sealed class SiteNode : ICoordinatorConnection
     /// <summary>A file comes over the line; what is lost is asked for again.</summary>
     private async Task<byte[]> FetchAsync(string sha256, CancellationToken cancellation)
     {
-        var arrival = new TaskCompletionSource<byte[]>();
+        var arrival = new TaskCompletionSource<byte[]?>();
         while (!arrival.Task.IsCompleted)
         {
             federation.Network.Send(Site, () => federation.Coordinator.Fetch(sha256,
@@ -200,7 +200,7 @@ internal sealed class SiteNode : ICoordinatorConnection
             cancellation.ThrowIfCancellationRequested();
         }
 
-        return await arrival.Task;
+        return await arrival.Task ?? throw new LamellaException(ErrorCodes.CallerRefused, "The file is gone.", "Wait.");
     }
 
     /// <summary>Acts on the agent, if the process that asked for it still lives.</summary>
