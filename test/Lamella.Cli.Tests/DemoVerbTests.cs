@@ -39,8 +39,9 @@ public sealed class DemoVerbTests : FolderTests
         var draft = DraftWriter.Write([.. demo.Sites.Select(s => new DraftTable($"{s.Id}.csv", columns, s.Id.Value))],
             new DraftOptions { BagDimension = demo.Inputs.Bags!.Dimension, BagContract = demo.Inputs.Bags.ContractSha256 });
 
-        var drafted = ProtocolReader.Read(draft.Protocol,
-            ["study=demo", "title=t", "question=q", "reporting.tileCategories=[lesion, lymphocytes, stroma]"]).Protocol!;
+        // All of the demo's hospitals have the same codes.
+        var drafted = ProtocolReader.Read(draft.Protocol, ["study=demo", "title=t", "question=q", "secureAggregation.commonCode=~",
+            "reporting.tileCategories=[lesion, lymphocytes, stroma]"]).Protocol!;
         Assert.Equal(Text(drafted), Text(demo));
 
         string Text(StudyProtocol protocol) => System.Text.Encoding.UTF8.GetString(ProtocolEncoding.Encode(

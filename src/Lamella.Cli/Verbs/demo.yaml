@@ -52,7 +52,7 @@ models:
       earlyStopping: {minRounds: 14, patience: 5}
     strategy: {kind: fedavg}
 primary: validation           # validation patients choose the model that answers the study
-secureAggregation: {deadlineHours: 72, attempts: 3, commonCode: 30}   # only sums over hospitals can be read
+secureAggregation: {blur: on, deadlineHours: 72, attempts: 3}   # only sums over hospitals can be read
 quorum: {sites: 3}            # after the deadline, one absent hospital is left out
 reporting:
   minimumCell: 5              # no figures on fewer patients of a class

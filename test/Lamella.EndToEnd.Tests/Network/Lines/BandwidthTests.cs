@@ -11,6 +11,10 @@ public class BandwidthTests
         using var study = SmallFederation.OfLargeModel();
         var time = new HastyTime();
         await using var federation = new NetworkFederation(study) { SiteTime = time };
+
+        // As soon as the site hears of the end, it downloads the final model to score it.
+        var waited = TimeSpan.Zero;
+        federation.OnEvent = e => waited = e is RunEnded ? time.Waited : waited;
         await federation.StartCoordinatorAsync();
         Directory.CreateDirectory(federation.PathOf("alpha"));
         OpenPolicy.Write(federation.PathOf("alpha", "policy.yaml"), $"machine: {{bandwidth: {Rate}}}");
@@ -19,7 +23,7 @@ public class BandwidthTests
 
         // The model comes and the update goes, each with a header of some hundred bytes.
         var seconds = 2.0 * study.Shape.Manifest.Shared().TotalCount * sizeof(float) / Rate;
-        Assert.InRange(time.Waited.TotalSeconds, seconds, 1.02 * seconds);
+        Assert.InRange(waited.TotalSeconds, seconds, 1.02 * seconds);
     }
 
     /// <summary>A clock on which every single wait is over at once, having moved it as far.</summary>
