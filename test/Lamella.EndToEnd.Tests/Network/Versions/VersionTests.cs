@@ -23,10 +23,10 @@ public class VersionTests
         await federation.BeginAsync();
         await federation.EndWithAsync(simulated.Result.Model);
 
-        // Only in version 2 do small files travel without a request.
+        // Only in version 2 do small files travel without a request. The final model, which the site may be fetching by now, needs one.
         var audit = await federation.HostOf("alpha").CheckEgressAsync();
         Assert.Empty(audit.Mismatches);
-        Assert.Equal(coordinator == 1 || sites == 1, audit.Kinds.Any(k => k.Kind == EgressKinds.Request.Name));
+        Assert.Equal(coordinator == 1 || sites == 1, audit.Kinds.Any(k => k.Kind == EgressKinds.Request.Name && k.Count > 1));
     }
 
     [Fact]
