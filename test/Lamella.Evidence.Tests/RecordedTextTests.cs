@@ -25,6 +25,16 @@ public sealed class RecordedTextTests
     });
 
     [Fact]
+    public void A_dossier_discloses_that_a_common_code_can_describe_one_hospital()
+    {
+        static string Describe(params string[] settings) => JsonSerializer.Serialize(
+            DossierBuilder.Make(DossierExample.AtNorth with { Protocol = TrainingWays.Of("perturbed", settings) }));
+
+        Assert.Contains("about 40 patients of one hospital", Describe("secureAggregation.commonCode=40"));
+        Assert.DoesNotContain("patients of one hospital have it", Describe());
+    }
+
+    [Fact]
     public void Methods_say_what_is_recorded() => TrainingWays.CompareWithRecord("test/Lamella.Evidence.Tests/methods.txt", protocol =>
         protocol.EachModel().SelectMany(model => MethodsSection.Build(new ReportView(ExampleReports.Model(
             model with { Reporting = model.Reporting with { Bootstrap = 10 } }, testPerSite: 10))).Elements("p"))

@@ -22,11 +22,11 @@ internal sealed record OverallResult(string Headline, ImmutableArray<string> Sen
         string?[] sentences =
         [
             Explain(study.Metric, value),
+            tested < 2 ? null : "This figure also compares patients of different hospitals, so a model can gain by recognising the "
+                + "hospital. The comparisons below are made within hospitals.",
             model.Find(s => s.Scope == ScopeNames.External) is not { Mean: not null } external ? null
                 : "On the " + Describe(external, CountTested(protocol.Sites.Where(s => s.Role != SiteRole.Train)),
                     " that did not train"),
-            tested < 2 ? null : "This figure also compares patients of different hospitals, so a model can gain by recognising the "
-                + "hospital. The comparisons below are made within hospitals.",
         ];
         return new OverallResult("Over all " + Describe(all, tested, ""), [.. sentences.OfType<string>()]);
     }
