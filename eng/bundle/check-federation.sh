@@ -380,12 +380,15 @@ runs_version() {
 }
 
 restore_hub() {
-  local name longest=''
+  local name entries most=0 longest=''
   section upkeep hub "Restore" '(systemctl stop|^mv|^tar)'
   for name in alder birch; do
     inside "$name" root systemctl stop lamella-site
     inside "$name" root cat /var/lib/lamella/site/ledger.db >"$check/$name.db"
-    [[ -n $longest && $(stat -c %s "$check/$name.db") -le $(stat -c %s "$longest") ]] || longest=$check/$name.db
+    # Copies of one size can differ by a few entries.
+    entries=$(inside "$name" lamella lamella ledger verify /var/lib/lamella/site/ledger.db | sed -n '1s/.*: \([0-9]*\) entries.*/\1/p')
+    tell "The copy of $name has $entries entries in $(stat -c %s "$check/$name.db") bytes."
+    ((entries <= most)) || most=$entries longest=$check/$name.db
     inside "$name" root systemctl start lamella-site
   done
   inside hub admin bash -c 'cat > ~/longest.db' <"$longest"
