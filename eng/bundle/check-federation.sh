@@ -309,7 +309,10 @@ is_joined() {
   tell "$1: connected, confined, and both ends show \"$words\"."
 }
 
-is_connected() { inside "$1" lamella lamella site status /var/lib/lamella/site 2>/dev/null | grep -q ': connected'; }
+# The exit code is 1 with any warning, such as that a restored coordinator lacks a file.
+site_status() { inside "$1" lamella lamella site status /var/lib/lamella/site 2>/dev/null || true; }
+
+is_connected() { [[ $(site_status "$1") == *': connected'* ]]; }
 
 make_data() {
   local site=$1
@@ -320,7 +323,7 @@ make_data() {
   [[ $site != alder ]] || inside hub root tee /srv/data/study.yaml <"$root/eng/bundle/check-federation.yaml" >/dev/null
 }
 
-hears_of_study() { inside "$1" lamella lamella site status /var/lib/lamella/site 2>/dev/null | grep -q "Study $study"; }
+hears_of_study() { [[ $(site_status "$1") == *"Study $study"* ]]; }
 
 # --- the run
 
@@ -409,7 +412,8 @@ begin_study() {
   sed "s/^study: .*/study: $study/" "$root/eng/bundle/check-federation.yaml" | inside hub root tee /srv/data/study.yaml >/dev/null
   section "$study" hub "Ask for a study"
   for name in alder birch; do
-    eventually 60 "the study reaches $name" hears_of_study "$name"
+    eventually 60 "the study reaches $name" hears_of_study "$name" || { site_status "$name" >&2; show_journal "$name"; return 1; }
+    site_status "$name" | grep -E '^(PROBLEM|WARNING)' || true
     section "$study" "$name" "Take part in a study" '(check|review|approve)'
   done
   eventually 120 "the first round is closed" rounds_closed 1
