@@ -34,7 +34,8 @@ public static class StudyFiles
         StudyTables.WriteSummary(folder, model);
         StudyTables.WriteComparisons(folder, model.Comparisons);
         StudyTables.WriteCurves(folder, model);
-        if (!model.Patients.IsEmpty)
+        StudyTables.WriteTotals(folder, model);
+        if (!model.Patients.IsEmpty && model.SummedPatients.IsEmpty)
         {
             var patients = new PatientTable(model);
             StudyTables.Write(Path.Combine(folder, PatientTable.FileName), patients.Heads(id => id), patients.Rows());

@@ -43,6 +43,7 @@ public static class PolicyReader
             Metrics = TextsOf(root["metrics"]),
             MinCellSize = (int)(root["smallestCell"]?.Integer ?? defaults.MinCellSize),
             MinPatients = updates?["minimumPatients"]?.Integer ?? defaults.MinPatients,
+            MinOwnPatients = updates?["minimumOwnPatients"]?.Integer,
             MinBatchSize = (int?)updates?["minBatch"]?.Integer,
             MaxWidth = (int?)updates?["maxWidth"]?.Integer,
             MaxDropout = updates?["maxDropout"]?.Number,

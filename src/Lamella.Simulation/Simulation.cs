@@ -33,7 +33,8 @@ public static class Simulation
             study = study.With(protocol = protocol with { Seeds = [.. seeds] });
         var models = study.EachModel().Select(model => new SimulatedModel(model, seeds, options)).ToList();
         var ofPolicy = options.Policy is { } policy ? SimulatedApprovals.Require(study, seeds, policy) : [];
-        foreach (var note in models.SelectMany(m => m.Notes).Concat(ofPolicy).Distinct())
+        foreach (var note in SiteNotes.Describe(models.SelectMany(m => m.Notes))
+            .Concat(models.SelectMany(m => m.Overlaps).Union(ofPolicy)))
             options.Progress.WriteNote(note);
 
         // Every model reads the tables, so one that reads bags covers all data.
@@ -52,11 +53,16 @@ public static class Simulation
             options.Progress.WriteNote($"The folder gets a new report. The earlier one is kept in {earlier}.");
         using var bags = new BagCache(options.BagCacheMegabytes);
         using var gate = new SemaphoreSlim(options.Parallel);
-        foreach (var (i, model) in models.Index())
+        foreach (var (i, model) in models.OrderBy(m => protocol.Analyses is not null && m.Protocol.Inputs.Bags is not null).Index())
         {
             if (protocol.Models is not null)
                 options.Progress.WriteNote($"Model {i + 1} of {models.Count}: {ModelWords.Describe(model.Protocol)}");
-            await model.TrainAsync(folder.Enter(PlaceOf(model.Protocol)), new ArmTrainer(options, gate, bags), cancellation);
+            var trainer = new ArmTrainer(options, gate, bags)
+            {
+                ReadClinical = protocol.ClinicalBaselineOf(model.Protocol.Strategies[0].Name) is not { } clinical ? null
+                    : seed => folder.Enter(PlaceOf(protocol.ForModel(clinical))).ReadPredictions(new(ArmNames.Federated, clinical, seed)),
+            };
+            await model.TrainAsync(folder.Enter(PlaceOf(model.Protocol)), trainer, cancellation);
         }
 
         var reports = ModelComparer.Compare(protocol, writers.ConvertAll(w => w.Describe(data)));
@@ -72,6 +78,7 @@ public static class Simulation
 
     /// <summary>Gets whether other seeds make another study: one run trains the fits of all.</summary>
     private static bool NeedsOwnSeeds(StudyProtocol protocol, List<ulong> seeds) =>
-        (protocol.Split is CrossValidation && seeds.Except(protocol.Seeds).Any()) || protocol.Strategies.Any(strategy =>
+        (protocol.Split is CrossValidation && seeds.Except(protocol.Seeds).Any())
+        || (protocol.Analyses is not null && seeds[0] != protocol.Seeds.Min()) || protocol.Strategies.Any(strategy =>
             FoldFits.FindLeader(protocol, new RunId("", strategy.Name, seeds[0])) is not null);
 }

@@ -45,7 +45,9 @@ public static class StudyExplainer
     {
         var arms = ArmRunner.TrainedArms(study.Protocol, seed).Select(a => a.Key).Where(k => k.Arm != ArmNames.Pooled).ToList();
         var main = arms.FirstOrDefault(k => k.Arm == ArmNames.Federated);
-        return [.. arms.Where(k => k == main || ArmNames.SiteOf(k.Arm) is not null).OrderBy(k => ArmNames.OrderOf(k.Arm)).Select(k =>
+        return [.. arms.Where(k => k == main || (ArmNames.SiteOf(k.Arm) is not null
+            && (study.Protocol.Analyses is null || File.Exists(Path.Combine(results, ArmRunner.RecordFile(k))))))
+            .OrderBy(k => ArmNames.OrderOf(k.Arm)).Select(k =>
         {
             var file = Path.Combine(results, ArmRunner.ModelFile(k));
             return File.Exists(file) ? new ArmFile(k.Arm, file) : throw new LamellaException(ErrorCodes.FileMissing,

@@ -8,15 +8,15 @@ internal sealed class RunSession : IDisposable
     private readonly SiteData data;
     private readonly ModelShape shape;
     private readonly SiteRunPlan plan;
-    private readonly BagCache bags;
     private readonly LocalTrainer trainer;
     private readonly SiteRoundHandler handler;
+    private readonly ModelScoring scoring;
 
     /// <summary>Reads the site's data.</summary>
     /// <exception cref="LamellaException">The data are missing or invalid.</exception>
     public RunSession(JobFolder folder, RunJob spec, StudyProtocol study, SiteSource source, BagCache bags)
     {
-        (this.folder, this.study, protocol, this.bags) = (folder, study, study.ForModel(spec.Run.Strategy), bags);
+        (this.folder, this.study, protocol) = (folder, study, study.ForModel(spec.Run.Strategy));
         var site = protocol.Sites.FirstOrDefault(s => s.Id == spec.Site)
             ?? throw new LamellaException(ErrorCodes.NotApproved, $"Site {spec.Site} is not in the protocol "
                 + $"of study {protocol.Study}.", "Add the site to the protocol, and propose the study again.");
@@ -24,7 +24,8 @@ internal sealed class RunSession : IDisposable
         shape = UpdateLayout.ShapeOf(protocol);
         plan = SiteRunPlan.Create(protocol, spec.Run, data, shape);
         trainer = new LocalTrainer(shape, protocol.Task, protocol.Training, plan.Optimiser, LearningOptions.Default, bags);
-        handler = new SiteRoundHandler(plan, trainer, new SiteStateStore(folder.StateOf(spec.Run)));
+        scoring = new ModelScoring(folder, study, Run, data, shape, trainer, bags);
+        handler = new SiteRoundHandler(plan with { Compared = scoring }, trainer, new SiteStateStore(folder.StateOf(spec.Run)));
     }
 
     public RunId Run => plan.Run;
@@ -50,12 +51,12 @@ internal sealed class RunSession : IDisposable
         if (totals is not null)
             DurableFile.Replace(Path.Combine(folder.LocalOf(study, Run), StartSpec.ScalingName), totals.Write);
         using var file = Open(spec, JobFolder.Model)!;
-        var published = Safetensors.Read(file, shape.Manifest.Shared(), "The final model");
+        var published = Safetensors.Read(file, shape.Finished.Shared(), "The final model");
         using var fits = Open(spec, JobFolder.Control);
-        var weights = fits is null ? handler.WithLocalWeights(published, shape.Manifest.InitialWeights(Run.Seed))
-            : FoldModels.Read(protocol, Run, fits);
-        return new ModelScoring(folder, study, Run, data, shape, trainer, bags).Score(
-            weights, spec.Inputs.Single(i => i.Name == JobFolder.Model).Sha256, patients, progress, cancellation);
+        var weights = fits is not null ? FoldModels.Read(protocol, Run, fits)
+            : shape.Members > 1 ? published : handler.WithLocalWeights(published, shape.Manifest.InitialWeights(Run.Seed));
+        return scoring.Score(weights, spec.Inputs.Single(i => i.Name == JobFolder.Model).Sha256, patients, spec.Tally, progress,
+            cancellation);
     }
 
     private FileStream? Open(JobSpec spec, string name) =>

@@ -145,7 +145,7 @@ internal sealed class SmallFederation : IDisposable
 
         public SummedPatients DescribeSums(SiteId site, RunId run, byte[] nameKey) => throw new NotSupportedException();
 
-        public Task<ImmutableArray<SiteScore>> ScoreAsync(SiteId site, RunId run, CancellationToken cancellation) =>
+        public Task<ImmutableArray<SiteScore>> ScoreAsync(SiteId site, ScoreOrder order, CancellationToken cancellation) =>
             throw new NotSupportedException();
 
         public void Failed(RunId run, SiteId site, string message)

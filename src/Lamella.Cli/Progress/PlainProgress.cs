@@ -1,15 +1,16 @@
 namespace Lamella.Cli;
 
-/// <summary>Writes progress as plain lines, at most every five seconds; writes notes immediately.</summary>
+/// <summary>Writes progress as plain lines, at first every five seconds and then ever more rarely; writes notes immediately.</summary>
 internal sealed class PlainProgress(TextWriter output, TimeProvider time) : ISimulationProgress
 {
-    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan FirstInterval = TimeSpan.FromSeconds(5), LastInterval = TimeSpan.FromMinutes(2);
 
     private readonly Lock gate = new();
     private TrainingForecast forecast = new(0, time);
     private long? written;
+    private TimeSpan interval = FirstInterval / 2;
 
-    private bool IsDue => written is not { } last || time.GetElapsedTime(last) >= Interval;
+    private bool IsDue => written is not { } last || time.GetElapsedTime(last) >= interval;
 
     public void WriteNote(string text)
     {
@@ -29,7 +30,7 @@ internal sealed class PlainProgress(TextWriter output, TimeProvider time) : ISim
     public void OnPlanned(int units)
     {
         lock (gate)
-            (forecast, written) = (new TrainingForecast(units, time), null);
+            forecast = new TrainingForecast(units, time);
     }
 
     public void OnArmPlanned(PlannedArm arm)
@@ -43,7 +44,7 @@ internal sealed class PlainProgress(TextWriter output, TimeProvider time) : ISim
         lock (gate)
         {
             forecast.FinishUnit(arm, done, total);
-            if (IsDue || forecast.FinishedUnits == forecast.Units)
+            if (IsDue)
                 WriteLine($"{forecast.FinishedUnits} of {forecast.Units} ({arm}: {done} of {total}){forecast.DescribeTimeLeft()}");
         }
     }
@@ -56,7 +57,7 @@ internal sealed class PlainProgress(TextWriter output, TimeProvider time) : ISim
 
     private void WriteLine(string line)
     {
-        written = time.GetTimestamp();
+        (written, interval) = (time.GetTimestamp(), 2 * interval < LastInterval ? 2 * interval : LastInterval);
         output.WriteLine(line);
     }
 }

@@ -6,7 +6,7 @@ internal static class DemoVerb
     private const string Purpose = "To demonstrate a study.", People = "the demo";
 
     /// <summary>Gets the size of the hospitals: small, yet large enough to train all three models.</summary>
-    public static SyntheticOptions Hospitals { get; } = new() { PatientsPerSite = 70 };
+    public static SyntheticOptions Hospitals { get; } = new() { PatientsPerSite = 70, HasFocalPattern = true };
 
     public static Command Create()
     {

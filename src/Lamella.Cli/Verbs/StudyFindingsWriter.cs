@@ -48,7 +48,9 @@ internal static class StudyFindingsWriter
         output.WriteLine($"  trainings   {trainings:N0} federated" + (protocol.Tune is { } tune
             ? $", and {trainings * tune.Folds * (tune.Settings.Length + 1):N0} to choose among {tune.Settings.Length + 1} settings" : "")
             + (protocol.Split is CrossValidation folds
-                ? $", with {FoldFits.Count(protocol)} fits at once: {folds.Folds} folds for each seed, and the final model" : ""));
+                ? FoldFits.AveragesFolds(protocol) ? $", each with the models of {folds.Folds} folds at once"
+                    : $", with {FoldFits.Count(protocol)} fits at once: {folds.Folds} folds for each seed, and the final model"
+                : ""));
         if (!protocol.IsEvaluation)
             output.WriteLine($"  protection  {Disclosure.Describe(protocol, Disclosure.ForEveryone)}{DescribeNoise(protocol)}");
         output.WriteLine($"  sha256      {ProtocolEncoding.Hash(protocol)}");
@@ -65,8 +67,8 @@ internal static class StudyFindingsWriter
         {
             foreach (var model in models)
                 output.WriteLine($"  model       {model.Name}, {ModelWords.DescribeRelease(protocol.ForModel(model.Name))}");
-            output.WriteLine(
-                $"  primary     {(protocol.Primary == StudyModels.ByValidation ? "chosen on validation patients" : protocol.Primary)}");
+            output.WriteLine("  primary     " + (!protocol.ChoosesPrimary() ? protocol.Primary
+                : protocol.Primary == StudyModels.ByResult ? "the model on slides with the best figure" : "chosen on validation patients"));
             return;
         }
 
@@ -83,8 +85,11 @@ internal static class StudyFindingsWriter
         if (protocol.Split is CrossValidation)
             output.WriteLine("Cross-validation: at a training hospital, train and test are the same patients. Each is tested by a fit "
                 + "on the others.");
-        CohortNotes.Write(cohorts, isVerbose, output);
-        foreach (var note in sites.SelectMany(site => site.Notes, (site, note) => $"{site.Site.Id}: {note}"))
+
+        // Missing values are in the table of predictors.
+        var notes = cohorts.SelectMany(c => c.Notes.Except(c.Gaps), (c, text) => (c.Site, text));
+        foreach (var note in CohortOverlap.Describe([.. cohorts]).Concat(SiteNotes.Describe(notes, isVerbose))
+            .Concat(SiteNotes.Describe(sites.SelectMany(site => site.Notes, (site, text) => (site.Site.Id, text)), isVerbose)))
             output.WriteLine(note);
         VariableTable.Write(found.Variables, cohorts, isVerbose, output);
     }

@@ -14,7 +14,8 @@ internal sealed class RoundHistory(IBlobStore blobs) : ILedgerListener
 
     public void OnEvent(LedgerEvent e, FederationState state, bool isNew)
     {
-        if (e is not RoundRecorded { Run: var run } || state.RunOf(run).LastOutcome is not { Round: > 0 } outcome)
+        if (e is not RoundRecorded { Run: var run } recorded
+            || state.RunOf(run).LastOutcome is not { Round: > 0 } outcome || outcome.Round != recorded.Round)
             return;
         if (!runs.TryGetValue(run, out var rounds))
             runs[run] = rounds = [];

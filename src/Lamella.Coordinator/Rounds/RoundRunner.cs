@@ -41,9 +41,9 @@ public sealed class RoundRunner(CoordinatorLedger ledger, IRoundRules rules, IBl
             jobs.Enqueue(new PrepareRun(id), plan, Run());
 
         // R1 open
-        if (Stands(RunPhase.Ready) && ledger.State.StudyOf(id).Attempt?.HasAllKeys is not false)
+        if (Stands(RunPhase.Ready) && FindNextRound(plan, Run()) is { } next)
         {
-            var (next, run) = (Run().Round + 1, Run());
+            var run = Run();
             var heads = ledger.State.Sites.Values.Where(s => s.LastSeenHead is not null).Select(s => new SiteHead(s.Site, s.LastSeenHead!));
             ledger.Append(new RoundOpened(id, next, RunLength.KindOf(plan.Protocol, next), run.Model, run.ServerState, [.. heads]));
         }
@@ -85,6 +85,15 @@ public sealed class RoundRunner(CoordinatorLedger ledger, IRoundRules rules, IBl
     {
         var run = ledger.State.RunOf(id);
         ValidateLate(jobs.PlanOf(ledger.State.StudyOf(id).Protocol, id), run, now);
+    }
+
+    /// <summary>Gets the round that can open now; null while the run waits for a key, or for the model that it is compared with.</summary>
+    private int? FindNextRound(RunPlan plan, RunState run)
+    {
+        var study = ledger.State.StudyOf(run.Run);
+        var next = RunLength.GetNextRound(study.Protocol, run, plan.TotalRounds);
+        return study.Attempt?.HasAllKeys is false || (next > plan.TotalRounds && TallyRules.AwaitsBaseline(ledger.State, run.Run)) ? null
+            : next;
     }
 
     private bool EndIfDue(RunPlan plan, RunState run, long now)

@@ -9,7 +9,7 @@ internal static class StartModel
     {
         if (protocol.Start is not { } start)
             return;
-        new UpdateValidator(UpdateLayout.ShapeOf(protocol).Manifest.Shared(), [""])
+        new UpdateValidator(UpdateLayout.ShapeOf(protocol).Finished.Shared(), [""])
             .Measure(blobs, start.Model, "The model that the study starts from");
         if (start.Scaling is null)
             return;

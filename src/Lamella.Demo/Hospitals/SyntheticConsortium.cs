@@ -2,7 +2,8 @@ namespace Lamella.Demo;
 
 /// <summary>
 /// Generates four fictional hospitals: painted H&amp;E-like slides with lesions, each hospital with its own stain and table format, and an
-/// outcome that depends on the share of lesion. The data say nothing about real patients. The same options give the same data.
+/// outcome that depends on the share of lesion or on a focal pattern. The data say nothing about real patients. The same options give the
+/// same data.
 /// </summary>
 public static class SyntheticConsortium
 {
@@ -74,6 +75,8 @@ public static class SyntheticConsortium
         var stream = new RandomStream(options.Seed, hospital.Id + "/slides", Purposes.Synthetic, (ulong)number);
         var width = (int)(options.SlideWidth * (0.85 + (0.3 * stream.NextDouble())));
         var plan = TissuePlan.Draw(ref stream, width, width * 4 / 5, TissueShare, patient.LesionShare);
+        if (patient.HasFocus)
+            plan = plan.WithFocus();
         var slide = new BuiltSlide(Path.Combine(site.SlideFolder, patient.Slide + ".tif"),
             Path.Combine(site.TruthFolder, patient.Slide + ".geojson"), patient.Id, Positive: true);
         PaintedSlideBuilder.Paint(slide, hospital.WithStainOf(ref stream, options.StainVariation, patient.Response), plan,
@@ -86,7 +89,7 @@ public static class SyntheticConsortium
     private static string MarkOf(SyntheticOptions options) =>
         $"Generated slides and patients: no real person, no real tissue.\nversion 4, seed {options.Seed}, {options.PatientsPerSite} "
             + $"patients a site, slides {options.SlideWidth} px wide, label noise {options.LabelNoise:R}, stain variation "
-            + $"{options.StainVariation:R}\n";
+            + $"{options.StainVariation:R}{(options.HasFocalPattern ? ", focal pattern" : "")}\n";
 
     private static void Check(SyntheticOptions options)
     {

@@ -23,6 +23,11 @@ public sealed record SyntheticOptions
     /// </summary>
     public double StainVariation { get; init; } = 0.12;
 
+    /// <summary>
+    /// Gets whether responders differ by a small focus of lymphocytes inside a lesion, and not by the share of lesion. Default: false.
+    /// </summary>
+    public bool HasFocalPattern { get; init; }
+
     /// <summary>Gets the number of painting threads; it does not affect the data.</summary>
     public int Threads { get; init; } = Environment.ProcessorCount;
 }

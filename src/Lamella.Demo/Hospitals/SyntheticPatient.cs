@@ -7,6 +7,9 @@ namespace Lamella.Demo;
 internal sealed record SyntheticPatient(string Id, double Age, double? Ki67, bool NodePositive, bool Response, double LesionShare,
     string Slide)
 {
+    /// <summary>Gets whether a lesion has a focus of lymphocytes: with a focal pattern, if z is below 0.</summary>
+    public bool HasFocus { get; init; }
+
     public static SyntheticPatient Draw(SyntheticOptions options, HospitalProfile hospital, int number)
     {
         var stream = new RandomStream(options.Seed, hospital.Id, Purposes.Synthetic, (ulong)number);
@@ -19,7 +22,12 @@ internal sealed record SyntheticPatient(string Id, double Age, double? Ki67, boo
         var response = burden < 0 != stream.NextDouble() < options.LabelNoise;
         var id = string.Format(CultureInfo.InvariantCulture, hospital.Table.IdFormat, number + 1);
         var slide = string.Format(CultureInfo.InvariantCulture, hospital.Table.SlideFormat, id);
-        return new SyntheticPatient(id, Math.Round(age, 1), known ? Math.Round(ki67, 1) : null, node, response, share, slide);
+        if (options.HasFocalPattern)
+            share = 0.15 + (0.3 * Logistic(1.4 * stream.NextGaussian()));
+        return new SyntheticPatient(id, Math.Round(age, 1), known ? Math.Round(ki67, 1) : null, node, response, share, slide)
+        {
+            HasFocus = options.HasFocalPattern && burden < 0,
+        };
     }
 
     private static double Logistic(double x) => 1 / (1 + Math.Exp(-x));

@@ -12,7 +12,10 @@ public static class AuditTexts
     /// <summary>Describes the attack on a hospital's own rows; null if the study trains without noise and none was run.</summary>
     public static string? DescribeRebuilt(StudyProtocol protocol, UpdateLeak? leak) => protocol.Plan.Guarantee is not null
         ? "No trial attack is run on updates with noise: the guarantee bounds every attack on them."
-        : leak is { } found ? $"{found.Description} {DescribeAttacked(protocol)}" : null;
+        : leak is { } found ? $"{found.Description} {DescribeAttacked(protocol)}"
+            + (protocol.Plan.Sum.IsMasked && found.Patients < TallyRules.MinOwnPatients
+                ? " With so few patients, assume that the update alone reveals them: only the other hospitals in the sum hide it." : "")
+        : null;
 
     /// <summary>Gets the cases in which results reveal a patient.</summary>
     public static string RevealingResults => "results from before and after a withdrawal of consent, or of a model that was made for this "

@@ -26,14 +26,16 @@ internal static class MessageTexts
         select new DossierRelease(method.Name, release.Kind.ToString().ToLowerInvariant(), release.Kind switch
         {
             RoundKind.Preparation => "sums that scale the inputs",
-            RoundKind.Counting => "counts of codes, and sums for the table of patients",
+            RoundKind.Counting => method.Tally is null ? "counts of codes, and sums for the table of patients" : "counts of codes",
+            RoundKind.Tally => "totals for the report's figures and tables",
             _ => method.UsesAllPatients ? "gradients over all training patients" : "changes of the weights",
-        }, method.TrainedRuns * release.Count, release.Bytes, plan.Sum.HidesHospitals, release.Protection switch
-        {
-            Protection.Perturbation => "perturbed, without a guarantee",
-            Protection.DifferentialPrivacy => "differential privacy",
-            _ => "no noise",
-        });
+        }, (release.Kind == RoundKind.Tally ? 1 : method.TrainedRuns) * release.Count, release.Bytes, plan.Sum.HidesHospitals,
+            release.Protection switch
+            {
+                Protection.Perturbation => "perturbed, without a guarantee",
+                Protection.DifferentialPrivacy => "differential privacy",
+                _ => "no noise",
+            });
 
     /// <summary>Gets how long the coordinator keeps an update.</summary>
     public static string DescribeUpdateRetention(StudyProtocol protocol) => protocol.Plan.Sum.IsMasked
@@ -46,7 +48,9 @@ internal static class MessageTexts
             + (!protocol.Plan.Sum.HidesHospitals ? ""
                 : " The site masks the file, so that only the sum of all hospitals' files can be read."),
         protocol.Plan.Sum.IsMasked && protocol.Plan.HasRegression
-            ? "the coordinator; in a regression also the other training hospitals" : "the coordinator only",
+            ? $"the coordinator; in a regression{(protocol.Analyses is null ? "" : " and for the totals")} also the other training "
+            + "hospitals"
+            : protocol.Analyses is null ? "the coordinator only" : "the coordinator; for the totals also the other training hospitals",
         $"at the coordinator: {DescribeUpdateRetention(protocol)}");
 
     private static DossierMessage Of(string name, string whatFor, string recipient, string retention, StudyTraffic volume)

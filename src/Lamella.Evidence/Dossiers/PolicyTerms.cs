@@ -16,6 +16,9 @@ internal static class PolicyTerms
         new("tellCounts", policy.SharesPatientCounts ? "yes" : "no; each update still states its number of training "
             + "patients, which sets its weight"),
         new("updates.minimumPatients", $"{Number(policy.MinPatients)} patients or more"),
+        new("updates.minimumOwnPatients", policy.MinOwnPatients is { } own
+            ? $"{Number(own)} or more under masks, where the minimum above counts the patients of all hospitals"
+            : "not set; the minimum above counts the hospital's own patients"),
         new("updates.minBatch", policy.MinBatchSize is { } batch ? $"{Number(batch)} patients at least" : "any"),
         new("updates.maxWidth", policy.MaxWidth is { } width ? $"{Number(width)} units at most" : "any"),
         new("updates.maxDropout", policy.MaxDropout is { } dropout ? $"{dropout:0.##} at most" : "any"),

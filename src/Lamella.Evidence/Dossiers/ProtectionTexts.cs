@@ -70,6 +70,8 @@ internal static class ProtectionTexts
                 + (protocol.Plan.CommonCode is not { } common ? ", or that only one hospital has."
                     : $". A column stays if about {common} patients of one hospital have it. If no other hospital has it, its sums "
                         + "describe that hospital's patients alone, despite the masks."));
+        if (protocol.Analyses is not null)
+            yield return new("Noise on totals", On, TallyTexts.Describe(protocol));
         if (!protocol.Plan.RepeatsSteps)
             yield break;
         yield return new("Perturbation", protocol.Plan.PerturbsGradients ? On : Off, protocol.Plan.PerturbsGradients
@@ -77,7 +79,8 @@ internal static class ProtectionTexts
                 + "compute rows from sums. It is no guarantee."
             : "Regressions send exact sums of gradients, from which the rows of small groups can be computed.");
         yield return new("Steps repeated", On, "Each hospital repeats the coordinator's steps of a regression, and trains on no other "
-            + "model. The last step, which gives the model that is tested, is not repeated.");
+            + (protocol.Analyses is null ? "model. The last step, which gives the model that is tested, is not repeated."
+                : "model. It also repeats the last step, and each sum of the totals that the next one uses."));
     }
 
     private static string Number(double number) => number.ToString("#,0.##");

@@ -19,6 +19,9 @@ internal static class RiskTexts
             new("The final model may reveal who it was trained on", DescribeMembership(subject)),
             new("Updates may reveal a patient's outcome", DescribeOutcomes(subject)),
             .. protocol.Plan.Sum.HidesHospitals ? OfMasks(protocol) : [],
+                .. OfSmallHospitals(subject),
+                .. protocol.Analyses is null ? []
+                    : (DossierLine[])[new("The report's totals carry no guarantee", TallyTexts.DescribeRisk(protocol))],
             new("Patient counts are shared",
                 $"Each update states its number of training patients{(protocol.Plan.RoundsCounts ? " (with noise)" : "")}, whatever the "
                 + "smallest cell and the hospital's policy say, because training needs that number. "
@@ -74,6 +77,17 @@ internal static class RiskTexts
         ? "The noise bounds this too, as it does every change of one patient's record."
         : AuditTexts.DescribeOutcomes(subject.Hospital?.Membership) ?? "Whoever holds a patient's predictors may be able to read the "
             + "outcome from the sums. For regressions, each training hospital measures this before it approves.";
+
+    /// <summary>Says what hides the patients of a small hospital, where the policy counts those in the sum or is unknown.</summary>
+    public static DossierLine[] OfSmallHospitals(DossierSubject subject) =>
+        subject.Protocol.Plan is not { Sum.MinSites: >= SecureAggregationSpec.UsualMinSites, Protection: Protection.Perturbation }
+        || (subject.Hospital is { } hospital ? hospital.Policy.MinOwnPatients is null : subject.Protocol.Analyses is null) ? [] :
+        [
+            new("A small hospital relies on the others", "With updates.minimumOwnPatients in its policy, a hospital trains even on a few "
+                + "patients, whose values could be computed from its update alone. Only the other hospitals' patients hide them. So "
+                + "those hospitals must be real and must not cooperate with the coordinator, and the coordinator must not compare "
+                + "sums with and without the hospital."),
+        ];
 
     private static IEnumerable<DossierLine> OfMasks(StudyProtocol protocol) =>
     [

@@ -15,7 +15,8 @@ internal static class CoefficientTable
     public static void Write(string folder, ReportModel model)
     {
         var p = model.Protocol;
-        if (!p.Model.Blocks.IsEmpty || p.Inputs.Bags is not null || p.Task.Outputs > 1 || p.Strategies.IsEmpty || p.Tune is not null)
+        if (!p.Model.Blocks.IsEmpty || p.Inputs.Bags is not null || p.Task.Outputs > 1 || p.Strategies.IsEmpty || p.Tune is not null
+            || FoldFits.CountMembers(p) > 1)
             return;
         var predictors = CovariateLayout.Columns(p);
         var manifest = UpdateLayout.ShapeOf(p).Manifest.Shared();

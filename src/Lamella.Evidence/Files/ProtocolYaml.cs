@@ -37,6 +37,7 @@ public static partial class ProtocolYaml
             root["tune"] = new JsonObject { ["folds"] = tune.Folds, ["settings"] = new JsonArray([.. tune.Settings.Select(Setting)]) };
         var task = root["task"]!.AsObject();
         task.Remove("outputs");
+        task.Remove("typicalTime");
         task.Remove("outcomeVariables");
         if (protocol.Task is BinaryTask { AlsoPositive: { } others } binary)
         {

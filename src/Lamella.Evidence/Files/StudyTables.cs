@@ -3,6 +3,9 @@ namespace Lamella.Evidence;
 /// <summary>Writes the figures of a study as CSV tables, for spreadsheets and scripts.</summary>
 internal static class StudyTables
 {
+    /// <summary>The file with the totals of a tally.</summary>
+    public const string TotalsName = "totals.csv";
+
     public const string SummaryName = "summary.csv", ComparisonsName = "comparisons.csv", CurvesName = "curves.csv";
 
     /// <summary>Writes every metric of every arm, averaged over seeds. Only the first metric has intervals of means.</summary>
@@ -45,4 +48,16 @@ internal static class StudyTables
         foreach (var row in rows.Prepend([.. head]))
             writer.WriteLine(string.Join(',', row.Select(cell => CsvCell.Write($"{cell}"))));
     });
+
+    /// <summary>Writes the totals of the tally, if the study has one. Those of a hospital that only tests have its id.</summary>
+    public static void WriteTotals(string folder, ReportModel model)
+    {
+        if (model.Tally is not { } tally)
+            return;
+        Write(Path.Combine(folder, TotalsName), ["site", "tally", "cell", "total"],
+            from part in tally.External.Select(h => (Site: h.Site.Value, h.Totals)).Prepend((Site: "", tally.Totals))
+            from total in part.Totals
+            from cell in total.Cells.Index()
+            select (string[])[part.Site, total.Name, $"{cell.Index}", $"{cell.Item}"]);
+    }
 }

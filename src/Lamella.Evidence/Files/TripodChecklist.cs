@@ -86,6 +86,14 @@ internal static class TripodChecklist
         ("20c", "comparison with the training data", "patients.csv (training, test)", ""),
     ];
 
+    internal static IEnumerable<(string Item, string Asks, string Place, string Authors)> Tallied() =>
+        Simulated().Select(item => item.Item switch
+    {
+        "14" => item with { Place = "", Authors = "results in groups of patients that matter" },
+        "16" or "20c" => item with { Place = $"{Methods} (patients)" },
+        _ => item,
+    });
+
     /// <summary>Gets the items that need patients' data, which only the hospitals have.</summary>
     internal static IEnumerable<(string Item, string Asks, string Place, string Authors)> Deployed() =>
     [

@@ -24,8 +24,12 @@ internal static class ModelCard
                     Section("use", "What it is for", El("p", passport.Predicts), El("p", "It reads ", Inputs(protocol), "."),
                         El("p", StudyLimits.Research)),
                     Section("results", "How well it did", El("p", passport.Answer),
-                        El("p", $"The answer is about the study's models of all seeds. This folder has the one of seed {passport.Seed}:"),
-                        Table($"{ReportFormat.Metric(passport.Results[0].Name)} on patients that it was not trained on.",
+                        protocol.Analyses is not null ? null
+                            : El("p", $"The answer is about the study's models of all seeds. This folder has the one of seed "
+                            + $"{passport.Seed}:"),
+                        Table($"{ReportFormat.Metric(passport.Results[0].Name)} " + (FoldFits.AveragesFolds(protocol)
+                            ? "of the folds' models, each on the patients that it was not trained on."
+                            : "on patients that it was not trained on."),
                             ["Patients of", "Result", "95 % interval", "Patients"], passport.MainResults.Select(r => (object?[])[
                                 names.GetValueOrDefault(r.Scope, r.Scope == ScopeNames.Pooled ? "all hospitals" : "mean of the hospitals"),
                                 r.Withheld is { } why ? "withheld: " + why : ReportFormat.Value(r.Value),

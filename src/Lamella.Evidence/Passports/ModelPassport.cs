@@ -89,6 +89,8 @@ public sealed record ModelPassport
     public static ModelPassport Of(ReportModel model, FederatedRun run, ImmutableArray<MetricResult> results)
     {
         var (protocol, view) = (model.Protocol, new ReportView(model));
+        if (model.Figures is { } figures)
+            results = [.. GetOverall(figures, view.Metric), .. results.Where(r => ScopeNames.SiteOf(r.Scope) is not null)];
         var passport = new ModelPassport
         {
             Study = protocol.Study,
@@ -139,9 +141,13 @@ public sealed record ModelPassport
     }
 
     /// <summary>Gets the study's answer with its figure.</summary>
+    /// <summary>A study with totals has one figure over all hospitals, also where a simulation knows the exact one.</summary>
+    private static MetricResult[] GetOverall(TalliedFigures figures, string metric) => figures.Overall?.GetInterval() is var (low, high)
+        ? [new(ScopeNames.Pooled, metric, figures.Overall.Value, low, Math.Min(1, high), figures.Patients)] : [];
+
     private static string AnswerOf(ReportView view)
     {
-        var answer = StudyVerdict.Of(view);
+        var answer = view.Basis.GetVerdict(view);
         return string.Join(' ', [view.Overall?.Headline, answer.Headline, .. answer.Sentences.Take(1)]).TrimStart();
     }
 }

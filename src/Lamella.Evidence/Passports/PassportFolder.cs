@@ -71,7 +71,7 @@ public sealed class PassportFolder
         Add(Weights, weights.CopyTo);
         if (totals is { } exact && protocol.Training.KeepLocal.IsEmpty)
         {
-            var manifest = UpdateLayout.ShapeOf(protocol).Manifest;
+            var manifest = UpdateLayout.ShapeOf(protocol).Finished;
             var trained = Safetensors.Read(new MemoryStream(File.ReadAllBytes(Path.Combine(folder, Weights))), manifest, "The model");
             passport = passport with { TrainedSha256 = files[Weights], Privacy = passport.Privacy.Add(DescribeScale(protocol)) };
             totals = PublishedScale.AddNoise(protocol, exact);
@@ -185,7 +185,7 @@ public sealed class PassportFolder
         : "This model needs the means and deviations of its study almost exactly. Whoever holds the data may recognise patients by them.";
 
     private static void WriteOnnx(Stream to, StudyProtocol protocol, Stream weights, ColumnSums? totals) => OnnxModel.Write(to, protocol,
-        Safetensors.Read(weights, UpdateLayout.ShapeOf(protocol).Manifest, "The model"), InputScales.FromTotals(protocol, totals));
+        Safetensors.Read(weights, UpdateLayout.ShapeOf(protocol).Finished, "The model"), InputScales.FromTotals(protocol, totals));
 
     /// <summary>Gets whether nothing of a model stayed at the hospitals, neither layers nor scales.</summary>
     private static bool IsWhole(StudyProtocol protocol) => protocol.Training.KeepLocal.IsEmpty && !InputScales.AreOfEachSite(protocol);

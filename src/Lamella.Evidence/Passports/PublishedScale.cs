@@ -32,7 +32,10 @@ internal static class PublishedScale
     }
 
     /// <summary>Gets the weights that give a model's outputs from inputs with another scale.</summary>
-    public static float[] Convert(StudyProtocol model, float[] weights, ColumnSums from, ColumnSums to)
+    public static float[] Convert(StudyProtocol model, float[] weights, ColumnSums from, ColumnSums to) =>
+        [.. weights.Chunk(UpdateLayout.ShapeOf(model).Manifest.TotalCount).SelectMany(member => ConvertMember(model, member, from, to))];
+
+    private static float[] ConvertMember(StudyProtocol model, float[] weights, ColumnSums from, ColumnSums to)
     {
         var (shape, converted) = (UpdateLayout.ShapeOf(model), Array.ConvertAll(weights, w => (double)w));
         var (old, next) = (InputScales.FromTotals(model, from), InputScales.FromTotals(model, to));

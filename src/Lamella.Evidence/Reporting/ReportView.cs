@@ -40,7 +40,7 @@ internal sealed class ReportView
         .Select(r => r.ModelSha256).ToList() is [{ } first, _, ..] models && models.TrueForAll(m => m == first);
 
     /// <summary>Gets whether the main strategy's model may tell the outcomes apart no better than chance.</summary>
-    public bool IsAtChance => Main is not null && ChanceCheck.IsAtChance(Protocol, Model.Results, Model.Comparisons, Main);
+    public bool IsAtChance => Main is not null && Basis.IsAtChance(this);
 
     /// <summary>Gets the result over all test patients; null if there is none.</summary>
     public OverallResult? Overall => OverallResult.Of(Protocol, Model.Comparisons);

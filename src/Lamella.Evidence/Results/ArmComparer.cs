@@ -30,10 +30,13 @@ public sealed class ArmComparer
     public StudyComparisons Compute(IReadOnlyList<SiteSummary> sites, IReadOnlySet<(string Arm, string? Strategy)> unfinished)
     {
         var summaries = arms.SelectMany(arm => RunScorer.Scopes(protocol, arm[0].Arm).Select(scope => Summarise(arm, scope)));
-        var main = RunScorer.MainScope(protocol);
+
+        // A study with totals has the comparisons with own models, and the external hospitals, from these.
+        var isTallied = protocol.Analyses is not null;
+        var main = isTallied ? ScopeNames.Pooled : RunScorer.MainScope(protocol);
         if (main == ScopeNames.MeanOfSites && OwnModels() is { Length: > 0 } own)
             summaries = summaries.Append(Summarise(own, main));
-        if (!protocol.IsEvaluation && protocol.Sites.Length - protocol.MainSites.Length > 1)
+        if (!isTallied && !protocol.IsEvaluation && protocol.Sites.Length - protocol.MainSites.Length > 1)
             summaries = summaries.Concat(arms.Where(arm => arm[0].Arm == ArmNames.Federated).Select(SummariseExternal));
         var comparisons =
             from federated in arms
@@ -43,7 +46,8 @@ public sealed class ArmComparer
             where arm is not null
             let isUnfinished = unfinished.Contains((ArmNames.Federated, federated[0].Strategy)) || unfinished.Contains((other, null))
             select Compare(federated, arm, main) with { IsUnfinished = isUnfinished ? true : null };
-        var answers = arms.Where(a => a[0].Arm == ArmNames.Federated).SelectMany(a => AgainstOwnModels(a, sites, unfinished));
+        var answers = arms.Where(a => !isTallied && a[0].Arm == ArmNames.Federated)
+            .SelectMany(a => AgainstOwnModels(a, sites, unfinished));
         return new StudyComparisons(protocol.Study, ProtocolEncoding.Hash(protocol), metric.Name,
             EvaluationResult.AddInterval(protocol, [.. summaries]),
             [.. answers, .. comparisons]);
@@ -105,7 +109,7 @@ public sealed class ArmComparer
 
     private ArmSummary Summarise(PredictionTable[] arm, string scope)
     {
-        var seeds = arm.Select(table => Scores(RunScorer.Rows(table, scope, counted))).ToArray();
+        var seeds = arm.Select(table => Scores(RunScorer.Rows(protocol, table, scope, counted))).ToArray();
         var patients = seeds.SelectMany(s => s.Patients).Distinct().Count();
         if (seeds.Select(s => MinimumCell.GetSuppressionReason(protocol.Task, s.Scored, protocol.Reporting.MinimumCell))
             .FirstOrDefault(r => r is not null) is { } reason)
@@ -146,8 +150,8 @@ public sealed class ArmComparer
 
     private PairedScores Pair(PredictionTable first, PredictionTable second, string scope)
     {
-        var pairs = (from a in RunScorer.Rows(first, scope, counted)
-                     join b in RunScorer.Rows(second, scope, counted) on a.Key equals b.Key
+        var pairs = (from a in RunScorer.Rows(protocol, first, scope, counted)
+                     join b in RunScorer.Rows(protocol, second, scope, counted) on a.Key equals b.Key
                      select (a, b)).ToArray();
         return new PairedScores([.. pairs.Select(p => p.a.Key)], PredictionTable.Score([.. pairs.Select(p => p.a)]),
             PredictionTable.Score([.. pairs.Select(p => p.b)]));

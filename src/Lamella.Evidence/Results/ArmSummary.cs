@@ -14,7 +14,7 @@ namespace Lamella.Evidence;
 /// <param name="Seeds">Seeds with a defined value.</param>
 /// <param name="N">Distinct test patients over all seeds; in a deployed study, the largest number under one seed.</param>
 /// <param name="Withheld">Why the value is withheld; null (and not written) if it is not.</param>
-/// <param name="Sites">Number of sites in a mean of sites; null (and not written) elsewhere.</param>
+/// <param name="Sites">Number of sites in a mean of sites, or behind a figure from totals; null (and not written) elsewhere.</param>
 public sealed record ArmSummary(
     string Arm,
     string? Strategy,
@@ -26,4 +26,9 @@ public sealed record ArmSummary(
     int Seeds,
     int N,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Withheld = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Sites = null);
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Sites = null)
+{
+    /// <summary>Gets the level of the interval; null (and not written) where it is .95.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public double? Level { get; init; }
+}

@@ -9,11 +9,14 @@ public static class ModelComparer
     /// <summary>Adds the overview of all models to the report of each, and marks those that overfit.</summary>
     public static IReadOnlyList<ModelReport> Compare(StudyProtocol study, IReadOnlyList<ModelReport> models)
     {
-        models = [.. models.Select(m => m with { Report = TrainingAdvice.MarkOverfitted(m.Report) })];
+        var tallied = models.ToDictionary(m => m.Name, m => TalliedResults.Of(study, m));
+        models = [.. models.Select(m => tallied[m.Name]?.Apply() ?? m)
+            .Select(m => m with { Report = TrainingAdvice.MarkOverfitted(m.Report) })];
         if (study.Models is null)
             return models;
         var named = models.ToDictionary(m => m.Name);
-        var primary = study.ChoosePrimary(name => named[name].ValidationLoss);
+        var primary = study.ChoosePrimary(name =>
+            study.Primary == StudyModels.ByResult ? -named[name].Report.Figures?.Overall?.Value : named[name].ValidationLoss);
         ImmutableArray<ModelResult> overview =
         [
             .. from model in models
@@ -21,9 +24,12 @@ public static class ModelComparer
                select new ModelResult(model.Name, ModelWords.Describe(view.Protocol), model.Name == primary, model.ValidationLoss,
                    view.Summary(ArmNames.Federated, model.Name, view.MainScope),
                    view.OwnModels.FirstOrDefault(c => c.Scope == ScopeNames.MeanOfSites),
-                   study.ClinicalBaselineOf(model.Name) is { } clinical ? OverClinical(model, named[clinical], view.IsAtChance) : null)
+                   study.ClinicalBaselineOf(model.Name) is not { } clinical ? null
+                   : study.Analyses is null ? OverClinical(model, named[clinical], view.IsAtChance)
+                   : tallied[model.Name]?.CompareWith(named[clinical]))
                {
                    Overall = view.Summary(ArmNames.Federated, model.Name, ScopeNames.Pooled),
+                   Within = view.Summary(ArmNames.Federated, model.Name, ScopeNames.WithinSites),
                },
         ];
         var hash = ProtocolEncoding.Hash(study);

@@ -19,7 +19,8 @@ public sealed record ModelReport(ReportModel Report, IReadOnlyCollection<Federat
 
     /// <summary>Gets the loss of the models that were kept on validation patients; null unless every run ended with one.</summary>
     internal double? ValidationLoss => OwnModelComparer.Mean(Trained.Select(
-        r => r.Status is RunStatus.Completed or RunStatus.CompletedDegraded ? r.Rounds.Min(o => o.HoldoutLoss) : null));
+        r => r.Status is RunStatus.Completed or RunStatus.CompletedDegraded && Report.Protocol.Split is not CrossValidation
+            ? r.Rounds.Min(o => o.HoldoutLoss) : null));
 
     /// <summary>Gets the runs with rounds; a simulation also lists models that were derived from them.</summary>
     private IEnumerable<FederatedRun> Trained => Runs.Where(r => r.Rounds.Count > 0);

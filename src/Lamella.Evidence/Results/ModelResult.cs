@@ -16,4 +16,8 @@ public sealed record ModelResult(string Name, string Description, bool IsPrimary
     /// <summary>Gets the first metric over all test patients; null (and not written) where predictions stay at the hospitals.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ArmSummary? Overall { get; init; }
+
+    /// <summary>Gets the first metric within hospitals; null (and not written) in a study without totals.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ArmSummary? Within { get; init; }
 }

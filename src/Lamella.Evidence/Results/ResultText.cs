@@ -17,6 +17,12 @@ public static class ResultText
             output.WriteLine();
         }
 
+        if (study.Summaries.FirstOrDefault(s => s is { Scope: ScopeNames.Pooled, Sites: not null }) is not null)
+        {
+            WriteTallied(output, protocol, study);
+            return;
+        }
+
         if (study.Models is { } models)
             WriteModels(output, protocol, study, models);
         WriteTable(output, [("mean (interval)", study)], protocol.MainSites.Length);
@@ -45,6 +51,26 @@ public static class ResultText
                 some.Select(s => JsonNamingPolicy.KebabCaseLower.ConvertName($"{VerdictOf(s.Study)}").Replace('-', ' ')));
             output.WriteLine();
         }
+    }
+
+    private static void WriteTallied(TextWriter output, StudyProtocol protocol, StudyComparisons study)
+    {
+        ArmSummary? Find(string scope) => study.Summaries.FirstOrDefault(s => s.Arm == ArmNames.Federated && s.Scope == scope);
+        var (shown, external) = (study.Models?.Single(m => m.Name == study.Model), Find(ScopeNames.External));
+        WriteRow(output, ReportFormat.Metric(study.Metric).Replace("\u00B2", "2"),
+            ["all patients", "within hospitals", external is null ? "" : "external hospitals"]);
+        foreach (var (name, all, within) in study.Models?.Select(m => (m.Name + (m.IsPrimary ? " (primary)" : ""), m.Overall, m.Within))
+            ?? [("federated", Find(ScopeNames.Pooled), Find(ScopeNames.WithinSites))])
+            WriteRow(output, name, [Value(all), Value(within), external is not null && all?.Strategy == external.Strategy ? Value(external)
+                : ""]);
+        output.WriteLine();
+        string Behind(ArmComparison? gain) => gain is null ? ""
+            : $" Difference: {Difference(gain)}, within {TalliedVerdict.DescribePart(gain.Sites, gain.N, protocol)}.";
+        var mean = MeanOf(study);
+        WriteLines(output, StudyVerdict.GetHeadline(VerdictOf(study), mean, study.Metric, protocol) + Behind(mean)
+            + (mean is { IsUnfinished: true } ? " " + TrainingAdvice.ForUnfinished(protocol, mean) : ""));
+        if (shown?.OverClinical is { } slides)
+            WriteLines(output, SlidesVerdict.GetHeadline(slides, new(slides.Sites, protocol)) + Behind(slides));
     }
 
     private static void WriteModels(TextWriter output, StudyProtocol protocol, StudyComparisons study, ImmutableArray<ModelResult> models)
@@ -88,10 +114,11 @@ public static class ResultText
         }
     }
 
-    /// <summary>Gets the arms as means over hospitals; where only one trains, on all test patients.</summary>
+    /// <summary>Gets the arms as means over hospitals; with totals, or where only one trains, on all test patients.</summary>
     private static IEnumerable<ArmSummary> MainScope(StudyComparisons study)
     {
-        var scope = study.Summaries.Any(s => s.Scope == ScopeNames.MeanOfSites) ? ScopeNames.MeanOfSites : ScopeNames.Pooled;
+        var isTallied = study.Summaries.Any(s => s is { Scope: ScopeNames.Pooled, Sites: not null });
+        var scope = !isTallied && study.Summaries.Any(s => s.Scope == ScopeNames.MeanOfSites) ? ScopeNames.MeanOfSites : ScopeNames.Pooled;
         return study.Summaries.Where(s => s.Scope == scope);
     }
 

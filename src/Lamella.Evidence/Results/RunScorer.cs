@@ -22,7 +22,7 @@ public static class RunScorer
         foreach (var scope in Scopes(protocol, predictions.Arm))
         {
             var seed = draws.GetValueOrDefault(scope)?.GetBootstrapSeed(predictions.Seed) ?? predictions.Seed;
-            var scores = ScopeScores.Of(protocol, PredictionTable.Score(Rows(predictions, scope, counted)), seed, scope);
+            var scores = ScopeScores.Of(protocol, PredictionTable.Score(Rows(protocol, predictions, scope, counted)), seed, scope);
             results.AddRange(
                 scores.Metrics.Select(m => new MetricResult(scope, m.Name, m.Value, m.Low, m.High, scores.Patients, scores.Withheld,
                     SitesIn(scope, counted))));
@@ -53,7 +53,9 @@ public static class RunScorer
     /// <summary>
     /// Gets the scopes of an arm: all patients, unless each hospital has a model of its own; the mean over hospitals; each site.
     /// </summary>
-    internal static IEnumerable<string> Scopes(StudyProtocol protocol, string arm) => new[] { ScopeNames.Pooled, MainScope(protocol) }
+    internal static IEnumerable<string> Scopes(StudyProtocol protocol, string arm) =>
+        protocol.Analyses is not null && ArmNames.SiteOf(arm) is { } own ? [ScopeNames.Site(new SiteId(own))]
+            : new[] { ScopeNames.Pooled, MainScope(protocol) }
         .Distinct().Where(scope => scope != ScopeNames.Pooled || arm is not (ArmNames.LeftOut or ArmNames.FineTuned))
         .Concat(protocol.Sites.Select(s => s.Id).Order().Select(ScopeNames.Site));
 
@@ -61,7 +63,14 @@ public static class RunScorer
     internal static int? SitesIn(string scope, ImmutableArray<SiteId> counted) =>
         scope == ScopeNames.MeanOfSites && !counted.IsEmpty ? counted.Length : null;
 
-    /// <summary>Gets the test rows of a scope. For the mean over hospitals, each hospital is a group.</summary>
-    internal static ImmutableArray<PredictionRow> Rows(PredictionTable table, string scope, ImmutableArray<SiteId> counted) =>
-        scope == ScopeNames.MeanOfSites ? table.TestRowsBySite(counted) : table.TestRows(scope);
+    /// <summary>
+    /// Gets the test rows of a scope. For the mean over hospitals, each hospital is a group. Like a study's totals, all patients are
+    /// those of the training hospitals, and are compared across folds.
+    /// </summary>
+    internal static ImmutableArray<PredictionRow> Rows(StudyProtocol protocol, PredictionTable table, string scope,
+        ImmutableArray<SiteId> counted) =>
+        scope == ScopeNames.MeanOfSites ? table.TestRowsBySite(counted)
+        : scope == ScopeNames.Pooled && protocol is { Analyses: not null, MainSites: var training }
+            ? [.. table.TestRows(scope).Where(row => training.Contains(row.Site)).Select(row => row with { Group = null })]
+        : table.TestRows(scope);
 }

@@ -56,11 +56,12 @@ public sealed record MeanDifference(double Mean, double Error, double Freedom, d
 
     /// <summary>Decides by the rule that was fixed before the test patients were opened.</summary>
     /// <param name="margin">Difference that does not matter, from the protocol; null: being not inferior is not asked.</param>
-    public VerdictKind Decide(double? margin) =>
-        Seeds < MinSeeds ? VerdictKind.NotShown
-        : Interval.Low > 0 ? VerdictKind.Better
-        : Interval.High < 0 ? VerdictKind.Worse
-        : margin is { } least && Interval.Low > -least ? VerdictKind.NotInferior
+    public VerdictKind Decide(double? margin) => Seeds < MinSeeds ? VerdictKind.NotShown : Decide(Interval, margin);
+
+    internal static VerdictKind Decide(Interval difference, double? margin) =>
+        difference.Low > 0 ? VerdictKind.Better
+        : difference.High < 0 ? VerdictKind.Worse
+        : margin is { } least && difference.Low > -least ? VerdictKind.NotInferior
         : VerdictKind.NotShown;
 
     /// <summary>

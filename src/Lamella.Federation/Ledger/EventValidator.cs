@@ -70,7 +70,7 @@ public static class EventValidator
             ?? Whole(x.Withheld) ?? (x.Withheld.Length <= MaxReasonLength ? null : Wrong(nameof(x.Withheld), "is too long"))
                 ?? Each(x.Metrics, Metric) ?? (x.Difference is null ? null : Difference(x.Difference))
                 ?? (x.OverClinical is null ? null : Difference(x.OverClinical))
-                ?? (x.Calibration is null ? null : Calibrated(x.Calibration)),
+                ?? (x.Calibration is null ? null : Calibrated(x.Calibration)) ?? Tally(x.Tally ?? []),
         TilesReviewed x => Run(x.Run) ?? Present(x.Counts) ?? Tiles(x.Counts),
         _ => Unknown(e),
     };
@@ -159,9 +159,12 @@ public static class EventValidator
             ?? Finite(x.Line?.Intercept ?? 0) ?? Finite(x.Line?.Slope ?? 0) ?? Norm(x.Line?.SlopeError ?? 0);
 
     private static string? Totals(MaskedTotals x) => Finite(x.Loss ?? 0) ?? Finite(x.HoldoutLoss ?? 0)
-        ?? Each(x.Dropped ?? [], name => Text(name))
+        ?? Each(x.Dropped ?? [], name => Text(name)) ?? Tally(x.Tally ?? [])
         ?? Each(x.Patients ?? [], r =>
             Present(r) ?? Text(r.Label) ?? Norm(r.Percent ?? 0) ?? Finite(r.Mean ?? 0) ?? Norm(r.Deviation ?? 0));
+
+    private static string? Tally(ImmutableArray<TallyTotal> tally) =>
+        Each(tally, total => Present(total) ?? Text(total.Name) ?? Each(total.Cells, cell => Finite(cell)));
 
     private static string? Tiles(TileCounts x) => Number(x.Patients) ?? Number(x.Readers) ?? Finite(x.Kappa ?? 0)
         ?? Each(x.Categories, c => Present(c) ?? Text(c.Name) ?? Number(c.For) ?? Number(c.Against) ?? Number(c.Random)

@@ -40,6 +40,15 @@ public sealed record ModelShape
     /// <summary>Gets the head as the protocol describes it; null in a shape that was put together by hand.</summary>
     public ModelSpec? Spec { get; init; }
 
+    /// <summary>Gets the number of heads of this shape whose outputs the finished model averages.</summary>
+    internal int Members { get; init; } = 1;
+
+    /// <summary>Gets the parameters of the finished model: those of each member, one after the other.</summary>
+    internal ParameterManifest Finished => Members == 1 ? Manifest : new(
+        from member in Enumerable.Range(0, Members)
+        from parameter in Manifest.Parameters
+        select parameter with { Name = $"member{member}.{parameter.Name}" });
+
     /// <summary>Gets the name of the last linear layer, which gives the outputs their size; null if there is no such layer.</summary>
     public string? OutputLayer => OutputLayerOf(Blocks);
 

@@ -24,7 +24,7 @@ public static class UpdateLayout
     public static long Parameters(StudyProtocol protocol) => protocol.EachModel().Sum(m => (long)ShapeOf(m).Manifest.Shared().TotalCount);
 
     /// <summary>Gets the exact size of a strategy's update files, in bytes.</summary>
-    public static long Length(StudyProtocol protocol, string strategy) => protocol.Plan[strategy].Releases[^1].Bytes;
+    public static long Length(StudyProtocol protocol, string strategy) => protocol.Plan[strategy].UpdateBytes;
 
     /// <summary>Gets the maximum size of a strategy's updates, in bytes, header included.</summary>
     public static long GetMaxUpdateBytes(StudyProtocol protocol, string strategy) =>
@@ -35,7 +35,8 @@ public static class UpdateLayout
     /// Gets the maximum size of a file that a site receives in a round (model, control, totals or fits), in bytes, header included.
     /// </summary>
     public static long GetMaxModelBytes(StudyProtocol protocol) =>
-        HeaderBytes + Math.Max(RunLength.SumsBytes(protocol), Parameters(protocol) * sizeof(float))
+        HeaderBytes + Math.Max(RunLength.SumsBytes(protocol),
+            protocol.EachModel().Sum(m => (long)ShapeOf(m).Finished.SharedCount) * sizeof(float))
         + protocol.Plan.Methods.Max(m => m.Layout?.Fits is not { } fits ? 0
             : (fits.MaxStateValues * sizeof(float)) + GetMaxUpdateBytes(protocol, m.Name));
 
@@ -43,5 +44,6 @@ public static class UpdateLayout
     public static ModelShape ShapeOf(StudyProtocol protocol) => protocol.Models is not null
         ? throw new ArgumentException($"The study has several models; choose one with {nameof(StudyModels.ForModel)}.", nameof(protocol))
         : ModelShape.Create(protocol.Model, protocol.Inputs, protocol.Task, CovariateLayout.Columns(protocol).Length,
-            protocol.Training.KeepLocal);
+            protocol.Training.KeepLocal) with
+        { Members = FoldFits.CountMembers(protocol) };
 }

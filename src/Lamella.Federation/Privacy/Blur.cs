@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace Lamella.Federation;
 
 /// <summary>
@@ -42,6 +44,13 @@ public sealed class Blur
     internal RandomStream OpenNoise(RoundOrder order) => draws.Open(order.Run.Seed,
         $"{Purposes.GradientNoise}:{order.Run.Strategy}:{order.ModelSha256}:{order.ControlSha256}:{order.AggregatesSha256}:"
             + $"{order.Attempt!.Sites}:{JsonSerializer.Serialize(order.Attempt.Dropped)}", (ulong)order.Round);
+
+    /// <summary>
+    /// Adds the noise of a tally. Equal cells about the same subject get equal noise, so that asking again averages nothing away, and any
+    /// others get noise of their own, so that none cancels in a difference.
+    /// </summary>
+    internal float[] AddToTally(double[] cells, double deviation, string subject) => Add(cells, deviation, draws.Open(0,
+        $"{Purposes.TallyNoise}:{subject}:{Convert.ToHexStringLower(SHA256.HashData(MemoryMarshal.AsBytes(cells.AsSpan())))}"));
 
     private static float[] Add(double[] values, double deviation, RandomStream stream) =>
         Array.ConvertAll(values, value => (float)(value + (deviation * stream.NextGaussian())));

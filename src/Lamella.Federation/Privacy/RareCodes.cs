@@ -25,6 +25,7 @@ public sealed class RareCodes
     private readonly (string Name, Variable Variable)[] columns;
     private readonly (int First, int Second)[] pairs;
     private readonly int? common;
+    private readonly bool hasTable;
 
     public RareCodes(StudyProtocol model)
     {
@@ -36,12 +37,13 @@ public sealed class RareCodes
                     from first in paired
                     where first < second && columns[first].Variable.Name != columns[second].Variable.Name
                     select (first, second)];
-        (Table, common) = (new FirstTable(model), model.Plan.CommonCode);
-        Format = new VectorFormat(new ParameterManifest([new("counts", [columns.Length + pairs.Length, 2], InitLaw.Zeros, 0),
-            new("table", [Table.Length], InitLaw.Zeros, 0)]), [""]);
+        (Table, common, hasTable) = (new FirstTable(model), model.Plan.CommonCode, model.Analyses is null);
+        ParameterSpec counts = new("counts", [columns.Length + pairs.Length, 2], InitLaw.Zeros, 0);
+        Format = new VectorFormat(new ParameterManifest(hasTable ? [counts, new("table", [Table.Length], InitLaw.Zeros, 0)] : [counts]),
+            [""]);
     }
 
-    /// <summary>Gets the table whose sums follow the counts.</summary>
+    /// <summary>Gets the table whose sums follow the counts, unless the tally of the study's analyses has it.</summary>
     public FirstTable Table { get; }
 
     /// <summary>Gets the format of a hospital's counts and the table's sums.</summary>
@@ -99,4 +101,8 @@ public sealed class RareCodes
 
         return [.. columns.Where((_, c) => isDropped[c]).Select(c => c.Name)];
     }
+
+    /// <summary>Gets what the sum of all hospitals' files tells.</summary>
+    internal MaskedTotals Read(double[] sums) =>
+        new() { Dropped = Choose(sums), Patients = hasTable ? Table.Describe(sums.AsSpan(^Table.Length..)) : null };
 }

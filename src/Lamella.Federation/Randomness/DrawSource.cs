@@ -30,6 +30,9 @@ public sealed class DrawSource
     /// <summary>Gets a source with the same secret under another name.</summary>
     public DrawSource Named(string other) => new(other, secret);
 
+    /// <summary>Gets a source with the same secret for a part of this one's work.</summary>
+    internal DrawSource Below(string part) => new($"{name}:{part}", secret);
+
     /// <summary>Gets the key of a purpose; see <see cref="Purposes"/>.</summary>
     public DrawKey KeyOf(ulong seed, string purpose)
     {

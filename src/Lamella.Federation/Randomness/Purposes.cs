@@ -57,6 +57,12 @@ public static class Purposes
     /// <summary>The salt of the hashes of a hospital's own models.</summary>
     internal const string ModelSalt = "model-salt";
 
+    /// <summary>Noise on the cells of a tally.</summary>
+    internal const string TallyNoise = "tally-noise";
+
+    /// <summary>The fold with which a hospital begins to deal its patients.</summary>
+    internal const string FirstFold = "first-fold";
+
     /// <summary>Noise on the scale of a passport's inputs.</summary>
     internal const string PublishedScale = "published-scale";
 }

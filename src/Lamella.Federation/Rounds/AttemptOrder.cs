@@ -9,6 +9,9 @@ namespace Lamella.Federation;
 /// <param name="KeepsState">Whether the site trains from a state of its own, and does not merely sum over its patients.</param>
 public sealed record AttemptOrder(int Number, int Sites, ImmutableArray<string> Dropped, bool KeepsState)
 {
+    /// <summary>Gets the totals of the earlier rounds of the tally; null in other kinds of round.</summary>
+    public ImmutableArray<TallyTotal>? Tally { get; init; }
+
     /// <summary>Gets the ledger entry that published the round, under which the site masks; the worker does not get it.</summary>
     [JsonIgnore]
     public Head Context { get; init; } = Head.Empty;

@@ -63,6 +63,8 @@ internal static class AttemptReducer
                 Attempt = e.Attempt,
                 Previous = null,
                 IsConverged = false,
+                Tally = [],
+                TallyRounds = 0,
                 HighestRound = Math.Max(masks.HighestRound, run.CurrentRound?.Round ?? run.Round),
             },
         };

@@ -128,7 +128,7 @@ public sealed record FederationState
         RunWaiting o => WithRun(Step(o.Run, RunStep.Wait) with { WaitingReason = o.Reason, Status = RunStatus.Waiting }),
         RunContinued o => WithRun(Step(o.Run, RunStep.Continue) with { WaitingReason = "", Status = RunStatus.Running }),
         RoundClosed o => WithRun(RunReducer.Close(Step(o.Run, RunStep.Close), o, this, time)),
-        RoundAggregated o => WithRun(RunReducer.Aggregate(Step(o.Run, RunStep.Aggregate), o)),
+        RoundAggregated o => WithRun(RunReducer.Aggregate(Step(o.Run, RunStep.Aggregate), o, StudyOf(o.Run))),
         RoundRecorded o => WithRun(RunReducer.Record(Step(o.Run, RunStep.Record), o, StudyOf(o.Run))),
         RunEnded o => WithRun(RunReducer.End(Step(o.Run, RunStep.End), o,
             StudyOf(o.Run)) with

@@ -13,7 +13,16 @@ public sealed record MaskedRun(int Attempt)
     /// <summary>Gets the table of the patients from the last count; empty without one.</summary>
     public ImmutableArray<TableRowSummary> Patients { get; init; } = [];
 
-    /// <summary>Gets a regression's last round of this attempt, whose step the sites repeat; null for none.</summary>
+    /// <summary>Gets the totals of the attempt's rounds of the tally.</summary>
+    internal ImmutableArray<TallyTotal> Tally { get; init; } = [];
+
+    /// <summary>Gets the number of these rounds.</summary>
+    internal int TallyRounds { get; init; }
+
+    /// <summary>Gets the sites whose patients are in the totals; the others added only noise.</summary>
+    internal ImmutableArray<SiteId> Tallied { get; init; } = [];
+
+    /// <summary>Gets the last round of this attempt whose step the sites repeat; null for none.</summary>
     public RoundState? Previous { get; init; }
 
     /// <summary>Gets whether the run needs no further round, because all fits have ended.</summary>
@@ -30,5 +39,6 @@ public sealed record MaskedRun(int Attempt)
 
     /// <summary>Gets the files of <see cref="Previous"/>.</summary>
     public IEnumerable<string> GetPreviousFiles() =>
-        Previous is null ? [] : [.. Previous.ServerState, .. Previous.Contributions.Select(c => c.Update)];
+        Previous is null ? []
+        : [.. Previous.Kind == RoundKind.Tally ? [] : Previous.ServerState, .. Previous.Contributions.Select(c => c.Update)];
 }

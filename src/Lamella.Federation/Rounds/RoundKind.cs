@@ -11,4 +11,7 @@ public enum RoundKind
 
     /// <summary>Send capped counts of the patients with each code; see <see cref="RareCodes"/>.</summary>
     Counting,
+
+    /// <summary>Send the site's part of the totals from which the report's figures follow; see <see cref="AnalysesSpec"/>.</summary>
+    Tally,
 }

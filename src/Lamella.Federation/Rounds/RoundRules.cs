@@ -116,11 +116,9 @@ public sealed class RoundRules : IRoundRules
             return new RunEnded(run.Run, RunStatus.Cancelled, run.Model, $"cancelled by {cancelled.CancelledBy}: {cancelled.Reason}");
         if (run.Phase != RunPhase.Ready)
             return null;
-        if (run.Round < totalRounds && !RunLength.IsStopped(study.Protocol, run))
+        if (RunLength.GetNextRound(study.Protocol, run, totalRounds) is not null)
             return null;
-        var stopping = study.Protocol.ForModel(run.Run.Strategy).Training.EarlyStopping;
-        var model = stopping is null || run.BestModel is null || run.Masks is { FirstFiles.IsEmpty: false } ? run.Model
-            : run.BestModel.Model;
+        var model = RunLength.GetFinalModel(study.Protocol, run);
         return run.DegradedRoundCount == 0
             ? new RunEnded(run.Run, RunStatus.Completed, model, "")
             : new RunEnded(run.Run, RunStatus.CompletedDegraded, model, $"{run.DegradedRoundCount} rounds lacked a site");

@@ -43,15 +43,20 @@ internal static class RunReducer
     public static RunState OpenRound(RunState run, RoundOpened e, StudyState study)
     {
         Require(study.Cancellation is null, "The study was cancelled.");
-        Require(e.Round == run.Round + 1, $"Round {e.Round} follows round {run.Round}.");
-        var rounds = RunLength.Rounds(study.Protocol, SpecOf(study, e.Run));
-        Require(e.Round <= rounds, $"Round {e.Round} exceeds the protocol's {rounds} rounds.");
+        var (rounds, isTally) = (RunLength.Rounds(study.Protocol, SpecOf(study, e.Run)), e.Kind == RoundKind.Tally);
+        Require(e.Round == (isTally ? RunLength.GetNextRound(study.Protocol, run, rounds) : run.Round + 1),
+            $"Round {e.Round} follows round {run.Round}.");
+        Require(isTally || e.Round <= rounds, $"Round {e.Round} exceeds the protocol's {rounds} rounds.");
         Require(e.Model == run.Model && e.ServerState.SequenceEqual(run.ServerState), "The round does not start from the run's model.");
         Require(e.Kind == study.Plan[e.Run.Strategy].KindOf(e.Round), $"Round {e.Round} cannot be a {e.Kind} round.");
         RequireCurrentAttempt(run, study);
-        Require(study.Attempt?.HasAllKeys is not false && run.Masks?.IsConverged is not true,
+        Require(study.Attempt?.HasAllKeys is not false && (isTally || run.Masks?.IsConverged is not true),
             "The attempt lacks a key, or the fits have ended.");
-        return run with { CurrentRound = new RoundState(e.Round, e.Kind, e.Model, e.ServerState) };
+        return run with
+        {
+            CurrentRound = new RoundState(e.Round, e.Kind, e.Model, e.ServerState),
+            Masks = isTally ? run.Masks! with { HighestRound = Math.Max(run.Masks.HighestRound, e.Round) } : run.Masks,
+        };
     }
 
     public static RunState Select(RunState run, SitesSelected e, FederationState state, long time)
@@ -156,6 +161,7 @@ internal static class RunReducer
         Require(Quorum.GetShortfall(study, run, round) is null, "The round closes below its quorum.");
         return run with
         {
+            Masks = round.Kind == RoundKind.Tally ? run.Masks! with { Tallied = TallyRules.GetContributors(study, time) } : run.Masks,
             CurrentRound =
                 round with { Result = e.Result, Contributions = e.Contributions, Population = PopulationOf(run, round, state, time) },
             LateUpdatesToCount = run.LateUpdatesToCount.RemoveAll(
@@ -167,9 +173,12 @@ internal static class RunReducer
         };
     }
 
-    public static RunState Aggregate(RunState run, RoundAggregated e)
+    public static RunState Aggregate(RunState run, RoundAggregated e, StudyState study)
     {
         var round = RoundOf(run, e.Round);
+        Require(round.Kind != RoundKind.Tally ? e.Totals?.Tally is null
+            : e.Totals?.Tally is { } totals && TallyPlan.Fits(study.Plan[e.Run.Strategy].Tally!.OfRound(run.Masks!.TallyRounds), totals),
+            "A round of the tally must have its declared totals, and only it.");
         Require((e.Aggregates is not null) == (round.Kind == RoundKind.Preparation), "Preparation rounds must have totals, and only they.");
         Require(round.Kind == RoundKind.Training || e.Model == round.Base, "A preparation round must not change the model.");
         Require((e.Totals is null) == (run.Masks is null) && (e.Totals?.Dropped is not null) == (round.Kind == RoundKind.Counting),
@@ -186,7 +195,8 @@ internal static class RunReducer
             {
                 Dropped = e.Totals!.Dropped ?? masks.Dropped,
                 Patients = e.Totals.Patients ?? masks.Patients,
-                IsConverged = e.Totals.IsConverged is true,
+                Tally = masks.Tally.AddRange(e.Totals.Tally ?? []),
+                IsConverged = round.Kind == RoundKind.Tally ? masks.IsConverged : e.Totals.IsConverged is true,
             },
         };
     }
@@ -194,18 +204,21 @@ internal static class RunReducer
     public static RunState Record(RunState run, RoundRecorded e, StudyState study)
     {
         var (round, masks) = (RoundOf(run, e.Round), run.Masks);
-        var isRegression = masks is { FirstFiles.IsEmpty: false };
+        if (round.Kind == RoundKind.Tally)
+            return run with { CurrentRound = null, Masks = masks! with { Previous = round, TallyRounds = masks.TallyRounds + 1 } };
+        var (method, isRegression) = (study.Plan[e.Run.Strategy], masks is { FirstFiles.IsEmpty: false });
         var outcome = round.Outcome(run.Model) with
         {
             Attempt = masks?.Attempt,
             Dropped = masks?.Dropped,
-            IsConverged = study.Plan[e.Run.Strategy].EndsWhenConverged ? masks!.IsConverged : null,
+            IsConverged = method.EndsWhenConverged ? masks!.IsConverged : null,
         };
 
-        // The validation loss of a regression is that of its last weights.
-        var best = outcome.HoldoutLoss is { } loss && double.IsFinite(loss) && (isRegression || !(loss >= run.BestModel?.Loss))
+        // The validation loss of a regression is that of its last weights. The networks of folds keep their best ones themselves.
+        var best = outcome.HoldoutLoss is { } loss && double.IsFinite(loss) && !method.AveragesFolds
+            && (isRegression || !(loss >= run.BestModel?.Loss))
             ? new BestModel(round.Base, round.Round, loss) : run.BestModel;
-        return run with
+        run = run with
         {
             Round = round.Kind == RoundKind.Counting ? masks!.ContinuesAfter : round.Round,
             Masks = isRegression ? masks! with { Previous = round } : masks,
@@ -214,6 +227,10 @@ internal static class RunReducer
             BestModel = best,
             DegradedRoundCount = run.DegradedRoundCount + (round.Result == RoundResult.Complete ? 0 : 1),
         };
+
+        // The tally is about the model with which the run will end.
+        return method.IsTallied(e.Run) && (run.Round == method.RoundsOfSite || RunLength.IsStopped(study.Protocol, run))
+            ? run with { Model = RunLength.GetFinalModel(study.Protocol, run) } : run;
     }
 
     public static RunState End(RunState run, RunEnded e, StudyState study)
@@ -225,15 +242,15 @@ internal static class RunReducer
         Require(e.Status != RunStatus.Completed || run.DegradedRoundCount == 0, "A run with missing sites cannot end as completed.");
         Require(e.Status is RunStatus.Failed or RunStatus.Cancelled || run.CurrentRound is null, "A run cannot complete during a round.");
         Require(
-            e.Status is RunStatus.Failed or RunStatus.Cancelled || run.Round == RunLength.Rounds(study.Protocol, SpecOf(study, e.Run))
-                || RunLength.IsStopped(study.Protocol, run),
+            e.Status is RunStatus.Failed or RunStatus.Cancelled
+                || RunLength.GetNextRound(study.Protocol, run, RunLength.Rounds(study.Protocol, SpecOf(study, e.Run))) is null,
             $"The run cannot be complete after round {run.Round}.");
         Require(run.LateUpdatesToCount.IsEmpty, "The use of a late update is undecided.");
         Require(e.Model == run.Model || e.Model == run.BestModel?.Model, "The run ends with an unknown model.");
         var masks = run.Masks is not { } open ? null : open with
         {
             Previous = null,
-            Fits = open.Fits ?? (study.Protocol.Split is CrossValidation ? run.ServerState.FirstOrDefault() : null),
+            Fits = open.Fits ?? (study.Plan[e.Run.Strategy].HasFinalFit ? run.ServerState.FirstOrDefault() : null),
         };
         return run with { Status = e.Status, Reason = e.Reason, Model = e.Model, WaitingReason = "", Masks = masks };
     }

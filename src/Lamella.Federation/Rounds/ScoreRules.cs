@@ -25,6 +25,9 @@ internal static class ScoreRules
         if (e.OverClinical is { } gain && (e.Arm != ArmNames.Federated || e.Withheld.Length > 0 || !gain.Fits(study.Protocol)
             || study.Protocol.ClinicalBaselineOf(e.Run.Strategy) is null))
             return "its difference from the clinical model does not fit the study";
+        if (e.Tally is { } totals && (e.Arm != ArmNames.Federated || !TallyRules.IsAskedAlone(study, run, e.Site, time)
+            || !TallyPlan.Fits(study.Plan[e.Run.Strategy].Tally!.OfExternal, totals)))
+            return "its totals do not fit the study";
         return ValidatePatientCount(study.Protocol.Reporting.MinimumCell, e) ?? ValidateMetrics(study.Protocol.Task, e)
             ?? (e.Difference is not { } difference
                 || (e.Arm == ArmNames.Federated && e.Withheld.Length == 0 && difference.Fits(study.Protocol))

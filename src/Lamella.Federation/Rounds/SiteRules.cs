@@ -35,7 +35,11 @@ public static class SiteRules
            where run.IsScorable && !AwaitsBaseline(view, study, run.Run, me)
            let arms = ArmsToScore(view, study, run, me)
            where !arms.IsEmpty
-           select new ScoreOrder(run.Run, run.Model, run.Aggregates, arms) { FitsSha256 = run.Masks?.Fits },
+           select new ScoreOrder(run.Run, run.Model, run.Aggregates, arms)
+           {
+               FitsSha256 = run.Masks?.Fits,
+               Tally = TallyRules.IsAskedAlone(study, run, me, time) ? run.Masks!.Tally : null,
+           },
     ];
 
     /// <summary>Gets the running studies whose current attempt includes a site that may take part.</summary>
@@ -93,16 +97,21 @@ public static class SiteRules
             return null;
         var method = study.Plan[run.Run.Strategy];
         var (isTraining, hasFits) = (run.CurrentRound.Kind == RoundKind.Training, method.Layout?.Fits is not null);
-        var control = isTraining && (hasFits || method.Strategy.HasControl) ? run.CurrentRound.ServerState.FirstOrDefault() : null;
+        var isTally = run.CurrentRound.Kind == RoundKind.Tally;
+        var control = (isTraining && (hasFits || method.Strategy.HasControl)) || (isTally && method.HasFinalFit)
+            ? run.CurrentRound.ServerState.FirstOrDefault() : null;
+        var metrics = SiteMetrics.AskedInRounds(method.Model).Where(metric => metric == SiteMetrics.Analyses
+            ? isTally && TallyRules.GetContributors(study, time).Contains(me) : approval.Metrics.Contains(metric));
         return new RoundOrder(
             run.Run, run.CurrentRound.Round, run.CurrentRound.Kind, run.CurrentRound.Base, control, run.Aggregates,
-            RunLength.Visits(study.Protocol, method.Spec), [.. SiteMetrics.AskedInRounds(method.Model).Where(approval.Metrics.Contains)])
+            RunLength.Visits(study.Protocol, method.Spec), [.. metrics])
         {
             Attempt = run.Masks is not { } masks ? null
-                : new AttemptOrder(masks.Attempt, study.Attempt!.Sites.Count, masks.Dropped, KeepsState: isTraining && !hasFits)
+                : new AttemptOrder(masks.Attempt, study.Attempt!.Sites.Count, masks.Dropped, KeepsState: isTraining && method is LocalSteps)
                 {
                     Context = run.CurrentRound.Context!,
                     Run = run,
+                    Tally = isTally ? masks.Tally : null,
                 },
         };
     }

@@ -29,6 +29,15 @@ public sealed record ModelSpec
     /// <summary>Gets the scale in which the head learns a numeric outcome; null: in the outcome's own unit.</summary>
     public OutcomeScale? OutcomeScale { get; init; }
 
+    /// <summary>Gets the number of heads whose outputs a finished model averages; null: one.</summary>
+    public int? Members { get; init; }
+
+    /// <summary>
+    /// Gets the first steps of training, in which the slides' part of a late fusion is held at 0. Early stopping can then keep a model
+    /// on clinical variables alone, whose weights AdamW does not decay. Null: none.
+    /// </summary>
+    public int? ClinicalSteps { get; init; }
+
     /// <summary>Gets the maximum number of parameters.</summary>
     public long MaxParameters { get; init; } = 50_000_000;
 

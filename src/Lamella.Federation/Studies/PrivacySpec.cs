@@ -40,4 +40,7 @@ public sealed record PrivacySpec
             step = turn % 3 == 1 ? step / 2 * 5 : step * 2;
         return step;
     }
+
+    /// <summary>Gets a lower limit of the patients behind a number that may have been rounded up.</summary>
+    internal static long GetLeastBehind(long patients) => patients <= RoundUp(1) ? 1 : Math.Max(RoundUp(1), patients * 2 / 5) + 1;
 }

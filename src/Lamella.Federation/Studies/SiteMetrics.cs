@@ -21,6 +21,9 @@ public static class SiteMetrics
     /// <summary>What tissue pathologists saw in the tiles that decide a model's results (<see cref="Federation.TileCounts"/>).</summary>
     public const string TileCounts = "tile-counts";
 
+    /// <summary>The site's part in the masked totals of <see cref="AnalysesSpec"/>; without it, the site adds only noise.</summary>
+    public const string Analyses = "analyses";
+
     /// <summary>Says in plain words what a figure is; its name if it is unknown.</summary>
     public static string Describe(string metric) => metric switch
     {
@@ -30,6 +33,7 @@ public static class SiteMetrics
         TestMetrics => "how well models predict the test patients",
         TestCalibration => "whether predicted risks match the test patients' outcomes",
         TileCounts => "counts of the tissue that pathologists name",
+        Analyses => "noisy totals over all hospitals, for the report's figures and tables",
         _ => metric,
     };
 
@@ -46,6 +50,8 @@ public static class SiteMetrics
         if (protocol.IsEvaluation)
             return [];
         var asked = ImmutableArray.CreateBuilder<string>();
+        if (protocol.Analyses is not null)
+            asked.Add(Analyses);
         if (protocol.NeedsSums)
             asked.Add(ColumnSums);
         if (protocol.Split.ValidationShare is not null || protocol.EachModel().Any(m => m.Training.EarlyStopping is not null))
@@ -57,5 +63,5 @@ public static class SiteMetrics
 
     /// <summary>Gets the figures without which a site cannot take part.</summary>
     public static ImmutableArray<string> NeededBy(StudyProtocol protocol) =>
-        protocol.IsEvaluation ? [TestMetrics] : [.. AskedInRounds(protocol).Where(m => m != TrainingLoss)];
+        protocol.IsEvaluation ? [TestMetrics] : [.. AskedInRounds(protocol).Where(m => m is not (TrainingLoss or Analyses))];
 }

@@ -33,6 +33,12 @@ public sealed record SitePolicy
     /// <summary>Gets the minimum number of different training patients of an update.</summary>
     public long MinPatients { get; init; } = 10;
 
+    /// <summary>
+    /// Gets the minimum number of the hospital's own patients under masks; <see cref="MinPatients"/> then counts those of all hospitals
+    /// in the sum. Null: it always counts the hospital's own.
+    /// </summary>
+    public long? MinOwnPatients { get; init; }
+
     /// <summary>Gets the minimum number of patients of a training step; null: any.</summary>
     public int? MinBatchSize { get; init; }
 

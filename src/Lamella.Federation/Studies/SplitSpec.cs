@@ -59,8 +59,8 @@ public sealed record FoldSplit(int Folds, ulong? Seed = null, OuterSplit? Within
 }
 
 /// <summary>
-/// Every patient is tested under every seed, by a regression that was fitted on the other folds. The study's model is a final fit on all
-/// patients. The run of the lowest seed trains all these fits at once.
+/// Every patient is tested under every seed, by a model that was trained on the other folds. One run trains the models of all folds.
+/// The study's model is their mean; that of a regression with a fixed penalty is a final fit on all patients.
 /// </summary>
 /// <param name="Folds">Number of folds, at least 2.</param>
 public sealed record CrossValidation(int Folds = 5) : SplitSpec;

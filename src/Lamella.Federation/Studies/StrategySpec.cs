@@ -151,13 +151,19 @@ public sealed record LbfgsSpec : StrategySpec
     /// <summary>With fewer rounds hardly any fit converges.</summary>
     public const int MinUsefulRounds = 10;
 
-    private const double ColumnRidge = 0.1;
+    internal const double ColumnRidge = 0.1;
 
     /// <summary>
     /// Gets the weight of half the sum of squared weights, beside the sum of the patients' losses; null: .1 for each
     /// column, so that the logit of most patients stays within a few units.
     /// </summary>
     public double? Ridge { get; init; }
+
+    /// <summary>
+    /// Gets whether slides and clinical variables have separate penalties, which each fold of a cross-validation chooses on its training
+    /// patients. Null: no.
+    /// </summary>
+    public bool? ChooseRidge { get; init; }
 
     /// <summary>Gets the penalty for a model.</summary>
     public double RidgeFor(ModelShape shape) => Ridge ?? ColumnRidge * (shape.Covariates + (shape.UsesBags ? shape.Input.Width : 0));

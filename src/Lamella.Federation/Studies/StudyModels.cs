@@ -8,6 +8,12 @@ public static class StudyModels
     /// <summary>The value of <see cref="StudyProtocol.Primary"/> that lets validation patients choose.</summary>
     public const string ByValidation = "validation";
 
+    /// <summary>The value of <see cref="StudyProtocol.Primary"/> that lets the figure over all patients choose.</summary>
+    public const string ByResult = "result";
+
+    /// <summary>By how much a model's figure must exceed that of one that is listed before it, to replace it.</summary>
+    internal const double MinLead = 0.005;
+
     /// <summary>Share by which a model must lower the validation loss to replace one that is listed before it.</summary>
     public const double MinGain = 0.02;
 
@@ -43,30 +49,42 @@ public static class StudyModels
         : study.Models?.FirstOrDefault(m => m.Reads == ModelInputs.Clinical)?.Name;
 
     /// <summary>
-    /// Gets the primary model of a study with several: the one that the protocol names, or the one that validation patients choose among
-    /// those that read slides. Models are listed from simple to complex, so that a complex one must earn its place.
+    /// Gets the primary model of a study with several: the one that the protocol names, or the one that its rule chooses among those
+    /// that read slides. Models are listed from simple to complex, so that a complex one must earn its place.
     /// </summary>
     /// <param name="study">The study.</param>
-    /// <param name="validationLoss">Gets a model's mean loss on validation patients; null if it is unknown.</param>
-    public static string ChoosePrimary(this StudyProtocol study, Func<string, double?> validationLoss)
+    /// <param name="validationLoss">
+    /// Gets a model's mean loss on validation patients, or minus its figure for <see cref="ByResult"/>; null if it is unknown.
+    /// </param>
+    public static string ChoosePrimary(this StudyProtocol study, Func<string, double?> validationLoss) =>
+        study.ListCandidates().Select(name => (Name: name, Loss: validationLoss(name) ?? double.PositiveInfinity)).Aggregate((best, next) =>
+            next.Loss < (study.Primary == ByResult ? best.Loss - MinLead : (1 - MinGain) * best.Loss) ? next : best).Name;
+
+    /// <summary>Gets the models that can become the primary one.</summary>
+    internal static ImmutableArray<string> ListCandidates(this StudyProtocol study)
     {
-        if (study.Primary != ByValidation)
-            return study.Primary!;
+        if (!study.ChoosesPrimary())
+            return [study.Primary!];
         var models = study.Models!.Value;
-        var candidates = models.RemoveAll(m => m.Reads == ModelInputs.Clinical) is { IsEmpty: false } onSlides ? onSlides : models;
-        return candidates.Select(m => (m.Name, Loss: validationLoss(m.Name) ?? double.PositiveInfinity))
-            .Aggregate((best, next) => next.Loss < (1 - MinGain) * best.Loss ? next : best).Name;
+        return [.. (models.RemoveAll(m => m.Reads == ModelInputs.Clinical) is { IsEmpty: false } some ? some : models).Select(m => m.Name)];
     }
+
+    /// <summary>Gets whether a rule chooses the primary model. Older studies may have named a model like the rule.</summary>
+    internal static bool ChoosesPrimary(this StudyProtocol study) =>
+        study.Primary is ByValidation or ByResult && study.Models!.Value.All(m => m.Name != study.Primary);
 
     /// <summary>Gets the primary model of a deployed study by its ledger; null in a study with one model, and while it trains.</summary>
     public static string? FindPrimary(FederationState state, StudyState study) =>
         study.Protocol.Models is null || study.Runs.Any(state.OpenRuns.Contains) ? null : study.Protocol.ChoosePrimary(name =>
             study.Runs.Where(r => r.Strategy == name).Select(state.RunOf).ToList() is var runs && runs.TrueForAll(r => r.IsScorable)
-                ? runs.Average(r => r.BestModel?.Loss) : null);
+                    ? study.Protocol.Primary == ByResult
+                        ? -runs.Max(r => StudyTally.Read(study, r)?.GetFigures(study.Protocol.ForModel(name)).Overall?.Value)
+                        : runs.Average(r => r.BestModel?.Loss)
+                    : null);
 
     /// <summary>Gets whether the models of a proposed study match its strategies, and can be trained.</summary>
     internal static bool AreValid(StudyProtocol study) => study.Models is not { } models ? study.Primary is null
         : models.All(m => m is { Model: not null, Training: { Rounds: > 0, Batch: > 0, Accumulate: > 0 } } && SiteId.IsValid(m.Name))
             && models.Select(m => m.Name).SequenceEqual(study.Strategies.Select(s => s.Name))
-            && study.Start is null && (study.Primary == ByValidation || models.Any(m => m.Name == study.Primary));
+            && study.Start is null && (study.ChoosesPrimary() || models.Any(m => m.Name == study.Primary));
 }

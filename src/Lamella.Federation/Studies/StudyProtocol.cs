@@ -89,6 +89,9 @@ public sealed record StudyProtocol
     /// <summary>Gets the metrics, intervals and suppression.</summary>
     public ReportingSpec Reporting { get; init; } = new();
 
+    /// <summary>Gets the figures over all hospitals; null: a report rests on the figures of single hospitals.</summary>
+    public AnalysesSpec? Analyses { get; init; }
+
     /// <summary>Gets the model that runs start from; null: its weights are drawn.</summary>
     public StartSpec? Start { get; init; }
 

@@ -65,6 +65,12 @@ public enum CoxLoss
     /// contributes -event_i (score_i - log sum of exp of the scores up to and including i); mean over all rows of the batch.
     /// </summary>
     BatchMean,
+
+    /// <summary>
+    /// The full likelihood of proportional hazards with one constant baseline. It needs no risk sets, so every patient counts, however
+    /// small the hospital.
+    /// </summary>
+    Exponential,
 }
 
 /// <summary>Time to event; one log-risk score, higher is worse.</summary>
@@ -73,6 +79,9 @@ public enum CoxLoss
 /// <param name="Loss">The partial likelihood.</param>
 public sealed record SurvivalTask(string Time, string Event, CoxLoss Loss = CoxLoss.Breslow) : TaskSpec
 {
+    /// <summary>Gets the unit of time of <see cref="CoxLoss.Exponential"/>: the typical time of the dictionary. Otherwise null.</summary>
+    public double? TypicalTime { get; init; }
+
     public override int Outputs => 1;
 
     public override ImmutableArray<string> OutcomeVariables => [Time, Event];

@@ -10,11 +10,14 @@ public static class MaskRequirements
 
     internal const double MaxDeadlineHours = 1e5;
 
+    private const int MaxChoosingFolds = 10;
+
     private const string WithoutMasks = "or remove secureAggregation";
 
     /// <summary>Gets the settings of a study that contradict each other.</summary>
     public static IEnumerable<MaskConflict> FindConflicts(StudyProtocol study) => study.EachModel()
-        .SelectMany(model => OfMasks(model).Concat(OfFolds(model)).Concat(OfNoise(model, study.Strategies.Length)))
+        .SelectMany(model => OfMasks(model).Concat(OfFolds(model)).Concat(OfAnalyses(model))
+        .Concat(OfNoise(model, study.Strategies.Length)))
         .Where(row => row.Applies).Select(row => row.Conflict).Distinct();
 
     private static (bool Applies, MaskConflict Conflict)[] OfMasks(StudyProtocol p) => p.SecureAggregation is not { } masks ? [] :
@@ -37,25 +40,55 @@ public static class MaskRequirements
             new("training.updatePrecision", "Masked updates are exact integers.", $"float32; {WithoutMasks}")),
         (p.Start is not null && !p.IsEvaluation && (p.Privacy is not null || p.Plan.HasRegression),
             new("start", "Masked regressions and models with noise begin at fixed weights.", $"without start; {WithoutMasks}")),
-        (p.Plan.PerturbsGradients && p.Task is SurvivalTask { Loss: not CoxLoss.Breslow },
-            new("task.loss", "Secret weights need Breslow's loss.", "breslow; or secureAggregation: {perturbation: off}")),
+        (p.Plan.PerturbsGradients && p.Task is SurvivalTask { Loss: CoxLoss.BatchMean },
+            new("task.loss", "Secret weights need another loss.", "breslow or exponential; or secureAggregation: {perturbation: off}")),
         (p.Plan.PerturbsGradients && p.Inputs.Standardise == Standardisation.None && HasNumbers(p),
             new("inputs.standardise", "Masks bring perturbation, whose noise needs numbers on a common scale.",
                 "declared, site or federated")),
     ];
 
-    private static (bool Applies, MaskConflict Conflict)[] OfFolds(StudyProtocol p) => p.Split is not CrossValidation folds ? [] :
+    private static (bool Applies, MaskConflict Conflict)[] OfFolds(StudyProtocol p) => p.Split is not CrossValidation folds
+        ? [(p.Plan.Methods.Any(m => m.ChoosesRidge) && !p.IsEvaluation,
+            new("split", "The penalties are chosen in folds.", "split: {kind: cross-validation}; or strategies without chooseRidge"))]
+        :
     [
         (p.SecureAggregation is not { Blur: true }, new("split", "The exact gradients of all folds together reveal patients.",
             "cross-validation with secureAggregation and its perturbation; or split: {kind: seeded, testShare: 0.3}")),
-        (p.Plan.HasNetwork || folds.ValidationShare is not null || p.Training.EarlyStopping is not null,
-            new("split", "Only regressions are cross-validated in one run.", "lbfgs alone; or split: {kind: seeded, testShare: 0.3}")),
+        (folds.ValidationShare is not null || (p.Plan.HasRegression && p.Training.EarlyStopping is not null), new("split",
+            "A cross-validation sets no patients aside.", "without validationShare, and regressions without earlyStopping")),
+        (p.Plan.Methods.Any(m => m.Spec is not (LbfgsSpec or FedAvgSpec or FedProxSpec)) || !p.Training.KeepLocal.IsEmpty
+            || p.Start is not null || p.Plan.Methods.DistinctBy(m => (m.IsRegression, m.ChoosesRidge)).Count() > 1, new("split",
+            "One run trains all folds only with lbfgs alone, or with fedavg and fedprox, from drawn weights and without keepLocal.",
+            "split: {kind: folds, folds: 5}")),
+        (p.Plan.Methods.Any(m => m.ChoosesRidge) && folds.Folds is < RidgeChoice.MinFolds or > MaxChoosingFolds, new("split.folds",
+            "Each fold chooses its penalties on the others, with several fits.", $"{RidgeChoice.MinFolds} to {MaxChoosingFolds} folds")),
         (p.Tune is not null || p.Inputs.IsHarmonised, new("split", "Settings and scales would be chosen on tested patients.",
             "without tune and harmonised inputs; or split: {kind: folds, folds: 5}")),
         (p.Baselines.LeftOut is true && p.MainSites.Length < SecureAggregationSpec.UsualMinSites,
             new("baselines.leftOut", "Without one of two hospitals there is no masked sum.", "three training sites or more")),
         (folds.Folds < 2 || (long)folds.Folds * p.Seeds.Length >= MaxFits,
             new("split", "Each further fit averages the noise away.", $"seeds times folds of at most {MaxFits - 1}")),
+    ];
+
+    private static (bool Applies, MaskConflict Conflict)[] OfAnalyses(StudyProtocol p) =>
+    [
+        (p.Model.Members is not null && (!p.IsEvaluation || p.Model.Members is < 1 or >= MaxFits), new("model.members",
+            "The mean of several heads can be tested, but not trained further.", "in a study that 'study evaluate' writes")),
+        (p.Task is SurvivalTask survival && survival.Loss == CoxLoss.Exponential != survival.TypicalTime > 0, new("task.loss",
+            "The exponential loss needs the size of the times.", "a time with a typical value above 0 in the dictionary; or breslow")),
+        .. p.Analyses is not { } analyses ? [] : ((bool, MaskConflict)[])
+        [
+            (p.SecureAggregation is null || p.Privacy is not null,
+                new("analyses", "Totals over hospitals need masks.", "with secureAggregation; or without analyses")),
+            (p.Split is FoldSplit || p.Tune is not null || !p.Training.KeepLocal.IsEmpty, new("analyses",
+                "The totals are about the model of one run.", "without split: folds, tune and keepLocal; or without analyses")),
+            (analyses.Thresholds is { } cuts
+                && (p.Task is not BinaryTask || cuts.Length > AnalysesSpec.MaxThresholds || cuts.Any(cut => cut is not (> 0 and < 1))),
+                new("analyses.thresholds", "They are probabilities of the positive class.",
+                    $"at most {AnalysesSpec.MaxThresholds} between 0 and 1, in a binary task")),
+            (p.Task is RegressionTask or SurvivalTask && !TallyPlan.HasScale(p), new("analyses",
+                "The noise needs the size of the outcome's numbers.", "an outcome or time with typical and spread in the dictionary")),
+        ],
     ];
 
     private static (bool Applies, MaskConflict Conflict)[] OfNoise(StudyProtocol p, int models) => p.Privacy is not { } privacy ? [] :

@@ -38,4 +38,18 @@ public static class RunLength
 
     private static int ValidationRounds(StudyProtocol protocol, StrategySpec spec) =>
         protocol.ForModel(spec.Name).Training.EarlyStopping is null ? 0 : 1;
+
+    /// <summary>Gets the round that follows between two rounds; null if the run is complete.</summary>
+    /// <param name="rounds">The planned training rounds; the rounds of the tally have the numbers after them.</param>
+    internal static int? GetNextRound(StudyProtocol protocol, RunState run, int rounds) =>
+        run.Round < rounds && !IsStopped(protocol, run) ? run.Round + 1
+        : protocol.Plan[run.Run.Strategy].IsTallied(run.Run) && run.Masks!.TallyRounds < TallyPlan.Rounds
+            ? rounds + 1 + run.Masks.TallyRounds
+        : null;
+
+    /// <summary>Gets the model with which training ends: with early stopping, that of a network's best round.</summary>
+    internal static string GetFinalModel(StudyProtocol protocol, RunState run) =>
+        protocol.ForModel(run.Run.Strategy).Training.EarlyStopping is null || run.BestModel is null
+            || run.Masks is { FirstFiles.IsEmpty: false }
+            ? run.Model : run.BestModel.Model;
 }

@@ -20,6 +20,7 @@ public sealed record StudyTraffic(long ParameterCount, long MaxUpdateBytes, long
         var received = protocol with
         {
             SecureAggregation = null,
+            Analyses = null,
             Training = protocol.Training with { UpdatePrecision = null },
             Models = protocol.Models?.Select(m => m with { Training = m.Training with { UpdatePrecision = null } }).ToImmutableArray(),
         };
@@ -27,11 +28,14 @@ public sealed record StudyTraffic(long ParameterCount, long MaxUpdateBytes, long
         // To repeat the steps of a regression, a site downloads the files of all sites, and the fits.
         var repeated = methods.Where(m => m.IsRegression && protocol.Plan.Sum.IsMasked)
             .Sum(m => m.TrainedRuns * (protocol.MainSites.Length + 1L) * m.Releases.Sum(r => r.Count * r.Bytes));
+        // The models of all folds come twice in a round: those in training, and the best so far.
+        var folds = methods.Where(m => m is { AveragesFolds: true, IsRegression: false })
+            .Sum(m => m.TrainedRuns * m.RoundsOfSite * 2 * m.Format.Length);
         return new StudyTraffic(
             UpdateLayout.Parameters(protocol),
-            methods.Max(m => Math.Max(m.Releases[^1].Bytes, m.Releases.SkipLast(1).Sum(r => r.Bytes))),
+            methods.Max(m => Math.Max(m.UpdateBytes, m.Releases.Sum(r => r.Bytes) - m.UpdateBytes)),
             methods.Sum(m => m.TrainedRuns * m.Releases.Sum(r => r.Count)),
             RunLength.BytesOfSite(protocol),
-            RunLength.BytesOfSite(received) + repeated + (protocol.Seeds.Length * received.Plan.Methods.Sum(m => m.Format.Length)));
+            RunLength.BytesOfSite(received) + repeated + folds + (protocol.Seeds.Length * received.Plan.Methods.Sum(m => m.Format.Length)));
     }
 }

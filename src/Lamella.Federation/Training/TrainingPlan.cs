@@ -76,7 +76,8 @@ internal sealed class TrainingPlan
     public bool ExposesRows(long patients) => ExactGradients >= Math.Max(1, patients);
 
     /// <summary>Gets the most training patients that a model's early stopping sets aside, where the split has no validation set.</summary>
-    public int CountSetAside(int patients) => Methods.Max(m => m.Model.Training.EarlyStopping?.CountValidation(patients) ?? 0);
+    public int CountSetAside(int patients) =>
+        Study.Split is CrossValidation ? 0 : Methods.Max(m => m.Model.Training.EarlyStopping?.CountValidation(patients) ?? 0);
 
     /// <summary>Gets the number of training patients that a hospital reports; the same draws give the same number.</summary>
     /// <param name="draws">The hospital's secret draws for the study.</param>
@@ -89,6 +90,7 @@ internal sealed class TrainingPlan
     {
         Sites = [.. Study.Sites.Select(s => s.Id == hospital ? s with { Role = SiteRole.External } : s)],
         Quorum = new QuorumSpec(),
+        Analyses = null,
         SecureAggregation = Study.MainSites.Length < SecureAggregationSpec.UsualMinSites ? null : Study.SecureAggregation,
     };
 }

@@ -10,6 +10,7 @@ internal static class TaskLosses
         MulticlassTask m => new CrossEntropy(m.Classes.Length, classWeights),
         RegressionTask => new SquaredError(),
         SurvivalTask { Loss: CoxLoss.BatchMean } => new CoxBatchMean(),
+        SurvivalTask { Loss: CoxLoss.Exponential, TypicalTime: { } unit } => new ExponentialHazard(unit),
         SurvivalTask => new CoxBreslow(),
         _ => throw new ArgumentException($"No loss for {task.GetType().Name}.", nameof(task)),
     };

@@ -9,4 +9,9 @@ public sealed record Example(string PatientId, ReadOnlyMemory<float> Covariates,
 {
     /// <summary>Gets the fold of a <see cref="CrossValidation"/> whose model tests the patient; null for none.</summary>
     public int? Fold { get; init; }
+
+    /// <summary>
+    /// Gets the fold whose network has the patient among its validation patients instead of training on them; null for none.
+    /// </summary>
+    public int? ValidatedFold { get; init; }
 }

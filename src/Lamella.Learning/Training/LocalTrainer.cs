@@ -54,7 +54,9 @@ public sealed class LocalTrainer : IDisposable
         var accumulate = Math.Max(1, training.Accumulate);
         var total = job.TotalSteps > 0 ? job.TotalSteps : job.FirstStep + job.Steps;
         var plan = new BatchPlan(job.Schedule, job.FirstStep * accumulate, job.Steps * accumulate);
-        var optimiser = OutputOptimiser.Around(OptimiserFactory.Create(optimiserSpec, shape.Manifest.TotalCount, job.State), shape);
+        var optimiser = OutputOptimiser.Around(OptimiserFactory.Create(optimiserSpec, shape.Manifest.TotalCount, job.State),
+            optimiserSpec, shape,
+            job.FirstStep);
         var masks = new DropoutMasks(job.Draws.KeyOf(job.Seed, Purposes.Dropout));
         var tiles = training.TilesPerStep is { } most ? new TileDraws(job.Draws.KeyOf(job.Seed, Purposes.StepTiles), most) : null;
         using var inputs = new ExampleTensors(job.Examples, plan.Rows, plan.LargestBatch, shape, bags, options.ReadAhead, tiles);
@@ -90,6 +92,8 @@ public sealed class LocalTrainer : IDisposable
     /// <summary>Predicts raw outputs without dropout: logits, log-risks or numbers [patients x outputs], row-major.</summary>
     public float[] Predict(ReadOnlySpan<float> weights, IReadOnlyList<Example> examples, CancellationToken cancellation = default)
     {
+        if (MembersOf(weights) is { } members)
+            return members.Predict(examples, shape.Outputs, (head, some) => Predict(head, some, cancellation));
         Load(weights);
         var results = new float[examples.Count * shape.Outputs];
         int[] order = [.. Enumerable.Range(0, examples.Count)];
@@ -115,6 +119,8 @@ public sealed class LocalTrainer : IDisposable
     /// </summary>
     public float[]? TileScores(ReadOnlySpan<float> weights, Example example)
     {
+        if (MembersOf(weights) is { } members)
+            return members.Average(example, head => TileScores(head, example));
         Load(weights);
         using var off = no_grad();
         using var scope = NewDisposeScope();
@@ -130,6 +136,8 @@ public sealed class LocalTrainer : IDisposable
     /// <exception cref="ArgumentException">The head does not read tiles.</exception>
     public TileExplanation ExplainTiles(ReadOnlySpan<float> weights, Example example)
     {
+        if (MembersOf(weights) is { } members)
+            return members.Explain(example, head => ExplainTiles(head, example));
         Load(weights);
         using var scope = NewDisposeScope();
         using var inputs = new ExampleTensors([example], [0], 1, shape, bags, options.ReadAhead);
@@ -197,6 +205,11 @@ public sealed class LocalTrainer : IDisposable
     private static LamellaException Diverged(long step, string what) => new(
         ErrorCodes.TrainingDiverged, $"Training diverged at step {step}: {what}.",
         "Lower the learning rate, clip the gradient, or scale the inputs (standardise: declared).");
+
+    /// <summary>Gets the heads of a finished model that has several; null for the weights of one head.</summary>
+    private ModelMembers? MembersOf(ReadOnlySpan<float> weights) =>
+        shape.Members > 1 && weights.Length == shape.Members * shape.Manifest.TotalCount
+            ? new ModelMembers(weights.ToArray(), shape.Manifest.TotalCount) : null;
 
     private void Load(ReadOnlySpan<float> weights)
     {

@@ -57,9 +57,12 @@ public sealed class RegressionGradient
 
     /// <summary>Computes the gradient of the sum of the patients' weighted losses, without a penalty.</summary>
     /// <param name="patientWeights">The weight of each patient; 0 leaves the patient out.</param>
-    public double[] SumWeighted(ReadOnlySpan<float> weights, double[] patientWeights) => Sum(loss.IsSeparable
-        ? [.. GetSlopes(weights).Select((slope, i) => slope * patientWeights[i / outputs])]
-        : SurvivalSlopes.OfWeightedCox(Score(weights), outcomes, patientWeights));
+    public double[] SumWeighted(ReadOnlySpan<float> weights, double[] patientWeights) => SumWeightedAt(Score(weights), patientWeights);
+
+    /// <summary>Computes the same from the raw outputs of all patients.</summary>
+    public double[] SumWeightedAt(float[] scores, double[] patientWeights) => Sum(loss.IsSeparable
+        ? [.. GetSlopesAt(scores).Select((slope, i) => slope * patientWeights[i / outputs])]
+        : SurvivalSlopes.OfWeightedCox(scores, outcomes, patientWeights));
 
     /// <summary>
     /// Computes the sum of the patients' gradients, each divided by a unit and then clipped to <see cref="PrivacySpec.Clip"/>. One
@@ -95,6 +98,19 @@ public sealed class RegressionGradient
         return [.. Sum(slopes), .. baselines];
     }
 
+    /// <summary>Computes the sum of some patients' weighted losses; Cox's loss counts each of them once.</summary>
+    /// <param name="scores">The raw outputs of all patients.</param>
+    /// <param name="patientWeights">The weight of each patient; 0 leaves the patient out.</param>
+    public double SumLosses(float[] scores, double[] patientWeights)
+    {
+        int[] rows = [.. Enumerable.Range(0, outcomes.Length).Where(patient => patientWeights[patient] != 0)];
+        var slopes = new float[scores.Length];
+        return loss.IsSeparable
+            ? rows.Sum(p =>
+            patientWeights[p] * loss.Evaluate(scores.AsSpan(p * outputs, outputs), outcomes.AsSpan(p, 1), 1, slopes.AsSpan(0, outputs)))
+            : loss.Evaluate([.. rows.Select(p => scores[p])], [.. rows.Select(p => outcomes[p])], 1, slopes.AsSpan(0, rows.Length));
+    }
+
     /// <summary>Gets what the model reads of a patient.</summary>
     public ReadOnlyMemory<float> GetRow(int patient) => rows.AsMemory(patient * width, width);
 
@@ -108,10 +124,12 @@ public sealed class RegressionGradient
     }
 
     /// <summary>Gets the derivative of the summed loss by each output of each patient.</summary>
-    public double[] GetSlopes(ReadOnlySpan<float> weights)
+    public double[] GetSlopes(ReadOnlySpan<float> weights) => GetSlopesAt(Score(weights));
+
+    private double[] GetSlopesAt(float[] scores)
     {
         var slopes = new float[outcomes.Length * outputs];
-        loss.Evaluate(Score(weights), outcomes, 1, slopes);
+        loss.Evaluate(scores, outcomes, 1, slopes);
         return Array.ConvertAll(slopes, slope => (double)slope);
     }
 

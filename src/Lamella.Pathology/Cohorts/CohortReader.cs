@@ -41,8 +41,8 @@ public static class CohortReader
         ImmutableArray<CohortPatient> summed = outer.Split.IsSameForAllSeeds ? train : [.. patients];
         train = Limit(train, map.Limit, site, draws, outer.Seed, notes);                                            // (4)
         (string Reason, int Patients)[] excluded = [
-            .. eligible.Excluded, ("no outcome", found - patients.Count), ("in neither set of the split", patients.Count - split),
-            ("beyond the map's limit", split - train.Union(test).Count())];
+            .. eligible.Excluded, (ExclusionReasons.NoOutcome, found - patients.Count), (ExclusionReasons.NoSet, patients.Count - split),
+            (ExclusionReasons.Limit, split - train.Union(test).Count())];
         if (protocol.Reporting.PermuteOutcome)
             train = Permute(train, draws, outer.Seed);
         if (protocol.Split is FoldSplit { Within: not null } inner)
@@ -51,10 +51,16 @@ public static class CohortReader
         if (!map.Without.IsEmpty)                                                                      // (5)
             (train, test, summed) = (Without(train, map), Without(test, map), WithStandIns(Without(summed, map), summed.Length, draws));
         RequirePatients(site, external, train, test, notes);
-        NoteClasses(protocol.Task, "training", train, notes);
-        NoteClasses(protocol.Task, "test", test, notes);
-        if (WithheldNote.Of(protocol, external ? null : outer.Split, test, Without([.. patients], map)) is { } withheld)
-            notes.Add(withheld);
+
+        // Where the report rests on totals, a small hospital counts like any other.
+        if (protocol.Analyses is null)
+        {
+            NoteClasses(protocol.Task, "training", train, notes);
+            NoteClasses(protocol.Task, "test", test, notes);
+            if (WithheldNote.Of(protocol, external ? null : outer.Split, test, Without([.. patients], map)) is { } withheld)
+                notes.Add(withheld);
+        }
+
         return new Cohort(site, train, test, [.. notes.Distinct()])
         {
             Drawn = drawn,
@@ -62,7 +68,8 @@ public static class CohortReader
             Validation = validation.Intersect(drawn),
             Summed = summed,
             TestShare = folds > 0 ? 1.0 / folds : (double)drawnTests.Length / split,
-            DealFolds = folds > 0 ? deal => PatientSplit.Deal(patients, folds, protocol.Task, draws, deal) : null,
+            DealFolds = folds > 0 ? deal => PatientSplit.Deal(patients, folds, protocol.Task, draws, deal,
+                first: protocol.Analyses is null ? 0 : draws.Open(deal, Purposes.FirstFold).NextInt(folds)) : null,
             Gaps = [.. gaps],
             Excluded = [.. excluded.Where(e => e.Patients > 0)],
         };
@@ -197,7 +204,8 @@ public static class CohortReader
         if (external ? test.IsEmpty : train.IsEmpty)
             throw new LamellaException(ErrorCodes.CohortEmpty, $"Site '{site}' has no {(external ? "test" : "training")} patients. "
                 + $"{string.Join(" ", notes)}".TrimEnd(), "In the site's map, check the filter, the values for train and test, and "
-                + "the codes of the outcome.");
+                + "the codes of the outcome." + (external || test.IsEmpty ? ""
+                    : $" A hospital with too few patients for this split can only test: set sites.{site}.role=external"));
     }
 
     private static void NoteClasses(TaskSpec task, string part, ImmutableArray<CohortPatient> patients, List<string> notes)

@@ -49,9 +49,10 @@ internal static class PatientSplit
     }
 
     /// <summary>Gets the fold of each patient.</summary>
+    /// <param name="first">The first patient's fold. If it is drawn, the patients of many tiny hospitals fill all folds alike.</param>
     public static Dictionary<string, int> Deal(IReadOnlyList<CohortPatient> patients, int folds, TaskSpec task, DrawSource draws,
-        ulong seed) =>
-        Strata(patients, task, draws, seed).SelectMany(s => s).Index().ToDictionary(p => p.Item, p => p.Index % folds);
+        ulong seed, int first = 0) =>
+        Strata(patients, task, draws, seed).SelectMany(s => s).Index().ToDictionary(p => p.Item, p => (first + p.Index) % folds);
 
     /// <summary>Draws a test set by one lot for each patient: differential privacy needs that no patient moves another.</summary>
     public static HashSet<string> DrawEach(IReadOnlyList<CohortPatient> patients, SeededSplit split, DrawSource draws, ulong seed) =>

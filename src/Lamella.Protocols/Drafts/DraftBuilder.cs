@@ -11,6 +11,7 @@ internal sealed class DraftBuilder
     /// <summary>Rounds in which a regression converges: on pooled tiles, and on a table for no column and at most.</summary>
     private const int PooledRounds = 20, BaseRounds = 12, MaxTableRounds = 36;
 
+    /// <summary>A verdict from the figures of single hospitals needs several seeds; one from totals needs one.</summary>
     private const int Seeds = 5;
 
     private readonly DraftPlan plan;
@@ -46,34 +47,41 @@ internal sealed class DraftBuilder
     public ImmutableArray<int> WantedRounds { get; }
 
     /// <summary>Builds the protocol, without its hospitals.</summary>
-    /// <param name="chooses">Whether validation patients choose the primary model.</param>
+    /// <param name="validates">Whether there are enough patients to choose the primary model on a validation set.</param>
     /// <param name="rounds">The rounds of each regression.</param>
-    public StudyProtocol Build(bool isMasked, bool chooses, ImmutableArray<int> rounds)
+    public StudyProtocol Build(bool isMasked, bool validates, ImmutableArray<int> rounds)
     {
-        var models = BuildModels(chooses, rounds);
-
-        // Maps of tiles are checked on patients whom the model has not seen.
-        SplitSpec split = plan.Split is not null ? new ColumnSplit()
-            : isMasked && !(hasBags && options.HasTiles) ? new CrossValidation() : new SeededSplit(TestShare);
+        SplitSpec split = plan.Split is not null ? new ColumnSplit() : isMasked ? new CrossValidation() : new SeededSplit(TestShare);
+        var (isFolded, chooses) = (split is CrossValidation, validates && split is not CrossValidation);
+        var models = BuildModels(chooses, isFolded, rounds);
         return new StudyProtocol
         {
             Study = options.Study,
             Title = Title,
             Question = Question,
-            Seeds = [.. Enumerable.Range(42, Seeds).Select(seed => (ulong)seed)],
+            Seeds = [.. Enumerable.Range(42, isMasked ? 1 : Seeds).Select(seed => (ulong)seed)],
             Sites = [],
             Dictionary = dictionary,
             Include = plan.Criteria.All is { IsEmpty: false } criteria ? criteria : null,
-            Task = task,
+
+            // Under Cox's loss a hospital of three would teach next to nothing, and the scores of each fold would have another offset.
+            Task = isMasked && task is SurvivalTask survival && dictionary.First(v => v.Name == survival.Time).Typical
+                is > 0 and var time
+                ? survival with { Loss = CoxLoss.Exponential, TypicalTime = time } : task,
             Inputs = isSingle ? models[0].Select(BuildInputs(isMasked)) : BuildInputs(isMasked),
             Split = split with { ValidationShare = chooses ? ValidationShare : null },
             Model = models[0].Model,
             Training = models[0].Training,
             Strategies = [.. models.Select(StrategySpec (m) => m.Training.RoundSteps > 0 ? new FedAvgSpec { Name = m.Name }
-                : new LbfgsSpec { Name = isSingle ? StrategySchemas.PublishedNames["lbfgs"] : m.Name })],
+                : new LbfgsSpec
+                {
+                    Name = isSingle ? StrategySchemas.PublishedNames["lbfgs"] : m.Name,
+                    ChooseRidge = isFolded && hasBags && m.Reads != ModelInputs.Clinical ? true : null,
+                })],
             Models = isSingle ? null : models,
-            Primary = isSingle ? null : chooses ? StudyModels.ByValidation : "regression",
+            Primary = isSingle ? null : chooses ? StudyModels.ByValidation : isFolded && HasNetwork ? StudyModels.ByResult : "regression",
             Baselines = new BaselineSpec(),
+            Analyses = isMasked ? new AnalysesSpec { Thresholds = task is BinaryTask ? [0.2, 0.5] : null } : null,
             SecureAggregation = isMasked ? new SecureAggregationSpec { CommonCode = clinical.IsEmpty ? null : RareCodes.MinCommon } : null,
             Reporting = new ReportingSpec { MinimumCell = StartingPolicy.Value.MinCellSize, Verdict = new VerdictSpec { Margin = 0.05 } },
         };
@@ -92,7 +100,7 @@ internal sealed class DraftBuilder
         },
     };
 
-    private ImmutableArray<StudyModel> BuildModels(bool chooses, ImmutableArray<int> rounds)
+    private ImmutableArray<StudyModel> BuildModels(bool chooses, bool isFolded, ImmutableArray<int> rounds)
     {
         var (isFused, batch) = (hasBags && !clinical.IsEmpty, StartingPolicy.Value.MinBatchSize!.Value);
         StudyModel Regression(string name, int count) => new()
@@ -110,7 +118,7 @@ internal sealed class DraftBuilder
         });
         var outcome = task is RegressionTask ? dictionary.First(v => v.Name == plan.Outcome!.Name) : null;
         if (HasNetwork)
-            models.Add(NetworkRecipe.Build(options, outcome, batch, chooses) with { Fusion = isFused ? Fusion.Late : Fusion.None });
+            models.Add(NetworkRecipe.Build(options, outcome, batch, chooses, isFolded, isFused));
         return [.. models];
     }
 }

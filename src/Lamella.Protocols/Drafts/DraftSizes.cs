@@ -23,7 +23,9 @@ internal sealed class DraftSizes
         hospitals = WithoutExternal([.. counted[true]], external);
         var (wanted, chooses) =
             (builder.WantedRounds, builder.HasNetwork && DraftBuilder.ValidationShare * hospitals.Sum(h => h.All) >= MinToChoose);
-        var study = builder.Build(isMasked: true, chooses, [.. wanted.Select(_ => LbfgsSpec.MaxRounds)]);
+        var study = builder.Build(isMasked: true, chooses, [.. wanted.Select(_ => LbfgsSpec.MaxRounds)])
+            with
+        { Sites = [.. hospitals.Select(h => new SiteSpec(h.Id, SiteRole.Train, h.Name))] };
         var (required, training) = (study, FindTraining(study));
         if (training.Count is < SecureAggregationSpec.UsualMinSites or > FixedPoint.MaxSites)
         {

@@ -17,10 +17,14 @@ internal sealed class DraftText(DraftPlan plan, DraftSizes sizes)
 
     private static string Pool(ImmutableArray<TileStatistic>? pool) => pool is null ? "" : $"pool: {ListOf(pool.Value.Select(s => Of(s)))}";
 
+    private static string Strategy(TrainingMethod method) =>
+        MapOf($"kind: {(method.IsRegression ? "lbfgs" : "fedavg")}", method.ChoosesRidge ? "chooseRidge: true" : "");
+
     private static string Fuse(Fusion fusion) => fusion == Fusion.None ? "" : $"fusion: {Of(fusion)}";
 
     private static string Model(ModelSpec model) => "model: " + MapOf([$"head: {model.Head}{NetworkRecipe.OptionsOf(model.Head)}",
         model.ClinicalSpeed is { } speed ? $"clinicalSpeed: {speed}" : "",
+        model.ClinicalSteps is { } steps ? $"clinicalSteps: {steps}" : "",
         model.OutcomeScale is { } scale ? $"outcomeScale: {{typical: {scale.Typical}, spread: {scale.Spread}}}" : ""]);
 
     /// <summary>A regression reads little of its training, which so takes one line.</summary>
@@ -33,7 +37,8 @@ internal sealed class DraftText(DraftPlan plan, DraftSizes sizes)
                 optimiser.Schedule == Schedule.Constant ? "" : $"schedule: {Of(optimiser.Schedule)}",
                 optimiser.KeepState ? "keepState: true" : ""])];
         return t.EarlyStopping is not { } stop ? [$"training: {MapOf(keys)}"] : ["training:", .. keys.Select(key => "  " + key),
-            "  earlyStopping: " + MapOf([stop.Share > 0 ? $"share: {stop.Share}, minPatients: {stop.MinPatients}" : "",
+            "  earlyStopping: "
+                + MapOf([stop.Share > 0 ? $"share: {stop.Share}" : "", stop.MinPatients is null ? "" : $"minPatients: {stop.MinPatients}",
                 $"minRounds: {stop.MinRounds}, patience: {stop.Patience}"])];
     }
 
@@ -46,7 +51,7 @@ internal sealed class DraftText(DraftPlan plan, DraftSizes sizes)
         $"question: {Of(study.Question)}   # WRITE: the report opens with it",
         $"runs: {(sizes.CanDeploy ? "deployed" : "simulated")}   # deployed: 'study check' fails where hospitals would refuse the study; "
             + "simulated: it does not",
-        $"seeds: [{string.Join(", ", study.Seeds)}]   # an answer needs at least five",
+        $"seeds: [{string.Join(", ", study.Seeds)}]" + (study.Analyses is null ? "   # an answer needs at least five" : ""),
         "sites:   # role: external is for a hospital that is only tested on",
         .. study.Sites.Select(s => "  - " + MapOf([$"id: {s.Id}, role: {Of(s.Role)}", s.Name.Length > 0 ? $"name: {Of(s.Name)}" : ""])),
         .. sizes.Notes.Select(note => $"  # {note}"),
@@ -78,8 +83,8 @@ internal sealed class DraftText(DraftPlan plan, DraftSizes sizes)
 
     private string Task() => (study.Task, Of(study.Task.OutcomeVariables[0])) switch
     {
-        (SurvivalTask task, _) => $"task: {{kind: survival, time: {Of(task.Time)}, event: {Of(task.Event)}}}   # CHECK: "
-            + "the event is 1 where it happened",
+        (SurvivalTask task, _) => $"task: {{kind: survival, time: {Of(task.Time)}, event: {Of(task.Event)}"
+            + $"{(task.Loss == CoxLoss.Breslow ? "" : $", loss: {Of(task.Loss)}")}}}   # CHECK: the event is 1 where it happened",
         (BinaryTask task, var outcome) => $"task: {{kind: binary, outcome: {outcome}, positive: "
             + $"{(task.AlsoPositive is { } others ? ListOf(others.Prepend(task.Positive)) : Of(task.Positive))}}}"
             + (plan.Task.LacksPositive ? $"   # WRITE: the positive class, one of {OneLine(string.Join(", ", plan.Task.Codes))}"
@@ -102,20 +107,21 @@ internal sealed class DraftText(DraftPlan plan, DraftSizes sizes)
     }
 
     private string Split() => study.Split is CrossValidation folds
-        ? $"split: {{kind: cross-validation, folds: {folds.Folds}}}   # every patient is tested; the model is a final fit on all"
+        ? $"split: {{kind: cross-validation, folds: {folds.Folds}}}   # every patient trains and is tested"
         : "split: " + MapOf([study.Split is SeededSplit seeded ? $"kind: seeded, testShare: {seeded.TestShare}" : "kind: column",
             study.Split.ValidationShare is { } share ? $"validationShare: {share}" : ""]);
 
     private IEnumerable<string> Models() => study.Models is not { } models
-        ? [Model(study.Model), .. Training(study.Training), "strategies:", $"  - {{kind: lbfgs}}   {RoundsRemark}"]
+        ? [Model(study.Model), .. Training(study.Training), "strategies:", $"  - {Strategy(study.Plan.Methods[0])}   {RoundsRemark}"]
         :
         [
             $"models:   {RoundsRemark}",
             .. models.SelectMany(m => ((string[])[m.Reads == ModelInputs.All ? "" : $"reads: {Of(m.Reads)}", Pool(m.Pool), Fuse(m.Fusion),
-                Model(m.Model), .. Training(m.Training), $"strategy: {{kind: {(study.Plan[m.Name].IsRegression ? "lbfgs" : "fedavg")}}}"])
+                Model(m.Model), .. Training(m.Training), $"strategy: {Strategy(study.Plan[m.Name])}"])
                 .Where(key => key.Length > 0).Select(key => "    " + key).Prepend($"  - name: {m.Name}")),
             $"primary: {study.Primary}   # " + (study.Primary == StudyModels.ByValidation
                 ? "validation patients choose the model that answers the study; or name one"
+                : study.Primary == StudyModels.ByResult ? "the model on slides with the best figure answers the study; or name one"
                 : "answers the study" + (study.Plan.HasNetwork ? "; there are too few patients to choose on a validation set" : "")),
         ];
 
@@ -128,6 +134,10 @@ internal sealed class DraftText(DraftPlan plan, DraftSizes sizes)
         else if (study.MainSites.Length == 2)
             yield return "# No masks, which need three training hospitals: the coordinator sees each hospital's updates, and each hospital "
                 + "can compute the other's from the model. Rare codes are hidden instead.";
+        if (study.Analyses is { } analyses)
+            yield return $"analyses: {MapOf(analyses.Thresholds is { } cuts ? $"thresholds: [{string.Join(", ", cuts)}]" : "")}   "
+                + "# figures and curves over all hospitals, from masked totals"
+                + (analyses.Thresholds is null ? "" : "; thresholds: the probabilities from which a doctor would act");
         if (study.Quorum.Sites > 0)
             yield return $"quorum: {{sites: {study.Quorum.Sites}}}   # after the deadline, one absent hospital is left out";
         yield return "# privacy: {epsilon: 5}   # a guarantee for each patient, at a cost in accuracy that 'study check' states";

@@ -4,12 +4,21 @@ namespace Lamella.Protocols;
 internal static class NetworkRecipe
 {
     /// <summary>Learning rate of the clinical weights and the last bias.</summary>
-    private const double ClinicalRate = 0.03;
+    private const double ClinicalRate = 0.03, FoldedClinicalRate = 0.1;
+
+    /// <summary>The steps in which the clinical part of a late fusion learns alone: two rounds.</summary>
+    private const int ClinicalSteps = 16;
 
     /// <summary>
     /// Weight decay for features of an encoder, and their usual number. Fewer features need larger weights, and longer steps.
     /// </summary>
     private const double Decay = 2, UsualDimension = 768;
+
+    /// <summary>
+    /// The factor on the rate, and the decay, in a cross-validation: for many, some and few features. Its many unequal hospitals drift
+    /// apart within a round, which shorter steps prevent.
+    /// </summary>
+    private static readonly (double Speed, double Decay)[] Folded = [(0.5, Decay), (1, Decay), (5, 1)];
 
     private static readonly (string Head, HeadOptions Options, double Rate)[] Recipes =
     [
@@ -32,17 +41,24 @@ internal static class NetworkRecipe
 
     /// <param name="outcome">A numeric outcome; null for other tasks.</param>
     /// <param name="hasValidation">Whether the split has validation patients.</param>
-    public static StudyModel Build(DraftOptions draft, Variable? outcome, int batch, bool hasValidation)
+    /// <param name="isFolded">Whether it is a cross-validation.</param>
+    /// <param name="isFused">Whether the network also reads clinical variables.</param>
+    public static StudyModel Build(DraftOptions draft, Variable? outcome, int batch, bool hasValidation, bool isFolded, bool isFused)
     {
         var (head, options, usualRate) = Recipes.First(r => draft.Head.Length == 0 || r.Head == draft.Head);
         var factor = Math.Clamp(Math.Round(Math.Sqrt(UsualDimension / draft.BagDimension)), 1, 3);
-        var rate = Math.Round(usualRate * factor, 4);
+
+        var (speed, decay) = isFolded ? Folded[(int)factor - 1] : (factor, Decay / factor);
+        var rate = Math.Round(usualRate * speed, 4);
+        var startsClinical = isFolded && isFused;
         return new StudyModel
         {
             Name = "network",
+            Fusion = isFused ? Fusion.Late : Fusion.None,
             Model = HeadPresets.Create(head, options) with
             {
-                ClinicalSpeed = Math.Round(ClinicalRate / rate, 1),
+                ClinicalSpeed = Math.Round((startsClinical ? FoldedClinicalRate : ClinicalRate) / rate, 1),
+                ClinicalSteps = startsClinical ? ClinicalSteps : null,
                 OutcomeScale = outcome is null ? null : new OutcomeScale(outcome.Typical!.Value, outcome.Spread!.Value),
             },
             Training = new TrainingSpec
@@ -55,14 +71,14 @@ internal static class NetworkRecipe
                 {
                     Kind = OptimiserKind.AdamW,
                     LearningRate = rate,
-                    WeightDecay = Math.Round(Decay / factor, 1),
+                    WeightDecay = Math.Round(decay, 1),
                     Schedule = Schedule.Cosine,
                     KeepState = true,
                 },
-                EarlyStopping = new EarlyStopping(StoppingData.SiteHoldout, hasValidation ? 0 : 0.2, Patience: 5)
+                EarlyStopping = new EarlyStopping(StoppingData.SiteHoldout, hasValidation ? 0 : isFolded ? 0.15 : 0.2, Patience: 5)
                 {
                     MinRounds = 14,
-                    MinPatients = hasValidation ? null : StartingPolicy.Value.MinCellSize,
+                    MinPatients = hasValidation || isFolded ? null : StartingPolicy.Value.MinCellSize,
                 },
             },
         };

@@ -48,7 +48,9 @@ internal static class PolicyObjections
     {
         var testOnly = protocol.MainSites.Length > 1 ? $"Let the hospital only test: set sites.{site}.role=external"
             : "Add patients, or a larger hospital.";
-        if (rebuilt > policy.MaxRebuiltPatients)
+
+        // The trial attacks the hospital's update alone. So few patients are hidden by the others in the sum, and by nothing else.
+        if (rebuilt > policy.MaxRebuiltPatients && !(CountsSum(policy, protocol) && patients < policy.MinPatients))
         {
             var gradients = protocol.Plan.ExactGradients;
             yield return new(
@@ -63,16 +65,17 @@ internal static class PolicyObjections
         }
 
         if (patients > 0 && CheckPatients(policy, protocol, patients) is { } tooFew)
-            yield return new(tooFew, patients < policy.MinPatients ? testOnly : "Raise the batch, or the steps of a round.");
+            yield return new(tooFew, patients < (CountsSum(policy, protocol) ? policy.MinOwnPatients : policy.MinPatients) ? testOnly
+                : "Raise the batch, or the steps of a round.");
     }
 
     /// <summary>Gets the reason why a hospital has too few training patients for any of a study's models; null if it has enough.</summary>
     public static string? CheckPatients(SitePolicy policy, StudyProtocol protocol, long patients) =>
-        CheckSeen(policy, protocol.Plan.Methods.Min(m => PatientsOf(m.Model, m.Model.Training.RoundSteps, patients)));
+        CheckSeen(policy, protocol, protocol.Plan.Methods.Min(m => PatientsOf(m.Model, m.Model.Training.RoundSteps, patients)));
 
     /// <summary>Gets the reason why an update of so many steps rests on too few patients; null if it does not.</summary>
     public static string? CheckUpdate(SitePolicy policy, StudyProtocol protocol, long steps, long patients) =>
-        CheckSeen(policy, PatientsOf(protocol, steps, patients));
+        CheckSeen(policy, protocol, PatientsOf(protocol, steps, patients));
 
     public static string CheckMin(string field, string what, long found, long min, string unit) =>
         $"{field}: {what} {found:N0} {unit}; the minimum is {min:N0}";
@@ -80,8 +83,24 @@ internal static class PolicyObjections
     public static string CheckMax(string field, string what, long found, long max, string unit) =>
         $"{field}: {what} {found:N0} {unit}; the maximum is {max:N0}";
 
-    private static string? CheckSeen(SitePolicy policy, long seen) => seen < policy.MinPatients
-        ? CheckMin("updates.minimumPatients", "an update is based on", seen, policy.MinPatients, "patients") : null;
+    /// <summary>Gets whether the policy counts the patients of all hospitals in a study's sums, and not the hospital's own.</summary>
+    public static bool CountsSum(SitePolicy policy, StudyProtocol protocol) =>
+        policy.MinOwnPatients is not null && protocol.Plan is
+        {
+            Sum.MinSites: >= SecureAggregationSpec.UsualMinSites,
+            Protection: Protection.Perturbation
+        };
+
+    /// <summary>Gets the reason why the hospitals of a sum have too few training patients together; null if they have enough.</summary>
+    public static string? CheckSum(SitePolicy policy, long patients) => patients >= policy.MinPatients ? null
+        : CheckMin("updates.minimumPatients", "the sum over all hospitals is based on", patients, policy.MinPatients, "patients");
+
+    private static string? CheckSeen(SitePolicy policy, StudyProtocol protocol, long seen)
+    {
+        var (key, min) = CountsSum(policy, protocol) ? ("minimumOwnPatients", policy.MinOwnPatients!.Value)
+            : ("minimumPatients", policy.MinPatients);
+        return seen < min ? CheckMin($"updates.{key}", "an update is based on", seen, min, "patients") : null;
+    }
 
     /// <summary>
     /// Gets the minimum number of different patients behind an update of so many steps; 0 steps means all patients. If each step undoes a

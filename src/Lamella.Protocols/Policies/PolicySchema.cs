@@ -19,7 +19,7 @@ internal static class PolicySchema
         new("purposes", Texts, "Purposes as they are proposed; * stands for any letters.", true),
         new("approval", ApprovalSchema(), "Who may approve.", true),
         new("metrics", new ListSchema(new ChoiceSchema(SiteMetrics.TrainingLoss, SiteMetrics.HoldoutLoss, SiteMetrics.ColumnSums,
-            SiteMetrics.TestMetrics, SiteMetrics.TestCalibration, SiteMetrics.TileCounts)),
+            SiteMetrics.TestMetrics, SiteMetrics.TestCalibration, SiteMetrics.TileCounts, SiteMetrics.Analyses)),
             "Figures about patients that may leave beside weights."),
         new("smallestCell", Count(1_000_000), "Fewest patients that a figure may rest on."),
         new("updates", UpdatesSchema(), "What one update may reveal."),
@@ -37,6 +37,8 @@ internal static class PolicySchema
 
     private static GroupSchema UpdatesSchema() => new(
         new("minimumPatients", Count(10_000_000), "Fewest different training patients behind an update."),
+        new("minimumOwnPatients", Count(10_000_000), "Under masks over three hospitals or more: fewest training patients of this hospital. "
+            + "minimumPatients then counts those in the sum; left out: it counts the hospital's own."),
         new("minimumSamples", Count(1_000_000_000_000), "Counted a patient once a step and bounds nothing any more: see minimumPatients."),
         new("minBatch", Count(1_000_000), "Fewest patients behind a training step."),
         new("maxWidth", CountOrZero(8192),

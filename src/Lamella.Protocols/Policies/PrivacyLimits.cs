@@ -17,8 +17,12 @@ internal static class PrivacyLimits
                 : $"Set {(isMasked ? "" : "'secureAggregation={}' ")}quorum.sites={policy.MinSites}");
         else if (sites == 2 && policy.MinSites != 2 && plan.Protection == Protection.Perturbation)
             yield return new("updates.minimumSites: the other hospital can read this one's perturbed updates, which needs minimumSites: 2",
-                "Add a third training hospital or differential privacy, or work without masks: set secureAggregation=~"
-                    + (protocol.Split is CrossValidation ? " 'split={kind: seeded, testShare: 0.3}'" : "")
+                "Add a third training hospital or differential privacy, or work without masks: set 'secureAggregation=~'"
+                + (protocol.Analyses is null ? "" : " 'analyses=~' 'seeds=[1, 2, 3, 4, 5]'")
+                + (protocol.Primary == StudyModels.ByResult ? $" primary={protocol.ChoosePrimary(_ => null)}" : "")
+                + string.Concat(plan.Methods.Where(m => m.ChoosesRidge).Select(m =>
+                    $" '{(protocol.Models is null ? $"strategies.{m.Name}" : $"models.{m.Name}.strategy")}.chooseRidge=~'"))
+                + (protocol.Split is CrossValidation ? " 'split={kind: seeded, testShare: 0.3}'" : "")
                     + (protocol.Inputs.Clinical.IsEmpty ? "" : $" inputs.smallestGroup={InputSpec.UsualSmallestGroup}"));
         if (policy is { MinSites: > 1, AllowsExactSums: false } && isMasked && plan.ExactGradients > 0)
             yield return new("updates.exactSums: the study's regressions send exact gradients", "Set secureAggregation.perturbation=on");

@@ -19,12 +19,13 @@ internal static class StartingPolicy
           accounts: ["*"]           # accounts on this machine that may approve
           persons: 1                # 2: two people must approve, each with their own account
 
-        metrics: [training-loss, holdout-loss, column-sums, test-metrics]   # metrics about patients that may leave, besides weights
+        metrics: [training-loss, holdout-loss, column-sums, test-metrics, analyses]   # figures that may leave, besides weights
         smallestCell: 5             # minimum number of patients of each class behind a reported number
         tellCounts: false           # true: the coordinator gets the number of patients from 'site check'
 
         updates:                    # limits what one update can reveal
           minimumPatients: 10       # minimum number of different training patients behind an update
+          minimumOwnPatients: 1     # under masks, the minimum above counts the patients of all hospitals in the sum, and this one yours
           minBatch: 16              # minimum number of patients in a training step
           maxWidth: 0               # units of a hidden layer with clinical values as input; a unit can reveal one patient's row
           maxDropout: 0.25          # maximum dropout of a model with such a layer

@@ -70,6 +70,9 @@ internal static class ModelSchemas
         new("endsInBlocks", Flag, "With blocks: the chain itself ends with the task's outputs; no linear layer is added."),
         new("maxParameters", Count(int.MaxValue), "Refused above this many parameters (default 50,000,000)."),
         new("maxBagMegabytes", Count(1_000_000), "Refused when training on the largest bag needs more memory than this (default 4096)."),
+        new("members", Count(MaskRequirements.MaxFits - 1),
+            "In the test of a finished model: the number of heads whose outputs it averages."),
+        new("clinicalSteps", Count(10_000_000), "Late fusion: in so many first steps, only the clinical weights and the last bias learn."),
         new("clinicalSpeed", Rate,
             "Late fusion: the clinical weights start at 0, and they and the last bias learn this many times faster."),
         new("outcomeScale", new GroupSchema(

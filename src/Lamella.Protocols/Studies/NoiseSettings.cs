@@ -22,9 +22,11 @@ internal static class NoiseSettings
             : new SeededSplit(DraftBuilder.TestShare),
         Inputs = study.Inputs with { SmallestGroup = null },
         Training = WithSteps(study.Training),
-        Strategies = [.. study.Strategies.Select(s => s with { Rounds = null })],
+        Strategies = [.. study.Strategies.Select(s => (s is LbfgsSpec fit ? fit with { ChooseRidge = null } : s) with { Rounds = null })],
+        Task = study.Task is SurvivalTask { Loss: CoxLoss.Exponential } task ? new SurvivalTask(task.Time, task.Event) : study.Task,
+        Analyses = null,
         Models = study.Models?.Select(m => m with { Training = WithSteps(m.Training) }).ToImmutableArray(),
-        Primary = study.Primary == StudyModels.ByValidation ? study.ChoosePrimary(_ => null) : study.Primary,
+        Primary = study.ChoosesPrimary() ? study.ChoosePrimary(_ => null) : study.Primary,
         Baselines = study.Baselines with { Local = false, Ensemble = false, FineTuned = null },
         Reporting = study.Reporting with { Verdict = null },
     };

@@ -57,11 +57,17 @@ internal static class SeveralModelsReader
             faults.Add(root[key]!, key, $"'{key}' is for a study with one model.", $"Allowed: {key}, or models, not both.");
 
         var (primary, named) = (root["primary"], string.Join(", ", names));
-        if (primary?.Text != StudyModels.ByValidation)
+        if (primary?.Text == StudyModels.ByResult && !names.Contains(primary.Text))
+        {
+            if (root["analyses"] is null)
+                faults.Add(primary, "primary", "There is no figure over all patients to choose by.",
+                    $"Allowed: with analyses; or {named}.");
+        }
+        else if (primary?.Text != StudyModels.ByValidation)
         {
             if (!names.Contains(primary?.Text))
                 faults.Add(primary ?? root["models"]!, "primary", "'primary' must say beforehand which model answers the study.",
-                    $"Allowed: {named}, or {StudyModels.ByValidation}.");
+                    $"Allowed: {named}, {StudyModels.ByResult} or {StudyModels.ByValidation}.");
         }
         else if (root["split"]?["validationShare"] is null)
             faults.Add(primary, "primary", "There are no validation patients to choose.",

@@ -58,5 +58,7 @@ internal static class StrategySchemas
             .. Shared,
             new("ridge", new NumberSchema(0, 1e9),
                 "Weight of half the squared weights, against the sum of the patients' losses; left out: .1 a column."),
+            new("chooseRidge", Flag,
+                "In a cross-validation: slides and clinical variables get separate penalties, which training patients choose."),
         ]));
 }

@@ -68,7 +68,9 @@ internal static class StudyBuilder
             task["classes"] ??= Texts(codes);
         }
 
-        return Decode<TaskSpec>(task);
+        var spec = Decode<TaskSpec>(task);
+        return spec is SurvivalTask { Loss: CoxLoss.Exponential } survival
+            ? survival with { TypicalTime = Dictionary(root).FirstOrDefault(v => v.Name == survival.Time)?.Typical } : spec;
     }
 
     /// <summary>The inputs, <c>all</c> written out.</summary>

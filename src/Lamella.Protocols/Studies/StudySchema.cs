@@ -26,7 +26,8 @@ internal static class StudySchema
         new("strategies", new ListSchema(StrategySchemas.Strategy, 1, 100), "The federated arms.", true) { Unless = "models" },
         new("models", new ListSchema(StudyModelSchema(), 1, 10),
             "Several models that are compared on the same patients, from simple to complex; instead of model, training and strategies."),
-        new("primary", Id, "With models: the one that answers the study, or validation: validation patients choose it."),
+        new("primary", Id, "With models: the one that answers the study; result: the best figure over all patients chooses it; "
+            + "validation: validation patients choose it."),
         new("baselines", TrainingSchemas.Baselines, "The arms they are compared with."),
         new("tune", TrainingSchemas.Tune, "Settings among which every arm chooses on its training patients; left out: no choice."),
         new("quorum", RoundSchemas.Quorum, "What it takes to close a round; all of it must hold."),
@@ -37,6 +38,10 @@ internal static class StudySchema
         new("late", RoundSchemas.Late, "Updates that come after their round count in the next one; left out: they are set aside."),
         new("normFactor", RoundSchemas.NormFactor,
             "An update whose norm is more than this many times the expected one is rejected; left out: 10."),
+        new("analyses", new GroupSchema(new Field("thresholds",
+            new ListSchema(new NumberSchema(0, 1, isMinExclusive: true, isMaxExclusive: true), 1, AnalysesSpec.MaxThresholds),
+            "Binary tasks: probabilities from which a patient is called positive; left out: none.")),
+            "Figures over all hospitals, from masked totals with noise; left out: a report rests on the figures of single hospitals."),
         new("reporting", ReportingSchema(), "What is reported and what is withheld."));
 
     private static GroupSchema StudyModelSchema() => new(
@@ -91,11 +96,12 @@ internal static class StudySchema
             new("outcome", Text, "A code variable.", true),
             new("classes", new ListSchema(Text, 2, 1000), "Its codes in class order; left out: all codes of the dictionary."),
         ]),
-        ("survival", "Time to event; Cox partial likelihood.",
+        ("survival", "Time to event; proportional hazards.",
         [
             new("time", Text, "A number variable, not negative.", true),
             new("event", Text, "A variable that is 1 when the event was seen and 0 when censored.", true),
-            new("loss", ChoiceSchema.Of<CoxLoss>(), "breslow (default) or batchMean, the form of the published TCGA-BRCA benchmark."),
+            new("loss", ChoiceSchema.Of<CoxLoss>(), "breslow (default): Cox's, within each hospital; exponential: one constant baseline "
+                + "for all, so that tiny hospitals count; batchMean: the form of the published TCGA-BRCA benchmark."),
         ]),
         ("regression", "A number; mean squared error.", [new("outcome", Text, "A number variable.", true)]));
 
@@ -142,7 +148,7 @@ internal static class StudySchema
             new("seed", Seed, "Fixed seed of the draw; left out: the run's seed, so every seed has its own split."),
             ValidationField(),
         ]),
-        ("cross-validation", "For masked regressions: every seed tests every patient, and the model is a final fit on all patients.",
+        ("cross-validation", "With masks: every patient trains and is tested, and one run trains the models of all folds.",
             [new("folds", new IntegerSchema(2, MaskRequirements.MaxFits - 1), "Number of folds; left out: 5.")]),
         ("folds", "Cross-validation: each seed deals the patients into folds, and tests each with a model of the others.",
         [

@@ -92,6 +92,8 @@ internal static class TrainingChecks
         if (strategy["kind"]?.Text == "lbfgs" && root["training"]?["updatePrecision"] is { Text: "bfloat16" } precision)
             faults.Add(precision, "training.updatePrecision", "L-BFGS learns from small differences between gradients, which rounding "
                 + "would hide.", "Allowed with lbfgs: float32.");
+        if (strategy["chooseRidge"] is { Flag: true } && strategy["ridge"] is { } ridge)
+            faults.Add(ridge, path + ".ridge", "The penalties are chosen.", "Allowed: ridge, or chooseRidge, not both.");
         if (strategy["kind"]?.Text == "lbfgs" && root["inputs"]?["fusion"]?.Text == "late")
             faults.Add(strategy, path, "L-BFGS needs bags and clinical variables in one row.", "Allowed with lbfgs: fusion early.");
     }

@@ -7,7 +7,8 @@ internal static class ArmPlanner
     private const double PredictionCost = 1.0 / 3;
 
     /// <summary>Counts the passes of an arm that trains in one place.</summary>
-    public static int CountCentralUnits(StudyProtocol protocol) => protocol.Plan.HasRegression ? 1
+    public static int CountCentralUnits(StudyProtocol protocol) => protocol.Plan.HasRegression ? 1 : FoldFits.AveragesFolds(protocol)
+        ? FoldFits.FoldsOf(protocol)
         : protocol.Baselines.Epochs > 0 ? protocol.Baselines.Epochs : protocol.Training.Rounds;
 
     /// <summary>Plans an arm. A unit costs the rows that pass through the model.</summary>
@@ -25,7 +26,12 @@ internal static class ArmPlanner
         var validated = sites.SelectMany(s => s.Validation).Sum(e => (long)(e.Bag?.Count ?? 1));
         return new PlannedArm(key.Label, $"{key.Arm} {key.Strategy}",
             strategy is null ? CountCentralUnits(protocol) : RunLength.Rounds(protocol, strategy),
-            Math.Max(1, (visits * rows.DefaultIfEmpty().Average()) + (PredictionCost * validated)),
+            Math.Max(1, (CountRepeats(protocol, strategy) * visits * rows.DefaultIfEmpty().Average()) + (PredictionCost * validated)),
             training.EarlyStopping is not null || (strategy is not null && protocol.Plan[strategy.Name].EndsWhenConverged));
     }
+
+    /// <summary>With the networks of folds, a round trains all of them, and the unit of another arm is one of them.</summary>
+    private static int CountRepeats(StudyProtocol protocol, StrategySpec? strategy) =>
+        protocol.Plan.HasRegression || !FoldFits.AveragesFolds(protocol) ? 1 : strategy is null ? protocol.Training.Rounds
+            : FoldFits.FoldsOf(protocol);
 }

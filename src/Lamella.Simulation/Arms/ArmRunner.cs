@@ -5,6 +5,9 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
 {
     private readonly StudyProtocol protocol = context.Study.Protocol;
 
+    private IEnumerable<(ArmKey Key, StrategySpec? Strategy)> Selected =>
+        TrainedArms(protocol, seed).Where(a => context.Selection.Contains(a.Key) && context.Data.Trains(a.Key));
+
     /// <summary>Gets the arms of a seed that are trained, in the order of the report.</summary>
     public static IEnumerable<(ArmKey Key, StrategySpec? Strategy)> TrainedArms(StudyProtocol protocol, ulong seed)
     {
@@ -29,7 +32,7 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
     /// <summary>Reports the expected work of the arms.</summary>
     public void ReportPlan()
     {
-        foreach (var (key, strategy) in TrainedArms(protocol, seed).Where(a => context.Selection.Contains(a.Key)))
+        foreach (var (key, strategy) in Selected)
         {
             context.Progress.OnArmPlanned(ArmPlanner.Plan(protocol, context.Data, key, strategy));
             if (Finished(key))
@@ -40,10 +43,14 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
     /// <summary>Runs the arms, as many at once as the options allow.</summary>
     public async Task RunAsync(CancellationToken cancellation)
     {
-        await Parallel.ForEachAsync(
-            TrainedArms(protocol, seed).Where(a => context.Selection.Contains(a.Key) && !Finished(a.Key)),
-            new ParallelOptions { MaxDegreeOfParallelism = context.Options.Parallel, CancellationToken = cancellation },
-            async (arm, stop) => await TrainNamedAsync(arm.Key, arm.Strategy, stop));
+        // A tally compares with the hospitals' own models, so these come first.
+        foreach (var stage in Selected.Where(a => !Finished(a.Key))
+            .GroupBy(a => protocol.Analyses is null || ArmNames.SiteOf(a.Key.Arm) is not null))
+        {
+            await Parallel.ForEachAsync(stage,
+                new ParallelOptions { MaxDegreeOfParallelism = context.Options.Parallel, CancellationToken = cancellation },
+                async (arm, stop) => await TrainNamedAsync(arm.Key, arm.Strategy, stop));
+        }
     }
 
     private bool Finished(ArmKey key) => File.Exists(context.Folder.PathOf(RecordFile(key)));
@@ -85,7 +92,7 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
 
         using var trainer = context.CreateTrainer(protocol.Training.Optimiser, protocol.Training.Batch);
         SavePredictions(key, (site, examples) => FoldModels.Score(protocol, trainer, model.Weights(site), examples, cancellation));
-        var sha256 = SaveModel(key, strategy is null ? context.Shape.Manifest : context.Shape.Manifest.Shared(), model.Weights(default));
+        var sha256 = SaveModel(key, strategy is null ? context.Shape.Finished : context.Shape.Finished.Shared(), model.Weights(default));
         if (strategy is not null && protocol.Baselines.FineTuned is true)
             FineTune(key with { Arm = ArmNames.FineTuned }, strategy, model, trainer, cancellation);
         var seconds = context.Options.Time.GetElapsedTime(started).TotalSeconds;

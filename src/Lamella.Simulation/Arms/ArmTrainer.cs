@@ -5,6 +5,12 @@ namespace Lamella.Simulation;
 /// <param name="bags">Cached bags, shared by all trainers.</param>
 internal sealed class ArmTrainer(SimulationOptions options, SemaphoreSlim gate, BagCache bags)
 {
+    /// <summary>Gets the path of what the ledger has about the tally of the first strategy.</summary>
+    public static string TallyFile { get; } = Path.Combine("state", "tally.json");
+
+    /// <inheritdoc cref="StudyHandlers.ReadClinical"/>
+    public Func<ulong, PredictionTable>? ReadClinical { get; init; }
+
     /// <summary>Trains the arms that are not finished.</summary>
     /// <param name="data">The patients for each seed.</param>
     public async Task TrainAsync(Study study, IReadOnlyDictionary<ulong, StudyData> data, OutputFolder folder, ArmSelection selection,
@@ -15,8 +21,9 @@ internal sealed class ArmTrainer(SimulationOptions options, SemaphoreSlim gate, 
         using var handlers = new StudyHandlers(study, shape, data, folder, gate, bags, options)
         {
             ScoresModels = selection == ArmSelection.All,
+            ReadClinical = ReadClinical,
         };
-        var samples = protocol.Sites.ToDictionary(s => s.Id, s => SamplesOf(s.Id, data.Values));
+        var samples = protocol.Sites.ToDictionary(s => s.Id, s => SamplesOf(s.Id, protocol, data.Values));
         await using var federation = new InProcessFederation(folder.PathOf("state", "federation"), protocol, samples, handlers,
             options.Time, options.Policy);
         foreach (var file in study.ModelFiles)
@@ -28,7 +35,10 @@ internal sealed class ArmTrainer(SimulationOptions options, SemaphoreSlim gate, 
         if (!handlers.ScoresModels)
             return;
         handlers.OnTested();
-        await federation.WhenScoredAsync(cancellation);
+        var (state, run) = (await federation.WhenScoredAsync(cancellation),
+            new RunId(study.ProtocolSha256, protocol.Strategies[0].Name, data.Keys.Min()));
+        if (state.Runs.GetValueOrDefault(run) is { } ended && StudyTally.Read(state.StudyOf(run), ended) is { } tally)
+            JsonFile.Replace(folder.PathOf(TallyFile), tally);
     }
 
     /// <summary>Counts the rounds and passes of a protocol's arms under one seed, for the progress bar.</summary>
@@ -67,10 +77,12 @@ internal sealed class ArmTrainer(SimulationOptions options, SemaphoreSlim gate, 
     }
 
     /// <summary>Gets the minimum and maximum number of patients of a site's update.</summary>
-    private static (long Least, long Most) SamplesOf(SiteId site, IEnumerable<StudyData> seeds)
+    private static (long Least, long Most) SamplesOf(SiteId site, StudyProtocol protocol, IEnumerable<StudyData> seeds)
     {
         var counts = seeds.Select(d => d.Sites.First(s => s.Site.Id == site))
             .Select(s => (long)Math.Max(s.Train.Count + s.Validation.Count, s.Data.ReportedCounts.Train)).ToList();
-        return (1, Math.Max(1, counts.Max()));
+        return (protocol.Analyses is null ? 1
+            : Math.Max(1, seeds.Min(d => d.Sites.First(s => s.Site.Id == site).Data.ReportedCounts.Train)),
+            Math.Max(1, counts.Max()));
     }
 }

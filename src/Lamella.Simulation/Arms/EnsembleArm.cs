@@ -7,13 +7,13 @@ namespace Lamella.Simulation;
 internal static class EnsembleArm
 {
     /// <summary>Writes the ensemble's predictions and record under a seed, unless they exist.</summary>
-    public static void Score(StudyProtocol protocol, ulong seed, OutputFolder folder)
+    public static void Score(StudyProtocol protocol, ulong seed, StudyData data, OutputFolder folder)
     {
         var key = new ArmKey(ArmNames.Ensemble, null, seed);
-        if (File.Exists(folder.PathOf(ArmRunner.RecordFile(key))))
+        if (!data.Trains(key) || File.Exists(folder.PathOf(ArmRunner.RecordFile(key))))
             return;
-        var locals = protocol.Sites.Where(s => s.Role == SiteRole.Train).Select(s => s.Id).Order()
-            .Select(site => folder.ReadPredictions(new ArmKey(ArmNames.Local(site), null, seed))).ToList();
+        var locals = data.Training.Select(s => new ArmKey(ArmNames.Local(s.Site.Id), null, seed)).Where(data.Trains)
+            .Select(folder.ReadPredictions).ToList();
         var scales = locals.ConvertAll(l => protocol.Task is SurvivalTask
             ? Moments([.. l.TrainingRows(new SiteId(ArmNames.SiteOf(l.Arm)!)).Select(r => r.Scores[0])]) : (Mean: 0.0, Deviation: 1.0));
         var rows = locals[0].Rows.Select((row, i) => row with

@@ -4,7 +4,7 @@ namespace Lamella.Simulation;
 internal sealed class FederatedArm(ArmContext context, ArmKey key, StrategySpec spec)
 {
     private readonly StudyProtocol protocol = context.Study.Protocol;
-    private readonly ParameterManifest shared = context.Shape.Manifest.Shared();
+    private readonly ParameterManifest shared = context.Shape.Finished.Shared();
     private readonly RunId run = new(context.Study.ProtocolSha256, spec.Name, key.Seed);
 
     /// <summary>Runs the rest of the arm.</summary>
@@ -32,6 +32,8 @@ internal sealed class FederatedArm(ArmContext context, ArmKey key, StrategySpec 
             }
 
             var final = ModelOf(result.Model);
+            if (context.Shape.Members > 1)
+                return (new ArmModel(result.Rounds.Count, _ => final, points), result);
             var perSite = sites.ToImmutableDictionary(s => s, s => AtSite(final, initial, sites, s));
             var elsewhere = AtSite(final, initial, sites, default);
             return (new ArmModel(result.Rounds.Count, site => perSite.GetValueOrDefault(site, elsewhere), points), result);

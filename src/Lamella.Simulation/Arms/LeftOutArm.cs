@@ -53,6 +53,6 @@ internal sealed class LeftOutArm(Study study, OutputFolder folder, ArmTrainer tr
     private StudyProtocol Without(SiteId hospital, TuneSetting setting, ArmKey key) => setting.ApplyTo(protocol).Plan.Without(hospital) with
     {
         Seeds = [key.Seed],
-        Baselines = setting.Baselines with { Pooled = true, FineTuned = null },
+        Baselines = setting.Baselines with { Pooled = true, FineTuned = null, LeftOut = null },
     };
 }

@@ -12,6 +12,9 @@ internal sealed class StudyHandlers(Study study, ModelShape shape, IReadOnlyDict
 
     public bool ScoresModels { get; init; }
 
+    /// <summary>Gets the function that reads the predictions of the study's model on clinical variables; null without one.</summary>
+    public Func<ulong, PredictionTable>? ReadClinical { get; init; }
+
     /// <summary>Gets the handler of a run at a site.</summary>
     public SiteRoundHandler HandlerOf(RunId run, SiteId site) => Of(run, site).Handler;
 
@@ -30,11 +33,12 @@ internal sealed class StudyHandlers(Study study, ModelShape shape, IReadOnlyDict
             own.Data.ReportedCounts.Train);
     }
 
-    public async Task<ImmutableArray<SiteScore>> ScoreAsync(SiteId site, RunId run, CancellationToken cancellation)
+    public async Task<ImmutableArray<SiteScore>> ScoreAsync(SiteId site, ScoreOrder order, CancellationToken cancellation)
     {
+        var run = order.Run;
         await tested.Task.WaitAsync(cancellation);
         var jobs = new JobFolder(folder.PathOf("state", "sites", site.Value));
-        var scoring = new SiteScoring(jobs, study.Protocol, run, SiteOf(run, site).Data);
+        var scoring = new SiteScoring(jobs, study.Protocol, run, SiteOf(run, site).Data) { Totals = order.Tally };
         return await gate.RunAsync(() => scoring.Score(arm => ReadTested(site, run, arm)), cancellation);
     }
 
@@ -84,7 +88,11 @@ internal sealed class StudyHandlers(Study study, ModelShape shape, IReadOnlyDict
     private (SiteRoundHandler Handler, LocalTrainer Trainer) Make(RunId run, SiteId id)
     {
         var protocol = study.Protocol;
-        var plan = SiteRunPlan.Create(protocol, run, SiteOf(run, id).Data, shape);
+        var plan = SiteRunPlan.Create(protocol, run, SiteOf(run, id).Data, shape) with
+        {
+            Compared = new PredictedModels(id, () => folder.ReadPredictions(new ArmKey(ArmNames.Local(id), null, run.Seed)),
+                () => ReadClinical?.Invoke(run.Seed)),
+        };
         var trainer = new LocalTrainer(shape, protocol.Task, protocol.Training, plan.Optimiser, LearningOptions.Default, bags);
         return (new SiteRoundHandler(plan, trainer, new SiteStateStore(Path.Combine(FolderOf(run), "sites", id.Value))), trainer);
     }

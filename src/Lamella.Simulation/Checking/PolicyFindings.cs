@@ -15,14 +15,20 @@ public sealed record PolicyFindings(IReadOnlyList<PolicyObjection> Refusals, boo
         [
             .. Capability.Refused(protocol).Select(c => new PolicyObjection(c.Reason, c.Remedy!)),
             .. PolicyLimits.OfProtocol(policy, protocol),
+            .. PolicyObjections.CountsSum(policy, protocol) && sites.Count > 0 && sites.All(s => s.Fault is null)
+                && PolicyObjections.CheckSum(policy,
+                sites.Where(s => s.MinTrained > 0).Select(s => (long)s.MinTrained).Sum()) is { } few
+                ? [new PolicyObjection(few, "Add patients, or a larger hospital.")] : Array.Empty<PolicyObjection>(),
             .. from site in sites.OrderByDescending(s => s.MinTrained)
                from objection in PolicyLimits.OfHospital(policy, protocol, site.Site.Id, site.MinTrained, site.Leak?.Rebuilt)
                    .Concat(PolicyLimits.OfAudit(policy, policy.MaxOutcomesRead is null || site.Source is not { } source ? null
                        : PrivacyAudit.MeasureMembership(protocol, [(site.Site, source)])))
                select objection with { Reason = $"{site.Site.Id}: {objection.Reason}" },
         ];
-        return new PolicyFindings(refusals, isBinding,
-            !protocol.IsEvaluation && protocol.MainSites.All(s => refusals.Exists(r => r.Remedy.Contains($"sites.{s}.role"))),
+        var left = protocol.MainSites.Count(s => !refusals.Exists(r => r.Remedy.Contains($"sites.{s}.role")));
+        if (left > 0 && left < protocol.Quorum.Sites)
+            refusals.Add(new($"quorum.sites: only {left} hospitals would then train", $"Also set quorum.sites={left}"));
+        return new PolicyFindings(refusals, isBinding, !protocol.IsEvaluation && left == 0,
             [.. Capability.Skipped(protocol).Select(c => c.Key)],
             [.. SiteMetrics.AskedBy(protocol).Except(SiteMetrics.NeededBy(protocol)).Except(policy.Metrics)]);
     }

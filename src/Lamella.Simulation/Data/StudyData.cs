@@ -8,6 +8,10 @@ internal sealed record StudyData(ImmutableArray<StudySite> Sites, Standardiser? 
     /// <summary>Gets the sums that scale inputs, the same for every seed; null if each site scales its own, or none.</summary>
     public ColumnSums? Totals { get; init; }
 
+    /// <summary>Gets whether an arm is trained: a hospital may be too small for a model of its own.</summary>
+    public bool Trains(ArmKey arm) => arm.Arm == ArmNames.Ensemble ? Training.Any(s => s.Data.HasOwnModel)
+        : Sites.All(s => s.Data.HasOwnModel || arm.Arm != ArmNames.Local(s.Site.Id));
+
     public IEnumerable<StudySite> Training => Sites.Where(s => s.Site.Role == SiteRole.Train);
 
     /// <summary>Gets the group of a hospital's fold, whose patients one model has scored.</summary>

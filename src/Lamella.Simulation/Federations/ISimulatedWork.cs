@@ -14,7 +14,7 @@ internal interface ISimulatedWork
     SummedPatients DescribeSums(SiteId site, RunId run, byte[] nameKey);
 
     /// <summary>Gets a site's figures of a run's models, as soon as they are tested.</summary>
-    Task<ImmutableArray<SiteScore>> ScoreAsync(SiteId site, RunId run, CancellationToken cancellation);
+    Task<ImmutableArray<SiteScore>> ScoreAsync(SiteId site, ScoreOrder order, CancellationToken cancellation);
 
     /// <summary>Reports a site's failed work.</summary>
     void Failed(RunId run, SiteId site, string message);

@@ -18,7 +18,7 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
     private readonly Dictionary<RunId, Action<RoundOutcome>> listeners = [];
     private readonly SortedDictionary<SiteId, InProcessSite> sites = [];
     private readonly HashSet<string> incoming = [];
-    private readonly TaskCompletionSource scored = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource<FederationState> scored = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly SqliteEventStore store;
     private readonly RoundJobExecutor jobs;
     private readonly FederationCoordinator coordinator;
@@ -62,6 +62,8 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
     /// <summary>Gets the store of models and updates.</summary>
     public IBlobStore Blobs { get; }
 
+    public StepChecker Steps { get; } = new();
+
     /// <summary>Gets the coordinator; use it only on the queue's thread.</summary>
     public FederationCoordinator Coordinator => coordinator;
 
@@ -98,7 +100,7 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
     public void Post(Action action) => queue.Writer.TryWrite(action);
 
     /// <summary>Waits until the sites have scored the models of all ended runs.</summary>
-    public Task WhenScoredAsync(CancellationToken cancellation)
+    public Task<FederationState> WhenScoredAsync(CancellationToken cancellation)
     {
         Post(() => awaitsScores = true);
         return scored.Task.WaitAsync(cancellation);
@@ -178,7 +180,8 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
     {
         switch (e)
         {
-            case RoundRecorded { Round: > 0 } recorded when state.RunOf(recorded.Run).LastOutcome is { } outcome:
+            case RoundRecorded { Round: > 0 } recorded when state.RunOf(recorded.Run).LastOutcome is { } outcome
+                && outcome.Round == recorded.Round:
                 if (!outcomes.TryGetValue(recorded.Run, out var list))
                     outcomes[recorded.Run] = list = [];
                 outcome.AddTo(list);
@@ -225,6 +228,6 @@ internal sealed class InProcessFederation : IJobRunner, ISiteConnections, IAsync
         if (broken is not null)
             scored.TrySetException(broken);
         else if (sites.Keys.All(site => SiteRules.GetScoreOrders(coordinator.State, site, coordinator.State.Time).IsEmpty))
-            scored.TrySetResult();
+            scored.TrySetResult(coordinator.State);
     }
 }

@@ -25,7 +25,7 @@ internal sealed class InProcessWork(SiteId site, SiteOrder asked, IBlobStore blo
     }
 
     public Task<ImmutableArray<SiteScore>> ScoreAsync(ScoreOrder order, CancellationToken cancellation) =>
-        work.ScoreAsync(site, order.Run, cancellation);
+        work.ScoreAsync(site, order, cancellation);
 
     private static long CountBytes(IBlobStore blobs, SiteOrder order)
     {

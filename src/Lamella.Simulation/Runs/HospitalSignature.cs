@@ -9,7 +9,8 @@ internal static class HospitalSignature
     /// <summary>Scores how well each test patient fits each hospital.</summary>
     public static PredictionTable Predict(ulong seed, StudyData data, List<SiteId> hospitals)
     {
-        var training = data.Training.Select(s => s.Train.Select(VectorOf).ToArray()).ToArray();
+        var sites = data.Training.Where(s => hospitals.Contains(s.Site.Id)).ToList();
+        var training = sites.Select(s => s.Train.Select(VectorOf).ToArray()).ToArray();
         var count = training.Sum(t => t.Length);
         var means = Array.ConvertAll(training, MeanOf);
         var variance = new double[means[0].Length];
@@ -22,7 +23,7 @@ internal static class HospitalSignature
             }
         }
 
-        return new PredictionTable(ShortcutNames.Signature, null, seed, [.. data.Training.SelectMany((site, index) => site.Test.Select(e =>
+        return new PredictionTable(ShortcutNames.Signature, null, seed, [.. sites.SelectMany((site, index) => site.Test.Select(e =>
             new PredictionRow(e.PatientId, site.Site.Id, PredictionTable.Test, index, null, Fit(VectorOf(e)))))]);
 
         ImmutableArray<float> Fit(double[] patient)

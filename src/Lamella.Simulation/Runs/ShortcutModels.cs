@@ -26,6 +26,11 @@ internal sealed class ShortcutModels(StudyProtocol protocol, IReadOnlyDictionary
         }
 
         var summaries = new ArmComparer(protocol, PredictionTable.JoinFolds(protocol.Split, tables)).Summarise();
+
+        // Every fold needs some patients of a hospital to know it by.
+        if (protocol.Split is CrossValidation)
+            hospitals = [.. data.Values.First().Training.Where(s => s.Train.Count >= Math.Max(2, protocol.Reporting.MinimumCell))
+                .Select(s => s.Site.Id)];
         if (hospitals.Count < 2)
             return summaries;
         var task = new MulticlassTask("hospital", [.. hospitals.Select(h => h.Value)]);

@@ -21,8 +21,11 @@ internal sealed class SimulatedModel
     public StudyProtocol Protocol => study.Protocol;
 
     /// <summary>Gets what the user should know about the patients.</summary>
-    public IEnumerable<string> Notes => data.Values.SelectMany(d => d.Sites).SelectMany(s => s.Notes.Select(n => $"{s.Site.Id}: {n}"))
-        .Concat(CohortOverlap.Describe([.. data.Values.First().Sites.Select(s => s.Cohort)]));
+    public IEnumerable<(SiteId Site, string Text)> Notes =>
+        data.Values.SelectMany(d => d.Sites).SelectMany(s => s.Notes.Select(note => (s.Site.Id, note)));
+
+    /// <summary>Gets a note for patients whom several hospitals have.</summary>
+    public IEnumerable<string> Overlaps => CohortOverlap.Describe([.. data.Values.First().Sites.Select(s => s.Cohort)]);
 
     /// <summary>Gets the hash of the data that the model reads.</summary>
     public string Fingerprint() => loader.Fingerprint();
@@ -41,7 +44,8 @@ internal sealed class SimulatedModel
             options.Progress.WriteNote($"Each model chooses among {choice.Settings.Length + 1} settings on its training patients: "
                 + $"{(choice.Settings.Length + 1) * choice.Folds * data.Count:N0} trainings of each before the {data.Count:N0} that "
                 + "count.");
-        options.Progress.OnPlanned(data.Count * UnitsOfSeed(Protocol));
+        options.Progress.OnPlanned(data.Sum(seed => UnitsOfSeed(Protocol) - (ArmPlanner.CountCentralUnits(Protocol)
+            * ArmRunner.TrainedArms(Protocol, seed.Key).Count(arm => !seed.Value.Trains(arm.Key)))));
         if (Protocol.Tune is null)
             await trainer.TrainAsync(study, data, folder, ArmSelection.All, cancellation);
         foreach (var (seed, seedData) in data)
@@ -49,7 +53,7 @@ internal sealed class SimulatedModel
             if (Protocol.Tune is { } tune)
                 await new SettingTuner(study, tune, folder, trainer).TrainAsync(seed, cancellation);
             if (Protocol.Baselines.Ensemble)
-                EnsembleArm.Score(Protocol, seed, folder);
+                EnsembleArm.Score(Protocol, seed, seedData, folder);
             await new LeftOutArm(study, folder, trainer).TrainAsync(seed, seedData, cancellation);
         }
     }

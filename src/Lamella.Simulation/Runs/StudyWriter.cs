@@ -43,7 +43,8 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
 
         var results = new StudyResults(protocol.Study, study.ProtocolSha256, [.. runs]);
         ImmutableArray<SiteSummary> sites = [.. data.Values.First().Sites.Select(s => Summary(protocol.Task, s))];
-        var unfinished = records.Where(r => !IsFinished(r)).Select(r => (r.Key.Arm, r.Key.Strategy)).ToHashSet();
+        var unfinished = records.Where(r => !IsFinished(r) && !(protocol.Analyses is not null && protocol.Plan.HasNetwork))
+            .Select(r => (r.Key.Arm, r.Key.Strategy)).ToHashSet();
         var comparisons = ChanceCheck.Apply(protocol, results, new ArmComparer(protocol, predictions).Compute(sites, unfinished)) with
         {
             ProtocolSha256 = study.ProtocolSha256,
@@ -71,6 +72,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
             DataSha256 = dataSha256,
             DroppedColumns = [.. records.SelectMany(r => r.Outcomes.LastOrDefault()?.Dropped ?? []).Distinct()],
             SyntheticData = options.SyntheticData,
+            Tally = JsonFile.Read<StudyTally>(folder.PathOf(ArmTrainer.TallyFile)),
             Written = options.Time.GetUtcNow().ToString("d MMMM yyyy"),
         };
         return new ModelReport(model,
@@ -99,14 +101,14 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
                 .First(s => arm.Setting is null || s.Name == arm.Setting).Strategies.First(s => s.Name == arm.Key.Strategy),
                 arm.Outcomes) is not false;
 
-    private static IEnumerable<ArmKey> Keys(StudyProtocol protocol, ulong seed)
+    private IEnumerable<ArmKey> Keys(StudyProtocol protocol, ulong seed)
     {
         var keys = ArmRunner.TrainedArms(protocol, seed).SelectMany(a => a.Key.WithFineTuned(protocol));
         if (!protocol.Baselines.Local)
             keys = keys.Where(k => ArmNames.SiteOf(k.Arm) is null);
         if (protocol.Baselines.Ensemble)
             keys = keys.Append(new ArmKey(ArmNames.Ensemble, null, seed));
-        return keys.Concat(LeftOutArm.Keys(protocol, seed));
+        return keys.Where(data[seed].Trains).Concat(LeftOutArm.Keys(protocol, seed));
     }
 
     /// <summary>Gets the arm as the results name it: all folds of a cross-validation are one.</summary>

@@ -24,7 +24,9 @@ internal static class WorkerResultValidator
             && scores.Select(s => s.Arm).SequenceEqual(ArmNames.ScoredBySites(protocol, trains: scores.Length > 1))
             && scores[0].Difference?.Fits(protocol) is not false && scores[0].Calibration?.Fits(protocol, seed) is not false
             && scores[0].OverClinical?.Fits(protocol) is not false
-            && scores.Skip(1).All(s => s is { Difference: null, OverClinical: null, Calibration: null })
+            && (scores[0].Tally is not { } totals
+                || protocol.Plan.Methods.Any(m => m.Tally is { } plan && TallyPlan.Fits(plan.OfExternal, totals)))
+            && scores.Skip(1).All(s => s is { Difference: null, OverClinical: null, Calibration: null, Tally: null })
             && scores.All(s => s.Patients >= 0 && IsHash(s.Model)
                 && !s.Metrics.IsDefault && s.Metrics.Select(m => m.Name).SequenceEqual(metrics)
                 && (s.Withheld.Length == 0 || (s.Withheld == reason && s.Metrics.All(m => m is { Value: null, Low: null, High: null }))));

@@ -14,6 +14,8 @@ public sealed class UpdatePipeline(ReleaseRegister releases, IUpdateStore update
     /// <summary>Gets the hospital's privacy budget; null if none is kept.</summary>
     public PrivacyBudget? Budget { get; init; }
 
+    internal StepChecker Steps { get; init; } = new();
+
     /// <summary>Executes a round's order; a repeated order gives the same bytes.</summary>
     /// <exception cref="LamellaException">The work failed, or its sums may not be released.</exception>
     public async Task<UpdateMade> TrainAsync(RoundOrder order, StudyState study, IOrderWork work, Action<JobProgress> progress,
@@ -49,7 +51,7 @@ public sealed class UpdatePipeline(ReleaseRegister releases, IUpdateStore update
     {
         var masker = new UpdateMasker(Masks!, write => updates.Save(order.Run, write), order, study,
             await work.DescribeDataAsync(cancellation));
-        StepChecker.Require(order, study.Protocol, work.OpenPrevious);
+        Steps.Require(order, study.Protocol, work.OpenPrevious);
         if (study.Plan.Guarantee is not null && order.Kind == RoundKind.Training && Budget is not null)
             await Budget.BookAsync(study, order, () => work.DescribeSumsAsync(releases.NameKey, cancellation));
         return masker;

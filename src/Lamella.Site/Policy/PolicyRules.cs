@@ -66,6 +66,20 @@ public static class PolicyRules
         return (Math.Clamp(policy.MinPatients, 1, step), step);
     }
 
+    /// <summary>
+    /// Gets the range for a study. A hospital that relies on the patients of the others names its own number, which its first update
+    /// would tell, so that each can count the patients in the sum.
+    /// </summary>
+    /// <param name="fewest">Number of training patients in the smallest split.</param>
+    internal static (long Least, long Most) GetReportedPatients(SitePolicy policy, StudyProtocol protocol, long fewest, long patients) =>
+        GetReportedPatients(policy, patients) is var range && CountsSum(policy, protocol) && fewest > 0
+            ? (Math.Min(fewest, policy.MinPatients), range.Most) : range;
+
+    /// <summary>Gets the reason why the hospitals of an attempt have too few patients together; null if the policy is met.</summary>
+    internal static string? OfSum(SitePolicy policy, StudyState study) => study.Attempt is null || !CountsSum(policy, study.Protocol) ? null
+        : CheckSum(policy, study.Attempt.Sites.Keys.Select(site => study.Answers.GetValueOrDefault(site)).OfType<StudyApproved>()
+            .Sum(approval => Math.Max(approval.LeastSamples, PrivacySpec.GetLeastBehind(approval.MostSamples))));
+
     /// <summary>Gets the reason why too few of an attempt's hospitals are confirmed; null if the policy is met.</summary>
     internal static string? OfAttempt(SitePolicy policy, AttemptState? attempt, ConfirmedKeys confirmed) =>
         policy.CountsConfirmedSites && attempt?.Sites.Count(s => confirmed.IsConfirmed(s.Key, s.Value)) is { } count

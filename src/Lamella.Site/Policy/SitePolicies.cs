@@ -67,8 +67,8 @@ public sealed class SitePolicies : IWorkPolicy
         {
             var reading = file.Read();
             var against = reading.ObjectionsByStudy.GetOrAdd(study.Study, _ => PolicyRules.OfStudy(reading.Policy, Coordinator, study));
-            return against.Count > 0 ? string.Join("; ", against)
-                : confirmed is null ? null : PolicyRules.OfAttempt(reading.Policy, study.Attempt, confirmed);
+            return against.Count > 0 ? string.Join("; ", against) : PolicyRules.OfSum(reading.Policy, study)
+                ?? (confirmed is null ? null : PolicyRules.OfAttempt(reading.Policy, study.Attempt, confirmed));
         }
         catch (LamellaException fault)
         {
@@ -93,12 +93,14 @@ public sealed class SitePolicies : IWorkPolicy
     public string? GetBlockingReason(StudyState study, SiteStatement statement) => statement switch
     {
         UpdateSubmitted or ModelScored or TilesReviewed or DataChecked when HasEnded(study) => "the study's data were purged here",
-        UpdateSubmitted u => PolicyRules.OfRun(study, u.Run) ?? GetBlockingReason(study) ?? PolicyRules.OfUpdate(Read(),
+        UpdateSubmitted u => PolicyRules.OfRun(study, u.Run) ?? GetBlockingReason(study)
+            ?? (HasTotals(study, u) ? GetBlockingReason(SiteMetrics.Analyses) : null) ?? PolicyRules.OfUpdate(Read(),
             study with { Protocol = study.Protocol.ForModel(u.Run.Strategy) }, u.Round,
             new UpdateMade(u.Update, u.Bytes, u.Samples, u.FirstStep, u.Steps, u.Loss, u.HoldoutLoss, u.HoldoutSamples, u.BytesReceived)),
         ModelScored m => PolicyRules.OfRun(study, m.Run) ?? GetBlockingReason(study)
             ?? GetBlockingReason(SiteMetrics.TestMetrics)
-            ?? (m.Calibration is null ? null : GetBlockingReason(SiteMetrics.TestCalibration)),
+            ?? (m.Calibration is null ? null : GetBlockingReason(SiteMetrics.TestCalibration))
+            ?? (m.Tally is null ? null : GetBlockingReason(SiteMetrics.Analyses)),
         TilesReviewed t => PolicyRules.OfRun(study, t.Run) ?? GetBlockingReason(study) ?? GetBlockingReason(SiteMetrics.TileCounts),
         MaskKeyOffered => GetBlockingReason(study),
         DataChecked { Code.Length: > 0 } check when !KnownCodes.Contains(check.Code) => "its error code is unknown",
@@ -106,6 +108,10 @@ public sealed class SitePolicies : IWorkPolicy
             ?? (Read().SharesPatientCounts ? null : "tellCounts: the coordinator may not get the number of patients"),
         _ => null,
     };
+
+    private static bool HasTotals(StudyState study, UpdateSubmitted update) =>
+        study.Plan[update.Run.Strategy].KindOf(update.Round) == RoundKind.Tally
+        && study.Answers.GetValueOrDefault(update.Site) is StudyApproved approval && approval.Metrics.Contains(SiteMetrics.Analyses);
 
     private string? GetBlockingReason(string metric) => Read().Metrics.Contains(metric) ? null : $"metrics: {metric} is not in the list";
 

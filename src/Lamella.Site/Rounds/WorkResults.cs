@@ -101,10 +101,11 @@ internal sealed class WorkResults(SiteAgentDependencies setup, SiteStatements st
             score.Metrics, score.Difference, score.Calibration)
         {
             OverClinical = score.OverClinical,
+            Tally = order.Tally is null ? null : score.Tally,
         };
 
-        // A hospital may allow metrics without the calibration.
-        return rules.GetBlockingReason(statements.View, all) is null ? all : all with { Calibration = null };
+        // A hospital may allow metrics without the calibration and the totals.
+        return rules.GetBlockingReason(statements.View, all) is null ? all : all with { Calibration = null, Tally = null };
     }
 
     /// <summary>A number with noise is cut to the approved one. Otherwise the noise, or one patient, could stop the study.</summary>

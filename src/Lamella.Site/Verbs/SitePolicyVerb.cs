@@ -28,6 +28,8 @@ internal static class SitePolicyVerb
             output.WriteLine(
                 $"  an update: at least {Number(policy.MinPatients)} different patients; at most {Number(policy.MaxParameters)} numbers, "
                     + $"{Number(policy.MaxUpdateBytes)} bytes; {Number(policy.MaxStudyBytes)} bytes in a study");
+            if (policy.MinOwnPatients is { } own)
+                output.WriteLine($"  under masks, the patients of all hospitals in a sum count, with at least {Number(own)} of this one");
             output.WriteLine($"  a study: at least {policy.MinBatchSize ?? 1} patients in a training step; hidden layers with clinical "
                 + $"values as input of at most {Bound(policy.MaxWidth)} units, with dropout of at most {Bound(policy.MaxDropout)}; at most "
                 + $"{Bound(policy.MaxRebuiltPatients)} reconstructed rows and {Bound(policy.MaxSeeds)} seeds");

@@ -62,8 +62,11 @@ internal static class StudySummary
             if (protocol.NeedsSums)
                 Line("", "before training, sums over all patients, which bring the inputs to one scale");
             if (protocol.Plan.CountsCodes)
-                Line("", "before training, and changed a little at random: how often each code occurs, to leave out rare ones, and sums "
-                    + "for the report's table of patients (shares, means, spreads, missing values)");
+                Line("", "before training, and changed a little at random: how often each code occurs, to leave out rare ones"
+                    + (protocol.Analyses is null ? ", and sums for the report's table of patients (shares, means, spreads, missing values)"
+                    : ""));
+            if (protocol.Analyses is not null)
+                Line("", "after training, with noise: counts and sums for the report's figures, curves and table of patients");
         }
 
         Line("", metrics.IsEmpty ? "no metrics about patients"
@@ -73,6 +76,10 @@ internal static class StudySummary
         {
             Line("", DescribeReportedPatients(protocol, review));
             Line("sees it", Disclosure.Describe(protocol, Disclosure.ForHospital));
+            if (review.MaxPatients > 0 && PolicyReader.ParseOrThrow(review.Policy, SiteFolder.PolicyName) is var policy
+                && review.MaxPatients < policy.MinPatients && PolicyObjections.CountsSum(policy, protocol))
+                Line("", "so few patients are hidden only by those of the other hospitals: these must be real, and must not cooperate "
+                    + "with the coordinator");
         }
 
         var unmasked = AuditTexts.DescribeUnmasked(protocol);
@@ -111,7 +118,8 @@ internal static class StudySummary
     private static string DescribeReportedPatients(StudyProtocol protocol, StudyReview review)
     {
         var policy = PolicyReader.ParseOrThrow(review.Policy, SiteFolder.PolicyName);
-        var (least, most) = PolicyRules.GetReportedPatients(policy, review.GetReportedPatients(protocol.Plan));
+        var (least, most) = PolicyRules.GetReportedPatients(
+            policy, protocol, review.MinTrained ?? review.MinPatients, review.GetReportedPatients(protocol.Plan));
         return $"the number of training patients: at first only that it is {Number(least)} to {Number(most)}, and during training "
             + (protocol.Plan.RoundsCounts ? "with noise, and rounded up" : "exactly");
     }

@@ -117,7 +117,11 @@ public sealed record RoundJob : RunJob
 }
 
 /// <summary>Scores the final model of a run on the site's own test patients.</summary>
-public sealed record ScoreJob : RunJob;
+public sealed record ScoreJob : RunJob
+{
+    /// <summary>Gets the run's totals, if the site only tests and is asked for its own; otherwise null.</summary>
+    public ImmutableArray<TallyTotal>? Tally { get; init; }
+}
 
 /// <summary>Describes a cohort: fingerprint, names of patients, contract of its bags, and how a study would use it.</summary>
 public sealed record DescribeJob : JobSpec

@@ -9,7 +9,7 @@ public static class ModelFile
     public static float[] Read(ModelShape shape, string path, bool isShared, ulong seed)
     {
         using var file = File.OpenRead(path);
-        var weights = Safetensors.Read(file, isShared ? shape.Manifest.Shared() : shape.Manifest, path);
-        return [.. weights, .. shape.Manifest.InitialWeights(seed)[weights.Length..]];
+        var weights = Safetensors.Read(file, isShared ? shape.Finished.Shared() : shape.Finished, path);
+        return [.. weights, .. shape.Finished.InitialWeights(seed)[weights.Length..]];
     }
 }

@@ -34,7 +34,7 @@ public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] We
     public static TrainedModel Open(PassportFolder passport)
     {
         var protocol = passport.ReadProtocol();
-        var manifest = UpdateLayout.ShapeOf(protocol).Manifest;
+        var manifest = UpdateLayout.ShapeOf(protocol).Finished;
         if (manifest.SharedCount != manifest.TotalCount)
             throw new LamellaException(ErrorCodes.ManifestMismatch, "Some layers of this model stayed at the hospitals that trained it.",
                 "Use a model of a study without 'keepLocal'.");

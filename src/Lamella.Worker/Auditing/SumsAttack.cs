@@ -32,7 +32,8 @@ internal sealed class SumsAttack
         var (shape, patients) = (regression.Shape, regression.Hospitals.SelectMany(h => h));
         (this.regression, gradients) = (regression, [.. regression.Hospitals.Select(regression.GradientOf)]);
         columns = [.. Enumerable.Range(0, columnCount).Select(c => (int)((long)c * Width / columnCount))];
-        deviation = regression.Method is PerturbedGradient method ? PerturbedGradient.Noise * method.Layout!.Fits!.Unit : 0;
+        deviation = regression.Method is not PerturbedGradient method ? 0
+            : PerturbedGradient.Noise * method.Layout!.Fits!.Unit / Math.Sqrt(method.ChoosesRidge ? RidgeChoice.Strengths.Length : 1);
 
         // A fit reaches the mean of a numeric outcome at once.
         start = new float[shape.Manifest.TotalCount];

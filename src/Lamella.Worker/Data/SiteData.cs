@@ -14,6 +14,9 @@ public sealed record SiteData(SiteSpec Site, DrawSource Draws, PatientCounts Rep
     /// <summary>Gets the patients as they were read; null for data that were made in memory.</summary>
     public Cohort? Cohort { get; init; }
 
+    /// <summary>Gets whether the site has enough patients to train a model of its own.</summary>
+    internal bool HasOwnModel { get; init; } = true;
+
     /// <summary>Gets the sums of each outcome's patients, by which simulations harmonise inputs; they never leave a site.</summary>
     public ImmutableArray<ColumnSums> SumsByOutcome { get; init; } = [];
 

@@ -67,7 +67,7 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
         var encoder = protocol.IsEvaluation || protocol.Plan.Guarantee is not null ? CovariateEncoder.ForOthers(protocol)
             : CovariateEncoder.Fit(protocol, cohort);
         var folds = cohort.DealFolds?.Invoke(seed);
-        var validation = DrawValidation(cohort, seed);
+        var (validation, validated) = (DrawValidation(cohort, seed), DrawValidatedFolds(folds, seed));
         var (clinical, tiles) = (protocol.Inputs.Standardise, protocol.Inputs.Bags?.Standardise);
         var numbers = clinical is Standardisation.Federated or Standardisation.Harmonised ? encoder.Numbers : 0;
         SiteExamples Scaled(ColumnSums? totals)
@@ -84,6 +84,7 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
                 new(p.Id, encoder.Encode(p, scale, isTested), bags?.Of(p.Id, tileScale), new Outcome(p.OutcomeValue, p.OutcomeTime))
                 {
                     Fold = folds?[p.Id],
+                    ValidatedFold = validated.GetValueOrDefault(p.Id),
                 };
 
             SiteExamples Encode(bool showsTraining, bool showsOthers) => new(
@@ -120,6 +121,7 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
         {
             Cohort = cohort,
             TestShare = cohort.TestShare,
+            HasOwnModel = TallyRules.HasOwnModel(protocol, [.. cohort.Train.Select(p => p.OutcomeValue)]),
             SumsByOutcome = protocol.Inputs.IsHarmonised ? SumsByOutcome(cohort, encoder) : [],
         };
     }
@@ -129,8 +131,12 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
     {
         var sums = protocol.Inputs.Standardise == Standardisation.Federated
             ? encoder.KnownSums(cohort).WithoutFewerThan(protocol.Reporting.MinimumCell) : new ColumnSums([], [], []);
-        return protocol.Inputs.Bags is not { UsesSums: true } ? sums
-            : sums.Append(tileSums ??= summedBags!.Sum(cohort.Summed.Select(p => p.Id)));
+        if (protocol.Inputs.Bags is not { UsesSums: true })
+            return sums;
+
+        // A scale needs no hospital that is smaller than a cell, and the sums of two attempts could differ by its patients alone.
+        tileSums ??= summedBags!.Sum(cohort.Summed.Select(p => p.Id));
+        return sums.Append(protocol.Plan.Sum.IsMasked ? tileSums.WithoutFewerThan(protocol.Reporting.MinimumCell) : tileSums);
     }
 
     /// <summary>Gets the sums of the training patients of each outcome; at a site that only tests, of all patients together.</summary>
@@ -159,6 +165,17 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
         var order = cohort.Drawn.ToArray();
         draws.Open(seed, Purposes.Validation).Shuffle(order.AsSpan());
         return [.. order.Take(Aside(cohort))];
+    }
+
+    /// <summary>Draws the fold in which each patient decides about early stopping, if any; never the one that tests the patient.</summary>
+    private Dictionary<string, int?> DrawValidatedFolds(IReadOnlyDictionary<string, int>? folds, ulong seed)
+    {
+        if (folds is null || protocol.Training.EarlyStopping is not { } stopping)
+            return [];
+        var (stream, count) = (draws.Open(seed, Purposes.Validation), FoldFits.FoldsOf(protocol));
+        return folds.OrderBy(p => p.Key, StringComparer.Ordinal).ToDictionary(p => p.Key,
+            p => (int)(stream.NextDouble() / Math.Min(stopping.Share, 1.0 / (count - 1))) + 1 is var after && after < count
+                ? (p.Value + after) % count : (int?)null);
     }
 
     /// <summary>Gets the size of the validation set; of several models, the largest.</summary>

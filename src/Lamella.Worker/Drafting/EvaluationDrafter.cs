@@ -43,7 +43,7 @@ public static class EvaluationDrafter
                 $"Give the folder of the results instead of the file: RESULTS for the primary model, or "
                     + $"RESULTS/{StudyFiles.ByModelName}/NAME.");
         using var file = File.OpenRead(path);
-        var weights = PublishedWeights.Read(file, UpdateLayout.ShapeOf(protocol).Manifest, $"'{path}'");
+        var weights = PublishedWeights.Read(file, UpdateLayout.ShapeOf(protocol).Finished, $"'{path}'");
         return new GivenModel(new TrainedModel(protocol, protocol.Seeds[0], weights, ReadScaling(path, protocol)),
             protocol.Strategies[0].Name, IsSimulated: false);
     }
@@ -68,7 +68,7 @@ public static class EvaluationDrafter
         foreach (var wrong in sites.Append(name).Where(n => !SiteId.IsValid(n)))
             throw new LamellaException(ErrorCodes.UsageWrong, $"Invalid short name: '{wrong}'.",
                 "Use lower-case letters, digits and hyphens for sites and for the protocol's file.");
-        var (model, manifest) = (given.Model, UpdateLayout.ShapeOf(given.Model.Protocol).Manifest);
+        var (model, manifest) = (given.Model, UpdateLayout.ShapeOf(given.Model.Protocol).Finished);
         var folder = Path.Combine(Path.GetDirectoryName(file)!, name);
         var start = new StartSpec(
             Save(Path.Combine(folder, StartSpec.ModelName), stream => Safetensors.Write(stream, manifest, model.Weights)),
@@ -111,6 +111,8 @@ public static class EvaluationDrafter
                 ? new SeededSplit(1.0 / folds) : trained.Split,
             SecureAggregation = null,
             Privacy = null,
+            Analyses = null,
+            Model = trained.Model with { Members = FoldFits.CountMembers(trained) is > 1 and var members ? members : null },
             Training = trained.Training with { Rounds = 0, EarlyStopping = null },
             Strategies = [trained.Strategies.First(s => s.Name == strategy) with { Rounds = null }],
             Baselines = new BaselineSpec { Local = false, Ensemble = false, Pooled = false },

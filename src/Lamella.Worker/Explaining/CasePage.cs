@@ -61,7 +61,7 @@ internal static class CasePage
         {
             Protocol = model.Protocol,
             Prepare = patient => own.GetValueOrDefault(patient.PatientId) is { Bag: PatientBag bag } prepared
-                ? patient with { Covariates = prepared.Covariates, Bag = bag.Of(((PatientBag)patient.Bag!).Tiles) }
+                ? patient with { Fold = null, Covariates = prepared.Covariates, Bag = bag.Of(((PatientBag)patient.Bag!).Tiles) }
                 : throw Unfit($"has no result for patient '{patient.PatientId}'"),
         };
 

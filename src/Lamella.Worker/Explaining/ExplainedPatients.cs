@@ -46,7 +46,9 @@ internal sealed class ExplainedPatients(StudyProtocol protocol, IReadOnlyList<Ex
     /// <param name="whose">Whose patients these are, as a sentence for readers.</param>
     public CaseIndex ToIndex(string whose)
     {
-        var fitted = protocol.Split is CrossValidation ? " The model was fitted to all patients of the study's training hospitals." : "";
+        var fitted = FoldFits.AveragesFolds(protocol) && patients.Any(p => p.Fold is not null)
+            ? " Each is explained by the model of their fold, which never saw them."
+            : protocol.Plan.Methods[0].HasFinalFit ? " The model was fitted to all patients of the study's training hospitals." : "";
         return new CaseIndex(protocol.Title, $"{StudyLimits.Research} {protocol.Caution} {whose}{fitted}".Trim(), outcome.Output,
             outcome.Classes, explained[0].IsMarkedFor, [.. explained.Select(m => m.Prove(explained[0].IsMarkedFor))],
             [.. range.Select(EndOf)], [.. ListEntries()])

@@ -63,7 +63,8 @@ internal sealed class ModelExplanation : IDisposable
         if (opposite.Count > 0)
         {
             var other = patients[opposite.MinBy(i => Math.Abs(outputs[i] - ((2 * threshold) - outputs[patient])))];
-            enough.Add(TileIntervention.Sufficiency(explainer, patients[patient], contributions, isHigh, other, seed));
+            enough.Add(TileIntervention.Sufficiency(explainer, patients[patient], contributions, isHigh,
+                other with { Fold = patients[patient].Fold }, seed));
         }
 
         return new ProofCurves(Average([needed[^1]]), opposite.Count > 0 ? Average([enough[^1]]) : null);

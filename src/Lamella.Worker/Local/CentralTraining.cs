@@ -13,6 +13,8 @@ public sealed class CentralTraining(StudyProtocol protocol, ModelShape shape, Dr
     IReadOnlyList<SiteExamples> hospitals,
     BagCache? bags = null)
 {
+    private int Batch => protocol.Baselines.Batch > 0 ? protocol.Baselines.Batch : protocol.Training.Batch;
+
     /// <summary>Trains the remaining passes.</summary>
     /// <param name="checkpointFile">The checkpoint, written after every pass.</param>
     /// <param name="watch">Receives progress.</param>
@@ -20,6 +22,13 @@ public sealed class CentralTraining(StudyProtocol protocol, ModelShape shape, Dr
     public (float[] Weights, int Units, IReadOnlyList<CurvePoint> Curve) Run(string checkpointFile, ICentralTrainingObserver watch,
         CancellationToken cancellation)
     {
+        if (protocol.Plan.Methods.FirstOrDefault(m => m.ChoosesRidge) is { } choosing)
+        {
+            var (members, rounds) = RegressionFit.Choose(choosing, hospitals.Select(h => h.Train), cancellation);
+            watch.OnUnitFinished(1, 1);
+            return (members, rounds, []);
+        }
+
         // A linear head is fitted to its end, whatever the budget of the federated runs.
         if (protocol.Plan.Regressions.FirstOrDefault()?.Regression is { } regression)
         {
@@ -35,15 +44,36 @@ public sealed class CentralTraining(StudyProtocol protocol, ModelShape shape, Dr
             return (models, steps!.Value, []);
         }
 
-        List<Example> train = [.. hospitals.SelectMany(h => h.Train)], holdout = [.. hospitals.SelectMany(h => h.Validation)];
-        var batch = protocol.Baselines.Batch > 0 ? protocol.Baselines.Batch : protocol.Training.Batch;
-        var schedule = new BatchSchedule(seed, draws, train.Count, batch);
+        List<Example> all = [.. hospitals.SelectMany(h => h.Train)];
+        if (!FoldFits.AveragesFolds(protocol))
+            return Train(new(all, [.. hospitals.SelectMany(h => h.Validation)]), draws, checkpointFile, watch, cancellation);
+        var folds = new List<(float[] Weights, int Units, IReadOnlyList<CurvePoint> Curve)>();
+        var (units, length) = Plan(new BatchSchedule(seed, draws, all.Count, Batch));
+        for (var (fold, count) = (0, FoldFits.FoldsOf(protocol)); fold < count; fold++)
+        {
+            folds.Add(Train(FoldModels.Divide(all, fold), draws.Below($"fold-{fold}"), null,
+                new FoldObserver(watch, fold * units * length, count * units * length),
+                cancellation));
+            watch.OnUnitFinished(fold + 1, count);
+        }
+
+        return ([.. folds.SelectMany(fold => fold.Weights)], folds.Max(fold => fold.Units), folds[0].Curve);
+    }
+
+    /// <param name="checkpointFile">Null for a training that starts again after an interruption.</param>
+    private (float[] Weights, int Units, IReadOnlyList<CurvePoint> Curve) Train(SiteExamples patients, DrawSource source,
+        string? checkpointFile, ICentralTrainingObserver watch, CancellationToken cancellation)
+    {
+        var (train, holdout) = patients;
+        if (train.Count == 0)
+            return (shape.Manifest.InitialWeights(seed), 0, []);
+        var schedule = new BatchSchedule(seed, source, train.Count, Batch);
         var (units, stepsPerUnit) = Plan(schedule);
         using var trainer = new LocalTrainer(
-            shape, protocol.Task, protocol.Training with { Batch = batch }, protocol.Baselines.Optimiser ?? protocol.Training.Optimiser,
+            shape, protocol.Task, protocol.Training with { Batch = Batch }, protocol.Baselines.Optimiser ?? protocol.Training.Optimiser,
             LearningOptions.Default, bags);
 
-        var state = TrainingCheckpoint.Read(checkpointFile)
+        var state = (checkpointFile is null ? null : TrainingCheckpoint.Read(checkpointFile))
             ?? new TrainingCheckpoint(0, 0, shape.Manifest.InitialWeights(seed), null, [], []);
         var stopping = protocol.Training.EarlyStopping;
         while (state.Units < units && !Stopped(state, stopping))
@@ -66,13 +96,14 @@ public sealed class CentralTraining(StudyProtocol protocol, ModelShape shape, Dr
                     TotalSteps = (long)units * stepsPerUnit,
                     Correction = LocalCorrection.None,
                     Seed = seed,
-                    Draws = draws,
+                    Draws = source,
                 },
                 step => watch.OnStep(step, before, units * stepsPerUnit),
                 cancellation);
             state = new TrainingCheckpoint(state.Units + 1, state.Step + result.Steps, result.Weights, result.State, best,
                 [.. state.Curve, new CurvePoint(state.Units + 1, result.MeanLoss, holdoutLoss)]);
-            watch.SaveCheckpoint(checkpointFile, state);
+            if (checkpointFile is not null)
+                watch.SaveCheckpoint(checkpointFile, state);
             watch.OnUnitFinished(state.Units, units);
         }
 
@@ -93,5 +124,13 @@ public sealed class CentralTraining(StudyProtocol protocol, ModelShape shape, Dr
             return false;
         var best = state.Curve.MinBy(p => p.HoldoutLoss ?? double.PositiveInfinity)!;
         return best.HoldoutLoss is not null && stopping.StopsAfter(state.Units, best.Unit);
+    }
+
+    /// <summary>Reports the steps of one fold as a part of all.</summary>
+    private sealed class FoldObserver(ICentralTrainingObserver whole, int first, int all) : ICentralTrainingObserver
+    {
+        public void OnStep(StepProgress step, int before, int total) => whole.OnStep(step, first + before, all);
+
+        public void SaveCheckpoint(string file, TrainingCheckpoint checkpoint) => whole.SaveCheckpoint(file, checkpoint);
     }
 }

@@ -22,6 +22,13 @@ public sealed class FineTuning(StudyProtocol protocol, StrategySpec strategy, Mo
         }
 
         var own = draws.Named($"{ArmNames.FineTuned}:{site}");
+        return FoldModels.Fit(protocol, fold => FoldModels.Without(patients, fold) is { Count: > 0 } some
+            ? Train(FoldModels.Select(protocol, federated, fold), some, own, seed, cancellation)
+            : FoldModels.Select(protocol, federated, fold));
+    }
+
+    private float[] Train(float[] federated, IReadOnlyList<Example> patients, DrawSource own, ulong seed, CancellationToken cancellation)
+    {
         var schedule = new BatchSchedule(seed, own, patients.Count, protocol.Training.Batch);
         var optimiser = strategy.Optimiser ?? protocol.Training.Optimiser;
         using var trainer = new LocalTrainer(shape, protocol.Task, protocol.Training,

@@ -1,23 +1,30 @@
 namespace Lamella.Worker;
 
 /// <summary>
-/// Handles the models of one seed as one array of weights: the model of all training patients, then that of each fold of a <see
-/// cref="CrossValidation"/>. Without one, the array is just the model.
+/// Handles the models of one seed as one array of weights: the model of all training patients, then that of each fold of a
+/// <see cref="CrossValidation"/>. A model that is the mean of its folds lacks the first; without folds, the array is just the model.
 /// </summary>
 public static class FoldModels
 {
     /// <summary>Fits the models.</summary>
     /// <param name="fit">Fits the model that leaves out a fold; null: none.</param>
     public static float[] Fit(StudyProtocol protocol, Func<int?, float[]> fit) =>
-        [.. fit(null), .. Enumerable.Range(0, FoldFits.FoldsOf(protocol)).SelectMany(fold => fit(fold))];
+        [.. FoldFits.AveragesFolds(protocol) ? []
+            : fit(null), .. Enumerable.Range(0, FoldFits.FoldsOf(protocol)).SelectMany(fold => fit(fold))];
 
     /// <summary>Gets the patients on whom the model of a fold is trained.</summary>
     public static IReadOnlyList<Example> Without(IReadOnlyList<Example> patients, int? fold) =>
         fold is null ? patients : [.. patients.Where(p => p.Fold != fold)];
 
-    /// <summary>Gets the model that leaves out a fold.</summary>
+    /// <summary>Gets the patients on whom the network of a fold is trained, and those who decide when it stops.</summary>
+    internal static SiteExamples Divide(IReadOnlyList<Example> patients, int? fold) => new(
+        [.. patients.Where(p => p.Fold != fold && p.ValidatedFold != fold)], [.. patients.Where(p => p.ValidatedFold == fold)]);
+
+    /// <summary>Gets the model that leaves out a fold; with null, the finished model.</summary>
     public static float[] Select(StudyProtocol protocol, float[] models, int? fold)
     {
+        if (FoldFits.AveragesFolds(protocol))
+            return fold is null ? models : models.Chunk(models.Length / FoldFits.FoldsOf(protocol)).ElementAt(fold.Value);
         var size = models.Length / (1 + FoldFits.FoldsOf(protocol));
         return size == models.Length ? models : [.. models.AsSpan((fold + 1 ?? 0) * size, size)];
     }
@@ -35,6 +42,8 @@ public static class FoldModels
     public static float[] Score(StudyProtocol protocol, LocalTrainer trainer, float[] models, IReadOnlyList<Example> patients,
         CancellationToken cancellation)
     {
+        if (FoldFits.AveragesFolds(protocol))
+            return OutputScores.Of(protocol.Task, trainer.Predict(models, patients, cancellation));
         var width = protocol.Task.Outputs;
         var outputs = new float[patients.Count * width];
         foreach (var fold in patients.Index().GroupBy(p => p.Item.Fold))

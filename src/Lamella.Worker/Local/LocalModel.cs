@@ -15,17 +15,17 @@ internal sealed class LocalModel(string folder, Action<StepProgress> progress) :
     public float[] Train(StudyProtocol protocol, ModelShape shape, DrawSource draws, ulong seed, SiteExamples patients, BagCache bags,
         CancellationToken cancellation)
     {
-        // The file has no room for the models of folds, which are fitted in moments.
-        if (File.Exists(model) && protocol.Split is not CrossValidation)
+        // The file of a final fit has no room for the models of folds, which are fitted in moments.
+        if (File.Exists(model) && !protocol.Plan.Methods[0].HasFinalFit)
         {
             using var file = File.OpenRead(model);
-            return Safetensors.Read(file, shape.Manifest, model);
+            return Safetensors.Read(file, shape.Finished, model);
         }
 
         var (weights, _, curve) = new CentralTraining(protocol, shape, draws, seed, [patients], bags).Run(checkpoint, this, cancellation);
         if (!CurvePoint.IsFinished(curve))
             DurableFile.Replace(unfinished, _ => { });
-        DurableFile.Replace(model, stream => Safetensors.Write(stream, shape.Manifest, FoldModels.Select(protocol, weights, null)));
+        DurableFile.Replace(model, stream => Safetensors.Write(stream, shape.Finished, FoldModels.Select(protocol, weights, null)));
         File.Delete(checkpoint);
         return weights;
     }

@@ -20,6 +20,23 @@ public static class RegressionFit
         Fit(protocol, spec, shape, hospitals, (towards ?? shape.Manifest.InitialWeights(seed), towards, MaxSteps), onGradient,
             cancellation);
 
+    /// <summary>Fits the members of a regression that chooses its penalties, as the hospitals do together, but without noise.</summary>
+    internal static (float[] Weights, int Steps) Choose(TrainingMethod method, IEnumerable<IReadOnlyList<Example>> hospitals,
+        CancellationToken cancellation)
+    {
+        var (model, fits, all) = (method.Model, new ChosenRegression(method, noise: 0), hospitals.Where(h => h.Count > 0).ToList());
+
+        // Only Cox's loss has a baseline for each hospital.
+        var sources = (model.Task is SurvivalTask { Loss: not CoxLoss.Exponential } ? all : [[.. all.SelectMany(h => h)]]).ConvertAll(h =>
+            new RegressionGradient(method.Shape, model.Task, model.Training.ClassWeights, h)
+                .InRing(fits, FoldFits.FoldsOf(model), h, _ => 1));
+        return fits.Run((state, round) =>
+        {
+            cancellation.ThrowIfCancellationRequested();
+            return sources.Select(source => source(state, round)).Aggregate((sum, next) => [.. sum.Zip(next, (a, b) => a + b)]);
+        }, 0, MaxSteps, all.Sum(h => h.Count));
+    }
+
     /// <summary>Fits the model with no more steps than the study has rounds.</summary>
     internal static float[] RunRounds(TrainingMethod method, IEnumerable<IReadOnlyList<Example>> hospitals) =>
         Fit(method.Model, method.Regression!, method.Shape, hospitals,

@@ -11,6 +11,26 @@ internal static class GradientSources
         (state, _) => [.. Enumerable.Range(0, fits.Count).SelectMany(fit => state.Stopped[fit] != 0 ? new double[fits.Size]
             : patients.SumWeighted(state.Weights.AsSpan(fit * fits.Size, fits.Size), weightsOf(fit))).Select(sum => sum / fits.Unit)];
 
+    /// <summary>Sums the fits of a <see cref="RidgeChoice"/>: each one's gradient, then its losses on the folds that it lacks.</summary>
+    public static GradientSource InRing(this RegressionGradient gradient, FitPlan fits, int folds, IReadOnlyList<Example> patients,
+        Func<Example, double> weightOf) => (state, _) =>
+    {
+        var sums = new double[fits.Count * fits.Size];
+        double[] Select(Func<int?, bool> isIn) => [.. patients.Select(p => isIn(p.Fold) ? weightOf(p) : 0)];
+        foreach (var fit in Enumerable.Range(0, fits.Count).Where(fit => state.Stopped[fit] == 0))
+        {
+            var (first, second) = RidgeChoice.GetLeftOut(fit, folds);
+            var scores = gradient.Score(state.Weights.AsSpan(fit * fits.Size, fits.Size));
+            double[] own = [.. gradient.SumWeightedAt(scores, Select(fold => fold != first && fold != second)),
+                gradient.SumLosses(scores, Select(fold => fold == first)) / fits.Unit,
+                gradient.SumLosses(scores, Select(fold => fold == second)) / fits.Unit];
+            for (var i = 0; i < own.Length; i++)
+                sums[(fit * fits.Size) + i] = own[i] / fits.Unit;
+        }
+
+        return sums;
+    };
+
     public static GradientSource Clipped(this RegressionGradient patients, FitPlan fits, PrivacySpec guarantee) =>
         (state, _) => patients.SumClipped(state.Weights, fits.Unit, guarantee.Cuts);
 

@@ -13,6 +13,8 @@ internal sealed class LocalStatistics(TrainingMethod method, SiteData data)
 
     public MaskedLayout Layout => method.Layout!;
 
+    public TrainingMethod Method => method;
+
     /// <summary>Counts and describes everybody who may be trained on, so that all seeds and models get the same answer.</summary>
     public float[] Count(AttemptOrder attempt)
     {
@@ -22,7 +24,7 @@ internal sealed class LocalStatistics(TrainingMethod method, SiteData data)
         double[] weights = [.. cohort.Train.Select(p => draws.WeightOf(p.Id))];
         var counts = Layout.Codes!.Count([.. cohort.Train.Select(p => Array.ConvertAll(encoder.Encode(p, unscaled), x => (double)x))],
             weights);
-        var table = Layout.Codes.Table.Sum([.. cohort.Train.Select(p => (double[])[.. p.Values, p.OutcomeValue])], weights);
+        var table = protocol.Analyses is not null ? [] : Layout.Codes.Table.Sum([.. cohort.Train.Select(RowOf)], weights);
         return draws.AddToCounts([.. counts, .. table], attempt.Sites);
     }
 
@@ -53,11 +55,22 @@ internal sealed class LocalStatistics(TrainingMethod method, SiteData data)
                     ? trainer.RegressionOf(patients).Clipped(fits, guaranteed.Guarantee)
                     : (state, round) => trainer.SumClipped(state.Weights, patients, data.Draws, order.Run.Seed, round, cancellation))
                 .WithNoise(guaranteed.GetNoise(sites), _ => draws.OpenNoise(order)),
-            PerturbedGradient => trainer.RegressionOf(patients).Weighted(fits, WeightsOf)
+            PerturbedGradient => (method.ChoosesRidge
+                    ? trainer.RegressionOf(patients).InRing(fits, FoldFits.FoldsOf(protocol), patients, p => draws.WeightOf(p.PatientId))
+                    : trainer.RegressionOf(patients).Weighted(fits, WeightsOf))
                 .WithNoise(PerturbedGradient.Noise / Math.Sqrt(sites), _ => draws.OpenNoise(order)),
             _ => trainer.RegressionOf(patients).Exact(fits, patients.Count),
         };
     }
+
+    /// <summary>Gets the site's file for a round of the tally.</summary>
+    /// <param name="patients">The scored patients; null if the site adds only noise.</param>
+    public float[] Tally(RoundOrder order, TalliedPatients? patients) => Layout.Tally!.Sum(Layout.TallyRoundOf(order.Round),
+        patients is null ? null : patients with { Rows = [.. data.Cohort!.Patients.Select(RowOf)], Excluded = data.Cohort.Excluded },
+        order.Attempt!, DrawsOf(order.Attempt!),
+            $"{order.Run.Strategy}:{order.ModelSha256}:{order.ControlSha256}:{order.AggregatesSha256}");
+
+    private static double[] RowOf(CohortPatient patient) => [.. patient.Values, patient.OutcomeValue];
 
     private bool IsLeftOut(Example patient, int fit)
     {

@@ -65,7 +65,11 @@ public sealed class SiteRoundHandler(SiteRunPlan plan, LocalTrainer trainer, Sit
     /// <summary>Replaces the actual number of patients with the number that the site reports.</summary>
     private (UpdateMade Update, string Path) WithReportedCounts((UpdateMade Update, string Path) made) =>
         plan.ReportedCounts is not { } counts ? made
-        : (made.Update with { Samples = counts.Train, HoldoutSamples = made.Update.HoldoutSamples > 0 ? counts.Validation : 0 }, made.Path);
+        : (made.Update with { Samples = counts.Train, HoldoutSamples = CountValidated(made.Update, counts) }, made.Path);
+
+    /// <summary>The folds of a cross-validation validate on training patients, whose number only the masked sum has.</summary>
+    private static long CountValidated(UpdateMade update, PatientCounts counts) =>
+        update.HoldoutSamples > 0 && counts.Validation > 0 ? counts.Validation : update.HoldoutSamples;
 
     private static void RequireHash(Stream? file, string? expected)
     {

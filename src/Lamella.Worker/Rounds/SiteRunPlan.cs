@@ -48,6 +48,12 @@ public sealed record SiteRunPlan
     /// <summary>Gets what the site adds to the sums of a masked run; null without masks.</summary>
     internal LocalStatistics? Statistics { get; init; }
 
+    /// <summary>Gets whether the tally compares with a model of the site's own.</summary>
+    internal bool HasOwnModel { get; init; }
+
+    /// <summary>Gets the models with which the tally compares; null in a study without one.</summary>
+    internal IComparedModels? Compared { get; init; }
+
     /// <summary>Creates a site's settings from the protocol.</summary>
     public static SiteRunPlan Create(StudyProtocol protocol, RunId run, SiteData data, ModelShape shape)
     {
@@ -66,6 +72,7 @@ public sealed record SiteRunPlan
             Sums = data.Sums,
             Statistics = protocol.Plan.Sum.IsMasked ? new LocalStatistics(method, data) : null,
             MinimumCell = protocol.Reporting.MinimumCell,
+            HasOwnModel = protocol.Baselines.Local && data.HasOwnModel,
             Ridge = method.Regression?.RidgeFor(shape) / protocol.Sites.Count(s => s.Role == SiteRole.Train) ?? 0,
         };
     }
@@ -79,6 +86,8 @@ public sealed record SiteRunPlan
         {
             RoundKind.Preparation => new ColumnSumsWork(),
             RoundKind.Counting => new CodeCountWork(Statistics!),
+            RoundKind.Tally => new TallyWork(Statistics!),
+            _ when Statistics is { Layout.Fits: FoldNetworks folds } => new FoldStepsWork(folds),
             _ when Statistics is { Layout.Fits: not null } => new SummedGradientWork(Statistics),
             _ => Strategy.SendsGradient ? new MeanGradientWork(shared, format) : new LocalStepsWork(shared, format),
         };

@@ -14,9 +14,9 @@ internal sealed class ModelComparisons(JobFolder folder, StudyProtocol study, Ru
     /// <summary>Saves the scores of a run's test patients, and adds the differences once every seed was scored.</summary>
     public SiteScore AddTo(SiteScore score, TestedPatients tested)
     {
-        if (study.Reporting.Verdict is null)
+        if (study.Reporting.Verdict is null || study.Analyses is not null)
             return score;
-        DurableFile.Replace(FileOf(run), stream => JsonSerializer.Serialize(stream, tested, Json));
+        Save(tested);
         if (Read(run.Strategy) is not { } seeds)
             return score;
         var own = study.Baselines.Local ? Compare(seeds, SiteDifference.Of) : null;
@@ -30,6 +30,15 @@ internal sealed class ModelComparisons(JobFolder folder, StudyProtocol study, Ru
                 : null,
         };
     }
+
+    public void Save(TestedPatients tested) => DurableFile.Replace(FileOf(run), stream => JsonSerializer.Serialize(stream, tested, Json));
+
+    /// <summary>Reads the scores of the model on clinical variables under the run's seed; null if they lack any of some patients.</summary>
+    public float[]? ReadClinical(ImmutableArray<string> patients) =>
+        study.ClinicalBaselineOf(run.Strategy) is { } name && FileOf(run with { Strategy = name }) is var file && File.Exists(file)
+        && JsonSerializer.Deserialize<TestedPatients>(File.ReadAllBytes(file), Json) is { } clinical && !patients.Except(clinical.Patients)
+        .Any()
+            ? ScoresOf(patients, clinical) : null;
 
     /// <summary>Gets a model's scores of some patients; others may have withdrawn consent since it was tested.</summary>
     private float[] ScoresOf(ImmutableArray<string> patients, TestedPatients model)

@@ -2,7 +2,7 @@ namespace Lamella.Worker;
 
 /// <summary>Tests a run's models on the site's test patients; trains the site's own ones first.</summary>
 internal sealed class ModelScoring(JobFolder folder, StudyProtocol study, RunId run, SiteData data, ModelShape shape, LocalTrainer trainer,
-    BagCache bags)
+    BagCache bags) : IComparedModels
 {
     private readonly StudyProtocol protocol = study.ForModel(run.Strategy);
 
@@ -10,17 +10,27 @@ internal sealed class ModelScoring(JobFolder folder, StudyProtocol study, RunId 
     /// <param name="weights">The federated model.</param>
     /// <param name="sha256">Hash of its file.</param>
     /// <param name="patients">The site's patients, scaled.</param>
+    /// <param name="totals">The run's totals if the site is asked for its own; otherwise null.</param>
     /// <exception cref="LamellaException">The test failed.</exception>
-    public ImmutableArray<SiteScore> Score(float[] weights, string sha256, SiteExamples patients, Action<StepProgress> progress,
-        CancellationToken cancellation)
+    public ImmutableArray<SiteScore> Score(float[] weights, string sha256, SiteExamples patients,
+        ImmutableArray<TallyTotal>? totals, Action<StepProgress> progress, CancellationToken cancellation)
     {
-        return new SiteScoring(folder, study, run, data).Score(arm => arm switch
+        return new SiteScoring(folder, study, run, data) { Totals = totals }.Score(arm => arm switch
         {
             ArmNames.OwnModels => TestOwn(patients.AtHome(), progress, cancellation),
             ArmNames.FineTuned => TestFineTuned(weights, patients, cancellation),
             _ => new TestedModel(sha256, Predict(weights, patients, cancellation)),
         });
     }
+
+    public float[] ScoreOwn(SiteExamples patients, Action<StepProgress> progress, CancellationToken cancellation) =>
+        TestOwn(patients.AtHome(), progress, cancellation).Patients.Scored.Scores;
+
+    public float[]? ReadClinical(IReadOnlyList<Example> patients) =>
+        new ModelComparisons(folder, study, run, data.TestShare).ReadClinical([.. patients.Select(p => p.PatientId)]);
+
+    public void Keep(SeedScores scores) => new ModelComparisons(folder, study, run, data.TestShare)
+        .Save(new TestedPatients(scores.Patients, scores.Scored.Outcome, scores.Scored.Time, scores.Scored.Scores, []));
 
     private TestedModel TestOwn(SiteExamples patients, Action<StepProgress> progress, CancellationToken cancellation)
     {
@@ -39,22 +49,10 @@ internal sealed class ModelScoring(JobFolder folder, StudyProtocol study, RunId 
     private string Hash(float[] models)
     {
         using var hashed = new HashingStream(Stream.Null);
-        Safetensors.Write(hashed, shape.Manifest, FoldModels.Select(protocol, models, null));
+        Safetensors.Write(hashed, shape.Finished, FoldModels.Select(protocol, models, null));
         return hashed.Sha256;
     }
 
-    private SeedScores Predict(float[] weights, SiteExamples patients, CancellationToken cancellation)
-    {
-        // Predict in reading order: the last bits of a product depend on its neighbours in the batch.
-        var width = protocol.Task.Outputs;
-        var all = FoldModels.Score(protocol, trainer, weights, patients.Test, cancellation);
-        var rows = patients.Test.Select((e, i) => (Patient: e, Scores: all[(i * width)..((i + 1) * width)]))
-            .OrderBy(r => r.Patient.PatientId, StringComparer.Ordinal).ToList();
-        return new SeedScores([.. rows.Select(r => r.Patient.PatientId)], new ScoredPatients(
-            [.. rows.Select(r => r.Patient.Outcome.Value)], [.. rows.SelectMany(r => r.Scores)], width,
-            protocol.Task is SurvivalTask ? [.. rows.Select(r => r.Patient.Outcome.Time)] : null)
-        {
-            Groups = [.. rows.Select(r => r.Patient.Fold).OfType<int>()],
-        });
-    }
+    private SeedScores Predict(float[] weights, SiteExamples patients, CancellationToken cancellation) =>
+        TestScores.Predict(protocol, trainer, weights, patients.Test, cancellation);
 }

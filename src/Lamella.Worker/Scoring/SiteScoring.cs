@@ -6,12 +6,19 @@ public sealed class SiteScoring(JobFolder folder, StudyProtocol study, RunId run
 {
     private readonly StudyProtocol protocol = study.ForModel(run.Strategy);
 
+    /// <summary>Gets the run's totals, if the site only tests and is asked for its own; otherwise null.</summary>
+    internal ImmutableArray<TallyTotal>? Totals { get; init; }
+
+    /// <summary>Gets what stands for the own model of a hospital that is too small to train one.</summary>
+    private TestedModel NoModel => new("", new SeedScores([], new ScoredPatients([], [], protocol.Task.Outputs)));
+
     /// <summary>Gets the figures of the federated model, and of the models that the study asks for beside it.</summary>
     /// <param name="test">Tests the model of an arm; see <see cref="ArmNames.ScoredBySites"/>.</param>
     public ImmutableArray<SiteScore> Score(Func<string, TestedModel> test)
     {
         var trains = data.Site.Role == SiteRole.Train;
-        var models = ArmNames.ScoredBySites(protocol, trains).Select(arm => (Arm: arm, Model: test(arm))).ToList();
+        var models = ArmNames.ScoredBySites(protocol, trains)
+            .Select(arm => (Arm: arm, Model: arm == ArmNames.OwnModels && !data.HasOwnModel ? NoModel : test(arm))).ToList();
         var scores = models.ConvertAll(m => ScoreOf(m.Arm, m.Model));
         if (trains)
         {
@@ -24,6 +31,12 @@ public sealed class SiteScoring(JobFolder folder, StudyProtocol study, RunId run
             });
         }
 
+        if (Totals is { } known && models[0].Model is var (sha256, tested, _))
+            scores[0] = scores[0] with
+            {
+                Tally = study.Plan[run.Strategy].Tally!.SumAlone(new TalliedPatients(tested.Scored), known,
+                    new Blur(data.Draws, data.Site.Id, 0, tested.Patients), $"{run.Strategy}:{sha256}"),
+            };
         return [.. scores];
     }
 

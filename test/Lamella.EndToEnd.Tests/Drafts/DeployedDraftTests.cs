@@ -65,8 +65,7 @@ public sealed class DeployedDraftTests : DraftTests
     [Fact]
     public async Task The_demo_ends_in_both_answers_and_maps_within_two_screens()
     {
-        var reduced = System.Text.RegularExpressions.Regex.Replace(Cli.DemoFolder.ReadDraft(), @"\brounds: \d+", "rounds: 3")
-            .Replace("[1, 2, 3, 4, 5]", "[1]");
+        var reduced = System.Text.RegularExpressions.Regex.Replace(Cli.DemoFolder.ReadDraft(), @"\brounds: \d+", "rounds: 3");
         using var output = new StringWriter();
 
         await Cli.DemoVerb.RunAsync(Cli.DemoFolder.Open(Folder, reduced), new SyntheticOptions { PatientsPerSite = 45, SlideWidth = 600 },

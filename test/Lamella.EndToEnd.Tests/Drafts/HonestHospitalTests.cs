@@ -81,12 +81,12 @@ public sealed class HonestHospitalTests : DraftTests
         var study = Create();
         study.Draft("--table", PathOf("table.csv"), "--site", "hospital");
 
-        string[] heldOut = ["--set", "split={kind: seeded, testShare: 0.3}"];
+        string[] heldOut = ["--set", "split={kind: seeded, testShare: 0.3}", "seeds=[1, 2, 3, 4, 5]", "analyses=~"];
         var (drafted, two) = (study.Check(heldOut).Output, study.Check([.. heldOut, "sites.few.role=external"]));
         var followed = study.Check([.. heldOut, "sites.few.role=external", "secureAggregation=~", "inputs.smallestGroup=10"]);
-        var report = File.ReadAllText((await SimulateAsync(study, "seeds=[1]")).ReportFile);
+        var report = File.ReadAllText((await SimulateAsync(study, "analyses=~")).ReportFile);
 
-        Assert.DoesNotContain("few: All results", study.Check().Output);
+        Assert.DoesNotContain("All results", study.Check().Output);
         Assert.Contains("secureAggregation=~", two.Output);
         Assert.Matches("few: All results .* role: external", drafted);
         Assert.Matches("none: All results .* Only more patients help", drafted);
@@ -95,19 +95,16 @@ public sealed class HonestHospitalTests : DraftTests
         Assert.Contains("have the same outcome: none.", report);
     }
 
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public void A_hospital_that_is_too_small_is_named_and_only_tests(bool isMasked)
+    [Fact]
+    public void Without_masks_a_hospital_that_is_too_small_is_named_and_only_tests()
     {
         var study = Create();
 
-        var said = study.Draft(new RandomConsortium(4) { Sizes = [120, 9, 90, .. isMasked ? [10] : Array.Empty<int>()] }.Write(Folder));
+        var said = study.Draft(new RandomConsortium(4) { Sizes = [120, 9] }.Write(Folder));
 
         Assert.Matches(@"Test-only .*: h1\.", said);
-        var protocol = ProtocolReader.ReadOrThrow(study.File);
-        Assert.Equal("h1", Assert.Single(protocol.Sites, s => s.Role == SiteRole.External).Id.Value);
-        Assert.Equal((isMasked, !isMasked), (protocol.SecureAggregation is not null, File.ReadAllText(study.File).Contains("# No masks")));
+        Assert.Equal("h1", Assert.Single(ProtocolReader.ReadOrThrow(study.File).Sites, s => s.Role == SiteRole.External).Id.Value);
+        Assert.Null(ProtocolReader.ReadOrThrow(study.File).SecureAggregation);
     }
 
     [Fact]

@@ -87,7 +87,7 @@ public sealed class SiteDoctorTests : FolderTests
             studies: ["*"]
             purposes: ["*"]
             approval: {names: ["*"], accounts: ["*"]}
-            metrics: [training-loss, holdout-loss, column-sums, test-metrics]
+            metrics: [training-loss, holdout-loss, column-sums, test-metrics, analyses]
             updates:
               minimumPatients: 10
             """;
@@ -98,7 +98,8 @@ public sealed class SiteDoctorTests : FolderTests
         Assert.Equal(HealthVerdict.Warn, found.Verdict);
         await File.AppendAllTextAsync(path, found.Remedy[found.Remedy.IndexOf('\n')..]);
 
-        Assert.Equal(JsonSerializer.Serialize(DefaultPolicy.Starting), JsonSerializer.Serialize(Protocols.PolicyReader.ReadOrThrow(path)));
+        Assert.Equal(JsonSerializer.Serialize(DefaultPolicy.Starting with { MinOwnPatients = null }),
+            JsonSerializer.Serialize(Protocols.PolicyReader.ReadOrThrow(path)));
         Assert.Equal(HealthVerdict.Pass, (await LookAsync(new PolicyCheck(path, "hub:1"))).Verdict);
     }
 

@@ -37,7 +37,7 @@ public sealed class StepCheckerTests
     {
         var current = Publish(round, files);
         var run = new RunState(Run) { CurrentRound = current, Masks = new MaskedRun(1) { Previous = previous } };
-        StepChecker.Require(new RoundOrder(Run, round, RoundKind.Training, current.Base, current.ServerState[0], null, 2, [])
+        new StepChecker().Require(new RoundOrder(Run, round, RoundKind.Training, current.Base, current.ServerState[0], null, 2, [])
         {
             Attempt = new AttemptOrder(1, Sites.Length, [], KeepsState: false) { Run = run },
         }, Protocol, Open);

@@ -61,6 +61,7 @@ public static class TrainingWays
         ["exact-masked-two"] = [Regression, Masks, Two],
         ["perturbed"] = [Regression, Perturbed, Sums],
         ["perturbed-folds"] = [Regression, Perturbed, "split={kind: cross-validation, folds: 3}"],
+        ["perturbed-tallied"] = [Regression, Perturbed, "split={kind: cross-validation, folds: 3}", "analyses={thresholds: [0.5]}"],
         ["perturbed-two"] = [Regression, Perturbed, Two],
         ["perturbed-mixed"] = ["strategies=[{kind: lbfgs}, {kind: fedavg}]", Perturbed, "split.seed=7"],
         ["private"] = [Regression, Private],

@@ -3,7 +3,7 @@ namespace Lamella.Demo;
 /// <summary>Places nuclei on a slide. Each small square draws its own from a random stream keyed by its position. Thread-safe.</summary>
 internal sealed class NucleusField
 {
-    private const float SquareMicrons = 16, ReachMicrons = 13;
+    private const float SquareMicrons = 16, ReachMicrons = 13, FocusMicrons = 28;
     private readonly TissuePlan plan;
     private readonly float scale;
     private readonly int square, reach;
@@ -36,6 +36,8 @@ internal sealed class NucleusField
         if (plan.Lesions.Cells[(left + (square / 2)) / cell, (top + (square / 2)) / cell])
         {
             Scatter(block, ref stream, Nucleus.Lesional, Count(ref stream, 1.5f), left - x, top - y);
+            if (plan.Focus is var (focusX, focusY) && float.Hypot(left - focusX, top - focusY) < FocusMicrons * scale)
+                Scatter(block, ref stream, Nucleus.Lymphocyte, Count(ref stream, 7), left - x, top - y);
             return;
         }
 

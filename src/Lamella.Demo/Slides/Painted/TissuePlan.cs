@@ -8,6 +8,9 @@ namespace Lamella.Demo;
 /// <param name="Key">Random key for the details.</param>
 internal sealed record TissuePlan(int Width, int Height, CellMask Tissue, LesionPlan Lesions, float Depth, ulong Key)
 {
+    /// <summary>Gets the centre of a focus of lymphocytes inside a lesion, in pixels; null for none.</summary>
+    public (int X, int Y)? Focus { get; private init; }
+
     /// <param name="width">Width in pixels.</param>
     /// <param name="height">Height in pixels.</param>
     /// <param name="tissueShare">Approximate share of tissue on the slide.</param>
@@ -19,5 +22,20 @@ internal sealed record TissuePlan(int Width, int Height, CellMask Tissue, Lesion
         var target = lesionShare > 0 ? Math.Max(1, (int)Math.Round(lesionShare * inner.Count)) : 0;
         var lesions = LesionPlan.Draw(ref stream, inner, target);
         return new TissuePlan(width, height, tissue, lesions, 0.9f + (0.2f * (float)stream.NextDouble()), stream.NextUInt64());
+    }
+
+    /// <summary>Puts a focus where a lesion is deepest.</summary>
+    public TissuePlan WithFocus()
+    {
+        var (deep, cell) = (Lesions.Cells, Tissue.Cell);
+        while (deep.Eroded() is { Count: > 0 } deeper)
+            deep = deeper;
+        return this with
+        {
+            Focus = (from y in Enumerable.Range(0, Height / cell)
+                     from x in Enumerable.Range(0, Width / cell)
+                     where deep[x, y]
+                     select ((int, int)?)((x * cell) + (cell / 2), (y * cell) + (cell / 2))).FirstOrDefault(),
+        };
     }
 }

@@ -26,7 +26,7 @@ public static class OnnxModel
     public static void Write(Stream to, StudyProtocol protocol, ReadOnlySpan<float> weights, InputScales scales)
     {
         var shape = UpdateLayout.ShapeOf(protocol);
-        var manifest = shape.Manifest;
+        var manifest = shape.Finished;
         if (weights.Length != manifest.TotalCount)
         {
             throw new LamellaException(ErrorCodes.ManifestMismatch,
@@ -50,7 +50,12 @@ public static class OnnxModel
             ? OnnxInputs.AddCovariates(graph, shape.Covariates, scales.GetCovariateScale(protocol)) : null;
         var input = protocol.Inputs.Bags is { } bags
             ? OnnxInputs.AddTiles(graph, bags, shape.Input.Stage == Stage.Vector, scales.Bags) : covariates!.Value;
-        var output = new OnnxHead(graph, shape, parameters).Apply(input, covariates);
+        var output = shape.Finished.Parameters.Chunk(shape.Manifest.Parameters.Length).Select(member => new OnnxHead(graph, shape,
+                shape.Manifest.Parameters.Zip(member).ToDictionary(p => p.First.Name, p => parameters[p.Second.Name]))
+                    .Apply(input, covariates))
+            .Aggregate((sum, next) => sum + next);
+        if (shape.Members > 1)
+            output *= 1f / shape.Members;
         graph.AddOutput(Output, output, shape.Outputs);
         if (protocol.Task is BinaryTask)
             graph.AddOutput(Probability, output.Apply("Sigmoid"), shape.Outputs);

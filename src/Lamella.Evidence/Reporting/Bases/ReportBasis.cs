@@ -1,7 +1,8 @@
 namespace Lamella.Evidence;
 
 /// <summary>
-/// What a report rests on: every patient's predictions, or the figures that hospitals signed. All that differs between the two is here.
+/// What a report rests on: every patient's predictions, the figures that hospitals signed, or totals over all hospitals. All that
+/// differs between them is here.
 /// </summary>
 internal abstract class ReportBasis
 {
@@ -22,7 +23,26 @@ internal abstract class ReportBasis
     /// <summary>Gets the items of TRIPOD+AI whose answers differ.</summary>
     public abstract IEnumerable<(string Item, string Asks, string Place, string Authors)> ChecklistItems { get; }
 
-    public static ReportBasis Of(ReportModel model) => model.Deployment is { } ledger ? new SignedBasis(ledger) : new SimulatedBasis();
+    public static ReportBasis Of(ReportModel model)
+    {
+        ReportBasis origin = model.Deployment is { } ledger ? new SignedBasis(ledger) : new SimulatedBasis();
+        return model.Figures is { } figures ? new TalliedBasis(origin, figures) : origin;
+    }
+
+    /// <summary>Gets whether training together helps.</summary>
+    public virtual StudyVerdict GetVerdict(ReportView view) => StudyVerdict.Of(view);
+
+    /// <summary>Gets whether the main strategy's model may tell the outcomes apart no better than chance.</summary>
+    public virtual bool IsAtChance(ReportView view) =>
+        ChanceCheck.IsAtChance(view.Protocol, view.Model.Results, view.Model.Comparisons, view.Main!);
+
+    /// <summary>Describes the main comparison, for Methods.</summary>
+    public virtual string DescribeVerdict(ReportView view) => MethodsSection.DescribeVerdict(view);
+
+    /// <summary>Builds the tables and plots that follow the summary's answers.</summary>
+    public virtual IEnumerable<XElement?> BuildOverview(ReportView view) => SummarySection.BuildOverview(view);
+
+    public virtual XElement? BuildFlow(ReportView view) => PatientFlow.Build(view);
 
     /// <summary>Gets the scope on which arms are compared.</summary>
     public abstract string GetMainScope(StudyProtocol protocol);

@@ -13,7 +13,8 @@ internal sealed class SignedBasis(Deployment ledger) : ReportBasis
         Traffic = "The table shows the size of all models and model updates exchanged, as signed by the hospitals. Test results "
             + "were also sent; the ledger contains them. Slides, tiles, labels and identifiers did not leave the hospitals.",
         TrainingLoss = "Mean over the hospitals of the round, weighted by their training patients.",
-        SitesLegend = ", shown only if the study used one seed. \u201CIts own model\u201D was trained on that hospital alone. Each "
+        SitesLegend = " Mark: mean over seeds; line: 95 % interval over patients"
+            + ", shown only if the study used one seed. \u201CIts own model\u201D was trained on that hospital alone. Each "
             + "hospital used its own test patients, so differences between hospitals may come from their patients.",
         Counted = " under one seed, as signed by the hospitals",
         WhyNoIntervals = "the hospitals did not sign what these need",

@@ -12,7 +12,8 @@ internal sealed class SimulatedBasis : ReportBasis
         Traffic = "In this simulation, no data left the computer. A deployed study would have exchanged models and model updates of the "
             + "size below. Slides, tiles, labels and identifiers would have stayed at the hospitals.",
         TrainingLoss = "Each arm's loss is measured on its own training patients, so do not compare its level between arms.",
-        SitesLegend = ". \u201CIts own model\u201D was trained on that hospital alone. Hospitals with few patients have long lines. "
+        SitesLegend = " Mark: mean over seeds; line: 95 % interval over patients"
+            + ". \u201CIts own model\u201D was trained on that hospital alone. Hospitals with few patients have long lines. "
             + "Compare hospitals by their lines, not only by their marks.",
         Counted = "",
         WhyNoIntervals = "the models do not differ, or few patients were tested",

@@ -14,6 +14,14 @@ internal static class MeasuredLimits
             yield return (!sites.All(view.HasTrained) ? "No hospital that only tests has a result."
                 : without.Count > 0 ? "All hospitals with results trained the model." : "All hospitals in this study trained the model.")
                 + " How well it works at other hospitals was not measured.";
+        if (view.Model.Figures is not null)
+        {
+            if (without.Count > 0)
+                yield return $"The study does not show how well the model works at each single hospital: {without.Count} of {sites.Length} "
+                    + "have no result of their own, because it is withheld for few patients or has not arrived.";
+            yield break;
+        }
+
         if (without.Count > 0)
             yield return "The study does not show how well the model works at single hospitals whose results are withheld, undefined or "
                 + $"missing: {string.Join(", ", without.Select(s => view.SiteName(s.Id.Value)))}.";
@@ -36,7 +44,9 @@ internal static class MeasuredLimits
             yield return $"The federated model has results for {runs.Count} of {ReportFormat.Count(planned, "planned run")}. "
                 + "The others failed or have not been tested yet.";
         if (runs.DistinctBy(r => view.Basis.GetRepetition(protocol, r)).Count() == 1)
-            yield return "The study used one seed. It does not show how much the result depends on chance in training.";
+            yield return view.Model.Figures is null
+                ? "The study used one seed. It does not show how much the result depends on chance in training."
+                : "The figures are those of one seed. Other random choices would move them, usually by less than their intervals.";
         if (runs.Count(r => r.Status == StatusText.ToCode(RunStatus.CompletedDegraded)) is > 0 and var degraded)
             yield return $"In {ReportFormat.Count(degraded, "run")}, a hospital missed rounds of training.";
     }

@@ -18,7 +18,9 @@ internal sealed record OverallResult(string Headline, ImmutableArray<string> Sen
             $"{ReportFormat.Count(part.N, "test patient")} of {ReportFormat.Count(hospitals, "hospital")}{which}, the model reached "
             + $"{ReportFormat.Metric(study.Metric)} {EvaluationResult.Show(part)}.";
 
-        var tested = CountTested(protocol.Sites);
+        if (all.Sites is { } tallied)
+            return OfTotals(protocol, study.Metric, all, new HospitalShare(tallied, protocol), model);
+        var tested = CountTested(protocol.Sites.Where(s => protocol.Analyses is null || s.Role == SiteRole.Train));
         string?[] sentences =
         [
             Explain(study.Metric, value),
@@ -29,6 +31,32 @@ internal sealed record OverallResult(string Headline, ImmutableArray<string> Sen
                     " that did not train"),
         ];
         return new OverallResult("Over all " + Describe(all, tested, ""), [.. sentences.OfType<string>()]);
+    }
+
+    private static OverallResult OfTotals(StudyProtocol protocol, string metric, ArmSummary all, HospitalShare share,
+        List<ArmSummary> scopes)
+    {
+        var (name, external) = (ReportFormat.Metric(metric), protocol.Sites.Length - share.All);
+        string?[] sentences =
+        [
+            ((protocol.Split is CrossValidation ? "Each patient was tested by a model that had not seen them. " : "")
+                + Explain(metric, all.Mean!.Value)).Trim(),
+            scopes.Find(s => s.Scope == ScopeNames.WithinSites) is not { } within ? null
+                : $"Within hospitals, where a model gains nothing by recognising the hospital, it reached {EvaluationResult.Show(within)}."
+                + (within.Sites == share.All ? "" : $" That is {TalliedVerdict.DescribePart(within.Sites, within.N, protocol)}; "
+                    + "the others have no patients with different outcomes to compare."),
+            external == 0 ? null
+                : scopes.Find(s => s.Scope == ScopeNames.External) is not { } tested
+                    ? "The hospitals that did not train have no figure together: they have too few patients, or have not sent their totals."
+                : $"On the {ReportFormat.Count(tested.N, "patient")} of {new HospitalShare(tested.Sites!.Value, external)} that did not "
+                + "train, "
+                    + $"the released model reached {name} {EvaluationResult.Show(tested)}.",
+        ];
+        return new OverallResult(
+            $"Over {(share.IsPart ? "the" : "all")} "
+                + $"{(protocol.Split is CrossValidation ? $"{all.N:#,0} patients" : $"test patients (about {all.N:#,0})")} "
+                + $"of {share}{(external > 0 ? " that trained" : "")}, the model reached {name} {EvaluationResult.Show(all)}.",
+            [.. sentences.OfType<string>().Where(s => s.Length > 0)]);
     }
 
     /// <summary>Says what an AUC or a C-index means; null for other metrics.</summary>

@@ -4,7 +4,13 @@ namespace Lamella.Evidence;
 public static class StudyLimits
 {
     /// <summary>Minimum number of events and non-events advised for validating a model (Collins et al. 2016, Stat Med 35:214).</summary>
-    private const int EnoughEvents = 100;
+    internal const int EnoughEvents = 100;
+
+    internal const string Synthetic = "The patients or tissue are computer-generated. The results say nothing about real patients; they "
+        + "only show that the software works.",
+        Simulated = "All sites were simulated on one computer. The results cover the method and the data, not networks, firewalls or "
+            + "staff.",
+        Ranks = "The model ranks patients by risk. It gives no probability of survival, and its calibration was not measured.";
 
     /// <summary>The last limit of every study.</summary>
     public const string Research = "This is research. The model is not a medical device. Do not use it for decisions about patients.";
@@ -12,12 +18,10 @@ public static class StudyLimits
     internal static IEnumerable<string> Of(ReportView view)
     {
         if (view.Model.SyntheticData)
-            yield return "The patients or tissue are computer-generated. The results say nothing about real patients; they only show "
-                + "that the software works.";
+            yield return Synthetic;
         foreach (var limit in OfEveryStudy(view))
             yield return limit;
-        yield return "All sites were simulated on one computer. The results cover the method and the data, not "
-            + "networks, firewalls or staff.";
+        yield return Simulated;
         if (Small(view) is { } small)
             yield return small;
         if (view.IsOneModel)
@@ -38,7 +42,8 @@ public static class StudyLimits
         if (protocol.Reporting.PermuteOutcome)
             yield return "This is a negative control: outcomes were shuffled before training, so every value should be near chance.";
         if (view.IsAtChance)
-            yield return "The model may tell patients apart no better than chance. Its scores say nothing about a patient.";
+            yield return "The model may tell patients apart no better than chance. This study does not show that its scores say anything "
+                + "about a patient.";
         foreach (var limit in MeasuredLimits.OfHospitals(view))
             yield return limit;
         if (protocol.IsEvaluation)
@@ -49,8 +54,9 @@ public static class StudyLimits
         }
 
         if (protocol.Split is CrossValidation)
-            yield return "The results are those of the models of the folds. The released model was fitted to all patients, so only other "
-                + "patients can test it.";
+            yield return "The results are those of the models of the folds. The released model "
+                + $"{(FoldFits.AveragesFolds(protocol) ? "is their mean" : "was fitted to all patients")}, so only other patients can test "
+                + "it.";
         foreach (var limit in MeasuredLimits.OfRuns(view))
             yield return limit;
     }
@@ -60,7 +66,7 @@ public static class StudyLimits
     {
         const double Most = 2;
         if (view.Protocol.Task is SurvivalTask)
-            return "The model ranks patients by risk. It gives no probability of survival, and its calibration was not measured.";
+            return Ranks;
         if (view.Protocol.Task is not BinaryTask || view.Main is null)
             return null;
         var slopes = view.Tables((ArmNames.Federated, view.Main)).Select(t => PredictionTable.Score(t.TestRows(ScopeNames.Pooled)))

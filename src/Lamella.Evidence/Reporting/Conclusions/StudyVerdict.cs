@@ -10,7 +10,7 @@ namespace Lamella.Evidence;
 internal sealed record StudyVerdict(VerdictKind Kind, string Headline, ImmutableArray<string> Sentences)
 {
     /// <summary>Gets the hospitals behind the answer.</summary>
-    public HospitalShare Share { get; private init; }
+    public HospitalShare Share { get; init; }
 
     /// <summary>Reads the answer from the comparison with the hospitals' own models.</summary>
     public static StudyVerdict Of(ReportView view)
@@ -37,7 +37,7 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
     /// <param name="metric">The study's first metric.</param>
     public static string GetHeadline(VerdictKind kind, ArmComparison? mean, string metric, StudyProtocol protocol) =>
         (mean?.IsAtChance is not true ? ""
-        : $"The federated model does not tell the outcomes apart: its {ReportFormat.Metric(metric)} may be {ReportFormat.Chance(metric)} "
+        : $"The federated model may not tell the outcomes apart: its {ReportFormat.Metric(metric)} may be {ReportFormat.Chance(metric)} "
             + "or lower. "
             + (kind == VerdictKind.Worse ? "" : "So the comparison says little. ")) + GetHeadline(kind, new(mean?.Sites, protocol));
 
@@ -67,18 +67,20 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
 
     /// <summary>Gets the interval of a difference in brackets; empty if it has none.</summary>
     public static string DescribeInterval(ArmComparison mean) =>
-        mean.Low is null ? "" : $" ({100 * (mean.Level ?? 0.95):0} % interval {ReportFormat.Range(mean.Low, mean.High, signed: true)})";
+        mean.Low is null ? "" : $" ({100 * (mean.Level ?? 0.95):0.#} % interval {ReportFormat.Range(mean.Low, mean.High, signed: true)})";
 
-    private static string Reason(ReportView view, ArmComparison mean, VerdictKind kind) => kind switch
+    public static string Reason(ReportView view, ArmComparison mean, VerdictKind kind) => kind switch
     {
         VerdictKind.Better or VerdictKind.Worse =>
-            "By the protocol\u2019s rule the interval, which covers chance in training and in the choice of patients, must not include 0.",
-        _ when mean.Verdict is null => view.Basis.Words.NoInterval,
-        _ when mean.IsUnfinished is true && view.Model.Curves.All(p => p.Loss is null) =>
+            "By the protocol\u2019s rule the interval"
+            + $"{(view.Protocol.Analyses is null ? ", which covers chance in training and in the choice of patients," : "")} must not "
+            + "include 0.",
+        _ when mean.Verdict is null => view.Protocol.Analyses is null ? view.Basis.Words.NoInterval : "An interval needs the totals.",
+        _ when mean.IsUnfinished is true && view.Protocol.Analyses is null && view.Model.Curves.All(p => p.Loss is null) =>
             "No hospital reported its training loss, so nobody can tell whether training had come to its end. "
                 + "Allow the metric training-loss in the hospitals\u2019 policies.",
         _ when mean.IsUnfinished is true => TrainingAdvice.ForUnfinished(view.Model.DeclaredProtocol ?? view.Protocol, mean),
-        _ when mean.PerSeed.Length < MeanDifference.MinSeeds =>
+        _ when view.Protocol.Analyses is null && mean.PerSeed.Length < MeanDifference.MinSeeds =>
             $"An answer needs at least {MeanDifference.MinSeeds} seeds; this study has {mean.PerSeed.Length}.",
         VerdictKind.NotShown when mean.IsAtChance is true =>
             "By the protocol\u2019s rule, a model that may be no better than chance is never called better or not inferior.",
@@ -93,7 +95,7 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
         : "This study is too small to show a difference.");
 
     /// <summary>Warns where the end of the interval that decides lies close to its limit.</summary>
-    private static string Near(ReportView view, ArmComparison mean, VerdictKind kind)
+    public static string Near(ReportView view, ArmComparison mean, VerdictKind kind)
     {
         const double Share = 0.1;
         var distance = kind switch
@@ -132,7 +134,7 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
                 + $"{Math.Max(2, view.Protocol.Reporting.MinimumCell)} patients of an outcome were tested: {absent}.";
     }
 
-    private static IEnumerable<string> LeftOut(ReportView view)
+    public static IEnumerable<string> LeftOut(ReportView view)
     {
         if (view.Metric != MetricNames.R2 && view.Summary(ArmNames.LeftOut, view.Main, ScopeNames.MeanOfSites) is { Mean: not null } left)
             yield return $"At hospitals that were left out of training, each in turn, the federated model reached {view.MetricName} "
@@ -154,7 +156,7 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
             yield return meaning;
     }
 
-    private static string Versus(ReportView view, ArmComparison comparison)
+    public static string Versus(ReportView view, ArmComparison comparison)
     {
         var reached = ReportFormat.Value(view.Summary(comparison.Arm, null, view.MainScope)?.Mean);
         if (comparison.IsUnfinished is true)
@@ -162,6 +164,10 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
                 + "so the difference says nothing.";
         if (comparison.Low is null)
             return $"reached {reached}; federated minus that is {ReportFormat.Difference(comparison.Mean)}.";
+        if (view.Model.Figures is not null)
+            reached += $" beside the federated model\u2019s "
+                + $"{ReportFormat.Value(view.Summary(comparison.Arm, null, view.MainScope)?.Mean + comparison.Mean)} without the noise of "
+                + "the totals";
         var clear = comparison.Low > 0 || comparison.High < 0;
         return $"reached {reached}; federated minus that is {ReportFormat.Difference(comparison.Mean)} (95 % interval "
             + $"{ReportFormat.Range(comparison.Low, comparison.High, signed: true)}"
@@ -196,6 +202,8 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
             return reason;
         if (!view.Protocol.Baselines.Local)
             return "The protocol does not include hospitals\u2019 own models, so the federated model has nothing to be compared with.";
+        if (view.Protocol.Analyses is not null)
+            return TalliedVerdict.NoTotals;
         return "No hospital has results for both the federated model and its own model under every seed. Results are pending, withheld, "
             + $"or undefined: all of its test patients have the same outcome, or a model gave no finite score.";
     }

@@ -67,6 +67,9 @@ internal static class TrainingAdvice
             .GroupBy(p => p.Seed).ToList();
         if (view.Protocol.Training.EarlyStopping is null || curves.Count == 0)
             return null;
+        if (FoldFits.AveragesFolds(view.Protocol))
+            return "The network of each fold was kept at the round with its lowest validation loss. The federated curves are means over "
+                + "the folds; the others show the first fold.";
 
         // A round judges the model of the one before.
         var kept = curves.ConvertAll(c => c.MinBy(p => p.ValidationLoss)!.Round - 1);

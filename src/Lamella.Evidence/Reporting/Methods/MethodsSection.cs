@@ -21,7 +21,7 @@ internal static class MethodsSection
         !view.Protocol.Plan.Sum.IsMasked ? null
             : new[] { El("h3", "Privacy"), El("p", string.Join(' ', PrivacyText.Describe(view))) },
         El("h3", "Statistical analysis"),
-        El("p", Verdict(view)),
+        El("p", view.Basis.DescribeVerdict(view)),
         El("p", view.Basis.DescribeStatistics(view.Protocol)),
         El("p", $"Software: Lamella {typeof(MethodsSection).Assembly.GetName().Version?.ToString(3)}. SHA-256 of the protocol: "
             + $"{Readable.Hash(view.Model.Results.ProtocolSha256)}."));
@@ -56,14 +56,17 @@ internal static class MethodsSection
             FoldSplit f => $"Each hospital divided its patients at random into {f.Folds} folds{strata}, "
                 + (f.Seed is null ? "again for each seed, and tested each fold with a model of the others."
                     : "the same for every run; each run tested one fold with a model of the others."),
-            CrossValidation c => $"Each hospital divided its patients at random into {c.Folds} folds{strata}, again for each seed, and "
-                + "tested each fold with a model of the others; a result is the mean over folds. The released model was fitted to all "
-                + "patients, and was not tested itself.",
+            CrossValidation c => $"Each hospital divided its patients at random into {c.Folds} folds{strata}, "
+                + $"{(p.Seeds.Length > 1 ? "again for each seed, " : "")}and tested each fold with a model of the others"
+                + (p.Analyses is null ? "; a result is the mean over folds. " : ". ")
+                + (FoldFits.AveragesFolds(p)
+                ? $"The released model is the mean of these {c.Folds} models, on the scale of their raw outputs,"
+                    : "The released model was fitted to all patients,") + " and was not tested itself at these hospitals.",
             _ => "The hospitals\u2019 tables say who is in the test set; it is the same for every seed.",
         };
     }
 
-    private static string Verdict(ReportView view)
+    public static string DescribeVerdict(ReportView view)
     {
         var p = view.Protocol;
         if (p.IsEvaluation)

@@ -10,7 +10,8 @@ internal static class ModelText
         var kept = p.Training.KeepLocal.IsEmpty ? "" : $" These stay at each hospital: {string.Join(", ", p.Training.KeepLocal)}.";
         var chain = p.Model.Blocks.IsEmpty ? "" : $": {string.Join(", ", p.Model.Blocks.Select(Describe))}"
             + (p.Model.EndsInBlocks ? "" : ", linear output layer");
-        return $"The model is {Name(p)} with {ReportFormat.Count(shape.Manifest.TotalCount, "parameter")}{chain}.{kept} Loss: {Loss(p)}.";
+        return $"The model is {Name(p)} with {ReportFormat.Count(shape.Manifest.TotalCount, "parameter")}{chain}.{kept} Loss: {Loss(p)}."
+            + (p.Model.Members is { } members ? $" The outputs of {members} such models are averaged." : "");
     }
 
     private static string Name(StudyProtocol p)
@@ -22,6 +23,7 @@ internal static class ModelText
                 BinaryTask => "a logistic regression",
                 MulticlassTask => "a multinomial logistic regression",
                 SurvivalTask when p.Plan.Guarantee is not null => "a discrete-time hazard regression",
+                SurvivalTask { Loss: CoxLoss.Exponential } => "an exponential proportional hazards regression",
                 SurvivalTask => "a Cox proportional hazards regression",
                 _ => "a linear regression",
             };
@@ -67,6 +69,7 @@ internal static class ModelText
         SurvivalTask when p.Plan.Guarantee is not null => "negative log likelihood of the discrete-time hazard",
         SurvivalTask { Loss: CoxLoss.BatchMean } => "Cox partial likelihood over the rows of a batch, in the form of the TCGA-BRCA "
             + "benchmark",
+        SurvivalTask { Loss: CoxLoss.Exponential } => "negative log likelihood of a constant hazard, with one baseline for all hospitals",
         SurvivalTask => "negative log partial likelihood (Cox, ties after Breslow)",
         RegressionTask => "mean squared error",
         _ => (p.Task is BinaryTask ? "binary cross-entropy" : "cross-entropy") + (p.Training.ClassWeights.IsEmpty ? ", classes not weighted"

@@ -68,7 +68,9 @@ internal static class PredictorText
         if (p.Inputs.Fusion == Fusion.Late)
             yield return "A linear model of the clinical predictors was added to the output of the slide model; both were trained "
                 + "together." + (p.Model.ClinicalSpeed is { } speed ? $" Its weights started at 0; they and the last bias took steps "
-                    + $"{speed} times as long as the others." : "");
+                    + $"{speed} times as long as the others." : "")
+                + (p.Model.ClinicalSteps is { } steps ? $" In the first {steps} steps only these learned, and they had no weight decay."
+                : "");
         if (p.Model.OutcomeScale is { } outcome)
             yield return $"The outcome was learned as (value \u2212 {outcome.Typical}) / {outcome.Spread}.";
     }

@@ -24,7 +24,9 @@ internal static class TrainingText
                 + (t.ClipGradient > 0 ? $" Gradients were clipped to norm {t.ClipGradient}." : "")
                 + (t.UpdatePrecision == UpdatePrecision.Bfloat16 ? " Updates were sent in bfloat16, with error feedback." : "");
             if (t.EarlyStopping is { } stopping)
-                yield return (stopping.Share > 0 ? $"Each hospital set aside {100 * stopping.Share:0.#} % of its training patients. " : "")
+                yield return (p.Split is CrossValidation
+                    ? $"In each fold, {100 * stopping.Share:0.#} % of its training patients only validated. "
+                        : stopping.Share > 0 ? $"Each hospital set aside {100 * stopping.Share:0.#} % of its training patients. " : "")
                     + $"Training stopped when the mean loss on the validation patients had not improved for "
                     + ReportFormat.Count(stopping.Patience, "round")
                     + (stopping.MinRounds is { } first ? $", but not before round {first}" : "")
@@ -60,9 +62,10 @@ internal static class TrainingText
         {
             var start = $"For comparison, {string.Join(" and ", names)} {(names.Length > 1 ? "were" : "was")} ";
             yield return p.Plan.HasRegression
-                ? start + "fitted as " + (p.Plan.Guarantee is null ? "the same regression with the same penalty" : "a ridge regression")
+                ? start + "fitted as " + (p.Plan.Guarantee is not null ? "a ridge regression"
+                        : $"the same regression with the same {(p.Plan.Methods[0].ChoosesRidge ? "choice of penalties" : "penalty")}")
                     + (p.Plan.PerturbsGradients ? ", on all columns and without secret weights or noise" : "")
-                    + ", until no weight changed by more than 1e-7."
+                    + (p.Plan.Methods[0].ChoosesRidge ? "." : ", until no weight changed by more than 1e-7.")
                 : start + $"trained from the same initial weights with the same loss: {Budget(p)}, with batches of "
                     + $"{ReportFormat.Count(b.Batch > 0 ? b.Batch : p.Training.Batch, "patient")}; optimiser: "
                     + $"{Optimiser(b.Optimiser ?? p.Training.Optimiser)}"
@@ -85,7 +88,7 @@ internal static class TrainingText
             : !p.Plan.HasNetwork
             ? "Such a fit has no chance in it; seeds differ only where the split does."
             : "A seed decides the initial weights, the order of the patients and dropout"
-                + (p.Split is SeededSplit { Seed: null } or FoldSplit ? ", and who is in the test set." : ".");
+                + (p.Split is SeededSplit { Seed: null } or FoldSplit or CrossValidation ? ", and who is in the test set." : ".");
     }
 
     /// <summary>Says what each model chose, and where the last setting was often best, so that a further one may be better.</summary>
@@ -123,7 +126,12 @@ internal static class TrainingText
         + ReportFormat.Count(RunLength.Visits(method.Model, method.Spec), "round")
         + " of one gradient each, without batches or a learning rate"
         + (method.Model.Training.EarlyStopping is null ? "" : "; patients of the validation sets were left out")
-        + $"; ridge penalty {method.Regression!.RidgeFor(method.Shape):0.#####} on half the sum of squared weights, "
-        + "beside the sum of the patients\u2019 losses"
-        + (method.Model.Task is SurvivalTask ? "; each hospital has its own baseline hazard" : "");
+        + (method.ChoosesRidge ? "; ridge penalties" : $"; ridge penalty {method.Regression!.RidgeFor(method.Shape):0.#####}")
+        + " on half the sum of squared weights, beside the sum of the patients\u2019 losses"
+        + (method.Model.Task is SurvivalTask { Loss: not CoxLoss.Exponential } ? "; each hospital has its own baseline hazard" : "")
+        + (!method.ChoosesRidge ? "" : ". Each fold chose between these penalties for a column of the slides: " + string.Join(", ",
+            RidgeChoice.Strengths.Select(s => $"{s.SlideColumn}{(s.Clinical > 0 ? $" with {s.Clinical} on clinical variables" : "")}"))
+            + $"; otherwise clinical variables had {LbfgsSpec.ColumnRidge} for each of their columns. A fold\u2019s model is the mean of "
+            + "two "
+            + "fits that each lacked the fold and one of its neighbours, and the loss on these neighbours chose the penalties");
 }

@@ -33,5 +33,5 @@ internal static class EvaluationResult
     }
 
     public static string Show(ArmSummary result) => ReportFormat.Value(result.Mean)
-        + (result.Low is null ? "" : $" (95 % interval {ReportFormat.Range(result.Low, result.High)})");
+        + (result.Low is null ? "" : $" ({100 * (result.Level ?? 0.95):0.#} % interval {ReportFormat.Range(result.Low, result.High)})");
 }

@@ -72,6 +72,12 @@ public sealed record ReportModel
     /// <summary>Gets the number of attempts of a masked study; 0 without masks.</summary>
     public int Attempts { get; init; }
 
+    /// <summary>Gets the totals of the first strategy; null if the study has none, or its run has not finished.</summary>
+    internal StudyTally? Tally { get; init; }
+
+    /// <summary>Gets the figures that follow from the totals; null if no hospital's patients are in them.</summary>
+    internal TalliedFigures? Figures { get; init; }
+
     /// <summary>Gets the table of the patients of all hospitals, from a masked sum; empty without one.</summary>
     public ImmutableArray<TableRowSummary> SummedPatients { get; init; } = [];
 }

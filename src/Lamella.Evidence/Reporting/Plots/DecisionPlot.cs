@@ -9,45 +9,53 @@ internal static class DecisionPlot
         + "all (dashed) and treating none (0).";
 
     private const double Size = 400, Left = 46, Right = 386, Top = 30, Bottom = 300;
+
     private static readonly ImmutableArray<double> Thresholds = [.. Enumerable.Range(1, 99).Select(i => i / 100.0)];
 
     public static XElement Build(ReportView view)
     {
-        var legend = new List<XElement>();
-        var curves = new List<(string Style, double[] Benefit)>();
-        foreach (var arm in view.MainArms().Reverse())
+        var (curves, positives) = (new List<PlotCurve>(), 0.0);
+        foreach (var arm in view.MainArms())
         {
             var seeds = view.Tables(arm).Select(t => PredictionTable.Score(t.TestRows(ScopeNames.Pooled)))
                 .Where(p => p.Count > 0 && p.AllFinite).ToArray();
             if (seeds.Length == 0)
                 continue;
-            if (curves.Count == 0)
-                curves.Add(("curve all", Mean(seeds, p => [.. p.Scores.Select(_ => 1f)])));
-            curves.Add(("curve " + ReportView.Kind(arm.Arm), Mean(seeds, p => p.Scores)));
-            legend.Insert(0, El("li", Class("arm " + ReportView.Kind(arm.Arm)), view.ArmName(arm.Arm, arm.Strategy)));
+            positives = seeds.Average(p => p.Outcome.Average(outcome => (double)outcome));
+            curves.Add(new PlotCurve(ReportView.Kind(arm.Arm), view.ArmName(arm.Arm, arm.Strategy),
+                [.. Thresholds.Select(t => (t, seeds.Average(p => DecisionCurve.NetBenefit(p.Scores, p.Outcome, t))))]));
         }
 
-        var greatest = Math.Max(0.01, curves.Max(c => c.Benefit.Max()));
+        return Draw(curves, positives, ", mean over seeds");
+    }
+
+    /// <param name="curves">The curves; the first lies on top.</param>
+    /// <param name="positives">The share of positive patients.</param>
+    /// <param name="caption">What follows the figure's name.</param>
+    public static XElement Draw(List<PlotCurve> curves, double positives, string caption)
+    {
+        List<PlotCurve> all = [new("all", "", [.. Thresholds.Select(t => (t, positives - ((1 - positives) * t / (1 - t))))]),
+            .. Enumerable.Reverse(curves)];
+        var greatest = Math.Max(0.01, all.SelectMany(c => c.Points).Max(p => p.Y));
         var (x, y) = (new Axis(0, 1, Left, Right), new Axis(-greatest / 4, greatest * 1.05, Bottom, Top));
         var content = Svg.Grid(x, y);
         content.Add(Svg.Line(Left, y[0], Right, y[0], "zero"));
-        foreach (var (style, benefit) in curves)
-            content.AddRange(Visible(benefit, y.Low).Select(part => Svg.Path(part.Select(i => (x[Thresholds[i]], y[benefit[i]])), style)));
+        foreach (var curve in all)
+            content.AddRange(Visible(curve, y.Low).Select(part => Svg.Path(part.Select(p => (x[p.X], y[p.Y])), "curve " + curve.Kind)));
         content.Add(Svg.Text((Left + Right) / 2, Bottom + 34, "Probability from which a patient is treated", "small", "middle"));
         content.Add(Svg.Text(Left, Top - 10, "Net benefit", "small"));
         return Figure(
-            Svg.Plot("decision", Size, Bottom + 44, "Decision curves on all test patients",
-                string.Join("; ", curves.Select(c => $"{c.Style.Split(' ')[^1]} {ReportFormat.Value(c.Benefit[49])} at 0.5")), content),
-            El("b", "Decision curves"),
-            ", mean over seeds: " + Meaning,
-            El("ul", Class("legend"), legend));
+            Svg.Plot("decision", Size, Bottom + 44, "Decision curves on all test patients", string.Join("; ",
+                all.Select(c => c.Points.MinBy(p => Math.Abs(p.X - 0.5)) is var (at, benefit)
+                    ? $"{c.Kind} {ReportFormat.Value(benefit)} at {at:0.##}" : "")),
+                content),
+            El("b", curves.Count > 1 ? "Decision curves" : "Decision curve"),
+            $"{caption}: {Meaning}",
+            PlotCurve.BuildLegend(curves));
     }
 
-    private static double[] Mean(ScoredPatients[] seeds, Func<ScoredPatients, float[]> probabilities) =>
-        [.. Thresholds.Select(t => seeds.Average(p => DecisionCurve.NetBenefit(probabilities(p), p.Outcome, t)))];
-
-    /// <summary>Gets the parts of a curve that are inside the plot, as positions.</summary>
-    private static IEnumerable<int[]> Visible(double[] benefit, double floor) =>
-        Enumerable.Range(0, benefit.Length).Where(i => benefit[i] >= floor).Select((at, rank) => (at, Gap: at - rank)).GroupBy(p => p.Gap)
-            .Select(part => part.Select(p => p.at).ToArray());
+    /// <summary>Gets the parts of a curve that are inside the plot.</summary>
+    private static IEnumerable<IEnumerable<(double X, double Y)>> Visible(PlotCurve curve, double floor) =>
+        curve.Points.Index().Where(p => p.Item.Y >= floor).Select((p, rank) => (p.Item, Gap: p.Index - rank))
+            .GroupBy(p => p.Gap, p => p.Item);
 }

@@ -10,11 +10,8 @@ internal static class RocPlot
 
     public static XElement Build(ReportView view)
     {
-        var (x, y) = (new Axis(0, 1, Left, Right), new Axis(0, 1, Bottom, Top));
-        var content =
-            PredictionSection.UnitFrame(x, y, Left, Bottom, "1 \u2212 specificity (false alarms)", "Sensitivity (found)").ToList();
-        var legend = new List<XElement>();
-        foreach (var arm in view.MainArms().Reverse())
+        var drawn = new List<PlotCurve>();
+        foreach (var arm in view.MainArms())
         {
             var curves = view.Tables(arm)
                 .Select(t => PredictionTable.Score(t.TestRows(ScopeNames.Pooled)))
@@ -24,18 +21,26 @@ internal static class RocPlot
                 .ToArray();
             if (curves.Length == 0)
                 continue;
-            var kind = ReportView.Kind(arm.Arm);
-            content.Add(Svg.Path(Enumerable.Range(0, Grid + 1)
-                .Select(i => (x[(double)i / Grid], y[curves.Average(c => At((double)i / Grid, c))])), "curve " + kind));
             var auc = view.Summary(arm.Arm, arm.Strategy, ScopeNames.Pooled)?.Mean;
-            legend.Insert(0, El("li", Class("arm " + kind), $"{view.ArmName(arm.Arm, arm.Strategy)}: {ReportFormat.Value(auc)}"));
+            drawn.Add(new PlotCurve(ReportView.Kind(arm.Arm), $"{view.ArmName(arm.Arm, arm.Strategy)}: {ReportFormat.Value(auc)}",
+                [.. Enumerable.Range(0, Grid + 1).Select(i => ((double)i / Grid, curves.Average(c => At((double)i / Grid, c))))]));
         }
 
+        return Draw(drawn, ", mean over seeds, with the area under each (AUC).");
+    }
+
+    /// <param name="curves">The curves; the first lies on top.</param>
+    /// <param name="caption">What follows the figure's name.</param>
+    public static XElement Draw(List<PlotCurve> curves, string caption)
+    {
+        var (x, y) = (new Axis(0, 1, Left, Right), new Axis(0, 1, Bottom, Top));
         return Figure(
-            Svg.Plot("roc", Size, Bottom + 44, "ROC curves on all test patients", string.Join("; ", legend.Select(l => l.Value)), content),
-            El("b", "ROC curves"),
-            ", mean over seeds, with the area under each (AUC). Dotted: chance.",
-            El("ul", Class("legend"), legend));
+            Svg.Plot("roc", Size, Bottom + 44, "ROC curves on all test patients", string.Join("; ", curves.Select(c => c.Name)),
+                PredictionSection.UnitFrame(x, y, Left, Bottom, "1 \u2212 specificity (false alarms)", "Sensitivity (found)"),
+                Enumerable.Reverse(curves).Select(c => Svg.Path(c.Points.Select(p => (x[p.X], y[p.Y])), "curve " + c.Kind))),
+            El("b", curves.Count > 1 ? "ROC curves" : "ROC curve"),
+            caption + " Dotted: chance.",
+            PlotCurve.BuildLegend(curves));
     }
 
     /// <summary>Interpolates the sensitivity at a false-positive rate; at a vertical step, returns its upper end, except at 0.</summary>

@@ -20,6 +20,12 @@ internal static class ScatterPlot
                 .Select(c => (c.Average(p => p.Predicted), c.Average(p => p.Measured)))];
         }
 
+        return Draw(points, grouped, PredictionSection.DescribeRun(view));
+    }
+
+    /// <param name="subject">What has predicted.</param>
+    public static XElement Draw((double Predicted, double Measured)[] points, bool grouped, string subject)
+    {
         var all = points.SelectMany(p => new[] { p.Predicted, p.Measured }).ToArray();
         var (x, y) = (Axis.Around(all, Left, Right), Axis.Around(all, Bottom, Top));
         var content = Svg.Grid(x, y);
@@ -32,7 +38,7 @@ internal static class ScatterPlot
             Svg.Plot("scatter", Size, Bottom + 44, "Predicted against measured values",
                 $"{points.Length} {(grouped ? "groups of patients" : "test patients")}.", content),
             El("b", "Predicted against measured"),
-            $" ({PredictionSection.DescribeRun(view)}); one dot per {(grouped ? "group of test patients" : "test patient")}. On the dotted "
+            $" ({subject}); one dot per {(grouped ? "group of test patients" : "test patient")}. On the dotted "
                 + "line, the prediction equals the measurement.");
     }
 }

@@ -61,7 +61,7 @@ internal static class SurvivalPlot
 
     private static string AtRisk(int minimum, int count) => count > 0 && count < minimum ? $"<{minimum}" : count.ToString("#,0");
 
-    private static string TimeTitle(ReportView view)
+    public static string TimeTitle(ReportView view)
     {
         var time = ((SurvivalTask)view.Protocol.Task).Time;
         var unit = view.Protocol.Dictionary.FirstOrDefault(v => v.Name == time)?.Unit ?? "";

@@ -55,7 +55,8 @@ internal static class GlossarySection
             ("AUC", "The chance that a patient with the finding gets a higher score than a patient without it. 0.5 is no better "
                 + "than chance, 1 is perfect."),
             ("Sensitivity, specificity", "The share of patients with the finding whom the model calls positive, and of patients without "
-                + "it whom it calls negative, at a threshold of 0.5. Not shown where they would tell a count of few patients."),
+                + "it whom it calls negative, at a threshold of 0.5 unless another is named. Not shown where they would tell a count of "
+                + "few patients."),
             ("Calibration error, Brier score, log loss", "How far the predicted probabilities are from the true "
                 + "outcomes. Lower is better.")],
     };

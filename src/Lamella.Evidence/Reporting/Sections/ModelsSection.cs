@@ -9,7 +9,7 @@ internal static class ModelsSection
         : El("p", Class("notice"), $"This page is about the {shown.Description}. The study is answered by its primary model, ",
             Link(view, view.Model.Comparisons.Models!.Value.Single(m => m.IsPrimary)), ".");
 
-    /// <summary>Gets the summary's second answer and the table of all models; empty in a study with one.</summary>
+    /// <summary>Gets the summary's second answer; empty in a study with one.</summary>
     public static IEnumerable<XElement> Summary(ReportView view)
     {
         if (Shown(view) is not { } shown)
@@ -19,12 +19,18 @@ internal static class ModelsSection
             yield return El("h3", "Do the slides add to the clinical data?");
             var (gain, share) = (shown.OverClinical, new HospitalShare(shown.OverClinical?.Sites, view.Protocol));
             yield return El("div", Class(share.GetStyle(gain?.Verdict)), El("p", Class("headline"), SlidesVerdict.GetHeadline(gain, share)),
-                El("p", SlidesVerdict.GetEvidence(gain, view.MetricName, share)));
+                El("p", view.Protocol.Analyses is null ? SlidesVerdict.GetEvidence(gain, view.MetricName, share)
+                    : TalliedVerdict.DescribeSlides(view, gain)));
         }
+    }
 
-        var models = view.Model.Comparisons.Models!.Value;
+    /// <summary>Builds the table of all models; null in a study with one.</summary>
+    public static XElement? BuildTable(ReportView view)
+    {
+        if (view.Model.Comparisons.Models is not { } models)
+            return null;
         var columns = ModelColumn.List(models, view.Protocol);
-        yield return Table(
+        return Table(
             $"All federated models, on the same test patients ({view.MetricName}). Each name leads to that model\u2019s report. Choosing "
                 + "the best one after seeing this table would overstate its performance.",
             columns.Select(c => char.ToUpperInvariant(c.Head[0]) + c.Head[1..]).Prepend("Model"),
@@ -33,7 +39,6 @@ internal static class ModelsSection
                 .. columns.Select(c => c.Of(m)).Select(figure => figure.Range is null ? (object[])[figure.Value]
                     : [figure.Value, El("br"), El("span", Class("small"), figure.Range)]),
             ]));
-        yield return El("h3", $"The {shown.Description}");
     }
 
     /// <summary>Describes the comparison of models for a paper; null in a study with one.</summary>
@@ -48,13 +53,21 @@ internal static class ModelsSection
     private static ModelResult? Shown(ReportView view) =>
         view.Model.Comparisons.Models?.Single(m => m.Name == view.Model.Comparisons.Model);
 
-    private static string Choice(ReportView view) => view.Model.DeclaredProtocol!.Primary != StudyModels.ByValidation
-        ? "The protocol named it beforehand."
+    private static string Choice(ReportView view) =>
+        !view.Model.DeclaredProtocol!.ChoosesPrimary() ? "The protocol named it beforehand."
+        : view.Model.DeclaredProtocol!.Primary == StudyModels.ByResult
+            ? view.Model.Comparisons.Models!.Value.Any(m => m.Overall is null)
+                ? "This choice is provisional: not every model has a figure over all patients."
+                : $"By the protocol\u2019s rule, it is the model on slides with the best {view.MetricName}; intervals are widened for this "
+                + "choice."
         : view.Model.Comparisons.Models!.Value.Any(m => m.ValidationLoss is null)
             ? "This choice is provisional: not every model has finished, so validation patients could not compare them all."
         : "It was chosen by the protocol\u2019s rule on validation patients, who were never tested.";
 
     private static string Rule(ReportView view, ImmutableArray<ModelResult> models) =>
+        view.Model.DeclaredProtocol is { Primary: StudyModels.ByResult } study && study.ChoosesPrimary()
+            ? $" A more complex model had to lead by {StudyModels.MinLead}."
+        :
         view.Model.DeclaredProtocol!.Primary != StudyModels.ByValidation ? ""
         : $" Among the models that read slides, a more complex one had to lower the validation loss by {100 * StudyModels.MinGain:0} % ("
             + string.Join(", ", models.Select(m => $"{m.Name} {ReportFormat.Value(m.ValidationLoss)}")) + ").";

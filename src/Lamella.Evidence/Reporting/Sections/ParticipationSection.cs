@@ -5,9 +5,16 @@ namespace Lamella.Evidence;
 /// <summary>Lists the hospitals, their patients, and their contribution to each federated run.</summary>
 internal static partial class ParticipationSection
 {
+    private const int MaxOpenRows = 15;
+
     public static XElement Build(ReportView view) => Section("participation", "Who took part",
-        view.Basis.BuildSites(view), PatientFlow.Build(view), Notes(view), Characteristics(view),
-        Endings(view), Rounds(view), Reasons(view));
+        FoldMany(view, "Patients at each hospital", view.Basis.BuildSites(view)), view.Basis.BuildFlow(view), Notes(view),
+        Characteristics(view), Endings(view), FoldMany(view, "Rounds of each hospital", Rounds(view)), Reasons(view));
+
+    /// <summary>Closes a table with a row for each hospital at first, if there are many.</summary>
+    private static XElement? FoldMany(ReportView view, string title, XElement? table) =>
+        table is null || view.Protocol.Sites.Length <= MaxOpenRows ? table
+            : El("details", El("summary", $"{title} ({view.Protocol.Sites.Length} rows)"), table);
 
     /// <summary>Shows the table of patients. With many predictors it is closed at first.</summary>
     private static XElement Characteristics(ReportView view)
@@ -27,7 +34,6 @@ internal static partial class ParticipationSection
 
     private static XElement Folded(string caption, IEnumerable<string> heads, List<string[]> rows)
     {
-        const int MaxOpenRows = 15;
         var table = Table(caption, heads, rows);
         return rows.Count <= MaxOpenRows ? table
             : El("details", El("summary", $"Characteristics of the patients ({rows.Count} rows)"), table);
@@ -44,19 +50,30 @@ internal static partial class ParticipationSection
         void AddCount(string head, Func<SiteSummary, int> count) =>
             columns.Add((head, s => count(s).ToString("#,0"), sites.Sum(count).ToString("#,0")));
         columns.AddRange(Exclusions(sites, view.Protocol));
-        AddCount("Training patients", s => s.TrainPatients);
-        if (sites.Any(s => s.ValidationPatients > 0))
-            AddCount("of them validation", s => s.ValidationPatients);
-        AddCount("Test patients", s => s.TestPatients);
-        foreach (var label in sites.SelectMany(s => s.Outcomes.Select(o => o.Label)).Distinct())
-            columns.Add(($"{label} (train / test)", s => El("td", Outcome(s, label, minimum, isTest: false), " / ",
-                Outcome(s, label, minimum, isTest: true)), minimum > 1 ? "" : Sum(sites, label)));
+        var labels = sites.SelectMany(s => s.Outcomes.Select(o => o.Label)).Distinct();
+        if (view.Protocol.Split is CrossValidation)
+        {
+            AddCount("Patients", s => s.TestPatients);
+            foreach (var label in labels)
+                columns.Add((label, s => Outcome(s, label, minimum, isTest: true), ""));
+        }
+        else
+        {
+            AddCount("Training patients", s => s.TrainPatients);
+            if (sites.Any(s => s.ValidationPatients > 0))
+                AddCount("of them validation", s => s.ValidationPatients);
+            AddCount("Test patients", s => s.TestPatients);
+            foreach (var label in labels)
+                columns.Add(($"{label} (train / test)", s => El("td", Outcome(s, label, minimum, isTest: false), " / ",
+                    Outcome(s, label, minimum, isTest: true)), minimum > 1 ? "" : Sum(sites, label)));
+        }
 
         var rows = sites.Select(s => (object?[])[view.SiteName(s.Site.Value), .. columns.Select(c => c.Cell(s))]).ToList();
         if (sites.Length > 1)
             rows.Add(["Total", .. columns.Select(c => c.Total)]);
         var withheldNote = minimum > 1 ? $" Withheld: a group has fewer than {minimum} patients." : "";
-        var seeded = view.Protocol.Split is CrossValidation ? " In a cross-validation every patient trains and is tested."
+        var seeded = view.Protocol.Split is CrossValidation
+            ? " In a cross-validation every patient of a training hospital trains and is tested."
             : HasOneSplit(view.Protocol) ? "" : $" Splits differ by seed; counts are those of seed {view.Protocol.Seeds[0]}.";
         return Table($"Hospitals and their patients.{seeded}{withheldNote}", ["Hospital", .. columns.Select(c => c.Head)], rows);
     }

@@ -3,7 +3,7 @@ namespace Lamella.Evidence;
 /// <summary>Shows whether the model reads the tissue, or something simpler that goes with the outcome.</summary>
 internal static class ShortcutSection
 {
-    /// <summary>Builds the section; null for a deployed study, where nobody has all patients.</summary>
+    /// <summary>Builds the section. Only a simulation has the models that do not read the tissue.</summary>
     public static XElement Build(ReportView view)
     {
         var shortcuts = view.Model.Comparisons.Shortcuts ?? [];
@@ -11,7 +11,10 @@ internal static class ShortcutSection
         (string Name, ArmSummary? Summary)[] rows =
         [
             ("Federated model, all test patients", federated),
-            ("Federated model within hospitals (mean over hospitals)", view.Summary(ArmNames.Federated, view.Main, ScopeNames.MeanOfSites)),
+            view.Model.Figures is null
+                ? ("Federated model within hospitals (mean over hospitals)",
+                view.Summary(ArmNames.Federated, view.Main, ScopeNames.MeanOfSites))
+                : ("Federated model within hospitals", view.Summary(ArmNames.Federated, view.Main, ScopeNames.WithinSites)),
             ("Federated model at a hospital that was left out (mean over hospitals)",
                 view.Summary(ArmNames.LeftOut, view.Main, ScopeNames.MeanOfSites)),
             .. shortcuts.Where(s => s.Arm != ShortcutNames.Signature).Select(s => (NameOf(s.Arm), (ArmSummary?)s)),
@@ -19,8 +22,10 @@ internal static class ShortcutSection
         return Section(
             "shortcuts",
             "Disease or hospital?",
-            Table($"{view.MetricName} of the federated model beside models that do not read the tissue.",
-                ["Prediction from", view.MetricName, "95 % interval"],
+            view.Model.Figures is null ? null : El("p", "Where hospitals differ in outcome, a model can score by recognising the hospital. "
+                + "It is then clearly better over all patients than within hospitals."),
+            Table($"{view.MetricName} of the federated model{(shortcuts.IsEmpty ? "" : " beside models that do not read the tissue")}.",
+                ["Prediction from", view.MetricName, view.Model.Figures is null ? "95 % interval" : "Interval"],
                 from row in rows
                 where row.Summary is not null
                 select (object?[])[row.Name, ReportFormat.Value(row.Summary.Mean), ReportFormat.Range(row.Summary.Low, row.Summary.High)]),

@@ -12,6 +12,10 @@ internal static class SitesSection
     {
         var groups = view.Scopes().Select(s => (s.Name, s.Scope, Rows: Rows(view, s.Scope).ToArray()))
             .Where(g => g.Rows.Length > 0).ToArray();
+
+        // Most of many hospitals are too small for a result of their own.
+        var withheld = view.Model.Figures is null ? [] : Array.FindAll(groups, g => g.Rows[0].Summary.Mean is null);
+        groups = [.. groups.Except(withheld)];
         return Section(
             "sites",
             "Results at each hospital",
@@ -21,8 +25,11 @@ internal static class SitesSection
                     Plot(view, groups),
                     El("b", $"{view.MetricName} by hospital."),
                     Legend(view),
-                    view.Model.Comparisons.Summaries.Any(s => s.Withheld is not null)
+                    groups.Any(g => g.Rows.Any(r => r.Summary.Withheld is not null))
                         ? $" Withheld: an outcome group has fewer than {view.Protocol.Reporting.MinimumCell} test patients." : null),
+            withheld.Length == 0 ? null
+                : El("p", $"These hospitals have fewer than {Math.Max(1, view.Protocol.Reporting.MinimumCell)} patients "
+                + $"of an outcome, and so no result of their own: {string.Join("; ", withheld.Select(g => g.Name))}."),
             EstimateNext(view),
             FineTuned(view),
             SubgroupTable.Build(view));
@@ -61,11 +68,12 @@ internal static class SitesSection
     }
 
     private static string Legend(ReportView view) =>
-        " Mark: mean over seeds; line: 95 % interval over patients" + view.Basis.Words.SitesLegend;
+        view.Basis.Words.SitesLegend;
 
     private static IEnumerable<(string Label, ArmSummary Summary)> Rows(ReportView view, string scope)
     {
-        foreach (var (arm, strategy) in view.MainArms())
+        foreach (var (arm, strategy) in view.Model.Figures is null ? view.MainArms()
+            : [(ArmNames.Federated, view.Main), (ArmNames.OwnModels, null)])
         {
             var isLocal = ReportView.Kind(arm) == "local";
             if (isLocal && ScopeNames.SiteOf(scope) is { } site)

@@ -5,13 +5,14 @@ internal static class SummarySection
 {
     public static XElement Build(ReportView view)
     {
-        var verdict = StudyVerdict.Of(view);
+        var verdict = view.Basis.GetVerdict(view);
         return El(
             "section",
             At("id", "summary"),
             Class("summary"),
             El("h2", "Summary"),
             LeakWarning.Of(view.Model) is { } leak ? El("p", Class("notice"), leak) : null,
+            TalliedLimits.DescribeMissing(view) is { } missing ? El("p", Class("notice"), missing) : null,
             El("h3", "Question"),
             El("p", Question(view)),
             ModelsSection.Subject(view),
@@ -25,12 +26,19 @@ internal static class SummarySection
             ShortcutWarning.Of(view.Model.Comparisons, view.Protocol.Inputs) is { } warning ? El("p", Class("notice"), warning) : null,
             Overfitting(view),
             ModelsSection.Summary(view),
-            Tiles(view),
-            DifferencePlot.Build(view),
+            view.Basis.BuildOverview(view),
             verdict.Sentences.Skip(2).Select(s => El("p", s)),
             El("h3", "What cannot be concluded"),
             El("ul", view.Basis.GetLimits(view).Select(l => El("li", l))));
     }
+
+    public static IEnumerable<XElement?> BuildOverview(ReportView view) =>
+    [
+        ModelsSection.BuildTable(view),
+        view.Model.Comparisons.Models is null ? null : El("h3", $"The {ModelWords.Describe(view.Protocol)}"),
+        Tiles(view),
+        DifferencePlot.Build(view),
+    ];
 
     private static XElement[] Overall(OverallResult? result) => result is null ? [] :
     [

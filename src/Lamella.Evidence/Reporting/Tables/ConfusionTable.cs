@@ -3,10 +3,13 @@ namespace Lamella.Evidence;
 /// <summary>Shows true classes by predicted class, shaded by share of the true class.</summary>
 internal static class ConfusionTable
 {
-    public static XElement Build(ReportView view, MulticlassTask task, ScoredPatients patients)
+    public static XElement Build(ReportView view, MulticlassTask task, ScoredPatients patients) =>
+        Draw(task, Classification.Confusion(patients), view.Protocol.Reporting.MinimumCell, PredictionSection.DescribeRun(view));
+
+    /// <param name="minimum">The smallest count that is shown.</param>
+    /// <param name="subject">What has predicted.</param>
+    public static XElement Draw(MulticlassTask task, int[,] counts, int minimum, string subject)
     {
-        var counts = Classification.Confusion(patients);
-        var minimum = view.Protocol.Reporting.MinimumCell;
         object?[] Row(int actual)
         {
             var row = Enumerable.Range(0, task.Classes.Length).Select(c => counts[actual, c]).ToArray();
@@ -23,7 +26,7 @@ internal static class ConfusionTable
             "div",
             Class("confusion"),
             Table(
-                $"Test patients by true class (rows) and predicted class (columns); {PredictionSection.DescribeRun(view)}. Shade and "
+                $"Test patients by true class (rows) and predicted class (columns); {subject}. Shade and "
                     + "percentage: share of the true class.",
                 ["True \\ predicted", .. task.Classes, "All"],
                 Enumerable.Range(0, task.Classes.Length).Select(Row)));

@@ -6,11 +6,13 @@ internal sealed record ModelColumn(string Head, Func<ModelResult, (string Value,
 {
     public static List<ModelColumn> List(ImmutableArray<ModelResult> models, StudyProtocol protocol)
     {
-        var inMean = models.Max(m => m.Federated?.Sites);
+        var (inMean, hasWithin) = (models.Max(m => m.Federated?.Sites), protocol.Analyses is not null
+            && models.Any(m => m.Within is not null));
         ModelColumn?[] columns =
         [
-            models.All(m => m.Overall is null || m.Overall == m.Federated) ? null : new("all patients", m => Show(m.Overall)),
-            new(inMean is null ? "federated" : $"mean of {new HospitalShare(inMean, protocol)}", m => Show(m.Federated)),
+            !hasWithin && models.All(m => m.Overall is null || m.Overall == m.Federated) ? null : new("all patients", m => Show(m.Overall)),
+            hasWithin ? new("within hospitals", m => Show(m.Within))
+                : new(inMean is null ? "federated" : $"mean of {new HospitalShare(inMean, protocol)}", m => Show(m.Federated)),
             new("minus own models", m => Show(m.OverOwn)),
             models.All(m => m.OverClinical is null) ? null : new("minus clinical", m => Show(m.OverClinical)),
         ];

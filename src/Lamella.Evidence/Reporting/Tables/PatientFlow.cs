@@ -31,6 +31,30 @@ internal static class PatientFlow
                 view.Protocol.Split is CrossValidation ? "each tested in cross-validation"
                     : $"{train:#,0} for training, {test:#,0} for testing"),
         ];
+        return Draw(boxes, reasons.Exists(IsSmall) ? $" Withheld: the number would reveal a group of fewer than {minimum} patients." : "");
+    }
+
+    /// <summary>Builds the figure from a study's totals. A count that noise alone could give is not shown.</summary>
+    public static XElement Build(TalliedFigures figures)
+    {
+        var (included, excluded) = figures.Plan.ReadFlow(figures.Totals);
+        var (analysed, least) = (figures.IsCountExact ? figures.Patients
+            : Math.Round(included), Math.Ceiling(3 * figures.Totals.CountNoise));
+        var shown = excluded.Where(e => e.Patients >= least || !ExclusionReasons.All.Contains(e.Reason)).ToList();
+        return Draw(
+        [
+            (0, $"Patients found: about {analysed + shown.Where(e => e.Patients >= least).Sum(e => Math.Round(e.Patients)):#,0}",
+                $"in the tables of {ReportFormat.Count(figures.Tally.Hospitals.Length, "training hospital")}"),
+            .. shown.Select(e => (Indent, $"Excluded: {(e.Patients < least ? "none or a few" : $"about {Math.Round(e.Patients):#,0}")}",
+                e.Reason)),
+            figures.IsCountExact ? (0, $"Analysed: {analysed:#,0}", "each trained and was tested in cross-validation")
+                : (0, $"Analysed: about {analysed:#,0}", $"about {figures.Patients:#,0} of them for testing"),
+        ], $" The counts carry noise of about {figures.Totals.CountNoise:0.0}, so a reason that excludes fewer than {least} may be "
+            + "missing.");
+    }
+
+    private static XElement Draw((double Left, string Head, string Text)[] boxes, string remark)
+    {
         var (shapes, y, stemTop) = (new List<XElement>(), 1.0, 0.0);
         foreach (var (left, head, text) in boxes)
         {
@@ -52,7 +76,7 @@ internal static class PatientFlow
         return Figure(
             Svg.Plot("flow", Width, y - Gap + 1, "Flow of patients", string.Join(". ", boxes.Select(b => $"{b.Head}, {b.Text}")), shapes),
             El("b", "Flow of patients."), " Each is counted under the first reason that excludes them. An unknown value meets no criterion."
-                + (reasons.Exists(IsSmall) ? $" Withheld: the number would reveal a group of fewer than {minimum} patients." : ""));
+                + remark);
     }
 
     private static List<string> Wrap(string text)

@@ -12,7 +12,9 @@ internal static class SummedPatientTable
     });
 
     public static string Caption(StudyProtocol protocol) =>
-        $"{(protocol.Split.IsSameForAllSeeds ? "Training patients" : "Patients")} of the training hospitals, from one masked sum. The "
-        + "figures are approximate: each patient has a secret weight, and each sum carries noise. Withheld: a group has fewer than "
+        $"{(protocol is { Split.IsSameForAllSeeds: true, Analyses: null } ? "Training patients" : "Patients")} of the training hospitals, "
+        + "from one masked sum. The figures are approximate: "
+        + $"{(protocol.Analyses is null ? "each patient has a secret weight, and " : "")}each sum carries noise. Withheld: a group has "
+        + "fewer than "
         + $"{Math.Max(1, protocol.Reporting.MinimumCell)} patients, or the others would reveal one. patients.csv has the same table.";
 }

@@ -33,4 +33,7 @@ public sealed record MaskedTotals
 
     /// <summary>Gets whether all fits of a perturbed regression have ended; null (and not written) if not.</summary>
     public bool? IsConverged { get; init; }
+
+    /// <summary>Gets the totals of a round of the tally; null in other rounds.</summary>
+    public ImmutableArray<TallyTotal>? Tally { get; init; }
 }

@@ -22,4 +22,7 @@ public sealed record ModelScored(
     /// Gets the federated model minus the study's federated model on clinical variables alone, signed with the last seed; null elsewhere.
     /// </summary>
     public SiteDifference? OverClinical { get; init; }
+
+    /// <summary>Gets the noisy totals of a site that only tests; null elsewhere.</summary>
+    public ImmutableArray<TallyTotal>? Tally { get; init; }
 }

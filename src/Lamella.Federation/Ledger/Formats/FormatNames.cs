@@ -30,7 +30,12 @@ internal static class FormatNames
             "model.clinicalSpeed", "model.head: attention", "model.outcomeScale", "models", "primary", "privacy", "secureAggregation",
             "split.kind: cross-validation", "split.validationShare", "training.updatePrecision",
         ]),
-        (4, ["secureAggregation.commonCode", "start.origin", "strategies.kind: custom"]),
+        (4,
+        [
+            "model-scored.tally", "round-opened.kind: tally", "totals.tally", "study-proposed.metrics: analyses",
+            "analyses", "model.clinicalSteps", "model.members", "secureAggregation.commonCode", "start.origin", "strategies.chooseRidge",
+            "strategies.kind: custom", "task.loss: exponential", "task.typicalTime",
+        ]),
     ];
 
     private static readonly FrozenDictionary<string, int> Formats =

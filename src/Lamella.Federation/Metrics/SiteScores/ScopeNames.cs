@@ -12,6 +12,9 @@ public static class ScopeNames
     /// <summary>The patients of all sites that only test, together.</summary>
     public const string External = "external";
 
+    /// <summary>The pairs of patients of the same hospital, over all training sites.</summary>
+    public const string WithinSites = "within-sites";
+
     private const string SitePrefix = "site:";
 
     /// <summary>Gets the scope of one site's test patients.</summary>

@@ -16,12 +16,15 @@ public sealed record SiteScore(string Arm, string Model, int Patients, string Wi
     /// <summary>Gets the federated model minus the one on clinical variables alone; only with the last seed that is scored.</summary>
     public SiteDifference? OverClinical { get; init; }
 
+    /// <summary>Gets the noisy totals of a site that only tests; null elsewhere.</summary>
+    public ImmutableArray<TallyTotal>? Tally { get; init; }
+
     /// <summary>
     /// Gets the scores as they may leave the site: withheld ones without metrics, and without a count of patients below the smallest cell.
     /// </summary>
     /// <param name="minimumCell">The protocol's smallest cell.</param>
     public SiteScore ToReleasable(int minimumCell) =>
-        Withheld.Length > 0 ? new SiteScore(Arm, Model, Patients < minimumCell ? 0 : Patients, Withheld, [])
+        Withheld.Length > 0 ? new SiteScore(Arm, Model, Patients < minimumCell ? 0 : Patients, Withheld, []) { Tally = Tally }
         : Patients == 0 ? new SiteScore(Arm, Model, 0, "no test patients", [])
         : this;
 }

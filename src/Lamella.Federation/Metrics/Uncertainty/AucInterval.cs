@@ -36,13 +36,16 @@ public static class AucInterval
     public static Interval? Of(TaskSpec task, ScoredPatients patients) =>
         Mean(task, [new SeedScores([.. Enumerable.Range(0, patients.Count).Select(i => $"{i}")], patients)]).Interval;
 
+    private static Interval Of(double auc, double variance, int[] groups, int[] classes) =>
+        Of(auc, variance, [.. classes.Select(c => ((double)groups.Count(g => g == c), (double)groups.Count(g => g != c)))], Interval.Z95);
+
     /// <summary>
-    /// Gets all true values from which the AUC is no more than 1.96 standard errors away, as Newcombe 2006 (method 5) does with the
+    /// Gets all true values from which the AUC is no more than z standard errors away, as Newcombe 2006 (method 5) does with the
     /// variance of Hanley and McNeil 1982. Where the variance over patients (DeLong et al. 1988) is larger, all grow in proportion.
     /// </summary>
-    private static Interval Of(double auc, double variance, int[] groups, int[] classes)
+    /// <param name="sizes">The patients with and without each class.</param>
+    internal static Interval Of(double auc, double variance, (double M, double N)[] sizes, double z)
     {
-        (double M, double N)[] sizes = [.. classes.Select(c => ((double)groups.Count(g => g == c), (double)groups.Count(g => g != c)))];
         var inner = sizes.Average(s => ((auc * s.M * s.N) + 0.5) / ((s.M * s.N) + 1));
         var growth = Math.Max(1, variance / Variance(inner));
         return new Interval(Limit(0), Limit(1));
@@ -57,7 +60,7 @@ public static class AucInterval
             for (var step = 0; step < 60; step++)
             {
                 var middle = (near + far) / 2;
-                if (Math.Abs(auc - middle) <= Interval.Z95 * Math.Sqrt(growth * Variance(middle)))
+                if (Math.Abs(auc - middle) <= z * Math.Sqrt(growth * Variance(middle)))
                     near = middle;
                 else
                     far = middle;

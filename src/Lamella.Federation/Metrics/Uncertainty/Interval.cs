@@ -8,6 +8,9 @@ public readonly record struct Interval(double Low, double High)
     /// <summary>Standard errors from the middle of a 95 % interval to its ends, where errors are normal.</summary>
     public const double Z95 = 1.959963984540054;
 
+    /// <summary>The same for a 97.5 % interval.</summary>
+    internal const double Z975 = 2.241402727604947;
+
     /// <summary>Widens the interval to an estimate, which the percentiles of a skewed bootstrap can miss.</summary>
     internal Interval Including(double? estimate) => estimate is { } value ? new(Math.Min(Low, value), Math.Max(High, value)) : this;
 }

@@ -10,16 +10,18 @@ public abstract class FitPlan
 
     /// <param name="extra">Parameters of a fit beyond the model's.</param>
     /// <param name="vectors">Vectors that the optimiser remembers for each fit.</param>
-    private protected FitPlan(ModelShape shape, int fits, Variable? outcome, int extra, int vectors)
+    /// <param name="finished">The parameters of the model, if it has several members.</param>
+    private protected FitPlan(ModelShape shape, int fits, Variable? outcome, int extra, int vectors, ParameterManifest? finished = null)
     {
-        (model, Count, Size, Outcome) = (shape.Manifest, fits, shape.Manifest.TotalCount + extra, outcome);
+        (model, Count, Size, Outcome) = (finished ?? shape.Manifest, fits, shape.Manifest.TotalCount + extra, outcome);
         weights = new([new("weights", [Count, Size], InitLaw.Zeros, 0), new("stopped", [Count], InitLaw.Zeros, 0)]);
         memory = new([new("memory", [Count, vectors, Size], InitLaw.Zeros, 0)]);
         Format = new VectorFormat(new ParameterManifest([new("gradients", [Count, Size], InitLaw.Zeros, 0)]), [""]);
     }
 
     private protected FitPlan(TrainingMethod method, int extra, int vectors) : this(method.Shape, FoldFits.Count(method.Model),
-        method.Model.Task is RegressionTask task ? method.Model.Dictionary.First(v => v.Name == task.Outcome) : null, extra, vectors)
+        method.Model.Task is RegressionTask task ? method.Model.Dictionary.First(v => v.Name == task.Outcome) : null, extra, vectors,
+        method.Shape.Finished)
     {
     }
 
@@ -58,7 +60,7 @@ public abstract class FitPlan
         {
             var remembered = Enumerable.Range(fit * vectors, vectors).Select(v => state.Memory.AsMemory(v * Size, Size)).ToArray();
             var gradient = new SummedGradient(sums.Slice(fit * Size, Size).ToArray(), round, patients, dropped);
-            if (state.Stopped[fit] == 0 && !TryStep(state.Weights.AsSpan(fit * Size, Size), gradient, remembered))
+            if (state.Stopped[fit] == 0 && !TryStep(state.Weights.AsSpan(fit * Size, Size), gradient with { Fit = fit }, remembered))
                 state.Stopped[fit] = 1;
         }
 
@@ -68,7 +70,7 @@ public abstract class FitPlan
     }
 
     /// <summary>Gets the files of a state: the model, the weights of all fits, and the optimiser's memory.</summary>
-    public ImmutableArray<byte[]> Encode(FitState state) => [ToFile(model, state.Weights[..model.TotalCount]),
+    public ImmutableArray<byte[]> Encode(FitState state) => [ToFile(model, GetModel(state)),
         ToFile(weights, [.. state.Weights, .. state.Stopped]), ToFile(memory, state.Memory)];
 
     /// <summary>Reads a state from the last two of its files.</summary>
@@ -80,14 +82,17 @@ public abstract class FitPlan
     }
 
     /// <summary>Takes in one place the steps that coordinator and sites otherwise take between them, one in each round.</summary>
-    /// <returns>The weights of all fits, and the number of gradients.</returns>
+    /// <returns>The model, and the number of gradients.</returns>
     internal (float[] Weights, int Rounds) Run(GradientSource source, ulong seed, int maxRounds, long patients)
     {
         var (state, round) = (Start(seed), 0);
         while (round < maxRounds && state.Stopped.Contains(0))
             Step(state, source(state, ++round), round, patients, []);
-        return (state.Weights, round);
+        return (GetModel(state), round);
     }
+
+    /// <summary>Gets the model that the run would end with now.</summary>
+    private protected virtual float[] GetModel(FitState state) => state.Weights[..model.TotalCount];
 
     private protected abstract float[] GetFirstWeights(ulong seed);
 
@@ -101,5 +106,5 @@ public abstract class FitPlan
         return file.ToArray();
     }
 
-    private protected sealed record SummedGradient(double[] Sums, int Round, long Patients, ImmutableArray<string> Dropped);
+    private protected sealed record SummedGradient(double[] Sums, int Round, long Patients, ImmutableArray<string> Dropped, int Fit = 0);
 }

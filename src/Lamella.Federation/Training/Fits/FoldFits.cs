@@ -9,7 +9,14 @@ public static class FoldFits
     public static int FoldsOf(StudyProtocol protocol) => (protocol.Split as CrossValidation)?.Folds ?? 0;
 
     /// <summary>Gets the number of fits.</summary>
-    public static int Count(StudyProtocol protocol) => 1 + (protocol.Seeds.Length * FoldsOf(protocol));
+    public static int Count(StudyProtocol protocol) => !AveragesFolds(protocol) ? 1 + (protocol.Seeds.Length * FoldsOf(protocol))
+        : FoldsOf(protocol) * (protocol.Plan.Methods.Any(m => m.ChoosesRidge) ? RidgeChoice.Strengths.Length : 1);
+
+    /// <summary>Gets whether a model is the mean of its folds' models. It then has no final fit, and a run for each seed.</summary>
+    internal static bool AveragesFolds(StudyProtocol protocol) => protocol.Plan.Methods.Any(m => m.AveragesFolds);
+
+    /// <summary>Gets the number of heads whose outputs a finished model averages.</summary>
+    internal static int CountMembers(StudyProtocol model) => model.Model.Members ?? (AveragesFolds(model) ? FoldsOf(model) : 1);
 
     /// <summary>Gets the fit that leaves out a fold of a seed.</summary>
     public static int IndexOf(StudyProtocol protocol, ulong seed, int fold) =>

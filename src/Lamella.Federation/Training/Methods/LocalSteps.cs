@@ -5,5 +5,5 @@ internal sealed class LocalSteps(TrainingPlan plan, StrategySpec spec) : Trainin
 {
     public override bool UsesAllPatients => false;
 
-    public override FitPlan? CreateFits() => null;
+    public override FitPlan? CreateFits() => AveragesFolds ? new FoldNetworks(this) : null;
 }

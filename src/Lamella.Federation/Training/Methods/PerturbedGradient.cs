@@ -18,7 +18,7 @@ internal sealed class PerturbedGradient(TrainingPlan plan, StrategySpec spec) : 
 
     public override bool EndsWhenConverged => true;
 
-    public override bool SharesFits => Model.Split is CrossValidation || Model.Split.IsSameForAllSeeds;
+    public override bool SharesFits => !AveragesFolds && (Model.Split is CrossValidation || Model.Split.IsSameForAllSeeds);
 
-    public override FitPlan CreateFits() => new MaskedRegression(this, Noise);
+    public override FitPlan CreateFits() => ChoosesRidge ? new ChosenRegression(this, Noise) : new MaskedRegression(this, Noise);
 }

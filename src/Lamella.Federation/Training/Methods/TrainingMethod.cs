@@ -21,6 +21,17 @@ internal abstract class TrainingMethod(TrainingPlan plan, StrategySpec spec)
 
     public bool IsRegression => Regression is not null;
 
+    public bool ChoosesRidge => Regression?.ChooseRidge is true;
+
+    /// <summary>Gets whether the model is the mean of the models of a cross-validation's folds.</summary>
+    public bool AveragesFolds => plan.Study.Split is CrossValidation && (ChoosesRidge || !IsRegression);
+
+    /// <summary>Gets whether a cross-validation's model is a fit on all patients, so that its file lacks the folds' models.</summary>
+    public bool HasFinalFit => plan.Study.Split is CrossValidation && !AveragesFolds;
+
+    /// <summary>Gets the totals that follow the training of the first seed; null for none.</summary>
+    public TallyPlan? Tally => plan.Study.Analyses is null ? null : field ??= new TallyPlan(Model);
+
     /// <summary>Gets the optimiser of local steps.</summary>
     public OptimiserSpec Optimiser => spec.Optimiser ?? Model.Training.Optimiser;
 
@@ -75,11 +86,18 @@ internal abstract class TrainingMethod(TrainingPlan plan, StrategySpec spec)
         .. Model.NeedsSums ? [Describe(RoundKind.Preparation, 1, RunLength.SumsBytes(Model), Protection.None)] : (Release[])[],
         .. CountsCodes ? [Describe(RoundKind.Counting, 1, 0, Protection.Perturbation)] : (Release[])[],
         Describe(RoundKind.Training, RoundsOfSite, Format.Length, Protection),
+        .. Tally is null ? [] : (Release[])[Describe(RoundKind.Tally, TallyPlan.Rounds, 0, Protection.Perturbation)],
     ];
 
-    /// <summary>Gets the work of a round. Before round 1, sums for scaling come first, then counts of codes.</summary>
-    public RoundKind KindOf(int round) =>
-        round > 0 ? RoundKind.Training : round == 0 && CountsCodes ? RoundKind.Counting : RoundKind.Preparation;
+    /// <summary>Gets the size of a training update, in bytes.</summary>
+    public long UpdateBytes => Releases.Single(r => r.Kind == RoundKind.Training).Bytes;
+
+    /// <summary>Gets the work of a round. Sums for scaling come first, then counts of codes; tallies follow the planned rounds.</summary>
+    public RoundKind KindOf(int round) => round > 0 ? Tally is not null && round > RoundsOfSite ? RoundKind.Tally : RoundKind.Training
+        : round == 0 && CountsCodes ? RoundKind.Counting : RoundKind.Preparation;
+
+    /// <summary>Gets whether a run ends with the rounds of the tally.</summary>
+    public bool IsTallied(RunId run) => Tally is not null && run.Seed == plan.Study.Seeds.Min();
 
     /// <summary>Creates the optimiser that steps by masked sums of gradients; null if hospitals train the model themselves.</summary>
     public abstract FitPlan? CreateFits();

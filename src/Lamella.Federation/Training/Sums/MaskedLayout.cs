@@ -30,8 +30,15 @@ public sealed class MaskedLayout
     /// <summary>Gets the layout of a strategy's runs; null in a study without masks.</summary>
     public static MaskedLayout? Of(StudyProtocol study, string strategy) => study.Plan[strategy].Layout;
 
-    /// <summary>Gets the format in which the worker writes its part of a counting or training round.</summary>
-    public VectorFormat FormatOf(RoundKind kind) => kind == RoundKind.Counting ? Codes!.Format : method.Format;
+    /// <summary>Gets the format in which the worker writes its part of any round but the preparation.</summary>
+    public VectorFormat FormatOf(RoundKind kind) =>
+        kind switch { RoundKind.Counting => Codes!.Format, RoundKind.Tally => Tally!.Format, _ => method.Format };
+
+    /// <summary>Gets the totals that follow the training; null for none.</summary>
+    internal TallyPlan? Tally => method.Tally;
+
+    /// <summary>Gets the place of a round among those of the tally, from 0.</summary>
+    internal int TallyRoundOf(int round) => (int)(round - method.RoundsOfSite - 1);
 
     /// <summary>Gets the number of values of a round.</summary>
     public long CountOf(RoundKind kind) => kind == RoundKind.Preparation ? (long)ColumnValues * columns

@@ -14,11 +14,10 @@ public sealed record MaskedStep(ImmutableArray<byte[]> Files, byte[]? Aggregates
     public static MaskedStep Compute(MaskedLayout layout, RoundState round, ImmutableArray<string> dropped, Func<string, Stream> open)
     {
         var sums = Add(round, layout.CountOf(round.Kind), open);
+        if (round.Kind == RoundKind.Tally)
+            return new MaskedStep([], null, new MaskedTotals { Tally = layout.Tally!.Read(layout.TallyRoundOf(round.Round), sums) });
         if (round.Kind == RoundKind.Counting)
-        {
-            var table = layout.Codes!.Table.Describe(sums.AsSpan(^layout.Codes.Table.Length..));
-            return new MaskedStep([], null, new MaskedTotals { Dropped = layout.Codes.Choose(sums), Patients = table });
-        }
+            return new MaskedStep([], null, layout.Codes!.Read(sums));
 
         if (round.Kind == RoundKind.Preparation)
         {

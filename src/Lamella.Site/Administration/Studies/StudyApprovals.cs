@@ -96,7 +96,8 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
                 // Bind the cohort before the first order can arrive. The ledger gets both approvers.
                 cohorts.Bind(answer.Study, review.Cohort, review.Fingerprint);
                 var (by, role) = first is null ? (answer.By, answer.Role) : ($"{first.By}; {answer.By}", $"{first.Role}; {answer.Role}");
-                var (least, most) = PolicyRules.GetReportedPatients(policies.Read(), review.GetReportedPatients(study.Plan));
+                var (least, most) = PolicyRules.GetReportedPatients(
+                    policies.Read(), study.Protocol, review.MinTrained ?? review.MinPatients, review.GetReportedPatients(study.Plan));
                 agent.Approve(answer.Study, review.Purpose, answer.Metrics, by, role, answer.Expires, least, most, review.Fingerprint);
                 break;
             case StudyAnswerKind.Refuse:

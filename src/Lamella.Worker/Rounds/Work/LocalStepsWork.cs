@@ -9,7 +9,8 @@ internal sealed class LocalStepsWork(ParameterManifest shared, VectorFormat form
         var published = Safetensors.Read(round.Inputs.Model, shared, "The published model");
         var serverControl = round.Inputs.ServerControl is { } file ? Safetensors.Read(file, shared, "The server's control") : [];
         float[] weights = [.. published, .. before.LocalWeights];
-        var result = Train(round, weights, plan.Strategy.Correct(published, serverControl, before.Control));
+        var result = Train(round, round.Patients.Train, weights, before.Optimiser,
+            plan.Strategy.Correct(published, serverControl, before.Control));
 
         var delta = new float[published.Length];
         for (var i = 0; i < delta.Length; i++)
@@ -33,22 +34,25 @@ internal sealed class LocalStepsWork(ParameterManifest shared, VectorFormat form
             round.Report(before.Step, result.Steps, () => result.MeanLoss, isValidated ? weights : null), state);
     }
 
-    private static TrainingResult Train(SiteRound round, float[] weights, LocalCorrection correction)
+    /// <summary>Takes the steps of a round on some of the site's patients.</summary>
+    /// <param name="fold">The fold whose network is trained; null without folds.</param>
+    /// <param name="progress">Replaces the round's.</param>
+    public static TrainingResult Train(SiteRound round, IReadOnlyList<Example> patients, float[] weights, OptimiserState? optimiser,
+        LocalCorrection correction, int? fold = null, Action<StepProgress>? progress = null)
     {
-        var (plan, patients) = (round.Plan, round.Patients.Train);
+        var plan = round.Plan;
         var draws = plan.Draws ?? plan.Site;
         if (round.Order.Attempt is { Number: > 1 } attempt)
             draws = draws.Named($"{plan.Site}:{attempt.Number}");
+        if (fold is not null)
+            draws = draws.Below($"fold-{fold}");
         var schedule = plan.Schedule ?? new BatchSchedule(plan.Run.Seed, draws, patients.Count, plan.Training.Batch);
 
-        // The number of steps is also reported, so withdrawals must not change it.
-        var whole = plan.ReportedCounts is { } reported && reported.Train != patients.Count
-            ? new BatchSchedule(plan.Run.Seed, draws, reported.Train, plan.Training.Batch) : schedule;
-        var steps = plan.Training.RoundSteps > 0 ? plan.Training.RoundSteps : plan.Training.StepsOf(plan.Training.RoundEpochs, whole);
+        var steps = CountSteps(round, patients.Count);
         var job = new TrainingJob
         {
             Weights = weights,
-            State = round.Before.Optimiser,
+            State = optimiser,
             Examples = patients,
             Schedule = schedule,
             FirstStep = round.Before.Step,
@@ -58,6 +62,13 @@ internal sealed class LocalStepsWork(ParameterManifest shared, VectorFormat form
             Seed = plan.Run.Seed,
             Draws = draws,
         };
-        return round.Trainer.Train(job, round.Progress, round.Cancellation);
+        return round.Trainer.Train(job, progress ?? round.Progress, round.Cancellation);
     }
+
+    /// <summary>Counts the steps of a round. Their number is also reported, so withdrawals must not change it.</summary>
+    public static int CountSteps(SiteRound round, int patients) => round.Plan is var plan && plan.Training.RoundSteps > 0
+        ? plan.Training.RoundSteps
+        : plan.Training.StepsOf(plan.Training.RoundEpochs, plan.Schedule is { } given
+        && (plan.ReportedCounts?.Train ?? patients) == patients
+            ? given : new BatchSchedule(plan.Run.Seed, plan.Site, plan.ReportedCounts?.Train ?? patients, plan.Training.Batch));
 }

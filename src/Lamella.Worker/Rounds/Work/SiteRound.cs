@@ -16,8 +16,11 @@ internal sealed class SiteRound(SiteRunPlan plan, LocalTrainer trainer, SiteStat
     public CancellationToken Cancellation { get; init; }
 
     /// <summary>Gets the patients, scaled by the totals, and without the columns that the attempt has dropped.</summary>
-    public SiteExamples Patients => field ??= plan.Patients(ReadTotals()) is var scaled && order.Attempt?.Dropped is [_, ..] dropped
-        ? plan.Statistics!.Hide(scaled, dropped) : scaled;
+    public SiteExamples Patients => field ??= order.Attempt?.Dropped is [_, ..] dropped ? plan.Statistics!.Hide(Unhidden, dropped)
+        : Unhidden;
+
+    /// <summary>Gets the patients with all columns, for a model that stays at the hospital.</summary>
+    public SiteExamples Unhidden => field ??= plan.Patients(ReadTotals());
 
     /// <summary>Gets the site's state after its last committed round before this one.</summary>
     public SiteTrainingState Before => field ??= store.StateBefore(order.Round) ?? new SiteTrainingState(0,
@@ -26,7 +29,7 @@ internal sealed class SiteRound(SiteRunPlan plan, LocalTrainer trainer, SiteStat
 
     /// <summary>Describes a training update with the losses that the order asks for; its file is not known yet.</summary>
     /// <param name="validated">The weights whose loss on validation patients is reported; null for none.</param>
-    public UpdateMade Report(long firstStep, long steps, Func<double> getLoss, float[]? validated)
+    public UpdateMade Report(long firstStep, long steps, Func<double?> getLoss, float[]? validated)
     {
         var isValidated = validated is not null && Patients.Validation.Count > 0 && order.Metrics.Contains(SiteMetrics.HoldoutLoss);
         return new UpdateMade("", 0, Patients.Train.Count, firstStep, steps,

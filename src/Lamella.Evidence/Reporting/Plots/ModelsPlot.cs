@@ -1,0 +1,69 @@
+namespace Lamella.Evidence;
+
+/// <summary>Plots each model's figure over all patients and within hospitals.</summary>
+internal static class ModelsPlot
+{
+    private const double RowHeight = 22, Gap = 12;
+
+    public static ImmutableArray<(string Scope, string Name)> Scopes { get; } =
+        [(ScopeNames.Pooled, "All patients"), (ScopeNames.WithinSites, "Within hospitals"), (ScopeNames.External, "External hospitals")];
+
+    public static XElement? Build(ReportView view)
+    {
+        ArmSummary?[] shown = [.. Scopes.Select(s => view.Summary(ArmNames.Federated, view.Main, s.Scope))];
+        var models = view.Model.Comparisons.Models?.Select(m => new Model(m.Description + (m.IsPrimary ? " (primary)" : ""),
+            [.. (m.Name == view.Main ? shown : [m.Overall, m.Within]).OfType<ArmSummary>()]))
+            ?? [new Model(ModelWords.Describe(view.Protocol), [.. shown.OfType<ArmSummary>()])];
+        if (models.Where(m => m.Figures.Length > 0).ToList() is not [var first, ..] drawn)
+            return null;
+        var narrow = Draw(view, "models-narrow", drawn, width: 350, left: 10, right: 340, above: 15);
+        narrow.SetAttributeValue("class", DifferencePlot.Narrow);
+        narrow.SetAttributeValue("style", "min-width:0");
+        return Figure(El("div", Draw(view, "models", drawn, width: 720, left: 160, right: 545, above: 0), narrow),
+            El("b", $"{view.MetricName} of {(drawn.Count > 1 ? "each" : "the")} federated model."),
+            $" Lines: {100 * (first.Figures[0].Level ?? 0.95):0.#} % intervals."
+            + (drawn.Count > 1
+            ? " All models were tested on the same patients, so their differences are more certain than the lines suggest." : ""));
+    }
+
+    /// <param name="above">How far the texts of a row stand above its line; 0 for beside it.</param>
+    private static XElement Draw(ReportView view, string id, List<Model> models, double width, double left, double right, double above)
+    {
+        var chance = ReportFormat.Chance(view.Metric);
+        var axis = Axis.Around([chance, .. models.SelectMany(m => m.Figures).SelectMany(f => new[] { f.Low!.Value, f.High!.Value })],
+            left, right, floor: view.MetricRange.Floor, ceiling: view.MetricRange.Ceiling);
+        var (rows, y) = (new List<XElement>(), 14.0);
+        foreach (var (name, figures) in models)
+        {
+            rows.Add(Svg.Text(0, y, char.ToUpperInvariant(name[0]) + name[1..], "strong"));
+            foreach (var figure in figures)
+            {
+                y += RowHeight + above;
+                var (kind, line) =
+                    (figure.Scope switch { ScopeNames.Pooled => "federated", ScopeNames.WithinSites => "pooled", _ => "ensemble" }, y - 4);
+                rows.AddRange([
+                    Svg.Line(axis[chance], line - (above > 0 ? 6 : RowHeight / 2), axis[chance], line + (RowHeight / 2), "chance"),
+                    Svg.Text(above > 0 ? 0 : 14, y - above, NameOf(figure)),
+                    Svg.Line(axis[figure.Low!.Value], line, axis[figure.High!.Value], line, "interval " + kind),
+                    Svg.Mark(kind, axis[figure.Mean!.Value], line),
+                    Svg.Text(width, y - above, Show(figure), "number", "end")]);
+            }
+
+            y += RowHeight + Gap;
+        }
+
+        y -= RowHeight;
+        return Svg.Plot(id, width, y + 42, $"{view.MetricName} of the federated models",
+            string.Join(" ", models.Select(m => $"{m.Name}: {string.Join("; ", m.Figures.Select(f => $"{NameOf(f)} {Show(f)}"))}.")),
+            rows, Svg.Line(left, y, right, y, "axis"),
+            axis.Ticks.SelectMany(t =>
+                new[] { Svg.Line(axis[t], y, axis[t], y + 5, "axis"), Svg.Text(axis[t], y + 19, axis.Label(t), "small", "middle") }),
+            Svg.Text((left + right) / 2, y + 37, $"{view.MetricName} (dotted: chance)", "small", "middle"));
+    }
+
+    private static string NameOf(ArmSummary figure) => Scopes.First(s => s.Scope == figure.Scope).Name;
+
+    private static string Show(ArmSummary figure) => $"{ReportFormat.Value(figure.Mean)} ({ReportFormat.Range(figure.Low, figure.High)})";
+
+    private sealed record Model(string Name, ArmSummary[] Figures);
+}

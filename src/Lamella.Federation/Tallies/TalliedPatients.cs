@@ -1,0 +1,18 @@
+namespace Lamella.Federation;
+
+/// <summary>A hospital's patients as the tallies read them. It never leaves the hospital.</summary>
+/// <param name="Scored">The test patients with the federated model's scores; in a cross-validation, their groups are the folds.</param>
+internal sealed record TalliedPatients(ScoredPatients Scored)
+{
+    /// <summary>Gets their scores by the hospital's own model; null without one.</summary>
+    public float[]? Own { get; init; }
+
+    /// <summary>Gets their scores by the federated model on clinical variables alone; null without one.</summary>
+    public float[]? Clinical { get; init; }
+
+    /// <summary>Gets the clinical values and then the outcome of every included patient.</summary>
+    public IReadOnlyList<double[]> Rows { get; init; } = [];
+
+    /// <summary>Gets the patients who were found and excluded, by reason.</summary>
+    public ImmutableArray<(string Reason, int Patients)> Excluded { get; init; } = [];
+}

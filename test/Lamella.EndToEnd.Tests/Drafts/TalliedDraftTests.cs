@@ -1,0 +1,134 @@
+using System.Text.RegularExpressions;
+
+namespace Lamella.EndToEnd.Tests;
+
+/// <summary>Drafts with masks, in which every patient counts.</summary>
+public sealed class TalliedDraftTests : DraftTests
+{
+    private static readonly int[] Unequal = [200, 120, 40, 3, 1];
+
+    /// <summary>The seed's remainder by 4 is the task.</summary>
+    [Theory]
+    [InlineData(4)]
+    [InlineData(9)]
+    [InlineData(6)]
+    [InlineData(7)]
+    public async Task The_headline_is_that_of_all_patients_of_all_hospitals(ulong seed)
+    {
+        var study = Draft(new RandomConsortium(seed) { Sizes = Unequal, HasOddHospitals = false });
+        AssertPasses(study.Check());
+
+        var outcome = await SimulateAsync(study);
+
+        var (all, exact) = (Summary(outcome, ScopeNames.Pooled), Federated(outcome, outcome.Comparisons.Metric)!.Value);
+        Assert.Equal((5, 364), (all.Sites, all.N));
+        Assert.Equal(exact, all.Mean!.Value, tolerance: 0.015);
+        Assert.InRange(all.Mean.Value, all.Low!.Value, all.High!.Value);
+        Assert.InRange(Summary(outcome, ScopeNames.WithinSites).Sites!.Value, 3, 4);
+        Assert.Equal(3, outcome.Comparisons.Comparisons.Single(c => c.Against == StudyComparisons.OwnModel).Sites);
+        Assert.Equal(all.Mean, PassportFolder.Open(Path.Combine(outcome.Folder, "passport")).Passport.Results[0].Value);
+        Assert.Contains("Over all 364 patients of 5 hospitals", File.ReadAllText(outcome.ReportFile));
+        Assert.Equal(ProtocolEncoding.Hash(ProtocolReader.ReadOrThrow(study.File, ["reporting.bootstrap=20"])),
+            ProtocolEncoding.Hash(ProtocolReader.ReadOrThrow(Path.Combine(outcome.Folder, "protocol.yaml"))));
+    }
+
+    [Fact]
+    public async Task External_hospitals_get_one_figure_and_stay_out_of_the_headline()
+    {
+        var study = Draft(new RandomConsortium(4) { Sizes = [90, 80, 70, 150, 110], HasOddHospitals = false }, "--external", "h3", "h4");
+
+        var outcome = await SimulateAsync(study);
+
+        var rows = ReadPredictions(outcome.Folder).Where(row => row.Site.Value is "h3" or "h4").ToList();
+        var external = Summary(outcome, ScopeNames.External);
+        Assert.Equal((240, 2, 260), (Summary(outcome, ScopeNames.Pooled).N, external.Sites, external.N));
+        Assert.Equal(RocAuc.Of([.. rows.Select(r => r.Scores[0])], [.. rows.Select(r => r.Outcome)])!.Value, external.Mean!.Value,
+            tolerance: 0.03);
+    }
+
+    [Theory]
+    [InlineData("minimumOwnPatients: 5")]
+    [InlineData("")]
+    public void A_policy_with_a_minimum_of_its_own_or_without_the_key_keeps_a_tiny_hospital_out(string line)
+    {
+        var study = Draft(new RandomConsortium(4) { Sizes = [60, 50, 40, 3], HasOddHospitals = false });
+        File.WriteAllText(PathOf("policy.yaml"), DefaultPolicy.CreateText("*").Replace("minimumOwnPatients: 1", line));
+
+        var refused = study.Check("--policy", PathOf("policy.yaml"));
+
+        Assert.NotEqual(0, refused.Exit);
+        Assert.Contains("set sites.h3.role=external", refused.Output);
+        AssertPasses(study.Check("--policy", PathOf("policy.yaml"), "--set", "sites.h3.role=external"));
+    }
+
+    [Fact]
+    public async Task Useless_slides_leave_the_clinical_model_as_it_is()
+    {
+        var (study, options) = (Create(), WithSlides(4, 90, 80, 70).Write(Folder));
+
+        // A table without the lesions replaces the one that belongs to the bags.
+        var clinical = new RandomConsortium(4) { Sizes = [90, 80, 70], HasOddHospitals = false }.Write(Folder);
+        study.Draft([.. clinical, .. options[^2..]]);
+
+        var outcome = await SimulateAsync(study, [.. ShortNetwork, "baselines={local: false, ensemble: false, pooled: false}"]);
+
+        var figure = Model(outcome, "clinical").Federated!.Mean!.Value;
+        Assert.InRange(figure, 0.65, 1);
+        Assert.InRange(Model(outcome, "regression").Federated!.Mean!.Value, figure - 0.03, 1);
+        Assert.InRange(Model(outcome, "network").Federated!.Mean!.Value, figure - 0.03, 1);
+        Assert.NotEqual(VerdictKind.Better, Model(outcome, "network").OverClinical!.Verdict);
+        AssertPasses(study.Run("passport", "check", Path.Combine(outcome.Folder, "by-model", "network", "passport")));
+    }
+
+    [Fact]
+    public async Task A_patients_outcome_has_no_part_in_the_model_that_tests_her()
+    {
+        var study = Draft(WithSlides(7, 40, 30, 30));
+
+        string[] settings = [.. ShortNetwork, "baselines={local: false, ensemble: false}"];
+        var before = await SimulateAsync(study, settings);
+        var lines = File.ReadAllLines(PathOf("patients.csv"));
+        lines[1] = lines[1][..lines[1].LastIndexOf(',')] + lines[2][lines[2].LastIndexOf(',')..];
+        File.WriteAllLines(PathOf("patients.csv"), lines);
+
+        var after = await SimulateAsync(study, [.. settings, "seeds=[42]"]);
+
+        // A federated regression draws the noise of all folds again when one changes; the pooled one has the same fits without noise.
+        foreach (var (model, arm) in new[] { ("regression", "pooled"), ("network", "federated") })
+        {
+            var pairs = ReadPredictions(Path.Combine(before.Folder, "by-model", model), arm)
+                .Zip(ReadPredictions(Path.Combine(after.Folder, "by-model", model), arm)).ToList();
+            var fold = pairs.Single(p => p.First.Id == "h0-0").First.Group;
+            Assert.All(pairs, p => Assert.Equal(p.First.Group == fold, p.First.Scores[0] == p.Second.Scores[0]));
+        }
+    }
+
+    private static ArmSummary Summary(StudyOutcome outcome, string scope) =>
+        outcome.Comparisons.Summaries.Single(s => s.Arm == ArmNames.Federated && s.Scope == scope);
+
+    private static ImmutableArray<PredictionRow> ReadPredictions(string folder, string arm = "federated") =>
+        PredictionsCsv.Read(Directory.GetFiles(Path.Combine(folder, PredictionsCsv.FolderName), arm + "*").Single()).Rows;
+
+    [Fact]
+    public void The_remedies_for_too_few_hospitals_work_when_pasted()
+    {
+        var study = Draft(WithSlides(4, 90, 90, 90));
+        string[] two = ["--set", "sites.h2.role=external"];
+
+        var remedy = study.Check(two).Output.Split('\n').Single(line => line.Contains("work without masks: set "));
+        var words = Regex.Matches(remedy[(remedy.LastIndexOf(": set ", StringComparison.Ordinal) + 6)..], @"'([^']*)'|([^\s~]+)(?!\S)");
+
+        Assert.DoesNotContain("LML", study.Check([.. two, .. words.Select(m => m.Groups[1].Value + m.Groups[2].Value)]).Output);
+        AssertPasses(study.Run("study", "check", study.File));
+    }
+
+    [Fact]
+    public async Task Each_of_three_hospitals_can_be_left_out()
+    {
+        var study = Draft(new RandomConsortium(4) { Sizes = [40, 40, 40], HasOddHospitals = false });
+
+        var outcome = await SimulateAsync(study, "baselines.leftOut=true");
+
+        Assert.Contains(outcome.Results.Runs, run => run.Arm == ArmNames.LeftOut);
+    }
+}
