@@ -12,6 +12,7 @@ internal sealed class MaskedRunOracle(SimulatedFederation federation, RunState r
         var (sums, attempts) = (new PlainSums(plan, federation.Truth.Masks), new Dictionary<int, AttemptOpened>());
         var (context, isShort, lastRound, isConverged) = (-1, false, 0, false);
         List<MaskedUpdate>? updates = null;
+        var tallied = new List<int>();
         foreach (var (index, e) in events.Index())
         {
             switch (e)
@@ -20,8 +21,10 @@ internal sealed class MaskedRunOracle(SimulatedFederation federation, RunState r
                     attempts[opened.Attempt] = opened;
                     CheckCause(opened);
                     break;
-                case RunRestarted restarted when restarted.Run == run.Run && sums.Restart():
-                    (lastRound, isConverged) = (0, false);
+                case RunRestarted restarted when restarted.Run == run.Run:
+                    tallied.Clear();
+                    if (sums.Restart())
+                        (lastRound, isConverged) = (0, false);
                     break;
                 case ModelPublished published when published.Run == run.Run:
                     context = index;
@@ -32,15 +35,23 @@ internal sealed class MaskedRunOracle(SimulatedFederation federation, RunState r
                 case RoundAggregated aggregated when aggregated.Run == run.Run && updates is not null:
                     if (!sums.Follows(aggregated, updates))
                         violations.Add($"the result of round {aggregated.Round} is not what the plain updates give");
+                    isShort |= updates.Count < plan.Protocol.Sites.Length;
+                    if (updates[0].Order.Kind == RoundKind.Tally)
+                    {
+                        tallied.Add(aggregated.Round);
+                        break;
+                    }
+
                     if (aggregated.Round > 0 && aggregated.Round != ++lastRound)
                         violations.Add($"round {aggregated.Round} is aggregated in place of round {lastRound}");
-                    isShort |= updates.Count < plan.Protocol.Sites.Length;
                     isConverged = aggregated.Totals!.IsConverged is true;
                     break;
             }
         }
 
-        CheckStatus(isShort, isFinished: isConverged || lastRound == plan.TotalRounds);
+        var isTallied = plan.Protocol.Plan[run.Run.Strategy].IsTallied(run.Run);
+        CheckStatus(isShort, isFinished: (isConverged || lastRound == plan.TotalRounds)
+            && tallied.SequenceEqual(Enumerable.Range(plan.TotalRounds + 1, isTallied ? TallyPlan.Rounds : 0)));
     }
 
     /// <summary>Gets what the files of a round hide; null unless they are those of all sites of the attempt for this very round.</summary>

@@ -59,6 +59,7 @@ internal static class MaskedScenarios
             Quorum = new QuorumSpec { Sites = sites.Count - random.NextInt(sites.Count - 2) },
             Late = null,
             Aggregation = null,
+
             SecureAggregation = new SecureAggregationSpec
             {
                 Blur = random.NextInt(3) > 0,
@@ -66,6 +67,8 @@ internal static class MaskedScenarios
                 Attempts = 1 + random.NextInt(3),
             },
         };
+        if (seed % 4 == 2)
+            study = WithTally(study);
         return random.NextInt(8) switch
         {
             0 => study with { Strategies = [new FedAvgSpec { Name = "fed" }] },
@@ -82,5 +85,12 @@ internal static class MaskedScenarios
     {
         Inputs = study.Inputs with { Bags = new BagInput { Dimension = 2 }, Fusion = Fusion.Late },
         Model = HeadPresets.Create("deepmil", new HeadOptions { Width = 2, Attention = 2, Hidden = [2] }) with { ClinicalSpeed = 1 },
+    };
+
+    private static StudyProtocol WithTally(StudyProtocol study) => study with
+    {
+        Analyses = new AnalysesSpec(),
+        Dictionary = study.Dictionary.Add(
+            new() { Name = study.Task.OutcomeVariables[0], Type = VariableType.Code, Codes = ["no", "yes"], KnownAt = KnownAt.Later }),
     };
 }

@@ -58,7 +58,8 @@ internal sealed class MaskedToyWork(SiteNode site, SimulatedFederation federatio
             return file.ToArray();
         }
 
-        values = asked.Kind == RoundKind.Counting ? Count() : Layout.Fits is { } fits ? SumGradients(fits) : Train();
+        values = asked.Kind == RoundKind.Counting ? Count() : asked.Kind == RoundKind.Tally ? Tally()
+            : Layout.Fits is { } fits ? SumGradients(fits) : Train();
         values[0] += site.Lie is 0 ? float.NaN : site.NextDeviation();
         Layout.FormatOf(asked.Kind).Write(file, values);
         return file.ToArray();
@@ -82,4 +83,8 @@ internal sealed class MaskedToyWork(SiteNode site, SimulatedFederation federatio
         var delta = ToyTraining.Delta(site.Site, model, (10 * asked.Round) + (3 * asked.Attempt!.Number) + data);
         return plan.Strategy.HasControl ? [.. delta, .. ToyTraining.Control(delta)] : delta;
     }
+
+    /// <summary>Gets cells that depend on the round, the site's data and the totals so far.</summary>
+    private float[] Tally() => [.. Enumerable.Range(0, (int)Layout.FormatOf(RoundKind.Tally).Count)
+        .Select(cell => (float)(site.Samples + Math.Sin(cell + asked.Round + data + asked.Attempt!.Tally!.Value.Sum(t => t.Cells[0]))))];
 }

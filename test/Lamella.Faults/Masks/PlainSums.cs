@@ -37,6 +37,8 @@ internal sealed class PlainSums
     {
         RoundKind.Preparation => result.Aggregates == ToyTraining.NameOf(AddColumns(updates)),
         RoundKind.Counting => (dropped = layout.Codes!.Choose(Add(updates))).SequenceEqual(result.Totals!.Dropped!.Value),
+        RoundKind.Tally => result.Totals!.Tally!.Value.SelectMany(total => total.Cells)
+            .SequenceEqual(layout.Tally!.Read(layout.TallyRoundOf(result.Round), Add(updates)).SelectMany(total => total.Cells)),
         _ => fits is null ? FollowsNetwork(result, updates) : FollowsRegression(result, updates),
     };
 
