@@ -16,20 +16,12 @@ internal sealed record MadeUpHospitals(int Hospitals, int Patients, bool HasGain
     private const double Signal = 0.42, Ridge = 1;
 
     /// <summary>How the folds are dealt: each seed of the verdict is a complete cross-validation.</summary>
-    private static readonly StudyProtocol Protocol = new()
+    private static readonly StudyProtocol Protocol = TallyTrial.Binary with
     {
-        Study = "made-up",
-        Title = "",
         Seeds = [.. Enumerable.Range(0, Folds * Seeds).Select(s => (ulong)s)],
-        Sites = [],
-        Dictionary = [],
-        Task = new BinaryTask("y", "1"),
-        Inputs = new InputSpec(),
         Split = new FoldSplit(Folds, 0),
-        Model = new ModelSpec { Head = "", Blocks = [] },
-        Training = new TrainingSpec { Rounds = 1, Batch = 1, Optimiser = new OptimiserSpec { LearningRate = 1 } },
         Strategies = [],
-        Baselines = new BaselineSpec(),
+        Analyses = null,
     };
 
     /// <summary>Runs one study and returns the mean difference with its error.</summary>
@@ -43,12 +35,10 @@ internal sealed record MadeUpHospitals(int Hospitals, int Patients, bool HasGain
             var order = patients.Select(_ => Deal(ref draw)).ToArray();
             for (var fold = 0; fold < Folds; fold++)
             {
-                var training = patients.Select((p, k) => p.Where((_, i) => order[k][i] != fold).ToArray()).ToArray();
-                var share = HasGain ? int.MaxValue : training[0].Length / Hospitals;
-                var federated = Fit([.. training.SelectMany(t => Shuffled(t, ref draw).Take(share))], ref draw);
+                var (federated, owns) = FitFold(patients, order, fold, ref draw);
                 for (var k = 0; k < Hospitals; k++)
                 {
-                    var own = Fit(training[k], _ => 1, new double[Columns]);
+                    var own = owns[k];
                     var tested = patients[k].Select((p, i) => (Patient: p, Id: $"{i}")).Where((_, i) => order[k][i] == fold).ToArray();
                     float[] outcome = [.. tested.Select(t => t.Patient.IsPositive ? 1f : 0f)];
                     tests[k][(ulong)((seed * Folds) + fold)] = new PairedScores([.. tested.Select(t => t.Id)],
@@ -60,6 +50,35 @@ internal sealed record MadeUpHospitals(int Hospitals, int Patients, bool HasGain
 
         return MeanDifference.Of(
             [.. tests.Select(t => SiteDifference.Of(Protocol, PairedScores.JoinFolds(Protocol.Split, t), 1.0 / Folds)!)]);
+    }
+
+    /// <summary>Runs one study as a draft does: one cross-validation, whose figures come from the tally.</summary>
+    public TalliedStudy RunTallied(int study)
+    {
+        var draw = new RandomStream((ulong)study, new SiteId("all"), "made-up", 0);
+        var patients = Enumerable.Range(0, Hospitals).Select(_ => Draw(ref draw)).ToArray();
+        var order = patients.Select(_ => Deal(ref draw)).ToArray();
+        var models = Enumerable.Range(0, Folds).Select(fold => FitFold(patients, order, fold, ref draw)).ToList();
+        float[] Predict(int k, Func<int, double[]> model) =>
+            [.. patients[k].Select((p, i) => 1 / (1 + MathF.Exp(-Score(model(order[k][i]), p))))];
+        var figures = TallyTrial.Run(TallyTrial.Binary, [.. patients.Select((own, k) =>
+            new TalliedPatients(new([.. own.Select(p => p.IsPositive ? 1f : 0f)],
+                Predict(k, fold => models[fold].Federated)) { Groups = order[k] })
+            { Own = Predict(k, fold => models[fold].Own[k]) })], study);
+        var truth = models.Select(m => m.Federated)
+            .Average(w => MathNet.Numerics.Distributions.Normal.CDF(0, 1, Signal * w.Sum() / Math.Sqrt(2 * w.Sum(x => x * x))));
+        var (low, high) = figures.Overall!.GetInterval();
+        return new(MeanDifference.Decide(figures.OverOwn!.Figure.GetInterval(), margin: null), figures.Overall.Value - truth,
+            low <= truth && truth <= high);
+    }
+
+    private (double[] Federated, double[][] Own) FitFold(Patient[][] patients, int[][] order, int fold, ref RandomStream draw)
+    {
+        var training = patients.Select((p, k) => p.Where((_, i) => order[k][i] != fold).ToArray()).ToArray();
+        var (share, chosen) = (HasGain ? int.MaxValue : training[0].Length / Hospitals, new List<Patient>());
+        foreach (var own in training)
+            chosen.AddRange(Shuffled(own, ref draw).Take(share));
+        return (Fit([.. chosen], ref draw), Array.ConvertAll(training, own => Fit(own, _ => 1, new double[Columns])));
     }
 
     private Patient[] Draw(ref RandomStream draw)
@@ -136,3 +155,8 @@ internal sealed record MadeUpHospitals(int Hospitals, int Patients, bool HasGain
 
     private sealed record Patient(double[] Values, bool IsPositive, double Weight);
 }
+
+/// <param name="Verdict">The verdict against the hospitals' own models.</param>
+/// <param name="Error">The AUC over all patients, minus the true one of the folds' models.</param>
+/// <param name="IsCovered">Whether the interval has the true AUC.</param>
+internal sealed record TalliedStudy(VerdictKind Verdict, double Error, bool IsCovered);

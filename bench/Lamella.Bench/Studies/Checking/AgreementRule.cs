@@ -6,6 +6,9 @@ internal static class AgreementRule
     /// <summary>One unit of the last digit that a report prints.</summary>
     private const double MaxRoundingError = 0.001;
 
+    /// <summary>What the noise of a tally may change in its figure.</summary>
+    private const double MaxNoise = 0.01;
+
     /// <summary>
     /// The difference that drafted protocols call unimportant. Some difference is expected: a mean over hospitals compares no patients of
     /// different hospitals, and gives each hospital the same weight.
@@ -27,11 +30,20 @@ internal static class AgreementRule
             yield break;
         }
 
-        if (!IsSameFigure(check.Reproduced, headline.Value))
+        if (check.IsTallied ? Math.Abs(headline.Value - all.Value) > MaxNoise : !IsSameFigure(check.Reproduced, headline.Value))
             yield return $"The predictions for the headline's own hospitals give {check.Reproduced:0.000}.";
         if (Math.Round(Math.Abs(headline.Value - all.Value), 3) is > MaxDifference and var difference)
             yield return $"The figures differ by {difference:0.000}; the limit is {MaxDifference:0.00}.";
         if ((double)headline.Group.Patients / all.Group.Patients is < MinPatientShare and var share)
             yield return $"The headline rests on {Math.Floor(100 * share)} % of the tested patients; the minimum is {MinPatientShare:P0}.";
+    }
+
+    /// <summary>Lists the models that predict worse than a study's targets.</summary>
+    public static IEnumerable<string> FindMisses(ReportCheck check, StudyTargets? targets)
+    {
+        if (Math.Round(check.Recomputed?.Value ?? 0, 3) < targets?.Primary)
+            yield return $"The primary model has {check.Recomputed?.Value:0.000}; the target is {targets.Primary:0.000}.";
+        if (Math.Round(check.Network ?? 0, 3) < targets?.Network)
+            yield return $"The network has {check.Network:0.000}; the target is {targets.Network:0.000}.";
     }
 }

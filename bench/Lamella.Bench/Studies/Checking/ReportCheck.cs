@@ -13,6 +13,12 @@ internal sealed record ReportCheck(string Answer, Figure? Headline, double? Repr
     /// <summary>Gets the primary model; null in a study with one model.</summary>
     public string? Model { get; init; }
 
+    /// <summary>Gets whether the headline comes from noisy totals.</summary>
+    public bool IsTallied { get; init; }
+
+    /// <summary>Gets the network's figure, recomputed over all patients; null without a network or without totals.</summary>
+    public double? Network { get; init; }
+
     /// <param name="results">The folder with the report.</param>
     /// <param name="simulated">The folder of a simulation with the same models; for a simulated study, the same folder.</param>
     /// <exception cref="InvalidDataException">Files are missing, or the two folders have different models.</exception>
@@ -24,7 +30,11 @@ internal sealed record ReportCheck(string Answer, Figure? Headline, double? Repr
             throw new InvalidDataException("The simulation with the sites' draws trained other models than the sites.");
         var (page, predictions) = (FirstPage.Read(results), TestPredictions.Read(simulated, runs));
         var cohort = FirstPage.Read(simulated).Cohort ?? throw new InvalidDataException("The report does not count its patients.");
-        var overAll = predictions.ComputeOverAll();
+        var totals = Directory.GetFiles(simulated, StudyTables.TotalsName, SearchOption.AllDirectories);
+        if (!totals.All(file => File.ReadAllText(file) == File.ReadAllText(Path.Combine(results, Path.GetRelativePath(simulated, file)))))
+            throw new InvalidDataException("The simulation with the sites' draws has other totals than the sites.");
+        var overAll = totals.Length > 0 ? predictions.ComputeAcrossFolds() : predictions.ComputeOverAll();
+        var network = Path.Combine(simulated, StudyFiles.ByModelName, "network");
 
         // The headline is the figure over all patients where the report has one; otherwise the mean over the compared hospitals.
         var source = reported.Comparisons.Summaries.Any(s => s is { Scope: ScopeNames.Pooled, Mean: not null }) ? overAll
@@ -34,6 +44,9 @@ internal sealed record ReportCheck(string Answer, Figure? Headline, double? Repr
         {
             Metric = ReportFormat.Metric(reported.Comparisons.Metric),
             Model = reported.Comparisons.Model,
+            IsTallied = totals.Length > 0,
+            Network = totals.Length == 0 || !Directory.Exists(network) ? null
+                : TestPredictions.Read(network, GetFederatedRuns(ReadOutcome(network))).ComputeAcrossFolds()?.Value,
         };
     }
 

@@ -1,6 +1,6 @@
 namespace Lamella.Bench;
 
-/// <summary>The predictions of a study's federated models for their test patients. Only scores of the same model are compared.</summary>
+/// <summary>The predictions of a study's federated models for their test patients. </summary>
 /// <param name="models">The rows of each model: there is one model for each seed and fold.</param>
 internal sealed class TestPredictions(IReadOnlyList<IReadOnlyList<PredictionRow>> models)
 {
@@ -15,6 +15,9 @@ internal sealed class TestPredictions(IReadOnlyList<IReadOnlyList<PredictionRow>
 
     /// <summary>Computes the metric on the test patients of all hospitals together, and averages it over the models.</summary>
     public Figure? ComputeOverAll() => ToFigure(models.Average(PairMetric.Compute), _ => true);
+
+    /// <summary>Computes the metric on the test patients of all hospitals and folds together, as a tally does.</summary>
+    public Figure? ComputeAcrossFolds() => ToFigure(PairMetric.Compute([.. models.SelectMany(rows => rows)]), _ => true);
 
     /// <summary>Computes the metric at each of some hospitals, and averages it over them and the models.</summary>
     public Figure? ComputeMeanOver(IReadOnlyCollection<string> hospitals) => ToFigure(

@@ -10,7 +10,8 @@ internal static class OrdinaryStudies
         new("tabular/heart", raw => raw.UseTableAsync("heart.csv"),
             new OrdinaryStudy("heart", "heart disease at four hospitals, with the published split", "--site", "hospital")),
         new(MamaMia, raw => raw.UseTableAsync(MamaMiaTable),
-            new OrdinaryStudy("mama-mia-cohorts", "response to therapy in the four cohorts of MAMA-MIA", "--site", "dataset")),
+            new OrdinaryStudy("mama-mia-cohorts", "response to therapy in the four cohorts of MAMA-MIA", "--site", "dataset")
+            { Targets = new(0.705) }),
         new(MamaMia, raw => raw.UseTableAsync(MamaMiaTable),
             new OrdinaryStudy("mama-mia-sites", "response to therapy at the sites of MAMA-MIA", "--site", "site")),
         new("tabular/flamby/fed_tcga_brca", raw => raw.AddRegionsAsync(),
@@ -22,13 +23,20 @@ internal static class OrdinaryStudies
             new OrdinaryStudy("mosaics-second", "another network on the same slides, after the study 'mosaics'", "--head", "weldon")),
         new("tcga/breast", raw => raw.UseHiptBagsAsync(),
             new OrdinaryStudy("tcga-breast", "ductal or lobular carcinoma, from real bags of real hospitals",
-                "--site", "hospital", "--outcome", "oncotree_code", "--include", "oncotree_code=IDC,ILC", "--positive", "ILC")),
+                "--site", "hospital", "--outcome", "oncotree_code", "--include", "oncotree_code=IDC,ILC", "--positive", "ILC")
+            { Targets = new(0.877, 0.872) }),
+        new("tcga/breast", raw => raw.UseHiptBagsAsync("tp53.csv"),
+            new OrdinaryStudy("tcga-tp53", "a mutation of TP53, from real bags of real hospitals",
+                "--site", "hospital", "--outcome", "tp53", "--positive", "mutated")
+            { Targets = new(0.760, 0.745) }),
         new("tcga/kidney", raw => raw.UseHiptBagsAsync(),
             new OrdinaryStudy("tcga-kidney", "three subtypes of kidney cancer, from real bags of real hospitals",
-                "--site", "hospital", "--outcome", "oncotree_code")),
+                "--site", "hospital", "--outcome", "oncotree_code")
+            { Targets = new(0.976, 0.971) }),
         new("tcga/kidney", raw => raw.UseHiptBagsAsync(),
             new OrdinaryStudy("tcga-survival", "survival with clear-cell carcinoma, from real bags of real hospitals",
-                "--site", "hospital", "--time", "survival_months", "--censored", "censorship", "--include", "oncotree_code=CCRCC")),
+                "--site", "hospital", "--time", "survival_months", "--censored", "censorship", "--include", "oncotree_code=CCRCC")
+            { Targets = new(0.670, 0.665) }),
     ];
 
     public static IEnumerable<OrdinaryStudy> Studies => All.SelectMany(series => series.Studies);

@@ -2,4 +2,10 @@ namespace Lamella.Bench;
 
 /// <summary>A study as a researcher drafts it.</summary>
 /// <param name="Options">Its options of <c>study new</c>, besides those that name tables and bags.</param>
-internal sealed record OrdinaryStudy(string Name, string Summary, params string[] Options);
+internal sealed record OrdinaryStudy(string Name, string Summary, params string[] Options)
+{
+    public StudyTargets? Targets { get; init; }
+}
+
+/// <summary>The least figures over all patients. They follow from pooled models in PyTorch (docs/results.md).</summary>
+internal sealed record StudyTargets(double Primary, double? Network = null);

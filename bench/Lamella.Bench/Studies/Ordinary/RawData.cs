@@ -11,8 +11,8 @@ internal sealed class RawData(string source, string target, DemoTerminal termina
         Task.FromResult(new PreparedData(source, "--table", Path.Combine(source, table)));
 
     /// <summary>Uses the bags that HIPT published, which do not name their encoder.</summary>
-    public Task<PreparedData> UseHiptBagsAsync() => Task.FromResult(new PreparedData(source,
-        "--table", Path.Combine(source, "clinical.csv"), "--bags", Path.Combine(source, "pt_files"), "--encoder", "hipt-vit4k"));
+    public Task<PreparedData> UseHiptBagsAsync(string table = "clinical.csv") => Task.FromResult(new PreparedData(source,
+        "--table", Path.Combine(source, table), "--bags", Path.Combine(source, "pt_files"), "--encoder", "hipt-vit4k"));
 
     /// <summary>Adds the column <c>region</c> to FLamby's table. Patients outside its published split have no region.</summary>
     public async Task<PreparedData> AddRegionsAsync()

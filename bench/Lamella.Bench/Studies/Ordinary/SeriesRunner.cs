@@ -31,7 +31,7 @@ internal sealed class SeriesRunner(StudySeries series, string folder, bool isDep
         try
         {
             var check = await RunAsync(study, source, new DemoTerminal(Console.Out), limit.Token);
-            return StudyResult.Of(study.Name, check, watch.Elapsed);
+            return StudyResult.Of(study.Name, check, watch.Elapsed, study.Targets);
         }
         catch (Exception fault) when (!cancellation.IsCancellationRequested)
         {

@@ -10,9 +10,9 @@ internal sealed record StudyResult(string Name, StudyEnd End, IReadOnlyList<stri
     /// <summary>Gets the elapsed time from the raw files to the figures; null if the study did not start.</summary>
     public TimeSpan? Time { get; init; }
 
-    public static StudyResult Of(string name, ReportCheck check, TimeSpan time)
+    public static StudyResult Of(string name, ReportCheck check, TimeSpan time, StudyTargets? targets = null)
     {
-        var reasons = AgreementRule.FindDisagreements(check).ToList();
+        var reasons = AgreementRule.FindDisagreements(check).Concat(AgreementRule.FindMisses(check, targets)).ToList();
         return new StudyResult(name, reasons.Count == 0 ? StudyEnd.Agrees : StudyEnd.Disagrees, reasons) { Check = check, Time = time };
     }
 

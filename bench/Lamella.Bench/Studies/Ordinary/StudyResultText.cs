@@ -19,6 +19,8 @@ internal static class StudyResultText
             yield return ("answer", check.Answer);
             yield return ("headline", Describe(check.Metric, check.Headline) + (check.Model is null ? "" : $"; model '{check.Model}'"));
             yield return ("recomputed", Describe(check.Metric, check.Recomputed));
+            if (check.Network is { } network)
+                yield return ("network", $"{check.Metric} {network:0.000}");
             yield return ("cohort", check.Cohort.ToString());
         }
 

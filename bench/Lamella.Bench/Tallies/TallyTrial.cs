@@ -1,0 +1,41 @@
+namespace Lamella.Bench;
+
+/// <summary>Takes the rounds of a tally in one place, with the hospitals' own code and noise but without masks.</summary>
+internal static class TallyTrial
+{
+    /// <summary>Gets a study with a binary outcome and no predictors.</summary>
+    public static StudyProtocol Binary { get; } = new()
+    {
+        Study = "made-up",
+        Title = "",
+        Seeds = [1],
+        Sites = [],
+        Dictionary = [new Variable { Name = "y", Type = VariableType.Code, Codes = ["0", "1"], KnownAt = KnownAt.Later }],
+        Task = new BinaryTask("y", "1"),
+        Inputs = new InputSpec(),
+        Split = new CrossValidation(),
+        Model = new ModelSpec { Head = "", Blocks = [] },
+        Training = new TrainingSpec { Rounds = 1, Batch = 1, Optimiser = new OptimiserSpec { LearningRate = 1 } },
+        Strategies = [new LbfgsSpec { Name = "fit" }],
+        Baselines = new BaselineSpec(),
+        Analyses = new AnalysesSpec { Thresholds = [0.5] },
+    };
+
+    /// <param name="draw">Decides the noise.</param>
+    public static TalliedFigures Run(StudyProtocol model, IReadOnlyList<TalliedPatients> hospitals, int draw)
+    {
+        var (plan, totals) = (model.Plan.Methods[0].Tally!, ImmutableArray<TallyTotal>.Empty);
+        var sites = hospitals.Select((_, i) => new SiteId($"h{i}")).ToList();
+        for (var round = 0; round < TallyPlan.Rounds; round++)
+        {
+            var order = new AttemptOrder(1, sites.Count, [], false) { Tally = totals };
+            var files = hospitals.Zip(sites, (patients, site) => plan.Sum(round, patients, order, new Blur(site, site, draw, []), ""))
+                .ToList();
+            totals = totals.AddRange(plan.Read(round, [.. files[0].Select((_, cell) => files.Sum(file => (double)file[cell]))]));
+        }
+
+        return new StudyTally(totals, sites.Count, [.. hospitals.Zip(sites, (h, site) => new TalliedHospital(site, h.Scored.Count, []))],
+            [])
+            .GetFigures(model);
+    }
+}
