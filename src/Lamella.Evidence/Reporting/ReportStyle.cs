@@ -126,7 +126,7 @@ internal static class ReportStyle
         .glossary dd{margin-bottom:.7rem}
         .summary table{font-size:.8rem}.summary th,.summary td{padding-right:0;padding-left:.5rem;white-space:normal}
         .summary th:first-child{min-width:0;padding-left:0}.summary table .small{font-size:.7rem}
-        .plot svg:not(.panels svg){min-width:34rem}.pair .plot svg,.plot svg:has(rect.box){min-width:0}
+        .plot svg:not(.panels svg,.pair svg){min-width:34rem}.plot svg:has(rect.box){min-width:0}
         .panels{grid-template-columns:repeat(auto-fill,minmax(9.5rem,1fr))}}
         @media print{:root{--paper:#fff;--ink:#000;--soft:#444;--rule:#ccc;--panel:#f4f4f4;--link:#000;--federated:#0072b2;
         --ensemble:#00805e;--local:#c2570c;--pooled:#4a4f57;

@@ -164,12 +164,9 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
                 + "so the difference says nothing.";
         if (comparison.Low is null)
             return $"reached {reached}; federated minus that is {ReportFormat.Difference(comparison.Mean)}.";
-        if (view.Model.Figures is not null)
-            reached += $" beside the federated model\u2019s "
-                + $"{ReportFormat.Value(view.Summary(comparison.Arm, null, view.MainScope)?.Mean + comparison.Mean)} without the noise of "
-                + "the totals";
+        var link = view.Model.Figures is null ? "; federated" : ". Without the noise of the totals, federated";
         var clear = comparison.Low > 0 || comparison.High < 0;
-        return $"reached {reached}; federated minus that is {ReportFormat.Difference(comparison.Mean)} (95 % interval "
+        return $"reached {reached}{link} minus that is {ReportFormat.Difference(comparison.Mean)} (95 % interval "
             + $"{ReportFormat.Range(comparison.Low, comparison.High, signed: true)}"
             + (clear ? ")." : "), so the study does not show a difference.");
     }

@@ -36,6 +36,7 @@ internal static class ModelsPlot
         foreach (var (name, figures) in models)
         {
             rows.Add(Svg.Text(0, y, char.ToUpperInvariant(name[0]) + name[1..], "strong"));
+            rows[^1].SetAttributeValue("style", above > 0 ? "font-size:10.5px" : null);
             foreach (var figure in figures)
             {
                 y += RowHeight + above;
