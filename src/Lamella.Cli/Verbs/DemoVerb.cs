@@ -118,7 +118,7 @@ internal static class DemoVerb
 
             The hospitals exchanged only weights, counts, sums and test results.
             Open first: {cases}
-              What each model looks at. One hospital's own model is right for a wrong reason: see which.
+              What each model looks at. Responders have a small focus; Elm also inks their lesions.
             Then the report: {Path.Combine(folder.FullName, ReportWriter.FileName)}
             Model with its passport: {Path.Combine(folder.FullName, StudyDownload.Passport)}
 

@@ -75,10 +75,11 @@ public static class SyntheticConsortium
         var stream = new RandomStream(options.Seed, hospital.Id + "/slides", Purposes.Synthetic, (ulong)number);
         var width = (int)(options.SlideWidth * (0.85 + (0.3 * stream.NextDouble())));
         var plan = TissuePlan.Draw(ref stream, width, width * 4 / 5, TissueShare, patient.LesionShare);
-        if (patient.HasFocus)
-            plan = plan.WithFocus();
+        if (options.HasFocalPattern)
+            plan = plan.WithFocalPattern(patient.HasFocus);
         var slide = new BuiltSlide(Path.Combine(site.SlideFolder, patient.Slide + ".tif"),
             Path.Combine(site.TruthFolder, patient.Slide + ".geojson"), patient.Id, Positive: true);
+
         PaintedSlideBuilder.Paint(slide, hospital.WithStainOf(ref stream, options.StainVariation, patient.Response), plan,
             new PyramidOptions { MicronsPerPixel = MicronsPerPixel, Levels = LevelsOf(width) }, MicronsPerPixel, cancellationToken);
     }

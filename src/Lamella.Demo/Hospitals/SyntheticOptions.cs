@@ -24,7 +24,8 @@ public sealed record SyntheticOptions
     public double StainVariation { get; init; } = 0.12;
 
     /// <summary>
-    /// Gets whether responders differ by a small focus of lymphocytes inside a lesion, and not by the share of lesion. Default: false.
+    /// Gets whether responders differ by a small focus of lymphocytes inside a lesion, and not by the share of lesion. The truth files then
+    /// outline the focus. Default: false.
     /// </summary>
     public bool HasFocalPattern { get; init; }
 

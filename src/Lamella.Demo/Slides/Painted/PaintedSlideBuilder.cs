@@ -34,10 +34,10 @@ public static class PaintedSlideBuilder
     internal static IReadOnlyList<SlideRegion> Paint(BuiltSlide slide, HospitalProfile hospital, TissuePlan plan, PyramidOptions pyramid,
         double micronsPerPixel, CancellationToken cancellationToken)
     {
-        TruthFile.Write(slide.TruthFile, plan.Lesions.Regions);
+        TruthFile.Write(slide.TruthFile, plan.Outlines);
         PyramidWriter.Write(slide.File, plan.Width, plan.Height, new TissuePainter(hospital, plan, micronsPerPixel), pyramid,
             cancellationToken);
-        return plan.Lesions.Regions;
+        return plan.Outlines;
     }
 
     private static string NameOf(HospitalProfile hospital, int number) => $"{hospital.Id}-{number + 1:D3}";
