@@ -20,11 +20,14 @@ public sealed class TrainingForecastTests
         clock.Seconds += 10;
         progress.OnUnitFinished("own", 2, 2);
         progress.OnPlanned(9);
+
+        // By now a line is due only every 20 seconds.
+        clock.Seconds += 10;
         progress.OnUnitFinished("own", 1, 3);
-        clock.Seconds += 20;
-        progress.OnUnitFinished("own", 1, 3);
-        Assert.Equal("Reading bags: 0 of 650|1 of 4 (own: 1 of 2)|2 of 4 (own: 2 of 2), about 80 s left|1 of 9 (own: 1 of 3)|",
-            output.ToString());
+        clock.Seconds += 10;
+        progress.OnUnitFinished("own", 2, 3);
+        Assert.Equal("Reading bags: 0 of 650|1 of 4 (own: 1 of 2)|2 of 4 (own: 2 of 2), about 80 s left|"
+            + "2 of 9 (own: 2 of 3), about 70 s left|", output.ToString());
     }
 
     [Fact]
