@@ -26,6 +26,9 @@ public static class EventEncoding
     [ThreadStatic]
     private static (LedgerEvent? Event, ImmutableArray<byte> Body) last;
 
+    // The sites of a simulation all read the same entries, one site after another.
+    private static readonly Tuple<LedgerEvent, ImmutableArray<byte>>?[] Recent = new Tuple<LedgerEvent, ImmutableArray<byte>>?[256];
+
     /// <summary>Gets the canonical bytes of an event.</summary>
     public static ImmutableArray<byte> Encode(LedgerEvent e)
     {
@@ -76,6 +79,17 @@ public static class EventEncoding
         return e is StudyProposed proposed && ProtocolEncoding.HashText(proposed.Protocol) == proposed.Study
             && ProtocolEncoding.GetReadError(proposed.Protocol) is not null
                 ? throw Unreadable($"this version cannot read the protocol of study {Readable.Hash(proposed.Study)}.") : e;
+    }
+
+    /// <summary>Reads the event of an entry as <see cref="DecodeWithProtocol"/> does.</summary>
+    internal static LedgerEvent DecodeEntry(LedgerEntry entry)
+    {
+        ref var slot = ref Recent[entry.Index & (Recent.Length - 1)];
+        var known = slot;
+        if (known is null || !known.Item2.AsSpan().SequenceEqual(entry.Body.AsSpan()))
+            slot = known = new(DecodeWithProtocol(entry.Body.AsSpan()), entry.Body);
+        last = (known.Item1, known.Item2);
+        return known.Item1;
     }
 
     private static LamellaException Unreadable(string reason, Exception? inner = null) => new(

@@ -17,17 +17,18 @@ public sealed class MaskedWriter : IDisposable
     private const int PieceWords = 1 << 13;
 
     private readonly Stream target;
-    private readonly (Aes Cipher, bool Adds)[] masks;
-    private readonly ulong[] words, counters, stream;
+    private readonly (ICryptoTransform Cipher, bool Adds)[] masks;
+    private readonly ulong[] words;
+    private readonly byte[] counters, stream;
     private readonly long total;
     private long written;
     private int filled;
 
-    internal MaskedWriter(Stream target, long count, (Aes Cipher, bool Adds)[] masks)
+    internal MaskedWriter(Stream target, long count, (ICryptoTransform Cipher, bool Adds)[] masks)
     {
         (this.target, this.masks, total) = (target, masks, GetLength(count) / sizeof(ulong));
         var length = (int)Math.Min(PieceWords, total + (total % 2));
-        (words, counters, stream) = (new ulong[length], new ulong[length], new ulong[length]);
+        (words, counters, stream) = (new ulong[length], new byte[length * sizeof(ulong)], new byte[length * sizeof(ulong)]);
     }
 
     /// <summary>Gets the length of a masked file with so many values, in bytes.</summary>
@@ -71,12 +72,12 @@ public sealed class MaskedWriter : IDisposable
 
     private void WritePiece()
     {
-        for (var i = 1; i < counters.Length; i += 2)
-            counters[i] = BinaryPrimitives.ReverseEndianness((ulong)(written + i) / 2);
+        for (var i = 1; i < words.Length; i += 2)
+            BinaryPrimitives.WriteInt64BigEndian(counters.AsSpan(i * sizeof(ulong)), (written + i) / 2);
         foreach (var (cipher, adds) in masks)
         {
-            cipher.EncryptEcb(MemoryMarshal.AsBytes(counters.AsSpan()), MemoryMarshal.AsBytes(stream.AsSpan()), PaddingMode.None);
-            Add(words.AsSpan(0, filled), stream, adds);
+            cipher.TransformBlock(counters, 0, counters.Length, stream, 0);
+            Add(words.AsSpan(0, filled), MemoryMarshal.Cast<byte, ulong>(stream), adds);
         }
 
         target.Write(MemoryMarshal.AsBytes(words.AsSpan(0, filled)));

@@ -16,9 +16,10 @@ public sealed class PairMasks
     /// <param name="count">The number of values that will be written.</param>
     public MaskedWriter Open(Stream target, string context, long count) => new(target, count, Array.ConvertAll(pairs, pair =>
     {
-        var cipher = Aes.Create();
+        using var cipher = Aes.Create();
+            (cipher.Mode, cipher.Padding) = (CipherMode.ECB, PaddingMode.None);
         cipher.Key = HKDF.DeriveKey(HashAlgorithmName.SHA256, pair.Secret, KeyBytes, Convert.FromHexString(context), pair.Info);
-        return (cipher, pair.Adds);
+        return (cipher.CreateEncryptor(), pair.Adds);
     }));
 
     internal sealed record Pair(byte[] Secret, byte[] Info, bool Adds);

@@ -10,6 +10,7 @@ internal sealed class HeadNetwork
     private readonly int covariatesAt;
     private readonly Tensor? lateFusion;
     private readonly Device? device;
+    private readonly bool joinsInputs;
 
     /// <summary>Builds the layers from tensors in the manifest's order.</summary>
     /// <param name="device">The card that has the tensors; null: the processor.</param>
@@ -29,6 +30,7 @@ internal sealed class HeadNetwork
 
         // Joined bags round their sums differently, and the models of other heads are fixed to the bit.
         JoinsBags = device is null && shape.Spec is { Head: "attention", Blocks: [LinearBlock, ActivationBlock, GatedAttentionBlock, ..] };
+        joinsInputs = shape.Members > 1;
     }
 
     /// <summary>Gets whether <see cref="ForwardJoined"/> may be used.</summary>
@@ -39,18 +41,18 @@ internal sealed class HeadNetwork
     /// </summary>
     public Tensor ForwardJoined(IEnumerable<Tensor> bags, Tensor? covariates, ForwardPass pass)
     {
-        var embedded = bags.Select(bag => layers[0].Forward(bag, pass)).ToList();
-        var (tiles, at) = ((int)embedded.Sum(e => e.shape[0]), 0);
-        var owners = empty(embedded.Count, tiles);
+        var parts = bags.Select(bag => joinsInputs ? bag : layers[0].Forward(bag, pass)).ToList();
+        var (tiles, at) = ((int)parts.Sum(e => e.shape[0]), 0);
+        var owners = empty(parts.Count, tiles);
         var mask = TensorMemory.Floats(owners);
         mask.Fill(float.NegativeInfinity);
-        foreach (var count in embedded.Select(e => (int)e.shape[0]))
+        foreach (var count in parts.Select(e => (int)e.shape[0]))
         {
             mask.Slice(at, count).Clear();
             at += tiles + count;
         }
 
-        return Run(cat(embedded, 0), covariates, new ForwardPass { Masks = pass.Masks, Owners = owners }, first: 1);
+        return Run(cat(parts, 0), covariates, new ForwardPass { Masks = pass.Masks, Owners = owners }, first: joinsInputs ? 0 : 1);
     }
 
     /// <summary>Computes the raw outputs [patients, outputs].</summary>

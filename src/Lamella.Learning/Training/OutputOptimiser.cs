@@ -47,7 +47,7 @@ internal sealed class OutputOptimiser : IOptimiser
 
     public void Step(Span<float> weights, Span<float> gradient, double rate)
     {
-        foreach (ref var slope in gradient)
+        foreach (ref var slope in spread == 1 ? [] : gradient)
             slope /= spread * spread;
         foreach (var (i, (at, centre, _)) in values.Index())
         {

@@ -15,10 +15,10 @@ internal static class NetworkRecipe
     private const double Decay = 2, UsualDimension = 768;
 
     /// <summary>
-    /// The factor on the rate, and the decay, in a cross-validation: for many, some and few features. Its many unequal hospitals drift
-    /// apart within a round, which shorter steps prevent.
+    /// The factor on the rate, and the decay, for few features in a cross-validation. With more, it keeps the usual ones: unequal
+    /// hospitals drift apart at a higher rate, and at a lower one attention misses a rare pattern.
     /// </summary>
-    private static readonly (double Speed, double Decay)[] Folded = [(0.5, Decay), (1, Decay), (5, 1)];
+    private const double FewSpeed = 5, FewDecay = 1, MaxFactor = 3;
 
     private static readonly (string Head, HeadOptions Options, double Rate)[] Recipes =
     [
@@ -46,9 +46,9 @@ internal static class NetworkRecipe
     public static StudyModel Build(DraftOptions draft, Variable? outcome, int batch, bool hasValidation, bool isFolded, bool isFused)
     {
         var (head, options, usualRate) = Recipes.First(r => draft.Head.Length == 0 || r.Head == draft.Head);
-        var factor = Math.Clamp(Math.Round(Math.Sqrt(UsualDimension / draft.BagDimension)), 1, 3);
+        var factor = Math.Clamp(Math.Round(Math.Sqrt(UsualDimension / draft.BagDimension)), 1, MaxFactor);
 
-        var (speed, decay) = isFolded ? Folded[(int)factor - 1] : (factor, Decay / factor);
+        var (speed, decay) = !isFolded ? (factor, Decay / factor) : factor < MaxFactor ? (1, Decay) : (FewSpeed, FewDecay);
         var rate = Math.Round(usualRate * speed, 4);
         var startsClinical = isFolded && isFused;
         return new StudyModel

@@ -18,7 +18,7 @@ internal static class SkippedEntries
             return further;
         try
         {
-            return EventEncoding.DecodeWithProtocol(entry.Body.AsSpan());
+            return EventEncoding.DecodeEntry(entry);
         }
         catch (LamellaException) when (Replace(entry, reader, e => SitesOf(state, e)?.Contains(reader) is false) is { } first)
         {
