@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.CommandLine.Invocation;
 using System.Runtime.InteropServices;
 using System.Text.RegularExpressions;
 using Spectre.Console;
@@ -38,13 +39,17 @@ public static partial class CommandRunner
         {
             var parsed = root.Parse(args);
             using var errors = new StringWriter();
-            var exitCode = await parsed.InvokeAsync(new InvocationConfiguration
+            Task<int> InvokeAsync() => parsed.InvokeAsync(new InvocationConfiguration
             {
                 EnableDefaultExceptionHandler = false,
                 ProcessTerminationTimeout = null,
                 Output = output,
                 Error = parsed.Errors.Count > 0 ? errors : error,
             }, stop);
+
+            // A verb without a token cannot stop itself. It replaces files only as a whole, so the process may end beside it.
+            var exitCode = await (parsed.Action is SynchronousCommandLineAction && stop.CanBeCanceled
+                ? Task.Run(InvokeAsync, stop).WaitAsync(stop) : InvokeAsync());
             await error.WriteAsync(ExpectedType().Replace(errors.ToString(), type => NameOf(type.Groups[1].Value)));
             return exitCode;
         }

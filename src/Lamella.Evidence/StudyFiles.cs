@@ -18,7 +18,9 @@ public static class StudyFiles
     {
         model = model with
         {
-            Comparisons = model.Comparisons with { Warning = LeakWarning.Of(model) },
+            Comparisons = model.Comparisons
+                with
+            { Warning = LeakWarning.Of(model) ?? model.Suspicion ?? LeakWarning.OfFigure(folder, model) },
             Participation = [.. runs.SelectMany(Participation)],
             Endings = [.. runs.Select(r => new RunConclusion(r.Strategy, r.Seed, StatusText.ToCode(r.Status), r.Detail))],
             Traffic = [.. runs.Where(r => r.Rounds.Count > 0).GroupBy(r => r.Strategy).Select(Traffic)],
@@ -59,6 +61,10 @@ public static class StudyFiles
     /// <param name="models">The models, after <see cref="ModelComparer"/>.</param>
     public static StudyOutcome Write(string folder, IReadOnlyList<ModelReport> models)
     {
+        var suspicion = models.Select(m => LeakWarning.OfFigure(Path.Combine(folder, ByModelName, m.Name), m.Report)).OfType<string>()
+            .FirstOrDefault();
+        models = [.. models.Select(m => m.Report.Protocol.Inputs.Clinical.IsEmpty ? m
+            : m with { Report = m.Report with { Suspicion = suspicion } })];
         foreach (var model in models.Where(m => m.Report.Comparisons.Model is not null))
             Write(Path.Combine(folder, ByModelName, model.Name), model.Report with { ModelsLink = ".." }, model.Runs);
         var primary = models.Single(m => m.IsPrimary);

@@ -39,6 +39,9 @@ public static class ErrorCodes
     /// <summary>A patient has no bag, or a bag has no patient.</summary>
     public const string BagMissing = "LML2007";
 
+    /// <summary>A column may have another unit or meaning than the study's variable.</summary>
+    public const string DataDoubtful = "LML2008";
+
     /// <summary>An HDF5 bag is corrupt or has an unknown layout.</summary>
     public const string BagCorrupt = "LML3001";
 

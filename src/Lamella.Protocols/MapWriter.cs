@@ -3,13 +3,15 @@ namespace Lamella.Protocols;
 /// <summary>Writes what a person has matched in a form as a site's map.</summary>
 public static class MapWriter
 {
-    /// <summary>Writes the map's first table, columns, codes, missing values of variables, and split.</summary>
+    /// <summary>Writes the map's first table, columns, codes, missing values of variables, conversions and split.</summary>
     public static string Write(SiteMap map) => string.Concat(new[]
     {
         $"tables: [{{file: {YamlText.Of(map.Tables[0].File)}, patient: {YamlText.Of(map.Tables[0].Patient)}}}]",
         Section("columns", map.Columns, YamlText.Of),
         Section("codes", map.Codes, codes => $"{{{string.Join(", ", Pairs(codes, YamlText.Of))}}}"),
         Section("missingIn", map.MissingIn, cells => YamlText.ListOf(cells)),
+        Section("convert", map.Convert, conversion => conversion.ToYaml()),
+        map.Confirmed.IsEmpty ? null : $"confirmed: {YamlText.ListOf(map.Confirmed)}",
         map.Split is not { } split ? null
             : $"split: {{column: {YamlText.Of(split.Column)}, train: {YamlText.ListOf(split.Train)}, test: {YamlText.ListOf(split.Test)}}}",
     }.OfType<string>().Select(line => line + "\n"));

@@ -34,7 +34,8 @@ public static class Simulation
         var models = study.EachModel().Select(model => new SimulatedModel(model, seeds, options)).ToList();
         var ofPolicy = options.Policy is { } policy ? SimulatedApprovals.Require(study, seeds, policy) : [];
         foreach (var note in SiteNotes.Describe(models.SelectMany(m => m.Notes))
-            .Concat(models.SelectMany(m => m.Overlaps).Union(ofPolicy)))
+            .Concat(models.SelectMany(m => m.Overlaps).Union(ofPolicy))
+            .Concat(SiteDoubts.Describe(models.SelectMany(m => m.Cohorts), withRemedy: true)))
             options.Progress.WriteNote(note);
 
         // Every model reads the tables, so one that reads bags covers all data.

@@ -7,6 +7,9 @@ namespace Lamella.Site.Console;
 /// <param name="sent">The answers so far; null before the first.</param>
 internal sealed class MapForm(StudyProtocol protocol, TableOutline table, IFormCollection? sent)
 {
+    /// <summary>The answers to a doubt for a column that is right, and for reversed events. Any other is a conversion.</summary>
+    private const string Confirmed = "confirmed", Reversed = "reversed";
+
     /// <summary>The answer for a cell that means "not known". Every other starts with a sign, so that no code is mistaken for it.</summary>
     public const string Unknown = "?";
 
@@ -36,6 +39,23 @@ internal sealed class MapForm(StudyProtocol protocol, TableOutline table, IFormC
 
     /// <summary>Gets the name of the field for a cell. It names the column, so that an answer about another column is not used.</summary>
     public string FieldOf(Variable variable, int cell) => $"code {cell} {Columns.ToList().IndexOf(ColumnOf(variable)!)} {variable.Name}";
+
+    /// <summary>Gets the name of the field for a doubt. It names the column, so that an answer about another column is not used.</summary>
+    public string DoubtFieldOf(Variable variable) => $"unit {Columns.ToList().IndexOf(ColumnOf(variable) ?? "")} {variable.Name}";
+
+    /// <summary>
+    /// Gets the answers to the last check's doubt about a variable, and the one that was given; none if there is nothing to ask.
+    /// </summary>
+    public IReadOnlyList<string> AnswersOf(Variable variable, DataDoubt? doubt)
+    {
+        string?[] answers = [doubt?.Conversion is { } c ? $"{c.MultiplyBy}/{c.DivideBy}" : doubt?.Key == "codes" ? Reversed : null,
+            Read(DoubtFieldOf(variable))];
+        return doubt is null && answers[1] is null ? [] : [.. answers.OfType<string>().Append(Confirmed).Distinct()];
+    }
+
+    public static string DescribeAnswer(string answer) => answer == Reversed ? "1 means censored, and 0 the event"
+        : ReadConversion(answer) is not { } conversion ? "The column is right as it is"
+        : conversion.DivideBy != 1 ? $"Divide by {conversion.DivideBy}" : $"Multiply by {conversion.MultiplyBy}";
 
     /// <summary>Gets the answers that a variable's cells can have.</summary>
     public static IReadOnlyList<string> OptionsOf(Variable variable) => [.. variable.Codes.Select(code => Sign + code), Unknown];
@@ -94,6 +114,15 @@ internal sealed class MapForm(StudyProtocol protocol, TableOutline table, IFormC
                     MissingIn = CellsWith(Unknown) is { IsEmpty: false } unknown ? map.MissingIn.Add(variable.Name, unknown)
                         : map.MissingIn,
                 };
+            if (Read(DoubtFieldOf(variable)) is { } settled)
+                map = ReadConversion(settled) is { } conversion ? map with { Convert = map.Convert.Add(variable.Name, conversion) }
+                    : settled == Reversed
+                        ? map with
+                        {
+                            Codes = map.Codes.SetItem(variable.Name, ImmutableDictionary<string,
+                        string>.Empty.Add("1", "0").Add("0", "1"))
+                        }
+                    : map with { Confirmed = map.Confirmed.Add(variable.Name) };
         }
 
         return map;
@@ -101,6 +130,10 @@ internal sealed class MapForm(StudyProtocol protocol, TableOutline table, IFormC
 
     /// <summary>Gets a field's answer; null for none.</summary>
     public string? Read(string field) => sent?[field].FirstOrDefault() is { Length: > 0 } value ? value : null;
+
+    private static UnitConversion? ReadConversion(string answer) =>
+        answer.Split('/') is [var above, var below] && double.TryParse(above, out var factor) && double.TryParse(below, out var divisor)
+            ? new UnitConversion { MultiplyBy = factor, DivideBy = divisor } : null;
 
     /// <summary>Gets the column that has all codes of a variable; null unless exactly one does.</summary>
     private string? FindByCodes(Variable variable) => table.Columns.Where(c => variable.Codes.Length > 1

@@ -52,7 +52,12 @@ public sealed class JobRunner : IDisposable
     private static JobResult Answer<T>(string job, T result) => new(job) { Slides = JsonSerializer.SerializeToElement(result) };
 
     private static RegisteredEncoder Import(EncoderJob job) => EncoderImport.Run(job.Source, job.Output,
-        job.Scaling is null ? null : Enum.Parse<InputScaling>(job.Scaling), job.Like is null ? null : KnownEncoder.Find(job.Like));
+        new EncoderChoices(job.Scaling is null ? null : Enum.Parse<InputScaling>(job.Scaling), job.Like is null ? null
+            : KnownEncoder.Find(job.Like))
+        {
+            InputSide = job.InputSide,
+            IsLegacy = job.IsLegacy,
+        });
 
     private StudySession SessionFor(JobFolder folder, RunJob spec)
     {

@@ -9,6 +9,7 @@ public sealed class EncoderPullTests : FolderTests
     private const string Commit = "abc123";
 
     private readonly string address = $"http://127.0.0.1:{Ports.FindFree()}/";
+    private readonly string files = $"http://127.0.0.1:{Ports.FindFree()}/";
     private readonly List<string?> ranges = [];
 
     private int Breaks { get; set; }
@@ -40,13 +41,27 @@ public sealed class EncoderPullTests : FolderTests
     }
 
     [Fact]
+    public async Task The_token_follows_the_hub_to_a_new_name_and_not_to_the_server_of_its_files()
+    {
+        PublishedModel.Timm().Save(PathOf("remote"));
+        using var server = new HttpListener { Prefixes = { address, files } };
+        server.Start();
+        _ = ServeAsync(server);
+        Environment.SetEnvironmentVariable("HF_TOKEN", "of-the-test");
+
+        Assert.Contains("Added.", await PullAsync("lab/old"));
+    }
+
+    [Fact]
     public void A_token_is_not_sent_without_encryption() =>
         Assert.ThrowsCode(ErrorCodes.UsageWrong, () => new ModelDownloader("http://mirror.example.org"));
 
-    private async Task<string> PullAsync()
+    private Task<string> PullAsync() => PullAsync("lab/tiny");
+
+    private async Task<string> PullAsync(string model)
     {
         using var output = new StringWriter();
-        await EncoderVerb.Create(PathOf("encoders")).Parse(["pull", "lab/tiny", "--endpoint", address])
+        await EncoderVerb.Create(PathOf("encoders")).Parse(["pull", model, "--endpoint", address])
             .InvokeAsync(new InvocationConfiguration { Output = output, EnableDefaultExceptionHandler = false });
         return output.ToString();
     }
@@ -60,13 +75,19 @@ public sealed class EncoderPullTests : FolderTests
             var context = await server.GetContextAsync();
             var (status, body) = Answer(context.Request);
             context.Response.StatusCode = status;
+            context.Response.RedirectLocation = status == 307 ? System.Text.Encoding.UTF8.GetString(body) : null;
             context.Response.Close(body, willBlock: true);
         }
     }
 
     private (int Status, byte[] Body) Answer(HttpListenerRequest request)
     {
-        if (request.Url!.AbsolutePath == "/api/models/lab/tiny/revision/main")
+        if (request.Url!.AbsolutePath.Contains("lab/old"))
+            return (307, System.Text.Encoding.UTF8.GetBytes(request.Url.AbsolutePath.Replace("lab/old", "lab/tiny") + "?moved"));
+        if (request.Url.AbsoluteUri.StartsWith(files, StringComparison.Ordinal))
+            return request.Headers["Authorization"] is null ? (200, File.ReadAllBytes(PathOf("remote", request.Url.Segments[^1])))
+                : (400, []);
+        if (request.Url.AbsolutePath == "/api/models/lab/tiny/revision/main")
         {
             return (200, JsonSerializer.SerializeToUtf8Bytes(new
             {
@@ -84,6 +105,8 @@ public sealed class EncoderPullTests : FolderTests
         if (request.Headers["Authorization"] != "Bearer of-the-test")
             return (401, []);
         var name = request.Url.AbsolutePath[$"/lab/tiny/resolve/{Commit}/".Length..];
+        if (request.Url.Query == "?moved")
+            return (307, System.Text.Encoding.UTF8.GetBytes(files + name));
         var (bytes, range) = (File.ReadAllBytes(PathOf("remote", name)), request.Headers["Range"]);
         if (name == "config.json")
             return (200, bytes);

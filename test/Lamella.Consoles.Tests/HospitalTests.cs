@@ -27,6 +27,28 @@ public sealed class HospitalTests : ConsoleTests
         Assert.Contains("has no '../north/policy.yaml'", await steward.ReadAsync($"{Study}/map?table=../north/policy.yaml"));
     }
 
+    [Theory]
+    [InlineData("1/12", "age: {divideBy: 12}")]
+    [InlineData("confirmed", "confirmed: [age]")]
+    public async Task Ages_in_months_cannot_be_approved_until_the_form_has_an_answer(string answer, string line)
+    {
+        var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");
+        var table = PathOf("data", "export.csv");
+        await File.WriteAllTextAsync(table, System.Text.RegularExpressions.Regex.Replace(await File.ReadAllTextAsync(table), @"(\d+),5",
+            age => $"{12 * int.Parse(age.Groups[1].Value)}"));
+        await MatchAsync(steward);
+
+        Assert.Matches("(?s)12 times too large.*probably in months.*Answer in the form", await steward.ReadAsync(Study));
+        Assert.Contains("Divide by 12", await steward.ReadAsync($"{Study}/map?table=export.csv"));
+        Assert.Contains(ErrorCodes.DataDoubtful, (await Assert.ThrowsAsync<InvalidOperationException>(() => Terminal.DoAsync(
+            "site", "review", Site.FullName, "small", "--cohort", $"small-{Study.Split('/')[^1][..6]}", "--out", PathOf("dossier"))))
+                .Message);
+        await MatchAsync(steward, ("unit 2 age", answer));
+
+        Assert.Contains("Approve and sign", await steward.ReadAsync(Study));
+        Assert.Contains(line, await File.ReadAllTextAsync(Directory.GetFiles(PathOf("north", "maps")).Single()));
+    }
+
     [Fact]
     public async Task An_unreadable_newest_table_spoils_neither_the_study_page_nor_another_table()
     {

@@ -73,7 +73,7 @@ public sealed class DraftCellTests
             ("bmi", _ => ""));
 
         Assert.Equal(2, MapOf(draft).Times["demographic.days_to_death"].To.Length);
-        Assert.Contains("Left out, because no cell has a value: bmi.", draft.ColumnNotes);
+        Assert.Contains("  bmi: no cell has a value", draft.ColumnNotes);
     }
 
     private static SiteMap MapOf(ProtocolDraft draft) => MapReader.ParseOrThrow(draft.Maps.Values.Single(), "map");

@@ -8,11 +8,11 @@ namespace Lamella.Cli;
 /// <summary>Downloads models from huggingface.co or a mirror. Only the command line has it: a site never downloads.</summary>
 internal sealed partial class ModelDownloader : IDisposable
 {
-    private const int Megabyte = 1_000_000;
+    private const int Megabyte = 1_000_000, MaxRedirects = 10;
 
     private static readonly TimeSpan Silence = TimeSpan.FromMinutes(2);
 
-    private readonly HttpClient client = new();
+    private readonly HttpClient client = new(new SocketsHttpHandler { AllowAutoRedirect = false });
     private readonly Uri address;
 
     /// <param name="endpoint">The server's address; null: that of the environment.</param>
@@ -20,13 +20,9 @@ internal sealed partial class ModelDownloader : IDisposable
     public ModelDownloader(string? endpoint)
     {
         endpoint ??= Variable("HF_ENDPOINT") ?? "https://huggingface.co";
-        address = Uri.TryCreate(endpoint.TrimEnd('/') + "/", UriKind.Absolute, out var parsed)
-            && (parsed.Scheme == Uri.UriSchemeHttps || (parsed.Scheme == Uri.UriSchemeHttp && parsed.IsLoopback)) ? parsed
+        address = Uri.TryCreate(endpoint.TrimEnd('/') + "/", UriKind.Absolute, out var parsed) && IsSafe(parsed) ? parsed
             : throw new LamellaException(ErrorCodes.UsageWrong, $"Invalid address: '{endpoint}'.", "Give one that starts with https://");
 
-        // The client drops the token when it is redirected to the servers that hold the files.
-        if (Variable("HF_TOKEN") is { } token)
-            client.DefaultRequestHeaders.TryAddWithoutValidation("Authorization", $"Bearer {token}");
     }
 
     /// <summary>Gets the files that an import needs, at one commit.</summary>
@@ -36,8 +32,8 @@ internal sealed partial class ModelDownloader : IDisposable
         if (!RepositoryName().IsMatch(repository))
             throw new LamellaException(ErrorCodes.UsageWrong, $"Invalid name of a model: '{repository}'.", "Write it as OWNER/NAME.");
         var page = new Uri(address, repository);
-        using var answer = await client.GetAsync(
-            new Uri(address, $"api/models/{repository}/revision/{Uri.EscapeDataString(revision)}?blobs=true"), cancellation);
+        using var answer = await GetAsync(
+                new Uri(address, $"api/models/{repository}/revision/{Uri.EscapeDataString(revision)}?blobs=true"), null, cancellation);
         var listing = await Require(answer, page).Content.ReadFromJsonAsync<Listing>(cancellation);
         if (listing is not { Sha: { } commit, Siblings: { } files } || !commit.All(char.IsAsciiHexDigit))
             throw new JsonException("its answer lists no files");
@@ -80,12 +76,33 @@ internal sealed partial class ModelDownloader : IDisposable
 
     public void Dispose() => client.Dispose();
 
+    private static bool IsSafe(Uri uri) => uri.Scheme == Uri.UriSchemeHttps || (uri.Scheme == Uri.UriSchemeHttp && uri.IsLoopback);
+
+    /// <summary>
+    /// Follows redirects. The server itself gets the token, as for a renamed model; the servers that hold the files do not.
+    /// </summary>
+    private async Task<HttpResponseMessage> GetAsync(Uri uri, RangeHeaderValue? range, CancellationToken cancellation)
+    {
+        for (var redirects = 0; redirects <= MaxRedirects && IsSafe(uri); redirects++)
+        {
+            using var request = new HttpRequestMessage(HttpMethod.Get, uri) { Headers = { Range = range } };
+            if (Variable("HF_TOKEN") is { } token && uri.GetLeftPart(UriPartial.Authority) == address.GetLeftPart(UriPartial.Authority))
+                request.Headers.TryAddWithoutValidation("Authorization", $"Bearer {token}");
+            var answer = await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellation);
+            if ((int)answer.StatusCode / 100 != 3 || answer.Headers.Location is not { } next)
+                return answer;
+            answer.Dispose();
+            uri = new Uri(uri, next);
+        }
+
+        throw new HttpRequestException("it redirects in a circle, or to an address without encryption");
+    }
+
     private async Task ContinueAsync(RemoteModel model, RemoteFile file, FileStream stream, Action<JobProgress> progress,
         CancellationToken cancellation)
     {
-        using var request = new HttpRequestMessage(HttpMethod.Get, $"{model.Page}/resolve/{model.Commit}/{file.Name}");
-        request.Headers.Range = stream.Length > 0 && stream.Length < file.Bytes ? new RangeHeaderValue(stream.Length, null) : null;
-        using var answer = await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellation);
+        using var answer = await GetAsync(new Uri($"{model.Page}/resolve/{model.Commit}/{file.Name}"),
+            stream.Length > 0 && stream.Length < file.Bytes ? new RangeHeaderValue(stream.Length, null) : null, cancellation);
         stream.SetLength(Require(answer, model.Page).StatusCode == HttpStatusCode.PartialContent ? stream.Length : 0);
         stream.Position = stream.Length;
         await using var content = await answer.Content.ReadAsStreamAsync(cancellation);

@@ -66,6 +66,7 @@ internal static class BagsInspectVerb
         ? $"contract: missing; declare it in map.yaml (declaredContract){(header.Encoder.Length > 0 ? $"; encoder {header.Encoder}" : "")}"
         : $"contract: {Readable.Hash(contract.Hash())}{(contract.Declared ? " (declared)" : "")}, "
             + $"encoder {Readable.Hash(contract.EncoderSha256)}, "
-            + $"{(contract.MicronsPerPixel > 0 ? $"{contract.MicronsPerPixel:R} um/px" : "um/px unknown")}, tile {contract.TileSize} px, "
+            + $"{(contract.MicronsPerPixel > 0 ? $"{contract.MicronsPerPixel:R} um/px" : "um/px unknown")}, "
+            + $"{(contract.TileSize > 0 ? $"tile {contract.TileSize} px" : "tile size unknown")}, "
             + $"{contract.Preprocessing}, {contract.Dimension} features");
 }

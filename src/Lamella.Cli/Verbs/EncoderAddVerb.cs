@@ -19,13 +19,19 @@ internal static class EncoderAddVerb
         };
         var scaling = new Option<InputScaling?>("--scaling")
         {
-            Description = "How to scale pixels for the encoder: raw (0..255), unit (0..1), or mean and sd of imagenet, hoptimus or clip. "
+            Description = "How to scale pixels for the encoder: raw (0..255), unit (0..1), or mean and sd of imagenet, hoptimus, clip or "
+                + "half (0.5). "
                 + "Default: as --like or config.json says, else raw."
         };
+        var side = new Option<int?>("--input-size")
+        {
+            Description = "Side in pixels at which a vision transformer from published weights runs. Default: as its files say."
+        };
+        var legacy = new Option<bool>("--legacy") { Description = "Convert the weights as release 0.2 did, for a contract that it wrote." };
         var (json, unconfined) = (EncoderVerb.Json(), ConfinedWorker.CreateOption());
         var command = new Command("add", "Check an encoder, run it once, and store a copy with its licence.")
         {
-            file, licence, name, like, scaling, json, unconfined,
+            file, licence, name, like, scaling, side, legacy, json, unconfined,
         };
         command.Validators.Add(result =>
         {
@@ -36,7 +42,12 @@ internal static class EncoderAddVerb
         {
             var known = parsed.GetValue(like) is { } model ? KnownEncoder.Find(model) : null;
             var request = new Request(parsed.GetRequiredValue(file), parsed.GetValue(licence) ?? $"that of {known!.Name}'s publisher",
-                parsed.GetValue(name), known, parsed.GetValue(scaling), parsed.GetValue(unconfined));
+                parsed.GetValue(name), new EncoderChoices(parsed.GetValue(scaling), known)
+                {
+                    InputSide = parsed.GetValue(side),
+                    IsLegacy = parsed.GetValue(legacy)
+                },
+                parsed.GetValue(unconfined));
             Print(parsed.InvocationConfiguration.Output, Add(new EncoderRegistry(folder), request, cancellation), parsed.GetValue(json));
         }, cancellation));
         return command;
@@ -49,8 +60,10 @@ internal static class EncoderAddVerb
                 Source = Path.GetFullPath(request.Source),
                 Files = [.. EncoderImport.ListSources(request.Source)],
                 Output = output,
-                Like = request.Like?.Name,
-                Scaling = request.Scaling?.ToString(),
+                Like = request.Choices.Like?.Name,
+                Scaling = request.Choices.Scaling?.ToString(),
+                InputSide = request.Choices.InputSide,
+                IsLegacy = request.Choices.IsLegacy,
             },
             "encoder", request.IsUnconfined, cancellation).GetAwaiter().GetResult());
 
@@ -62,6 +75,5 @@ internal static class EncoderAddVerb
     }
 
     /// <summary>The options of the verb; null if omitted.</summary>
-    internal sealed record Request(string Source, string Licence, string? Name, KnownEncoder? Like, InputScaling? Scaling,
-        bool IsUnconfined);
+    internal sealed record Request(string Source, string Licence, string? Name, EncoderChoices Choices, bool IsUnconfined);
 }

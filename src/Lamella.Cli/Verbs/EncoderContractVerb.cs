@@ -82,6 +82,8 @@ internal static class EncoderContractVerb
             using var encoder = ContractEncoder.Open(contract, threads: null, cardRuntime: null, folder);
             contract = contract with { ReferenceFeatures = ReferenceCheck.Features(encoder) };
             contract.Write(path);
+            foreach (var warning in new EncoderRegistry(folder).ListWarnings(contract))
+                parsed.InvocationConfiguration.Error.WriteLine(warning);
             Console.WriteLine($"Contract: {path}\nFeature contract (inputs.bags.contractSha256 of a protocol): "
                 + $"{contract.ToFeatureContract(encoder.Dimension).Hash()}, {encoder.Dimension} features");
         });

@@ -36,7 +36,8 @@ internal static class EncoderPullVerb
                 said.WriteLine($"{sha256}  {file.Name}");
             }
 
-            var request = new EncoderAddVerb.Request(target, listed.Licence, parsed.GetValue(name), known, null, IsUnconfined: false);
+            var request = new EncoderAddVerb.Request(target, listed.Licence, parsed.GetValue(name), new EncoderChoices(null, known),
+                IsUnconfined: false);
             EncoderAddVerb.Print(said, EncoderAddVerb.Add(registry, request, cancellation), asJson: false);
             if (parsed.GetValue(output) is null)
                 Directory.Delete(target, recursive: true);

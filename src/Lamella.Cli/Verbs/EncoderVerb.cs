@@ -64,11 +64,13 @@ internal static class EncoderVerb
         if (encoder.Like is { } like && KnownEncoder.Find(like) is var known)
             output.WriteLine($"like      {known.Name}: {known.Output}; made for tiles of {known.TileSize} px at "
                 + $"{KnownEncoder.MicronsPerPixel} um/px");
-        if (encoder is { Like: { } model, Blocks: { } blocks } && KnownEncoder.Find(model).Blocks is { } published && published != blocks)
-            output.WriteLine($"warning   it has {Readable.Counted(blocks, "block")}, and {model} as published has {published}");
+        foreach (var warning in encoder.ListWarnings())
+            output.WriteLine($"warning   {warning}");
         if (encoder.Int8 is { } int8)
-            output.WriteLine($"int8      {int8.SpeedUp:F1} times as fast here, cosine to float32 {int8.Cosine:F5} or more on test tiles "
-                + "('encoder contract --precision int8')");
+            output.WriteLine(int8.Cosine < Int8Variant.MinCosine
+                ? $"int8      unusable: the cosine to float32 falls to {int8.Cosine:F5} on test tiles"
+                : $"int8      {int8.SpeedUp:F1} times as fast here, cosine to float32 {int8.Cosine:F5} or more on test tiles "
+                    + "('encoder contract --precision int8')");
         output.WriteLine($"file      {encoder.File} ({Readable.Bytes(encoder.Bytes)}, operator set {encoder.Opset})");
         output.WriteLine($"added     {encoder.AddedAt:yyyy-MM-dd HH:mm} UTC");
     }

@@ -5,10 +5,23 @@ namespace Lamella.Cli;
 /// <summary>Writes a table of the study's sites with patients by split and class.</summary>
 internal static class SiteTable
 {
-    private const int Width = 120;
+    private const int Width = 120, MaxRows = 12;
 
-    public static void Write(StudyProtocol protocol, IEnumerable<SiteCheckResult> sites, TextWriter output)
+    /// <summary>Writes the table; for many sites only one line, unless <paramref name="isVerbose"/>.</summary>
+    /// <returns>Whether it was the table.</returns>
+    public static bool Write(StudyProtocol protocol, IReadOnlyList<SiteCheckResult> sites, bool isVerbose, TextWriter output)
     {
+        if (!isVerbose && sites.Count > MaxRows)
+        {
+            var read = sites.Select(s => s.Cohort?.Patients.ToList()).OfType<List<CohortPatient>>().ToList();
+            if (read.Count > 0)
+                output.WriteLine($"{read.Sum(s => s.Count):N0} patients ({Outcomes(protocol.Task, [.. read.SelectMany(s => s)])}) at "
+                    + $"{read.Count} "
+                    + $"hospitals, from {read.Min(s => s.Count)} to {read.Max(s => s.Count):N0} at each. For each hospital, add: "
+                    + "--verbose");
+            return false;
+        }
+
         var console = StyledOutput.For(output);
         console.Profile.Width = Math.Max(console.Profile.Width, Width);
         var table = new Table().AddColumns("site", "role", "train", "test", "outcome (train)", "outcome (test)");
@@ -25,6 +38,7 @@ internal static class SiteTable
         }
 
         console.Write(table);
+        return true;
     }
 
     private static string Outcomes(TaskSpec task, IReadOnlyCollection<CohortPatient> patients) => task switch

@@ -41,6 +41,8 @@ internal static class SlidesExtractVerb
             }.ExtractAsync(arguments.Job(parsed, folder), cancellation));
             using var store = SlideStore.OpenForReading(folder);
             var slides = store.Catalogue.Slides();
+            foreach (var warning in new EncoderRegistry().ListWarnings(store.ReadContract()))
+                Console.Error.WriteLine(warning);
             if (parsed.GetValue(json))
                 VerbJson.Write(new Output(report.Summary, store.Folder, report.ContractSha256, slides));
             else

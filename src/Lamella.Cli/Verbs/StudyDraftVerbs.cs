@@ -33,8 +33,16 @@ internal static class StudyDraftVerbs
         };
         var start = new Option<string>("--start") { Description = "Column with the first date, if --time has dates. Default: guessed." };
         var sheet = new Option<string>("--sheet") { Description = "Sheet of a workbook. Default: the largest." };
+        var join = new Option<string[]>("--join")
+        {
+            Description = "Further files or sheets with columns of the same patients. Default: the sheets that clearly are such.",
+            AllowMultipleArgumentsPerToken = true
+        };
         var header = new Option<int?>("--header-row") { Description = "Line with the column names. Default: detected." };
-        var seen = new Option<string>("--event") { Description = "Event column of a survival study." };
+        var seen = new Option<string>("--event")
+        {
+            Description = "Event column of a survival study. To name the values that mean the event: status=2 or status=dead,relapse."
+        };
         var censored = new Option<string>("--censored") { Description = "In place of --event: a column with 1 for a censored patient." };
         var positive = new Option<string[]>("--positive")
         {
@@ -70,7 +78,8 @@ internal static class StudyDraftVerbs
         var force = new Option<bool>("--force") { Description = "Replace an existing protocol and its maps." };
         var command = new Command("new", "Draft a commented protocol from a table; doubtful guesses are marked CHECK.")
         {
-            table, sheet, header, bags, output, outcome, positive, time, start, seen, censored, patient, site, external, include, head,
+            table, sheet, join, header, bags, output, outcome, positive, time, start, seen, censored, patient, site, external, include,
+                head,
             encoder, force,
         };
         command.SetAction(parsed => Draft(
@@ -84,6 +93,7 @@ internal static class StudyDraftVerbs
                 External = parsed.GetValue(external) ?? [],
                 Censored = parsed.GetValue(censored) ?? "",
                 Positive = parsed.GetValue(positive) ?? [],
+                Join = parsed.GetValue(join) ?? [],
                 Start = parsed.GetValue(start) ?? "",
                 Sheet = parsed.GetValue(sheet) ?? "",
                 HeaderRow = parsed.GetValue(header),
@@ -133,7 +143,11 @@ internal static class StudyDraftVerbs
             AllowMultipleArgumentsPerToken = true
         };
         var policy = new Option<string>("--policy") { Description = "A hospital's policy to check against. Default: the starting policy." };
-        var verbose = new Option<bool>("--verbose") { Description = "Print the table of predictors by hospitals, also if it is long." };
+        var verbose = new Option<bool>("--verbose")
+        {
+            Description =
+            "Print the tables of hospitals and predictors, and every note, also if they are long."
+        };
         var command = new Command("check", "Check a protocol and, with --data, every site's tables "
             + "and bags. Lists all errors.") { study, data, set, policy, verbose };
         command.SetAction(parsed =>

@@ -24,8 +24,11 @@ internal static class StudyFindingsWriter
         if (found.Sites.Count > 0)
             WriteSites(protocol, found, isVerbose, output);
         PrivacyFindingsWriter.Write(protocol, found, output);
-        foreach (var (site, fault) in found.Faults)
-            output.WriteLine($"{site}: {fault.Code}: {fault.Fault}\n  {fault.Remedy}");
+        foreach (var line in SiteDoubts.Describe(found.Sites.Select(s => s.Cohort).OfType<Cohort>(), withRemedy: true))
+            output.WriteLine(line);
+        foreach (var line in SiteNotes.Describe(found.Faults.Select(f => (f.Site, $"{f.Fault.Code}: {f.Fault.Fault}\n  {f.Fault.Remedy}")),
+            isVerbose))
+            output.WriteLine(line);
     }
 
     private static void Describe(StudyProtocol protocol, TextWriter output)
@@ -81,8 +84,7 @@ internal static class StudyFindingsWriter
     private static void WriteSites(StudyProtocol protocol, StudyFindings found, bool isVerbose, TextWriter output)
     {
         var (sites, cohorts) = (found.Sites, found.Sites.Select(s => s.Cohort).OfType<Cohort>().ToList());
-        SiteTable.Write(protocol, sites, output);
-        if (protocol.Split is CrossValidation)
+        if (SiteTable.Write(protocol, sites, isVerbose, output) && protocol.Split is CrossValidation)
             output.WriteLine("Cross-validation: at a training hospital, train and test are the same patients. Each is tested by a fit "
                 + "on the others.");
 

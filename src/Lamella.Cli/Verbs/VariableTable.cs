@@ -11,7 +11,7 @@ internal static class VariableTable
     private const int MaxHospitals = 5;
 
     /// <summary>More lines do not fit a screen.</summary>
-    private const int MaxLines = 40;
+    private const int MaxLines = 40, MaxTables = 2;
 
     /// <summary>Writes the table; of a long one only the findings, unless <paramref name="isVerbose"/>.</summary>
     public static void Write(IReadOnlyList<VariableReview> rows, IReadOnlyList<Cohort> cohorts, bool isVerbose, TextWriter output)
@@ -34,7 +34,7 @@ internal static class VariableTable
             }
 
             console.Write(table);
-            if (!isVerbose && text.ToString().Count(c => c == '\n') > MaxLines)
+            if (!isVerbose && (cohorts.Count > MaxTables * MaxHospitals || text.ToString().Count(c => c == '\n') > MaxLines))
             {
                 WriteFindings(findings, rows.Count, output);
                 return;

@@ -32,6 +32,7 @@ internal sealed class StudyViewFactory(
             study.GetBlockingReason(state.Sites.GetValueOrDefault(site), now), work,
             SiteRules.GetScoreOrders(state, site, now).Where(o => o.Run.ProtocolSha256 == study.Study).Sum(o => o.Arms.Length))
         {
+            Failure = study.Failures.GetValueOrDefault(site),
             DeclinedBecause = study.Answers.GetValueOrDefault(site) switch
             {
                 StudyRefused refused => refused.Reason,

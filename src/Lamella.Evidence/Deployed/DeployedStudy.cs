@@ -78,6 +78,7 @@ public static class DeployedStudy
             SummedPatients = history.Study.Runs.Select(run => history.State.RunOf(run).Masks?.Patients ?? [])
                 .FirstOrDefault(table => !table.IsEmpty, []),
             Attempts = history.Study.Attempt?.Number ?? 0,
+            Failures = history.Study.Failures,
             Tally = history.Runs.IsEmpty ? null : StudyTally.Read(history.Study, history.Runs[0].State),
             Deployment = Deployment(history, figures, provesIdentity),
             Written = history.Runs.Max(r => r.Ended) is { } last ? Date(last) : "",

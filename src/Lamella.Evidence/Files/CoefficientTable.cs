@@ -14,11 +14,36 @@ internal static class CoefficientTable
     /// <summary>Writes the table of the main federated model, one column for each seed; nothing for other models.</summary>
     public static void Write(string folder, ReportModel model)
     {
+        if (Read(folder, model) is not [_, ..] columns)
+            return;
+
+        // The intercept of a Cox regression has no effect.
+        var predictors = CovariateLayout.Columns(model.Protocol);
+        if (model.Protocol.Task is not SurvivalTask)
+            predictors = predictors.Add(Intercept);
+        StudyTables.Write(Path.Combine(folder, FileName), ["predictor", "mean", "sd", .. columns.Select(c => $"seed {c.Seed}")],
+            predictors.Select((name, i) => (object?[])[
+                name, ScaleOf(model, name)?.Mean, ScaleOf(model, name)?.Deviation, .. columns.Select(c => (object)c.Weights[i])]));
+    }
+
+    /// <summary>Gets the predictor whose usual range changes the score most; null for a model without such a table.</summary>
+    public static string? FindStrongest(string folder, ReportModel model)
+    {
+        if (Read(folder, model) is not [var (_, weights), ..])
+            return null;
+        var (p, columns) = (model.Protocol, CovariateLayout.Columns(model.Protocol));
+        float Weight(string column) => weights[columns.IndexOf(column)];
+        return p.Dictionary.IntersectBy(p.Inputs.Clinical, v => v.Name).MaxBy(v => v.Type == VariableType.Code
+            ? v.Codes.Max(code => Weight($"{v.Name}={code}")) - v.Codes.Min(code => Weight($"{v.Name}={code}"))
+            : 2 * Math.Abs(Weight(v.Name)) * (p.Inputs.Standardise == Standardisation.None ? v.Spread ?? 1 : 1))?.Name;
+    }
+
+    private static List<(ulong Seed, float[] Weights)> Read(string folder, ReportModel model)
+    {
         var p = model.Protocol;
         if (!p.Model.Blocks.IsEmpty || p.Inputs.Bags is not null || p.Task.Outputs > 1 || p.Strategies.IsEmpty || p.Tune is not null
             || FoldFits.CountMembers(p) > 1)
-            return;
-        var predictors = CovariateLayout.Columns(p);
+            return [];
         var manifest = UpdateLayout.ShapeOf(p).Manifest.Shared();
         var columns = new List<(ulong Seed, float[] Weights)>();
         foreach (var seed in p.Seeds)
@@ -31,14 +56,8 @@ internal static class CoefficientTable
             columns.Add((seed, Safetensors.Read(file, manifest, path)));
         }
 
-        // Local parameters are missing from the shared model. The intercept of a Cox regression has no effect.
-        if (columns.Count == 0 || manifest.TotalCount != predictors.Length + 1)
-            return;
-        if (p.Task is not SurvivalTask)
-            predictors = predictors.Add(Intercept);
-        StudyTables.Write(Path.Combine(folder, FileName), ["predictor", "mean", "sd", .. columns.Select(c => $"seed {c.Seed}")],
-            predictors.Select((name, i) => (object?[])[
-                name, ScaleOf(model, name)?.Mean, ScaleOf(model, name)?.Deviation, .. columns.Select(c => (object)c.Weights[i])]));
+        // Local parameters are missing from the shared model.
+        return manifest.TotalCount == CovariateLayout.Columns(p).Length + 1 ? columns : [];
     }
 
     /// <summary>Gets what is subtracted from a number, and what divides the result; null if nothing, or if hospitals differ.</summary>

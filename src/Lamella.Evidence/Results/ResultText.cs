@@ -20,6 +20,8 @@ public static class ResultText
         if (study.Summaries.FirstOrDefault(s => s is { Scope: ScopeNames.Pooled, Sites: not null }) is not null)
         {
             WriteTallied(output, protocol, study);
+            if (study.Warning is { } warning)
+                WriteLines(output, EventDescriber.Plain(warning));
             return;
         }
 

@@ -3,25 +3,52 @@ namespace Lamella.Evidence;
 /// <summary>Warns of predictors that give away the outcome or are recorded after treatment.</summary>
 public static class LeakWarning
 {
+    private const double TooGoodAuc = 0.95, TooGoodConcordance = 0.88, TooGoodFit = 0.9;
+
     /// <summary>Gets the warning; null if there is no reason for one.</summary>
     /// <param name="protocol">The study.</param>
     /// <param name="patients">Its patients. Where they stay at the hospitals, only the names of predictors count.</param>
-    public static string? Of(StudyProtocol protocol, IReadOnlyList<(ImmutableArray<double> Values, float Outcome, float Time)> patients)
+    public static string? Of(StudyProtocol protocol, IReadOnlyList<(ImmutableArray<double> Values, float Outcome, float Time)> patients) =>
+        Of(protocol, patients, [.. patients.Select(_ => "")]);
+
+    /// <summary>Gets the warning for the patients of several hospitals; null if there is no reason for one.</summary>
+    /// <param name="hospitals">The hospital of each patient.</param>
+    internal static string? Of(StudyProtocol protocol, IReadOnlyList<(ImmutableArray<double> Values, float Outcome, float Time)> patients,
+        string[] hospitals)
     {
         var clinical = protocol.Inputs.Clinical;
+        var variables = clinical.Union(protocol.Tune?.Settings.SelectMany(s => s.Inputs.Clinical) ?? [])
+            .Select(name => protocol.Dictionary.First(v => v.Name == name)).ToList();
+        var found = OutcomeLeak.FindAll(protocol.Task,
+            [.. variables.Select((v, i) => (v, patients.Select(p => i < clinical.Length ? p.Values[i] : double.NaN).ToArray()))],
+            [.. patients.Select(p => p.Outcome)], [.. patients.Select(p => p.Time)], hospitals);
         var leaks = string.Join("; ",
-            from name in clinical.Union(protocol.Tune?.Settings.SelectMany(s => s.Inputs.Clinical) ?? [])
-            join variable in protocol.Dictionary on name equals variable.Name
-            let column = clinical.IndexOf(name)
-            let values = column < 0 ? [] : patients.Select(p => (p.Values[column], p.Outcome, p.Time))
-            let leak = OutcomeLeak.Find(protocol.Task, variable, values)
-            where leak is { IsLikely: true }
-            group name by leak.Reason into names
+            from judged in variables.Zip(found)
+            where judged.Second is { IsLikely: true }
+            group judged.First.Name by judged.Second!.Reason into names
             select $"{string.Join(", ", names)} ({names.Key})");
         return leaks.Length == 0 ? null
             : $"Warning: the results may be far too good, because a predictor may give away the outcome: {leaks}. "
                 + "Set knownAt: later for each one that is unknown at diagnosis.";
     }
 
-    internal static string? Of(ReportModel model) => Of(model.Protocol, [.. model.Patients.Select(p => (p.Values, p.Outcome, p.Time))]);
+    /// <summary>
+    /// Warns of a figure that clinical data rarely reach honestly, and names the predictor behind it; null for any other.
+    /// </summary>
+    /// <param name="folder">The folder of the model's results.</param>
+    internal static string? OfFigure(string folder, ReportModel model)
+    {
+        var (view, protocol) = (new ReportView(model), model.Protocol);
+        var figure = view.Summary(ArmNames.Federated, view.Main, ScopeNames.Pooled)?.Mean
+            ?? view.Summary(ArmNames.Federated, view.Main, view.MainScope)?.Mean;
+        if (!(figure >= view.Metric switch { MetricNames.Auc => TooGoodAuc, MetricNames.CIndex => TooGoodConcordance, _ => TooGoodFit })
+            || CoefficientTable.FindStrongest(folder, model) is not { } strongest)
+            return null;
+        return $"Warning: clinical data rarely reach {view.MetricName} {figure:0.00} for an outcome that lies in the future. The model "
+            + "rests "
+            + $"most on {strongest}. If that is unknown at diagnosis, set knownAt: later for it, and repeat the study.";
+    }
+
+    internal static string? Of(ReportModel model) => Of(model.Protocol, [.. model.Patients.Select(p => (p.Values, p.Outcome, p.Time))],
+        [.. model.Patients.Select(p => p.Site.Value)]);
 }

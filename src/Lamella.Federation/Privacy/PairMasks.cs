@@ -17,7 +17,7 @@ public sealed class PairMasks
     public MaskedWriter Open(Stream target, string context, long count) => new(target, count, Array.ConvertAll(pairs, pair =>
     {
         using var cipher = Aes.Create();
-            (cipher.Mode, cipher.Padding) = (CipherMode.ECB, PaddingMode.None);
+        (cipher.Mode, cipher.Padding) = (CipherMode.ECB, PaddingMode.None);
         cipher.Key = HKDF.DeriveKey(HashAlgorithmName.SHA256, pair.Secret, KeyBytes, Convert.FromHexString(context), pair.Info);
         return (cipher.CreateEncryptor(), pair.Adds);
     }));

@@ -180,12 +180,18 @@ public sealed record FederationState
                     throw Invalid($"{update.Site}'s update contains an invalid count.");
                 var submitted = ApplyRoundStatement(update.Run, update.Round, update.Site, RunStep.SubmitUpdate,
                     run => RunReducer.Submit(run, update), run => RunReducer.SubmitLate(run, update));
-                return update.Round > 0 && StudyOf(update.Run) is { Plan.Guarantee: not null } noised
+                if (StudyOf(update.Run) is var resumed && resumed.Failures.ContainsKey(update.Site))
+                    submitted = submitted.WithStudy(resumed with { Failures = resumed.Failures.Remove(update.Site) });
+                return update.Round > 0 && submitted.StudyOf(update.Run) is { Plan.Guarantee: not null } noised
                     ? submitted.WithStudy(AttemptReducer.Count(noised, update)) : submitted;
             case WorkFailed failed:
                 var step = failed.Final ? RunStep.ExcludeSite : RunStep.FailSite;
-                return ApplyRoundStatement(failed.Run, failed.Round, failed.Site, step, run =>
+                var moved = ApplyRoundStatement(failed.Run, failed.Round, failed.Site, step, run =>
                     RunReducer.Move(run, failed.Round, failed.Site, step, $"{failed.Code}; the site's own record says more"), run => run);
+                return failed.Code == ErrorCodes.AttemptEnded ? moved
+                    : moved.WithStudy(StudyOf(failed.Run)
+                    with
+                    { Failures = StudyOf(failed.Run).Failures.SetItem(failed.Site, failed.Code) });
             case ModelScored scored:
                 var over = Runs.GetValueOrDefault(scored.Run) ?? throw Invalid($"Unknown run: {scored.Run.ToText()}.");
                 if (ScoreRules.GetRejectionReason(over, StudyOf(scored.Run), SiteOf(scored.Site), scored, time) is { } why)

@@ -32,6 +32,7 @@ public static partial class ColumnName
         + @"|remission|\b(os|pfs|dfs|efs|d?rfs|dmfs|dss|pfi|dfi|time|alive|resp|recist|trg|mandard|dworak|after|post)\b|^status\z"
         + @"|^(t|b|is |non )?pcr\b|\brcb|\byp ?([tnm]([0-4x]\w*|is)?|tnm|stage)\b|\bpost(op|nac|neoadj|treat|therap|chemo|surg)"
         + @"|\b(days|weeks|months|years) (to|until)\b|residual (cancer|disease|tumou?r)|regression grade|miller payne|last contact"
+        + @"|^(tumou?r|cancer|disease) status\z|neoplasm (cancer )?status|new tumou?r"
         + @"|sataloff|chevallier|cycles (completed|received|given)|(completed|received) cycles"
         + @"|chemo ?(sensitiv|resist)|(disease|metastasis) free"
         + @"|verstorben|\btod|gestorben|(\u00fc|ue)berleb|rezidiv|verlauf|ansprechen|regressionsgrad")]

@@ -30,6 +30,12 @@ public sealed record SiteMap
     /// <summary>Gets the variables that are calculated from several columns, such as survival from two dates.</summary>
     public ImmutableDictionary<string, TimeColumns> Times { get; init; } = ImmutableDictionary<string, TimeColumns>.Empty;
 
+    /// <summary>Gets, for each number in another unit, how it is converted to the study's.</summary>
+    public ImmutableDictionary<string, UnitConversion> Convert { get; init; } = ImmutableDictionary<string, UnitConversion>.Empty;
+
+    /// <summary>Gets the variables whose columns are right, although there is a <see cref="DataDoubt"/> about them.</summary>
+    public ImmutableArray<string> Confirmed { get; init; } = [];
+
     /// <summary>Gets the column that separates training and test patients; null if the protocol draws the split.</summary>
     public SplitColumn? Split { get; init; }
 

@@ -42,7 +42,8 @@ internal sealed partial class BagFolder(string folder)
             + "table.";
     }
 
-    private string PathOf(string name) => Path.Combine(folder, name + Ending);
+    private string PathOf(string name) => Path.Combine(folder, name + Ending) is var path && !Ascii.IsValid(name) && !File.Exists(path)
+        ? Files.FirstOrDefault(file => ComposedText.Comparer.Equals(Path.GetFileName(file), name + Ending), path) : path;
 
     private static string WithoutZeros(string name) => LeadingZeros().Replace(name, "");
 

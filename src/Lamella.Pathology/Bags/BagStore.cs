@@ -32,7 +32,7 @@ public sealed class BagStore
         if (!Directory.Exists(folder))
             throw new LamellaException(ErrorCodes.FileMissing, $"The folder of bags '{folder}' does not exist.",
                 "Check 'bags' in map.yaml, or create the bags: ./lamella slides extract SLIDES --out STORE");
-        var files = new SortedDictionary<string, string[]>(StringComparer.Ordinal);
+        var files = new SortedDictionary<string, string[]>(ComposedText.Comparer);
         var bags = new BagFolder(folder);
         if (options.Slides.Count == 0)
         {
@@ -43,7 +43,7 @@ public sealed class BagStore
         {
             var slides = options.Slides.Select(slide => slide with { Slide = bags.NameOf(slide.Slide) }).ToList();
             RequireFiles(slides.Select(slide => slide.Slide).Where(slide => !File.Exists(bags.FileOf(slide))), folder, "slide");
-            foreach (var patient in slides.GroupBy(slide => slide.PatientId))
+            foreach (var patient in slides.GroupBy(slide => slide.PatientId, ComposedText.Comparer))
                 files[patient.Key] = [.. patient.Select(slide => slide.Slide).Distinct().Order(StringComparer.Ordinal).Select(bags.FileOf)];
         }
 

@@ -34,8 +34,8 @@ internal sealed partial record ForeignContract(BagLayout Layout, int Dimension, 
     {
         EncoderSha256 = Encoder.Length > 0 ? Encoder : FeatureContract.EncoderToName,
         MicronsPerPixel = Math.Round(Mpp ?? 0, 3),
-        TileSize = (int)(Tile ?? 224),
-        Preprocessing = $"as {Layout.ToString().ToUpperInvariant()} does",
+        TileSize = (int)(Tile ?? 0),
+        Preprocessing = Layout is BagLayout.Trident or BagLayout.Stamp ? $"as {Layout.ToString().ToUpperInvariant()} does" : "unknown",
         Dimension = Dimension,
         Declared = true,
     };

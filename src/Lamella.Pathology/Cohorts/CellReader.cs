@@ -5,6 +5,7 @@ internal sealed class CellReader
 {
     private readonly Variable variable;
     private readonly string[] cells;
+    private readonly UnitConversion? conversion;
     private readonly bool holdsDates;
     private readonly HashSet<string> missing, missingKeys;
     private readonly Dictionary<string, string> codes = [];
@@ -18,7 +19,9 @@ internal sealed class CellReader
     /// <param name="holdsDates">Whether the cells are dates from which the variable is calculated.</param>
     public CellReader(DelimitedTable table, string column, Variable variable, SiteMap map, bool holdsDates)
     {
-        (Table, Column, this.variable, this.holdsDates, cells) = (table, column, variable, holdsDates, table.DistinctCells(column));
+        (Table, Column, this.variable, this.holdsDates, cells) = (table, column, variable, holdsDates,
+            Array.ConvertAll(table.DistinctCells(column), cell => UnitCell.Convert(cell, variable.Unit) ?? cell));
+        conversion = holdsDates ? null : map.Convert.GetValueOrDefault(variable.Name);
         var own = variable.Missing.Concat(map.MissingIn.GetValueOrDefault(variable.Name, [])).ToList();
         missing = ["", .. map.Missing, .. own, .. own.Select(CodeNormaliser.Of)];
         missingKeys = [.. missing.Select(CodeNormaliser.KeyOf)];
@@ -46,7 +49,16 @@ internal sealed class CellReader
     public string Column { get; }
 
     /// <summary>Gets what a cell is, and its number, day, or index of its code; NaN if it has none.</summary>
-    public (CellKind Kind, double Value) Read(string cell) => judged.TryGetValue(cell, out var known) ? known : judged[cell] = Judge(cell);
+    public (CellKind Kind, double Value) Read(string cell) => judged.TryGetValue(cell, out var known) ? known
+        : judged[cell] = Convert(cell);
+
+    /// <summary>A cell that states its unit is converted by that, and any other by the map.</summary>
+    private (CellKind, double) Convert(string cell)
+    {
+        var (kind, value) = Judge(cell);
+        return kind == CellKind.Invalid && UnitCell.Convert(cell, variable.Unit) is { } bare ? Judge(bare)
+            : (kind, conversion?.Apply(value) ?? value);
+    }
 
     private char? FindMark(char? assumed) => NumberCell.FindMark(cells, Table.Columns.Select(Table.DistinctCells), assumed);
 

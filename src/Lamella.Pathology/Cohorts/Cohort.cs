@@ -6,6 +6,9 @@ namespace Lamella.Pathology;
 public sealed record Cohort(SiteId Site, ImmutableArray<CohortPatient> Train, ImmutableArray<CohortPatient> Test,
     ImmutableArray<string> Notes)
 {
+    /// <summary>Gets the signs that a column means something else than the study's variable.</summary>
+    public ImmutableArray<DataDoubt> Doubts { get; init; } = [];
+
     /// <summary>Gets the notes about missing values.</summary>
     public ImmutableArray<string> Gaps { get; init; } = [];
 
@@ -38,4 +41,12 @@ public sealed record Cohort(SiteId Site, ImmutableArray<CohortPatient> Train, Im
     /// single values. Where patients have withdrawn consent, others are in the list twice, so that the sums do not show it.
     /// </summary>
     public required ImmutableArray<CohortPatient> Summed { get; init; }
+
+    /// <summary>Checks that the map has settled all <see cref="Doubts"/>.</summary>
+    /// <exception cref="LamellaException"><see cref="ErrorCodes.DataDoubtful"/>.</exception>
+    public void RequireNoDoubts()
+    {
+        if (!Doubts.IsEmpty)
+            throw DataDoubt.ToException(Doubts);
+    }
 }

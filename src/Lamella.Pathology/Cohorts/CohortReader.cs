@@ -30,6 +30,8 @@ public static class CohortReader
         if (!validation.IsEmpty && outer.Split is not ColumnSplit)
             (train, test) = Divide(patients, PatientSplit.DrawBeside(validation, patients, outer, protocol.Task, draws));
         problems.ThrowIfAny();
+        if (patients.Count == 0 && eligible.Doubts.Count > 0)
+            throw DataDoubt.ToException(eligible.Doubts);
         if (isTrained is not null && test.RemoveAll(p => isTrained(p.Id)) is var others && others.Length < test.Length)
         {
             notes.Add($"The model was trained on {test.Length - others.Length} patients, who are not tested.");
@@ -71,6 +73,7 @@ public static class CohortReader
             DealFolds = folds > 0 ? deal => PatientSplit.Deal(patients, folds, protocol.Task, draws, deal,
                 first: protocol.Analyses is null ? 0 : draws.Open(deal, Purposes.FirstFold).NextInt(folds)) : null,
             Gaps = [.. gaps],
+            Doubts = [.. eligible.Doubts.Concat(CohortDoubts.Of(protocol, map, patients)).DistinctBy(doubt => doubt.Variable)],
             Excluded = [.. excluded.Where(e => e.Patients > 0)],
         };
     }
@@ -92,7 +95,7 @@ public static class CohortReader
         var inputs = protocol.Inputs.Clinical.Select(name => new VariableReader(protocol, map, joined, name)).ToList();
         var outcome = protocol.Task.OutcomeVariables.All(name => joined.Has(VariableReader.SourceOf(map, name).To[0]))
             ? new OutcomeReader(protocol, map, joined) : null;
-        var patients = joined.Patients.Where(id => !map.Without.Contains(id)).Select(id =>
+        var patients = joined.Patients.Where(id => !map.Without.Contains(id, ComposedText.Comparer)).Select(id =>
         {
             var (value, time) = outcome?.Read(id) ?? (float.NaN, float.NaN);
             return new CohortPatient(id, [.. inputs.Select(v => v.Read(id))], value, time);
@@ -104,7 +107,7 @@ public static class CohortReader
     }
 
     private static ImmutableArray<CohortPatient> Without(ImmutableArray<CohortPatient> patients, SiteMap map) =>
-        [.. patients.Where(p => !map.Without.Contains(p.Id))];
+        [.. patients.Where(p => !map.Without.Contains(p.Id, ComposedText.Comparer))];
 
     private static ImmutableArray<CohortPatient> WithStandIns(ImmutableArray<CohortPatient> patients, int count, DrawSource draws)
     {

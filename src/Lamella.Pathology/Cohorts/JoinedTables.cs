@@ -92,7 +92,9 @@ internal sealed class JoinedTables
     private Dictionary<string, List<TableRow>> Group(DelimitedTable table, List<string> notes)
     {
         notes.AddRange(table.Notes);
-        var grouped = table.Rows.GroupBy(row => table.Cell(row, table.Map.Patient)).ToDictionary(g => g.Key, g => g.ToList());
+        var ids = table.Map.IsLiteral ? StringComparer.Ordinal : ComposedText.Comparer;
+        var grouped = table.Rows.GroupBy(row => table.Cell(row, table.Map.Patient), ids)
+            .ToDictionary(g => g.Select(row => table.Cell(row, table.Map.Patient)).Min(StringComparer.Ordinal)!, g => g.ToList(), ids);
         if (grouped.Remove("", out var nameless))
             notes.Add($"{nameless.Count} rows of {table.Map.File} have no patient id and are excluded.");
         foreach (var (column, values) in map.Where.Where(filter => TableWith(filter.Key) == table)
@@ -125,12 +127,12 @@ internal sealed class JoinedTables
     /// <returns>Their number.</returns>
     private static int MatchIds(Dictionary<string, List<TableRow>> grouped, IEnumerable<string> first)
     {
-        static Dictionary<string, string> Unique(IEnumerable<string> ids) => ids.GroupBy(id => CodeNormaliser.KeyOf(id).TrimStart('0'))
+        static Dictionary<string, string> Unique(IEnumerable<string> ids) => ids.GroupBy(CodeNormaliser.KeyOfId)
             .Where(g => g.Count() == 1).ToDictionary(g => g.Key, g => g.First());
         var (known, matched) = (Unique(first), 0);
         foreach (var (key, id) in Unique(grouped.Keys))
         {
-            if (known.TryGetValue(key, out var same) && same != id && grouped.Remove(id, out var rows))
+            if (known.TryGetValue(key, out var same) && !ComposedText.Comparer.Equals(same, id) && grouped.Remove(id, out var rows))
                 (grouped[same], matched) = (rows, matched + 1);
         }
 

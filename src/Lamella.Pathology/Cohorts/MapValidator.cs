@@ -10,9 +10,13 @@ internal static class MapValidator
     {
         var variables = protocol.Dictionary.ToDictionary(v => v.Name);
         foreach (var name in map.Columns.Keys.Union(map.Codes.Keys).Union(map.MissingIn.Keys).Union(map.Times.Keys)
+            .Union(map.Convert.Keys).Union(map.Confirmed)
             .Where(n => !variables.ContainsKey(n)).Order(StringComparer.Ordinal))
             problems.Add(ErrorCodes.MapInvalid, $"The map contains the variable '{name}', which is not in the "
                 + $"study.{Spelling.Suggest(name, variables.Keys)}", Remedy);
+        foreach (var name in map.Convert.Keys.Where(name => variables.GetValueOrDefault(name)?.Type is not (null or VariableType.Number)))
+            problems.Add(ErrorCodes.MapInvalid, $"The map converts the variable '{name}', which is no number.", Remedy);
+
         foreach (var (name, codes) in map.Codes.Where(c => variables.ContainsKey(c.Key)).OrderBy(c => c.Key, StringComparer.Ordinal))
         {
             var isNumber = variables[name].Type == VariableType.Number;

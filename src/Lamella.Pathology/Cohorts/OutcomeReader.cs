@@ -7,7 +7,7 @@ internal sealed class OutcomeReader
 
     private readonly TaskSpec task;
     private readonly List<VariableReader> columns;
-    private readonly List<(VariableColumn Column, int Line)> negativeTimes = [];
+    private readonly List<(VariableColumn Column, int Line, double Time)> negativeTimes = [];
     private int wrongEvents;
     private int undatedEvents;
 
@@ -42,10 +42,12 @@ internal sealed class OutcomeReader
             problems.Add(ErrorCodes.CodeUnknown, $"Variable '{columns[1].Variable.Name}' is not 0 or 1 "
                 + $"for {wrongEvents} patients.", $"In the site's map, translate events to 1 and censored patients to 0, for example: "
                 + $"codes: {{{columns[1].Variable.Name}: {{2: 1, 1: 0}}}}");
-        foreach (var lines in negativeTimes.GroupBy(t => t.Column, t => t.Line))
+        foreach (var lines in negativeTimes.GroupBy(t => t.Column))
             problems.Add(ErrorCodes.CodeUnknown, $"{lines.Key.Place} is negative for {Readable.Counted(lines.Count(), "patient")}; first "
-                + $"in line{(lines.Count() > 1 ? "s" : "")} {string.Join(", ", lines.Order().Take(MaxShownLines))}.",
-                "Times must be 0 or more. Correct the dates from which they are calculated.");
+                + $"in line{(lines.Count() > 1 ? "s" : "")} {string.Join(", ", lines.Select(t => t.Line).Order().Take(MaxShownLines))}.",
+                "Times must be 0 or more. Correct them, or leave these patients out in the site's map: "
+                    + $"missingIn: {{{DataDoubt.Quote(columns[0].Variable.Name)}: "
+                    + $"[{string.Join(", ", lines.Select(t => t.Time).Distinct())}]}}");
         if (undatedEvents > 0)
             notes.Add($"{columns[0].Fallback!.Place} gives the time of the event for {Readable.Counted(undatedEvents, "patient")}, whose "
                 + "event has no time of its own. These times may be too short.");
@@ -61,7 +63,7 @@ internal sealed class OutcomeReader
         wrongEvents += value is 0 or 1 ? 0 : 1;
         undatedEvents += value == 1 && source == columns[0].Fallback ? 1 : 0;
         if (time < 0)
-            negativeTimes.Add((source, source.LineOf(patient)));
+            negativeTimes.Add((source, source.LineOf(patient), time));
         return ((float)value, (float)time);
     }
 }

@@ -11,7 +11,9 @@ public static class SlideOwnerTable
     {
         if (map.Slides is not { } slides)
             return [];
-        var entry = map.Tables.FirstOrDefault(t => t.File == slides.File)
+        var sheets = map.Tables.Where(t => t.File == slides.File).ToList();
+        var entry = (sheets.Count > 1 ? sheets.Find(t => DelimitedTable.Read(folder, t).Has(slides.Slide)) : null)
+            ?? sheets.FirstOrDefault()
             ?? new TableMap(slides.File, slides.Patient) { IsLiteral = map.Tables.Any(t => t.IsLiteral) };
         var table = DelimitedTable.Read(folder, entry);
         if (new[] { slides.Slide, slides.Patient }.Where(c => !table.Has(c)).ToList() is { Count: > 0 } absent)

@@ -5,12 +5,16 @@ internal sealed class VariableReader
 {
     private readonly VariableColumn? start;
     private readonly List<VariableColumn> columns;
+    private readonly UnitConversion? conversion;
+    private readonly HashSet<double> missingDays;
 
     /// <summary>Finds the columns, and adds an error for each that is missing.</summary>
     public VariableReader(StudyProtocol protocol, SiteMap map, JoinedTables joined, string name)
     {
         Variable = protocol.Dictionary.First(v => v.Name == name);
         var (to, from) = SourceOf(map, name);
+        conversion = map.Convert.GetValueOrDefault(name);
+        missingDays = [.. map.MissingIn.GetValueOrDefault(name, []).Select(cell => NumberCell.Parse(cell, '.'))];
         start = from.Length > 0 ? new VariableColumn(joined, map, protocol.Task, Variable, from, holdsDates: true) : null;
         columns = [.. to.Select(column => new VariableColumn(joined, map, protocol.Task, Variable, column, start is not null))];
     }
@@ -33,7 +37,10 @@ internal sealed class VariableReader
         var value = (source = columns[0]).Read(patient);
         for (var i = 1; i < columns.Count && double.IsNaN(value); i++)
             value = (source = columns[i]).Read(patient);
-        return value - (start?.Read(patient) ?? 0);
+        if (start is null)
+            return value;
+        var days = value - start.Read(patient);
+        return missingDays.Contains(days) ? double.NaN : conversion?.Apply(days) ?? days;
     }
 
     /// <summary>Reports invalid values, and notes what was decided.</summary>

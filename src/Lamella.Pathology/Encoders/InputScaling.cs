@@ -17,4 +17,7 @@ public enum InputScaling
 
     /// <summary>As <see cref="ImageNet"/>, with CLIP's figures (.48145466 .4578275 .40821073; .26862954 .26130258 .27577711).</summary>
     Clip,
+
+    /// <summary>As <see cref="ImageNet"/>, with a mean and deviation of .5.</summary>
+    Half,
 }

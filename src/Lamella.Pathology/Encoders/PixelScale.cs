@@ -13,8 +13,13 @@ internal sealed record PixelScale(string Name, float Range, float[] Mean, float[
         InputScaling.Unit => new("0..1", 255, [0, 0, 0], [1, 1, 1]),
         InputScaling.HOptimus => new("h-optimus", 255, [0.707223f, 0.578729f, 0.703617f], [0.211883f, 0.230117f, 0.177517f]),
         InputScaling.Clip => new("clip", 255, [0.48145466f, 0.4578275f, 0.40821073f], [0.26862954f, 0.26130258f, 0.27577711f]),
+        InputScaling.Half => new("half", 255, [0.5f, 0.5f, 0.5f], [0.5f, 0.5f, 0.5f]),
         _ => throw new ArgumentOutOfRangeException(nameof(scaling)),
     };
+
+    /// <summary>Gets whether another has the same figures.</summary>
+    public bool Matches(PixelScale other) =>
+        Range == other.Range && Mean.SequenceEqual(other.Mean) && Deviation.SequenceEqual(other.Deviation);
 
     /// <summary>Calculates what the encoder gets for each value from 0 to 255 of a channel.</summary>
     public float[] Table(int channel) =>

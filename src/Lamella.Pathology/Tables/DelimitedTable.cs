@@ -12,14 +12,18 @@ public sealed class DelimitedTable
     private DelimitedTable(TableMap map, TableLayout layout, TableContent content)
     {
         (Map, Rows, Sheet, this.layout) = (map, layout.Rows, content.Sheet, layout);
-        (Separator, EncodingDoubt) = (content.Separator, content.EncodingDoubt);
+        (Separator, EncodingDoubt, OtherSheets) = (content.Separator, content.EncodingDoubt, content.OtherSheets);
         index = layout.Columns.Select((name, i) => (name, i)).DistinctBy(c => c.name).ToDictionary(c => c.name, c => c.i);
+        foreach (var (name, i) in index.ToList())
+            index.TryAdd(ComposedText.Of(name), i);
         indexIgnoringCase = index.GroupBy(c => c.Key, c => c.Value, StringComparer.OrdinalIgnoreCase)
             .Where(same => !map.IsLiteral && same.Count() == 1 && !layout.Repeated.Contains(same.Key))
             .ToDictionary(same => same.Key, same => same.First(), StringComparer.OrdinalIgnoreCase);
         Columns = [.. layout.Columns.Except(layout.Repeated).Where(name => name.Length > 0 || Rows.Any(row => Cell(row, name).Length > 0))];
         HeaderRow = layout.Header.First > 0 ? layout.Header.Line : null;
-        Notes = [.. new[] { EncodingDoubt }.OfType<string>(), .. content.Notes, .. layout.Notes];
+        SheetsNote = OtherSheets.Count == 0 ? null
+            : $"Sheet '{Sheet}' of {map.File} is read, not {string.Join(", ", OtherSheets.Select(s => $"'{s}'"))}.";
+        Notes = [.. new[] { EncodingDoubt, SheetsNote }.OfType<string>(), .. content.Notes, .. layout.Notes];
     }
 
     /// <summary>Gets the map's entry for the table.</summary>
@@ -34,6 +38,9 @@ public sealed class DelimitedTable
     /// <summary>Gets the sheet that was read; empty for text.</summary>
     public string Sheet { get; }
 
+    /// <summary>Gets the other sheets that have cells; empty if the map names the sheet.</summary>
+    public IReadOnlyList<string> OtherSheets { get; }
+
     /// <summary>Gets the separator of text; null for a workbook.</summary>
     public char? Separator { get; }
 
@@ -42,6 +49,9 @@ public sealed class DelimitedTable
 
     /// <summary>Gets sentences that name the sheets and lines which were not read, or were read in an unusual way.</summary>
     public IReadOnlyList<string> Notes { get; }
+
+    /// <summary>Gets the one of the <see cref="Notes"/> which names the <see cref="OtherSheets"/>; null without any.</summary>
+    public string? SheetsNote { get; }
 
     /// <summary>Gets the one of the <see cref="Notes"/> which says that letters are probably misread; else null.</summary>
     internal string? EncodingDoubt { get; }

@@ -8,6 +8,9 @@ internal sealed record TableContent(List<TableRow> Rows, List<string> Notes)
     /// <summary>Gets the sheet that was read; empty for text.</summary>
     public string Sheet { get; init; } = "";
 
+    /// <summary>Gets the other sheets that have cells.</summary>
+    public IReadOnlyList<string> OtherSheets { get; init; } = [];
+
     /// <summary>Gets the separator of text; null for a workbook.</summary>
     public char? Separator { get; init; }
 

@@ -18,6 +18,16 @@ internal static class TableLimits
             throw TooLarge(map, $"it has {Readable.Bytes(bytes)}, and with this much memory at most {Readable.Bytes(MaxBytes)} are read");
     }
 
+    /// <summary>Checks a sheet before it is read, since the library fills every row up to the last column.</summary>
+    /// <exception cref="LamellaException">The sheet is too large.</exception>
+    public static void RequireExtent(TableMap map, CellPlace end)
+    {
+        if (end.Row > MaxRows)
+            throw TooLarge(map, $"it has more than {MaxRows:N0} lines");
+        if ((long)end.Row * end.Column > MaxBytes)
+            throw TooLarge(map, $"a sheet has values up to cell {end}; delete those that lie far from the table");
+    }
+
     /// <exception cref="LamellaException">The row is past a limit.</exception>
     public static TableRow Require(TableMap map, int line, string[] cells) => map.IsLiteral ? new TableRow(line, cells)
         : line > MaxRows ? throw TooLarge(map, $"it has more than {MaxRows:N0} lines")

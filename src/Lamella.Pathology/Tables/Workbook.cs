@@ -1,4 +1,3 @@
-using System.IO.Compression;
 using System.Text.RegularExpressions;
 using ExcelDataReader;
 
@@ -7,9 +6,6 @@ namespace Lamella.Pathology;
 /// <summary>Reads a sheet of an Excel workbook as text, in full precision. Formulas give their saved results.</summary>
 internal static partial class Workbook
 {
-    /// <summary>A sheet's XML is about this many times as long as its text.</summary>
-    private const int XmlPerByte = 4;
-
     /// <summary>Rows among which a sheet has its column names.</summary>
     private const int TopRows = 30;
 
@@ -22,24 +18,20 @@ internal static partial class Workbook
     /// <exception cref="LamellaException"><see cref="ErrorCodes.TableUnreadable"/>.</exception>
     public static TableContent Read(byte[] bytes, TableMap map)
     {
-        var (names, sheets) = (new List<string>(), new List<(string Name, bool IsVisible, List<TableRow> Rows, int Filled)>());
+        var (names, sheets) = (new List<string>(),
+            new List<(string Name, bool IsVisible, List<TableRow> Rows, int Filled, List<int> Hidden)>());
+        PlainWorkbook plain;
         try
         {
-            if (bytes[0] == 'P')
-            {
-                using var zip = new ZipArchive(new MemoryStream(bytes));
-                TableLimits.RequireSize(map, zip.Entries.Where(e => e.Name.EndsWith(".xml", StringComparison.Ordinal))
-                    .Sum(e => e.Length / XmlPerByte));
-            }
-
-            using var reader = ExcelReaderFactory.CreateReader(new MemoryStream(bytes));
+            plain = new PlainWorkbook(bytes, map);
+            using var reader = ExcelReaderFactory.CreateReader(new MemoryStream(plain.Bytes));
             do
             {
                 names.Add(reader.Name);
                 if (map.Sheet.Length > 0 && CodeNormaliser.KeyOf(map.Sheet) != CodeNormaliser.KeyOf(reader.Name))
                     continue;
-                var rows = ReadSheet(reader, map);
-                sheets.Add((reader.Name, reader.VisibleState == "visible", rows, FillMerged(rows, reader.MergeCells ?? [])));
+                var (rows, hidden) = ReadSheet(reader, map);
+                sheets.Add((reader.Name, reader.VisibleState == "visible", rows, FillMerged(rows, reader.MergeCells ?? []), hidden));
             }
             while (reader.NextResult());
         }
@@ -54,12 +46,18 @@ internal static partial class Workbook
             throw new LamellaException(ErrorCodes.TableUnreadable, $"'{map.File}' has no sheet '{map.Sheet}'.",
                 $"Name one of its sheets: {string.Join(", ", names)}.");
         var chosen = sheets.MaxBy(s => (s.IsVisible, HasPatients(s.Rows, map), s.Rows.Sum(r => (long)r.Cells.Count(c => c.Length > 0))));
-        List<string> notes = [];
-        if (sheets.FindAll(s => s.Name != chosen.Name && s.Rows.Count > 0) is [_, ..] others)
-            notes.Add($"Sheet '{chosen.Name}' of {map.File} is read, not {string.Join(", ", others.Select(s => $"'{s.Name}'"))}.");
+        List<string> notes = [.. plain.Describe(chosen.Name, map.File)];
+        if (chosen.Hidden is [var first, ..])
+            notes.Add($"In {map.File}, hidden rows are read like all others: {Readable.Counted(chosen.Hidden.Count, "row")}, first line "
+                + $"{first}. "
+                + "To leave patients out, delete their rows, or select patients with --include or the map's 'where'.");
         if (chosen.Filled > 0)
             notes.Add($"In {map.File}, a cell that is merged over several rows counts for each of them.");
-        return new TableContent(chosen.Rows, notes) { Sheet = chosen.Name };
+        return new TableContent(chosen.Rows, notes)
+        {
+            Sheet = chosen.Name,
+            OtherSheets = [.. sheets.Where(s => s.Name != chosen.Name && s.Rows.Count > 0).Select(s => s.Name)],
+        };
     }
 
     /// <summary>Copies each merged cell into the rows that it covers.</summary>
@@ -82,21 +80,25 @@ internal static partial class Workbook
         rows.Take(TopRows).SelectMany(r => r.Cells)
             .Any(c => map.Patient.Length > 0 ? c.Equals(map.Patient, StringComparison.OrdinalIgnoreCase) : PatientColumnName.IsUsual(c));
 
-    private static List<TableRow> ReadSheet(IExcelDataReader reader, TableMap map)
+    private static (List<TableRow> Rows, List<int> Hidden) ReadSheet(IExcelDataReader reader, TableMap map)
     {
+        List<int> hidden = [];
         var (rows, same) = (new List<(int Line, string[] Cells)>(), new SameCells());
         for (var line = 1; reader.Read(); line++)
         {
             var width = reader.FieldCount;
             while (width > 0 && TextOf(reader, width - 1).Length == 0)
                 width--;
+            if (width > 0 && reader.RowHeight == 0)
+                hidden.Add(line);
             if (width > 0)
                 rows.Add((line, [.. Enumerable.Range(0, width).Select(i => same.Of(TextOf(reader, i)))]));
         }
 
         var widest = rows.Select(r => r.Cells.Length).DefaultIfEmpty().Max();
         TableLimits.RequireSize(map, (long)widest * rows.Count);
-        return rows.ConvertAll(r => TableLimits.Require(map, r.Line, [.. r.Cells, .. Enumerable.Repeat("", widest - r.Cells.Length)]));
+        return (rows.ConvertAll(r => TableLimits.Require(map, r.Line, [.. r.Cells, .. Enumerable.Repeat("", widest - r.Cells.Length)])),
+            hidden);
     }
 
     private static string TextOf(IExcelDataReader reader, int column) => reader.GetValue(column) switch

@@ -17,7 +17,7 @@ internal sealed partial class ColumnClassifier
     /// <summary>The first row of each included patient who has an outcome.</summary>
     private readonly List<(int Row, string Hospital, float Outcome, float Time)> patients;
 
-    public ColumnClassifier(DraftPlan plan, IReadOnlyList<DraftTable> tables)
+    public ColumnClassifier(DraftPlan plan)
     {
         this.plan = plan;
         var outcome = plan.Outcome ?? plan.Event!;
@@ -28,50 +28,65 @@ internal sealed partial class ColumnClassifier
         if ((plan.Outcome is null ? DraftGuess.Positives(codes) : plan.Task.Positives) is { Length: > 0 } positives)
             outcomes = Array.ConvertAll(outcomes, o => double.IsNaN(o) ? o : positives.Contains(codes[(int)o]) ? 1 : 0);
         var times = plan.Time is null ? new double[outcomes.Length] : DraftGuess.ValuesOf(plan.Time, []);
-        patients = [.. tables.SelectMany(t => plan.PatientOf(t).Cells
-                .Select((id, row) => (id, Hospital: plan.Site?.Cells[row] ?? t.File, IsIncluded: plan.Criteria.Includes(t, row))))
-            .Index().Where(r => r.Item.IsIncluded && !double.IsNaN(outcomes[r.Index] + times[r.Index])).DistinctBy(r => r.Item)
+        patients = [.. plan.Rows.Index().Where(r => r.Item.IsIncluded && !double.IsNaN(outcomes[r.Index] + times[r.Index]))
+            .DistinctBy(r => r.Item)
             .Select(r => (r.Index, r.Item.Hospital, (float)outcomes[r.Index], (float)times[r.Index]))];
     }
 
     /// <summary>Judges columns. If nothing else is left to predict from, doubtful ones stay predictors, and the report warns.</summary>
-    public Dictionary<DraftColumn, ColumnUse> Judge(IEnumerable<DraftColumn> columns, bool hasBags)
+    public Dictionary<DraftColumn, ColumnUse> Judge(IReadOnlyList<DraftColumn> columns, bool hasBags)
     {
-        var uses = columns.ToDictionary(c => c, c => Judge(c) is var use && use.Role == ColumnRole.LeftOut && plan.Criteria.Reads(c)
+        var judged = columns.Where(c => !plan.IsOutcome(c) && DraftGuess.TypeOf(c).Type != "text").ToList();
+        var leaks = judged.Zip(OutcomeLeak.FindAll(task, judged.ConvertAll(c => (VariableOf(c), ValuesOf(c))),
+            [.. patients.Select(p => p.Outcome)], [.. patients.Select(p => p.Time)], [.. patients.Select(p => p.Hospital)])).ToDictionary();
+        var uses = columns.ToDictionary(c => c, c => Judge(c, leaks.GetValueOrDefault(c)) is var use && use.Role == ColumnRole.LeftOut
+            && plan.Criteria.Reads(c)
             ? new(ColumnRole.Criterion, "it only selects the patients") : use);
         return hasBags || uses.Values.Any(u => u.Role == ColumnRole.Predictor) ? uses
             : uses.ToDictionary(u => u.Key, u => u.Value.IsDoubtful ? u.Value with { Role = ColumnRole.Predictor } : u.Value);
     }
 
-    private ColumnUse Judge(DraftColumn column)
+    private static Variable VariableOf(DraftColumn column) => new()
+    {
+        Name = column.Name,
+        Type = DraftGuess.TypeOf(column).Type == "code" ? VariableType.Code : VariableType.Number,
+        KnownAt = KnownAt.Diagnosis,
+    };
+
+    /// <summary>Says why a column is neither a number nor a code.</summary>
+    private static string DescribeText(DraftColumn column) => DraftGuess.HoldsDates(column) ? "it holds dates"
+        : column.Unit.Length > 0 && column.Cells.Select(UnitCell.Split).FirstOrDefault(cell => cell is not null) is var (_, other)
+            ? $"some cells are in {other}, which cannot be converted to {column.Unit}; write all in one unit"
+        : DraftGuess.Spellings(column).Count < 2 ? "it is the same for all patients" : "it holds neither numbers nor a short list of codes";
+
+    private double[] ValuesOf(DraftColumn column)
+    {
+        var values = DraftGuess.ValuesOf(column, DraftGuess.TypeOf(column).Codes);
+        return [.. patients.Select(p => values[p.Row])];
+    }
+
+    private ColumnUse Judge(DraftColumn column, OutcomeLeak? leak)
     {
         if (plan.IsOutcome(column))
             return new(ColumnRole.Outcome, "outcome");
-        var (type, codes) = DraftGuess.TypeOf(column);
-        var variable = new Variable
-        {
-            Name = column.Name,
-            Type = type == "code" ? VariableType.Code : VariableType.Number,
-            KnownAt = KnownAt.Diagnosis,
-        };
+        var type = DraftGuess.TypeOf(column).Type;
         if (plan.Tables.Any(t => t.Decisions.Times.Values.Any(time => time.To.Contains(CommonColumns.OwnName(t, column)))))
             return new(ColumnRole.Later, "it is part of the outcome");
-        if (OutcomeLeak.Find(task, variable, []) is { } named)
+        if (OutcomeLeak.Find(task, VariableOf(column), []) is { } named)
             return new(ColumnRole.Later, named.Reason);
         if (type == "text")
-            return new(ColumnRole.Text, "never a predictor");
+            return new(ColumnRole.Text, DescribeText(column));
         if (plan.Tables.Any(t => t.Decisions.OfVisits.Contains(CommonColumns.OwnName(t, column))))
             return new(ColumnRole.LeftOut, "it differs between the rows of a patient");
         if (FormStatus().IsMatch(column.Name) && plan.Tables[0].Columns.Any(c => RedcapColumn().IsMatch(c.Name)))
             return new(ColumnRole.LeftOut, "it describes REDCap's forms");
 
-        var values = DraftGuess.ValuesOf(column, codes);
-        var leak = OutcomeLeak.Find(task, variable, patients.Select(p => (values[p.Row], p.Outcome, p.Time)));
         if (leak is { IsLikely: true })
             return new(ColumnRole.Later, leak.Reason, IsDoubtful: true);
 
         // Models read single precision, so values that differ only beyond it are the same.
-        var known = patients.Select(p => (p.Hospital, Value: (float)values[p.Row])).Where(p => !float.IsNaN(p.Value)).ToList();
+        var known = patients.Zip(ValuesOf(column), (p, value) => (p.Hospital, Value: (float)value)).Where(p => !float.IsNaN(p.Value))
+            .ToList();
         var words = ColumnName.ToWords(column.Name);
         var tellsHospital = type == "code" ? AvoidedErrors(known.ConvertAll(p => (p.Value, p.Hospital))) : 0;
         return GetExclusionReason(words, known, tellsHospital) is { } reason ? new(ColumnRole.LeftOut, reason)

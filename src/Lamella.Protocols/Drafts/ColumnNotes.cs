@@ -6,31 +6,40 @@ internal static class ColumnNotes
     public static IEnumerable<string> Of(DraftPlan plan)
     {
         yield return $"Outcome: {string.Join(", ", plan.Variables.Where(plan.IsOutcome).Select(c => YamlText.Of(c.Name)))}";
-        (ColumnRole, string)[] headings =
+        IEnumerable<(string Name, string Reason)> With(params ColumnRole[] roles) =>
+            plan.Uses.Where(u => roles.Contains(u.Value.Role) && u.Value.Reason.Length > 0).Select(u => (u.Key.Name, u.Value.Reason));
+        (string, IEnumerable<(string Name, string Reason)>)[] headings =
         [
-            (ColumnRole.Later, "Not used to predict (knownAt: later):"), (ColumnRole.LeftOut, "Left out:"),
-            (ColumnRole.Predictor, "Predictors to confirm:"),
+            ("Not used to predict (knownAt: later):", With(ColumnRole.Later)),
+            ("Left out:",
+            [
+                .. With(ColumnRole.LeftOut, ColumnRole.Text, ColumnRole.Criterion),
+                .. plan.Identifiers.Select(c => (c.Name, "it may identify patients, or only counts rows")),
+                .. plan.OfBags.Select(c => (c.Name, "it describes the bags")),
+                .. plan.Empty.Select(c => (c.Name, "no cell has a value")),
+                .. plan.Partial.Select(c => (c.Name, "not every table has it")),
+            ]),
+            ("Predictors to confirm:", With(ColumnRole.Predictor)),
         ];
-        foreach (var (role, heading) in headings)
+        foreach (var (heading, columns) in headings.Where(h => h.Item2.Any()))
         {
-            var reasons = plan.Uses.Where(u => u.Value.Role == role && u.Value.Reason.Length > 0)
-                .GroupBy(u => u.Value.Reason, u => YamlText.Of(u.Key.Name)).ToList();
-            if (reasons.Count > 0)
-                yield return heading;
-            foreach (var names in reasons)
+            yield return heading;
+            foreach (var names in columns.GroupBy(c => c.Reason, c => YamlText.Of(c.Name)))
                 yield return $"  {string.Join(", ", names)}: {names.Key}";
         }
 
         if (plan.Site?.Cells.Count(cell => !plan.Sites.Any(s => s.Cell == cell)) is > 0 and var rows)
             yield return $"The study leaves out {Readable.Counted(rows, "row")} without a hospital in column "
                 + $"{YamlText.Of(plan.Site.Name)}.";
-        if (plan.Empty.Count > 0)
-            yield return $"Left out, because no cell has a value: {string.Join(", ", plan.Empty.Select(c => YamlText.Of(c.Name)))}."
-                + (plan.Tables.Any(t => t.Sheet.Length > 0) ? " If these are formulas, open the workbook in Excel and save it." : "");
-        if (plan.Event is not null && DraftGuess.Censoring([plan.Event]) is not null
-            && plan.Tables.Any(t => !t.Decisions.Codes.ContainsKey(CommonColumns.OwnName(t, plan.Event))))
-            yield return $"Column {YamlText.Of(plan.Event.Name)} is named like censoring, but 1 is read as the event. If 1 means censored, "
-                + $"draft again with --force, and in place of --event: --censored {YamlText.Of(plan.Event.Name)}";
+        if (plan.Variables.Where(c => c.Unit.Length > 0 && plan.Uses[c].Role != ColumnRole.Text)
+            .Select(c => $"{YamlText.Of(c.Name)} in {c.Unit}").ToList() is [_, ..] units)
+            yield return $"Cells with a unit are read as numbers: {string.Join(", ", units)}";
+        if (plan.Event is { } seen && DraftGuess.Spellings(seen).Values.Any(value => CodeNormaliser.Of(value) is not ("0" or "1")))
+            yield return $"Column {YamlText.Of(seen.Name)} has other values than 0 and 1. Name those that mean the event: "
+                + $"--event {YamlText.Of(seen.Name)}=VALUE --force";
+        foreach (var same in plan.Sites.SelectMany(s => plan.DoubtsOf(s.Table, s.Cell), (s, doubt) => (s.Id, doubt))
+            .GroupBy(d => d.doubt, d => d.Id))
+            yield return $"Warning for {string.Join(", ", same)}: {same.Key.Words} If so, remove the # before '{same.Key.Key}' in its map.";
         var merged = plan.Variables.Where(c => DraftGuess.TypeOf(c) is ("code", var codes)
             && c.Cells.Except([.. DraftGuess.Missing(c), ""]).Select(CodeNormaliser.Of).Distinct().Count() > codes.Length).ToList();
         if (merged.Count > 0)
@@ -55,6 +64,10 @@ internal static class ColumnNotes
             .. DraftMap.Of(decided.Times, table, plan).Select(t => $"{t.Variable}: "
                 + $"{(t.Decision.From.Length > 0 ? $"days from {t.Decision.From} to " : "")}{string.Join(", else ", t.Decision.To)}"),
         ];
+        if (decided.ImpossibleTimes.Count > 0)
+            yield return $"The study leaves out {Readable.Counted(decided.ImpossibleTimes.Count, "row")} of {table.File} with an "
+                + "impossible "
+                + $"{YamlText.Of(plan.Time?.Name ?? "time")}: {List(decided.ImpossibleTimes.Distinct())}.";
         if (decided.Nameless > 0)
             yield return $"The study leaves out {Readable.Counted(decided.Nameless, "row")} of {table.File} without a patient's id.";
         if (plan.Event is not null && CountUndatedEvents(table, plan, plan.Event) is > 0 and var undated)

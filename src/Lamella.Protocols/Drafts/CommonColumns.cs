@@ -47,10 +47,12 @@ internal sealed class CommonColumns(IReadOnlyList<DraftTable> tables)
 
     public static string OwnName(DraftTable table, DraftColumn common) => Find(table, common.Name)!.Name;
 
-    private static DraftColumn? Find(DraftTable table, string name) => table.Columns.FirstOrDefault(c => c.Name == name)
+    /// <summary>Finds a column of a table; null if it has none of that name.</summary>
+    public static DraftColumn? Find(DraftTable table, string name) =>
+        table.Columns.FirstOrDefault(c => ComposedText.Comparer.Equals(c.Name, name))
         ?? (table.Columns.Where(c => string.Equals(c.Name, name, StringComparison.OrdinalIgnoreCase)).ToList() is [var one] ? one : null);
 
     private static LamellaException Unknown(DraftTable table, string name) =>
         new(ErrorCodes.ColumnUnknown, $"'{table.File}' has no column '{name}'.{Spelling.Suggest(name, table.Columns.Select(c => c.Name))}",
-            Describe(table));
+            $"{Describe(table)} If another file or sheet has the column for the same patients, add: --join FILE_OR_SHEET");
 }

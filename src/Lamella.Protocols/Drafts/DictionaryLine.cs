@@ -8,13 +8,13 @@ internal static class DictionaryLine
         var (type, codes) = column == plan.Time || column == plan.Event ? ("number", []) : DraftGuess.TypeOf(column);
 
         // Other numbers than predictors get a scale too, so that one edit makes them predictors; that of an outcome scales noise.
-        var scale = type == "number" && column != plan.Event ? DraftScale.Of(column) : default((double Typical, double Spread, bool)?);
+        var scale = type == "number" && column != plan.Event ? plan.ScaleOf(column) : null;
         return new Variable
         {
             Name = column.Name,
             Type = Enum.Parse<VariableType>(type, ignoreCase: true),
             Unit = column == plan.Time && plan.Tables[0].Decisions.Times.GetValueOrDefault(column.Name) is { From.Length: > 0 } ? "days"
-                : "",
+                : type == "number" ? column.Unit : "",
             Codes = type == "code" ? [.. codes] : [],
             Typical = scale?.Typical,
             Spread = scale?.Spread,
@@ -30,10 +30,10 @@ internal static class DictionaryLine
             remarks.Add((use.IsDoubtful ? "CHECK: " : use.Role == ColumnRole.LeftOut ? "left out: " : "") + use.Reason);
         if (column.Cells.Count(c => c.Length == 0 || v.Missing.Contains(c)) is > 0 and var gaps)
             remarks.Add($"{gaps} missing");
-        if (v.Typical is not null && !DraftScale.Of(column).IsKnown)
+        if (v.Typical is not null && !plan.ScaleOf(column).IsKnown)
             remarks.Add("scale from the table");
         return $"  {(use.Role == ColumnRole.LeftOut ? "# " : "")}- " + YamlText.MapOf($"name: {YamlText.Of(v.Name)}",
-            $"type: {YamlText.Of(v.Type)}", v.Unit.Length > 0 ? $"unit: {v.Unit}" : "",
+            $"type: {YamlText.Of(v.Type)}", v.Unit.Length > 0 ? $"unit: {YamlText.Of(v.Unit)}" : "",
             v.Type == VariableType.Code ? $"codes: {YamlText.ListOf(v.Codes)}" : "",
             v.Typical is null ? "" : $"typical: {v.Typical}, spread: {v.Spread}",
             v.Missing.IsEmpty ? "" : $"missing: {YamlText.ListOf(v.Missing)}", $"knownAt: {YamlText.Of(v.KnownAt)}")

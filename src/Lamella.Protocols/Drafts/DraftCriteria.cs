@@ -6,15 +6,15 @@ internal sealed class DraftCriteria
     private const string Range = "..";
 
     private readonly List<(Criterion Criterion, DraftColumn Column)> criteria;
-    private readonly Dictionary<DraftTable, bool[]> included;
+    private readonly Dictionary<DraftTable, int[]> met;
 
     /// <param name="written">Criteria as in <see cref="DraftOptions.Include"/>.</param>
     /// <exception cref="LamellaException"><see cref="ErrorCodes.ColumnUnknown"/>, <see cref="ErrorCodes.UsageWrong"/>.</exception>
     public DraftCriteria(IReadOnlyList<string> written, IReadOnlyList<DraftTable> tables, CommonColumns common)
     {
         criteria = [.. written.Select(text => Parse(text, common))];
-        included = tables.ToDictionary(table => table, Select);
-        if (criteria.Count > 0 && !included.Values.Any(rows => rows.Contains(true)))
+        met = tables.ToDictionary(table => table, CountMet);
+        if (criteria.Count > 0 && !met.Values.Any(rows => rows.Contains(criteria.Count)))
             throw new LamellaException(ErrorCodes.CohortEmpty,
                 $"No patient has {string.Join(" and ", criteria.Select(c => c.Criterion.Describe()))}.", "Correct --include.");
     }
@@ -23,14 +23,26 @@ internal sealed class DraftCriteria
     public bool Reads(DraftColumn column) => criteria.Exists(c => c.Column == column);
 
     /// <summary>Gets whether a row meets all criteria.</summary>
-    public bool Includes(DraftTable table, int row) => included[table][row];
+    public bool Includes(DraftTable table, int row) => met[table][row] == criteria.Count;
+
+    /// <summary>Gets whether a row meets the criteria before the first one that reads a column; all, if none does.</summary>
+    public bool Reaches(DraftColumn column, DraftTable table, int row) =>
+        met[table][row] >= criteria.TakeWhile(c => c.Column != column).Count();
+
+    /// <summary>Gets the columns of the criteria with a range.</summary>
+    public IEnumerable<DraftColumn> Numbers => criteria.Where(c => c.Criterion.Codes is null).Select(c => c.Column);
 
     public ImmutableArray<Criterion> All => [.. criteria.Select(c => c.Criterion)];
 
+    /// <summary>Divides a criterion into its column and its values.</summary>
+    /// <exception cref="LamellaException"><see cref="ErrorCodes.UsageWrong"/>.</exception>
+    public static (string Column, string Values) Split(string text) =>
+        text.Split('=', 2, StringSplitOptions.TrimEntries) is [[.., not ('<' or '>' or '!')] name, [_, ..] values] ? (name, values)
+        : throw Invalid(text, "");
+
     private static (Criterion, DraftColumn) Parse(string text, CommonColumns common)
     {
-        if (text.Split('=', 2, StringSplitOptions.TrimEntries) is not [[_, ..] name, [_, ..] values] || name[^1] is '<' or '>' or '!')
-            throw Invalid(text, "");
+        var (name, values) = Split(text);
         var column = common.Named(name)!;
         var (type, codes) = DraftGuess.TypeOf(column);
         var limits = values.Split(Range, StringSplitOptions.TrimEntries)
@@ -48,23 +60,23 @@ internal sealed class DraftCriteria
         {
             "number" => range ?? throw Invalid(text, $" Column '{column.Name}' holds numbers."),
             "code" when chosen.Length > 0 && !chosen.Contains(null) => new Criterion(column.Name) { Codes = [.. chosen.OfType<string>()] },
-            "code" => throw Invalid(text, $" The codes of column '{column.Name}' are: {string.Join(", ", codes)}."),
-            _ => throw Invalid(text, $" Column '{column.Name}' holds neither numbers nor a short list of codes."),
+            _ => throw Invalid(text, $" The codes of column '{column.Name}' are: {string.Join(", ", codes)}."),
         }, column);
     }
 
     private static LamellaException Invalid(string text, string reason) => new(ErrorCodes.UsageWrong,
         $"Invalid value: --include {text}.{reason}", "Write codes as grade=2,3, and ranges as age=18.. or age=18..65.");
 
-    private bool[] Select(DraftTable table)
+    /// <summary>Counts for each row the criteria that it meets before the first that it does not.</summary>
+    private int[] CountMet(DraftTable table)
     {
-        var rows = Enumerable.Repeat(true, table.Columns.Max(c => c.Cells.Length)).ToArray();
-        foreach (var (criterion, column) in criteria)
+        var rows = new int[table.Columns.Max(c => c.Cells.Length)];
+        foreach (var (index, (criterion, column)) in criteria.Index())
         {
             var codes = DraftGuess.TypeOf(column).Codes;
             var variable = new Variable { Name = column.Name, Type = default, KnownAt = default, Codes = [.. codes] };
             foreach (var (row, value) in DraftGuess.ValuesOf(CommonColumns.Named(table, column.Name)!, codes).Index())
-                rows[row] &= criterion.Includes(variable, value);
+                rows[row] += rows[row] == index && criterion.Includes(variable, value) ? 1 : 0;
         }
 
         return rows;

@@ -59,7 +59,7 @@ internal static partial class DraftGuess
     public static bool IsOfBags(string name) => name is "tiles" or "positive_share";
 
     /// <summary>Gets whether a column by its name holds a common measurement or a time.</summary>
-    public static bool IsMeasurement(string name) => TimeName().IsMatch(name) || DraftScale.IsKnown(name);
+    public static bool IsMeasurement(string name) => TimeName().IsMatch(name) || DraftScale.IsInTextbooks(name);
 
     /// <summary>
     /// The patient column by name, unless slides are linked by the ids of another; or null. Without slides an id is never guessed from its
@@ -89,7 +89,7 @@ internal static partial class DraftGuess
 
     /// <summary>The column that by its name is 1 where the event did not happen, or null.</summary>
     public static DraftColumn? Censoring(IEnumerable<DraftColumn> columns) =>
-        columns.FirstOrDefault(c => CensoringName().IsMatch(c.Name) || IsNamedLikeAlive(c.Name));
+        columns.FirstOrDefault(c => EventMeaning.IsNamedLikeCensoring(c.Name) || IsNamedLikeAlive(c.Name));
 
     /// <summary>Gets whether a column by its name says that the patient lives, or is free of disease.</summary>
     public static bool IsNamedLikeAlive(string name) => AliveName().IsMatch(ColumnName.ToWords(name));
@@ -108,6 +108,8 @@ internal static partial class DraftGuess
 
     private static (string, string[]) Judge(DraftColumn column)
     {
+        if (column.Codes is { } decided)
+            return ("code", decided);
         var spellings = Spellings(column).OrderBy(s => s.Key, StringComparer.Ordinal).Select(s => CodeNormaliser.Of(s.Value)).ToList();
         var known = column.Cells.Count(c => c.Length > 0 && !Missing(column).Contains(c));
         if (HoldsDates(column))
@@ -157,9 +159,6 @@ internal static partial class DraftGuess
     [GeneratedRegex(@"^((is|still|patient) )?(alive|living|survived|survivor|lebt|lebend|am leben|vivante?|en vie|viv[oa]|\u751f\u5b58"
         + @"|(disease|event|relapse|recurrence|progression) free)( (at .*|flag|yn|y n|noch))?\z")]
     private static partial Regex AliveName();
-
-    [GeneratedRegex("censor", RegexOptions.IgnoreCase)]
-    private static partial Regex CensoringName();
 
     [GeneratedRegex("^(0|negative|neg|-|normal|benign|rd|absent|healthy)\\z", RegexOptions.IgnoreCase)]
     private static partial Regex NegativeName();

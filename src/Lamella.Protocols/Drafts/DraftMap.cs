@@ -8,21 +8,24 @@ internal static class DraftMap
     {
         var text = new StringBuilder("# Paths start at the data folder. Add columns: {variable: own column} and codes: {variable: {own: "
             + "study's}} where they differ.\n");
-        text.Append($"tables:\n  - {Entry(table, plan)}\n");
+        text.Append($"tables:\n  - {Entry(table, plan.PatientOf(table).Name, table, plan)}\n");
+        text.AppendJoin("", table.Joined.Select(joined => $"  - {Entry(joined.Table, joined.Patient, table, plan)}\n"));
         var renamed = plan.Variables.Select(v => (v.Name, Own: CommonColumns.OwnName(table, v))).Where(v => v.Own != v.Name)
             .Select(v => $"{YamlText.Of(v.Name)}: {YamlText.Of(v.Own)}").ToList();
         if (renamed.Count > 0)
             text.Append($"columns: {{{string.Join(", ", renamed)}}}   # CHECK: the names differ in upper and lower case\n");
         text.AppendJoin("", Decisions(table, plan).Select(line => line + "\n"));
+        foreach (var line in DataDoubt.ListChanges(plan.DoubtsOf(table, cell)))
+            text.Append($"# {line}   # CHECK: these columns seem to have another unit or meaning than the study's\n");
         if (plan.Site is not null)
             text.Append($"where: {{{YamlText.Of(plan.Site.Name)}: {YamlText.ListOf([cell])}}}\n");
         if (plan.Split is not null)
             text.Append($"split: {{column: {YamlText.Of(CommonColumns.OwnName(table, plan.Split))}, train: train, test: test}}\n");
         if (table.Slides.Length > 0)
             text.Append($"slides: {{file: {YamlText.Of(table.Slides)}, slide: slide, patient: patient}}\n");
-        else if (SlidesOf(table, plan.PatientOf(table)) is { } slides)
-            text.Append($"slides: {{file: {YamlText.Of(table.File)}, slide: {YamlText.Of(slides.Name)}, "
-                + $"patient: {YamlText.Of(plan.PatientOf(table).Name)}}}   # CHECK: the bags are named after this column\n");
+        else if (SlidesOf(table, plan.PatientOf(table)) is { } slides && PartWith(table, slides.Name, plan) is var (part, patient))
+            text.Append($"slides: {{file: {YamlText.Of(part.File)}, slide: {YamlText.Of(slides.Name)}, "
+                + $"patient: {YamlText.Of(patient)}}}   # CHECK: the bags are named after this column\n");
         if (table.Bags.Length > 0)
             text.Append($"bags: {YamlText.Of(table.Bags)}\n");
         if (table.Declared is { } made)
@@ -33,6 +36,10 @@ internal static class DraftMap
         return text.ToString();
     }
 
+    private static JoinedTable PartWith(DraftTable table, string column, DraftPlan plan) =>
+        table.Joined.FirstOrDefault(joined => CommonColumns.Find(joined.Table, column) is not null)
+            ?? new(table, plan.PatientOf(table).Name);
+
     /// <summary>Gets the column that names the bags, if it names more of them than the patients' own.</summary>
     private static DraftColumn? SlidesOf(DraftTable table, DraftColumn patients)
     {
@@ -41,15 +48,16 @@ internal static class DraftMap
         return table.Columns.MaxBy(Named) is { } best && Named(best) > Named(patients) ? best : null;
     }
 
-    private static string Entry(DraftTable table, DraftPlan plan)
+    /// <param name="part">The table itself, or one that is joined to it.</param>
+    private static string Entry(DraftTable part, string patient, DraftTable table, DraftPlan plan)
     {
         var marks = Of(table.Decisions.Marks, table, plan).Select(m => m.Decision).ToList();
         var (mark, cell) = marks.DistinctBy(m => m.Mark).Count() == 1 ? marks.Find(m => !CellDecisions.IsPlain(m)) : default;
         string?[] keys =
         [
-            $"file: {YamlText.Of(table.File)}, patient: {YamlText.Of(plan.PatientOf(table).Name)}",
-            table.Sheet.Length > 0 ? $"sheet: {YamlText.Of(table.Sheet)}" : null,
-            table.HeaderRow is { } line ? $"headerRow: {line}" : null,
+            $"file: {YamlText.Of(part.File)}, patient: {YamlText.Of(patient)}",
+            part.Sheet.Length > 0 ? $"sheet: {YamlText.Of(part.Sheet)}" : null,
+            part.HeaderRow is { } line ? $"headerRow: {line}" : null,
             table.Decisions.Dates.Length > 0 ? $"dates: {table.Decisions.Dates}" : null,
             cell is null ? null : $"decimal: '{mark}'",
         ];
@@ -62,7 +70,7 @@ internal static class DraftMap
         return
         [
             .. Section("codes", "CHECK: own cell, and what it is read as", table.Decisions.Codes,
-                codes => $"{{{string.Join(", ", codes.Select(c => $"{YamlText.Of(c.Key)}: {c.Value}"))}}}"),
+                codes => $"{{{string.Join(", ", codes.Select(c => $"{YamlText.Of(c.Key)}: {YamlText.Of(c.Value)}"))}}}"),
             .. Section("missingIn", "CHECK: these cells do not fit their column; to keep one, translate it under codes",
                 table.Decisions.Missing, YamlText.ListOf),
             .. Section("times", "CHECK: the first known column of 'to' counts", table.Decisions.Times,
@@ -78,6 +86,6 @@ internal static class DraftMap
     public static IEnumerable<(string Variable, T Decision)> Of<T>(Dictionary<string, T> decisions, DraftTable table, DraftPlan plan) =>
         from variable in decisions.Count == 0 ? [] : plan.Variables
         let own = CommonColumns.OwnName(table, variable)
-        where decisions.ContainsKey(own) && (plan.IsPredictor(variable) || plan.IsOutcome(variable))
+        where decisions.ContainsKey(own) && (plan.IsPredictor(variable) || plan.IsOutcome(variable) || plan.Criteria.Reads(variable))
         select (variable.Name, decisions[own]);
 }

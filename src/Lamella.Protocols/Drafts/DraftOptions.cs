@@ -26,6 +26,9 @@ public sealed record DraftOptions
     /// <summary>Event column of a survival study; empty: guessed, or none.</summary>
     public string Event { get; init; } = "";
 
+    /// <summary>Gets the values of <see cref="Event"/> that mean an event; empty: guessed.</summary>
+    public IReadOnlyList<string> EventValues { get; init; } = [];
+
     /// <summary>Gets whether <see cref="Event"/> has 1 for a censored patient, and 0 for an event.</summary>
     public bool IsEventCensoring { get; init; }
 

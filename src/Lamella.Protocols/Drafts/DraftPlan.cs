@@ -6,6 +6,7 @@ namespace Lamella.Protocols;
 internal sealed class DraftPlan
 {
     private readonly Dictionary<DraftTable, DraftColumn> patients;
+    private readonly Dictionary<DraftColumn, DraftScale> scales = [];
 
     /// <summary>Decides; a column that is named but not there, or a patient's id or an outcome that no name tells, is refused.</summary>
     /// <exception cref="LamellaException"><see cref="ErrorCodes.ColumnUnknown"/>, <see cref="ErrorCodes.UsageWrong"/>.</exception>
@@ -20,6 +21,8 @@ internal sealed class DraftPlan
         File = string.Join(", ", tables.Select(t => t.File));
         Site = common.Named(options.Site);
         Criteria = new DraftCriteria(options.Include, tables, common);
+        Rows = [.. tables.SelectMany(t =>
+            patients[t].Cells.Select((id, row) => (id, Site?.Cells[row] ?? t.File, Criteria.Includes(t, row))))];
         var rest = common.All.Where(c => c != Site && !patients.Values.Any(p => p.Name == c.Name)).ToList();
         Split = rest.Find(
             c => c.Name.ToUpperInvariant() is "SPLIT" or "FOLD" or "SET" && DraftGuess.Spellings(c) is var sets
@@ -38,27 +41,28 @@ internal sealed class DraftPlan
         if (Outcome is not null)
             (Time, Event) = (null, null);
         else if (Time is not null && Event is null && DraftGuess.Censoring(rest) is { } censoring)
-            throw new LamellaException(ErrorCodes.UsageWrong, $"'{File}' has a censoring column, '{censoring.Name}', and no event column.",
-                $"If 1 or yes means that the event did not happen, add: --censored {YamlText.Of(censoring.Name)}. If it means the event, "
-                    + $"add: --event {YamlText.Of(censoring.Name)}");
+            throw SurvivalColumns.Undecided(censoring, "is named like censoring");
         else if (Time is null || Event is null)
             throw new LamellaException(ErrorCodes.UsageWrong, $"No column of '{File}' is clearly the one to predict.",
                 $"Name it with --outcome COLUMN, or with --time COLUMN and --event COLUMN for survival. "
                     + string.Join(" ", tables.Select(CommonColumns.Describe)));
+        if (Time is not null)
+            SurvivalColumns.RequireMeaning(this, Event!, options);
         if (Outcome is not null && DraftGuess.TypeOf(Outcome).Type == "text")
             throw new LamellaException(ErrorCodes.UsageWrong, $"Column '{Outcome.Name}' is neither a number nor a short list of codes, so "
                 + "it cannot be an outcome.", "Choose another --outcome, or recode the column.");
         Task = new DraftTask(this, options.Positive);
         Identifiers = [.. rest.Where(c => c != Split && !IsOutcome(c) && !Criteria.Reads(c) && common.IsIdentifier(c))];
-        Uses = new ColumnClassifier(this, tables).Judge(
-            rest.Except(Identifiers).Where(c => c != Split && !DraftGuess.IsOfBags(c.Name) && c.Cells.Any(x => x.Length > 0))
-                .Union(common.All.Where(Criteria.Reads)),
+        Uses = new ColumnClassifier(this).Judge(
+            [.. rest.Except(Identifiers).Where(c => c != Split && !DraftGuess.IsOfBags(c.Name) && c.Cells.Any(x => x.Length > 0))
+                .Union(common.All.Where(Criteria.Reads))],
             options.BagDimension > 0);
         Variables = [.. Uses.Keys.Where(c => Uses[c].Role != ColumnRole.LeftOut)];
         if (options.BagDimension == 0 && !Variables.Any(IsPredictor))
             throw new LamellaException(ErrorCodes.UsageWrong, $"'{File}' has no column to predict from: besides the outcome it holds "
                 + "neither numbers nor short lists of codes known at diagnosis that differ between a hospital's patients.",
                 "Name a folder of bags with --bags, or add columns.");
+        OfBags = [.. rest.Where(c => DraftGuess.IsOfBags(c.Name) && !Uses.ContainsKey(c))];
         Empty = [.. rest.Where(c => c.Cells.All(x => x.Length == 0))];
         Sites = Site is not null ? SitesOf(Site, tables[0]) : tables.Count > 1 ? WithIds(tables.Select(t => (t.Site, "", t)))
             : [("site-1", "", tables[0])];
@@ -72,6 +76,9 @@ internal sealed class DraftPlan
     public DraftColumn? Site { get; }
 
     public DraftCriteria Criteria { get; }
+
+    /// <summary>Gets the rows of all tables, in the order of a common column's cells.</summary>
+    public IReadOnlyList<(string Patient, string Hospital, bool IsIncluded)> Rows { get; }
 
     public DraftColumn? Split { get; }
 
@@ -94,6 +101,9 @@ internal sealed class DraftPlan
 
     /// <summary>Columns that may identify patients, and so are no variables.</summary>
     public IReadOnlyList<DraftColumn> Identifiers { get; }
+
+    /// <summary>Gets the columns that describe the bags, and no patient.</summary>
+    public IReadOnlyList<DraftColumn> OfBags { get; }
 
     /// <summary>Columns without any value.</summary>
     public IReadOnlyList<DraftColumn> Empty { get; }
@@ -120,6 +130,41 @@ internal sealed class DraftPlan
 
     /// <summary>The column with the patient's id.</summary>
     public DraftColumn PatientOf(DraftTable table) => patients[table];
+
+    /// <summary>Gets the scale of a number, and the hospitals whose values do not fit it.</summary>
+    public DraftScale ScaleOf(DraftColumn column)
+    {
+        if (scales.TryGetValue(column, out var known))
+            return known;
+        var values = DraftGuess.ValuesOf(column, []);
+        var isRead = Tables.SelectMany(t => patients[t].Cells.Select((_, row) => Criteria.Reaches(column, t, row))).ToList();
+        return scales[column] = DraftScale.Of(column, Rows.Index().Where(row => double.IsFinite(values[row.Index])
+                && (isRead[row.Index] || (!Criteria.Reads(column) && HasDoubtfulCriterion(row.Item.Hospital))))
+            .DistinctBy(row => row.Item).ToLookup(row => row.Item.Hospital, row => values[row.Index]), isTime: column == Time);
+    }
+
+    /// <summary>Gets whether a criterion selects the wrong patients of a hospital, until its map converts the unit.</summary>
+    public bool HasDoubtfulCriterion(string hospital) =>
+        Criteria.Numbers.Any(column => ScaleOf(column).Doubts.ContainsKey(hospital));
+
+    /// <summary>Gets how <see cref="Rows"/> name one of the <see cref="Sites"/>.</summary>
+    public string HospitalOf(DraftTable table, string cell) => Site is null ? table.File : cell;
+
+    /// <summary>Gets the doubts about the units of a hospital's predictors, criteria and outcome, and about its events.</summary>
+    public IEnumerable<DataDoubt> DoubtsOf(DraftTable table, string cell)
+    {
+        var hospital = HospitalOf(table, cell);
+        var ofUnits = Variables.Where(c => c != Event && (IsPredictor(c) || IsOutcome(c) || Criteria.Reads(c))
+            && (c == Time || DraftGuess.TypeOf(c).Type == "number")).Select(c => ScaleOf(c).Doubts.GetValueOrDefault(hospital));
+        var ofEvents = Event is null || table.Decisions.Codes.ContainsKey(CommonColumns.OwnName(table, Event)) ? null
+            : EventMeaning.FindDoubt(Event.Name, Event.Name, [.. Survival[hospital]]);
+        return ofUnits.Append(ofEvents).OfType<DataDoubt>();
+    }
+
+    /// <summary>Gets the known events and times of each hospital in a survival study.</summary>
+    public ILookup<string, (double Event, double Time)> Survival =>
+        field ??= DraftGuess.ValuesOf(Event!, []).Zip(DraftGuess.ValuesOf(Time!, []), Rows)
+        .Where(p => !double.IsNaN(p.First + p.Second)).ToLookup(p => p.Third.Hospital, p => (p.First, p.Second));
 
     /// <summary>True for the columns that carry the outcome.</summary>
     public bool IsOutcome(DraftColumn column) => column == Outcome || column == Time || column == Event;

@@ -6,8 +6,13 @@ namespace Lamella.Protocols;
 /// Proposes the typical value and spread of a number. Common variables have theirs from textbooks. Any other gets the rounded mean
 /// and standard deviation of its column. The extreme values are first moved to the next ones, so that no single patient shows in them.
 /// </summary>
-internal static partial class DraftScale
+/// <param name="IsKnown">Whether the figures are general knowledge.</param>
+/// <param name="Doubts">The hospitals whose values seem to have another unit; they have no part in the figures.</param>
+internal sealed partial record DraftScale(double Typical, double Spread, bool IsKnown, Dictionary<string, DataDoubt> Doubts)
 {
+    /// <summary>A hospital whose median differs from that of the middle hospital by more does not help to judge the others.</summary>
+    private const double MaxUsualFactor = 3;
+
     /// <summary>Of fewer values, only the order of magnitude is written.</summary>
     private const int MinValues = 10;
 
@@ -22,24 +27,47 @@ internal static partial class DraftScale
     ];
 
     /// <summary>Gets whether textbooks give the typical value of a variable with this name.</summary>
-    public static bool IsKnown(string name) => Known.Any(known => known.Name.IsMatch(name));
+    public static bool IsInTextbooks(string name) => Known.Any(known => known.Name.IsMatch(name));
 
-    /// <summary>Typical value and spread of a column, and whether they are general knowledge.</summary>
-    public static (double Typical, double Spread, bool IsKnown) Of(DraftColumn column)
+    /// <param name="hospitals">The values of each hospital's included patients.</param>
+    /// <param name="isTime">Whether they are survival times.</param>
+    public static DraftScale Of(DraftColumn column, ILookup<string, double> hospitals, bool isTime)
     {
-        double[] values = [.. DraftGuess.ValuesOf(column, []).Where(double.IsFinite).Order()];
-        if (values.Length == 0)
-            return (0, 1, false);
-        var (mean, deviation) = Summarise(values);
+        Dictionary<string, DataDoubt> Judge(DraftScale scale) => hospitals
+            .Select(h => (h.Key, Doubt: UnitComparison.Find(scale.ToVariable(column), h, isTime))).Where(h => h.Doubt is not null)
+            .ToDictionary(h => h.Key, h => h.Doubt!);
+        DraftScale Without(IEnumerable<string> some) => Of(column, [.. hospitals.ExceptBy(some, h => h.Key).SelectMany(h => h).Order()]);
+
+        var medians = hospitals.Where(h => h.Any(v => v != 0)).Select(h => (h.Key, Count: h.Count(), Median: MedianSize(h))).ToList();
+        var middle = MedianSize(medians.SelectMany(h => Enumerable.Repeat(h.Median, h.Count)));
+        var far = medians.Where(h => Math.Max(h.Median / middle, middle / h.Median) > MaxUsualFactor).Select(h => h.Key).ToList();
+        var found = Without(far.Count == 0 ? [] : far.Intersect(Judge(Without(far)).Keys));
+        return found with { Doubts = Judge(found) };
+    }
+
+    private Variable ToVariable(DraftColumn column) =>
+        new() { Name = column.Name, Type = VariableType.Number, Unit = column.Unit, Typical = Typical, Spread = Spread, KnownAt = default };
+
+    private static double MedianSize(IEnumerable<double> values) =>
+        values.Where(v => v != 0).Select(Math.Abs).Order().ToList() is [_, ..] sizes ? sizes[sizes.Count / 2] : 0;
+
+    private static DraftScale Of(DraftColumn column, double[] sorted)
+    {
+        if (sorted.Length == 0)
+            return new(0, 1, false, []);
+        var (mean, deviation) = Summarise(sorted);
 
         // In another unit than usual, such as a share for a percentage, a known value would scale badly.
         foreach (var (name, typical, spread) in Known)
         {
-            if (name.IsMatch(column.Name) && Math.Abs(values[values.Length / 2] - typical) <= 3 * spread && deviation > spread / 10)
-                return (typical, spread, true);
+            if (name.IsMatch(column.Name) && Math.Abs(sorted[sorted.Length / 2] - typical) <= 3 * spread && deviation > spread / 10
+                && new DraftScale(typical, spread, true, []) is var known && UnitComparison.Find(known.ToVariable(column), sorted) is null)
+                return known;
         }
 
-        return (Round(mean, PowerOf(deviation)), Round(deviation, PowerOf(deviation) - 1), false);
+        // The mean of a positive quantity keeps two digits, since hospitals compare their unit with it.
+        var power = mean > 0 && sorted[sorted.Length / 10] >= 0 ? Math.Min(PowerOf(deviation), PowerOf(mean) - 1) : PowerOf(deviation);
+        return new(Round(mean, power), Round(deviation, PowerOf(deviation) - 1), false, []);
     }
 
     private static (double Mean, double Deviation) Summarise(double[] sorted)
@@ -47,7 +75,7 @@ internal static partial class DraftScale
         var extreme = (int)Math.Ceiling(ExtremeShare * sorted.Length);
         if (sorted.Length < MinValues || (float)sorted[extreme] == (float)sorted[^(extreme + 1)])
             return (0, sorted.Max(Math.Abs) is > 0 and var size ? Math.Pow(10, PowerOf(size)) : 1);
-        var spread = Spread.Of(sorted.Select(v => (double?)Math.Clamp(v, sorted[extreme], sorted[^(extreme + 1)])));
+        var spread = Federation.Spread.Of(sorted.Select(v => (double?)Math.Clamp(v, sorted[extreme], sorted[^(extreme + 1)])));
         return (spread.Mean!.Value, spread.Deviation!.Value);
     }
 

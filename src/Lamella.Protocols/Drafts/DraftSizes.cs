@@ -104,8 +104,9 @@ internal sealed class DraftSizes
         DraftColumn Own(DraftColumn common) => CommonColumns.Named(table, common.Name)!;
         var outcomes = new[] { plan.Outcome, plan.Time, plan.Event }.OfType<DraftColumn>()
             .Select(c => (Own(c).Cells, Missing: DraftGuess.Missing(c))).ToList();
+        var isInDoubt = plan.HasDoubtfulCriterion(plan.HospitalOf(table, cell));
         var rows = plan.PatientOf(table).Cells.Index().Where(row => (plan.Site is null || plan.Site.Cells[row.Index] == cell)
-            && plan.Criteria.Includes(table, row.Index)
+            && (isInDoubt || plan.Criteria.Includes(table, row.Index))
             && outcomes.TrueForAll(o => o.Cells[row.Index] is { Length: > 0 } value && !o.Missing.Contains(value)))
             .DistinctBy(row => row.Item).ToList();
         return new Hospital(new SiteId(id), cell, rows.Count, plan.Split is { } column && Own(column) is var split

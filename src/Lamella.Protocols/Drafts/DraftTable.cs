@@ -19,6 +19,9 @@ public sealed record DraftTable(string File, ImmutableArray<DraftColumn> Columns
     /// <summary>Gets the line of the column names; null if nothing stands above them.</summary>
     public int? HeaderRow { get; init; }
 
+    /// <summary>Gets further tables or sheets of the same patients, which add columns.</summary>
+    public ImmutableArray<JoinedTable> Joined { get; init; } = [];
+
     /// <summary>Gets how its cells were read, once <see cref="TableCleaner"/> has made them plain.</summary>
     internal CellDecisions Decisions { get; init; } = new();
 
@@ -35,4 +38,15 @@ public sealed record DraftTable(string File, ImmutableArray<DraftColumn> Columns
 /// <summary>A column with the text of its cells.</summary>
 /// <param name="Name">Header.</param>
 /// <param name="Cells">Cells in row order, trimmed.</param>
-public sealed record DraftColumn(string Name, ImmutableArray<string> Cells);
+public sealed record DraftColumn(string Name, ImmutableArray<string> Cells)
+{
+    /// <summary>Gets the unit that its cells stated; empty for none.</summary>
+    internal string Unit { get; init; } = "";
+
+    /// <summary>Gets its codes where an option has decided them; null if its cells do.</summary>
+    internal string[]? Codes { get; init; }
+}
+
+/// <summary>A table that adds columns to another.</summary>
+/// <param name="Patient">Its column with the patient's id.</param>
+public sealed record JoinedTable(DraftTable Table, string Patient);

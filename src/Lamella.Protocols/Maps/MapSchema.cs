@@ -24,6 +24,9 @@ internal static class MapSchema
         new("missingIn", new DictionarySchema(Values, "variable: cell or list of cells"), "Cells that mean 'not known' for one variable."),
         new("times", new DictionarySchema(TimeSchema(), "variable: {from: column, to: column or list of columns}"),
             "Variables that are calculated from several columns."),
+        new("convert", new DictionarySchema(ConversionSchema(), "variable: {multiplyBy: number, divideBy: number, add: number}"),
+            "Numbers in another unit than the study's."),
+        new("confirmed", Texts, "Variables whose unit or meaning is right, although the checks doubt it."),
         new("split", SplitSchema(), "The column that tells train from test."),
         new("slides", SlideSchema(), "Slide to patient; left out: bags are named after patients."),
         new("bags", File, "Folder with the bags."),
@@ -44,6 +47,11 @@ internal static class MapSchema
         new("from", Text, "Column with the first date: the variable is the days since; left out: 'to' holds the time itself."),
         new("to", Values, "Columns of which the first known one counts, such as death and last contact.", true));
 
+    private static GroupSchema ConversionSchema() => new(
+        new("multiplyBy", new NumberSchema(-1e12, 1e12), "Factor."),
+        new("divideBy", new NumberSchema(1e-12, 1e12), "Divisor."),
+        new("add", new NumberSchema(-1e12, 1e12), "What is added afterwards."));
+
     private static GroupSchema SplitSchema() => new(
         new("column", Text, "The column.", true),
         new("train", Values, "Its values for training rows.", true),
@@ -57,7 +65,7 @@ internal static class MapSchema
     private static GroupSchema ContractSchema() => new(
         new("encoderSha256", Text, "SHA-256 of the encoder file, or builtin:name:version.", true),
         new("micronsPerPixel", new NumberSchema(0, 100), "Micrometres per pixel of the encoded tiles; 0: not known.", true),
-        new("tileSize", Count(100_000), "Side of a tile in pixels.", true),
+        new("tileSize", CountOrZero(100_000), "Side of a tile in pixels; 0: not known.", true),
         new("preprocessing", Text, "Preprocessing in one line.", true),
         new("dimension", Count(65_536), "Features per tile.", true));
 

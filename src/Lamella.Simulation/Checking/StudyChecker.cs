@@ -28,7 +28,8 @@ public static class StudyChecker
             Sites = sites,
             Policy = policy is null ? null
                 : PolicyFindings.Of(policy, protocol, sites, isBinding: policyFile is not null || reading.IsDeployed is true),
-            OutcomeWarning = LeakWarning.Of(protocol, [.. patients.Select(p => (p.Values, p.OutcomeValue, p.OutcomeTime))]),
+            OutcomeWarning = LeakWarning.Of(protocol, [.. patients.Select(p => (p.Values, p.OutcomeValue, p.OutcomeTime))],
+                [.. cohorts.SelectMany(c => c.Patients, (c, _) => c.Site.Value)]),
             Variables = cohorts.Count == 0 ? [] : [.. protocol.Inputs.Clinical.Select((_, i) => new VariableReview(protocol, cohorts, i))],
             Membership = PrivacyAudit.MeasureMembership(protocol, audited),
             Forecasts = PrivacyAudit.ForecastNoise(protocol, audited),

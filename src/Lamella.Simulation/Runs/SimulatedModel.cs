@@ -24,6 +24,9 @@ internal sealed class SimulatedModel
     public IEnumerable<(SiteId Site, string Text)> Notes =>
         data.Values.SelectMany(d => d.Sites).SelectMany(s => s.Notes.Select(note => (s.Site.Id, note)));
 
+    /// <summary>Gets the sites' cohorts under each seed.</summary>
+    public IEnumerable<Cohort> Cohorts => data.Values.SelectMany(d => d.Sites).Select(s => s.Cohort);
+
     /// <summary>Gets a note for patients whom several hospitals have.</summary>
     public IEnumerable<string> Overlaps => CohortOverlap.Describe([.. data.Values.First().Sites.Select(s => s.Cohort)]);
 

@@ -26,6 +26,9 @@ public sealed record SiteStudy(
 
     public string Title { get; init; } = "";
 
+    /// <summary>Gets the error code with which the site's last work for the study failed; null if it did not.</summary>
+    public string? Failure { get; init; }
+
     /// <summary>Gets the hospital's last answer; null before the first.</summary>
     public StudyAnswerKind? Answer { get; init; }
 
@@ -62,6 +65,7 @@ public sealed record SiteStudy(
         Disclosure = Federation.Disclosure.Describe(study.Protocol, Federation.Disclosure.ForHospital),
         Attempt = study.Runs.Any(agent.View.OpenRuns.Contains) ? AttemptRules.Describe(study, [site.Identity.Site]) : null,
         Title = study.Protocol.Title,
+        Failure = study.Failures.GetValueOrDefault(site.Identity.Site),
         Answer = study.Answers.GetValueOrDefault(site.Identity.Site) switch
         {
             StudyApproved => StudyAnswerKind.Approve,

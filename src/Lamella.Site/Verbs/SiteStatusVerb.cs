@@ -44,6 +44,8 @@ internal static class SiteStatusVerb
             output.WriteLine($"  requests, besides weights: {string.Join(", ", study.Metrics)}");
             output.WriteLine(
                 $"  this site {study.WhyNot ?? (study.Expires is { } end ? $"takes part until {end:yyyy-MM-dd}" : "takes part")}");
+            if (study.Failure is { } code)
+                output.WriteLine($"  its last work failed: {code}. The site's log has the cause; see docs/errors/{code}.md");
             if (study.WhyNot is null)
                 output.WriteLine($"  {study.Disclosure}");
             if (study.Attempt is { } attempt)

@@ -19,6 +19,9 @@ public sealed record CohortCheck(
     /// <summary>Gets the fewest patients behind an update: training patients without the validation set; null if unknown.</summary>
     public long? MinTrained { get; init; }
 
+    /// <summary>Gets the doubts about columns, each of which is also one of the <see cref="Faults"/>.</summary>
+    public ImmutableArray<DataDoubt> Doubts { get; init; } = [];
+
     /// <summary>Gets who can be recognised as a training patient; null if it was not measured.</summary>
     public MembershipRisk? Membership { get; init; }
 }

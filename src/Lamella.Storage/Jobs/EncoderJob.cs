@@ -20,6 +20,12 @@ public sealed record EncoderJob : JobSpec
     /// <summary>Gets the name of the pixels' scaling; null: as the model needs it.</summary>
     public string? Scaling { get; init; }
 
+    /// <summary>Gets the side of the model's input in pixels; null: as it is published.</summary>
+    public int? InputSide { get; init; }
+
+    /// <summary>Gets whether published weights are converted as release 0.2 did it.</summary>
+    public bool IsLegacy { get; init; }
+
     [JsonIgnore]
     public override IEnumerable<string> Reads => Files;
 

@@ -8,12 +8,13 @@ internal static class PredictionsFile
     {
         var predictions = model.Predict(patients, cancellation);
         DurableFile.ReplaceText(Path.Combine(folder, ModelJob.Predictions),
-            string.Concat(Lines(model.Protocol.Task, predictions).Select(line => line + "\n")));
+            string.Concat(Lines(model.Protocol, predictions).Select(line => line + "\n")));
         return predictions.Exists(p => p.IsUnlike is null) ? null : predictions.Count(p => p.IsUnlike is true);
     }
 
-    private static IEnumerable<string> Lines(TaskSpec task, List<Prediction> predictions)
+    private static IEnumerable<string> Lines(StudyProtocol protocol, List<Prediction> predictions)
     {
+        var (task, hasSlides) = (protocol.Task, protocol.Inputs.Bags is not null);
         IEnumerable<string> columns = task switch
         {
             MulticlassTask several => several.Classes.Select(c => $"probability of {c}"),
@@ -26,6 +27,6 @@ internal static class PredictionsFile
             yield return Line([patient, .. scores.Select(s => s.ToString("0.######")),
                 isUnlike switch { true => "yes", false => "no", null => "not checked" }]);
 
-        static string Line(IEnumerable<string> cells) => string.Join(',', cells.Select(CsvCell.Write));
+        string Line(IEnumerable<string> cells) => string.Join(',', cells.SkipLast(hasSlides ? 0 : 1).Select(CsvCell.Write));
     }
 }

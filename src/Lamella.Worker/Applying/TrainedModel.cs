@@ -80,7 +80,7 @@ public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] We
                 "Give it all patients of the hospital together, or use a model that was trained with 'standardise: federated'.");
         var encoder = CovariateEncoder.ForOthers(Protocol);
         var scales = InputScales.FromTotals(Protocol, Totals);
-        cautions?.AddRange(InputCautions.Find(Protocol, scales.Numbers, patients));
+        cautions?.AddRange(InputCautions.Find(Protocol, scales.Numbers, map, patients));
         var clinical = scales.Numbers ?? encoder.Standardise(Protocol.Inputs.Standardise, patients, []);
         var tiles = Protocol.Inputs.Bags?.Standardise == Standardisation.Site
             ? Standardiser.FromSums([bags!.Sum(patients.Select(p => p.Id))]) : scales.Bags;

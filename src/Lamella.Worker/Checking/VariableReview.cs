@@ -40,10 +40,10 @@ public sealed class VariableReview(StudyProtocol protocol, IReadOnlyList<Cohort>
         var odd = IsNumber ? FarOff(all).ToList() : [];
         foreach (var value in odd)
         {
-            var counts = sites.Select(s => (s.Site, Count: s.Known.Count(v => v == value), All: s.Known.Count)).Where(s => s.Count > 0);
+            var counts = sites.Select(s => (s.Site, Count: s.Known.Count(v => v == value), All: s.Known.Count)).Where(s => s.Count > 0)
+                .Select(c => $"{(c.Count == c.All ? "all " : "")}{Readable.Counted(c.Count, "patient")} of {c.Site}");
             yield return Found(VariableFault.Outlier, null, $"{Words(value)} is far from all other "
-                + $"values: {string.Join(", ", counts.Select(c => $"{(c.Count == c.All ? "all " : "")}"
-                    + $"{Readable.Counted(c.Count, "patient")} of {c.Site}"))}. "
+                + $"values: {Some(counts)}. "
                 + $"{IfNotKnown(value)}");
         }
 
@@ -83,6 +83,9 @@ public sealed class VariableReview(StudyProtocol protocol, IReadOnlyList<Cohort>
     /// <summary>Returns true if all patients of a site have the same value, and this is unlikely to be chance.</summary>
     private static bool IsConstant(List<double> known, List<double> all) => known.Count > 0 && known[0] == known[^1]
         && Math.Pow((double)(all.Count(v => v == known[0]) - known.Count) / (all.Count - known.Count), known.Count) < ByChance;
+
+    private static string Some(IEnumerable<string> all) =>
+        string.Join(", ", all.Take(MaxCodesShown)) + (all.Count() > MaxCodesShown ? $" and {all.Count() - MaxCodesShown} more" : "");
 
     private static IEnumerable<CohortPatient> PatientsOf(Cohort cohort) => cohort.Patients;
 
@@ -133,13 +136,11 @@ public sealed class VariableReview(StudyProtocol protocol, IReadOnlyList<Cohort>
         if (apart.Count == 0)
             return null;
         var (one, other) = (apart[0], apart.Find(o => !o.Codes.Intersect(apart[0].Codes).Any()));
-        return $"sites share no code: {one.Site} has {Some(one.Codes)}; {other.Site} has {Some(other.Codes)}. "
+        return $"sites share no code: {one.Site} has {Some(one.Codes.Select(Words))}; {other.Site} has {Some(other.Codes.Select(Words))}. "
             + (Math.Abs(one.Codes.Count - other.Codes.Count) > 1 ? "So the variable tells the hospital"
                 : "If these are other spellings of the same codes, translate them under 'codes' in a site's map, and remove them from "
                     + "the study's dictionary");
 
-        string Some(List<double> all) => string.Join(", ", all.Take(MaxCodesShown).Select(Words))
-            + (all.Count > MaxCodesShown ? $" and {all.Count - MaxCodesShown} more" : "");
     }
 
     private IEnumerable<VariableFinding> Shifts(List<(SiteId Site, List<double> Known)> clean)

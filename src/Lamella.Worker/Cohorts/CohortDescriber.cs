@@ -21,6 +21,10 @@ internal static class CohortDescriber
             foreach (var seed in protocol.Seeds)
             {
                 var cohort = loader.ReadCohort(seed);
+
+                // Only the review before an approval refuses: a study that is approved keeps running.
+                if (use.TriesLeak)
+                    cohort.RequireNoDoubts();
                 splits.Add(new SplitDescription(
                     seed, cohort.Drawn.Length, cohort.DrawnTests.Length, loader.GetReportedCounts(cohort).Train, PlacesOf(cohort.Drawn),
                     PlacesOf(cohort.DrawnTests), PlacesOf(cohort.Summed.Select(p => p.Id).Distinct())));

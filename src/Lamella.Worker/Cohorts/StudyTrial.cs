@@ -29,6 +29,12 @@ internal static class StudyTrial
                     new SplitCount(seed, Count(protocol.Task, read.Train), Count(protocol.Task, read.Test), read.Drawn.Length, read.Notes));
             }
         });
+        var doubts = patients?.Doubts ?? [];
+        Try(() => patients?.RequireNoDoubts());
+        if (patients is not null && LeakWarning.Of(protocol, [.. patients.Patients.Select(p => (p.Values, p.OutcomeValue, p.OutcomeTime))])
+            is { } warning
+            && splits.Count > 0)
+            splits[0] = splits[0] with { Notes = splits[0].Notes.Add(warning) };
         Try(() =>
         {
             loader.OpenBags(patients);
@@ -50,6 +56,7 @@ internal static class StudyTrial
         {
             MinTrained = trained.Min(),
             Membership = membership,
+            Doubts = doubts,
         };
 
         void Try(Action look)

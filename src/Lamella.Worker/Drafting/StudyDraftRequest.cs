@@ -14,6 +14,9 @@ public sealed record StudyDraftRequest(
 
     public IReadOnlyList<string> Positive { get; init; } = [];
 
+    /// <summary>Gets further files or sheets with columns of the same patients.</summary>
+    public IReadOnlyList<string> Join { get; init; } = [];
+
     /// <summary>Gets the hospitals that only test.</summary>
     public IReadOnlyList<string> External { get; init; } = [];
 

@@ -18,15 +18,15 @@ public static class StudyDrafter
             throw new LamellaException(ErrorCodes.UsageWrong, "--censored names the event column of a survival study.",
                 "Leave out --event and --outcome, or --censored.");
         var data = DataFolder(request);
-        var sites = SitesOf(request.Tables).ToList();
+
         var bag = request.Bags.Count > 0 ? FirstOf(SlideStoreFolder.BagsIn(request.Bags[0])) : null;
-        List<DraftTable> tables = [];
-        foreach (var (i, table) in request.Tables.Select((_, i) => Read(request, data, i)).Index())
-        {
-            foreach (var note in table.Notes)
-                onNote(note);
-            tables.Add(WithBags(ColumnsOf(table, sites[i]), FolderOf(request, i), data, request.Encoder));
-        }
+        var tables = new DraftTables(request, data, onNote).Read()
+            .Select((table, i) => WithBags(table, FolderOf(request, i), data, request.Encoder))
+            .ToList();
+
+        // Behind an = stand the values that mean the event, unless it is part of a column's name.
+        var seen = request.Event.Contains('=') && !tables[0].Columns.Any(c => c.Name == request.Event) ? request.Event.Split('=', 2)
+            : [request.Event];
 
         var draft = DraftWriter.Write(tables,
             new DraftOptions
@@ -37,7 +37,8 @@ public static class StudyDrafter
                 Time = request.Time,
                 FurtherTimes = request.FurtherTimes,
                 Start = request.Start,
-                Event = request.Censored.Length > 0 ? request.Censored : request.Event,
+                Event = request.Censored.Length > 0 ? request.Censored : seen[0],
+                EventValues = seen is [_, var values] ? values.Split(',', StringSplitOptions.TrimEntries) : [],
                 IsEventCensoring = request.Censored.Length > 0,
                 Positive = request.Positive,
                 Site = request.Site,
@@ -62,10 +63,10 @@ public static class StudyDrafter
         var bags = SlideStoreFolder.BagsIn(folder);
         return table with
         {
-            Bags = Relative(data, bags),
-            Slides = SlideStoreFolder.IsStore(folder) ? Relative(data, Path.Combine(folder, SlideStoreFolder.SlidesName)) : "",
+            Bags = DraftTables.Relative(data, bags),
+            Slides = SlideStoreFolder.IsStore(folder) ? DraftTables.Relative(data, Path.Combine(folder, SlideStoreFolder.SlidesName)) : "",
             LinkedPatients = SlideStoreFolder.IsStore(folder) ? LinkedIn(folder) : table.LinkedPatients,
-            BagNames = BagStore.Open(bags).Patients.ToHashSet(StringComparer.Ordinal),
+            BagNames = BagStore.Open(bags).Patients.ToHashSet(ComposedText.Comparer),
             Declared = DeclaredBy(bags, encoder),
         };
     }
@@ -74,29 +75,6 @@ public static class StudyDrafter
     {
         var slides = DelimitedTable.Read(store, new TableMap(SlideStoreFolder.SlidesName, "patient"));
         return [.. slides.Rows.Select(row => slides.Cell(row, slides.Map.Patient))];
-    }
-
-    private static DelimitedTable Read(StudyDraftRequest request, string data, int table) => DelimitedTable.Read(data,
-        new TableMap(Relative(data, request.Tables[table]), request.Patients.ElementAtOrDefault(table) ?? "")
-        {
-            Sheet = request.Sheet,
-            HeaderRow = request.HeaderRow,
-        });
-
-    private static DraftTable ColumnsOf(DelimitedTable table, string site) =>
-        new(table.Map.File, [.. table.Columns.Select(c => new DraftColumn(c, [.. table.Rows.Select(row => table.Cell(row, c))]))], site)
-        {
-            Sheet = table.Sheet,
-            Separator = table.Separator,
-            HeaderRow = table.HeaderRow,
-        };
-
-    /// <summary>Derives hospital names from the tables' file names, or from their folders if the file names are the same.</summary>
-    private static IEnumerable<string> SitesOf(IReadOnlyList<string> tables)
-    {
-        var files = tables.Select(t => Path.GetFileNameWithoutExtension(t)).ToList();
-        return files.Distinct().Count() == files.Count ? files
-            : tables.Select(t => Path.GetFileName(Path.GetDirectoryName(Path.GetFullPath(t))) ?? "");
     }
 
     /// <returns>The folder of the maps.</returns>
@@ -121,13 +99,12 @@ public static class StudyDrafter
             throw new LamellaException(ErrorCodes.FileMissing, $"The table '{table}' does not exist.",
                 "Check the path given with --table.");
         var folder = Path.GetDirectoryName(Path.GetFullPath(request.Tables[0]))!;
-        while (request.Tables.Concat(request.Bags).Any(p => Relative(folder, p).Split('/')[0] == "..")
+        while (request.Tables.Concat(request.Bags).Concat(request.Join.Where(File.Exists))
+            .Any(p => DraftTables.Relative(folder, p).Split('/')[0] == "..")
             && Path.GetDirectoryName(folder) is { } above)
             folder = above;
         return folder;
     }
-
-    private static string Relative(string folder, string path) => Path.GetRelativePath(folder, Path.GetFullPath(path)).Replace('\\', '/');
 
     private static string StudyName(StudyDraftRequest request)
     {

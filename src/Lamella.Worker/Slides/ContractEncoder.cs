@@ -21,14 +21,14 @@ public static class ContractEncoder
         var (file, int8) = contract.Encoder == BuiltInEncoder.Id ? ("", null)
             : contract.Precision == EncoderPrecision.Int8 ? encoders.FindInt8(contract.Encoder)
             : (encoders.Find(contract.Encoder).File, (Int8Variant?)null);
+        int8?.Require(contract.ReferenceFeatures.Count > 0 ? Int8Variant.LostCosine : Int8Variant.MinCosine);
         ITileEncoder encoder = contract.Encoder == BuiltInEncoder.Id
             ? new BuiltInEncoder(contract.TileSize, contract.MicronsPerPixel)
             : new OnnxEncoder(file, options with { Threads = threads ?? options.Threads });
         try
         {
-            // On another processor some values are rounded to the next of the 8-bit steps, so two machines differ as two precisions do.
             if (contract.ReferenceFeatures.Count > 0)
-                ReferenceCheck.Require(encoder, contract.ReferenceFeatures, ReferenceCheck.DefaultTolerance + (2 * int8?.Difference ?? 0));
+                ReferenceCheck.Require(encoder, contract.ReferenceFeatures, ReferenceCheck.DefaultTolerance + (int8?.Tolerance ?? 0));
             return encoder;
         }
         catch

@@ -117,13 +117,14 @@ public abstract class ConsoleTests : FolderTests, IAsyncLifetime
     }
 
     /// <summary>Matches the table with all its codes, and waits for the check.</summary>
-    protected async Task MatchAsync(ConsoleVisitor steward)
+    protected async Task MatchAsync(ConsoleVisitor steward, params (string, string)[] more)
     {
-        await steward.SendAsync($"{Study}/map?table=export.csv", $"{Study}/map", ("patient", "Fallnummer"), ("column age", "Alter"),
+        await steward.SendAsync($"{Study}/map?table=export.csv", $"{Study}/map",
+            [.. more, ("patient", "Fallnummer"), ("column age", "Alter"),
             ("code 0 2 age", "?"), ("column grade", "Grad"), ("code 0 3 grade", "=G1"), ("code 1 3 grade", "=G2"),
             ("code 2 3 grade", "=G3"),
             ("column response", "Ansprechen"), ("code 0 4 response", "=yes"), ("code 1 4 response", "=no"),
-            ("column training or test", "Gruppe"), ("code 0 5 training or test", "=train"), ("code 1 5 training or test", "=test"));
+            ("column training or test", "Gruppe"), ("code 0 5 training or test", "=train"), ("code 1 5 training or test", "=test")]);
         await Eventually.HoldsAsync(async () => !(await steward.ReadAsync(Study)).Contains("continues by itself"));
     }
 

@@ -46,12 +46,14 @@ public sealed class LopsidedStudyTests : FolderTests
         var without = model with
         {
             Participation = [.. model.Participation.Select(p => p.Site.Value == "port" ? p with { Contributed = 0 } : p)],
+            Failures = new Dictionary<SiteId, string> { [new("port")] = ErrorCodes.TrainingDiverged },
         };
 
         Assert.Contains("All hospitals in this study trained", Summary(model).Value);
         Assert.DoesNotContain("cardiovascular", Summary(model).Value);
         Assert.Contains("cardiovascular", ReportWriter.Write(PathOf("report.html"), model).Value);
         Assert.Contains("No round of training included Hospital B.", Summary(without).Value);
+        Assert.Contains($"The work of Hospital B failed with the error {ErrorCodes.TrainingDiverged}", Summary(without).Value);
         Assert.DoesNotContain("All hospitals", Summary(without).Value);
     }
 

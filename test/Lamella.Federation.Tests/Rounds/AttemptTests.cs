@@ -49,6 +49,22 @@ public sealed class AttemptTests
         Assert.Equal(Sites[1..], Next(after: Deadline)!.Sites);
     }
 
+    [Theory]
+    [InlineData(ErrorCodes.TrainingDiverged, ErrorCodes.TrainingDiverged)]
+    [InlineData(ErrorCodes.AttemptEnded, null)]
+    public void A_hospital_that_failed_keeps_its_cause_in_the_next_attempt(string code, string? kept)
+    {
+        Approve(Sites[2..]);
+        Begin(Next()!, Sites);
+        ledger.Append(new RunOpened(run, MaskedFiles.Context, []));
+        OpenRound();
+        ledger.AppendStatement(Sites[1], (n, seen) => new WorkFailed(Sites[1], n, seen, run, 1, code, true));
+
+        ledger.Append(Next()!);
+
+        Assert.Equal(kept, Study.Failures.GetValueOrDefault(Sites[1]));
+    }
+
     [Fact]
     public void A_hospital_that_cannot_continue_begins_an_attempt_with_the_same_list_and_new_keys()
     {

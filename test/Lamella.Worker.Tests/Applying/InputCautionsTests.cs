@@ -9,7 +9,9 @@ public sealed class InputCautionsTests
     public void An_age_in_days_or_none_at_all_is_named(double age, int cautions)
     {
         var found = InputCautions.Find(SampleStudy.Of("ages", [new SiteId("north")], variables: 2), new Standardiser([0, 60], [1, 10]),
-            [new CohortPatient("P1", [0, age], 1), new CohortPatient("P2", [1, 50], 0)]).ToList();
+            new SiteMap { Tables = [] },
+            [new CohortPatient("P1", [0, age], 1), .. Enumerable.Range(2, 10).Select(i => new CohortPatient($"P{i}", [1, 50 + i], 0))])
+                .ToList();
 
         Assert.Equal(cautions, found.Count);
         Assert.All(found, caution => Assert.Contains("'x1'", caution));

@@ -9,6 +9,8 @@ internal static class MeasuredLimits
         var without = sites.Where(s => !HasResult(ArmNames.Federated, s)).ToList();
         if (sites.Where(s => s.Role == SiteRole.Train && !view.HasTrained(s)).ToList() is { Count: > 0 } absent)
             yield return $"No round of training included {string.Join(", ", absent.Select(s => view.SiteName(s.Id.Value)))}.";
+        foreach (var same in view.Model.Failures.GroupBy(f => f.Value, f => view.SiteName(f.Key.Value)))
+            yield return $"The work of {string.Join(", ", same)} failed with the error {same.Key}, and was not resumed.";
         if (!view.Protocol.IsEvaluation && view.Summary(ArmNames.Federated, StrategyOf(view), ScopeNames.External)?.Mean is null
             && !sites.Any(s => HasResult(view.HasTrained(s) ? ArmNames.LeftOut : ArmNames.Federated, s)))
             yield return (!sites.All(view.HasTrained) ? "No hospital that only tests has a result."

@@ -55,7 +55,8 @@ internal static class PredictorText
             : $"Slides were represented by tiles with {bags.Dimension:#,0} features each"
                 + (bags.MaxTiles > 0 ? $", at most {bags.MaxTiles:#,0} tiles of a patient, drawn at random." : ".");
         if (view.Model.Features is { } made)
-            yield return $"Feature encoder: {made.EncoderSha256}; tiles of {made.TileSize} pixels at "
+            yield return $"Feature encoder{(made.Declared ? ", as the hospitals declare it" : "")}: {made.EncoderSha256}; tiles of "
+                + $"{(made.TileSize > 0 ? $"{made.TileSize} pixels" : "unknown size")} at "
                 + $"{(made.MicronsPerPixel > 0 ? $"{made.MicronsPerPixel:0.###} \u00B5m per pixel" : "unknown resolution")}; "
                 + $"preprocessing: {made.Preprocessing}.";
         if (bags.Pool is { } pool)

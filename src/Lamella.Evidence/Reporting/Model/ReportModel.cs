@@ -69,6 +69,15 @@ public sealed record ReportModel
     /// <summary>Gets the clinical columns that masked runs have left out, because too few patients have them.</summary>
     public ImmutableArray<string> DroppedColumns { get; init; } = [];
 
+    /// <summary>Gets the warning that another model of the study, which reads the same clinical data, is too good; null for none.</summary>
+    internal string? Suspicion { get; init; }
+
+    /// <summary>Gets the doubts about hospitals' columns that a simulation found, as sentences.</summary>
+    internal ImmutableArray<string> Doubts { get; init; } = [];
+
+    /// <summary>Gets the error code of each hospital whose last work for the study failed.</summary>
+    internal IReadOnlyDictionary<SiteId, string> Failures { get; init; } = ImmutableDictionary<SiteId, string>.Empty;
+
     /// <summary>Gets the number of attempts of a masked study; 0 without masks.</summary>
     public int Attempts { get; init; }
 

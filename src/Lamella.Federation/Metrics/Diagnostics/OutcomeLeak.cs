@@ -18,4 +18,14 @@ public sealed record OutcomeLeak(string Reason, bool IsLikely)
             signs.Add(new OutcomeLeak("its name suggests that it is recorded after treatment", IsLikely: true));
         return signs.Find(s => s.IsLikely) ?? signs.FirstOrDefault();
     }
+
+    /// <summary>Judges all columns of a table, each as <see cref="Find"/> does and by what it shares with the others.</summary>
+    internal static OutcomeLeak?[] FindAll(TaskSpec task, IReadOnlyList<(Variable Variable, double[] Values)> columns, float[] outcomes,
+        float[] times, string[] hospitals)
+    {
+        var ofFollowUp = task is SurvivalTask && times.Length > 0 ? new FollowUpSigns(outcomes, times, hospitals).Find(columns) : null;
+        return [.. columns.Select((column, c) =>
+            new[] { Find(task, column.Variable, column.Values.Select((value, i) => (value, outcomes[i], times[i]))), ofFollowUp?[c] }
+                .OfType<OutcomeLeak>().MaxBy(leak => leak.IsLikely))];
+    }
 }

@@ -27,7 +27,9 @@ public static partial class MissingValue
 
     // Also of GDC, cBioPortal, SPSS and Excel, and in German.
     [GeneratedRegex(@"^(na|nan|null|<na>|n/[ad]|n\. ?[ad]\.?|k\. ?a\.?|unknown|unk|unbekannt|missing|keine angabe|\?+|\.|'?-{2,3}"
-        + @"|not (reported|available|applicable|done|known|assessed|evaluated|recorded)|#(n/a|nv|null!|div/0!|value!|wert!|ref!|num!)"
+        + @"|not (reported|available|applicable|done|known|assessed|evaluated|recorded|performed|measured|tested|determined|examined"
+        + "|evaluable|assessable)"
+        + @"|#(n/a|nv|null!|div/0!|value!|wert!|ref!|num!)"
         + @"|\[(not [a-z ]+|unknown|discrepancy|pending|completed)\])\z")]
     private static partial Regex Mark();
 

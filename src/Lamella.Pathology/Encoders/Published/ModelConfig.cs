@@ -26,13 +26,52 @@ internal static partial class ModelConfig
             var config = Parse(path);
             return config["model_type"] is null ? OfTimm(config, tensors) : OfTransformers(config, files.Preprocessor);
         }
-        catch (Exception fault) when (fault is JsonException or InvalidOperationException or FormatException or ArgumentException)
+        catch (Exception fault) when (IsInvalid(fault))
         {
             throw new LamellaException(ErrorCodes.EncoderRefused, $"Lamella cannot build the model of '{path}': "
                 + $"{PrintableText.Of(fault.Message).TrimEnd('.')}.", $"If it is one of these, name it with --like: {KnownEncoder.Names}. "
                 + "Otherwise export an ONNX file (docs/encoders.md#other-models).", fault);
         }
     }
+
+    /// <summary>
+    /// Lists what the files beside the weights state differently from a known model. What they do not state is not compared.
+    /// </summary>
+    /// <exception cref="LamellaException">They describe another architecture.</exception>
+    public static List<string> Compare(PublishedFiles files, KnownEncoder like, ModelSettings known, PublishedTensors tensors)
+    {
+        string Differs(string what, object stated, object used) =>
+            $"its configuration states {what} {stated}, and {like.Name} as published has {used}, which is used";
+        static string Figures(PixelScale scale) => $"{string.Join(' ', scale.Mean)} and {string.Join(' ', scale.Deviation)}";
+        try
+        {
+            var (config, prepared) = (files.Config is null ? [] : Parse(files.Config), files.Preprocessor is null ? []
+                : Parse(files.Preprocessor));
+            if ((int?)(config["num_attention_heads"] ?? config["model_args"]?["num_heads"]) is { } heads && known.Heads is { } own
+                && heads != own)
+                throw tensors.Refused($"its configuration states {heads} attention heads, and {like.Name} has {own}");
+            var (mean, deviation) = (prepared["image_mean"] ?? config["pretrained_cfg"]?["mean"],
+                prepared["image_std"] ?? config["pretrained_cfg"]?["std"]);
+            return [.. new[]
+            {
+                (float?)config["layer_norm_eps"] is { } epsilon && epsilon != known.Epsilon ? Differs("the epsilon", epsilon, known.Epsilon)
+                    : null,
+                (string?)config["hidden_act"] is { } activation and not ("gelu" or "relu") && known.Vit is { IsGated: false }
+                    ? Differs("the activation", PrintableText.Of(activation), "gelu") : null,
+                mean is not null && ScaleOf(mean, deviation) is var scale && !scale.Matches(known.Scale)
+                    ? Differs("a mean and deviation of", Figures(scale), Figures(known.Scale)) : null,
+                SideOf(prepared) is { } side && side != like.InputSide ? Differs("an input of", $"{side} px", $"{like.InputSide} px")
+                    : null,
+            }.OfType<string>()];
+        }
+        catch (Exception fault) when (IsInvalid(fault))
+        {
+            return [$"its configuration is invalid, and was not compared with {like.Name}"];
+        }
+    }
+
+    private static bool IsInvalid(Exception fault) =>
+        fault is JsonException or InvalidOperationException or FormatException or ArgumentException;
 
     private static ModelSettings OfTimm(JsonObject config, PublishedTensors tensors)
     {
@@ -56,6 +95,7 @@ internal static partial class ModelConfig
             },
             Resize = (string?)prepared["interpolation"] == "bicubic" ? TileFilter.Bicubic : TileFilter.Bilinear,
             Scale = ScaleOf(prepared["mean"], prepared["std"]),
+            IsScaleStated = prepared["mean"] is not null,
         };
     }
 
@@ -75,11 +115,20 @@ internal static partial class ModelConfig
             Blocks = (int?)config["num_hidden_layers"] ?? 0,
             Epsilon = (float?)config["layer_norm_eps"] ?? (type == "vit" ? 1e-12f : 1e-6f),
             HasAttentionBias = (bool?)config["qkv_bias"] ?? true,
+            Side = type is "dinov2" or "dinov2_with_registers" ? SideOf(prepared) : null,
+            SmoothsPositions = type != "dinov2",
+            IsScaleStated = prepared["image_mean"] is not null || (bool?)prepared["do_normalize"] is false,
             Resize = (int?)prepared["resample"] == PillowBicubic ? TileFilter.Bicubic : TileFilter.Bilinear,
             Scale = (bool?)prepared["do_normalize"] is false ? PixelScale.Of(InputScaling.Unit)
                 : ScaleOf(prepared["image_mean"], prepared["image_std"]),
         };
     }
+
+    /// <summary>Gets the side to which transformers brings a tile; null if the file states none.</summary>
+    private static int? SideOf(JsonObject prepared) =>
+        ((bool?)prepared["do_center_crop"] is false ? prepared["size"] : prepared["crop_size"] ?? prepared["size"]) is var size
+            && size is JsonObject sides
+            ? (int?)(sides["height"] ?? sides["shortest_edge"]) : (int?)size;
 
     /// <summary>Gets timm's heads for a width.</summary>
     private static int HeadsOf(int width) => width is 1280 or 1408 ? 16 : width % 64 == 0 ? width / 64

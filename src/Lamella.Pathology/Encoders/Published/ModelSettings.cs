@@ -27,6 +27,18 @@ internal sealed record ModelSettings
     /// <summary>Gets the least number of blocks.</summary>
     public int Blocks { get; init; }
 
+    /// <summary>Gets the side of a vision transformer's input in pixels; null: that of its position embeddings.</summary>
+    public int? Side { get; init; }
+
+    /// <summary>Gets whether position embeddings are smoothed when they are resized to the <see cref="Side"/>.</summary>
+    public bool SmoothsPositions { get; init; } = true;
+
+    /// <summary>Gets the stages of a ResNet that are used.</summary>
+    public int Stages { get; init; } = 4;
+
+    /// <summary>Gets whether the configuration states <see cref="Scale"/>; if not, it is a guess.</summary>
+    public bool IsScaleStated { get; init; } = true;
+
     public float Epsilon { get; init; } = 1e-6f;
 
     public bool HasAttentionBias { get; init; } = true;

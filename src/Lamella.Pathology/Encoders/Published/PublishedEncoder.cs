@@ -7,14 +7,17 @@ namespace Lamella.Pathology;
 /// <param name="HasInt8">Whether it can be written in <see cref="EncoderPrecision.Int8"/>, which only vision transformers can.</param>
 internal sealed record PublishedEncoder(byte[] Model, InputScaling Scaling, int Blocks, bool HasInt8)
 {
+    /// <summary>Gets what may differ from the model as its makers use it.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
+
     /// <summary>Converts published weights. Nothing in them is executed.</summary>
-    /// <param name="like">The model that they are; null: their configuration says it.</param>
-    /// <param name="scaling">How to scale pixels instead of what <paramref name="like"/> or the configuration says; null: that.</param>
+
     /// <param name="folder">Receives the file of weights that the graph names.</param>
     /// <exception cref="LamellaException">The files are invalid, or not of a known architecture.</exception>
-    public static PublishedEncoder Write(PublishedFiles files, KnownEncoder? like, InputScaling? scaling, EncoderPrecision precision,
+    public static PublishedEncoder Write(PublishedFiles files, EncoderChoices choices, EncoderPrecision precision,
         string folder)
     {
+        var (scaling, like) = choices;
         using var tensors = PublishedTensors.Open(files.Weights);
         using var weights = File.Create(Path.Combine(folder, precision == EncoderPrecision.Int8 ? Int8Variant.WeightsName : "weights.bin"));
         var encoder = new EncoderGraph(weights, precision);
@@ -24,29 +27,41 @@ internal sealed record PublishedEncoder(byte[] Model, InputScaling Scaling, int 
         var settings = like is null ? ModelConfig.Read(files, tensors)
             : like.Settings is { } known ? known with { Scale = PixelScale.Of(like.Scaling) }
             : throw tensors.Refused($"{like.Name} can only be added as an ONNX file");
+        List<string> notes = like is null ? [] : [.. ModelConfig.Compare(files, like, settings, tensors)];
+        if (choices.IsLegacy)
+            settings = settings with { Epsilon = like?.LegacyEpsilon ?? settings.Epsilon, Side = like is null ? null : settings.Side };
+        settings = settings with { Side = choices.InputSide ?? settings.Side };
+        resNet?.Stages = settings.Stages;
         if (settings.Heads is null != names is null)
             throw tensors.Refused($"it {(names is null ? "lacks" : "has")} the tensor {(names ?? new()).Class} of a vision transformer");
 
         var vit = names is null ? null : new VitGraph(encoder, tensors, names, settings);
         var scale = scaling is { } chosen ? PixelScale.Of(chosen) : settings.Scale;
         var (tiles, expected) = AddInput(encoder, vit?.Side ?? ResNetGraph.Side, scale);
+        if (scaling is null && !settings.IsScaleStated)
+            notes.Add("its files do not state how pixels are scaled, so ImageNet's figures are assumed. If its model card names others, "
+                + "add it with --scaling");
+        if (like is null && settings.Side is null && vit?.Side == KnownEncoder.Dinov2Side)
+            notes.Add(KnownEncoder.Dinov2Note);
+        if (choices.IsLegacy && like?.LegacyEpsilon is not null)
+            notes.Add(like.LegacyNote);
         var features = vit?.Apply(tiles) ?? resNet!.Apply(tiles);
         tensors.RequireAllTaken();
         weights.Flush(flushToDisk: true);
-        return new PublishedEncoder(encoder.ToModel(features, vit?.Dimension ?? ResNetGraph.Dimension, settings.Resize), expected,
-            vit?.Blocks ?? resNet!.Blocks, HasInt8: vit is not null);
+        return new PublishedEncoder(encoder.ToModel(features, vit?.Dimension ?? resNet!.Dimension, settings.Resize), expected,
+            vit?.Blocks ?? resNet!.Blocks, HasInt8: vit is not null)
+        {
+            Notes = notes,
+        };
     }
 
-    /// <summary>Figures that have no name become part of the graph.</summary>
+    /// <summary>Figures that have no name become part of the graph, and so do those of <see cref="InputScaling.Half"/>.</summary>
     private static (OnnxValue Tiles, InputScaling Scaling) AddInput(EncoderGraph encoder, int side, PixelScale scale)
     {
         var tiles = encoder.Graph.AddInput("tiles", null, 3, side, side);
-        foreach (var scaling in Enum.GetValues<InputScaling>())
-        {
-            if (PixelScale.Of(scaling) is var named && named.Range == scale.Range && named.Mean.SequenceEqual(scale.Mean)
-                && named.Deviation.SequenceEqual(scale.Deviation))
-                return (tiles, scaling);
-        }
+        foreach (var scaling in Enum.GetValues<InputScaling>()
+            .Where(named => named != InputScaling.Half && PixelScale.Of(named).Matches(scale)))
+            return (tiles, scaling);
 
         return ((tiles - encoder.Add(scale.Mean, 3, 1, 1)) / encoder.Add(scale.Deviation, 3, 1, 1), InputScaling.Unit);
     }

@@ -67,6 +67,10 @@ internal sealed partial class PublishedTensors : IDisposable
         return Array.TrueForAll(values, float.IsFinite) ? values : throw Refused($"its tensor {prefix}{name} is not finite");
     }
 
+    /// <summary>Accepts that the graph does not use the tensors whose names start so.</summary>
+    public void Ignore(string start) =>
+        taken.UnionWith(tensors.Keys.Where(key => key.StartsWith(prefix + start, StringComparison.Ordinal)));
+
     /// <summary>Checks that the graph uses every tensor, apart from classifiers and what only training needs.</summary>
     public void RequireAllTaken()
     {

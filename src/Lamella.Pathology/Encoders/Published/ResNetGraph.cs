@@ -4,10 +4,14 @@ namespace Lamella.Pathology;
 /// <param name="isTimm">Whether tensors are named as by timm and torchvision, or else as by transformers.</param>
 internal sealed class ResNetGraph(EncoderGraph encoder, PublishedTensors tensors, bool isTimm)
 {
-    public const int Side = 224, Dimension = 2048;
-
-    private const int Stages = 4, Stem = 64, Expansion = 4;
+    public const int Side = 224;
+    private const int AllStages = 4, Stem = 64, Expansion = 4;
     private const float Epsilon = 1e-5f;
+
+    /// <summary>Gets or sets the stages that are used.</summary>
+    public int Stages { get; set; } = AllStages;
+
+    public int Dimension => (Stem << (Stages - 1)) * Expansion;
 
     /// <summary>Gets the number of blocks of all stages.</summary>
     public int Blocks => Enumerable.Range(0, Stages).Sum(stage => tensors.Count(StageName(stage)));
@@ -27,6 +31,8 @@ internal sealed class ResNetGraph(EncoderGraph encoder, PublishedTensors tensors
                 x = Block(x, $"{StageName(stage)}{i}.", channels, Stem << stage, stride: stage > 0 && i == 0 ? 2 : 1);
         }
 
+        for (var stage = Stages; stage < AllStages; stage++)
+            tensors.Ignore(StageName(stage));
         return x.Apply("GlobalAveragePool").Reshape(-1, Dimension);
     }
 

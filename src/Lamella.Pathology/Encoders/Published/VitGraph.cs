@@ -5,6 +5,8 @@ namespace Lamella.Pathology;
 /// <summary>Builds a vision transformer. Its sizes come from the tensors; the settings say what these cannot show.</summary>
 internal sealed class VitGraph
 {
+    private const int MaxSide = 4096;
+
     private readonly EncoderGraph encoder;
     private readonly PublishedTensors tensors;
     private readonly VitNames names;
@@ -26,12 +28,14 @@ internal sealed class VitGraph
             throw tensors.Refused($"its {heads} attention heads do not divide the width of its tensor {names.Class}");
         if (positions - (grid * grid) is var extra && extra != 0 && extra != 1 && extra != 1 + registers)
             throw tensors.Refused($"the {positions} rows of its tensor {names.Positions} are no square of patches");
+        if (Side % patch != 0 || Side is < 1 or > MaxSide)
+            throw tensors.Refused($"its input of {Side} px is no multiple of its patches of {patch} px, or is above {MaxSide} px");
     }
 
     public int Blocks { get; }
 
     /// <summary>Gets the side of the input in pixels.</summary>
-    public int Side => grid * patch;
+    public int Side => settings.Side ?? grid * patch;
 
     public int Dimension => settings.Pooling == TokenPooling.ClassAndMean ? 2 * width : width;
 
@@ -62,17 +66,17 @@ internal sealed class VitGraph
     /// <summary>Gets the tokens [n, class, registers and patches, width], with their positions.</summary>
     private OnnxValue Embed(OnnxValue tiles)
     {
-        var (graph, count) = (encoder.Graph, grid * grid);
+        var (graph, count) = (encoder.Graph, Side / patch * (Side / patch));
         float[] first =
             [.. tensors.Take(names.Class, 1, 1, width), .. registers == 0 ? [] : tensors.Take(names.Registers, 1, registers, width)];
         var places = tensors.Take(names.Positions, 1, positions, width);
-        var extra = (positions - count) * width;
+        var extra = (positions - (grid * grid)) * width;
         TensorPrimitives.Add(first.AsSpan(0, extra), places.AsSpan(0, extra), first);
         var kernel = encoder.Add(tensors.Take(names.Patches + ".weight", width, 3, patch, patch), width, 3, patch, patch);
         var planes = graph.Apply("Conv", [tiles, kernel, encoder.Add(Bias(names.Patches, width), width)],
             ("strides", new long[] { patch, patch }));
         var patches = graph.Apply("Transpose", [planes.Reshape(0, width, count)], ("perm", new long[] { 0, 2, 1 }))
-            + encoder.Add(places[extra..], count, width);
+            + encoder.Add(PositionTable.Resize(places[extra..], grid, Side / patch, settings.SmoothsPositions), count, width);
         var shape = tiles.CountRows().Above(encoder.Numbers(1 + registers, width));
         return graph.Apply("Concat", [encoder.Add(first, 1, 1 + registers, width).Apply("Expand", shape), patches], ("axis", 1L));
     }

@@ -33,24 +33,40 @@ public static class EncoderImport
     /// <param name="like">The published model that the file is; null: not compared.</param>
     /// <returns>The encoder, without name and licence.</returns>
     /// <exception cref="LamellaException">The file is refused.</exception>
-    public static RegisteredEncoder Run(string path, string folder, InputScaling? scaling, KnownEncoder? like)
+    public static RegisteredEncoder Run(string path, string folder, InputScaling? scaling, KnownEncoder? like) =>
+        Run(path, folder, new EncoderChoices(scaling, like));
+
+    /// <summary>Imports an encoder as the other overload does, with all choices.</summary>
+    /// <exception cref="LamellaException">The file is refused.</exception>
+    public static RegisteredEncoder Run(string path, string folder, EncoderChoices choices)
     {
+        var (scaling, like) = choices;
         var files = PublishedFiles.Is(path) ? PublishedFiles.Find(path) : null;
-        var published = files is null ? null : PublishedEncoder.Write(files, like, scaling, EncoderPrecision.Float32, folder);
+        var published = files is null ? null : PublishedEncoder.Write(files, choices, EncoderPrecision.Float32, folder);
         var (model, source) = published is null ? (OnnxGuard.Read(path), path) : (published.Model, Path.Combine(folder, "model"));
         var options = new OnnxEncoderOptions
         {
             MicronsPerPixel = 0,
             TileSize = ProbeSide,
             Batch = 2,
-            Scaling = scaling ?? published?.Scaling ?? like?.Scaling ?? InputScaling.Raw,
+            Scaling = published?.Scaling ?? scaling ?? like?.Scaling ?? InputScaling.Raw,
         };
         RegisteredEncoder added;
         (float[][] Features, TimeSpan Time)? exact;
         using (var encoder = new OnnxEncoder(model, source, options))
         {
+            if (choices.InputSide is { } side && encoder.ModelSide != side)
+                throw new LamellaException(ErrorCodes.UsageWrong,
+                    "Only a vision transformer from published weights can get another input size.",
+                    "Leave out --input-size.");
             like?.Require(encoder, path);
-            added = Describe(encoder, model, source) with { Scaling = options.Scaling, Like = like?.Name, Blocks = published?.Blocks };
+            added = Describe(encoder, model, source) with
+            {
+                Scaling = options.Scaling,
+                Like = like?.Name,
+                Blocks = published?.Blocks,
+                Notes = published?.Notes
+            };
             exact = published is { HasInt8: true } ? Measure(encoder) : null;
         }
 
@@ -61,7 +77,7 @@ public static class EncoderImport
         }
 
         DurableFile.Replace(Path.Combine(folder, added.FileNames.First()), stream => stream.Write(model));
-        return exact is null ? added : added with { Int8 = AddInt8(files!, like, scaling, folder, options, exact.Value) };
+        return exact is null ? added : added with { Int8 = AddInt8(files!, choices, folder, options, exact.Value) };
     }
 
     private static RegisteredEncoder Describe(OnnxEncoder encoder, byte[] model, string source) => new()
@@ -79,10 +95,10 @@ public static class EncoderImport
         AddedAt = default,
     };
 
-    private static Int8Variant AddInt8(PublishedFiles files, KnownEncoder? like, InputScaling? scaling, string folder,
+    private static Int8Variant AddInt8(PublishedFiles files, EncoderChoices choices, string folder,
         OnnxEncoderOptions options, (float[][] Features, TimeSpan Time) exact)
     {
-        var model = PublishedEncoder.Write(files, like, scaling, EncoderPrecision.Int8, folder).Model;
+        var model = PublishedEncoder.Write(files, choices, EncoderPrecision.Int8, folder).Model;
         var path = Path.Combine(folder, Int8Variant.ModelName);
         DurableFile.Replace(path, stream => stream.Write(model));
         using var encoder = new OnnxEncoder(model, path, options);

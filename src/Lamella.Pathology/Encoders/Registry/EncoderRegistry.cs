@@ -100,6 +100,15 @@ public sealed class EncoderRegistry
         return (file, variant);
     }
 
+    /// <summary>Lists what differs between a contract's encoder and the model as its makers use it, each as a sentence.</summary>
+    public IEnumerable<string> ListWarnings(ExtractionContract contract) =>
+        from encoder in List()
+        where encoder.Sha256 == contract.Encoder
+        from warning in encoder.ListWarnings()
+            .Concat(contract.Precision == EncoderPrecision.Int8 && encoder.Int8?.Cosine is < Int8Variant.MinCosine and var cosine
+            ? [$"in int8, its features have a cosine of only {cosine:F3} to those of float32"] : [])
+        select $"Warning for the encoder '{encoder.Name}': {warning}.";
+
     private RegisteredEncoder FindRecord(string wanted)
     {
         var known = List();
@@ -111,7 +120,8 @@ public sealed class EncoderRegistry
             throw new LamellaException(
                 ErrorCodes.EncoderUnknown,
                 found.Length == 0 ? $"The encoder '{wanted}' is not registered." : $"'{wanted}' matches {found.Length} encoders.",
-                "To list all encoders: ./lamella encoder list. To add one: ./lamella encoder add FILE --license TEXT");
+                "To list all encoders: ./lamella encoder list. To add one: ./lamella encoder add FILE --license TEXT"
+                + (IsSha256(wanted) ? ". If release 0.2 wrote the contract for Phikon or a DINOv2 model, also give --legacy" : ""));
         }
 
         return found[0];

@@ -10,7 +10,13 @@ public sealed record KnownEncoder(string Name, int InputSide, int Dimension, Inp
     /// <summary>Resolution of the tiles, the same for all.</summary>
     public const double MicronsPerPixel = 0.5;
 
-    private const string ClassToken = "class token";
+    /// <summary>The side in pixels that the position embeddings of DINOv2 are stored for.</summary>
+    internal const int Dinov2Side = 518;
+
+    internal const string Dinov2Note = "it takes tiles of 518 px, and most makers run such a model at 224 px, which is five times as fast. "
+        + "Its contracts keep their features; for a new study, add the weights with --input-size 224 under another --name";
+
+    private const string ClassToken = "class token", ClassAndMean = "class token, then the mean of the patch tokens";
 
     private static readonly ModelSettings Optimus = Vit(24, new(1536, Patch: 14, Registers: 4, IsGated: true, HasLayerScale: true));
 
@@ -28,12 +34,17 @@ public sealed record KnownEncoder(string Name, int InputSide, int Dimension, Inp
             Blocks = 24,
             Settings = Vit(24, new(1536, Patch: 14, Registers: 8, IsGated: true, HasLayerScale: true)),
         },
-        new("Virchow2", 224, 2560, InputScaling.ImageNet, 224, "class token, then the mean of the patch tokens")
+        new("Virchow", 224, 2560, InputScaling.ImageNet, 224, ClassAndMean)
+        {
+            Repository = "paige-ai/Virchow",
+            Blocks = 32,
+            Settings = Virchow(registers: 0),
+        },
+        new("Virchow2", 224, 2560, InputScaling.ImageNet, 224, ClassAndMean)
         {
             Repository = "paige-ai/Virchow2",
             Blocks = 32,
-            Settings = Vit(16, new(1280, Patch: 14, Registers: 4, IsGated: true, HasLayerScale: true))
-                with { Pooling = TokenPooling.ClassAndMean, Resize = TileFilter.Bicubic },
+            Settings = Virchow(registers: 4),
         },
         new("H-optimus-0", 224, 1536, InputScaling.HOptimus, 224, ClassToken)
         {
@@ -51,7 +62,8 @@ public sealed record KnownEncoder(string Name, int InputSide, int Dimension, Inp
         {
             Repository = "owkin/phikon",
             Blocks = 12,
-            Settings = Vit(12, new(768, Patch: 16, Registers: 0, IsGated: false, HasLayerScale: false)) with { Epsilon = 1e-12f },
+            Settings = Vit(12, new(768, Patch: 16, Registers: 0, IsGated: false, HasLayerScale: false)) ,
+            LegacyEpsilon = 1e-12f,
         },
         new("Phikon-v2", 224, 1024, InputScaling.ImageNet, 224, ClassToken)
         {
@@ -67,11 +79,24 @@ public sealed record KnownEncoder(string Name, int InputSide, int Dimension, Inp
             Settings = Vit(24, new(1536, Patch: 16, Registers: 0, IsGated: true, HasLayerScale: true))
                 with { Resize = TileFilter.Bicubic },
         },
+        new("Midnight", 224, 1536, InputScaling.Half, 224, ClassToken)
+        {
+            Repository = "kaiko-ai/midnight",
+            Blocks = 40,
+            Settings = Vit(24, new(1536, Patch: 14, Registers: 0, IsGated: true, HasLayerScale: true))
+                with { Side = 224, SmoothsPositions = false },
+        },
         new("ResNet-50", 224, 2048, InputScaling.ImageNet, 224, "mean of the last stage")
         {
             Repository = "timm/resnet50.tv_in1k",
             Blocks = 16,
             Settings = new(),
+        },
+        new("ResNet-50-TRIDENT", 224, 1024, InputScaling.ImageNet, 256, "mean of the third stage")
+        {
+            Repository = "timm/resnet50.tv_in1k",
+            Blocks = 13,
+            Settings = new() { Stages = 3 },
         },
         new("CONCH", 448, 512, InputScaling.Clip, 512, "image embedding before the projection, not normalised"),
     ];
@@ -87,9 +112,17 @@ public sealed record KnownEncoder(string Name, int InputSide, int Dimension, Inp
 
     internal ModelSettings? Settings { get; private init; }
 
+    /// <summary>Gets the epsilon that release 0.2 used, where its makers use another; else null.</summary>
+    internal float? LegacyEpsilon { get; private init; }
+
+    internal string LegacyNote =>
+        $"it has the epsilon {LegacyEpsilon}, and the makers of {Name} use {Settings!.Epsilon}. Its contracts keep "
+        + "their features; for a new study, add the weights again under another --name";
+
     /// <exception cref="LamellaException">No encoder has that name.</exception>
     public static KnownEncoder Find(string name) =>
-        All.FirstOrDefault(known => Plain(known.Name) == Plain(name) || Plain(known.Name) == "PROV" + Plain(name))
+        All.FirstOrDefault(known => Plain(known.Name) == Plain(name) || Plain(known.Name) == "PROV" + Plain(name)
+            || Plain(known.Name) + "12K" == Plain(name))
             ?? throw new LamellaException(ErrorCodes.UsageWrong, $"Unknown model: '{name}'.",
                 $"Use one of these: {string.Join(", ", All.Select(known => known.Name))}. For another model, leave out --like.");
 
@@ -110,6 +143,10 @@ public sealed record KnownEncoder(string Name, int InputSide, int Dimension, Inp
             throw new LamellaException(ErrorCodes.EncoderRefused, $"'{path}' is not {Name} as published: it "
                 + $"{string.Join(", and ", differences)}.", "Export it as docs/encoders.md describes, or leave out --like.");
     }
+
+    private static ModelSettings Virchow(int registers) => Vit(16, new(1280, Patch: 14, registers, IsGated: true, HasLayerScale: true))
+        with
+    { Pooling = TokenPooling.ClassAndMean, Resize = TileFilter.Bicubic };
 
     private static ModelSettings Vit(int heads, VitShape shape) => new() { Heads = heads, Vit = shape };
 

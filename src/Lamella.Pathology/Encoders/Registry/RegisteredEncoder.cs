@@ -41,6 +41,10 @@ public sealed record RegisteredEncoder
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Blocks { get; init; }
 
+    /// <summary>Gets what the conversion of published weights found; null for an ONNX file, and in records of release 0.2.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Notes { get; init; }
+
     /// <summary>Gets its faster variant; null if it has none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Int8Variant? Int8 { get; init; }
@@ -55,6 +59,17 @@ public sealed record RegisteredEncoder
     /// <summary>Gets the names of all its files, which share a folder; the model comes first.</summary>
     internal IEnumerable<string> FileNames => (string[])
         [Sha256 + ".onnx", .. WeightFiles ?? [], .. Int8 is null ? [] : new[] { Int8Variant.ModelName, Int8Variant.WeightsName }];
+
+    /// <summary>Lists what may differ from the model as its makers use it, each as a clause.</summary>
+    public IEnumerable<string> ListWarnings()
+    {
+        var known = Like is null ? null : KnownEncoder.Find(Like);
+        if (Blocks is { } blocks && known?.Blocks is { } published && published != blocks)
+            yield return $"it has {Readable.Counted(blocks, "block")}, and {Like} as published has {published}";
+        foreach (var note in Notes ?? (Blocks is null ? [] : known?.LegacyEpsilon is not null ? [known.LegacyNote]
+            : known is null && InputSide == KnownEncoder.Dinov2Side ? [KnownEncoder.Dinov2Note] : []))
+            yield return PrintableText.Of(note);
+    }
 
     public string ToJson() => EncoderRecordFile.Text(this);
 }

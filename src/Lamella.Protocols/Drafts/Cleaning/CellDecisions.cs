@@ -21,6 +21,9 @@ internal sealed class CellDecisions
     /// <summary>Gets the rows whose time comes from the last of several columns, such as the last contact.</summary>
     public List<int> FallbackRows { get; } = [];
 
+    /// <summary>Gets the survival times that cannot be right, one for each row.</summary>
+    public List<string> ImpossibleTimes { get; } = [];
+
     /// <summary>Gets the columns that have several values for one patient.</summary>
     public HashSet<string> OfVisits { get; } = [];
 

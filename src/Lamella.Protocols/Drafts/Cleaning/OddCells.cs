@@ -1,7 +1,9 @@
+using System.Text.RegularExpressions;
+
 namespace Lamella.Protocols;
 
 /// <summary>Finds the few cells that would change a column's type or the task, and numbers that stand for unknown values.</summary>
-internal static class OddCells
+internal static partial class OddCells
 {
     /// <summary>In a shorter column, nothing is rare.</summary>
     private const int MinCells = 20;
@@ -9,10 +11,14 @@ internal static class OddCells
     /// <summary>Up to one in so many cells of a measurement may be words.</summary>
     private const int MeasuredPerWord = 10;
 
+    /// <summary>So many different phrases may stand for "not measured" in any number of cells.</summary>
+    private const int MaxPhrases = 3;
+
     /// <summary>A spreadsheet takes only small numbers, such as 2.5, for a day and a month.</summary>
     private const int MaxMistakenForDate = 100;
 
-    public static HashSet<string> Find(DraftColumn column, bool isOutcome)
+    /// <summary>Gets the odd cells, and what each is read as: 0, or nothing for a missing value.</summary>
+    public static Dictionary<string, string> Find(DraftColumn column, bool isOutcome)
     {
         var missing = DraftGuess.Missing(column);
         var counts = column.Cells.Where(cell => cell.Length > 0 && !missing.Contains(cell)).CountBy(cell => cell).ToDictionary();
@@ -23,7 +29,9 @@ internal static class OddCells
         var numbers = counts.Keys.Where(cell => !double.IsNaN(values[cell])).OrderBy(cell => values[cell]).ToList();
         var words = counts.Keys.Except(numbers).ToList();
         var odd = new HashSet<string>();
-        if (MeasuredPerWord * words.Sum(word => counts[word]) <= total)
+        var isMeasured = numbers.Count > DraftGuess.MaxNumericCodes && !numbers.Exists(DraftGuess.HasLeadingZero);
+        if (MeasuredPerWord * words.Sum(word => counts[word]) <= total || (isMeasured
+            && words.DistinctBy(CodeNormaliser.KeyOf).Count() <= MaxPhrases && !words.Exists(word => word.Any(char.IsDigit))))
         {
             odd.UnionWith(TakePlaceholders(numbers, values));
             var large = numbers.FindAll(cell => values[cell] >= MaxMistakenForDate);
@@ -48,7 +56,7 @@ internal static class OddCells
         var single = classes.FindAll(spellings => spellings.Sum(c => c.Value) == 1);
         if (isOutcome && classes.Count - single.Count is > 1 and <= DraftGuess.MaxNumericCodes && MinCells * single.Count <= total)
             odd.UnionWith(single.Select(spellings => spellings.First().Key));
-        return odd;
+        return odd.ToDictionary(cell => cell, cell => isMeasured && Nothing().IsMatch(CodeNormaliser.KeyOf(cell)) ? "0" : "");
     }
 
     /// <summary>Removes numbers such as 999 from both ends of sorted cells.</summary>
@@ -71,4 +79,7 @@ internal static class OddCells
 
         return taken;
     }
+
+    [GeneratedRegex(@"^(none|nil|neg(ative?)?|absent|keine|not detect(ed|able)|undetectable)\z")]
+    private static partial Regex Nothing();
 }

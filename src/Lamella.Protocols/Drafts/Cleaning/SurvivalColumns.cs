@@ -5,6 +5,9 @@ namespace Lamella.Protocols;
 /// <summary>Makes events in words into 1 and 0, and dates into days.</summary>
 internal static partial class SurvivalColumns
 {
+    /// <summary>A time is impossible above 100 years, or at ten times the next longest of at least 20.</summary>
+    private const int MaxDays = 36_525, MaxLead = 10, MinTimes = 20;
+
     /// <summary>Names the survival columns of a GDC export, if neither the author nor another column names the outcome.</summary>
     public static DraftOptions WithGdcColumns(DraftTable table, DraftOptions options)
     {
@@ -25,7 +28,7 @@ internal static partial class SurvivalColumns
             : table with
             {
                 Columns = table.Columns.Replace(seen,
-                    TableCleaner.Rewrite(seen, cell => Event(table, seen, cell, options.IsEventCensoring))),
+                    TableCleaner.Rewrite(seen, cell => Event(table, seen, cell, options))),
             };
     }
 
@@ -54,9 +57,56 @@ internal static partial class SurvivalColumns
         };
     }
 
-    private static string Event(DraftTable table, DraftColumn column, string cell, bool isCensoring)
+    /// <summary>Reads times below 0, and those that no patient can have been followed for, as missing.</summary>
+    public static DraftTable DropImpossibleTimes(DraftTable table, DraftOptions options)
     {
-        if (ValueOf(cell, column, isCensoring) is not { } value)
+        if (options.Outcome.Length > 0 || (CommonColumns.Named(table, options.Time)
+            ?? (DraftGuess.Survival(table.Columns) is (var guessed, not null) ? guessed : null)) is not { } time)
+            return table;
+        var values = DraftGuess.ValuesOf(time, []).Where(double.IsFinite).Order().ToList();
+        var limit = table.Decisions.Times.GetValueOrDefault(time.Name) is { From.Length: > 0 } ? MaxDays
+            : values.Count >= MinTimes && values[^2] > 0 ? MaxLead * values[^2] : double.MaxValue;
+        var impossible = time.Cells.Where(cell => NumberCell.Parse(cell, '.') is var value && (value < 0 || value > limit)).ToList();
+
+        // Many negative times are a column with the other sign, which the check refuses.
+        if (impossible.Count == 0 || 5 * impossible.Count > values.Count)
+            return table;
+        table.Decisions.ImpossibleTimes.AddRange(impossible);
+        return table with
+        {
+            Columns = table.Columns.Replace(time,
+                TableCleaner.Replace(table, time, impossible.Distinct().ToDictionary(cell => cell, _ => ""))),
+        };
+    }
+
+    /// <summary>Checks that it is clear which value of the event column means the event.</summary>
+    /// <exception cref="LamellaException"><see cref="ErrorCodes.UsageWrong"/>.</exception>
+    public static void RequireMeaning(DraftPlan plan, DraftColumn seen, DraftOptions options)
+    {
+        if (options.EventValues.Count > 0 && !seen.Cells.Contains("1"))
+            throw new LamellaException(ErrorCodes.UsageWrong,
+                $"No cell of column '{seen.Name}' is {string.Join(" or ", options.EventValues)}.",
+                "Behind the = of --event, write one of its values: " + string.Join(", ", plan.Tables
+                    .SelectMany(t => t.Decisions.Codes.GetValueOrDefault(CommonColumns.OwnName(t, seen))?.Keys.ToList() ?? []).Distinct()
+                    .Take(MinTimes)));
+        if (plan.Tables.Any(t => !t.Decisions.Codes.ContainsKey(CommonColumns.OwnName(t, seen)))
+            && EventMeaning.FindSign(seen.Name, [.. plan.Survival.SelectMany(patients => patients)]) is { } sign
+            && plan.Survival.All(own => own.Count() < MinTimes || EventMeaning.FindSign(seen.Name, [.. own]) is not null))
+            throw Undecided(seen, sign);
+    }
+
+    /// <param name="sign">Why the column is in doubt, as a clause.</param>
+    public static LamellaException Undecided(DraftColumn column, string sign) => new(ErrorCodes.UsageWrong,
+        $"Column '{column.Name}' {sign}, so it is unclear whether 1 means the event. Read the wrong way, the study would run reversed.",
+        $"If 1 or yes means that the patient was censored, write: --censored {YamlText.Of(column.Name)}\n"
+            + $"If 1 means the event, write: --event {YamlText.Of(column.Name)}=1");
+
+    private static string Event(DraftTable table, DraftColumn column, string cell, DraftOptions options)
+    {
+        var value = options.EventValues.Count == 0 ? ValueOf(cell, column, options.IsEventCensoring)
+            : options.EventValues.Any(named => CodeNormaliser.KeyOf(named) == CodeNormaliser.KeyOf(cell)) ? "1"
+            : cell.Length == 0 || DraftGuess.Missing(column).Contains(cell) ? null : "0";
+        if (value is null)
             return cell;
         table.Decisions.Translate(column.Name, cell, value);
         return value;

@@ -7,20 +7,43 @@ internal static class TableCleaner
     public static List<DraftTable> Clean(IReadOnlyList<DraftTable> tables, DraftOptions options)
     {
         var patients = DraftPlan.FindPatients(tables, options).ConvertAll(c => c.Name);
-        var plain = tables.Select((table, i) => Clean(table with { Decisions = new() }, patients[i], options)).ToList();
+        var plain = tables.Select((table, i) => TableJoin.Apply(table, patients[i]) with { Decisions = new() }).ToList();
+        void Change(DraftColumn common, Func<DraftTable, DraftColumn, DraftColumn> change) => plain = plain.ConvertAll(table =>
+
+        {
+            var own = CommonColumns.Named(table, common.Name)!;
+            return table with { Columns = table.Columns.Replace(own, change(table, own)) };
+        });
+
+        var written = new CommonColumns(plain);
+        foreach (var column in written.All.Where(c => !patients.Contains(c.Name) && c != written.Named(options.Site)))
+        {
+            if (UnitColumns.FindUnit(column) is { } unit)
+                Change(column, (_, own) => UnitColumns.Convert(own, unit));
+        }
+
+        foreach (var (name, values) in options.Include.Select(DraftCriteria.Split))
+        {
+            if (new CommonColumns(plain).Named(name) is { } column && column.Name != written.Named(options.Site)?.Name
+                && !patients.Contains(column.Name)
+                && SelectedCodes.Find(column, values) is { } codes)
+                Change(column, (table, own) => SelectedCodes.Reduce(table, own, codes));
+        }
+
+        plain = [.. plain.Select((table, i) => Clean(table, patients[i], options))];
 
         // A code that is rare at one hospital may be common at the others.
         var common = new CommonColumns(plain);
-        foreach (var column in common.All.Where(c => !patients.Contains(c.Name) && c != common.Named(options.Site)))
+        foreach (var column in common.All.Where(c => c.Codes is null && !patients.Contains(c.Name) && c != common.Named(options.Site)))
         {
             var isOutcome = column == common.Named(options.Outcome) || column == common.Named(options.Event)
                 || (options.Outcome.Length == 0 && DraftGuess.Outcomes([column]).Any());
             if (OddCells.Find(column, isOutcome) is { Count: > 0 } odd)
-                plain = plain.ConvertAll(table => Without(table, CommonColumns.Named(table, column.Name)!, odd));
+                Change(column, (table, own) => Replace(table, own, odd));
         }
 
         return [.. plain.Select((table, i) => VisitRows.Merge(table, patients[i], CommonColumns.Named(table, options.Site)?.Name))
-            .Select(table => SurvivalColumns.CalculateTimes(table, options))];
+            .Select(table => SurvivalColumns.DropImpossibleTimes(SurvivalColumns.CalculateTimes(table, options), options))];
     }
 
     private static DraftTable Clean(DraftTable table, string patient, DraftOptions options)
@@ -28,7 +51,8 @@ internal static class TableCleaner
         var (ids, site) = (table.Columns.First(c => c.Name == patient), CommonColumns.Named(table, options.Site));
         table.Decisions.Nameless = ids.Cells.Count(id => id.Length == 0);
         var cells = table.Columns.Select(c => c.Cells.Where(cell => cell.Length > 0).Distinct().ToList()).ToList();
-        var columns = table.Columns.Select((c, i) => c == ids ? c : c == site ? OneSpelling(c) : PlainNumbers(c, cells[i], cells, table))
+        var columns = table.Columns.Select((c, i) => c == ids || c.Codes is not null ? c : c == site ? OneSpelling(c)
+            : PlainNumbers(c, cells[i], cells, table))
             .Select(c => table.Decisions.Nameless == 0 ? c : c with { Cells = [.. c.Cells.Where((_, row) => ids.Cells[row].Length > 0)] });
         return SurvivalColumns.TranslateEvents(table with { Columns = [.. columns] }, options);
     }
@@ -65,14 +89,20 @@ internal static class TableCleaner
         return Rewrite(column, cell => plain.GetValueOrDefault(cell, cell));
     }
 
-    private static DraftTable Without(DraftTable table, DraftColumn column, HashSet<string> odd)
+    /// <summary>Reads some cells as others, and records it.</summary>
+    /// <param name="odd">Cells, and what they are read as; empty for missing.</param>
+    public static DraftColumn Replace(DraftTable table, DraftColumn column, Dictionary<string, string> odd)
     {
-        var own = column.Cells.Where(odd.Contains).Distinct().ToList();
-        if (own.Count == 0)
-            return table;
         var spellings = table.Decisions.Spellings.GetValueOrDefault(column.Name);
-        table.Decisions.ReadAsMissing(column.Name, own.Concat(own.SelectMany(cell => spellings?[cell] ?? [])));
-        return table with { Columns = table.Columns.Replace(column, Rewrite(column, cell => odd.Contains(cell) ? "" : cell)) };
+        foreach (var cell in column.Cells.Where(odd.ContainsKey).Distinct())
+        {
+            if (odd[cell].Length > 0)
+                table.Decisions.Translate(column.Name, cell, odd[cell]);
+            else
+                table.Decisions.ReadAsMissing(column.Name, [cell, .. spellings?[cell] ?? []]);
+        }
+
+        return Rewrite(column, cell => odd.GetValueOrDefault(cell, cell));
     }
 
     /// <summary>Changes each different cell once.</summary>

@@ -1,0 +1,39 @@
+namespace Lamella.Protocols;
+
+/// <summary>
+/// Makes a column with many codes, of which <c>--include</c> selects some, into one of these and <c>other</c>. The protocol, which goes to
+/// everybody, so lists no rare value.
+/// </summary>
+internal static class SelectedCodes
+{
+    private const int MaxShown = 12;
+
+    /// <summary>Gets the selected codes as the column spells them, and last the code for all others; null if it needs no change.</summary>
+    /// <exception cref="LamellaException"><see cref="ErrorCodes.UsageWrong"/>: no cell has a value.</exception>
+    public static string[]? Find(DraftColumn column, string values)
+    {
+        var (type, spellings) = (DraftGuess.TypeOf(column).Type, DraftGuess.Spellings(column));
+        string? CodeOf(string text) => spellings.GetValueOrDefault(CodeNormaliser.KeyOf(text)) is { } cell ? CodeNormaliser.Of(cell) : null;
+        string[] written = CodeOf(values) is null ? values.Split(',', StringSplitOptions.TrimEntries) : [values];
+        if (type == "code" || (type == "number" && (written.Length == 1 || values.Contains("..", StringComparison.Ordinal))))
+            return null;
+        if (Array.Find(written, text => CodeOf(text) is null) is { } unknown)
+            throw new LamellaException(ErrorCodes.UsageWrong,
+                $"Invalid value: --include {column.Name}={values}. No cell of the column is "
+                    + $"'{unknown}'.{Spelling.Suggest(unknown, spellings.Values)}",
+                "Its most frequent values are: " + string.Join(", ", column.Cells.Where(cell => cell.Length > 0).CountBy(cell => cell)
+                    .OrderByDescending(c => c.Value).Take(MaxShown).Select(c => c.Key)) + ".");
+        string[] codes = [.. written.Select(text => CodeOf(text)!).Distinct()];
+        return [.. codes, codes.Contains("other", StringComparer.OrdinalIgnoreCase) ? "not included" : "other"];
+    }
+
+    public static DraftColumn Reduce(DraftTable table, DraftColumn column, string[] codes) => TableCleaner.Rewrite(column, cell =>
+    {
+        if (cell.Length == 0 || DraftGuess.Missing(column).Contains(cell)
+            || Array.Exists(codes, code => CodeNormaliser.KeyOf(code) == CodeNormaliser.KeyOf(cell)))
+            return cell;
+        table.Decisions.Translate(column.Name, cell, codes[^1]);
+        return codes[^1];
+    }) with
+    { Codes = codes };
+}

@@ -1,0 +1,98 @@
+using TorchSharp;
+
+namespace Lamella.Pathology.Tests;
+
+/// <summary>Encoders run as their makers run them, and those of release 0.2 stay what they are.</summary>
+public sealed class MakersNumbersTests : FolderTests
+{
+    private EncoderRegistry Registry => new(PathOf("encoders"));
+
+    [Theory]
+    [InlineData(37, 16, false)]
+    [InlineData(37, 16, true)]
+    [InlineData(4, 7, false)]
+    [InlineData(4, 7, true)]
+    public void Position_embeddings_are_resized_as_PyTorch_does(int from, int to, bool smooths)
+    {
+        float[] table = [.. Enumerable.Range(0, from * from * 2).Select(i => MathF.Sin(i * i))];
+        using var scope = torch.NewDisposeScope();
+
+        var expected = torch.nn.functional.interpolate(torch.tensor(table).view(1, from, from, 2).permute(0, 3, 1, 2), [to, to],
+            mode: torch.InterpolationMode.Bicubic, align_corners: false, antialias: smooths).permute(0, 2, 3, 1).contiguous().data<float>();
+
+        Assert.Equal(expected, PositionTable.Resize(table, from, to, smooths), (one, other) => Math.Abs(one - other) < 1e-5);
+    }
+
+    [Fact]
+    public void A_DINOv2_runs_at_its_crop_size_and_says_what_its_files_leave_open()
+    {
+        var source = PublishedModel.Dinov2(patches: 16).Save(PathOf("model"));
+        var bare = Import(source, new(null, null));
+        var chosen = Import(source, new(InputScaling.Half, null) { InputSide = 32 });
+        File.WriteAllText(Path.Combine(source, "preprocessor_config.json"),
+            """{"crop_size": {"height": 32, "width": 32}, "image_mean": [0.5, 0.5, 0.5], "image_std": [0.5, 0.5, 0.5]}""");
+        var stated = Import(source, new(null, null));
+
+        Assert.Contains("ImageNet's figures are assumed", Assert.Single(bare.ListWarnings()));
+        Assert.Equal((64, 32, chosen.Sha256, chosen.Scaling), (bare.InputSide, stated.InputSide, stated.Sha256, stated.Scaling));
+        Assert.Empty(stated.ListWarnings());
+        Assert.Equal(64, Import(source, new(null, null) { IsLegacy = true }).InputSide);
+        Assert.ThrowsCode(ErrorCodes.EncoderRefused, () => Import(source, new(null, null) { InputSide = 40 }), "no multiple");
+    }
+
+    [Fact]
+    public void Phikon_has_one_hash_by_name_and_by_configuration_and_the_earlier_one_says_that_it_differs()
+    {
+        var (model, phikon) = (PublishedModel.Dinov2(width: 768, blocks: 1, patches: 196), KnownEncoder.Find("phikon"));
+        foreach (var name in model.Tensors.Keys.Where(name => name.Contains("layer_scale")).ToList())
+            model.Tensors.Remove(name);
+        string Save(double epsilon, int heads = 12)
+        {
+            model.Config = $$"""{"model_type": "vit", "num_attention_heads": {{heads}}, "layer_norm_eps": {{epsilon}}}""";
+            return model.Save(PathOf("model"));
+        }
+
+        var (named, described) = (Import(Save(1e-12), new(null, phikon)), Import(Save(1e-6), new(null, null)));
+        var earlier = Import(Save(1e-6), new(null, phikon) { IsLegacy = true });
+
+        Assert.Equal(described.Sha256, named.Sha256);
+        Assert.Contains(named.ListWarnings(), warning => warning.Contains("states the epsilon 1E-12"));
+        Assert.NotEqual(named.Sha256, earlier.Sha256);
+        Assert.All([earlier, earlier with { Notes = null }], e =>
+            Assert.Contains(e.ListWarnings(), w => w.Contains("makers of Phikon use 1E-06")));
+        Assert.ThrowsCode(ErrorCodes.EncoderRefused, () => Import(Save(1e-6, heads: 8), new(null, phikon)), "8 attention heads");
+    }
+
+    [Fact]
+    public void The_ResNet_of_TRIDENT_ends_after_its_third_stage()
+    {
+        var added = Import(PublishedModel.ResNet().Save(PathOf("model")), new(null, KnownEncoder.Find("resnet50-trident")));
+
+        Assert.Equal((1024, 3), (added.Dimension, added.Blocks));
+    }
+
+    [Theory]
+    [InlineData(0.42, true, "loses its features")]
+    [InlineData(0.95, false, "loses its features")]
+    [InlineData(0.95, true, "different features")]
+    public void An_int8_encoder_that_has_lost_its_features_is_refused_and_excuses_no_other(double cosine, bool isWritten, string words)
+    {
+        var source = PublishedModel.Timm().Save(PathOf("model"));
+        var added = Registry.Add(source, "MIT", null, folder => EncoderImport.Run(source, folder, null, null) is var made
+            ? made with { Int8 = made.Int8! with { Cosine = cosine, Difference = 1 } } : made).Encoder;
+        var contract = ExtractionContract.Usual with
+        {
+            Encoder = added.Sha256,
+            Scaling = added.Scaling,
+            Precision = EncoderPrecision.Int8,
+            ReferenceFeatures = isWritten ? [.. Enumerable.Repeat(2f, added.Dimension)] : [],
+        };
+
+        Assert.Contains(words, Assert.Throws<LamellaException>(() => Worker.ContractEncoder.Open(contract, 1, null, Registry.Folder))
+            .Fault);
+        Assert.Contains(Registry.ListWarnings(contract), warning => warning.Contains("cosine of only"));
+    }
+
+    private RegisteredEncoder Import(string source, EncoderChoices choices) =>
+        EncoderImport.Run(source, Directory.CreateDirectory(PathOf($"import{Directory.GetDirectories(Folder).Length}")).FullName, choices);
+}
