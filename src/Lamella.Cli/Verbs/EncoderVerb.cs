@@ -59,7 +59,8 @@ internal static class EncoderVerb
         output.WriteLine($"sha256    {encoder.Sha256}");
         output.WriteLine($"licence   {encoder.Licence}");
         output.WriteLine($"input     tiles of {(encoder.InputSide is { } side ? $"{side} px" : "any side")}, "
-            + $"scaled {Name(encoder.Scaling)}");
+            + $"scaled {Name(encoder.Scaling)}"
+            + (encoder is { Blocks: not null, Scaling: InputScaling.Unit } ? "; any other mean and deviation are part of the graph" : ""));
         output.WriteLine($"output    {encoder.Dimension} features");
         if (encoder.Like is { } like && KnownEncoder.Find(like) is var known)
             output.WriteLine($"like      {known.Name}: {known.Output}; made for tiles of {known.TileSize} px at "

@@ -48,8 +48,9 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
             JudgesCells = before?.JudgesCells ?? true,
             Exclusions = before?.Exclusions ?? [],
         };
+        // Data can be mended in place, but the map is stored: an invalid one must not replace the cohort.
+        _ = cohort.ToMap();
         var (found, fault) = await TryDescribeAsync(cohort, cancellation);
-
         // Exclusions apply to the whole hospital, whatever the cohort's name.
         var others = store.List().Where(c => c.Name != request.Name).SelectMany(c => c.Exclusions).DistinctBy(e => e.Patient);
         cohort = cohort with

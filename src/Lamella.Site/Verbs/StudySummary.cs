@@ -31,6 +31,7 @@ internal static class StudySummary
         var runs = protocol.Strategies.Sum(s => FoldFits.CountTrainedRuns(protocol, s.Name));
         var rounds = protocol.Strategies.Max(s => RunLength.RoundsOfSite(protocol, s));
         var others = protocol.Sites.Select(s => s.Id.Value).Where(s => s != site).Order(StringComparer.Ordinal).ToList();
+        var isTraining = !protocol.IsEvaluation && protocol.MainSites.Any(s => s.Value == site);
         if (asked.Against is { } against)
             Line("POLICY", $"forbids this study, so an approval will be refused: {EventDescriber.Plain(against)}");
         Line("title", EventDescriber.Plain(protocol.Title));
@@ -48,6 +49,12 @@ internal static class StudySummary
         {
             Line("trains", $"nothing: it tests the finished model {Readable.Hash(protocol.Start!.Model)}, which the site checks");
             Line("leaves", "results of this test only");
+        }
+        else if (!isTraining)
+        {
+            Line("trains", "nothing: it tests the models that the other hospitals have trained");
+            Line("leaves", "results of these tests only" + (protocol.Analyses is null ? ""
+                : ", with counts and sums for the report, which have noise but no masks and stand under this hospital's name"));
         }
         else
         {
@@ -72,7 +79,7 @@ internal static class StudySummary
         Line("", metrics.IsEmpty ? "no metrics about patients"
             : $"metrics, each based on at least {Counted(protocol.Reporting.MinimumCell, "patient")} of each class: "
                 + string.Join("; ", metrics.Select(metric => $"{SiteMetrics.Describe(metric)} ({metric})")));
-        if (!protocol.IsEvaluation)
+        if (isTraining)
         {
             Line("", DescribeReportedPatients(protocol, review));
             Line("sees it", Disclosure.Describe(protocol, Disclosure.ForHospital));
@@ -83,7 +90,7 @@ internal static class StudySummary
         }
 
         var unmasked = AuditTexts.DescribeUnmasked(protocol);
-        Line(protocol.IsEvaluation ? "sees it" : "", $"all members see, {char.ToLowerInvariant(unmasked[0])}{unmasked[1..]}");
+        Line(isTraining ? "" : "sees it", $"all members see, {char.ToLowerInvariant(unmasked[0])}{unmasked[1..]}");
         IEnumerable<string?> ofTraining = review.MaxPatients == 0 ? [] : [AuditTexts.DescribeRebuilt(protocol, review.Leak),
             .. AuditTexts.DescribeMembership(protocol, review.Membership, isOneHospital: true),
             AuditTexts.DescribeOutcomes(review.Membership)];

@@ -131,4 +131,17 @@ public sealed class TalliedDraftTests : DraftTests
 
         Assert.Contains(outcome.Results.Runs, run => run.Arm == ArmNames.LeftOut);
     }
+
+    [Fact]
+    public async Task A_network_learns_a_number_whose_squared_errors_exceed_a_masked_sum()
+    {
+        var (study, options) = (Create(), WithSlides(7, 30, 30, 30).Write(Folder));
+        File.WriteAllLines(PathOf("patients.csv"), File.ReadAllLines(PathOf("patients.csv")).Select((line, i) =>
+            i == 0 ? line : $"{line[..line.LastIndexOf(',')]},{200_000 + (i * 7919 % 100_000)}"));
+        study.Draft(options);
+
+        var outcome = await SimulateAsync(study, [.. ShortNetwork, "baselines={local: false, ensemble: false, pooled: false}"]);
+
+        Assert.InRange(Model(outcome, "network").Overall!.Mean!.Value, -0.5, 0.3);
+    }
 }

@@ -16,8 +16,8 @@ public sealed record DataDoubt(string Variable, string Words, string Key, string
     /// <summary>Describes the two ways to settle doubts, with lines that can be pasted into a map.</summary>
     public static string DescribeRemedy(IReadOnlyCollection<DataDoubt> doubts) =>
         "If so, add to the site's map, or to the same key if it has that:\n"
-        + string.Concat(ListChanges(doubts).Select(line => $"  {line}\n"))
-        + $"For a column that is right as it is, add instead:\n  confirmed: [{string.Join(", ", doubts.Select(d => Quote(d.Variable)))}]";
+        + string.Concat(ListChanges(doubts).Select(line => $"{line}\n"))
+        + $"For a column that is right as it is, add instead:\nconfirmed: [{string.Join(", ", doubts.Select(d => Quote(d.Variable)))}]";
 
     /// <summary>Gets the lines of a map that make the changes.</summary>
     internal static IEnumerable<string> ListChanges(IEnumerable<DataDoubt> doubts) =>

@@ -21,13 +21,16 @@ internal sealed class FoldNetworks(TrainingMethod method)
     private readonly EarlyStopping? stopping = method.Model.Training.EarlyStopping;
     private readonly bool sharesMoments = SharesMoments(method);
 
+    /// <summary>Losses are summed in this unit, since the squared errors of a large number would not fit into a masked sum.</summary>
+    private readonly double lossUnit = Math.Pow(method.Model.Model.OutcomeScale?.Spread ?? 1, 2);
+
     /// <summary>Gets a hospital's part of the sums of one fold.</summary>
     /// <param name="loss">The mean loss of the round's first weights on the validation patients.</param>
     /// <param name="moments">The second moments after the steps; empty without steps.</param>
     public float[] Encode(ReadOnlySpan<float> before, ReadOnlySpan<float> after, ReadOnlySpan<float> moments, int trained, double loss,
         int validated)
     {
-        float[] sums = [.. after, trained, (float)(loss * validated), validated, .. new float[Size - after.Length - Counts]];
+        float[] sums = [.. after, trained, (float)(loss / lossUnit * validated), validated, .. new float[Size - after.Length - Counts]];
         for (var i = 0; i < before.Length; i++)
             sums[i] = trained * (after[i] - before[i]);
         for (var i = 0; i < moments.Length && sharesMoments; i++)

@@ -41,7 +41,7 @@ internal static partial class ModelConfig
     public static List<string> Compare(PublishedFiles files, KnownEncoder like, ModelSettings known, PublishedTensors tensors)
     {
         string Differs(string what, object stated, object used) =>
-            $"its configuration states {what} {stated}, and {like.Name} as published has {used}, which is used";
+            $"its configuration states {what} {stated}, and {like.Name} runs with {used}";
         static string Figures(PixelScale scale) => $"{string.Join(' ', scale.Mean)} and {string.Join(' ', scale.Deviation)}";
         try
         {

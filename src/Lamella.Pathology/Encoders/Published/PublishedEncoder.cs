@@ -27,9 +27,9 @@ internal sealed record PublishedEncoder(byte[] Model, InputScaling Scaling, int 
         var settings = like is null ? ModelConfig.Read(files, tensors)
             : like.Settings is { } known ? known with { Scale = PixelScale.Of(like.Scaling) }
             : throw tensors.Refused($"{like.Name} can only be added as an ONNX file");
-        List<string> notes = like is null ? [] : [.. ModelConfig.Compare(files, like, settings, tensors)];
         if (choices.IsLegacy)
             settings = settings with { Epsilon = like?.LegacyEpsilon ?? settings.Epsilon, Side = like is null ? null : settings.Side };
+        List<string> notes = like is null ? [] : [.. ModelConfig.Compare(files, like, settings, tensors)];
         settings = settings with { Side = choices.InputSide ?? settings.Side };
         resNet?.Stages = settings.Stages;
         if (settings.Heads is null != names is null)

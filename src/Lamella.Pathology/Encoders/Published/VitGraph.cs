@@ -29,7 +29,8 @@ internal sealed class VitGraph
         if (positions - (grid * grid) is var extra && extra != 0 && extra != 1 && extra != 1 + registers)
             throw tensors.Refused($"the {positions} rows of its tensor {names.Positions} are no square of patches");
         if (Side % patch != 0 || Side is < 1 or > MaxSide)
-            throw tensors.Refused($"its input of {Side} px is no multiple of its patches of {patch} px, or is above {MaxSide} px");
+            throw tensors.Refused($"its input of {Side} px is no multiple of its patches of {patch} px, or is above {MaxSide} px",
+                $"Add it with --input-size {patch * Math.Max(1, Math.Min(Side, MaxSide) / patch)}.");
     }
 
     public int Blocks { get; }
