@@ -37,6 +37,7 @@ public static class StudyFiles
         StudyTables.WriteComparisons(folder, model.Comparisons);
         StudyTables.WriteCurves(folder, model);
         StudyTables.WriteTotals(folder, model);
+        EffectTables.Write(folder, model);
         if (!model.Patients.IsEmpty && model.SummedPatients.IsEmpty)
         {
             var patients = new PatientTable(model);
@@ -51,6 +52,8 @@ public static class StudyFiles
         WriteText(Path.Combine(folder, ProtocolYaml.FileName),
             ProtocolYaml.Write(model.DeclaredProtocol ?? model.Protocol, model.Protocol.Seeds));
         WriteText(Path.Combine(folder, TripodChecklist.FileName), TripodChecklist.Write(model));
+        if (model.Protocol is { Analyses: not null, Task: BinaryTask or SurvivalTask })
+            WriteText(Path.Combine(folder, RemarkChecklist.FileName), RemarkChecklist.Write(model));
         var page = ReportWriter.Write(Path.Combine(folder, ReportWriter.FileName), model);
         FigureFiles.Write(Path.Combine(folder, FigureFiles.FolderName), page);
         ResultsFile.Write(Path.Combine(folder, ResultsFile.ResultsName), model.Results);

@@ -54,7 +54,7 @@ public static class Simulation
             options.Progress.WriteNote($"The folder gets a new report. The earlier one is kept in {earlier}.");
         using var bags = new BagCache(options.BagCacheMegabytes);
         using var gate = new SemaphoreSlim(options.Parallel);
-        foreach (var (i, model) in models.OrderBy(m => protocol.Analyses is not null && m.Protocol.Inputs.Bags is not null).Index())
+        foreach (var (i, model) in models.OrderBy(m => protocol.Plan.HasTotals && m.Protocol.Inputs.Bags is not null).Index())
         {
             if (protocol.Models is not null)
                 options.Progress.WriteNote($"Model {i + 1} of {models.Count}: {ModelWords.Describe(model.Protocol)}");

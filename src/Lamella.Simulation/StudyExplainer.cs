@@ -46,7 +46,7 @@ public static class StudyExplainer
         var arms = ArmRunner.TrainedArms(study.Protocol, seed).Select(a => a.Key).Where(k => k.Arm != ArmNames.Pooled).ToList();
         var main = arms.FirstOrDefault(k => k.Arm == ArmNames.Federated);
         return [.. arms.Where(k => k == main || (ArmNames.SiteOf(k.Arm) is not null
-            && (study.Protocol.Analyses is null || File.Exists(Path.Combine(results, ArmRunner.ModelFile(k))))))
+            && (!study.Protocol.Plan.HasTotals || File.Exists(Path.Combine(results, ArmRunner.ModelFile(k))))))
             .OrderBy(k => ArmNames.OrderOf(k.Arm)).Select(k =>
         {
             var file = Path.Combine(results, ArmRunner.ModelFile(k));

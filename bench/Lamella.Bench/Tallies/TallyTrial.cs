@@ -18,6 +18,7 @@ internal static class TallyTrial
         Training = new TrainingSpec { Rounds = 1, Batch = 1, Optimiser = new OptimiserSpec { LearningRate = 1 } },
         Strategies = [new LbfgsSpec { Name = "fit" }],
         Baselines = new BaselineSpec(),
+        SecureAggregation = new SecureAggregationSpec(),
         Analyses = new AnalysesSpec { Thresholds = [0.5] },
     };
 
@@ -26,7 +27,7 @@ internal static class TallyTrial
     {
         var (plan, totals) = (model.Plan.Methods[0].Tally!, ImmutableArray<TallyTotal>.Empty);
         var sites = hospitals.Select((_, i) => new SiteId($"h{i}")).ToList();
-        for (var round = 0; round < TallyPlan.Rounds; round++)
+        for (var round = 0; round < plan.Rounds; round++)
         {
             var order = new AttemptOrder(1, sites.Count, [], false) { Tally = totals };
             var files = hospitals.Zip(sites, (patients, site) => plan.Sum(round, patients, order, new Blur(site, site, draw, []), ""))

@@ -53,7 +53,10 @@ models:
     strategy: {kind: fedavg}
 primary: result               # the model on slides with the best figure answers the study
 secureAggregation: {blur: on, deadlineHours: 72, attempts: 3}   # only sums over hospitals can be read
-analyses: {thresholds: [0.2, 0.5]}   # figures and curves over all hospitals, from masked totals
+analyses:                     # figures and curves over all hospitals, from totals with noise
+  thresholds: [0.2, 0.5]
+  adjustFor: [age, ki67, node]
+  subgroups: [{variable: age, cuts: [60]}, {variable: node}]
 quorum: {sites: 3}            # after the deadline, one absent hospital is left out
 reporting:
   minimumCell: 5              # no figures on fewer patients of a class

@@ -8,6 +8,7 @@ internal sealed class DeployedHistory
     private readonly Dictionary<RunId, List<RoundOutcome>> rounds = [];
     private readonly Dictionary<RunId, (long? Opened, long? Ended)> times = [];
     private readonly Dictionary<(string Study, SiteId Site), long> answered = [];
+    private readonly Dictionary<string, (long Entry, long Time)> proposed = [];
 
     private DeployedHistory(IEnumerable<LedgerEntry> entries, string study)
     {
@@ -20,7 +21,7 @@ internal sealed class DeployedHistory
 
     private DeployedHistory(DeployedHistory whole, StudyProtocol model)
     {
-        (State, answered) = (whole.State, whole.answered);
+        (State, answered, proposed) = (whole.State, whole.answered, whole.proposed);
         Runs = [.. whole.Runs.Where(r => model.Strategies.Any(s => s.Name == r.Strategy))];
         var others = whole.Study.TileReviews.Where(t => Runs.All(r => r.State.Run != t.Value.Run)).Select(t => t.Key);
         Study = whole.Study with { Protocol = model, TileReviews = whole.Study.TileReviews.RemoveRange(others) };
@@ -33,6 +34,9 @@ internal sealed class DeployedHistory
 
     /// <summary>Gets the study's runs, in the protocol's order of strategies, then by seed.</summary>
     public ImmutableArray<DeployedRun> Runs { get; }
+
+    /// <summary>Gets the entry that proposed the study, and its time in milliseconds since 1970 UTC.</summary>
+    public (long Entry, long Time) Proposal => proposed[Study.Study];
 
     /// <summary>Gets the runs that ended with a model.</summary>
     public IEnumerable<DeployedRun> Ended => Runs.Where(r => r.State.IsScorable);
@@ -59,6 +63,9 @@ internal sealed class DeployedHistory
         State = State.Apply(e, entry.Time, entry.ToHead());
         switch (e)
         {
+            case StudyProposed x:
+                proposed[x.Study] = (entry.Index, entry.Time);
+                break;
             case StudyApproved x:
                 answered[(x.Study, x.Site)] = entry.Time;
                 break;

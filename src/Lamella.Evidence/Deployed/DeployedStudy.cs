@@ -102,6 +102,7 @@ public static class DeployedStudy
             Head = history.State.Head,
             CoordinatorKey = Fingerprint(history.State.CoordinatorKey),
             ProvesIdentity = proves,
+            Proposal = (history.Proposal.Entry, Date(history.Proposal.Time)),
             Consents = [.. sites.Select(s => Consent(history, s))],
             ScoringStatuses = [.. sites.Select(s => CreateScoringStatus(history, s, figures.Counted.Contains(s)))],
             Calibrations = [.. from run in history.Ended

@@ -28,6 +28,11 @@ public static class AuditTexts
         + $", its numbers of {(protocol.Plan.RoundsCounts ? "test " : "")}patients, and the names and roles of those who approve. "
         + (protocol.Plan.RoundsCounts ? "Its number of training patients has noise. " : "") + "The ledger keeps these without time limit.";
 
+    /// <summary>Names the ratios, subgroups and risk groups that follow from a study's totals, and their risk; null without any.</summary>
+    public static string? DescribeAnalyses(StudyProtocol protocol) =>
+        protocol.Analyses is null || TallyTexts.ListAnalyses(protocol).ToList() is not [_, ..] analyses ? null
+        : $"these sums also give: {string.Join("; ", analyses)}. Whoever knows all other patients can read a patient's outcome from them";
+
     /// <summary>Describes what the attack on rows was given, and its limit.</summary>
     public static string DescribeAttacked(StudyProtocol protocol) => (!protocol.Plan.Sum.IsMasked ? ""
         : $"It had the updates before masking{(protocol.Plan.PerturbsGradients ? " (for regressions, perturbed)" : "")}; "

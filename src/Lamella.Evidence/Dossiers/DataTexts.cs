@@ -66,11 +66,15 @@ internal static class DataTexts
             && protocol.Inputs.Clinical.Contains(variable.Name)
             ? $"{Trained}. Of its values, {SumsLeave}{Masked(protocol)}"
             : protocol.Inputs.Clinical.Contains(variable.Name) || protocol.Task.OutcomeVariables.Contains(variable.Name) ? Trained
-            : Home;
+        : IsAnalysed(protocol, variable) ? "at the hospital; sums over patients leave with a little noise: see the remaining risks" : Home;
 
     private static string UseOf(StudyProtocol protocol, Variable variable) => RoleOf(protocol, variable)
+        + (IsAnalysed(protocol, variable) ? "; it has a ratio or subgroups in the report" : "")
         + string.Concat((protocol.Include ?? []).Where(c => c.Variable == variable.Name)
             .Select(c => $"; only patients with {c.Describe()} are included, so every count and result tells about them"));
+
+    private static bool IsAnalysed(StudyProtocol protocol, Variable variable) =>
+        protocol.Analyses?.ListVariables().Contains(variable.Name) is true;
 
     private static string RoleOf(StudyProtocol protocol, Variable variable) =>
         protocol.Task.OutcomeVariables.Contains(variable.Name) ? "the outcome to predict"

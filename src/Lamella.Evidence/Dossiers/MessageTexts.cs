@@ -48,9 +48,9 @@ internal static class MessageTexts
             + (!protocol.Plan.Sum.HidesHospitals ? ""
                 : " The site masks the file, so that only the sum of all hospitals' files can be read."),
         protocol.Plan.Sum.IsMasked && protocol.Plan.HasRegression
-            ? $"the coordinator; in a regression{(protocol.Analyses is null ? "" : " and for the totals")} also the other training "
+            ? $"the coordinator; in a regression{(!protocol.Plan.HasTotals ? "" : " and for the totals")} also the other training "
             + "hospitals"
-            : protocol.Analyses is null ? "the coordinator only" : "the coordinator; for the totals also the other training hospitals",
+            : !protocol.Plan.HasTotals ? "the coordinator only" : "the coordinator; for the totals also the other training hospitals",
         $"at the coordinator: {DescribeUpdateRetention(protocol)}");
 
     private static DossierMessage Of(string name, string whatFor, string recipient, string retention, StudyTraffic volume)

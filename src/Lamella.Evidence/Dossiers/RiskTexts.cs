@@ -81,7 +81,7 @@ internal static class RiskTexts
     /// <summary>Says what hides the patients of a small hospital, where the policy counts those in the sum or is unknown.</summary>
     public static DossierLine[] OfSmallHospitals(DossierSubject subject) =>
         subject.Protocol.Plan is not { Sum.MinSites: >= SecureAggregationSpec.UsualMinSites, Protection: Protection.Perturbation }
-        || (subject.Hospital is { } hospital ? hospital.Policy.MinOwnPatients is null : subject.Protocol.Analyses is null) ? [] :
+        || (subject.Hospital is { } hospital ? hospital.Policy.MinOwnPatients is null : !subject.Protocol.Plan.HasTotals) ? [] :
         [
             new("A small hospital relies on the others", "With updates.minimumOwnPatients in its policy, a hospital trains even on a few "
                 + "patients, whose values could be computed from its update alone. Only the other hospitals' patients hide them. So "

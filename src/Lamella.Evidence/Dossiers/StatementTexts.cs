@@ -52,7 +52,8 @@ internal static class StatementTexts
                 + "variables alone"),
             ("calibration", "for the federated model under the first seed: expected number of positive patients, calibration line, and "
                 + "numbers of positive and negative patients by predicted probability, none between 0 and the smallest cell"),
-            ("tally", "from a hospital that only tests: its own totals for the figure over all such hospitals, with noise and without "
+            ("tally", "from a hospital outside a masked sum: its own totals for the figures and analyses of the report, with noise and "
+                + "without "
                 + "masks"))),
         ("tiles-reviewed", "Pathologists at the hospital named the tissue in the parts of slides that decide the model's results. No image "
             + "leaves.", Fields(("run", Run), ("counts", "numbers of tiles by tissue: those that raise and lower results most, and random "
@@ -77,7 +78,8 @@ internal static class StatementTexts
         ("update-submitted", "loss") => Loss(subject, SiteMetrics.TrainingLoss),
         ("update-submitted", "holdoutLoss" or "holdoutSamples") => Loss(subject, SiteMetrics.HoldoutLoss),
         ("model-scored", "calibration") => Figure(subject, SiteMetrics.TestCalibration),
-        ("model-scored", "tally") => subject.Protocol.MainSites.Length == subject.Protocol.Sites.Length ? FieldUse.NotAsked
+        ("model-scored", "tally") => subject.Protocol.Plan.HasTotals && subject.Protocol.MainSites.Length == subject.Protocol.Sites.Length
+            ? FieldUse.NotAsked
             : Figure(subject, SiteMetrics.Analyses),
         ("model-scored", "overClinical") when subject.Protocol.Strategies.All(s => subject.Protocol.ClinicalBaselineOf(s.Name) is null) =>
             FieldUse.NotAsked,

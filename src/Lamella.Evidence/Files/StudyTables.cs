@@ -49,13 +49,14 @@ internal static class StudyTables
             writer.WriteLine(string.Join(',', row.Select(cell => CsvCell.Write($"{cell}"))));
     });
 
-    /// <summary>Writes the totals of the tally, if the study has one. Those of a hospital that only tests have its id.</summary>
+    /// <summary>Writes the totals of the tally, if the study has one. Those that a hospital signed alone have its id.</summary>
     public static void WriteTotals(string folder, ReportModel model)
     {
         if (model.Tally is not { } tally)
             return;
         Write(Path.Combine(folder, TotalsName), ["site", "tally", "cell", "total"],
-            from part in tally.External.Select(h => (Site: h.Site.Value, h.Totals)).Prepend((Site: "", tally.Totals))
+            from part in tally.Hospitals.Concat(tally.External).Select(h => (Site: h.Site.Value, h.Totals))
+                .Prepend((Site: "", tally.Totals))
             from total in part.Totals
             from cell in total.Cells.Index()
             select (string[])[part.Site, total.Name, $"{cell.Index}", $"{cell.Item}"]);

@@ -9,21 +9,21 @@ internal static class TripodChecklist
     /// <summary>Name of the checklist in the output folder.</summary>
     public const string FileName = "tripod-ai.md";
 
-    private const string Methods = "Report, \"Methods\"", People = "Report, \"Who took part\"",
+    private const string Methods = "Report, \"Methods\" and \"Supplementary methods\"", People = "Report, \"Who took part\"",
         Hospitals = "Report, \"Results at each hospital\"";
 
     /// <summary>Gets the text of the file.</summary>
-    public static string Write(ReportModel model)
-    {
-        var text = new StringBuilder($"# TRIPOD+AI checklist: {Plain(model.Protocol.Title)}\n\n"
-            + "Items after Collins et al., BMJ 2024;385:e078378, in short words. \"Report\" is report.html; its sections are in quotes.\n\n"
-            + "| item | asks for | answered in | to be written by the authors |\n|---|---|---|---|\n");
-        var items = Texts(model.Protocol).Concat(ReportBasis.Of(model).ChecklistItems).Concat(Results(model));
-        foreach (var (item, asks, place, authors) in items.OrderBy(i => int.Parse(i.Item.TrimEnd('a', 'b', 'c', 'd', 'e', 'f', 'g')))
-            .ThenBy(i => i.Item, StringComparer.Ordinal))
-            text.Append($"| {item} | {asks} | {Plain(place)} | {authors} |\n");
-        return text.ToString();
-    }
+    public static string Write(ReportModel model) => Format("TRIPOD+AI", "Collins et al., BMJ 2024;385:e078378", model.Protocol,
+        Texts(model.Protocol).Concat(model.Analysed is null ? ReportBasis.Of(model).ChecklistItems : Tallied(model)).Concat(Results(model))
+            .OrderBy(i => int.Parse(i.Item.TrimEnd('a', 'b', 'c', 'd', 'e', 'f', 'g'))).ThenBy(i => i.Item, StringComparer.Ordinal));
+
+    /// <summary>Writes the items of a checklist as a table. </summary>
+    public static string Format(string name, string source, StudyProtocol protocol,
+        IEnumerable<(string Item, string Asks, string Place, string Authors)> items) =>
+        $"# {name} checklist: {Plain(protocol.Title)}\n\nItems after {source}, in short words. \"Report\" is report.html; its sections are "
+            + "in quotes.\n\n"
+        + "| item | asks for | answered in | to be written by the authors |\n|---|---|---|---|\n"
+        + string.Concat(items.Select(item => $"| {item.Item} | {item.Asks} | {Plain(item.Place)} | {item.Authors} |\n"));
 
     /// <summary>Gets the items that are answered alike in every study.</summary>
     private static IEnumerable<(string Item, string Asks, string Place, string Authors)> Texts(StudyProtocol p) =>
@@ -86,9 +86,11 @@ internal static class TripodChecklist
         ("20c", "comparison with the training data", "patients.csv (training, test)", ""),
     ];
 
-    internal static IEnumerable<(string Item, string Asks, string Place, string Authors)> Tallied() =>
+    private static IEnumerable<(string Item, string Asks, string Place, string Authors)> Tallied(ReportModel model) =>
         Simulated().Select(item => item.Item switch
     {
+        "14" when model.Protocol.Analyses!.Subgroups is not null =>
+            item with { Place = $"Report, \"Subgroups\"; {EffectTables.SubgroupsName}" },
         "14" => item with { Place = "", Authors = "results in groups of patients that matter" },
         "16" or "20c" => item with { Place = $"{Methods} (patients)" },
         _ => item,

@@ -24,7 +24,7 @@ internal static class ModelCard
                     Section("use", "What it is for", El("p", passport.Predicts), El("p", "It reads ", Inputs(protocol), "."),
                         El("p", StudyLimits.Research)),
                     Section("results", "How well it did", El("p", passport.Answer),
-                        protocol.Analyses is not null ? null
+                        protocol.Plan.HasTotals ? null
                             : El("p", $"The answer is about the study's models of all seeds. This folder has the one of seed "
                             + $"{passport.Seed}:"),
                         Table($"{ReportFormat.Metric(passport.Results[0].Name)} " + (FoldFits.AveragesFolds(protocol)

@@ -22,6 +22,17 @@ internal static class ReportFormat
     /// <summary>Formats a p-value as journals print it.</summary>
     public static string P(double p) => p < 0.001 ? "p < 0.001" : $"p = {p:0.000}";
 
+    /// <summary>Formats an odds or hazard ratio with its interval.</summary>
+    public static string Ratio(OddsRatio ratio) => $"{Ratio(ratio.Value)} ({Ratio(ratio.Interval.Low)} to {Ratio(ratio.Interval.High)})";
+
+    public static string Ratio(double ratio) => ratio.ToString(ratio < 0.1 ? "0.000" : ratio < 10 ? "0.00" : "#,0");
+
+    /// <summary>Joins names as a sentence does: "a, b and c".</summary>
+    public static string List(IReadOnlyList<string> names) => names.Count < 2 ? string.Concat(names)
+        : $"{string.Join(", ", names.SkipLast(1))} and {names[^1]}";
+
+    public static string Capital(string text) => char.ToUpperInvariant(text[0]) + text[1..];
+
     /// <summary>Formats a count with its noun: "1 seed", "3 seeds".</summary>
     public static string Count(int n, string one, string? many = null) => n == 1 ? $"1 {one}" : $"{n:#,0} {many ?? one + "s"}";
 

@@ -109,8 +109,10 @@ internal static class ReportStyle
         .mark.ensemble{fill:var(--ensemble)}
         .mark.local{fill:var(--local)}
         .mark.pooled{fill:var(--pooled)}
-        .band.low{fill:var(--low)}
-        .band.high{fill:var(--high)}
+        .band.low,.band.federated{fill:var(--low)}
+        .band.high,.band.local{fill:var(--high)}
+        .band.ensemble{fill:var(--ensemble)}
+        .band.pooled{fill:var(--pooled)}
         svg .low-text{fill:var(--low);font-weight:650}
         svg .high-text{fill:var(--high);font-weight:650}
         pre{white-space:pre-wrap;overflow-wrap:anywhere;padding:.8rem 1rem;border-radius:.4rem;background:var(--panel);

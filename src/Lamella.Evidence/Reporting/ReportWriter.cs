@@ -10,7 +10,7 @@ public static class ReportWriter
         ("summary", "Summary"), ("participation", "Who took part"), ("arms", "Results"), ("sites", "By hospital"),
         ("tissue", "What drives the model"),
         ("shortcuts", "Disease or hospital?"), ("learning", "Learning"), ("predictions", "Predictions"), ("traffic", "Network"),
-        ("methods", "Methods"), ("glossary", "Terms")];
+        ("methods", "Methods"), ("supplement", "Supplement"), ("glossary", "Terms")];
 
     /// <summary>Writes the report atomically.</summary>
     /// <param name="path">The file; an existing report is replaced.</param>
@@ -22,7 +22,9 @@ public static class ReportWriter
         return page;
     }
 
-    private static XElement Page(ReportView view) => El(
+    private static XElement Page(ReportView view) => Page(view, [.. EffectsSection.Build(view)]);
+
+    private static XElement Page(ReportView view, List<(string Title, XElement Section)> analyses) => El(
         "html",
         At("lang", "en"),
         Head(view.Protocol.Title),
@@ -31,19 +33,22 @@ public static class ReportWriter
             El("a", At("href", "#summary"), Class("skip"), "Skip to the summary"),
             Header(view),
             El("nav", At("aria-label", "Contents"), Contents.Where(c => IsShown(view, c.Id))
+                .SelectMany(c => c.Id != "arms" ? [c] : analyses.Select(a => (Id: a.Section.Attribute("id")!.Value, a.Title)).Prepend(c))
                 .Append((Id: "provenance", Title: view.Basis.Words.OriginTitle)).Select(c => El("a", At("href", "#" + c.Id), c.Title))),
             El(
                 "main",
                 SummarySection.Build(view),
                 ParticipationSection.Build(view),
                 view.Basis.BuildArms(view),
+                analyses.Select(a => a.Section),
                 SitesSection.Build(view),
                 TissueSection.Build(view),
                 IsShown(view, "shortcuts") ? ShortcutSection.Build(view) : null,
                 IsShown(view, "learning") ? LearningSection.Build(view) : null,
-                view.Basis.BuildPredictions(view),
+                view.Model.Analysed is { } figures ? new TalliedPredictions(view, figures).Build() : view.Basis.BuildPredictions(view),
                 TrafficSection.Build(view),
                 MethodsSection.Build(view),
+                SupplementSection.Build(view),
                 GlossarySection.Build(view),
                 ProvenanceSection.Build(view)),
             El("footer", El("p", $"Lamella study report, {view.Protocol.Study}. For research, not for diagnosis."))));

@@ -32,7 +32,7 @@ public sealed class ArmComparer
         var summaries = arms.SelectMany(arm => RunScorer.Scopes(protocol, arm[0].Arm).Select(scope => Summarise(arm, scope)));
 
         // A study with totals has the comparisons with own models, and the external hospitals, from these.
-        var isTallied = protocol.Analyses is not null;
+        var isTallied = protocol.Plan.HasTotals;
         var main = isTallied ? ScopeNames.Pooled : RunScorer.MainScope(protocol);
         if (main == ScopeNames.MeanOfSites && OwnModels() is { Length: > 0 } own)
             summaries = summaries.Append(Summarise(own, main));

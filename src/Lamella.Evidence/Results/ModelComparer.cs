@@ -25,7 +25,7 @@ public static class ModelComparer
                    view.Summary(ArmNames.Federated, model.Name, view.MainScope),
                    view.OwnModels.FirstOrDefault(c => c.Scope == ScopeNames.MeanOfSites),
                    study.ClinicalBaselineOf(model.Name) is not { } clinical ? null
-                   : study.Analyses is null ? OverClinical(model, named[clinical], view.IsAtChance)
+                   : !study.Plan.HasTotals ? OverClinical(model, named[clinical], view.IsAtChance)
                    : tallied[model.Name]?.CompareWith(named[clinical]))
                {
                    Overall = view.Summary(ArmNames.Federated, model.Name, ScopeNames.Pooled),

@@ -38,7 +38,9 @@ public static class ResultText
         WriteLines(output, StudyVerdict.GetHeadline(VerdictOf(study), mean, study.Metric, protocol) + reason);
         if (OwnModelComparer.GetBlockingReason(protocol) is { } alone)
             output.WriteLine(alone);
-        if (study.Models?.Single(m => m.Name == study.Model).OverClinical is { } gain)
+        if (study.SlideEffect is { } effect)
+            WriteLines(output, $"{SlidesVerdict.GetHeadline(effect)} {SlidesVerdict.GetEvidence(effect, protocol.Task)}");
+        else if (study.Models?.Single(m => m.Name == study.Model).OverClinical is { } gain)
             WriteLines(output, SlidesVerdict.GetHeadline(gain, new(gain.Sites, protocol)));
     }
 
@@ -71,7 +73,9 @@ public static class ResultText
         var mean = MeanOf(study);
         WriteLines(output, StudyVerdict.GetHeadline(VerdictOf(study), mean, study.Metric, protocol) + Behind(mean)
             + (mean is { IsUnfinished: true } ? " " + TrainingAdvice.ForUnfinished(protocol, mean) : ""));
-        if (shown?.OverClinical is { } slides)
+        if (study.SlideEffect is { } effect)
+            WriteLines(output, $"{SlidesVerdict.GetHeadline(effect)} {SlidesVerdict.GetEvidence(effect, protocol.Task)}");
+        else if (shown?.OverClinical is { } slides)
             WriteLines(output, SlidesVerdict.GetHeadline(slides, new(slides.Sites, protocol)) + Behind(slides));
     }
 

@@ -54,7 +54,7 @@ public static class RunScorer
     /// Gets the scopes of an arm: all patients, unless each hospital has a model of its own; the mean over hospitals; each site.
     /// </summary>
     internal static IEnumerable<string> Scopes(StudyProtocol protocol, string arm) =>
-        protocol.Analyses is not null && ArmNames.SiteOf(arm) is { } own ? [ScopeNames.Site(new SiteId(own))]
+        protocol.Plan.HasTotals && ArmNames.SiteOf(arm) is { } own ? [ScopeNames.Site(new SiteId(own))]
             : new[] { ScopeNames.Pooled, MainScope(protocol) }
         .Distinct().Where(scope => scope != ScopeNames.Pooled || arm is not (ArmNames.LeftOut or ArmNames.FineTuned))
         .Concat(protocol.Sites.Select(s => s.Id).Order().Select(ScopeNames.Site));
@@ -70,7 +70,7 @@ public static class RunScorer
     internal static ImmutableArray<PredictionRow> Rows(StudyProtocol protocol, PredictionTable table, string scope,
         ImmutableArray<SiteId> counted) =>
         scope == ScopeNames.MeanOfSites ? table.TestRowsBySite(counted)
-        : scope == ScopeNames.Pooled && protocol is { Analyses: not null, MainSites: var training }
+        : scope == ScopeNames.Pooled && protocol is { Plan.HasTotals: true, MainSites: var training }
             ? [.. table.TestRows(scope).Where(row => training.Contains(row.Site)).Select(row => row with { Group = null })]
         : table.TestRows(scope);
 }

@@ -29,6 +29,10 @@ public sealed record StudyComparisons(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<ModelResult>? Models { get; init; }
 
+    /// <summary>Gets whether the slides tell more than the protocol's clinical variables; null (and not written) if unknown.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public SlideEffect? SlideEffect { get; init; }
+
     /// <summary>Compares with the federated model on clinical variables alone.</summary>
     public const string ClinicalModel = "clinical-model";
 

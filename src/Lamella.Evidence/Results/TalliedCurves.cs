@@ -3,11 +3,11 @@ namespace Lamella.Evidence;
 /// <summary>Derives curves and proportions from the counts of a tally. Counts stay as they are, and only results are clipped.</summary>
 internal sealed class TalliedCurves(TalliedFigures figures)
 {
-    /// <summary>With fewer patients, a proportion would be mostly noise.</summary>
-    public const int MinGroup = 20;
-
     private readonly ScoreBins bins = figures.Plan.Bins;
     private readonly TallyTotals totals = figures.Totals;
+
+    /// <summary>Gets whether all hospitals share the borders of the bins. Without masks each divides its own scores.</summary>
+    public bool HasBorders => figures.Tally.Summed > 0;
 
     /// <summary>Gets the ROC curve of an output, with a point at each border between two bins.</summary>
     public (double X, double Y)[] GetRoc(int output)
@@ -43,7 +43,8 @@ internal sealed class TalliedCurves(TalliedFigures figures)
            let share = GetShare(positives, patients - positives, range.To - range.From)
            where share is not null
            let predicted = Sum(range, bin => bins.ReadSums(totals, output, bin).Predicted) / patients
-           select new CalibrationGroup(Math.Clamp(predicted, ProbabilityAt(output, range.From), ProbabilityAt(output, range.To)),
+           select new CalibrationGroup(!HasBorders ? Math.Clamp(predicted, 0, 1)
+                : Math.Clamp(predicted, ProbabilityAt(output, range.From), ProbabilityAt(output, range.To)),
                share.Mean, share.Low!.Value, share.High!.Value, (int)Math.Round(patients)),
     ];
 
@@ -51,30 +52,16 @@ internal sealed class TalliedCurves(TalliedFigures figures)
     public IEnumerable<(double Predicted, double Measured)> GetMeans() =>
         from range in Divide(TableOf(0))
         let patients = Count(TableOf(0), true, range.From, range.To) + Count(TableOf(0), false, range.From, range.To)
-        where patients >= MinGroup
+        where patients >= Tally.MinGroup
         select (Sum(range, bin => bins.ReadSums(totals, 0, bin).Predicted) / patients,
             Sum(range, bin => bins.ReadSums(totals, 0, bin).Measured) / patients);
-
-    /// <summary>Gets the actuarial survival of the lower or the higher half of the risks, while enough patients are at risk.</summary>
-    public List<(double Time, double Survival, double AtRisk)> GetSurvival(bool isHigh)
-    {
-        var table = TableOf(0);
-        (int From, int To) half = isHigh ? (table.Bins / 2, table.Bins) : (0, table.Bins / 2);
-        double Leaving(int time, bool isEvent) => Sum(half, bin => table[time, isEvent, bin]);
-        double AtRisk(int from) => Sum((from, table.Times), time => Leaving(time, true) + Leaving(time, false));
-        List<(double Time, double Survival, double AtRisk)> points = [(0, 1, AtRisk(0))];
-        for (var time = 0; time < table.Times - 1 && AtRisk(time) - (Leaving(time, false) / 2) is var exposed and >= MinGroup; time++)
-            points.Add((bins.GetTime(totals, time + 1), points[^1].Survival * Math.Clamp(1 - (Leaving(time, true) / exposed), 0, 1),
-                AtRisk(time + 1)));
-        return points;
-    }
 
     /// <summary>Gets a proportion with its 95 % interval (Wilson 1927), widened for noise; null for too few patients.</summary>
     /// <param name="cells">The cells in each of the two counts.</param>
     public MeanInterval? GetShare(double some, double others, int cells)
     {
         const double Z = Interval.Z95;
-        if (some + others < MinGroup)
+        if (some + others < Tally.MinGroup)
             return null;
         var (share, n) = (Math.Clamp(some / (some + others), 0, 1), (some + others) / figures.Overlap);
         var centre = (share + (Z * Z / (2 * n))) / (1 + (Z * Z / n));
@@ -93,7 +80,7 @@ internal sealed class TalliedCurves(TalliedFigures figures)
     private static List<(int From, int To)> Divide(PairTable table)
     {
         double Patients(int from, int to) => Count(table, true, from, to) + Count(table, false, from, to);
-        var (ranges, least, from) = (new List<(int From, int To)>(), Math.Max(MinGroup, Patients(0, table.Bins) / 7), 0);
+        var (ranges, least, from) = (new List<(int From, int To)>(), Math.Max(Tally.MinGroup, Patients(0, table.Bins) / 7), 0);
         for (var to = 1; to <= table.Bins; to++)
         {
             if (to < table.Bins && (Patients(from, to) < least || Patients(to, table.Bins) < least))

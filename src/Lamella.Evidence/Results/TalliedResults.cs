@@ -21,7 +21,11 @@ internal sealed class TalliedResults(ModelReport model, TalliedFigures figures, 
 
     public ModelReport Apply()
     {
-        var (report, name) = (model.Report, model.Name);
+        var (report, name) = (model.Report with { Analysed = figures, SummedPatients = figures.Plan.ReadTable(figures.Totals) },
+            model.Name);
+        report = report with { Comparisons = report.Comparisons with { SlideEffect = ReadSlideEffect(TalliedEffects.List(report)[0]) } };
+        if (!protocol.Plan.HasTotals)
+            return model with { Report = report };
         ArmSummary?[] read =
         [
             Summarise(ScopeNames.Pooled, figures.Overall is { } all ? new(all, figures.Tally.Hospitals.Length, figures.Patients) : null),
@@ -34,8 +38,6 @@ internal sealed class TalliedResults(ModelReport model, TalliedFigures figures, 
         {
             Report = report with
             {
-                Figures = figures,
-                SummedPatients = figures.Plan.ReadTable(figures.Totals),
                 Results = report.Deployment is null || read[0] is not { } pooled ? report.Results : AddPooled(report.Results, pooled),
                 Comparisons = report.Comparisons with
                 {
@@ -54,6 +56,13 @@ internal sealed class TalliedResults(ModelReport model, TalliedFigures figures, 
 
     /// <summary>Networks stop by a rule or after their planned rounds; only a fit can lack its end.</summary>
     private static bool HasEnded(ModelReport trained) => !trained.Report.Protocol.Plan.HasRegression || trained.HasConverged;
+
+    private SlideEffect? ReadSlideEffect(TalliedEffects effects) =>
+        effects is { HasSlideScore: true, Adjusted: [{ Size: { } size } slides, ..] }
+            && slides.GetRatio(Z) is { Interval: var (low, high) } ratio
+            ? new(protocol.Analyses!.AdjustFor!.Value, ratio.Value, low, high, Level ?? 0.95, size.Patients, low > 1 ? VerdictKind.Better
+            : VerdictKind.NotShown)
+            : null;
 
     private StudyResults AddPooled(StudyResults results, ArmSummary pooled) => results with
     {

@@ -11,6 +11,6 @@ public sealed record ScoreOrder(RunId Run, string ModelSha256, string? Aggregate
     /// <summary>Gets the blob with the fits of a cross-validation; null without one.</summary>
     public string? FitsSha256 { get; init; }
 
-    /// <summary>Gets the run's totals, if the site only tests and is asked for its own; otherwise null.</summary>
+    /// <summary>Gets the run's totals, if the site is asked for its own; otherwise null.</summary>
     public ImmutableArray<TallyTotal>? Tally { get; init; }
 }

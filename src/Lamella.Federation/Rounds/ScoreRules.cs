@@ -26,7 +26,7 @@ internal static class ScoreRules
             || study.Protocol.ClinicalBaselineOf(e.Run.Strategy) is null))
             return "its difference from the clinical model does not fit the study";
         if (e.Tally is { } totals && (e.Arm != ArmNames.Federated || !TallyRules.IsAskedAlone(study, run, e.Site, time)
-            || !TallyPlan.Fits(study.Plan[e.Run.Strategy].Tally!.OfExternal, totals)))
+            || !TallyPlan.Fits(study.Plan[e.Run.Strategy].Tally!.ListAlone(study.TrainingSites.Contains(e.Site)), totals)))
             return "its totals do not fit the study";
         return ValidatePatientCount(study.Protocol.Reporting.MinimumCell, e) ?? ValidateMetrics(study.Protocol.Task, e)
             ?? (e.Difference is not { } difference

@@ -38,7 +38,7 @@ public static class SiteRules
            select new ScoreOrder(run.Run, run.Model, run.Aggregates, arms)
            {
                FitsSha256 = run.Masks?.Fits,
-               Tally = TallyRules.IsAskedAlone(study, run, me, time) ? run.Masks!.Tally : null,
+               Tally = TallyRules.IsAskedAlone(study, run, me, time) ? run.Masks?.Tally ?? [] : null,
            },
     ];
 

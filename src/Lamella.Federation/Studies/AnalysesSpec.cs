@@ -5,8 +5,23 @@ namespace Lamella.Federation;
 /// </summary>
 public sealed record AnalysesSpec
 {
-    internal const int MaxThresholds = 2;
+    internal const int MaxThresholds = 2, MaxTerms = 8, MaxSubgroups = 3, MaxLevels = 6, MaxRiskGroups = 4, MaxTimes = 8;
 
     /// <summary>Gets the probabilities from which a patient of a binary task is called positive; null: none.</summary>
     public ImmutableArray<double>? Thresholds { get; init; }
+
+    /// <summary>Gets the variables beside which the score of the slides gets an odds or hazard ratio; null: no such ratios.</summary>
+    public ImmutableArray<string>? AdjustFor { get; init; }
+
+    /// <summary>Gets the variables in whose groups the model is also tested; null: none.</summary>
+    public ImmutableArray<SubgroupSpec>? Subgroups { get; init; }
+
+    /// <summary>Gets the number of groups by predicted risk whose survival is shown; null: three.</summary>
+    public int? RiskGroups { get; init; }
+
+    /// <summary>Gets the rising times at which survival is estimated; null: round times that fit the dictionary.</summary>
+    public ImmutableArray<double>? Times { get; init; }
+
+    /// <summary>Gets the variables that the analyses read besides the outcome.</summary>
+    internal ImmutableArray<string> ListVariables() => [.. (AdjustFor ?? []).Union((Subgroups ?? []).Select(group => group.Variable))];
 }

@@ -33,7 +33,7 @@ public static class SiteMetrics
         TestMetrics => "how well models predict the test patients",
         TestCalibration => "whether predicted risks match the test patients' outcomes",
         TileCounts => "counts of the tissue that pathologists name",
-        Analyses => "noisy totals over all hospitals, for the report's figures and tables",
+        Analyses => "noisy totals for the report's figures, curves, adjusted ratios and subgroups",
         _ => metric,
     };
 

@@ -25,6 +25,8 @@ public static class StudyModels
             Model = model.Model,
             Training = model.Training,
             Strategies = [study.Strategies.First(s => s.Name == strategy)],
+            Analyses = study.Analyses is null || study.ListCandidates().Contains(strategy) ? study.Analyses
+                : study.Analyses with { AdjustFor = null, Subgroups = null },
             Models = null,
             Primary = null,
         };

@@ -23,7 +23,7 @@ internal sealed class OverallErrors(ScoreBins bins) : IOverallFigure
         var (mean, variation, unexplained) = Describe(totals);
         var noise = (totals.SumNoise * totals.SumNoise * (1 + (unexplained * unexplained * (1 + (4 * mean * mean)))))
             + Math.Pow(totals.CountNoise * unexplained * mean * mean, 2);
-        return ScoreBins.CountPatients(totals) < Math.Max(2, minimumCell) || variation < WithinFigure.MinSignal * totals.SumNoise ? null
+        return ScoreBins.CountPatients(totals) < Math.Max(2, minimumCell) || variation < Tally.MinSignal * totals.SumNoise ? null
             : new Estimate(Math.Min(1, 1 - unexplained), totals.GetSquares(Squares) / (variation * variation),
             noise / (variation * variation));
     }

@@ -6,7 +6,7 @@ internal sealed class ScoreBins(StudyProtocol model)
     public const string Patients = "patients", Scores = "scores", Times = "times", Counts = "bins", Predicted = "predicted",
         Calls = "calls";
 
-    /// <summary>With fewer patients, half as many bins keep the noise small beside the counts.</summary>
+    /// <summary>With fewer patients, and without masks, half as many bins keep the noise small beside the counts.</summary>
     private const int MinForAllBins = 300;
 
     private const int Intervals = 5;
@@ -47,12 +47,10 @@ internal sealed class ScoreBins(StudyProtocol model)
     /// <summary>Gets the number of test patients; at least 1.</summary>
     public static double CountPatients(TallyTotals totals) => Math.Max(1, totals[Patients][0]);
 
+    public static double ToLogit(float probability) => Math.Log(Math.Max(probability, 1e-9) / Math.Max(1.0 - probability, 1e-9));
+
     public BinScale GetScale(TallyTotals totals, int table) =>
         BinScale.Read(totals[Scores].AsSpan(2 * table, 2), CountPatients(totals), ScoreUnit, CountBins(totals));
-
-    /// <summary>Gets the time at which an interval begins.</summary>
-    public double GetTime(TallyTotals totals, int interval) =>
-        declared.Typical!.Value * Math.Pow(Math.Max(0, GetTimeScale(totals).ValueAt(interval)), 2);
 
     /// <summary>Reads the counts of an output.</summary>
     /// <param name="scales">The totals that have fixed the bins.</param>
@@ -79,7 +77,8 @@ internal sealed class ScoreBins(StudyProtocol model)
 
     private static BinScale GetTimeScale(TallyTotals totals) => BinScale.Read(totals[Times].AsSpan(), CountPatients(totals), 1, Intervals);
 
-    private int CountBins(TallyTotals totals) => CountPatients(totals) >= MinForAllBins ? MaxBins : IsSurvival ? 4 : MaxBins / 2;
+    private int CountBins(TallyTotals totals) => model.Plan.HasTotals && CountPatients(totals) >= MinForAllBins ? MaxBins : IsSurvival ? 4
+        : MaxBins / 2;
 
     private int IndexOf(int table, PairPoint point, TallyTotals totals) =>
         (table * TableCells) + PairTable.IndexOf(point, CountBins(totals));
@@ -91,7 +90,7 @@ internal sealed class ScoreBins(StudyProtocol model)
         {
             SurvivalTask => score,
             RegressionTask => Scale(score),
-            _ => Math.Log(Math.Max(score, 1e-9) / Math.Max(1.0 - score, 1e-9)),
+            _ => ToLogit(score),
         });
 
     private Tally DeclarePredicted() => task is RegressionTask

@@ -6,25 +6,25 @@ internal sealed class TalliedFigures
     public TalliedFigures(StudyProtocol model, StudyTally tally)
     {
         (Plan, Tally) = (model.Plan.Methods[0].Tally!, tally);
-        Totals = new TallyTotals(tally.Totals, Math.Sqrt(tally.Summed) * Federation.Tally.GetShare(tally.Summed));
+        Totals = tally is { Summed: 0, Hospitals.IsEmpty: false } ? TallyTotals.Add(tally.Hospitals)
+            : new TallyTotals(tally.Totals, Math.Sqrt(tally.Summed) * Federation.Tally.GetShare(tally.Summed));
+        ExternalTotals = tally.External.IsEmpty ? null : TallyTotals.Add(tally.External);
         (Overlap, IsCountExact) = model.Split is CrossValidation ? (2, true) : (1, false);
         if (tally.Hospitals.IsEmpty)
             return;
-        Patients = (int)(IsCountExact ? tally.Hospitals.Sum(h => h.Patients) : Math.Round(ScoreBins.CountPatients(Totals)));
+        Patients = (int)(IsCountExact || tally.Summed == 0 ? tally.Hospitals.Sum(h => h.Patients)
+            : Math.Round(ScoreBins.CountPatients(Totals)));
+        if (tally.Summed == 0)
+            return;
         Overall = Plan.Overall.Read(Totals, Totals, model.Reporting.MinimumCell) is { } overall ? overall with { Overlap = Overlap } : null;
         Within = Read(Plan.Within);
         (OverOwn, OverClinical) = (Read(Plan.OverOwn), Read(Plan.OverClinical));
         if (Within is { Figure: var within } && Overall is { Sizes.Length: > 0 })
             Within = Within with { Figure = within with { Value = Math.Max(0, within.Value), Sizes = Overall.Sizes } };
-        if (tally.External.IsEmpty)
-            return;
-        var sums = tally.External[0].Totals.Select((first, i) =>
-            first with { Cells = [.. first.Cells.Select((_, cell) => tally.External.Sum(h => h.Totals[i].Cells[cell]))] });
-        if (Plan.Overall.Read(new TallyTotals([.. sums], Math.Sqrt(tally.External.Length)), Totals, model.Reporting.MinimumCell)
-            is { } figure)
+        if (ExternalTotals is not null && Plan.Overall.Read(ExternalTotals, Totals, model.Reporting.MinimumCell) is { } figure)
             External = new PartEstimate(figure, tally.External.Length, (int)tally.External.Sum(h => h.Patients));
 
-        PartEstimate? Read(WithinFigure? declared) => declared?.Read(Totals, Overlap) is { } part
+        PartEstimate? Read(WithinFigure? declared) => declared?.ReadPart(Totals, Overlap) is { } part
             ? part with { Patients = CountPatients(part) } : null;
     }
 
@@ -33,6 +33,9 @@ internal sealed class TalliedFigures
     public StudyTally Tally { get; }
 
     public TallyTotals Totals { get; }
+
+    /// <summary>Gets the sum of the totals of the hospitals that only test; null without any.</summary>
+    public TallyTotals? ExternalTotals { get; }
 
     /// <summary>Gets the factor on every variance over patients; see <see cref="Estimate.Overlap"/>.</summary>
     public double Overlap { get; }

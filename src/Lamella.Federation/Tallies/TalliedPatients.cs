@@ -10,9 +10,20 @@ internal sealed record TalliedPatients(ScoredPatients Scored)
     /// <summary>Gets their scores by the federated model on clinical variables alone; null without one.</summary>
     public float[]? Clinical { get; init; }
 
+    /// <summary>Gets their scores by the federated model with all clinical values at 0; null unless the analyses need them.</summary>
+    public float[]? OfSlides { get; init; }
+
+    /// <summary>Gets their values of the variables that the analyses read.</summary>
+    public IReadOnlyList<ImmutableArray<double>> Analysed { get; init; } = [];
+
     /// <summary>Gets the clinical values and then the outcome of every included patient.</summary>
     public IReadOnlyList<double[]> Rows { get; init; } = [];
 
     /// <summary>Gets the patients who were found and excluded, by reason.</summary>
     public ImmutableArray<(string Reason, int Patients)> Excluded { get; init; } = [];
+
+    /// <summary>Gets whether their totals leave without masks, so that small groups must stay out of them.</summary>
+    public bool IsAlone { get; init; }
+
+    public bool AllFinite => Scored.AllFinite && (OfSlides ?? []).All(float.IsFinite);
 }

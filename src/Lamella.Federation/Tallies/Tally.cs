@@ -10,10 +10,16 @@ internal sealed record Tally(
 {
     public const double CountNoise = 1, SumNoise = 0.2;
 
+    /// <summary>How many standard deviations of its noise the weight of a figure must have.</summary>
+    public const double MinSignal = 5;
+
+    /// <summary>With fewer patients, the figures of a group would be mostly noise.</summary>
+    public const int MinGroup = 20;
+
     /// <summary>Gets whether it depends on the model. Other tallies are the same for all models of a study.</summary>
     public bool IsAboutModel { get; init; } = true;
 
-    /// <summary>Gets whether hospitals that only test send it too.</summary>
+    /// <summary>Gets whether hospitals that only test send it too, on the scales of the training hospitals.</summary>
     public bool IsExternal { get; init; }
 
     /// <summary>Gets the factor on <see cref="Noise"/> with which each of some hospitals adds its part.</summary>
@@ -28,7 +34,19 @@ internal sealed class TallyTotals(ImmutableArray<TallyTotal> totals, double nois
 
     public double SumNoise => noiseFactor * Tally.SumNoise;
 
+    /// <summary>Gets the totals of each hospital if they answered alone, each with scales and steps of its own; else these.</summary>
+    public IReadOnlyList<TallyTotals> Parts { get => field ?? [this]; private init; }
+
     public ImmutableArray<double> this[string name] => totals.First(total => total.Name == name).Cells;
+
+    /// <summary>Adds the totals that some hospitals have signed alone.</summary>
+    public static TallyTotals Add(IReadOnlyList<TalliedHospital> hospitals) => new(
+        [.. hospitals[0].Totals.Select((first, i) =>
+            first with { Cells = [.. first.Cells.Select((_, cell) => hospitals.Sum(h => h.Totals[i].Cells[cell]))] })],
+        Math.Sqrt(hospitals.Count))
+    {
+        Parts = [.. hospitals.Select(hospital => new TallyTotals(hospital.Totals))],
+    };
 
     /// <summary>Gets a sum of squares, which noise must not bring near 0.</summary>
     public double GetSquares(string name) => Math.Max(this[name][0], SumNoise);

@@ -1,10 +1,10 @@
+using System.Security.Cryptography;
+
 namespace Lamella.Federation;
 
 /// <summary>Lists the tallies of a model. The layout of the masked files, the dossier and the report all read it (docs/tally.md).</summary>
 internal sealed class TallyPlan
 {
-    public const int Rounds = 3;
-
     private const string Flow = "flow", Table = "table";
 
     /// <summary>The ledger keeps so many decimals of a total, far below its noise.</summary>
@@ -24,6 +24,7 @@ internal sealed class TallyPlan
             p => Compare(p.Scored, p.Own, byFold: model.Task is not RegressionTask));
         OverClinical = model.Inputs.Bags is null ? null
             : new("over-clinical", "the hospital's difference from the clinical model", p => Compare(p.Scored, p.Clinical, byFold: false));
+        Effects = new EffectPlan(model, PartOf);
         Reasons = [.. (model.Include ?? []).Select(c => c.DescribeExclusion()).Distinct(), .. ExclusionReasons.All];
         All =
         [
@@ -34,7 +35,10 @@ internal sealed class TallyPlan
                 { IsAboutModel = false },
                 new(Table, 0, table.Length, Tally.CountNoise, "1 at each code and the outcome; each number and its square, scaled",
                     (p, _) => table.Sum(p.Rows, [.. p.Rows.Select(_ => 1.0)])) { IsAboutModel = false },
-                .. Bins.Declare(), .. Overall.Declare(), .. Within.Declare(), .. OverOwn.Declare(), .. OverClinical?.Declare() ?? [],
+                .. model.Plan.HasTotals || model.Task is BinaryTask ? Bins.Declare() : [],
+                .. !model.Plan.HasTotals ? []
+                    : (Tally[])[.. Overall.Declare(), .. Within.Declare(), .. OverOwn.Declare(), .. OverClinical?.Declare() ?? []],
+                .. Effects.Declare(),
             ]).OrderBy(tally => tally.Round),
         ];
         Format = new VectorFormat(new ParameterManifest([new("cells", [All.Sum(tally => tally.Cells)], InitLaw.Zeros, 0)]), [""]);
@@ -42,8 +46,7 @@ internal sealed class TallyPlan
 
     public ImmutableArray<Tally> All { get; }
 
-    /// <summary>Gets the tallies that a hospital which only tests signs with its score, with the full noise and without masks.</summary>
-    public IEnumerable<Tally> OfExternal => All.Where(tally => tally.IsExternal);
+    public int Rounds => All[^1].Round + 1;
 
     /// <summary>Gets the format of a hospital's file in every round; the cells of the other rounds are 0.</summary>
     public VectorFormat Format { get; }
@@ -59,6 +62,8 @@ internal sealed class TallyPlan
     /// <summary>Gets the difference from the study's model on clinical variables alone; null unless the model reads slides.</summary>
     public WithinFigure? OverClinical { get; }
 
+    public EffectPlan Effects { get; }
+
     private ImmutableArray<string> Reasons { get; }
 
     /// <summary>Gets the variable whose declared scale bounds what a patient adds: the time, or a numeric outcome.</summary>
@@ -72,21 +77,40 @@ internal sealed class TallyPlan
         !totals.IsDefault && totals.All(t => t is { Cells.IsDefault: false } && t.Cells.All(double.IsFinite))
         && declared.Select(t => (t.Name, t.Cells)).SequenceEqual(totals.Select(t => (t.Name, t.Cells.Length)));
 
+    /// <summary>Lists the tallies that a hospital outside a masked sum signs with its score, each with the full noise.</summary>
+    public IEnumerable<Tally> ListAlone(bool trains) => trains ? All
+        : [.. All.Where(tally => tally.IsExternal && model.Plan.HasTotals), .. Effects.Declare().OrderBy(tally => tally.Round)];
+
     public IEnumerable<Tally> OfRound(int round) => All.Where(tally => tally.Round == round);
 
     /// <summary>Gets a hospital's file of a round.</summary>
     /// <param name="patients">Null if the hospital adds only noise.</param>
     /// <param name="subject">Names the model; the noise depends on it.</param>
-    public float[] Sum(int round, TalliedPatients? patients, AttemptOrder attempt, Blur draws, string subject) =>
-    [
-        .. All.SelectMany(tally => tally.Round != round ? new float[tally.Cells]
-            : Sum(tally, patients, attempt.Tally!.Value, draws, Tally.GetShare(attempt.Sites), subject)),
-    ];
+    public float[] Sum(int round, TalliedPatients? patients, AttemptOrder attempt, Blur draws, string subject)
+    {
+        var (known, about) = (attempt.Tally!.Value, Describe(subject, attempt.Tally.Value));
+        return [.. All.SelectMany(tally => tally.Round != round ? new float[tally.Cells]
+            : Sum(tally, patients, known, draws, Tally.GetShare(attempt.Sites), about))];
+    }
 
-    /// <summary>Gets the totals of a hospital that only tests; null if it has too few patients to send any alone.</summary>
-    public ImmutableArray<TallyTotal>? SumAlone(TalliedPatients patients, ImmutableArray<TallyTotal> known, Blur draws, string subject) =>
-        patients.Scored.Count < Math.Max(1, model.Reporting.MinimumCell) ? null
-            : [.. OfExternal.Select(tally => ToTotal(tally, Sum(tally, patients, known, draws, 1, subject).Select(cell => (double)cell)))];
+    /// <summary>Takes all rounds at a hospital outside a masked sum; null if it has too few patients to send any totals alone.</summary>
+    /// <param name="summed">The masked totals of the training hospitals, with which its patients are compared; empty without any.</param>
+    public ImmutableArray<TallyTotal>? SumAlone(TalliedPatients patients, bool trains, ImmutableArray<TallyTotal> summed, Blur draws,
+        string subject)
+    {
+        if (patients.Scored.Count < Math.Max(1, model.Reporting.MinimumCell))
+            return null;
+        var own = ImmutableArray<TallyTotal>.Empty;
+        foreach (var tally in ListAlone(trains))
+        {
+            var isCompared = tally.IsExternal && !summed.IsEmpty;
+            var known = isCompared ? summed : own;
+            var shown = isCompared || patients.Scored.Count >= Tally.MinGroup ? patients with { IsAlone = true } : null;
+            own = own.Add(ToTotal(tally, Sum(tally, shown, known, draws, 1, subject).Select(cell => (double)cell)));
+        }
+
+        return own;
+    }
 
     /// <summary>Reads the sum of all hospitals' files of a round.</summary>
     public ImmutableArray<TallyTotal> Read(int round, double[] sums) =>
@@ -98,6 +122,10 @@ internal sealed class TallyPlan
 
     public ImmutableArray<TableRowSummary> ReadTable(TallyTotals totals) => table.Describe(totals[Table].AsSpan());
 
+    /// <summary>Names all that a round's sums depend on, so that other sums get other noise.</summary>
+    private static string Describe(string subject, ImmutableArray<TallyTotal> known) =>
+        $"{subject}:{Convert.ToHexString(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(known)))}";
+
     private static TallyTotal ToTotal(Tally tally, IEnumerable<double> cells) =>
         new(tally.Name, [.. cells.Select(cell => Math.Round(cell, Decimals) + 0.0)]);
 
@@ -105,10 +133,9 @@ internal sealed class TallyPlan
     private static float[] Sum(Tally tally, TalliedPatients? patients, ImmutableArray<TallyTotal> known, Blur draws, double share,
         string subject)
     {
-        var cells = patients is null || (tally.IsAboutModel && !patients.Scored.AllFinite) ? new double[tally.Cells]
+        var cells = patients is null || (tally.IsAboutModel && !patients.AllFinite) ? new double[tally.Cells]
             : tally.Sum(patients, new TallyTotals(known));
-        return draws.AddToTally(cells, share * tally.Noise, tally.IsAboutModel ? $"{tally.Name}:{subject}:{JsonSerializer.Serialize(known)}"
-            : tally.Name);
+        return draws.AddToTally(cells, share * tally.Noise, tally.IsAboutModel ? $"{tally.Name}:{subject}" : tally.Name);
     }
 
     private HospitalPart PartOf(ScoredPatients patients) => HospitalPart.Of(model.Task, patients, Bins.Scale);

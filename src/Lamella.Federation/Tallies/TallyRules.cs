@@ -14,10 +14,14 @@ internal static class TallyRules
         return approving.Length >= Math.Min(study.Plan.Sum.MinSites, SecureAggregationSpec.UsualMinSites) ? approving : [];
     }
 
-    /// <summary>Gets whether a hospital that only tests is asked for totals of its own about a finished run.</summary>
-    public static bool IsAskedAlone(StudyState study, RunState run, SiteId site, long time) =>
-        run.Masks is { TallyRounds: TallyPlan.Rounds, Tallied.IsEmpty: false } && !study.TrainingSites.Contains(site)
-        && HasApproved(study, site, time);
+    /// <summary>Gets whether a run has all rounds of a tally.</summary>
+    public static bool HasEnded(StudyState study, RunState run) =>
+        run.Masks is { TallyRounds: > 0 and var rounds } && rounds == study.Plan[run.Run.Strategy].Tally!.Rounds;
+
+    /// <summary>Gets whether a hospital that is part of no masked sum is asked for totals of its own about a finished run.</summary>
+    public static bool IsAskedAlone(StudyState study, RunState run, SiteId site, long time) => HasApproved(study, site, time)
+        && (!study.Plan.HasTotals ? study.Plan[run.Run.Strategy].IsAnalysed(run.Run)
+            : HasEnded(study, run) && !run.Masks!.Tallied.IsEmpty && !study.TrainingSites.Contains(site));
 
     /// <summary>Gets whether a run's tally waits for the model on clinical variables, with which it compares.</summary>
     public static bool AwaitsBaseline(FederationState state, RunId run) =>
@@ -27,7 +31,7 @@ internal static class TallyRules
     /// <summary>Gets whether a hospital trains a model of its own. Without totals every hospital does.</summary>
     /// <param name="outcomes">The outcomes of its training patients.</param>
     public static bool HasOwnModel(StudyProtocol protocol, IReadOnlyCollection<float> outcomes) =>
-        protocol.Analyses is null || (outcomes.Count >= MinOwnPatients && protocol.Task switch
+        !protocol.Plan.HasTotals || (outcomes.Count >= MinOwnPatients && protocol.Task switch
         {
             RegressionTask => true,
             SurvivalTask => outcomes.Count(outcome => outcome == 1) >= MinOwnOutcome,

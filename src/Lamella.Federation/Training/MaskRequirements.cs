@@ -78,8 +78,10 @@ public static class MaskRequirements
             "The exponential loss needs the size of the times.", "a time with a typical value above 0 in the dictionary; or breslow")),
         .. p.Analyses is not { } analyses ? [] : ((bool, MaskConflict)[])
         [
-            (p.SecureAggregation is null || p.Privacy is not null,
-                new("analyses", "Totals over hospitals need masks.", "with secureAggregation; or without analyses")),
+            (p.Privacy is not null || p.IsEvaluation,
+                new("analyses", "They follow a training without differential privacy.", "without analyses")),
+            (p.SecureAggregation is null && p.Task is not (BinaryTask or SurvivalTask), new("analyses",
+                "Without masks they need two classes or survival.", "with secureAggregation; or without analyses")),
             (p.Split is FoldSplit || p.Tune is not null || !p.Training.KeepLocal.IsEmpty, new("analyses",
                 "The totals are about the model of one run.", "without split: folds, tune and keepLocal; or without analyses")),
             (analyses.Thresholds is { } cuts
@@ -88,6 +90,7 @@ public static class MaskRequirements
                     $"at most {AnalysesSpec.MaxThresholds} between 0 and 1, in a binary task")),
             (p.Task is RegressionTask or SurvivalTask && !TallyPlan.HasScale(p), new("analyses",
                 "The noise needs the size of the outcome's numbers.", "an outcome or time with typical and spread in the dictionary")),
+            .. AnalysesRequirements.Of(p, analyses),
         ],
     ];
 

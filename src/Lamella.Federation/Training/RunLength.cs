@@ -43,7 +43,7 @@ public static class RunLength
     /// <param name="rounds">The planned training rounds; the rounds of the tally have the numbers after them.</param>
     internal static int? GetNextRound(StudyProtocol protocol, RunState run, int rounds) =>
         run.Round < rounds && !IsStopped(protocol, run) ? run.Round + 1
-        : protocol.Plan[run.Run.Strategy].IsTallied(run.Run) && run.Masks!.TallyRounds < TallyPlan.Rounds
+        : protocol.Plan[run.Run.Strategy].IsTallied(run.Run) && run.Masks!.TallyRounds < protocol.Plan[run.Run.Strategy].Tally!.Rounds
             ? rounds + 1 + run.Masks.TallyRounds
         : null;
 

@@ -54,6 +54,9 @@ internal sealed class TrainingPlan
 
     public bool CountsCodes => Methods.Any(m => m.CountsCodes);
 
+    /// <summary>Gets whether the study's answers rest on masked totals, and not on the figures that single hospitals sign.</summary>
+    public bool HasTotals => Study.Analyses is not null && Sum.IsMasked;
+
     /// <summary>Gets the size from which one hospital's group keeps a column that is counted; null if none does.</summary>
     public int? CommonCode => Study.SecureAggregation?.CommonCode;
 

@@ -21,7 +21,9 @@ public static class CohortDoubts
             RegressionTask task => [OfUnit(Named(task.Outcome), map, patients.Select(p => (double)p.OutcomeValue))],
             _ => [],
         };
-        return OfInputs(protocol.Inputs.Clinical.Select(Named), map, patients).Concat(ofOutcome.OfType<DataDoubt>())
+        var ofAnalyses = (protocol.Analyses?.ListVariables() ?? []).Select((name, i) =>
+            protocol.Inputs.Clinical.Contains(name) ? null : OfUnit(Named(name), map, patients.Select(p => p.Analysed[i])));
+        return OfInputs(protocol.Inputs.Clinical.Select(Named), map, patients).Concat(ofOutcome.Concat(ofAnalyses).OfType<DataDoubt>())
             .ExceptBy((protocol.Include ?? []).Select(c => c.Variable), doubt => doubt.Variable);
     }
 

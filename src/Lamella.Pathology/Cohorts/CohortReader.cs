@@ -55,7 +55,7 @@ public static class CohortReader
         RequirePatients(site, external, train, test, notes);
 
         // Where the report rests on totals, a small hospital counts like any other.
-        if (protocol.Analyses is null)
+        if (!protocol.Plan.HasTotals)
         {
             NoteClasses(protocol.Task, "training", train, notes);
             NoteClasses(protocol.Task, "test", test, notes);
@@ -71,7 +71,7 @@ public static class CohortReader
             Summed = summed,
             TestShare = folds > 0 ? 1.0 / folds : (double)drawnTests.Length / split,
             DealFolds = folds > 0 ? deal => PatientSplit.Deal(patients, folds, protocol.Task, draws, deal,
-                first: protocol.Analyses is null ? 0 : draws.Open(deal, Purposes.FirstFold).NextInt(folds)) : null,
+                first: !protocol.Plan.HasTotals ? 0 : draws.Open(deal, Purposes.FirstFold).NextInt(folds)) : null,
             Gaps = [.. gaps],
             Doubts = [.. eligible.Doubts.Concat(CohortDoubts.Of(protocol, map, patients)).DistinctBy(doubt => doubt.Variable)],
             Excluded = [.. excluded.Where(e => e.Patients > 0)],
@@ -122,20 +122,25 @@ public static class CohortReader
         CohortProblems problems, List<string> notes, List<string> gaps)
     {
         var outcome = new OutcomeReader(protocol, map, joined);
-        var inputs = protocol.Inputs.Clinical.Select(name => new VariableReader(protocol, map, joined, name)).ToList();
+        var analysed = protocol.Analyses?.ListVariables() ?? [];
+        var names = protocol.Inputs.Clinical.Union(analysed).ToList();
+        var inputs = names.ConvertAll(name => new VariableReader(protocol, map, joined, name));
         var patients = new List<CohortPatient>();
         foreach (var id in ids)
         {
             var (values, result) = (inputs.Select(v => v.Read(id)).ToImmutableArray(), outcome.Read(id));
             if (result is { } known)
-                patients.Add(new CohortPatient(id, values, known.Value, known.Time));
+                patients.Add(new CohortPatient(id, values[..protocol.Inputs.Clinical.Length], known.Value, known.Time)
+                {
+                    Analysed = [.. analysed.Select(name => values[names.IndexOf(name)])],
+                });
         }
 
         outcome.Report(problems, notes);
         inputs.ForEach(v => v.Report(problems, notes));
         if (ids.Count > patients.Count)
             notes.Add($"{ids.Count - patients.Count} patients have no outcome and are excluded.");
-        for (var i = 0; i < inputs.Count; i++)
+        for (var i = 0; i < protocol.Inputs.Clinical.Length; i++)
         {
             if (patients.Count(p => double.IsNaN(p.Values[i])) is var missing and > 0)
                 gaps.Add($"Variable '{protocol.Inputs.Clinical[i]}' is missing for {missing} of {patients.Count} patients.");

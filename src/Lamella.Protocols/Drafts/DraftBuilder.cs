@@ -81,7 +81,7 @@ internal sealed class DraftBuilder
             Models = isSingle ? null : models,
             Primary = isSingle ? null : chooses ? StudyModels.ByValidation : isFolded && HasNetwork ? StudyModels.ByResult : "regression",
             Baselines = new BaselineSpec(),
-            Analyses = isMasked ? new AnalysesSpec { Thresholds = task is BinaryTask ? [0.2, 0.5] : null } : null,
+            Analyses = new DraftAnalyses(plan, dictionary, isFolded ? 1 : TestShare, isMasked).Build(hasBags),
             SecureAggregation = isMasked ? new SecureAggregationSpec { CommonCode = clinical.IsEmpty ? null : RareCodes.MinCommon } : null,
             Reporting = new ReportingSpec { MinimumCell = StartingPolicy.Value.MinCellSize, Verdict = new VerdictSpec { Margin = 0.05 } },
         };

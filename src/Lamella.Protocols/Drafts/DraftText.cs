@@ -51,7 +51,7 @@ internal sealed class DraftText(DraftPlan plan, DraftSizes sizes)
         $"question: {Of(study.Question)}   # WRITE: the report opens with it",
         $"runs: {(sizes.CanDeploy ? "deployed" : "simulated")}   # deployed: 'study check' fails where hospitals would refuse the study; "
             + "simulated: it does not",
-        $"seeds: [{string.Join(", ", study.Seeds)}]" + (study.Analyses is null ? "   # an answer needs at least five" : ""),
+        $"seeds: [{string.Join(", ", study.Seeds)}]" + (!study.Plan.HasTotals ? "   # an answer needs at least five" : ""),
         "sites:   # role: external is for a hospital that is only tested on",
         .. study.Sites.Select(s => "  - " + MapOf([$"id: {s.Id}, role: {Of(s.Role)}", s.Name.Length > 0 ? $"name: {Of(s.Name)}" : ""])),
         .. sizes.Notes.Select(note => $"  # {note}"),
@@ -125,6 +125,24 @@ internal sealed class DraftText(DraftPlan plan, DraftSizes sizes)
                 : "answers the study" + (study.Plan.HasNetwork ? "; there are too few patients to choose on a validation set" : "")),
         ];
 
+    private static IEnumerable<string> Analyses(AnalysesSpec analyses)
+    {
+        static string List<T>(IEnumerable<T> items) => $"[{string.Join(", ", items)}]";
+        string?[] lines =
+        [
+            analyses.Thresholds is not { } cuts ? null : $"  thresholds: {List(cuts)}   # the probabilities from which a doctor would act",
+            analyses.AdjustFor is not { } terms ? null
+                : $"  adjustFor: {ListOf(terms)}   # CHECK: the established factors, for the table of odds or hazard ratios",
+            analyses.Subgroups is not { } groups ? null : "  subgroups: "
+                + List(groups.Select(g => $"{{variable: {Of(g.Variable)}{(g.Cuts is { } at ? $", cuts: {List(at)}" : "")}}}")),
+            analyses.RiskGroups is not { } count ? null : $"  riskGroups: {count}",
+            analyses.Times is not { } times ? null : $"  times: {List(times)}   # at which survival is estimated",
+        ];
+        return [$"analyses:{(Array.TrueForAll(lines, line => line is null) ? " {}" : "")}   # figures and curves over all hospitals, from "
+            + "totals with noise",
+            .. lines.OfType<string>()];
+    }
+
     private IEnumerable<string> Protection()
     {
         if (study.SecureAggregation is { } masks)
@@ -134,10 +152,8 @@ internal sealed class DraftText(DraftPlan plan, DraftSizes sizes)
         else if (study.MainSites.Length == 2)
             yield return "# No masks, which need three training hospitals: the coordinator sees each hospital's updates, and each hospital "
                 + "can compute the other's from the model. Rare codes are hidden instead.";
-        if (study.Analyses is { } analyses)
-            yield return $"analyses: {MapOf(analyses.Thresholds is { } cuts ? $"thresholds: [{string.Join(", ", cuts)}]" : "")}   "
-                + "# figures and curves over all hospitals, from masked totals"
-                + (analyses.Thresholds is null ? "" : "; thresholds: the probabilities from which a doctor would act");
+        foreach (var line in study.Analyses is { } analyses ? Analyses(analyses) : [])
+            yield return line;
         if (study.Quorum.Sites > 0)
             yield return $"quorum: {{sites: {study.Quorum.Sites}}}   # after the deadline, one absent hospital is left out";
         yield return "# privacy: {epsilon: 5}   # a guarantee for each patient, at a cost in accuracy that 'study check' states";

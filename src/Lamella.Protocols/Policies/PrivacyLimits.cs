@@ -18,7 +18,8 @@ internal static class PrivacyLimits
         else if (sites == 2 && policy.MinSites != 2 && plan.Protection == Protection.Perturbation)
             yield return new("updates.minimumSites: the other hospital can read this one's perturbed updates, which needs minimumSites: 2",
                 "Add a third training hospital or differential privacy, or work without masks: set 'secureAggregation=~'"
-                + (protocol.Analyses is null ? "" : " 'analyses=~' 'seeds=[1, 2, 3, 4, 5]'")
+                + (protocol is { Analyses: null } or { Task: BinaryTask or SurvivalTask } ? "" : " 'analyses=~'")
+                    + (protocol.Analyses is null ? "" : " 'seeds=[1, 2, 3, 4, 5]'")
                 + (protocol.Primary == StudyModels.ByResult ? $" primary={protocol.ChoosePrimary(_ => null)}" : "")
                 + string.Concat(plan.Methods.Where(m => m.ChoosesRidge).Select(m =>
                     $" '{(protocol.Models is null ? $"strategies.{m.Name}" : $"models.{m.Name}.strategy")}.chooseRidge=~'"))

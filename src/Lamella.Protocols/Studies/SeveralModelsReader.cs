@@ -59,9 +59,9 @@ internal static class SeveralModelsReader
         var (primary, named) = (root["primary"], string.Join(", ", names));
         if (primary?.Text == StudyModels.ByResult && !names.Contains(primary.Text))
         {
-            if (root["analyses"] is null)
+            if (root["analyses"] is null || (root["secureAggregation"] ?? root["privacy"]) is null)
                 faults.Add(primary, "primary", "There is no figure over all patients to choose by.",
-                    $"Allowed: with analyses; or {named}.");
+                    $"Allowed: with analyses and secureAggregation; or {named}.");
         }
         else if (primary?.Text != StudyModels.ByValidation)
         {

@@ -38,11 +38,24 @@ internal static class StudySchema
         new("late", RoundSchemas.Late, "Updates that come after their round count in the next one; left out: they are set aside."),
         new("normFactor", RoundSchemas.NormFactor,
             "An update whose norm is more than this many times the expected one is rejected; left out: 10."),
-        new("analyses", new GroupSchema(new Field("thresholds",
-            new ListSchema(new NumberSchema(0, 1, isMinExclusive: true, isMaxExclusive: true), 1, AnalysesSpec.MaxThresholds),
-            "Binary tasks: probabilities from which a patient is called positive; left out: none.")),
+        new("analyses", AnalysesSchema(),
             "Figures over all hospitals, from masked totals with noise; left out: a report rests on the figures of single hospitals."),
         new("reporting", ReportingSchema(), "What is reported and what is withheld."));
+
+    private static GroupSchema AnalysesSchema() => new(
+        new("thresholds", new ListSchema(new NumberSchema(0, 1, isMinExclusive: true, isMaxExclusive: true), 1, AnalysesSpec.MaxThresholds),
+            "Binary tasks: probabilities from which a patient is called positive; left out: none."),
+        new("adjustFor", Texts, "Binary and survival tasks: the variables beside which the score of the slides gets an odds or hazard "
+            + "ratio; left out: no ratios."),
+        new("subgroups", new ListSchema(new GroupSchema(
+                new("variable", Text, "A variable of the dictionary.", true),
+                new("cuts", new ListSchema(new NumberSchema(-1e12, 1e12), 1, AnalysesSpec.MaxLevels - 1),
+                    "A number's values at which a further group begins.")), 1, AnalysesSpec.MaxSubgroups),
+            "Binary and survival tasks: groups of patients that get a figure and a ratio of their own; left out: none."),
+        new("riskGroups", new IntegerSchema(2, AnalysesSpec.MaxRiskGroups),
+            $"Survival: the number of groups by predicted risk; left out: {RiskGroups.Usual}."),
+        new("times", new ListSchema(new NumberSchema(0, 1e12, isMinExclusive: true), 1, AnalysesSpec.MaxTimes),
+            "Survival: the rising times at which it is estimated; left out: five round times that fit the dictionary."));
 
     private static GroupSchema StudyModelSchema() => new(
         new("name", Id, "The model's name in results.", true),

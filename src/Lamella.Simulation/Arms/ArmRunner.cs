@@ -45,7 +45,7 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
     {
         // A tally compares with the hospitals' own models, so these come first.
         foreach (var stage in Selected.Where(a => !Finished(a.Key))
-            .GroupBy(a => protocol.Analyses is null || ArmNames.SiteOf(a.Key.Arm) is not null))
+            .GroupBy(a => !protocol.Plan.HasTotals || ArmNames.SiteOf(a.Key.Arm) is not null))
         {
             await Parallel.ForEachAsync(stage,
                 new ParallelOptions { MaxDegreeOfParallelism = context.Options.Parallel, CancellationToken = cancellation },

@@ -81,7 +81,7 @@ internal sealed class ArmTrainer(SimulationOptions options, SemaphoreSlim gate, 
     {
         var counts = seeds.Select(d => d.Sites.First(s => s.Site.Id == site))
             .Select(s => (long)Math.Max(s.Train.Count + s.Validation.Count, s.Data.ReportedCounts.Train)).ToList();
-        return (protocol.Analyses is null ? 1
+        return (!protocol.Plan.HasTotals ? 1
             : Math.Max(1, seeds.Min(d => d.Sites.First(s => s.Site.Id == site).Data.ReportedCounts.Train)),
             Math.Max(1, counts.Max()));
     }

@@ -38,8 +38,11 @@ internal sealed class StudyHandlers(Study study, ModelShape shape, IReadOnlyDict
         var run = order.Run;
         await tested.Task.WaitAsync(cancellation);
         var jobs = new JobFolder(folder.PathOf("state", "sites", site.Value));
-        var scoring = new SiteScoring(jobs, study.Protocol, run, SiteOf(run, site).Data) { Totals = order.Tally };
-        return await gate.RunAsync(() => scoring.Score(arm => ReadTested(site, run, arm)), cancellation);
+        return await gate.RunAsync(() => new SiteScoring(jobs, study.Protocol, run, SiteOf(run, site).Data)
+        {
+            Totals = order.Tally,
+            OfSlides = order.Tally is null ? null : PredictSlides(run, site, cancellation),
+        }.Score(arm => ReadTested(site, run, arm)), cancellation);
     }
 
     /// <summary>Lets the sites score: every arm has its predictions.</summary>
@@ -69,6 +72,15 @@ internal sealed class StudyHandlers(Study study, ModelShape shape, IReadOnlyDict
     private static ArmKey KeyOf(RunId run) => new(ArmNames.Federated, run.Strategy, run.Seed);
 
     private StudySite SiteOf(RunId run, SiteId site) => data[run.Seed].Sites.First(s => s.Site.Id == site);
+
+    private float[]? PredictSlides(RunId run, SiteId site, CancellationToken cancellation)
+    {
+        var protocol = study.Protocol;
+        using var trainer = new LocalTrainer(shape, protocol.Task, protocol.Training, null, LearningOptions.Default, bags);
+        using var file = File.OpenRead(folder.PathOf(ArmRunner.ModelFile(KeyOf(run))));
+        return TestScores.PredictSlides(protocol, trainer, Safetensors.Read(file, shape.Finished, "The model"), SiteOf(run, site).Test,
+            cancellation);
+    }
 
     /// <summary>Reads what an arm predicted for a site. A fine-tuned model has no file, and is named by the model it came from.</summary>
     private TestedModel ReadTested(SiteId site, RunId run, string arm)

@@ -43,7 +43,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
 
         var results = new StudyResults(protocol.Study, study.ProtocolSha256, [.. runs]);
         ImmutableArray<SiteSummary> sites = [.. data.Values.First().Sites.Select(s => Summary(protocol.Task, s))];
-        var unfinished = records.Where(r => !IsFinished(r) && !(protocol.Analyses is not null && protocol.Plan.HasNetwork))
+        var unfinished = records.Where(r => !IsFinished(r) && !(protocol.Plan.HasTotals && protocol.Plan.HasNetwork))
             .Select(r => (r.Key.Arm, r.Key.Strategy)).ToHashSet();
         var comparisons = ChanceCheck.Apply(protocol, results, new ArmComparer(protocol, predictions).Compute(sites, unfinished)) with
         {

@@ -25,7 +25,8 @@ internal static class WorkerResultValidator
             && scores[0].Difference?.Fits(protocol) is not false && scores[0].Calibration?.Fits(protocol, seed) is not false
             && scores[0].OverClinical?.Fits(protocol) is not false
             && (scores[0].Tally is not { } totals
-                || protocol.Plan.Methods.Any(m => m.Tally is { } plan && TallyPlan.Fits(plan.OfExternal, totals)))
+                || protocol.Plan.Methods.Any(m => m.Tally is { } plan
+                && (TallyPlan.Fits(plan.ListAlone(trains: false), totals) || TallyPlan.Fits(plan.ListAlone(trains: true), totals))))
             && scores.Skip(1).All(s => s is { Difference: null, OverClinical: null, Calibration: null, Tally: null })
             && scores.All(s => s.Patients >= 0 && IsHash(s.Model)
                 && !s.Metrics.IsDefault && s.Metrics.Select(m => m.Name).SequenceEqual(metrics)

@@ -73,8 +73,12 @@ internal static class StudySummary
                     + (protocol.Analyses is null ? ", and sums for the report's table of patients (shares, means, spreads, missing values)"
                     : ""));
             if (protocol.Analyses is not null)
-                Line("", "after training, with noise: counts and sums for the report's figures, curves and table of patients");
+                Line("", "after training, with noise: counts and sums for the report's figures, curves and table of patients"
+                    + (protocol.Plan.HasTotals ? "" : "; they have no masks, and stand under this hospital's name"));
         }
+
+        if (AuditTexts.DescribeAnalyses(protocol) is { } analyses)
+            Line("", EventDescriber.Plain(analyses));
 
         Line("", metrics.IsEmpty ? "no metrics about patients"
             : $"metrics, each based on at least {Counted(protocol.Reporting.MinimumCell, "patient")} of each class: "

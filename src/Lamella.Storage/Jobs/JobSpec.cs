@@ -119,7 +119,7 @@ public sealed record RoundJob : RunJob
 /// <summary>Scores the final model of a run on the site's own test patients.</summary>
 public sealed record ScoreJob : RunJob
 {
-    /// <summary>Gets the run's totals, if the site only tests and is asked for its own; otherwise null.</summary>
+    /// <summary>Gets the run's totals, if the site is asked for its own; otherwise null.</summary>
     public ImmutableArray<TallyTotal>? Tally { get; init; }
 }
 

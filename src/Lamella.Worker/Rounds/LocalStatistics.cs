@@ -66,9 +66,21 @@ internal sealed class LocalStatistics(TrainingMethod method, SiteData data)
     /// <summary>Gets the site's file for a round of the tally.</summary>
     /// <param name="patients">The scored patients; null if the site adds only noise.</param>
     public float[] Tally(RoundOrder order, TalliedPatients? patients) => Layout.Tally!.Sum(Layout.TallyRoundOf(order.Round),
-        patients is null ? null : patients with { Rows = [.. data.Cohort!.Patients.Select(RowOf)], Excluded = data.Cohort.Excluded },
+        patients,
         order.Attempt!, DrawsOf(order.Attempt!),
             $"{order.Run.Strategy}:{order.ModelSha256}:{order.ControlSha256}:{order.AggregatesSha256}");
+
+    /// <summary>Adds to some scored patients what the tallies read of the hospital's table.</summary>
+    public TalliedPatients Describe(SeedScores tested)
+    {
+        var values = data.Cohort!.Test.ToDictionary(p => p.Id, p => p.Analysed);
+        return new(tested.Scored)
+        {
+            Analysed = [.. tested.Patients.Select(id => values[id])],
+            Rows = [.. data.Cohort.Patients.Select(RowOf)],
+            Excluded = data.Cohort.Excluded,
+        };
+    }
 
     private static double[] RowOf(CohortPatient patient) => [.. patient.Values, patient.OutcomeValue];
 

@@ -14,7 +14,7 @@ internal sealed class ModelComparisons(JobFolder folder, StudyProtocol study, Ru
     /// <summary>Saves the scores of a run's test patients, and adds the differences once every seed was scored.</summary>
     public SiteScore AddTo(SiteScore score, TestedPatients tested)
     {
-        if (study.Reporting.Verdict is null || study.Analyses is not null)
+        if (study.Reporting.Verdict is null || study.Plan.HasTotals)
             return score;
         Save(tested);
         if (Read(run.Strategy) is not { } seeds)

@@ -15,7 +15,8 @@ internal sealed class ModelScoring(JobFolder folder, StudyProtocol study, RunId 
     public ImmutableArray<SiteScore> Score(float[] weights, string sha256, SiteExamples patients,
         ImmutableArray<TallyTotal>? totals, Action<StepProgress> progress, CancellationToken cancellation)
     {
-        return new SiteScoring(folder, study, run, data) { Totals = totals }.Score(arm => arm switch
+        var ofSlides = totals is null ? null : TestScores.PredictSlides(protocol, trainer, weights, patients.Test, cancellation);
+        return new SiteScoring(folder, study, run, data) { Totals = totals, OfSlides = ofSlides }.Score(arm => arm switch
         {
             ArmNames.OwnModels => TestOwn(patients.AtHome(), progress, cancellation),
             ArmNames.FineTuned => TestFineTuned(weights, patients, cancellation),

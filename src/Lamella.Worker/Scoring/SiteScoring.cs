@@ -6,8 +6,11 @@ public sealed class SiteScoring(JobFolder folder, StudyProtocol study, RunId run
 {
     private readonly StudyProtocol protocol = study.ForModel(run.Strategy);
 
-    /// <summary>Gets the run's totals, if the site only tests and is asked for its own; otherwise null.</summary>
+    /// <summary>Gets the run's totals, if the site is asked for its own; otherwise null.</summary>
     internal ImmutableArray<TallyTotal>? Totals { get; init; }
+
+    /// <inheritdoc cref="TalliedPatients.OfSlides"/>
+    internal float[]? OfSlides { get; init; }
 
     /// <summary>Gets what stands for the own model of a hospital that is too small to train one.</summary>
     private TestedModel NoModel => new("", new SeedScores([], new ScoredPatients([], [], protocol.Task.Outputs)));
@@ -34,7 +37,9 @@ public sealed class SiteScoring(JobFolder folder, StudyProtocol study, RunId run
         if (Totals is { } known && models[0].Model is var (sha256, tested, _))
             scores[0] = scores[0] with
             {
-                Tally = study.Plan[run.Strategy].Tally!.SumAlone(new TalliedPatients(tested.Scored), known,
+                Tally = study.Plan[run.Strategy].Tally!.SumAlone(new LocalStatistics(study.Plan[run.Strategy], data).Describe(tested)
+                    with
+                { OfSlides = OfSlides }, trains, known,
                     new Blur(data.Draws, data.Site.Id, 0, tested.Patients), $"{run.Strategy}:{sha256}"),
             };
         return [.. scores];

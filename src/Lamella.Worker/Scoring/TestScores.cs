@@ -3,6 +3,12 @@ namespace Lamella.Worker;
 /// <summary>Scores a hospital's test patients.</summary>
 internal static class TestScores
 {
+    /// <summary>Gets the part of their scores that the slides give, with all clinical values at 0; null if no analysis needs it.</summary>
+    public static float[]? PredictSlides(StudyProtocol protocol, LocalTrainer trainer, float[] weights, IReadOnlyList<Example> patients,
+        CancellationToken cancellation) => protocol.Plan.Methods[0].Tally is not { Effects.NeedsSlideScores: true } ? null
+        : Predict(protocol, trainer, weights, [.. patients.Select(p => p with { Covariates = new float[p.Covariates.Length] })],
+        cancellation).Scored.Scores;
+
     /// <summary>Gets their scores in the order of their ids; in a cross-validation each by the model that never saw them.</summary>
     public static SeedScores Predict(StudyProtocol protocol, LocalTrainer trainer, float[] weights, IReadOnlyList<Example> patients,
         CancellationToken cancellation)

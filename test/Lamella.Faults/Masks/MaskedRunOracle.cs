@@ -49,9 +49,9 @@ internal sealed class MaskedRunOracle(SimulatedFederation federation, RunState r
             }
         }
 
-        var isTallied = plan.Protocol.Plan[run.Run.Strategy].IsTallied(run.Run);
+        var method = plan.Protocol.Plan[run.Run.Strategy];
         CheckStatus(isShort, isFinished: (isConverged || lastRound == plan.TotalRounds)
-            && tallied.SequenceEqual(Enumerable.Range(plan.TotalRounds + 1, isTallied ? TallyPlan.Rounds : 0)));
+            && tallied.SequenceEqual(Enumerable.Range(plan.TotalRounds + 1, method.IsTallied(run.Run) ? method.Tally!.Rounds : 0)));
     }
 
     /// <summary>Gets what the files of a round hide; null unless they are those of all sites of the attempt for this very round.</summary>

@@ -153,4 +153,14 @@ public sealed class SiteCohortsTests : FolderTests
         Directory.CreateDirectory(Path.GetDirectoryName(PathOf(name))!);
         File.WriteAllText(PathOf(name), text);
     }
+
+    [Fact]
+    public void An_invalid_map_does_not_replace_the_cohort()
+    {
+        var before = cohorts.Fingerprint(Add());
+        Write("map.yaml", "tables:\n  - {file: table.csv, patient: id}\nbags: bags\n  convert: {age: {divideBy: 12}}\n");
+
+        Assert.Throws<LamellaException>(Add);
+        Assert.Equal(before, cohorts.Fingerprint(cohorts.Require("all")));
+    }
 }

@@ -42,7 +42,8 @@ internal abstract class ReportBasis
     /// <summary>Builds the tables and plots that follow the summary's answers.</summary>
     public virtual IEnumerable<XElement?> BuildOverview(ReportView view) => SummarySection.BuildOverview(view);
 
-    public virtual XElement? BuildFlow(ReportView view) => PatientFlow.Build(view);
+    /// <summary>Says what shows that the analyses were not chosen after the results.</summary>
+    public abstract string DescribeFixing();
 
     /// <summary>Gets the scope on which arms are compared.</summary>
     public abstract string GetMainScope(StudyProtocol protocol);
@@ -90,6 +91,7 @@ internal abstract class ReportBasis
 
     public abstract XElement BuildArms(ReportView view);
 
+    /// <summary>Builds the curves of a report without totals.</summary>
     public abstract XElement BuildPredictions(ReportView view);
 
     /// <summary>Builds what follows the command that repeats the report.</summary>

@@ -58,6 +58,10 @@ internal sealed class SignedBasis(Deployment ledger) : ReportBasis
 
     public override IEnumerable<string> GetLimits(ReportView view) => DeployedLimits.Of(view);
 
+    public override string DescribeFixing() =>
+        $"The protocol names these analyses. Entry {ledger.Proposal.Entry} of the ledger fixed it on {ledger.Proposal.Date}, "
+        + "before any hospital had approved the study or sent a result.";
+
     public override string DescribeSize(ReportView view) => $"federation {ledger.Federation}";
 
     public override string DescribeFigure(ArmSummary arm, HospitalShare share) => $"mean of {share}";

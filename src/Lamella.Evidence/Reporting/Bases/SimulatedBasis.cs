@@ -55,6 +55,9 @@ internal sealed class SimulatedBasis : ReportBasis
 
     public override IEnumerable<string> GetLimits(ReportView view) => StudyLimits.Of(view);
 
+    public override string DescribeFixing() =>
+        "The protocol names these analyses. A simulation cannot show that it was written before the results.";
+
     public override string DescribeSize(ReportView view) =>
         ReportFormat.Count(view.Model.Sites.Sum(s => s.CountPatients(view.Protocol)), "patient");
 

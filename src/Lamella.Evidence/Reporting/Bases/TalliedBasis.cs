@@ -24,7 +24,7 @@ internal sealed class TalliedBasis(ReportBasis origin, TalliedFigures figures) :
 
     public override XElement? Notice => origin.Notice;
 
-    public override IEnumerable<(string Item, string Asks, string Place, string Authors)> ChecklistItems => TripodChecklist.Tallied();
+    public override IEnumerable<(string Item, string Asks, string Place, string Authors)> ChecklistItems => origin.ChecklistItems;
 
     public override StudyVerdict GetVerdict(ReportView view) => TalliedVerdict.Of(view);
 
@@ -64,13 +64,13 @@ internal sealed class TalliedBasis(ReportBasis origin, TalliedFigures figures) :
 
     public override IEnumerable<XElement?> BuildOverview(ReportView view) => [ModelsPlot.Build(view)];
 
-    public override XElement? BuildFlow(ReportView view) => PatientFlow.Build(figures);
+    public override string DescribeFixing() => origin.DescribeFixing();
 
     public override XElement BuildSites(ReportView view) => origin.BuildSites(view);
 
     public override XElement BuildArms(ReportView view) => TalliedArms.Build(view);
 
-    public override XElement BuildPredictions(ReportView view) => new TalliedPredictions(view, figures).Build();
+    public override XElement BuildPredictions(ReportView view) => origin.BuildPredictions(view);
 
     public override IEnumerable<XElement?> BuildOrigin(ReportView view) => origin.BuildOrigin(view);
 

@@ -14,7 +14,7 @@ internal static class DeployedLimits
             yield return $"{char.ToUpperInvariant(seen[0])}{seen[1..].Replace('\'', '\u2019')}.";
         yield return "Hospitals differ in their patients: a higher value at one hospital does not mean that the model serves it better. "
             + "Only differences within a hospital compare like with like.";
-        var pooled = view.Calibrations.Count > 0 ? ""
+        var pooled = view.Calibrations.Count > 0 || view.Model.Analysed is not null ? ""
             : "This report has no result over all patients together, because their predictions stay at the hospitals.";
         var means = protocol.IsEvaluation ? ""
             : view.OwnModels.All(c => c.Low is null) ? "It gives no intervals for means and differences."

@@ -20,7 +20,7 @@ internal sealed record OverallResult(string Headline, ImmutableArray<string> Sen
 
         if (all.Sites is { } tallied)
             return OfTotals(protocol, study.Metric, all, new HospitalShare(tallied, protocol), model);
-        var tested = CountTested(protocol.Sites.Where(s => protocol.Analyses is null || s.Role == SiteRole.Train));
+        var tested = CountTested(protocol.Sites.Where(s => !protocol.Plan.HasTotals || s.Role == SiteRole.Train));
         string?[] sentences =
         [
             Explain(study.Metric, value),

@@ -13,6 +13,17 @@ internal static class SlidesVerdict
         _ => share.Answer(null, "This study does not show that the slides add to the clinical data."),
     };
 
+    /// <summary>Gets the answer in one line, from the adjusted ratio.</summary>
+    public static string GetHeadline(SlideEffect effect) =>
+        (effect.Verdict == VerdictKind.Better ? "Yes: " : "This study does not show that ")
+        + $"the slide score is associated with the outcome beyond {ReportFormat.List(effect.AdjustedFor)}.";
+
+    /// <summary>Gets the adjusted ratio as a sentence.</summary>
+    public static string GetEvidence(SlideEffect effect, TaskSpec task) =>
+        $"Its adjusted {(task is SurvivalTask ? "hazard" : "odds")} ratio is {ReportFormat.Ratio(effect.Ratio)} per standard deviation "
+        + $"({100 * effect.Level:0.#} % interval {ReportFormat.Ratio(effect.Low)} to {ReportFormat.Ratio(effect.High)}), among about "
+        + $"{effect.Patients:#,0} patients.";
+
     /// <summary>Gets the figures behind the answer.</summary>
     public static string GetEvidence(ArmComparison? gain, string metric, HospitalShare share) => gain is null
         ? "No hospital has results for both models under every seed: they are pending, or withheld because it tested too few patients."

@@ -53,6 +53,8 @@ public static class StudyLimits
             yield break;
         }
 
+        if (TalliedLimits.DescribeOmitted(protocol) is { } omitted)
+            yield return omitted;
         if (protocol.Split is CrossValidation)
             yield return "The results are those of the models of the folds. The released model "
                 + $"{(FoldFits.AveragesFolds(protocol) ? "is their mean" : "was fitted to all patients")}, so only other patients can test "

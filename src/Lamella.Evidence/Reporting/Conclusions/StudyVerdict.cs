@@ -73,14 +73,14 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
     {
         VerdictKind.Better or VerdictKind.Worse =>
             "By the protocol\u2019s rule the interval"
-            + $"{(view.Protocol.Analyses is null ? ", which covers chance in training and in the choice of patients," : "")} must not "
+            + $"{(!view.Protocol.Plan.HasTotals ? ", which covers chance in training and in the choice of patients," : "")} must not "
             + "include 0.",
-        _ when mean.Verdict is null => view.Protocol.Analyses is null ? view.Basis.Words.NoInterval : "An interval needs the totals.",
-        _ when mean.IsUnfinished is true && view.Protocol.Analyses is null && view.Model.Curves.All(p => p.Loss is null) =>
+        _ when mean.Verdict is null => !view.Protocol.Plan.HasTotals ? view.Basis.Words.NoInterval : "An interval needs the totals.",
+        _ when mean.IsUnfinished is true && !view.Protocol.Plan.HasTotals && view.Model.Curves.All(p => p.Loss is null) =>
             "No hospital reported its training loss, so nobody can tell whether training had come to its end. "
                 + "Allow the metric training-loss in the hospitals\u2019 policies.",
         _ when mean.IsUnfinished is true => TrainingAdvice.ForUnfinished(view.Model.DeclaredProtocol ?? view.Protocol, mean),
-        _ when view.Protocol.Analyses is null && mean.PerSeed.Length < MeanDifference.MinSeeds =>
+        _ when !view.Protocol.Plan.HasTotals && mean.PerSeed.Length < MeanDifference.MinSeeds =>
             $"An answer needs at least {MeanDifference.MinSeeds} seeds; this study has {mean.PerSeed.Length}.",
         VerdictKind.NotShown when mean.IsAtChance is true =>
             "By the protocol\u2019s rule, a model that may be no better than chance is never called better or not inferior.",
@@ -199,7 +199,7 @@ internal sealed record StudyVerdict(VerdictKind Kind, string Headline, Immutable
             return reason;
         if (!view.Protocol.Baselines.Local)
             return "The protocol does not include hospitals\u2019 own models, so the federated model has nothing to be compared with.";
-        if (view.Protocol.Analyses is not null)
+        if (view.Protocol.Plan.HasTotals)
             return TalliedVerdict.NoTotals;
         return "No hospital has results for both the federated model and its own model under every seed. Results are pending, withheld, "
             + $"or undefined: all of its test patients have the same outcome, or a model gave no finite score.";

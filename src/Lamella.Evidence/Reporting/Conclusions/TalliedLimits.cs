@@ -23,6 +23,22 @@ internal static class TalliedLimits
         yield return StudyLimits.Research;
     }
 
+    /// <summary>Says in one sentence which analyses the kind of study does not allow; null if it allows all.</summary>
+    public static string? DescribeOmitted(StudyProtocol protocol) => protocol switch
+    {
+        { Plan.Guarantee: not null } =>
+            "This report has no adjusted ratios, survival curves or subgroups, because their sums couple the patients of a "
+            + "hospital or would drown in the noise of differential privacy.",
+        { Analyses: null } => null,
+        { Plan.HasTotals: false } =>
+            "Without masks each hospital sends its totals alone, so ratios and curves rest on the test patients of one seed, "
+            + $"a regression leaves out a hospital with fewer than {StratifiedFit.EventsPerTerm} events for each term"
+            + (protocol.Task is BinaryTask ? ", and there is no decision curve." : "."),
+        _ when protocol.Task is BinaryTask && protocol.MainSites.Length < protocol.Sites.Length =>
+            "The external hospitals have no ROC or calibration curves, because each sends its counts alone and with the full noise.",
+        _ => null,
+    };
+
     /// <summary>Names the training hospitals whose patients are not in the totals; null if there are none.</summary>
     public static string? DescribeMissing(ReportView view)
     {
@@ -32,6 +48,9 @@ internal static class TalliedLimits
         var missing = view.Protocol.MainSites.Except(tally.Hospitals.Select(h => h.Site)).Select(site => view.SiteName(site.Value))
             .ToList();
         return missing.Count == 0 ? null
+            : !view.Protocol.Plan.HasTotals
+            ? $"The analyses lack the patients of {string.Join(", ", missing)}, which have too few test patients, have "
+                + $"not answered yet, or did not allow their totals. {remedy}"
             : tally.Hospitals.IsEmpty ? "This report has no totals over all hospitals, because fewer than "
                 + $"{Math.Min(view.Protocol.MainSites.Length, SecureAggregationSpec.UsualMinSites)} hospitals allowed their totals. "
                 + $"{remedy}"

@@ -6,25 +6,40 @@ internal static class MethodsSection
     public static XElement Build(ReportView view) => Section(
         "methods",
         "Methods",
-        El("p", Class("small"), "Written from the protocol that was run, for use in a paper. The file protocol.yaml has every setting."),
+        El("p", Class("small"), "Written from the protocol that was run, for use in a paper. The supplement below has the details."),
         El("h3", "Patients"),
         El("p", Patients(view)),
         El("h3", "Outcome and predictors"),
-        El("p", PredictorText.Outcome(view.Protocol)),
-        PredictorText.List(view.Protocol),
-        El("p", string.Join(' ', PredictorText.Preparation(view))),
+        El("p", PredictorText.Outcome(view.Protocol), " ", PredictorText.Summarise(view.Protocol)),
         El("h3", "Models and training"),
-        El("p", ModelText.Describe(view.Protocol)),
-        El("p", string.Join(' ', TrainingText.Federated(view))),
-        El("p", string.Join(' ', TrainingText.Baselines(view))),
-        ModelsSection.Methods(view),
-        !view.Protocol.Plan.Sum.IsMasked ? null
-            : new[] { El("h3", "Privacy"), El("p", string.Join(' ', PrivacyText.Describe(view))) },
+        El("p", Training(view)),
         El("h3", "Statistical analysis"),
-        El("p", view.Basis.DescribeVerdict(view)),
-        El("p", view.Basis.DescribeStatistics(view.Protocol)),
+        El("p", Analysis(view)),
+        view.Model.Analysed is null ? null : TallyText.DescribeEffects(view.Protocol).Select(text => El("p", text)),
         El("p", $"Software: Lamella {typeof(MethodsSection).Assembly.GetName().Version?.ToString(3)}. SHA-256 of the protocol: "
             + $"{Readable.Hash(view.Model.Results.ProtocolSha256)}."));
+
+    private static string Training(ReportView view)
+    {
+        var (p, models) = (view.Protocol, view.Model.Comparisons.Models);
+        return p.IsEvaluation ? $"The hospitals tested a finished {ModelWords.Describe(p)}; nothing was trained."
+            : (models is null ? $"The hospitals trained one {ModelWords.Describe(p)} by federated learning. "
+                : $"The hospitals trained {models.Value.Length} models by federated learning: "
+                + $"{ReportFormat.List([.. models.Value.Select(m => m.Description)])}. ")
+            + "They exchanged model updates and summary statistics, but no data of single patients"
+            + (p.Plan.Sum.IsMasked ? ", and updates were summed by secure aggregation." : ".")
+            + (p.Plan.Guarantee is { } privacy ? $" Training had differential privacy with epsilon {privacy.Epsilon}." : "")
+            + (models is null ? "" : $" {ModelsSection.DescribePrimary(view)}");
+    }
+
+    private static string Analysis(ReportView view) => $"Performance was measured by the {view.MetricName} on test patients, "
+        + (view.Protocol.Plan.HasTotals ? "over all hospitals and within hospitals. " : "at each hospital and as their mean. ")
+        + (!view.Protocol.Baselines.Local || view.Protocol.IsEvaluation ? ""
+            : "The federated model was compared with each hospital\u2019s own model on the same patients, by the interval of their "
+            + "difference. ")
+        + (view.Model.Analysed is not { } figures ? ""
+        : "Counts and sums carried a little Gaussian noise to protect patients, and the intervals include it."
+            + (figures.Overlap > 1 ? " Variances that depend on cross-validated scores were doubled." : ""));
 
     private static string Patients(ReportView view)
     {
@@ -41,7 +56,7 @@ internal static class MethodsSection
             + (external > 0 && !p.IsEvaluation ? $"{ReportFormat.Count(external, "hospital")} only tested the models. " : "") + Split(p)
             + (p.Split.ValidationShare is not { } share || p.IsEvaluation ? "" : $" Beforehand it set aside {100 * share:0.#} % of its "
                 + "patients for validation, the same under every seed; no model was trained or tested on them.")
-            + $" Seeds: {string.Join(", ", ProtocolYaml.SeedsAsWritten(p.Split, p.Seeds))}.";
+            ;
     }
 
     private static string Split(StudyProtocol p)
@@ -58,7 +73,7 @@ internal static class MethodsSection
                     : "the same for every run; each run tested one fold with a model of the others."),
             CrossValidation c => $"Each hospital divided its patients at random into {c.Folds} folds{strata}, "
                 + $"{(p.Seeds.Length > 1 ? "again for each seed, " : "")}and tested each fold with a model of the others"
-                + (p.Analyses is null ? "; a result is the mean over folds. " : ". ")
+                + (!p.Plan.HasTotals ? "; a result is the mean over folds. " : ". ")
                 + (FoldFits.AveragesFolds(p)
                 ? $"The released model is the mean of these {c.Folds} models, on the scale of their raw outputs,"
                     : "The released model was fitted to all patients,") + " and was not tested itself at these hospitals.",

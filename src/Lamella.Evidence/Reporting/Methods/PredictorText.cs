@@ -16,6 +16,17 @@ internal static class PredictorText
         };
     }
 
+    /// <summary>Names the predictors in one sentence.</summary>
+    public static string Summarise(StudyProtocol p)
+    {
+        const int MaxNamed = 10;
+        string[] slides = p.Inputs.Bags is { } bags
+            ? [$"{bags.Dimension:#,0} features of each {(bags.Kind == BagKind.Slide ? "slide" : "tile of the slides")}"] : [];
+        string[] clinical = p.Inputs.Clinical.Length > MaxNamed ? [$"{p.Inputs.Clinical.Length:#,0} clinical variables"]
+            : [.. p.Inputs.Clinical];
+        return $"It was predicted from {ReportFormat.List([.. clinical, .. slides])}.";
+    }
+
     /// <summary>Lists the clinical predictors; those with a common meaning share a line.</summary>
     public static XElement? List(StudyProtocol p) => p.Inputs.Clinical.IsEmpty ? null : El("ul", Variables(p)
         .GroupBy(v => (Name: v.Meaning.Length > 0 ? "" : v.Name, v.Meaning, v.Unit, v.Type, Codes: string.Join(", ", v.Codes)))

@@ -31,4 +31,42 @@ internal static class TallyText
         + "By a rule fixed beforehand, a model is called better or worse if the interval of the difference excludes 0"
         + (view.Protocol.Reporting.Verdict?.Margin is { } margin ? $", and not inferior to own models if it lies above \u2212{margin}."
         : ".");
+
+    /// <summary>Describes the ratios, risk groups and subgroups, a paragraph for those that the study has.</summary>
+    public static IEnumerable<string> DescribeEffects(StudyProtocol protocol)
+    {
+        var (plan, analyses, isSurvival) = (protocol.Plan.Methods[0].Tally!.Effects, protocol.Analyses!, protocol.Task is SurvivalTask);
+        string[] terms = [.. plan.HasSlideScore ? ["the slide score"] : Array.Empty<string>(), .. analyses.AdjustFor ?? []];
+        if (terms.Length > 0)
+            yield return $"{(isSurvival ? "Hazard" : "Odds")} ratios of {ReportFormat.List(terms)} were estimated by "
+                + $"{(isSurvival ? "Cox" : "logistic")} regression, "
+                + $"stratified by hospital, {(terms.Length > 1 ? "alone and adjusted for each other, " : "")}among patients with known "
+                + "values."
+                + (plan.HasSlideScore ? " The slide score was the model\u2019s output without its clinical part, standardised to a "
+                + "standard deviation of 1." : "");
+        if (plan.RiskGroups is { } groups)
+            yield return $"Patients were divided into {groups.Count} groups of about equal size by their predicted risk. Survival was "
+                + "estimated by the "
+                + "actuarial form of the Kaplan-Meier method, and compared by a log-rank test stratified by hospital.";
+        if (analyses.Subgroups is { } subgroups)
+            yield return $"Subgroups by {ReportFormat.List([.. subgroups.Select(group => group.Variable)])} were specified in the "
+                + "protocol, and were not tested for differences.";
+    }
+
+    /// <summary>Describes how the small regressions and the life table follow from totals.</summary>
+    public static string DescribeFits(StudyProtocol protocol) =>
+        $"Scores were standardised "
+            + $"{(!protocol.Plan.HasTotals ? "in each hospital" : protocol.Split is CrossValidation ? "in each fold" : "over all test patients")}. "
+        + $"In regressions they were clipped at {FoldScale.Bound} standard deviations, and numbers at {FoldScale.Bound} declared spreads "
+        + "from their typical value. "
+        + (protocol.Task is SurvivalTask
+            ? "Each hospital formed its own risk sets, with Breslow\u2019s rule for ties. Risk groups were cut at quantiles of the normal "
+            + "distribution, and the "
+                + "intervals of survival follow Greenwood\u2019s formula on the logarithmic scale. "
+            : $"Each hospital had its own intercept; one with fewer than {Stratum.MinForIntercept} patients contributed its conditional "
+            + "likelihood. ")
+        + $"Coefficients follow from {StratifiedFit.Steps} Newton steps on summed gradients and information matrices, and have Wald "
+        + "intervals."
+        + (protocol.Plan.HasTotals && protocol.MainSites.Length == protocol.Sites.Length ? ""
+            : " A hospital outside a masked sum took these steps alone, and such estimates were combined by their information.");
 }

@@ -23,4 +23,7 @@ public sealed record Deployment
 
     /// <summary>Gets the calibrations that sites signed, in site-id order.</summary>
     public required ImmutableArray<(string Strategy, SiteId Site, SiteCalibration Calibration)> Calibrations { get; init; }
+
+    /// <summary>Gets the entry that contains the protocol.</summary>
+    internal (long Entry, string Date) Proposal { get; init; }
 }

@@ -84,8 +84,11 @@ public sealed record ReportModel
     /// <summary>Gets the totals of the first strategy; null if the study has none, or its run has not finished.</summary>
     internal StudyTally? Tally { get; init; }
 
-    /// <summary>Gets the figures that follow from the totals; null if no hospital's patients are in them.</summary>
-    internal TalliedFigures? Figures { get; init; }
+    /// <summary>Gets what follows from the totals, with masks or without; null if no training hospital's patients are in them.</summary>
+    internal TalliedFigures? Analysed { get; init; }
+
+    /// <summary>Gets the same if the study's answers rest on it.</summary>
+    internal TalliedFigures? Figures => Protocol.Plan.HasTotals ? Analysed : null;
 
     /// <summary>Gets the table of the patients of all hospitals, from a masked sum; empty without one.</summary>
     public ImmutableArray<TableRowSummary> SummedPatients { get; init; } = [];

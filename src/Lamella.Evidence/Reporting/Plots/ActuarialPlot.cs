@@ -1,34 +1,55 @@
 namespace Lamella.Evidence;
 
-/// <summary>Plots the survival of the patients with lower and higher predicted risk, from counts in a few intervals of time.</summary>
+/// <summary>Plots the survival of risk groups at the protocol's times, with the patients at risk below.</summary>
 internal static class ActuarialPlot
 {
-    private const double Width = 440, Left = 46, Right = 420, Top = 30, Bottom = 300;
+    private const double Top = 30, Row = 20;
 
-    public static XElement Build(ReportView view, TalliedCurves curves)
+    /// <summary>The style classes of two, three and four groups, from the lowest risk.</summary>
+    private static readonly string[][] Kinds = [["federated", "local"], ["federated", "pooled", "local"],
+        ["federated", "ensemble", "pooled", "local"]];
+
+    /// <param name="test">The result of the log-rank test; empty for none.</param>
+    public static XElement Draw(string id, ImmutableArray<RiskCurve> groups, string timeTitle, string test)
     {
-        var groups = new[] { ("low", "Lower"), ("high", "Higher") }.Select(g => (Kind: g.Item1, Name: $"{g.Item2} predicted risk",
-            Points: curves.GetSurvival(g.Item1 == "high"))).ToList();
-        if (groups.Exists(g => g.Points.Count < 2))
-            return El("p", "A risk group has too few patients, so the report shows no survival curves.");
-        var (x, y) = (new Axis(0, groups.Max(g => g.Points[^1].Time), Left, Right), new Axis(0, 1, Bottom, Top));
-        var content = Svg.Grid(x, y);
-        content.AddRange([
-            Svg.Text(Left, Top - 12, "Share without the event", "small"),
-            Svg.Text((Left + Right) / 2, Bottom + 34, SurvivalPlot.TimeTitle(view), "small", "middle")]);
-        foreach (var (i, (kind, name, points)) in groups.Index())
+        var narrow = Draw($"{id}-narrow", groups, timeTitle, test, width: 350, left: 36, bottom: 250);
+        narrow.SetAttributeValue("class", DifferencePlot.Narrow);
+        narrow.SetAttributeValue("style", "min-width:0");
+        return El("div", Draw(id, groups, timeTitle, test, width: 640, left: 190, bottom: 320), narrow);
+    }
+
+    private static XElement Draw(string id, ImmutableArray<RiskCurve> groups, string timeTitle, string test, double width, double left,
+        double bottom)
+    {
+        var times = groups.MaxBy(g => g.Points.Count)!.Points.ConvertAll(p => p.Time);
+        var (x, y) = (new Axis(0, times[^1], left, width - 18), new Axis(0, 1, bottom, Top));
+        var (isBeside, line) = (left > width / 4, bottom + 62);
+        List<XElement> content =
+        [
+            .. y.Ticks.SelectMany(t => new[] { Svg.Line(left, y[t], x[x.High], y[t], t == 0 ? "axis" : "grid"),
+                Svg.Text(left - 8, y[t] + 4, y.Label(t), "small", "end") }),
+            .. times.SelectMany(t =>
+                new[] { Svg.Line(x[t], bottom, x[t], bottom + 5, "axis"), Svg.Text(x[t], bottom + 19, $"{t:#,0.###}", "small", "middle") }),
+            Svg.Text(isBeside ? left - 26 : 0, Top - 14, "Share without the event", "small"),
+                Svg.Text((left + x[x.High]) / 2, bottom + 37, timeTitle, "small", "middle"),
+            Svg.Text(left + 10, bottom - 12, test), Svg.Text(0, line, "Patients at risk", "strong small"),
+        ];
+        var kinds = Kinds[groups.Length - 2];
+        content.AddRange(groups.Zip(kinds, (group, kind) => Svg.Path(
+            [.. group.Points.Select(p => (x[p.Time], y[p.High])), .. group.Points.Select(p => (x[p.Time], y[p.Low])).Reverse()],
+                $"band {kind}", closed: true)));
+        foreach (var ((name, _, points), kind) in groups.Zip(kinds))
         {
-            content.Add(Svg.Path(points.Select(p => (x[p.Time], y[p.Survival])), "curve " + kind));
-            content.Add(Svg.Text(0, Bottom + 58 + (i * 36), $"{name}: patients at risk", $"small {kind}-text"));
-            content.AddRange(points.Select(p =>
-                Svg.Text(x[p.Time], Bottom + 75 + (i * 36), $"{Math.Max(0, p.AtRisk):#,0}", "small", "middle")));
+            line += Row;
+            content.AddRange([Svg.Path(points.Select(p => (x[p.Time], y[p.Survival])), $"curve {kind}"),
+                .. points.Skip(1).Select(p => Svg.Mark(kind, x[p.Time], y[p.Survival])), Svg.Mark(kind, 6, line - 4),
+                    Svg.Text(18, line, name)]);
+            line += isBeside ? 0 : Row - 3;
+            content.AddRange(points.Select(p => Svg.Text(x[p.Time], line, $"{Math.Max(0, p.AtRisk):#,0}", "number", "middle")));
         }
 
-        return Figure(
-            Svg.Plot("survival", Width, Bottom + 120, "Survival by predicted risk", string.Join("; ", groups.Select(g =>
-                $"{g.Name}: {ReportFormat.Value(g.Points[^1].Survival)} at {g.Points[^1].Time:0.#}")), content),
-            El("b", "Survival of the test patients"),
-            " with a predicted risk below and above the mean, by the actuarial method. The curves are known where patients at risk are "
-                + "counted, and straight in between.");
+        return Svg.Plot(id, width, line + 8, "Survival by predicted risk",
+            string.Join("; ", groups.Select(g => $"{g.Name}: {g.Points[^1].Survival:0.00} at {g.Points[^1].Time:0.###}"))
+                + $". {test}".TrimEnd(), content);
     }
 }

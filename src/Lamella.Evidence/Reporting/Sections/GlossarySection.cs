@@ -29,6 +29,11 @@ internal static class GlossarySection
                 + "does not show a difference.");
         foreach (var term in OfTask(view))
             yield return term;
+        if (TalliedEffects.List(view.Model) is [var effects, ..] && effects.Alone.Length + effects.Subgroups.Length
+            + effects.Curves.Length > 0)
+            yield return ($"{ReportFormat.Capital(effects.RatioName)} of a term", "The factor by which one step of a term multiplies the "
+                + $"{(view.Protocol.Task is SurvivalTask ? "rate of events" : "odds of the outcome")}; 1 means no association. Adjusted: "
+                + "among patients who are alike in the other terms.");
         if (!view.Model.TileReviews.IsEmpty)
             yield return ("Odds ratio", "How much more often tiles that decide results show a tissue than random tiles. 1 is as often; 4 "
                 + "means that the odds are four times as high.");

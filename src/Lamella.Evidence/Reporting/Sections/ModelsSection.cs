@@ -9,19 +9,24 @@ internal static class ModelsSection
         : El("p", Class("notice"), $"This page is about the {shown.Description}. The study is answered by its primary model, ",
             Link(view, view.Model.Comparisons.Models!.Value.Single(m => m.IsPrimary)), ".");
 
-    /// <summary>Gets the summary's second answer; empty in a study with one.</summary>
+    /// <summary>Gets the summary's second answer: from the adjusted ratio, or else from the difference between two models.</summary>
     public static IEnumerable<XElement> Summary(ReportView view)
     {
-        if (Shown(view) is not { } shown)
+        var (shown, effect) = (Shown(view), view.Model.Comparisons.SlideEffect);
+        var (gain, share) = (shown?.OverClinical, new HospitalShare(shown?.OverClinical?.Sites, view.Protocol));
+        var difference = shown is null || view.Model.DeclaredProtocol!.ClinicalBaselineOf(shown.Name) is null ? null
+            : view.Protocol.Plan.HasTotals ? TalliedVerdict.DescribeSlides(view, gain)
+            : SlidesVerdict.GetEvidence(gain, view.MetricName, share);
+        if (effect is null && difference is null)
             yield break;
-        if (view.Model.DeclaredProtocol!.ClinicalBaselineOf(shown.Name) is not null)
-        {
-            yield return El("h3", "Do the slides add to the clinical data?");
-            var (gain, share) = (shown.OverClinical, new HospitalShare(shown.OverClinical?.Sites, view.Protocol));
-            yield return El("div", Class(share.GetStyle(gain?.Verdict)), El("p", Class("headline"), SlidesVerdict.GetHeadline(gain, share)),
-                El("p", view.Protocol.Analyses is null ? SlidesVerdict.GetEvidence(gain, view.MetricName, share)
-                    : TalliedVerdict.DescribeSlides(view, gain)));
-        }
+        yield return El("h3", "Do the slides add to the clinical data?");
+        yield return effect is null
+            ? El("div", Class(share.GetStyle(gain?.Verdict)), El("p", Class("headline"), SlidesVerdict.GetHeadline(gain, share)),
+            El("p", difference))
+            : El("div", Class(default(HospitalShare).GetStyle(effect.Verdict)),
+            El("p", Class("headline"), SlidesVerdict.GetHeadline(effect)),
+                El("p", SlidesVerdict.GetEvidence(effect, view.Protocol.Task), " Slides can mirror a variable that is not in this list."),
+                difference is null ? null : El("p", difference));
     }
 
     /// <summary>Builds the table of all models; null in a study with one.</summary>
@@ -44,11 +49,12 @@ internal static class ModelsSection
     /// <summary>Describes the comparison of models for a paper; null in a study with one.</summary>
     public static XElement? Methods(ReportView view) => view.Model.Comparisons.Models is not { } models ? null : El("p",
         $"The study trained {ReportFormat.Count(models.Length, "model")} and tested them on the same patients: "
-        + $"{string.Join("; ", models.Select(m => m.Description))}. The primary model is the "
-        + $"{models.Single(m => m.IsPrimary).Description}. "
-        + Choice(view) + Rule(view, models)
+        + $"{string.Join("; ", models.Select(m => m.Description))}. {DescribePrimary(view)}" + Rule(view, models)
         + (models.All(m => m.OverClinical is null) ? "" : " Models with slides were compared with the federated model on clinical data "
             + "alone, by the same paired analysis as with the hospitals\u2019 own models."));
+
+    public static string DescribePrimary(ReportView view) =>
+        $"The primary model is the {view.Model.Comparisons.Models!.Value.Single(m => m.IsPrimary).Description}. {Choice(view)}";
 
     private static ModelResult? Shown(ReportView view) =>
         view.Model.Comparisons.Models?.Single(m => m.Name == view.Model.Comparisons.Model);

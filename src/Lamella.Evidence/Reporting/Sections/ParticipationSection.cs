@@ -8,7 +8,8 @@ internal static partial class ParticipationSection
     private const int MaxOpenRows = 15;
 
     public static XElement Build(ReportView view) => Section("participation", "Who took part",
-        FoldMany(view, "Patients at each hospital", view.Basis.BuildSites(view)), view.Basis.BuildFlow(view), Notes(view),
+        FoldMany(view, "Patients at each hospital", view.Basis.BuildSites(view)), view.Model.Analysed is { } figures
+            ? PatientFlow.Build(figures) : PatientFlow.Build(view), Notes(view),
         Characteristics(view), Endings(view), FoldMany(view, "Rounds of each hospital", Rounds(view)), Reasons(view));
 
     /// <summary>Closes a table with a row for each hospital at first, if there are many.</summary>

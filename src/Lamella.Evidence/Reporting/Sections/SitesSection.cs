@@ -32,7 +32,7 @@ internal static class SitesSection
                 + $"of an outcome, and so no result of their own: {string.Join("; ", withheld.Select(g => g.Name))}."),
             EstimateNext(view),
             FineTuned(view),
-            SubgroupTable.Build(view));
+            view.Protocol.Analyses is null ? SubgroupTable.Build(view) : null);
     }
 
     /// <summary>Says what to expect in a hospital that did not take part. It rests on an assumption, so the summary omits it.</summary>

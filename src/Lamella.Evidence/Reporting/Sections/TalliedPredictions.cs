@@ -9,23 +9,27 @@ internal sealed class TalliedPredictions(ReportView view, TalliedFigures figures
 
     private readonly TalliedCurves curves = new(figures);
 
-    public XElement Build() => figures.Overall is null
+    public XElement Build() => (curves.HasBorders ? figures.Overall is null : figures.Patients < Tally.MinGroup)
         ? Section("predictions", "The predictions", El("p", Class("withheld"), "Withheld: too few patients of an outcome were tested."))
         : view.Protocol.Task switch
         {
             BinaryTask =>
                 Section("predictions", "Discrimination, calibration and net benefit", Introduction(), OfTwoClasses(), Thresholds()),
             MulticlassTask task => Section("predictions", "Predicted and true classes", Introduction(), OfClasses(task)),
-            SurvivalTask => Section("predictions", "Survival by predicted risk", Introduction(), ActuarialPlot.Build(view, curves)),
+            SurvivalTask =>
+                Section("predictions", "Survival by predicted risk", new SurvivalSection(view, TalliedEffects.List(view.Model)[0]).Build()),
             _ => Section("predictions", "Predicted against measured", Introduction(), OfNumbers()),
         };
 
     private XElement Introduction() => El("p", "No prediction for a single patient is needed for these figures. They follow from counts "
         + $"over all hospitals by range of score, each with noise of about {figures.Totals.CountNoise:0.0}. Groups of fewer than "
-        + $"{TalliedCurves.MinGroup} patients are left out.");
+        + $"{Tally.MinGroup} patients are left out.");
 
     private XElement OfTwoClasses()
     {
+        if (!curves.HasBorders)
+            return El("div", Class("pair"), RocPlot.Draw([new("federated", "Federated, within hospitals", curves.GetRoc(0))],
+                ", with each hospital\u2019s patients in five ranges of its own scores."), Calibrate("calibration", 0, Subject));
         var (positives, benefit) = curves.GetBenefit();
         return El("div", Class("pair"),
             RocPlot.Draw([new("federated", $"Federated: AUC {ReportFormat.Value(figures.Overall!.Value)}", curves.GetRoc(0))],

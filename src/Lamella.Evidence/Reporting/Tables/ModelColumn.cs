@@ -6,7 +6,7 @@ internal sealed record ModelColumn(string Head, Func<ModelResult, (string Value,
 {
     public static List<ModelColumn> List(ImmutableArray<ModelResult> models, StudyProtocol protocol)
     {
-        var (inMean, hasWithin) = (models.Max(m => m.Federated?.Sites), protocol.Analyses is not null
+        var (inMean, hasWithin) = (models.Max(m => m.Federated?.Sites), protocol.Plan.HasTotals
             && models.Any(m => m.Within is not null));
         ModelColumn?[] columns =
         [

@@ -23,6 +23,6 @@ public sealed record ModelScored(
     /// </summary>
     public SiteDifference? OverClinical { get; init; }
 
-    /// <summary>Gets the noisy totals of a site that only tests; null elsewhere.</summary>
+    /// <summary>Gets the noisy totals of a site that is part of no masked sum; null elsewhere.</summary>
     public ImmutableArray<TallyTotal>? Tally { get; init; }
 }

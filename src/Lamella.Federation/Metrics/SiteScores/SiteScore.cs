@@ -16,7 +16,7 @@ public sealed record SiteScore(string Arm, string Model, int Patients, string Wi
     /// <summary>Gets the federated model minus the one on clinical variables alone; only with the last seed that is scored.</summary>
     public SiteDifference? OverClinical { get; init; }
 
-    /// <summary>Gets the noisy totals of a site that only tests; null elsewhere.</summary>
+    /// <summary>Gets the noisy totals of a site that is part of no masked sum; null elsewhere.</summary>
     public ImmutableArray<TallyTotal>? Tally { get; init; }
 
     /// <summary>

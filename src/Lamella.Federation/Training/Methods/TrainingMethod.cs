@@ -86,18 +86,21 @@ internal abstract class TrainingMethod(TrainingPlan plan, StrategySpec spec)
         .. Model.NeedsSums ? [Describe(RoundKind.Preparation, 1, RunLength.SumsBytes(Model), Protection.None)] : (Release[])[],
         .. CountsCodes ? [Describe(RoundKind.Counting, 1, 0, Protection.Perturbation)] : (Release[])[],
         Describe(RoundKind.Training, RoundsOfSite, Format.Length, Protection),
-        .. Tally is null ? [] : (Release[])[Describe(RoundKind.Tally, TallyPlan.Rounds, 0, Protection.Perturbation)],
+        .. !plan.HasTotals ? [] : (Release[])[Describe(RoundKind.Tally, Tally!.Rounds, 0, Protection.Perturbation)],
     ];
 
     /// <summary>Gets the size of a training update, in bytes.</summary>
     public long UpdateBytes => Releases.Single(r => r.Kind == RoundKind.Training).Bytes;
 
     /// <summary>Gets the work of a round. Sums for scaling come first, then counts of codes; tallies follow the planned rounds.</summary>
-    public RoundKind KindOf(int round) => round > 0 ? Tally is not null && round > RoundsOfSite ? RoundKind.Tally : RoundKind.Training
+    public RoundKind KindOf(int round) => round > 0 ? plan.HasTotals && round > RoundsOfSite ? RoundKind.Tally : RoundKind.Training
         : round == 0 && CountsCodes ? RoundKind.Counting : RoundKind.Preparation;
 
     /// <summary>Gets whether a run ends with the rounds of the tally.</summary>
-    public bool IsTallied(RunId run) => Tally is not null && run.Seed == plan.Study.Seeds.Min();
+    public bool IsTallied(RunId run) => plan.HasTotals && IsAnalysed(run);
+
+    /// <summary>Gets whether the analyses are about the model of a run.</summary>
+    public bool IsAnalysed(RunId run) => plan.Study.Analyses is not null && run.Seed == plan.Study.Seeds.Min();
 
     /// <summary>Creates the optimiser that steps by masked sums of gradients; null if hospitals train the model themselves.</summary>
     public abstract FitPlan? CreateFits();

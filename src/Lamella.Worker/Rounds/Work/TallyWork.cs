@@ -21,10 +21,11 @@ internal sealed class TallyWork(LocalStatistics statistics) : IRoundWork
             : Safetensors.Read(round.Inputs.Model, method.Shape.Finished, "The published model");
         var tested = TestScores.Predict(method.Model, round.Trainer, weights, round.Patients.Test, round.Cancellation);
         others.Keep(tested);
-        scored = (order, new TalliedPatients(tested.Scored)
+        scored = (order, statistics.Describe(tested) with
         {
             Own = round.Plan.HasOwnModel ? others.ScoreOwn(round.Unhidden, round.Progress ?? (_ => { }), round.Cancellation) : null,
             Clinical = others.ReadClinical(round.Patients.Test),
+            OfSlides = TestScores.PredictSlides(method.Model, round.Trainer, weights, round.Patients.Test, round.Cancellation),
         });
         return scored.Value.Patients;
     }

@@ -1,0 +1,25 @@
+namespace Lamella.Evidence;
+
+/// <summary>Describes the details of the methods, for the supplement of a paper.</summary>
+internal static class SupplementSection
+{
+    public static XElement Build(ReportView view) => Section(
+        "supplement",
+        "Supplementary methods",
+        El("p", Class("small"), "The file protocol.yaml has every setting. "
+            + $"Seeds: {string.Join(", ", ProtocolYaml.SeedsAsWritten(view.Protocol.Split, view.Protocol.Seeds))}."),
+        El("h3", "Predictors"),
+        PredictorText.List(view.Protocol),
+        El("p", string.Join(' ', PredictorText.Preparation(view))),
+        El("h3", "Models and training"),
+        El("p", ModelText.Describe(view.Protocol)),
+        El("p", string.Join(' ', TrainingText.Federated(view))),
+        El("p", string.Join(' ', TrainingText.Baselines(view))),
+        ModelsSection.Methods(view),
+        !view.Protocol.Plan.Sum.IsMasked ? null : new[] { El("h3", "Privacy"), El("p", string.Join(' ', PrivacyText.Describe(view))) },
+        El("h3", "Statistical analysis"),
+        El("p", view.Basis.DescribeVerdict(view)),
+        El("p", view.Basis.DescribeStatistics(view.Protocol)),
+        view.Model.Analysed is not null && TallyText.DescribeEffects(view.Protocol).Any() ? El("p", TallyText.DescribeFits(view.Protocol))
+            : null);
+}

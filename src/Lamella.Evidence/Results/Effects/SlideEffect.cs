@@ -1,0 +1,11 @@
+namespace Lamella.Evidence;
+
+/// <summary>
+/// The odds or hazard ratio for one standard deviation of the slide score, beside clinical variables and within hospitals.
+/// </summary>
+/// <param name="AdjustedFor">The clinical variables.</param>
+/// <param name="Level">The level of the interval, such as 0.95.</param>
+/// <param name="Patients">The test patients who have all these variables, with noise.</param>
+/// <param name="Verdict"><see cref="VerdictKind.Better"/> if the interval lies above 1, else <see cref="VerdictKind.NotShown"/>.</param>
+public sealed record SlideEffect(ImmutableArray<string> AdjustedFor, double Ratio, double Low, double High, double Level, int Patients,
+    VerdictKind Verdict);

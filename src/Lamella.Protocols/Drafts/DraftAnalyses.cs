@@ -1,0 +1,81 @@
+namespace Lamella.Protocols;
+
+/// <summary>Drafts the analyses. It names variables that nearly all patients have, in groups that are large enough for a ratio.</summary>
+internal sealed class DraftAnalyses
+{
+    private const double MinComplete = 0.85;
+
+    private readonly DraftPlan plan;
+    private readonly ImmutableArray<Variable> dictionary;
+    private readonly string?[] outcomes;
+    private readonly double tested;
+    private readonly bool isMasked;
+
+    /// <summary>A row of each included patient with an outcome.</summary>
+    private readonly List<int> rows;
+
+    /// <param name="tested">The share of the patients who are tested.</param>
+    public DraftAnalyses(DraftPlan plan, ImmutableArray<Variable> dictionary, double tested, bool isMasked)
+    {
+        (this.tested, this.isMasked) = (tested, isMasked);
+        (this.plan, this.dictionary, outcomes) = (plan, dictionary, Read(plan.Outcome ?? plan.Event!));
+        rows = [.. plan.Rows.Index().Where(row => row.Item.IsIncluded && outcomes[row.Index] is not null).DistinctBy(row => row.Item)
+            .Select(row => row.Index)];
+    }
+
+    /// <summary>Gets the analyses; null if there are neither masks nor several hospitals with a task that needs none.</summary>
+    public AnalysesSpec? Build(bool hasBags)
+    {
+        var time = dictionary.FirstOrDefault(v => v.Name == plan.Time?.Name && v is { Typical: > 0, Spread: > 0 });
+        if (plan.Task.Spec is not BinaryTask && time is null)
+            return isMasked ? new AnalysesSpec() : null;
+        if (!isMasked && rows.DistinctBy(row => plan.Rows[row].Hospital).Count() < 2)
+            return null;
+        var terms = ChooseTerms();
+        ImmutableArray<SubgroupSpec> groups = [.. terms.Where(v => v.Type == VariableType.Number).Take(1)
+            .Concat(terms.Where(v => v is { Type: VariableType.Code, Codes.Length: <= AnalysesSpec.MaxLevels }))
+            .Take(AnalysesSpec.MaxSubgroups)
+            .Select(v => new SubgroupSpec { Variable = v.Name, Cuts = v.Type == VariableType.Number ? [v.Typical!.Value] : null })];
+        return new AnalysesSpec
+        {
+            Thresholds = plan.Task.Spec is BinaryTask ? [0.2, 0.5] : null,
+            AdjustFor = hasBags || terms.Count > 0 ? [.. terms.Select(v => v.Name)] : null,
+            Subgroups = groups.IsEmpty ? null : groups,
+            RiskGroups = time is null ? null : RiskGroups.Usual,
+            Times = time is null ? null : RiskGroups.GetUsualTimes(time),
+        };
+    }
+
+    private static string?[] Read(DraftColumn column) => DraftGuess.Missing(column).ToHashSet() is var missing
+        ? [.. column.Cells.Select(cell => cell.Length == 0 || missing.Contains(cell) ? null : CodeNormaliser.Of(cell))] : [];
+
+    /// <summary>Counts the patients who lack the most frequent outcome.</summary>
+    private int CountRarer(IReadOnlyCollection<int> patients) =>
+        patients.Count - patients.CountBy(row => outcomes[row]!).Select(outcome => outcome.Value).DefaultIfEmpty().Max();
+
+    /// <summary>Counts the terms that some patients can bear; without masks, at the second largest hospital.</summary>
+    private int CountTerms(List<int> patients) => (int)(tested / StratifiedFit.EventsPerTerm * (isMasked ? CountRarer(patients)
+        : patients.GroupBy(row => plan.Rows[row].Hospital).Select(own => CountRarer([.. own])).OrderDescending().ElementAtOrDefault(1)));
+
+    private List<Variable> ChooseTerms()
+    {
+        var (chosen, complete) = (new List<Variable>(), rows);
+        foreach (var column in plan.Variables.Where(plan.IsPredictor))
+        {
+            var (variable, cells) = (dictionary.First(v => v.Name == column.Name), Read(column));
+            var known = complete.FindAll(row => cells[row] is not null);
+            var terms = chosen.Append(variable).SelectMany(ClinicalTerms.List).Count();
+            if (known.Count < MinComplete * rows.Count || terms > Math.Min(AnalysesSpec.MaxTerms, CountTerms(known) - 1))
+                continue;
+            if (variable.Type == VariableType.Number ? variable is not { Typical: not null, Spread: > 0 }
+                : known.GroupBy(row => cells[row]).Count(level => tested * level.Count() >= Tally.MinGroup
+                && tested * CountRarer([.. level]) >= StratifiedFit.EventsPerTerm / 2.0)
+                    < Math.Max(2, variable.Codes.Length))
+                continue;
+            chosen.Add(variable);
+            complete = known;
+        }
+
+        return chosen;
+    }
+}
