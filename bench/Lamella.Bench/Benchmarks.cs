@@ -13,7 +13,9 @@ internal static class Benchmarks
         new AveragingBenchmark(16, new KrumSpec { Hostile = 2 }, "krum"),
         new AveragingBenchmark(16, new NormClipSpec(), "norm-clip"), new TcgaStudyBenchmark(),
         new ConsortiaBenchmark(200), new UnitsBenchmark(200), new LargeTableBenchmark(),
-        new PoisoningBenchmark(), new VerdictBenchmark(10_000), new TallyBenchmark(), new MapsBenchmark(), .. Rounds(new RealSizeOptions()),
+        new PoisoningBenchmark(), new VerdictBenchmark(10_000), new TallyBenchmark(), new AnalysesBenchmark(), new ClaimsBenchmark(),
+            new MapsBenchmark(),
+            .. Rounds(new RealSizeOptions()),
         new SlowLineBenchmark(), new HundredSitesBenchmark(), new HostileFramesBenchmark(), new StrangersBenchmark(),
         new PageBenchmark(), new ConsolesBenchmark(), new RealSizeBenchmark(new RealSizeOptions()),
     ];

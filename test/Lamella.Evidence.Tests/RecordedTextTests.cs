@@ -36,8 +36,9 @@ public sealed class RecordedTextTests
 
     [Fact]
     public void Methods_say_what_is_recorded() => TrainingWays.CompareWithRecord("test/Lamella.Evidence.Tests/methods.txt", protocol =>
-        protocol.EachModel().SelectMany(model => MethodsSection.Build(new ReportView(ExampleReports.Model(
-            model with { Reporting = model.Reporting with { Bootstrap = 10 } }, testPerSite: 10))).Elements("p"))
+        protocol.EachModel().Select(model => new ReportView(ExampleReports.Model(
+            model with { Reporting = model.Reporting with { Bootstrap = 10 } }, testPerSite: 10)))
+            .SelectMany(view => MethodsSection.Build(view).Elements("p").Concat(SupplementSection.Build(view).Elements("p")))
             .Select(paragraph => paragraph.Value).Where(text => !text.StartsWith("Software:", StringComparison.Ordinal)));
 
     /// <summary>Gets a line for each value, and for each record of values.</summary>

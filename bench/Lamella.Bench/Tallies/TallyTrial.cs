@@ -36,7 +36,17 @@ internal static class TallyTrial
         }
 
         return new StudyTally(totals, sites.Count, [.. hospitals.Zip(sites, (h, site) => new TalliedHospital(site, h.Scored.Count, []))],
-            [])
-            .GetFigures(model);
+            []).GetFigures(model);
     }
+
+    /// <summary>Takes the rounds of some tallies without noise.</summary>
+    public static TallyTotals RunExactly(IEnumerable<Tally> tallies, IReadOnlyList<TalliedPatients> hospitals) => new(
+        tallies.Aggregate(ImmutableArray<TallyTotal>.Empty, (known, tally) =>
+            hospitals.Select(patients => tally.Sum(patients, new TallyTotals(known))).ToList() is var sums
+                ? known.Add(new(tally.Name, [.. sums[0].Select((_, cell) => sums.Sum(own => own[cell]))])) : known),
+        noiseFactor: 0);
+
+    /// <summary>Runs trials with the seeds from 1, on all cores.</summary>
+    public static List<T> Repeat<T>(int times, Func<int, T> trial) =>
+        [.. Enumerable.Range(1, times).AsParallel().AsOrdered().Select(trial)];
 }

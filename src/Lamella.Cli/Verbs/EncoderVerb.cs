@@ -28,8 +28,7 @@ internal static class EncoderVerb
                     + "./lamella encoder add FILE --license TEXT");
             foreach (var encoder in encoders)
                 output.WriteLine($"{Readable.Hash(encoder.Sha256)}  {encoder.Name}  {encoder.Dimension} features, "
-                    + $"{Readable.Bytes(encoder.Bytes)}, "
-                    + $"{Name(encoder.Scaling)}, {encoder.Licence}");
+                    + $"{Readable.Bytes(encoder.Bytes)}, {Name(encoder.Scaling)}, {encoder.Licence}");
             return 0;
         });
         return command;

@@ -22,8 +22,11 @@ public static class AuditTexts
         + "purpose, can reveal a test patient's outcome.";
 
     /// <summary>Describes what all members see of each hospital.</summary>
-    public static string DescribeUnmasked(StudyProtocol protocol) =>
-        "Under each hospital's name, without masks or noise: its results on test patients"
+    public static string DescribeUnmasked(StudyProtocol protocol) => protocol.Plan.CoversTests
+        ? "Under each hospital's name: its number of training patients with noise, and the names and roles of those who approve. "
+            + (protocol.MainSites.Length < protocol.Sites.Length ? "Only a hospital that does not train signs exact results. " : "")
+            + "The ledger keeps these without time limit."
+        : "Under each hospital's name, without masks or noise: its results on test patients"
         + (protocol.Reporting.MinimumCell > 1 ? $" (withheld below {protocol.Reporting.MinimumCell} patients of a class)" : "")
         + $", its numbers of {(protocol.Plan.RoundsCounts ? "test " : "")}patients, and the names and roles of those who approve. "
         + (protocol.Plan.RoundsCounts ? "Its number of training patients has noise. " : "") + "The ledger keeps these without time limit.";

@@ -20,7 +20,7 @@ internal static class RiskTexts
             new("Updates may reveal a patient's outcome", DescribeOutcomes(subject)),
             .. protocol.Plan.Sum.HidesHospitals ? OfMasks(protocol) : [],
                 .. OfSmallHospitals(subject),
-                .. protocol.Analyses is null ? []
+                .. protocol.Analyses is null || protocol.Plan.CoversTests ? []
                     : (DossierLine[])[new("The report's totals carry no guarantee", TallyTexts.DescribeRisk(protocol))],
             new("Patient counts are shared",
                 $"Each update states its number of training patients{(protocol.Plan.RoundsCounts ? " (with noise)" : "")}, whatever the "

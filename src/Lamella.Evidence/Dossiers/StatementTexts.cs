@@ -53,8 +53,7 @@ internal static class StatementTexts
             ("calibration", "for the federated model under the first seed: expected number of positive patients, calibration line, and "
                 + "numbers of positive and negative patients by predicted probability, none between 0 and the smallest cell"),
             ("tally", "from a hospital outside a masked sum: its own totals for the figures and analyses of the report, with noise and "
-                + "without "
-                + "masks"))),
+                + "without masks"))),
         ("tiles-reviewed", "Pathologists at the hospital named the tissue in the parts of slides that decide the model's results. No image "
             + "leaves.", Fields(("run", Run), ("counts", "numbers of tiles by tissue: those that raise and lower results most, and random "
                 + "ones, rounded if from fewer patients than the smallest cell; number of patients and readers, how far the "

@@ -8,11 +8,12 @@ internal static class TallyTexts
         (protocol.Plan.HasTotals ? $"After each model's training, up to {protocol.Plan.Methods.Max(m => m.Tally!.Rounds)} masked sums give "
             + "the report's figures. Half of the hospitals together add "
             : "With its test results, each hospital signs totals for the report under its own name and without masks. It adds ")
-        + $"noise of {Tally.CountNoise} to each count and {Tally.SumNoise} to each other sum. "
+        + (protocol.Plan.CoversTests ? "the noise that the study's epsilon requires. "
+        : $"noise of {Tally.CountNoise} to each count and {Tally.SumNoise} to each other sum. ")
         + string.Concat(ListAnalyses(protocol).Select(analysis => $"{ReportFormat.Capital(analysis)}. ")) + "A patient adds: "
         + string.Join("; ", protocol.Plan.Methods.SelectMany(m => m.Tally!.All).Select(tally => tally.Words).Where(w => w.Length > 0)
         .Distinct())
-        + (protocol.Plan.HasTotals ? ". Hospitals that have such a figure are counted without noise" : "")
+        + (protocol.Plan is { HasTotals: true, CoversTests: false } ? ". Hospitals that have such a figure are counted without noise" : "")
         + $". A hospital that does not approve '{SiteMetrics.Analyses}' sends "
         + $"{(protocol.Plan.HasTotals ? "only its noise" : "no totals")}.";
 

@@ -21,8 +21,7 @@ internal static class TripodChecklist
     public static string Format(string name, string source, StudyProtocol protocol,
         IEnumerable<(string Item, string Asks, string Place, string Authors)> items) =>
         $"# {name} checklist: {Plain(protocol.Title)}\n\nItems after {source}, in short words. \"Report\" is report.html; its sections are "
-            + "in quotes.\n\n"
-        + "| item | asks for | answered in | to be written by the authors |\n|---|---|---|---|\n"
+            + "in quotes.\n\n| item | asks for | answered in | to be written by the authors |\n|---|---|---|---|\n"
         + string.Concat(items.Select(item => $"| {item.Item} | {item.Asks} | {Plain(item.Place)} | {item.Authors} |\n"));
 
     /// <summary>Gets the items that are answered alike in every study.</summary>

@@ -22,9 +22,10 @@ public static class ReportWriter
         return page;
     }
 
-    private static XElement Page(ReportView view) => Page(view, [.. EffectsSection.Build(view)]);
+    private static XElement Page(ReportView view) =>
+        Page(view, EffectsSection.Build(view).ToLookup(a => a.After, a => (a.Title, a.Section)));
 
-    private static XElement Page(ReportView view, List<(string Title, XElement Section)> analyses) => El(
+    private static XElement Page(ReportView view, ILookup<string, (string Title, XElement Section)> analyses) => El(
         "html",
         At("lang", "en"),
         Head(view.Protocol.Title),
@@ -33,19 +34,20 @@ public static class ReportWriter
             El("a", At("href", "#summary"), Class("skip"), "Skip to the summary"),
             Header(view),
             El("nav", At("aria-label", "Contents"), Contents.Where(c => IsShown(view, c.Id))
-                .SelectMany(c => c.Id != "arms" ? [c] : analyses.Select(a => (Id: a.Section.Attribute("id")!.Value, a.Title)).Prepend(c))
+                .SelectMany(c => analyses[c.Id].Select(a => (Id: a.Section.Attribute("id")!.Value, a.Title)).Prepend(c))
                 .Append((Id: "provenance", Title: view.Basis.Words.OriginTitle)).Select(c => El("a", At("href", "#" + c.Id), c.Title))),
             El(
                 "main",
                 SummarySection.Build(view),
                 ParticipationSection.Build(view),
                 view.Basis.BuildArms(view),
-                analyses.Select(a => a.Section),
+                analyses["arms"].Select(a => a.Section),
                 SitesSection.Build(view),
                 TissueSection.Build(view),
                 IsShown(view, "shortcuts") ? ShortcutSection.Build(view) : null,
                 IsShown(view, "learning") ? LearningSection.Build(view) : null,
                 view.Model.Analysed is { } figures ? new TalliedPredictions(view, figures).Build() : view.Basis.BuildPredictions(view),
+                analyses["predictions"].Select(a => a.Section),
                 TrafficSection.Build(view),
                 MethodsSection.Build(view),
                 SupplementSection.Build(view),

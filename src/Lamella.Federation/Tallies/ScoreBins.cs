@@ -18,6 +18,8 @@ internal sealed class ScoreBins(StudyProtocol model)
 
     private bool IsSurvival => task is SurvivalTask;
 
+    private bool IsPrivate => model.Plan.CoversTests;
+
     private int MaxBins => IsSurvival ? 6 : 10;
 
     private int TableCells => (IsSurvival ? Intervals : 1) * 2 * MaxBins;
@@ -28,7 +30,8 @@ internal sealed class ScoreBins(StudyProtocol model)
     public IEnumerable<Tally> Declare()
     {
         yield return new(Patients, 0, 1, Tally.CountNoise, "1, if the patient is tested", (p, _) => [p.Scored.Count]) { IsExternal = true };
-        yield return new(Scores, 0, 2 * Tables, Tally.SumNoise, "the score and its square, clipped", (p, _) =>
+        yield return IsPrivate ? PrivateCounts.DeclareScores()
+            : new(Scores, 0, 2 * Tables, Tally.SumNoise, "the score and its square, clipped", (p, _) =>
             [.. Enumerable.Range(0, Tables).SelectMany(table => BinScale.Sum(ScoresOf(p.Scored, table), ScoreUnit))]);
         if (IsSurvival)
             yield return new(Times, 0, 2, Tally.SumNoise, "the root of the follow-up time and its square, clipped", (p, _) =>
@@ -37,7 +40,7 @@ internal sealed class ScoreBins(StudyProtocol model)
             $"1 at the {(IsSurvival ? "interval of time, the " : "")}outcome and the range of the score", (p, totals) =>
                 SumByCell(p.Scored, totals, Tables * TableCells, (table, point, _) => (IndexOf(table, point, totals), 1)))
         { IsExternal = task is not RegressionTask };
-        if (!IsSurvival)
+        if (!IsSurvival && !IsPrivate)
             yield return DeclarePredicted();
         if (task is MulticlassTask || !thresholds.IsEmpty)
             yield return new(Calls, 1, task is MulticlassTask ? Tables * Tables : 4 * thresholds.Length, Tally.CountNoise,
@@ -49,8 +52,8 @@ internal sealed class ScoreBins(StudyProtocol model)
 
     public static double ToLogit(float probability) => Math.Log(Math.Max(probability, 1e-9) / Math.Max(1.0 - probability, 1e-9));
 
-    public BinScale GetScale(TallyTotals totals, int table) =>
-        BinScale.Read(totals[Scores].AsSpan(2 * table, 2), CountPatients(totals), ScoreUnit, CountBins(totals));
+    public BinScale GetScale(TallyTotals totals, int table) => IsPrivate ? PrivateCounts.ReadScale(totals, CountBins(totals))
+        : BinScale.Read(totals[Scores].AsSpan(2 * table, 2), CountPatients(totals), ScoreUnit, CountBins(totals));
 
     /// <summary>Reads the counts of an output.</summary>
     /// <param name="scales">The totals that have fixed the bins.</param>
@@ -60,9 +63,14 @@ internal sealed class ScoreBins(StudyProtocol model)
         return new PairTable([.. totals[Counts].AsSpan(table * TableCells, times * 2 * bins)], times, bins);
     }
 
-    /// <summary>Reads the sum of the predictions in a bin, and of a number also the sum of the outcomes, both scaled.</summary>
-    public (double Predicted, double Measured) ReadSums(TallyTotals totals, int table, int bin) =>
-        (totals[Predicted][(table * MaxBins) + bin], task is RegressionTask ? totals[Predicted][MaxBins + bin] : 0);
+    /// <summary>
+    /// Reads the sum of the predictions in a bin, and of a number also the sum of the outcomes, both scaled. With privacy all predict the
+    /// middle of their bin.
+    /// </summary>
+    public (double Predicted, double Measured) ReadSums(TallyTotals totals, int table, int bin) => IsPrivate
+        ? (ReadTable(totals, totals, table).Cells.Where(cell => (int)cell.Middle.Score == bin)
+        .Sum(cell => cell.Count) / (1 + Math.Exp(-GetScale(totals, table).ValueAt(bin + 0.5))), 0)
+        : (totals[Predicted][(table * MaxBins) + bin], task is RegressionTask ? totals[Predicted][MaxBins + bin] : 0);
 
     /// <summary>Gets where the patients lie in the table of an output.</summary>
     public IEnumerable<PairPoint> Place(ScoredPatients patients, TallyTotals totals, int table)
@@ -103,8 +111,8 @@ internal sealed class ScoreBins(StudyProtocol model)
             SumByCell(p.Scored, totals, Tables * MaxBins, (table, point, i) =>
                 ((table * MaxBins) + (int)point.Score, p.Scored.Scores[(i * Tables) + table])));
 
-    private double[] SumByCell(ScoredPatients patients, TallyTotals totals, int cells, Func<int, PairPoint, int,
-        (int Cell, double Value)> add)
+    private double[] SumByCell(ScoredPatients patients, TallyTotals totals, int cells,
+        Func<int, PairPoint, int, (int Cell, double Value)> add)
     {
         var sums = new double[cells];
         for (var table = 0; table < Tables; table++)

@@ -7,7 +7,7 @@ internal sealed class TalliedFigures
     {
         (Plan, Tally) = (model.Plan.Methods[0].Tally!, tally);
         Totals = tally is { Summed: 0, Hospitals.IsEmpty: false } ? TallyTotals.Add(tally.Hospitals)
-            : new TallyTotals(tally.Totals, Math.Sqrt(tally.Summed) * Federation.Tally.GetShare(tally.Summed));
+            : new TallyTotals(tally.Totals, Math.Sqrt(tally.Summed) * Plan.GetShare(tally.Summed));
         ExternalTotals = tally.External.IsEmpty ? null : TallyTotals.Add(tally.External);
         (Overlap, IsCountExact) = model.Split is CrossValidation ? (2, true) : (1, false);
         if (tally.Hospitals.IsEmpty)
@@ -17,6 +17,8 @@ internal sealed class TalliedFigures
         if (tally.Summed == 0)
             return;
         Overall = Plan.Overall.Read(Totals, Totals, model.Reporting.MinimumCell) is { } overall ? overall with { Overlap = Overlap } : null;
+        if (model.Plan.CoversTests)
+            return;
         Within = Read(Plan.Within);
         (OverOwn, OverClinical) = (Read(Plan.OverOwn), Read(Plan.OverClinical));
         if (Within is { Figure: var within } && Overall is { Sizes.Length: > 0 })

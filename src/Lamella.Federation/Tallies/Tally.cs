@@ -22,8 +22,6 @@ internal sealed record Tally(
     /// <summary>Gets whether hospitals that only test send it too, on the scales of the training hospitals.</summary>
     public bool IsExternal { get; init; }
 
-    /// <summary>Gets the factor on <see cref="Noise"/> with which each of some hospitals adds its part.</summary>
-    public static double GetShare(int hospitals) => 1 / Math.Sqrt((hospitals + 1) / 2);
 }
 
 /// <summary>The totals of some tallies, by name.</summary>

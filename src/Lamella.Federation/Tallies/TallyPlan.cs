@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace Lamella.Federation;
 
 /// <summary>Lists the tallies of a model. The layout of the masked files, the dossier and the report all read it (docs/tally.md).</summary>
@@ -16,7 +14,8 @@ internal sealed class TallyPlan
     public TallyPlan(StudyProtocol model)
     {
         (this.model, table, Bins) = (model, new FirstTable(model), new ScoreBins(model));
-        Overall = model.Task is RegressionTask ? new OverallErrors(Bins) : new OverallPairs(Bins);
+        Overall = model.Plan.CoversTests ? new PrivateCounts(model, Bins)
+            : model.Task is RegressionTask ? new OverallErrors(Bins) : new OverallPairs(Bins);
         Within = new("within", "the hospital's figure", p => [PartOf(p.Scored)]);
 
         // The intercepts of a small hospital's own models differ by fold, against the patient who is left out.
@@ -26,7 +25,7 @@ internal sealed class TallyPlan
             : new("over-clinical", "the hospital's difference from the clinical model", p => Compare(p.Scored, p.Clinical, byFold: false));
         Effects = new EffectPlan(model, PartOf);
         Reasons = [.. (model.Include ?? []).Select(c => c.DescribeExclusion()).Distinct(), .. ExclusionReasons.All];
-        All =
+        All = Overall is PrivateCounts ? [.. Bins.Declare()] :
         [
             .. ((Tally[])
             [
@@ -81,6 +80,10 @@ internal sealed class TallyPlan
     public IEnumerable<Tally> ListAlone(bool trains) => trains ? All
         : [.. All.Where(tally => tally.IsExternal && model.Plan.HasTotals), .. Effects.Declare().OrderBy(tally => tally.Round)];
 
+    /// <summary>Gets the factor on <see cref="Tally.Noise"/> with which each hospital of a masked sum adds its part.</summary>
+    public double GetShare(int hospitals) => Overall is PrivateCounts counts ? counts.GetNoise(hospitals)
+        : 1 / Math.Sqrt((hospitals + 1) / 2);
+
     public IEnumerable<Tally> OfRound(int round) => All.Where(tally => tally.Round == round);
 
     /// <summary>Gets a hospital's file of a round.</summary>
@@ -88,9 +91,12 @@ internal sealed class TallyPlan
     /// <param name="subject">Names the model; the noise depends on it.</param>
     public float[] Sum(int round, TalliedPatients? patients, AttemptOrder attempt, Blur draws, string subject)
     {
+        // Under a guarantee, one patient's score must not decide whether the others count.
+        if (Overall is PrivateCounts && patients is { Scored: var all })
+            patients = new TalliedPatients(all.Take([.. Enumerable.Range(0, all.Count).Where(i => float.IsFinite(all.Scores[i]))]));
         var (known, about) = (attempt.Tally!.Value, Describe(subject, attempt.Tally.Value));
         return [.. All.SelectMany(tally => tally.Round != round ? new float[tally.Cells]
-            : Sum(tally, patients, known, draws, Tally.GetShare(attempt.Sites), about))];
+            : Sum(tally, patients, known, draws, GetShare(attempt.Sites), about))];
     }
 
     /// <summary>Takes all rounds at a hospital outside a masked sum; null if it has too few patients to send any totals alone.</summary>
@@ -120,7 +126,8 @@ internal sealed class TallyPlan
     public (double Included, ImmutableArray<(string Reason, double Patients)> Excluded) ReadFlow(TallyTotals totals) =>
         (totals[Flow][0], [.. Reasons.Zip(totals[Flow].Skip(1))]);
 
-    public ImmutableArray<TableRowSummary> ReadTable(TallyTotals totals) => table.Describe(totals[Table].AsSpan());
+    public ImmutableArray<TableRowSummary> ReadTable(TallyTotals totals) => Overall is PrivateCounts ? []
+        : table.Describe(totals[Table].AsSpan());
 
     /// <summary>Names all that a round's sums depend on, so that other sums get other noise.</summary>
     private static string Describe(string subject, ImmutableArray<TallyTotal> known) =>

@@ -21,7 +21,7 @@ internal static class TallyRules
     /// <summary>Gets whether a hospital that is part of no masked sum is asked for totals of its own about a finished run.</summary>
     public static bool IsAskedAlone(StudyState study, RunState run, SiteId site, long time) => HasApproved(study, site, time)
         && (!study.Plan.HasTotals ? study.Plan[run.Run.Strategy].IsAnalysed(run.Run)
-            : HasEnded(study, run) && !run.Masks!.Tallied.IsEmpty && !study.TrainingSites.Contains(site));
+            : !study.Plan.CoversTests && HasEnded(study, run) && !run.Masks!.Tallied.IsEmpty && !study.TrainingSites.Contains(site));
 
     /// <summary>Gets whether a run's tally waits for the model on clinical variables, with which it compares.</summary>
     public static bool AwaitsBaseline(FederationState state, RunId run) =>

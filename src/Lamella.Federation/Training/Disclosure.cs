@@ -27,7 +27,10 @@ public static class Disclosure
         return $"Whoever holds patients' data can recognise at most {100 * PrivacyAccountant.GetMembersFound(cost):0} % of the training "
             + $"patients, at {100 * PrivacyAccountant.FalseAlarms:0} % false alarms, if half of the study's hospitals are real and honest. "
             + "Epsilon compares the study with and without one patient; for a changed record of a known participant it is "
-            + $"{PrivacyAccountant.GetEpsilon(4 * cost, PrivacySpec.Delta):0.#}. The guarantee does not cover the results on test patients"
+            + $"{PrivacyAccountant.GetEpsilon(4 * cost, PrivacySpec.Delta):0.#}. "
+            + (!protocol.Plan.CoversTests ? "The guarantee does not cover the results on test patients"
+                : "The guarantee also covers the test patients of the training hospitals"
+                    + (protocol.MainSites.Length < protocol.Sites.Length ? ", but not the patients of hospitals that only test" : ""))
             + (protocol.NeedsSums ? ", nor the exact sums that scale inputs, from which patients can be recognised." : ".");
     }
 }

@@ -50,8 +50,7 @@ public static class MaskRequirements
     private static (bool Applies, MaskConflict Conflict)[] OfFolds(StudyProtocol p) => p.Split is not CrossValidation folds
         ? [(p.Plan.Methods.Any(m => m.ChoosesRidge) && !p.IsEvaluation,
             new("split", "The penalties are chosen in folds.", "split: {kind: cross-validation}; or strategies without chooseRidge"))]
-        :
-    [
+        : [
         (p.SecureAggregation is not { Blur: true }, new("split", "The exact gradients of all folds together reveal patients.",
             "cross-validation with secureAggregation and its perturbation; or split: {kind: seeded, testShare: 0.3}")),
         (folds.ValidationShare is not null || (p.Plan.HasRegression && p.Training.EarlyStopping is not null), new("split",
@@ -78,8 +77,9 @@ public static class MaskRequirements
             "The exponential loss needs the size of the times.", "a time with a typical value above 0 in the dictionary; or breslow")),
         .. p.Analyses is not { } analyses ? [] : ((bool, MaskConflict)[])
         [
-            (p.Privacy is not null || p.IsEvaluation,
-                new("analyses", "They follow a training without differential privacy.", "without analyses")),
+            (p.IsEvaluation, new("analyses", "The study trains nothing.", "without analyses")),
+            (p.Privacy is not null && (p.Task is not BinaryTask || analyses != new AnalysesSpec { Thresholds = analyses.Thresholds }),
+                new("analyses", "Differential privacy allows only the counts of two classes.", "thresholds; or without analyses")),
             (p.SecureAggregation is null && p.Task is not (BinaryTask or SurvivalTask), new("analyses",
                 "Without masks they need two classes or survival.", "with secureAggregation; or without analyses")),
             (p.Split is FoldSplit || p.Tune is not null || !p.Training.KeepLocal.IsEmpty, new("analyses",

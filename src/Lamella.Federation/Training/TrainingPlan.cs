@@ -57,6 +57,9 @@ internal sealed class TrainingPlan
     /// <summary>Gets whether the study's answers rest on masked totals, and not on the figures that single hospitals sign.</summary>
     public bool HasTotals => Study.Analyses is not null && Sum.IsMasked;
 
+    /// <summary>Gets whether the guarantee also covers the test patients of the training hospitals, which then sign no figures.</summary>
+    public bool CoversTests => Study.Analyses is not null && Guarantee is not null;
+
     /// <summary>Gets the size from which one hospital's group keeps a column that is counted; null if none does.</summary>
     public int? CommonCode => Study.SecureAggregation?.CommonCode;
 

@@ -40,7 +40,7 @@ public static class CohortReader
 
         var (found, split) = (eligible.Ids.Count, train.Union(test).Count());
         var folds = external ? 0 : FoldFits.FoldsOf(protocol);
-        ImmutableArray<CohortPatient> summed = outer.Split.IsSameForAllSeeds ? train : [.. patients];
+        ImmutableArray<CohortPatient> summed = outer.Split.IsSameForAllSeeds && !protocol.Plan.CoversTests ? train : [.. patients];
         train = Limit(train, map.Limit, site, draws, outer.Seed, notes);                                            // (4)
         (string Reason, int Patients)[] excluded = [
             .. eligible.Excluded, (ExclusionReasons.NoOutcome, found - patients.Count), (ExclusionReasons.NoSet, patients.Count - split),

@@ -15,6 +15,8 @@ internal static class DictionaryLine
             Type = Enum.Parse<VariableType>(type, ignoreCase: true),
             Unit = column == plan.Time && plan.Tables[0].Decisions.Times.GetValueOrDefault(column.Name) is { From.Length: > 0 } ? "days"
                 : type == "number" ? column.Unit : "",
+            // The map turns such a column round, so the name alone would mislead a reader of the methods.
+            Meaning = column == plan.Event && DraftGuess.Censoring([column]) is not null ? "1 for an event, 0 if censored" : "",
             Codes = type == "code" ? [.. codes] : [],
             Typical = scale?.Typical,
             Spread = scale?.Spread,
@@ -33,7 +35,8 @@ internal static class DictionaryLine
         if (v.Typical is not null && !plan.ScaleOf(column).IsKnown)
             remarks.Add("scale from the table");
         return $"  {(use.Role == ColumnRole.LeftOut ? "# " : "")}- " + YamlText.MapOf($"name: {YamlText.Of(v.Name)}",
-            $"type: {YamlText.Of(v.Type)}", v.Unit.Length > 0 ? $"unit: {YamlText.Of(v.Unit)}" : "",
+            $"type: {YamlText.Of(v.Type)}", v.Meaning.Length > 0 ? $"meaning: {YamlText.Of(v.Meaning)}" : "",
+            v.Unit.Length > 0 ? $"unit: {YamlText.Of(v.Unit)}" : "",
             v.Type == VariableType.Code ? $"codes: {YamlText.ListOf(v.Codes)}" : "",
             v.Typical is null ? "" : $"typical: {v.Typical}, spread: {v.Spread}",
             v.Missing.IsEmpty ? "" : $"missing: {YamlText.ListOf(v.Missing)}", $"knownAt: {YamlText.Of(v.KnownAt)}")

@@ -113,8 +113,7 @@ internal sealed class DraftText(DraftPlan plan, DraftSizes sizes)
 
     private IEnumerable<string> Models() => study.Models is not { } models
         ? [Model(study.Model), .. Training(study.Training), "strategies:", $"  - {Strategy(study.Plan.Methods[0])}   {RoundsRemark}"]
-        :
-        [
+        : [
             $"models:   {RoundsRemark}",
             .. models.SelectMany(m => ((string[])[m.Reads == ModelInputs.All ? "" : $"reads: {Of(m.Reads)}", Pool(m.Pool), Fuse(m.Fusion),
                 Model(m.Model), .. Training(m.Training), $"strategy: {Strategy(study.Plan[m.Name])}"])

@@ -24,7 +24,7 @@ internal static class NoiseSettings
         Training = WithSteps(study.Training),
         Strategies = [.. study.Strategies.Select(s => (s is LbfgsSpec fit ? fit with { ChooseRidge = null } : s) with { Rounds = null })],
         Task = study.Task is SurvivalTask { Loss: CoxLoss.Exponential } task ? new SurvivalTask(task.Time, task.Event) : study.Task,
-        Analyses = null,
+        Analyses = study is { Analyses: { } analyses, Task: BinaryTask } ? new AnalysesSpec { Thresholds = analyses.Thresholds } : null,
         Models = study.Models?.Select(m => m with { Training = WithSteps(m.Training) }).ToImmutableArray(),
         Primary = study.ChoosesPrimary() ? study.ChoosePrimary(_ => null) : study.Primary,
         Baselines = study.Baselines with { Local = false, Ensemble = false, FineTuned = null },

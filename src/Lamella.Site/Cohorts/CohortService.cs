@@ -48,7 +48,7 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
             JudgesCells = before?.JudgesCells ?? true,
             Exclusions = before?.Exclusions ?? [],
         };
-        // Data can be mended in place, but the map is stored: an invalid one must not replace the cohort.
+        // Data can be corrected in place, but the map is stored: an invalid one must not replace the cohort.
         _ = cohort.ToMap();
         var (found, fault) = await TryDescribeAsync(cohort, cancellation);
         // Exclusions apply to the whole hospital, whatever the cohort's name.

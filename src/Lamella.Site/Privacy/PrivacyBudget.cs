@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Site;
 
 /// <summary>
@@ -46,16 +48,22 @@ public sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
     internal async Task BookAsync(StudyState study, RoundOrder order, Func<Task<SummedPatients>> describe)
     {
         var attempt = order.Attempt!;
-        var patients = AccountOf(Read(), study).Attempt == attempt.Number ? [] : (await describe()).Patients;
+        // The steps of a model have paid for its first tally, since no patient is in both. Only a repeated one costs more.
+        var isTally = order.Kind == RoundKind.Tally;
+        var key = isTally ? TallyKeyOf(study, order.Run.Strategy) : study.Study;
+        Account Find(ImmutableDictionary<string, Account> accounts) =>
+            isTally ? accounts.GetValueOrDefault(key) ?? OpenTallyAccount(study) : AccountOf(accounts, study);
+        var patients = Find(Read()).Attempt == attempt.Number ? [] : (await describe()).Patients;
         lock (gate)
         {
             var accounts = Read();
-            var own = AccountOf(accounts, study);
+            var own = Find(accounts);
             if (own.Steps.Contains(attempt.Context.Index))
                 return;
             own = own with { Attempt = attempt.Number, Patients = own.Patients.Union(patients) };
-            Require(study, GetMaxCost(accounts.SetItem(study.Study, own).Values, own.Patients), own.StepCost);
-            records.Replace(folder.Budget, accounts.SetItem(study.Study, own with { Steps = own.Steps.Add(attempt.Context.Index) }));
+            if (own.Steps.Count >= own.Paid)
+                Require(study, GetMaxCost(accounts.SetItem(key, own).Values, own.Patients), own.StepCost);
+            records.Replace(folder.Budget, accounts.SetItem(key, own with { Steps = own.Steps.Add(attempt.Context.Index) }));
         }
     }
 
@@ -70,16 +78,24 @@ public sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
             lock (gate)
             {
                 var (accounts, sent) = (Read(), study.UseOf(site).Updates);
-                if (AccountOf(accounts, study) is var own && sent > own.CountSteps())
-                    records.Replace(folder.Budget, accounts.SetItem(study.Study, own with { Forgotten = sent + 1 - own.Steps.Count }));
+                var steps = sent - study.Protocol.Strategies.Sum(s => accounts.GetValueOrDefault(TallyKeyOf(study, s.Name))?.Steps.Count
+                    ?? 0);
+                if (AccountOf(accounts, study) is var own && steps > own.CountSteps())
+                    records.Replace(folder.Budget, accounts.SetItem(study.Study, own with { Forgotten = steps + 1 - own.Steps.Count }));
                 compared[study.Study] = sent;
             }
         }
     }
 
     private static double GetMaxCost(IEnumerable<Account> accounts, IEnumerable<string> patients) => patients.Distinct()
-        .Select(patient => accounts.Sum(a => a.StepCost * (a.Forgotten + (a.Patients.Contains(patient) ? a.Steps.Count : 0))))
+        .Select(patient => accounts.Sum(a =>
+        a.StepCost * (a.Forgotten + (a.Patients.Contains(patient) ? Math.Max(0, a.Steps.Count - a.Paid) : 0))))
         .DefaultIfEmpty().Max();
+
+    private static Account OpenTallyAccount(StudyState study) =>
+        new(study.Plan.Guarantee!.GetStepCost() * PrivacySpec.Steps / PrivateCounts.Rounds, 0, [], [], 0) { Paid = PrivateCounts.Rounds };
+
+    private static string TallyKeyOf(StudyState study, string strategy) => $"{study.Study}:{strategy}";
 
     private static Account AccountOf(ImmutableDictionary<string, Account> accounts, StudyState study) =>
         accounts.GetValueOrDefault(study.Study) ?? new Account(study.Plan.Guarantee!.GetStepCost(), 0, [], [], 0);
@@ -106,6 +122,10 @@ public sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
     private sealed record Account(double StepCost, int Attempt, ImmutableHashSet<string> Patients, ImmutableHashSet<long> Steps,
         long Forgotten)
     {
+        /// <summary>Gets the steps that another account has paid for.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public int Paid { get; init; }
+
         public long CountSteps() => Steps.Count + Forgotten;
     }
 }

@@ -73,7 +73,9 @@ internal static class StudySummary
                     + (protocol.Analyses is null ? ", and sums for the report's table of patients (shares, means, spreads, missing values)"
                     : ""));
             if (protocol.Analyses is not null)
-                Line("", "after training, with noise: counts and sums for the report's figures, curves and table of patients"
+                Line("", protocol.Plan.CoversTests
+                    ? "after training, with the noise of the guarantee: counts of test patients for the report's figures"
+                    : "after training, with noise: counts and sums for the report's figures, curves and table of patients"
                     + (protocol.Plan.HasTotals ? "" : "; they have no masks, and stand under this hospital's name"));
         }
 

@@ -55,6 +55,9 @@ public sealed class SiteScoring(JobFolder folder, StudyProtocol study, RunId run
     private SiteScore ScoreOf(string arm, TestedModel model)
     {
         var (patients, asked) = (model.Patients.Scored, protocol.Reporting);
+        if (protocol.Plan.CoversTests && data.Site.Role == SiteRole.Train)
+            return new SiteScore(arm, model.Sha256, 0, PrivateCounts.Withheld,
+                [.. MetricSet.For(protocol.Task).Metrics.Select(m => new ScoredMetric(m.Name, null, null, null))]);
         var scores = ScopeScores.Of(protocol, patients, data.Draws.GetBootstrapSeed(run.Seed), ScopeNames.Site(data.Site.Id));
         var calibration = arm == ArmNames.Federated && scores.Withheld is null && patients.AllFinite
             && SiteCalibration.IsAsked(protocol, run.Seed)

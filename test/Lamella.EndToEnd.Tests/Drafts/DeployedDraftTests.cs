@@ -63,6 +63,50 @@ public sealed class DeployedDraftTests : DraftTests
     }
 
     [Fact]
+    public async Task Kills_during_the_analyses_change_no_total_and_the_ledger_rebuilds_the_tables()
+    {
+        var study = Draft(new RandomConsortium(2) { Sizes = [150, 120, 100], HasOddHospitals = false });
+        await using var consortium = new DeployedConsortium(study.File, Folder)
+        {
+            Hospitals = ["h0", "h1", "h2"],
+            Processes = ["hub", "h0"]
+        };
+        await consortium.ProposeAsync();
+        foreach (var site in consortium.Hospitals)
+        {
+            await consortium.HearOfStudyAsync(site);
+            AssertPasses(study.Run("site", "cohort", "add", consortium.PlaceOf(site), "all", "--map", PathOf("small", $"{site}.map.yaml"),
+                "--data", Folder));
+            await consortium.ReadAndApproveAsync(site, "small", "Dr " + site);
+        }
+
+        await Eventually.HoldsAsync(() => ReadTallyRounds().Count >= 2);
+        await consortium.KillSiteAsync("h0");
+        await consortium.StartSiteAsync("h0");
+        await Eventually.HoldsAsync(() => ReadTallyRounds().Count >= 4);
+        await consortium.KillCoordinatorAsync();
+        await consortium.StartCoordinatorAsync();
+        await consortium.FetchAsync();
+
+        await consortium.SimulateAsync(policy: "starting");
+        await DeployedConsortium.DoAsync("ledger", "report", consortium.PathOf("fetched", StudyDownload.Ledger), "--out",
+            consortium.PathOf("rebuilt"));
+        Assert.Equal(7, ReadTallyRounds().Count);
+        foreach (var table in (string[])["totals.csv", "effects.csv", "survival.csv", "log-rank.csv", "figures/survival.svg"])
+        {
+            Assert.All((string[])["simulated", "rebuilt"], other =>
+                Assert.Equal(File.ReadAllText(consortium.PathOf("fetched", table)), File.ReadAllText(consortium.PathOf(other, table))));
+        }
+
+        List<RoundAggregated> ReadTallyRounds()
+        {
+            using var ledger = LedgerSource.Open(CoordinatorFolder.Open(consortium.Coordinator).Ledger);
+            return [.. ledger.Select(entry => EventEncoding.Decode(entry.Body.AsSpan())).OfType<RoundAggregated>()
+                .Where(round => round.Totals?.Tally is not null)];
+        }
+    }
+
+    [Fact]
     public async Task The_demo_ends_in_both_answers_and_maps_within_two_screens()
     {
         var reduced = System.Text.RegularExpressions.Regex.Replace(Cli.DemoFolder.ReadDraft(), @"\brounds: \d+", "rounds: 3");
@@ -72,7 +116,7 @@ public sealed class DeployedDraftTests : DraftTests
             output, isVerbose: false, TestContext.Current.CancellationToken);
 
         Assert.InRange(output.ToString().Split('\n').Length, 20, 48);
-        Assert.Contains("the slides add to the clinical data", output.ToString());
+        Assert.Contains("the slide score is associated with the outcome beyond", output.ToString());
         Assert.NotNull(Model(StudyFiles.Read(Folder)!, "network").OverOwn);
         Assert.True(File.Exists(PathOf("cases", CasesJob.Page)));
     }

@@ -92,7 +92,7 @@ public sealed class DeployedStudyTests : FolderTests
 
         // Tumour in tiles that raise results: (30 * 40 / 100 + 20 * 50 / 90) / (10 * 20 / 100 + 10 * 10 / 90).
         Assert.Equal((12 + (100 / 9.0)) / (2 + (10 / 9.0)), OddsRatio.Of(new(30, 10, 20, 40), new(20, 10, 10, 50))!.Value.Value, 12);
-        Assert.Contains("tumour 7.43 (", section.Descendants("desc").Single().Value);
+        Assert.Contains("tumour 7.43 (", section.Descendants("desc").First().Value);
         var shares = section.Descendants("tr").Skip(1).Select(r => string.Join(' ', r.Elements().Select(c => c.Value)));
         Assert.Equal(["tumour 71 % 40 % 25 % 2", "stroma 25 % 50 % 33 % 1", "fat 0 % 0 % 33 % 1"], shares);
         Assert.True(File.Exists(PathOf("out", "figures", "tissue-odds.svg")));
@@ -144,7 +144,7 @@ public sealed class DeployedStudyTests : FolderTests
         example.Ledger.AppendStatement(DeployedExample.North, (number, seen) => new TilesReviewed(DeployedExample.North, number, seen,
             example.Runs.First(), new TileCounts(10, 2, 0.8, [new("tumour", 30, 10, 20), new("other", 10, 10, 20)]) { Needs = [need] }));
         var section = Write(example).Descendants("section").Single(s => s.Attribute("id")?.Value == "tissue");
-        Assert.Equal(2, section.Descendants("svg").Count());
+        Assert.Equal(2, section.Descendants("figure").Count());
         Assert.DoesNotContain("need", section.Value);
     }
 
@@ -166,7 +166,8 @@ public sealed class DeployedStudyTests : FolderTests
         var example = new DeployedExample().Score(All);
         var page = Write(example);
         Assert.Equal(
-            ["summary", "participation", "arms", "sites", "learning", "predictions", "traffic", "methods", "glossary", "provenance"],
+            ["summary", "participation", "arms", "sites", "learning", "predictions", "traffic", "methods", "supplement", "glossary",
+                "provenance"],
             page.Descendants("section").Select(s => s.Attribute("id")!.Value));
         var origin = page.Descendants("section").Single(s => s.Attribute("id")!.Value == "provenance").Value;
         Assert.Contains("Four rivers", origin);

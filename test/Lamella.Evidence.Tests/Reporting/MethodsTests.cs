@@ -52,5 +52,6 @@ public sealed class MethodsTests
     }
 
     private static string Methods(StudyProtocol protocol) =>
-        MethodsSection.Build(new ReportView(ExampleReports.Model(protocol, testPerSite: 10))).Value;
+        new ReportView(ExampleReports.Model(protocol, testPerSite: 10)) is var view
+            ? MethodsSection.Build(view).Value + SupplementSection.Build(view).Value : "";
 }

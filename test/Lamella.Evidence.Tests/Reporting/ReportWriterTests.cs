@@ -23,8 +23,8 @@ public sealed class ReportWriterTests : FolderTests
         var page = Write(ExampleReports.Model(ExampleStudies.Protocol(task, seeds: 2), testPerSite: 30));
         Assert.Equal(
             [
-                "summary", "participation", "arms", "sites", "shortcuts", "learning", "predictions", "traffic", "methods", "glossary",
-                "provenance",
+                "summary", "participation", "arms", "sites", "shortcuts", "learning", "predictions", "traffic", "methods", "supplement",
+                "glossary", "provenance",
             ],
             page.Descendants("section").Select(s => s.Attribute("id")!.Value));
         Assert.Contains(page.Descendants("svg"),

@@ -89,7 +89,8 @@ internal static class MaskedScenarios
 
     private static StudyProtocol WithTally(StudyProtocol study) => study with
     {
-        Analyses = new AnalysesSpec(),
+        // Half of them have the further rounds of the small regressions.
+        Analyses = new AnalysesSpec { Subgroups = study.Seeds[0] % 8 == 2 ? [new() { Variable = "x0", Cuts = [0] }] : null },
         Dictionary = study.Dictionary.Add(
             new() { Name = study.Task.OutcomeVariables[0], Type = VariableType.Code, Codes = ["no", "yes"], KnownAt = KnownAt.Later }),
     };

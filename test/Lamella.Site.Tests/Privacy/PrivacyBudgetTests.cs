@@ -68,6 +68,24 @@ public sealed class PrivacyBudgetTests : FolderTests
         Assert.ThrowsCode(ErrorCodes.BudgetSpent, () => Budget.RequireCovered(Study("next"), ["anybody"]));
     }
 
+    [Fact]
+    public async Task The_first_tally_of_a_model_is_paid_by_its_training_and_a_repeated_one_costs_as_much_again()
+    {
+        var study = Study("tallied");
+        for (var step = 1; step <= PrivacySpec.Steps; step++)
+            await BookAsync(study, step, "ann");
+        await BookAsync(study, RoundKind.Tally, 101, "ann");
+        await BookAsync(study, RoundKind.Tally, 102, "ann");
+        var first = Budget.GetSpent();
+
+        await BookAsync(study, RoundKind.Tally, 103, "ann");
+        await BookAsync(study, RoundKind.Tally, 104, "ann");
+
+        Assert.Equal(5, first, 1e-6);
+        Assert.Equal(PrivacyAccountant.GetEpsilon(2 * PrivacyAccountant.GetCost(5, PrivacySpec.Delta), PrivacySpec.Delta),
+            Budget.GetSpent(), 1e-6);
+    }
+
     private static StudyState Study(string name, double epsilon = 5) =>
         SampleStudy.StateOf(SampleStudy.Of(name, [North], PrivacySpec.Steps) with
         {
@@ -76,8 +94,11 @@ public sealed class PrivacyBudgetTests : FolderTests
             Baselines = new() { Local = false },
         });
 
-    private Task BookAsync(StudyState study, int step, params string[] patients) => Budget.BookAsync(study,
-        new RoundOrder(new RunId(study.Study, "fedavg", 1), step, RoundKind.Training, "", null, null, 1, [])
+    private Task BookAsync(StudyState study, int step, params string[] patients) =>
+        BookAsync(study, RoundKind.Training, step, patients);
+
+    private Task BookAsync(StudyState study, RoundKind kind, int step, params string[] patients) => Budget.BookAsync(study,
+        new RoundOrder(new RunId(study.Study, "fedavg", 1), step, kind, "", null, null, 1, [])
         {
             Attempt = new AttemptOrder(1, 1, [], false) { Context = new Head(step, "") },
         },

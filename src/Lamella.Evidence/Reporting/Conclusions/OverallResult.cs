@@ -49,8 +49,7 @@ internal sealed record OverallResult(string Headline, ImmutableArray<string> Sen
                 : scopes.Find(s => s.Scope == ScopeNames.External) is not { } tested
                     ? "The hospitals that did not train have no figure together: they have too few patients, or have not sent their totals."
                 : $"On the {ReportFormat.Count(tested.N, "patient")} of {new HospitalShare(tested.Sites!.Value, external)} that did not "
-                + "train, "
-                    + $"the released model reached {name} {EvaluationResult.Show(tested)}.",
+                    + $"train, the released model reached {name} {EvaluationResult.Show(tested)}.",
         ];
         return new OverallResult(
             $"Over {(share.IsPart ? "the" : "all")} "

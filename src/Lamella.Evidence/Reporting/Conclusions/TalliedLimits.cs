@@ -27,8 +27,8 @@ internal static class TalliedLimits
     public static string? DescribeOmitted(StudyProtocol protocol) => protocol switch
     {
         { Plan.Guarantee: not null } =>
-            "This report has no adjusted ratios, survival curves or subgroups, because their sums couple the patients of a "
-            + "hospital or would drown in the noise of differential privacy.",
+            "With differential privacy, hospitals send no sums for adjusted ratios, survival curves, subgroups or a "
+            + "table of patients, because such sums tie patients to each other or would drown in the noise.",
         { Analyses: null } => null,
         { Plan.HasTotals: false } =>
             "Without masks each hospital sends its totals alone, so ratios and curves rest on the test patients of one seed, "

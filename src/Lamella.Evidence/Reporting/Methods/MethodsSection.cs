@@ -25,7 +25,7 @@ internal static class MethodsSection
         return p.IsEvaluation ? $"The hospitals tested a finished {ModelWords.Describe(p)}; nothing was trained."
             : (models is null ? $"The hospitals trained one {ModelWords.Describe(p)} by federated learning. "
                 : $"The hospitals trained {models.Value.Length} models by federated learning: "
-                + $"{ReportFormat.List([.. models.Value.Select(m => m.Description)])}. ")
+                + $"{string.Join("; ", models.Value.Select(m => m.Description))}. ")
             + "They exchanged model updates and summary statistics, but no data of single patients"
             + (p.Plan.Sum.IsMasked ? ", and updates were summed by secure aggregation." : ".")
             + (p.Plan.Guarantee is { } privacy ? $" Training had differential privacy with epsilon {privacy.Epsilon}." : "")
@@ -33,12 +33,13 @@ internal static class MethodsSection
     }
 
     private static string Analysis(ReportView view) => $"Performance was measured by the {view.MetricName} on test patients, "
-        + (view.Protocol.Plan.HasTotals ? "over all hospitals and within hospitals. " : "at each hospital and as their mean. ")
+        + (view.Protocol.Plan.CoversTests ? "over all hospitals. " : view.Protocol.Plan.HasTotals
+        ? "over all hospitals and within hospitals. " : "at each hospital and as their mean. ")
         + (!view.Protocol.Baselines.Local || view.Protocol.IsEvaluation ? ""
             : "The federated model was compared with each hospital\u2019s own model on the same patients, by the interval of their "
             + "difference. ")
         + (view.Model.Analysed is not { } figures ? ""
-        : "Counts and sums carried a little Gaussian noise to protect patients, and the intervals include it."
+        : "Counts and sums carried Gaussian noise to protect patients, and the intervals include it."
             + (figures.Overlap > 1 ? " Variances that depend on cross-validated scores were doubled." : ""));
 
     private static string Patients(ReportView view)

@@ -9,7 +9,8 @@ internal static class PrivacyText
         if (!p.Plan.Sum.IsMasked)
             yield break;
         yield return "Hospitals masked their updates in pairs (ECDH on P-256, AES-256 in counter mode), so that only the sum over all of "
-            + "them could be read. Results on each hospital\u2019s test patients were not masked.";
+            + "them could be read."
+            + (p.Plan.CoversTests ? "" : " Results on each hospital\u2019s test patients were not masked.");
         if (p.Plan.RepeatsSteps)
             yield return "Every hospital repeated each step of a regression from the signed sums.";
         if (p.Plan.PerturbsGradients)
@@ -32,8 +33,7 @@ internal static class PrivacyText
             + $"{(privacy.SharedBy > 1 ? $", shared by {privacy.SharedBy} models" : "")}): {PrivacySpec.Steps} steps of gradient "
             + $"descent with momentum on all patients\u2019 gradients, each clipped to norm {PrivacySpec.Clip}, with Gaussian noise whose "
             + $"multiplier was {((PrivateGradient)p.Plan.Methods[0]).RequiredNoise:0.#} in the sum over any half of the hospitals; "
-            + "the last "
-            + $"{PrivacySpec.Steps / 2} models were averaged. Each hospital\u2019s number of training patients carried noise too. "
+            + $"the last {PrivacySpec.Steps / 2} models were averaged. Each hospital\u2019s number of training patients carried noise too. "
             + Disclosure.DescribeGuarantee(p).Replace('\'', '\u2019');
         if (privacy.Cuts is { } cuts)
             yield return $"Survival was modelled as a discrete-time hazard with one baseline, with cuts at {string.Join(", ", cuts)}.";

@@ -3,8 +3,11 @@ namespace Lamella.Evidence;
 /// <summary>Describes how figures follow from the totals, for the methods of a paper.</summary>
 internal static class TallyText
 {
-    public static string DescribeFigures(StudyProtocol protocol, TalliedFigures figures) =>
-        "Figures, curves and tables over all hospitals follow from masked sums, to which the hospitals added Gaussian noise of standard "
+    public static string DescribeFigures(StudyProtocol protocol, TalliedFigures figures) => protocol.Plan.CoversTests
+        ? "Figures and curves follow from masked counts of the test patients by outcome and range of score, with Gaussian noise of "
+            + $"standard deviation {figures.Totals.CountNoise:0.0}. The ranges lower the AUC slightly. Its interval is a score interval "
+            + "(Newcombe 2006), those of proportions are Wilson\u2019s, and the variance of the noise was added."
+        : "Figures, curves and tables over all hospitals follow from masked sums, to which the hospitals added Gaussian noise of standard "
         + $"deviation {figures.Totals.CountNoise:0.0} on counts and {figures.Totals.SumNoise:0.00} on other sums. "
         + (protocol.Task is RegressionTask
             ? "Outcomes and predictions were clipped at five declared spreads. The interval of R\u00B2 follows from the infinitesimal "
@@ -18,8 +21,9 @@ internal static class TallyText
         + (protocol.Reporting.MinimumCell > 1
         ? $", and withheld it with fewer than {protocol.Reporting.MinimumCell} patients of an outcome." : ".");
 
-    public static string DescribeComparisons(ReportView view) =>
-        $"The main result is the {view.MetricName} over the test patients of all training hospitals"
+    public static string DescribeComparisons(ReportView view) => view.Protocol.Plan.CoversTests
+        ? $"The main result is the {view.MetricName} over the test patients of all training hospitals."
+        : $"The main result is the {view.MetricName} over the test patients of all training hospitals"
         + (view.Protocol.Seeds.Length > 1 ? $", under seed {view.Protocol.Seeds.Min()}. " : ". ")
         + "Figures within hospitals, and differences between models, are means over hospitals, each weighted by "
         + (view.Protocol.Task is RegressionTask ? "the variation of its outcomes. "
@@ -46,8 +50,7 @@ internal static class TallyText
                 + "standard deviation of 1." : "");
         if (plan.RiskGroups is { } groups)
             yield return $"Patients were divided into {groups.Count} groups of about equal size by their predicted risk. Survival was "
-                + "estimated by the "
-                + "actuarial form of the Kaplan-Meier method, and compared by a log-rank test stratified by hospital.";
+                + "estimated by the actuarial form of the Kaplan-Meier method, and compared by a log-rank test stratified by hospital.";
         if (analyses.Subgroups is { } subgroups)
             yield return $"Subgroups by {ReportFormat.List([.. subgroups.Select(group => group.Variable)])} were specified in the "
                 + "protocol, and were not tested for differences.";
@@ -55,14 +58,14 @@ internal static class TallyText
 
     /// <summary>Describes how the small regressions and the life table follow from totals.</summary>
     public static string DescribeFits(StudyProtocol protocol) =>
-        $"Scores were standardised "
-            + $"{(!protocol.Plan.HasTotals ? "in each hospital" : protocol.Split is CrossValidation ? "in each fold" : "over all test patients")}. "
+        "Scores were standardised "
+        + (!protocol.Plan.HasTotals ? "in each hospital. " : protocol.Split is CrossValidation ? "in each fold. "
+        : "over all test patients. ")
         + $"In regressions they were clipped at {FoldScale.Bound} standard deviations, and numbers at {FoldScale.Bound} declared spreads "
         + "from their typical value. "
         + (protocol.Task is SurvivalTask
             ? "Each hospital formed its own risk sets, with Breslow\u2019s rule for ties. Risk groups were cut at quantiles of the normal "
-            + "distribution, and the "
-                + "intervals of survival follow Greenwood\u2019s formula on the logarithmic scale. "
+                + "distribution, and the intervals of survival follow Greenwood\u2019s formula on the logarithmic scale. "
             : $"Each hospital had its own intercept; one with fewer than {Stratum.MinForIntercept} patients contributed its conditional "
             + "likelihood. ")
         + $"Coefficients follow from {StratifiedFit.Steps} Newton steps on summed gradients and information matrices, and have Wald "

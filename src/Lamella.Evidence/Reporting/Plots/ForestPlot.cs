@@ -58,7 +58,7 @@ internal sealed class ForestPlot(string id, string title, string unit, double re
                 content.AddRange([Svg.Text(above > 0 ? 0 : 14, y - above, above > 0 && row.Note.Length > 0 ? $"{label} ({row.Note})"
                     : label),
                     Svg.Text(width, y - above, row.Shown, row.Estimate is null ? "small" : "number", "end"),
-                    above > 0 ? Svg.Line(line, y - 10, line, y + 6, "chance") : Svg.Text(left - 16, y, row.Note, "number", "end")]);
+                    above > 0 ? Svg.Line(line, y - 9, line, y + 4, "chance") : Svg.Text(left - 16, y, row.Note, "number", "end")]);
                 if (row.Estimate is { } known)
                     content.AddRange([Svg.Line(axis[Scale(known.Low!.Value)], y - 4, axis[Scale(known.High!.Value)], y - 4,
                         $"interval {row.Kind}"),

@@ -65,7 +65,7 @@ internal static class SurvivalPlot
     {
         var time = ((SurvivalTask)view.Protocol.Task).Time;
         var unit = view.Protocol.Dictionary.FirstOrDefault(v => v.Name == time)?.Unit ?? "";
-        return unit.Length > 0 ? $"Time ({unit})" : "Time";
+        return unit.Length > 0 ? $"Time ({unit})" : $"Time ({time})";
     }
 
     private static float[] Times(IEnumerable<PredictionRow> rows) => [.. rows.Select(r => r.Time!.Value)];

@@ -3,6 +3,8 @@ namespace Lamella.Evidence;
 /// <summary>Shows the odds or hazard ratios that the protocol's analyses declare, and its subgroups.</summary>
 internal sealed class EffectsSection(ReportView view, TalliedEffects effects)
 {
+    private const int MaxLabel = 24;
+
     private readonly string prefix = effects.IsExternal ? "external-" : "", ratio = ReportFormat.Capital(effects.RatioName);
 
     private string Withheld =>
@@ -10,34 +12,42 @@ internal sealed class EffectsSection(ReportView view, TalliedEffects effects)
         + (view.Protocol.Plan.HasTotals && !effects.IsExternal ? "."
         : $"; without masks a hospital needs {StratifiedFit.EventsPerTerm} events for each term.");
 
-    /// <summary>Builds the sections of the training hospitals, and one for the hospitals that only test.</summary>
-    public static IEnumerable<(string Title, XElement Section)> Build(ReportView view)
+    /// <summary>
+    /// Builds the sections of the training hospitals, and one for the hospitals that only test, each with the section that it follows.
+    /// </summary>
+    public static IEnumerable<(string After, string Title, XElement Section)> Build(ReportView view)
     {
         foreach (var effects in TalliedEffects.List(view.Model))
         {
             var own = new EffectsSection(view, effects);
             var (ratios, subgroups) = (own.BuildRatios().ToList(), own.BuildSubgroups().ToList());
             if (effects.IsExternal && ratios.Count + subgroups.Count + effects.Curves.Length > 0)
-                yield return ("External hospitals", Section("external", "Analyses at the external hospitals",
+                yield return ("predictions", "External hospitals", Section("external", "Analyses at the external hospitals",
                     El("p", $"The released model was tested at {ReportFormat.Count(view.Model.Tally!.External.Length, "hospital")} that "
-                        + "did not train. "
-                        + "Each standardised the scores of its own patients."),
+                        + "did not train. Each standardised the scores of its own patients."),
                     effects.Curves.IsEmpty ? null : new SurvivalSection(view, effects).Build(), ratios, subgroups));
             if (!effects.IsExternal && ratios.Count > 0)
-                yield return ($"{own.ratio}s",
+                yield return ("arms", $"{own.ratio}s",
                     Section("effects", effects.HasSlideScore ? "What the slides add" : $"{own.ratio}s of the clinical variables",
                     El("p", view.Basis.DescribeFixing()), ratios));
             if (!effects.IsExternal && subgroups.Count > 0)
-                yield return ("Subgroups",
+                yield return ("arms", "Subgroups",
                     Section("subgroups", "Subgroups", El("p", "The protocol fixed these groups beforehand. They get no verdicts: among "
                     + "many groups, some differ by chance."), subgroups));
         }
     }
 
-    public static object Show(Effect effect) => effect.GetRatio() is { } known ? ReportFormat.Ratio(known)
-        : El("td", Class("withheld"), "withheld");
+    public static XElement Show(Effect effect) => effect.GetRatio() is not { Interval: var (low, high) } known
+        ? El("td", Class("withheld"), "withheld")
+        : El("td", El("b", ReportFormat.Ratio(known.Value)),
+        El("span", Class("sub"), $"{ReportFormat.Ratio(low)} to {ReportFormat.Ratio(high)}"),
+            El("span", Class("sub"), ReportFormat.P(effect.P!.Value)));
 
     private static string Count(GroupSize? size) => size is null ? "" : $"{size.Events:#,0} / {size.Patients:#,0}";
+
+    /// <summary>Gets what a variable means if the dictionary says so in a few words, and else its name.</summary>
+    private string Label(string name) => view.Protocol.Dictionary.FirstOrDefault(v => v.Name == name)
+        is { Meaning.Length: > 0 and <= MaxLabel } known ? known.Meaning : name;
 
     private IEnumerable<XElement> BuildRatios()
     {
@@ -49,7 +59,7 @@ internal sealed class EffectsSection(ReportView view, TalliedEffects effects)
                 new ForestPlot($"{prefix}effects", $"{ratio}s, alone and adjusted", $"{ratio} (logarithmic scale)",
                     1)
                 { Heads = ("Events / patients", $"{ratio} (95 % interval)") }
-                    .Draw([.. alone.Select((effect, i) => new ForestGroup($"{effect.Name}, {effect.Unit}",
+                    .Draw([.. alone.Select((effect, i) => new ForestGroup($"{Label(effect.Name)}, {effect.Unit}",
                     [
                         ForestRow.Of("Alone", effect.GetRatio()) with { Kind = ArmNames.Pooled, Note = Count(effect.Size) },
                         .. adjusted.Skip(i).Take(1)
@@ -58,14 +68,16 @@ internal sealed class EffectsSection(ReportView view, TalliedEffects effects)
                 El("b", $"{ratio}s{(adjusted.IsEmpty ? "" : ", alone and adjusted for each other")}."),
                 " Only patients of the same hospital are compared. Lines: 95 % intervals. Counts are approximate."
                 + (effects.HasSlideScore ? " The slide score is the part of the model\u2019s score that comes from the slides." : ""));
-        static object[] Cells(Effect effect) => [Show(effect), effect.P is not { } p ? "\u2013" : p < 0.001 ? "< 0.001" : $"{p:0.000}"];
+
         yield return Table(
             $"{ratio}s with 95 % intervals, stratified by hospital. A patient who lacks a variable is left out of the regressions with it."
+            + (effects is { HasSlideScore: true, Overlap: > 1 } ? " The variance of the slide score is doubled for the cross-validation."
+            : "")
             + (alone.Concat(adjusted).Any(effect => effect.Log is null) ? Withheld : ""),
-            ["Term", "Alone", "p", .. adjusted.IsEmpty ? [] : (string[])["Adjusted", "p"]],
+            adjusted.IsEmpty ? ["Term", ratio] : ["Term", "Alone", "Adjusted"],
             alone.Select((effect, i) => (object?[])
-                [new object[] { effect.Name, El("span", Class("sub"), effect.Unit) }, .. Cells(effect),
-                    .. adjusted.Skip(i).Take(1).SelectMany(Cells)]));
+                [new object[] { Label(effect.Name), El("span", Class("sub"), effect.Unit) }, Show(effect),
+                    .. adjusted.Skip(i).Take(1).Select(Show)]));
     }
 
     private IEnumerable<XElement> BuildSubgroups()
@@ -73,8 +85,9 @@ internal sealed class EffectsSection(ReportView view, TalliedEffects effects)
         var groups = effects.Subgroups;
         ForestGroup[] Divide(Func<SubgroupEffect, ForestRow> row) =>
         [
-            .. groups.GroupBy(group => group.Variable.Name + (group.Variable.Unit.Length > 0 ? $" ({group.Variable.Unit})" : ""))
-                .Select(some => new ForestGroup(some.Key, [.. some.Select(group => row(group) with { Note = Count(group.Score.Size) })])),
+            .. groups.GroupBy(group => group.Variable)
+                .Select(some => new ForestGroup(Label(some.Key.Name) + (some.Key.Unit.Length > 0 ? $" ({some.Key.Unit})" : ""),
+                    [.. some.Select(group => row(group) with { Note = Count(group.Score.Size) })])),
         ];
         if (!groups.IsEmpty && groups.All(group => group.Figure is null && group.Score.Log is null))
             yield return El("p", Class("withheld"), "No subgroup has a result." + Withheld);

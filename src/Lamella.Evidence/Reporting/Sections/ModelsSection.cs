@@ -26,7 +26,7 @@ internal static class ModelsSection
             : El("div", Class(default(HospitalShare).GetStyle(effect.Verdict)),
             El("p", Class("headline"), SlidesVerdict.GetHeadline(effect)),
                 El("p", SlidesVerdict.GetEvidence(effect, view.Protocol.Task), " Slides can mirror a variable that is not in this list."),
-                difference is null ? null : El("p", difference));
+                difference is null ? null : El("p", $"The difference in {view.MetricName} is a less sensitive test. {difference}"));
     }
 
     /// <summary>Builds the table of all models; null in a study with one.</summary>
@@ -73,8 +73,7 @@ internal static class ModelsSection
     private static string Rule(ReportView view, ImmutableArray<ModelResult> models) =>
         view.Model.DeclaredProtocol is { Primary: StudyModels.ByResult } study && study.ChoosesPrimary()
             ? $" A more complex model had to lead by {StudyModels.MinLead}."
-        :
-        view.Model.DeclaredProtocol!.Primary != StudyModels.ByValidation ? ""
+        : view.Model.DeclaredProtocol!.Primary != StudyModels.ByValidation ? ""
         : $" Among the models that read slides, a more complex one had to lower the validation loss by {100 * StudyModels.MinGain:0} % ("
             + string.Join(", ", models.Select(m => $"{m.Name} {ReportFormat.Value(m.ValidationLoss)}")) + ").";
 

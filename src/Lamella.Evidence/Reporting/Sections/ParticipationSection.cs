@@ -9,7 +9,7 @@ internal static partial class ParticipationSection
 
     public static XElement Build(ReportView view) => Section("participation", "Who took part",
         FoldMany(view, "Patients at each hospital", view.Basis.BuildSites(view)), view.Model.Analysed is { } figures
-            ? PatientFlow.Build(figures) : PatientFlow.Build(view), Notes(view),
+            && !view.Protocol.Plan.CoversTests ? PatientFlow.Build(figures) : PatientFlow.Build(view), Notes(view),
         Characteristics(view), Endings(view), FoldMany(view, "Rounds of each hospital", Rounds(view)), Reasons(view));
 
     /// <summary>Closes a table with a row for each hospital at first, if there are many.</summary>

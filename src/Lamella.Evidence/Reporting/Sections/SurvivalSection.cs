@@ -15,8 +15,7 @@ internal sealed class SurvivalSection(ReportView view, TalliedEffects effects)
                     test is { } shown ? $"Log-rank {ReportFormat.P(shown.P)}" : ""),
                 El("b", "Survival by predicted risk."),
                 " Kaplan-Meier curves by the actuarial method, with 95 % intervals. They are estimated at the marks, and end when fewer "
-                    + "than "
-                + $"{Tally.MinGroup} patients are at risk. Counts are approximate."),
+                    + $"than {Tally.MinGroup} patients are at risk. Counts are approximate."),
             Table("Risk groups, with hazard ratios against the lowest and 95 % intervals, stratified by hospital. "
                 + (test is var (value, freedom, p)
                 ? $"Log-rank test: \u03C7\u00B2 = {value:0.0} with {ReportFormat.Count(freedom, "degree")} of freedom, {ReportFormat.P(p)}."

@@ -27,6 +27,9 @@ internal sealed class TalliedPredictions(ReportView view, TalliedFigures figures
 
     private XElement OfTwoClasses()
     {
+        if (view.Protocol.Plan.CoversTests && figures.Patients < PrivateCounts.MinForCurves)
+            return El("p", Class("withheld"),
+                $"There are no curves: with fewer than {PrivateCounts.MinForCurves} test patients they would be mostly noise.");
         if (!curves.HasBorders)
             return El("div", Class("pair"), RocPlot.Draw([new("federated", "Federated, within hospitals", curves.GetRoc(0))],
                 ", with each hospital\u2019s patients in five ranges of its own scores."), Calibrate("calibration", 0, Subject));

@@ -70,5 +70,4 @@ internal static class TissueSection
     }
 
     private static string Percent(double share) => double.IsNaN(share) ? "\u2013" : $"{100 * share:0} %";
-
 }

@@ -7,14 +7,15 @@ internal static class LifeTable
     /// Gets the survival at 0 and at each time, while enough patients are at risk. Counts stay as they are; only results are clipped.
     /// </summary>
     /// <param name="counts">The censored patients and events up to each time, and then those after the last.</param>
+    /// <param name="missed">What the censored patients missed of each interval, beyond half of it.</param>
     /// <param name="noise">The standard deviation of each count.</param>
     public static List<SurvivalPoint> Read(ImmutableArray<double> times, ImmutableArray<(double Censored, double Events)> counts,
-        double noise, double overlap)
+        ImmutableArray<double> missed, double noise, double overlap)
     {
         double AtRisk(int from) => counts.Skip(from).Sum(count => count.Censored + count.Events);
         List<SurvivalPoint> points = [new(0, AtRisk(0), 1, 1, 1)];
-        var (survival, sampling, slopes) = (1.0, 0.0, new double[2 * counts.Length]);
-        for (var i = 0; i < times.Length && AtRisk(i) - (counts[i].Censored / 2) is var exposed and >= Tally.MinGroup; i++)
+        var (survival, sampling, slopes) = (1.0, 0.0, new double[3 * counts.Length]);
+        for (var i = 0; i < times.Length && AtRisk(i) - (counts[i].Censored / 2) - missed[i] is var exposed and >= Tally.MinGroup; i++)
         {
             var (events, left) = (counts[i].Events, Math.Max(1, exposed - counts[i].Events));
             survival *= left / exposed;
@@ -23,7 +24,8 @@ internal static class LifeTable
             // What each count changes in the logarithm of the survival.
             var ofExposed = (1 / left) - (1 / exposed);
             (slopes[2 * i], slopes[(2 * i) + 1]) = (slopes[2 * i] + (ofExposed / 2), slopes[(2 * i) + 1] - (1 / exposed));
-            for (var later = 2 * (i + 1); later < slopes.Length; later++)
+            slopes[(2 * counts.Length) + i] = ofExposed;
+            for (var later = 2 * (i + 1); later < 2 * counts.Length; later++)
                 slopes[later] += ofExposed;
             var (shown, error) = (Math.Min(points[^1].Survival, survival),
                 Math.Sqrt((overlap * sampling) + slopes.Sum(s => noise * noise * s * s)));

@@ -5,7 +5,7 @@ internal sealed class RiskGroups
 {
     public const int Usual = 3;
 
-    private const string Name = "life-table";
+    private const string Name = "life-table", Missed = $"{Name}-missed";
     private const int UsualTimes = 5;
 
     /// <summary>The quantiles of the normal distribution that give two, three and four equal groups.</summary>
@@ -43,14 +43,16 @@ internal sealed class RiskGroups
     public IEnumerable<Tally> Declare() =>
     [
         new(Name, FoldScale.Rounds, Count * 2 * (Times.Length + 1), Tally.CountNoise,
-            "1 at the risk group, the interval of time and the outcome",
-            Sum),
+            "1 at the risk group, the interval of time and the outcome", Sum),
+        new(Missed, FoldScale.Rounds, Count * Times.Length, Tally.CountNoise,
+            "if censored, how much more or less than half of that interval the patient missed", SumMissed),
         .. Fit.Declare(),
     ];
 
     /// <summary>Reads the survival of a group, from 0 for the lowest risk.</summary>
     public List<SurvivalPoint> ReadSurvival(TallyTotals totals, int group, double overlap) =>
-        LifeTable.Read(Times, ReadCounts(totals, group), totals.CountNoise, overlap);
+        LifeTable.Read(Times, ReadCounts(totals, group), totals[Missed].Slice(group * Times.Length, Times.Length), totals.CountNoise,
+            overlap);
 
     /// <summary>Reads the patients and events of a group, with noise.</summary>
     public (double Patients, double Events) CountGroup(TallyTotals totals, int group) => ReadCounts(totals, group) is var counts
@@ -69,6 +71,8 @@ internal sealed class RiskGroups
             .Select(p => (p[0] + (share * censoredShift), p[1] + (share * eventShift)))];
     }
 
+    private int IntervalOf(float time) => Times.Count(end => time > (float)end);
+
     private IEnumerable<int> Divide(TalliedPatients patients, TallyTotals totals) =>
         score.Standardise(patients, totals).Select(value => Borders[Count - 2].Count(border => value >= border));
 
@@ -76,7 +80,20 @@ internal sealed class RiskGroups
     {
         var cells = new double[Count * 2 * (Times.Length + 1)];
         foreach (var (group, time, outcome) in Divide(patients, totals).Zip(patients.Scored.Time, patients.Scored.Outcome))
-            cells[(2 * ((group * (Times.Length + 1)) + Times.Count(end => time > (float)end))) + (int)outcome]++;
+            cells[(2 * ((group * (Times.Length + 1)) + IntervalOf(time))) + (int)outcome]++;
+        return cells;
+    }
+
+    private double[] SumMissed(TalliedPatients patients, TallyTotals totals)
+    {
+        var cells = new double[Count * Times.Length];
+        foreach (var (group, time, outcome) in Divide(patients, totals).Zip(patients.Scored.Time, patients.Scored.Outcome))
+        {
+            if (outcome == 0 && IntervalOf(time) is var i && i < Times.Length)
+                cells[(group * Times.Length) + i] += Math.Clamp((Times[i] - time) / (Times[i] - Times.ElementAtOrDefault(i - 1)), 0,
+                    1) - 0.5;
+        }
+
         return cells;
     }
 }

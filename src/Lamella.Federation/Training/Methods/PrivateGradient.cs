@@ -15,8 +15,11 @@ internal sealed class PrivateGradient(TrainingPlan plan, StrategySpec spec) : Tr
     /// attempt lacks may all be among them, since a coordinator can feign their loss.
     /// </summary>
     /// <param name="sites">The number of hospitals in the attempt.</param>
-    public double GetNoise(int sites) =>
-        RequiredNoise / Math.Sqrt(Math.Max(1, ((Model.MainSites.Length + 1) / 2) - (Model.MainSites.Length - sites)));
+    public double GetNoise(int sites) => RequiredNoise / Math.Sqrt(CountHonest(Model, sites));
+
+    /// <summary>Counts the hospitals of an attempt whose noise the guarantee relies on.</summary>
+    public static int CountHonest(StudyProtocol study, int sites) =>
+        Math.Max(1, ((study.MainSites.Length + 1) / 2) - (study.MainSites.Length - sites));
 
     public override FitPlan CreateFits() => new PrivateGradientDescent(this);
 }

@@ -79,8 +79,10 @@ internal sealed partial class PublishedTensors : IDisposable
             throw Refused($"its tensor {PrintableText.Of(unknown)} is no part of this architecture");
     }
 
-    public LamellaException Refused(string reason, string? remedy = null) => new(ErrorCodes.EncoderRefused, $"The encoder '{origin}' is refused: {reason}.",
-        remedy ?? "Check --like, and download the file again. For another architecture, export an ONNX file (docs/encoders.md#other-models).");
+    public LamellaException Refused(string reason, string? remedy = null) =>
+        new(ErrorCodes.EncoderRefused, $"The encoder '{origin}' is refused: {reason}.",
+        remedy ?? "Check --like, and download the file again. For another architecture, export an ONNX file "
+            + "(docs/encoders.md#other-models).");
 
     public void Dispose() => files.ForEach(file => file.Dispose());
 

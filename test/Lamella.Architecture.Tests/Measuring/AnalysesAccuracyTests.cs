@@ -1,0 +1,71 @@
+namespace Lamella.Architecture.Tests;
+
+/// <summary>A small sample of what <c>bench analyses claims</c> measures, and what the totals of the analyses reveal.</summary>
+public sealed class AnalysesAccuracyTests
+{
+    /// <summary>The values are those of the benchmark's oracle, R with its package survival.</summary>
+    [Theory]
+    [InlineData(false, 400, 0.33624, 0.65733, 0)]
+    [InlineData(false, 160, 0.01209, 0.75414, 0)]
+    [InlineData(true, 400, 0.48083, 0.34552, 39.865)]
+    public void Without_noise_ratios_and_the_log_rank_test_are_those_of_R(bool isSurvival, int patients, double score, double term,
+        double logRank)
+    {
+        var study = new MadeUpAnalyses(5) { IsSurvival = isSurvival, Signal = 0.7 }.Run(seed: 1, patients);
+
+        var totals = TallyTrial.RunExactly(study.Tallies.All, study.Hospitals);
+
+        var found = study.Plan.Adjusted!.Read(totals, overlap: 1)!.Value;
+        Assert.Equal(score, found[0].Value, 1e-4);
+        Assert.Equal(term, found[1].Value, 1e-4);
+        Assert.Equal(logRank, study.Plan.RiskGroups?.Fit.ReadScoreTest(totals, overlap: 1) ?? 0, 0.001 * logRank);
+    }
+
+    [Theory]
+    [InlineData(false, false, 0, 3)]
+    [InlineData(true, false, 8, 40)]
+    [InlineData(false, true, 8, 40)]
+    public void Useless_slides_seem_to_add_only_if_a_rule_is_broken(bool isPooled, bool hasWholeScore, int least, int most) =>
+        Assert.InRange(
+        Enumerable.Range(1, 40)
+            .Count(seed => new MadeUpAnalyses(5) { IsPooled = isPooled, HasWholeScore = hasWholeScore }.Claim(seed).Adds),
+        least, most);
+
+    [Fact]
+    public void Totals_about_clinical_terms_leave_with_one_noise_whatever_the_model_and_all_others_with_their_own()
+    {
+        var study = new MadeUpAnalyses(5).Run(seed: 1);
+        var (plan, hospital, draws) = (study.Tallies, study.Hospitals[0], new Blur("secret", new SiteId("h"), 1, []));
+        Dictionary<string, string> Send(string model) => plan.SumAlone(hospital, trains: true, [], draws, model)!.Value
+            .ToDictionary(total => total.Name, total => string.Join(' ', total.Cells));
+
+        var (first, again, other) = (Send("regression"), Send("regression"), Send("network"));
+
+        Assert.Equal(first, again);
+        Assert.Contains("alone:term1-step-5", first.Keys);
+        Assert.All(plan.All.Where(tally => tally.Noise > 0), tally => Assert.Equal(
+            tally.Name is "flow" or "table" || tally.Name.StartsWith("alone:", StringComparison.Ordinal),
+                first[tally.Name] == other[tally.Name]));
+    }
+
+    /// <summary>With exact sums, two tallies that differ by one patient would give her value.</summary>
+    [Fact]
+    public void The_difference_of_two_tallies_rebuilds_no_value_of_the_patient_who_left()
+    {
+        var study = new MadeUpAnalyses(5).Run(seed: 1);
+        var (plan, all) = (study.Tallies, study.Hospitals[0]);
+        var step = plan.All.Single(tally => tally.Name == "alone:term1-step-1");
+        double Exact(TalliedPatients some) => step.Sum(some, new TallyTotals([]))[0];
+        double Sent(TalliedPatients some) =>
+            plan.SumAlone(some, trains: true, [], new Blur("secret", new SiteId("h"), 1, []), "")!.Value.Single(t => t.Name == step.Name)
+                .Cells[0];
+
+        var errors = Enumerable.Range(0, 30).Select(left => Enumerable.Range(0, all.Scored.Count).Where(row => row != left).ToArray())
+            .Select(rows => new TalliedPatients(all.Scored.Take(rows)) { Analysed = [.. rows.Select(row => all.Analysed[row])] })
+            .Select(rest => Sent(all) - Sent(rest) - (Exact(all) - Exact(rest))).ToList();
+
+        Assert.DoesNotContain(errors, error => Math.Abs(error) < 5e-5);
+        Assert.InRange(Math.Sqrt(errors.Average(error => Math.Pow(error - errors.Average(), 2))), 0.7 * Tally.SumNoise,
+            1.3 * Tally.SumNoise);
+    }
+}
