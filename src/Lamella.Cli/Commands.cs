@@ -11,7 +11,7 @@ internal static class Commands
         BagsVerb.Create(),
         EncoderVerb.Create(),
         LedgerVerb.Create(PatientTraceReader.OpenAsync),
-        CoordinatorVerb.Create(CoordinatorConsole.CreateVerb()),
+        CoordinatorVerb.Create(CoordinatorConsole.CreateVerb(StudyRehearseVerb.RunAsync)),
         SiteVerb.Create([SiteConsole.CreateVerb(), ViewerProgram.CreateVerb()]),
         SimulateVerb.Create(),
         CompareVerb.Create(),

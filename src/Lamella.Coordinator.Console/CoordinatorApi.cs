@@ -34,6 +34,7 @@ internal static class CoordinatorApi
         var api = app.MapApi(Kind, StudyVerbOptions.Api).WithGroupName("v1").WithTags("Coordinator");
         foreach (var status in new[] { 400, 401, 403, 404, 429, 503 })
             api.WithMetadata(new ProducesResponseTypeMetadata(status, typeof(LocalFault), ["application/json"]));
+        api.MapQuestionApi();
         MapReading(api.MapGroup("").Allow(Kind.Everyone));
         api.MapPost("/invitations", (InviteRequest request, HttpContext call) =>
             ActAsync(call, $"Invite {request.Site}", client => client.InviteAsync(request, CancellationToken.None)))
@@ -100,7 +101,7 @@ internal static class CoordinatorApi
             .WithSummary("Verify chain, signatures and rules of the ledger.");
     }
 
-    private static Task<T> ActAsync<T>(HttpContext call, LogText what, Func<LocalClient, Task<T>> perform, Func<T,
+    public static Task<T> ActAsync<T>(HttpContext call, LogText what, Func<LocalClient, Task<T>> perform, Func<T,
         string>? describe = null) =>
         call.RequestServices.GetRequiredService<ActLog>()
             .RecordAsync(call, $"{what} (API)", () => perform(call.GetClient()), describe ?? (_ => "Done."));

@@ -12,12 +12,15 @@ public static class CoordinatorConsole
 
     public static ConsoleKind Kind { get; } = new("coordinator", "Consortium",
         [
-            new(Researcher, "Proposes and cancels studies, and takes their results."),
+            new(Researcher, "Asks questions, proposes and cancels studies, and takes their results."),
             new(Operator, "Invites, admits and revokes hospitals, and manages accounts."),
             new(Auditor, "Reads everything, and changes nothing."),
         ],
         Manager: Operator, Auditors: [Operator, Auditor],
-        [("/", "Overview"), ("/propose", "Propose"), ("/hospitals", "Hospitals"), ("/ledger", "Ledger"), ("/tokens", "Tokens")])
+        [
+            ("/", "Overview"), ("/ask", "Ask"), ("/propose", "Propose"), ("/hospitals", "Hospitals"), ("/ledger", "Ledger"),
+            ("/tokens", "Tokens"),
+        ])
     {
         PagesOfVerbs = [("invite", "/hospitals"), ("admit", "/hospitals"), ("status", "/")],
     };
@@ -26,14 +29,23 @@ public static class CoordinatorConsole
     internal static IReadOnlyList<string> Cancellers { get; } = [Researcher, Operator];
 
     /// <summary>Creates <c>coordinator console FOLDER</c>.</summary>
-    public static Command CreateVerb() => ConsoleProgram.CreateVerb(Kind, port: 7480, Build);
+    public static Command CreateVerb() => CreateVerb(rehearser: null);
+
+    /// <param name="rehearser">Null in a program that cannot train.</param>
+    internal static Command CreateVerb(Rehearser? rehearser) => ConsoleProgram.CreateVerb(Kind, port: 7480, builder =>
+    {
+        if (rehearser is not null)
+            builder.Services.AddSingleton(rehearser);
+        return Build(builder);
+    });
 
     /// <summary>Builds the console from a host of <see cref="ConsoleProgram.CreateBuilder"/>.</summary>
     public static WebApplication Build(WebApplicationBuilder builder)
     {
-        builder.Services.AddSingleton<FetchedResults>().AddCoordinatorApi();
+        builder.Services.AddSingleton<FetchedResults>().AddSingleton<Rehearsals>().AddCoordinatorApi();
         var app = builder.BuildConsole(typeof(CoordinatorConsole).Assembly);
         app.MapHospitals();
+        app.MapQuestionPages();
         app.MapStudies();
         app.MapCoordinatorApi();
         app.MapPage<OverviewPage>("/").Allow(Kind.Everyone);

@@ -28,7 +28,7 @@ internal static class ProposalForm
             is { } same)
             throw new LamellaException(ErrorCodes.UsageWrong,
                 $"{(same.Study == hash ? "This protocol" : $"A study called '{same.Name}'")} was proposed already.",
-                $"Nothing was proposed. For a new study, change the name in the line 'study: {same.Name}'.");
+                $"Nothing was proposed. For a new study, change its short name ('study: {same.Name}').");
     }
 
     private static void RequireKnownSites(StudyProtocol protocol, FederationView federation)

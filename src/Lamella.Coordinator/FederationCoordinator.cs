@@ -183,7 +183,7 @@ public sealed class FederationCoordinator
         fault is LamellaException { Code: ErrorCodes.DiskFull or ErrorCodes.StorageUnavailable };
 
     /// <summary>Appends a request of a person, or throws the reason why it is not allowed.</summary>
-    private void Ask(LedgerEvent e)
+    internal void Ask(LedgerEvent e)
     {
         if (Paused is not null)
             Tick();

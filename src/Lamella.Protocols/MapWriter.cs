@@ -11,6 +11,7 @@ public static class MapWriter
         Section("codes", map.Codes, codes => $"{{{string.Join(", ", Pairs(codes, YamlText.Of))}}}"),
         Section("missingIn", map.MissingIn, cells => YamlText.ListOf(cells)),
         Section("convert", map.Convert, conversion => conversion.ToYaml()),
+        map.Absent.IsEmpty ? null : $"absent: {YamlText.ListOf(map.Absent)}",
         map.Confirmed.IsEmpty ? null : $"confirmed: {YamlText.ListOf(map.Confirmed)}",
         map.Split is not { } split ? null
             : $"split: {{column: {YamlText.Of(split.Column)}, train: {YamlText.ListOf(split.Train)}, test: {YamlText.ListOf(split.Test)}}}",

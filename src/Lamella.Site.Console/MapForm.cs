@@ -13,6 +13,9 @@ internal sealed class MapForm(StudyProtocol protocol, TableOutline table, IFormC
     /// <summary>The answer for a cell that means "not known". Every other starts with a sign, so that no code is mistaken for it.</summary>
     public const string Unknown = "?";
 
+    /// <summary>The answer in place of a column for a variable that the hospital has not recorded.</summary>
+    public const string NotRecorded = "(not recorded at this hospital)";
+
     private const string Sign = "=";
 
     /// <summary>The column that tells training from test patients, asked for like a variable.</summary>
@@ -86,13 +89,18 @@ internal sealed class MapForm(StudyProtocol protocol, TableOutline table, IFormC
         // Further lines can compute a variable.
         if (Read("more") is null && Variables.Where(v => ColumnOf(v) is null).Select(v => v.Name).ToList() is [_, ..] open)
             throw new LamellaException(ErrorCodes.MapInvalid, $"No column is chosen for {string.Join(", ", open)}.",
-                "Choose one for each below. If your table has none, ask for another export, or reject the study.");
+                $"Choose one for each below. If your table has none, ask for another export, or choose '{NotRecorded}'.");
         if (Variables.Select(v => (v.Name, Column: ColumnOf(v))).Prepend((Name: "the patient's id", Column: Read("patient")))
-            .GroupBy(use => use.Column, use => use.Name).FirstOrDefault(uses => uses.Key is not null && uses.Count() > 1) is { } twice)
+            .GroupBy(use => use.Column, use => use.Name)
+            .FirstOrDefault(uses => uses.Key is not (null or NotRecorded) && uses.Count() > 1) is { } twice)
             throw new LamellaException(ErrorCodes.MapInvalid, $"{twice.Key} is chosen for {string.Join(" and for ", twice)}.",
                 "Choose a different column for each.");
-        var map = new SiteMap { Tables = [new TableMap(file, Read("patient") ?? "")] };
-        foreach (var variable in Variables.Where(v => ColumnOf(v) is not null))
+        var map = new SiteMap
+        {
+            Tables = [new TableMap(file, Read("patient") ?? "")],
+            Absent = [.. protocol.Dictionary.Where(v => ColumnOf(v) == NotRecorded).Select(v => v.Name)],
+        };
+        foreach (var variable in Variables.Where(v => ColumnOf(v) is not (null or NotRecorded)))
         {
             if (variable.Type == VariableType.Code && table.Columns.Any(c => c.IsUnique && c.Name == ColumnOf(variable)))
                 throw new LamellaException(ErrorCodes.MapInvalid,

@@ -40,6 +40,7 @@ public static class SiteConsole
     {
         builder.Services.AddSingleton<SavedForms>();
         var app = builder.BuildConsole(typeof(SiteConsole).Assembly);
+        app.MapQuestions();
         app.MapStudies();
         app.MapHospital();
         return app;

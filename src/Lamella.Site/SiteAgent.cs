@@ -106,6 +106,15 @@ public sealed class SiteAgent
         return statement;
     });
 
+    /// <summary>Answers a question with noisy counts, or declines it with a reason.</summary>
+    /// <param name="book">Books the counts against the privacy budget, before they can leave.</param>
+    internal void AnswerQuestion(string question, string person, string reason, QuestionCounts? counts, Action book) =>
+        Answer((number, seen) =>
+        {
+            book();
+            return new QuestionAnswered(setup.Site, number, seen, question, person, reason, counts);
+        });
+
     /// <summary>Revokes the approval of a study. Its work stops before this method returns, even without a connection.</summary>
     public void Revoke(string study, string person, string reason) =>
         Answer((number, seen) => new ApprovalRevoked(setup.Site, number, seen, study, person, reason));

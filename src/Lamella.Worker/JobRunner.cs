@@ -19,6 +19,7 @@ public sealed class JobRunner : IDisposable
                 RunJob run => SessionFor(folder, run).Run(job, run, progress, cancellation),
                 DescribeJob describe => new JobResult(job) { Cohort = CohortDescriber.Describe(describe) },
                 CheckJob check => new JobResult(job) { Check = StudyTrial.Run(check) },
+                CountJob count => Answer(job, PatientCounter.Count(count)),
                 SlidesJob slides => new JobResult(job) { Slides = SlidesHandler.Run(slides, progress, cancellation) },
                 InspectJob slide => Answer(job, SlideInspection.Of(slide.Slide, slide.MicronsPerPixel, cancellation)),
                 BagsJob bags => Answer(job, BagsHandler.Run(bags, progress, cancellation)),

@@ -64,6 +64,7 @@ public sealed partial class RouteTests : ConsoleTests
 
     private async Task<List<string>> AskAsync(RunningConsole console, ConsoleKind kind)
     {
+        await PutQuestionAsync(QuestionTests.Question);
         List<(ConsoleVisitor Browser, Dictionary<string, string> Form, string? Token)> people = [];
         foreach (var role in kind.Everyone.Prepend(null))
         {
@@ -90,6 +91,7 @@ public sealed partial class RouteTests : ConsoleTests
     private async Task<int> AskAsync(ConsoleVisitor browser, string method, string route, Dictionary<string, string>? form = null,
         string? token = null)
     {
+        route = route.Replace("{question}", "first");
         var path = Parameter().Replace(route.Replace("/studies/{study}", Study).Replace("/assets/{name}", "/assets/lamella.css"), "1");
         using var request = new HttpRequestMessage(HttpMethod.Parse(method), path.EndsWith("/map", StringComparison.Ordinal)
             ? path + "?table=export.csv" : path);

@@ -24,7 +24,8 @@ internal static class DemoConsoles
 
             {string.Join(Environment.NewLine, links)}
 
-            The steward approves studies, the researcher proposes and watches them, and the pathologist refutes cases.
+            The steward approves studies and answers a question about patient numbers. The researcher drafts a study from the answers.
+            The pathologist refutes cases.
             Ctrl-C stops everything; the same command continues.
             """);
         await Task.Delay(Timeout.Infinite, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

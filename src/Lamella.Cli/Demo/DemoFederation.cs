@@ -80,6 +80,17 @@ internal sealed class DemoFederation : IAsyncDisposable
             terminal.Show($"{site}: same steps: cohort added, study checked, dossier written, study approved");
     }
 
+    /// <summary>Answers a question with the site's cohort, unless the site has answered it.</summary>
+    public async Task AnswerAsync(string question, SiteId site, string by, CancellationToken cancellation)
+    {
+        using var client = SiteVerb.Ask(PlaceOf(site));
+        SiteQuestion? asked;
+        while ((asked = (await client.ListSiteQuestionsAsync(cancellation)).Find(q => q.Question.Study == question)) is null)
+            await Task.Delay(TimeSpan.FromMilliseconds(100), cancellation);
+        if (asked.Answer is null)
+            await DemoTerminal.DoAsync(cancellation, "site", "answer", PlaceOf(site), question, "--cohort", Cohort, "--by", by, "--yes");
+    }
+
     /// <summary>Shows the study's progress until its runs are finished and tested.</summary>
     public Task FollowAsync(CancellationToken cancellation) =>
         terminal.ShowAsync(cancellation, "study", "watch", protocol.Study, "--at", CoordinatorPlace);

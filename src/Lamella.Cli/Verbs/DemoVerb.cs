@@ -53,11 +53,12 @@ internal static class DemoVerb
 
         if (staysOpen)
         {
-            output.WriteLine("6/6  Proposing a second study, and starting the consoles");
+            output.WriteLine("6/6  Proposing a second study, asking a question, and starting the consoles");
             var file = folder.WriteWaitingStudy();
             var second = ProtocolReader.ReadOrThrow(file);
             await federation.ProposeAsync(file, "To try an approval in the browser.", People, cancellation);
             await ApproveAsync(second, hospitals.SkipLast(1).Where(h => second.Sites.Any(s => s.Id.Value == h.Id)));
+            await DemoQuestion.AskAsync(folder, federation, protocol, People, cancellation);
             await DemoConsoles.RunAsync(folder, federation, new SiteId(hospitals[^1].Id), output, cancellation);
             return;
         }

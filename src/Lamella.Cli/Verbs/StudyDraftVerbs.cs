@@ -1,9 +1,9 @@
 namespace Lamella.Cli;
 
-/// <summary><c>study new|evaluate|check|schema</c>: drafts and checks study protocols.</summary>
+/// <summary><c>study new|evaluate|check|rehearse|schema</c>: drafts and checks study protocols.</summary>
 internal static class StudyDraftVerbs
 {
-    public static Command[] All() => [New(), StudyEvaluateVerb.Create(), Check(), Schema()];
+    public static Command[] All() => [New(), StudyEvaluateVerb.Create(), Check(), StudyRehearseVerb.Create(), Schema()];
 
     private static Command New()
     {
@@ -11,7 +11,6 @@ internal static class StudyDraftVerbs
         {
             Description = "The patients' table: CSV with comma, semicolon or tab, or an Excel workbook. You can give "
                 + "one table for each hospital.",
-            Required = true,
             AllowMultipleArgumentsPerToken = true
         };
         var bags = new Option<string[]>("--bags")
@@ -76,30 +75,37 @@ internal static class StudyDraftVerbs
             Description = "With bags that do not name their encoder: its name and version, for every hospital's map."
         };
         var force = new Option<bool>("--force") { Description = "Replace an existing protocol and its maps." };
-        var command = new Command("new", "Draft a commented protocol from a table; doubtful guesses are marked CHECK.")
+        var command = new Command("new", "Draft a commented protocol from a table, or from the hospitals' answers to a question.")
         {
             table, sheet, join, header, bags, output, outcome, positive, time, start, seen, censored, patient, site, external, include,
-                head,
-            encoder, force,
+            head, encoder, force,
         };
-        command.SetAction(parsed => Draft(
-            new StudyDraftRequest(
-                parsed.GetRequiredValue(table), parsed.GetValue(bags) ?? [], parsed.GetValue(output) ?? "", parsed.GetValue(outcome) ?? "",
-                parsed.GetValue(time)?.FirstOrDefault() ?? "", parsed.GetValue(seen) ?? "", parsed.GetValue(patient) ?? [],
-                parsed.GetValue(site) ?? "", parsed.GetValue(force), parsed.GetValue(head) ?? "", parsed.GetValue(encoder) ?? "")
-            {
-                FurtherTimes = [.. parsed.GetValue(time)?.Skip(1) ?? []],
-                Include = parsed.GetValue(include) ?? [],
-                External = parsed.GetValue(external) ?? [],
-                Censored = parsed.GetValue(censored) ?? "",
-                Positive = parsed.GetValue(positive) ?? [],
-                Join = parsed.GetValue(join) ?? [],
-                Start = parsed.GetValue(start) ?? "",
-                Sheet = parsed.GetValue(sheet) ?? "",
-                HeaderRow = parsed.GetValue(header),
-            },
-            parsed.InvocationConfiguration.Output,
-            parsed.InvocationConfiguration.Error));
+        var answers = new AnswerOptions(command, table, output, external, head, force);
+
+        // Reading a table takes no token, and only a synchronous action is interrupted without one.
+        command.SetAction(parsed =>
+        {
+            if (answers.AreGiven(parsed))
+                answers.DraftAsync(parsed, CancellationToken.None).GetAwaiter().GetResult();
+            else
+                Draft(Read(parsed), parsed.InvocationConfiguration.Output, parsed.InvocationConfiguration.Error);
+        });
+
+        StudyDraftRequest Read(ParseResult parsed) => new(
+            parsed.GetRequiredValue(table), parsed.GetValue(bags) ?? [], parsed.GetValue(output) ?? "", parsed.GetValue(outcome) ?? "",
+            parsed.GetValue(time)?.FirstOrDefault() ?? "", parsed.GetValue(seen) ?? "", parsed.GetValue(patient) ?? [],
+            parsed.GetValue(site) ?? "", parsed.GetValue(force), parsed.GetValue(head) ?? "", parsed.GetValue(encoder) ?? "")
+        {
+            FurtherTimes = [.. parsed.GetValue(time)?.Skip(1) ?? []],
+            Include = parsed.GetValue(include) ?? [],
+            External = parsed.GetValue(external) ?? [],
+            Censored = parsed.GetValue(censored) ?? "",
+            Positive = parsed.GetValue(positive) ?? [],
+            Join = parsed.GetValue(join) ?? [],
+            Start = parsed.GetValue(start) ?? "",
+            Sheet = parsed.GetValue(sheet) ?? "",
+            HeaderRow = parsed.GetValue(header),
+        };
         return command;
     }
 

@@ -188,7 +188,7 @@ internal sealed class CoordinatorAdministration(
         SiteId.IsValid(name) ? new SiteId(name) : throw new LamellaException(ErrorCodes.UsageWrong, $"Invalid site name: '{name}'.",
             "Use lower-case letters, digits and hyphens, as in the protocol.");
 
-    private static string RequireText(string text, string what) =>
+    internal static string RequireText(string text, string what) =>
         text.Trim() is { Length: > 0 and <= StatementRules.MaxTextLength } said ? said : throw new LamellaException(
             ErrorCodes.UsageWrong, $"The {what} has {text.Trim().Length} characters; 1 to {StatementRules.MaxTextLength} are allowed.",
             "Shorten or complete the text; it is stored in the ledger.");

@@ -22,7 +22,7 @@ public static class CoordinatorExtensions
         services.AddStores().AddSites();
         services.AddSingleton(s => new GuestSocket(GuestSocket.Console, s.GetRequiredService<CoordinatorFolder>().Root));
         services.AddSingleton<CoordinatorHealth>().AddHealthChecks().AddCheck<CoordinatorHealthCheck>("coordinator");
-        services.AddSingleton<FederationViews>().AddSingleton<CoordinatorAdministration>();
+        services.AddSingleton<FederationViews>().AddSingleton<CoordinatorAdministration>().AddSingleton<QuestionAdministration>();
 
         // They stop in reverse order, so monitoring covers the start and the stop.
         services.AddHosted<OperationsPort>().AddHosted<CoordinatorHost>().AddHosted<SitePort>();
@@ -43,6 +43,7 @@ public static class CoordinatorExtensions
     /// <summary>Maps the routes that the console may use too.</summary>
     private static void MapShared(this IEndpointRouteBuilder routes)
     {
+        routes.MapQuestions();
         routes.MapGet("/name", (CoordinatorSettings settings) => Results.Json(settings.Federation));
         routes.MapGet("/studies/{study}/progress", (string study, FederationViews views) => views.ShowProgressAsync(study));
         routes.MapGet("/ledger/entries", (string study, string site, long before, FederationViews views) =>

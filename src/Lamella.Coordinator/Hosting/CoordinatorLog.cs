@@ -77,6 +77,9 @@ internal static partial class CoordinatorLog
     [LoggerMessage(2034, LogLevel.Warning, "Study {Study} was cancelled by {Person} (account {Account}): {Reason}")]
     public static partial void StudyCancelled(this ILogger log, LogText study, LogText person, LogText account, LogText reason);
 
+    [LoggerMessage(2035, LogLevel.Information, "Question {Question} was asked by {Person} (account {Account}).")]
+    public static partial void QuestionAsked(this ILogger log, LogText question, LogText person, LogText account);
+
     [LoggerMessage(2040, LogLevel.Information, "Study {Study}: {Run} started.")]
     public static partial void RunOpened(this ILogger log, LogText study, LogText run);
 

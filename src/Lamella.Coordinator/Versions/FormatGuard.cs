@@ -59,15 +59,16 @@ internal sealed class FormatGuard(KnownPrograms programs, CoordinatorFolder fold
     {
         var names = format.Names.Where(n => outdated.Exists(s => n.Value > s.Program.Format && !HasMet(s.Program, n.Value, format.Study)))
             .Select(n => n.Key);
+        var request = e switch { StudyProposed => "The proposal", QuestionAsked => "The question", _ => null };
         var assumption = outdated.Where(s => !s.Program.CanSkip && format.Number <= KnownProgram.MaxUnreportedFormat)
             .Select(s => " A site whose './lamella site --help' lists review-tiles needs no upgrade for this; any other would stop. Ask, "
                 + "and record each such site, for example: "
                 + $"./lamella coordinator assume-format {ShellWord.Quote(folder.Root)} {s.Site} {format.Number}").FirstOrDefault();
         return new LamellaException(
             ErrorCodes.SiteOutdated,
-            $"{(e is StudyProposed ? "The proposal" : "An entry of the ledger")} is held back: it needs ledger format {format.Number} "
+            $"{request ?? "An entry of the ledger"} is held back: it needs ledger format {format.Number} "
                 + $"({string.Join(", ", names)}), and may stop these sites: "
                 + $"{string.Join(", ", outdated.Select(s => $"{s.Site} ({s.Program.Describe()})"))}.",
-            UpgradeRemedy + (e is StudyProposed ? " When they have connected, try again." : "") + assumption);
+            UpgradeRemedy + (request is not null ? " When they have connected, try again." : "") + assumption);
     }
 }

@@ -30,7 +30,7 @@ internal sealed record KnownProgram(string? Version = null, int? ReportedFormat 
 
     /// <summary>Gets whether the site must read an entry of a study (null: of the whole federation).</summary>
     public bool MustRead(SiteId site, string? study, FederationState state) =>
-        !CanSkip || study is null || state.Studies.GetValueOrDefault(study)?.Protocol.Sites.Any(s => s.Id == site) is true;
+        !CanSkip || study is null || state.FindSites(study)?.Contains(site) is true;
 
     /// <summary>Describes the program to people.</summary>
     public string Describe() => (Version is null ? "unknown version" : $"Lamella {Version}")

@@ -28,6 +28,10 @@ internal static class StatementTexts
         ("data-checked", "The site checked whether the "
             + "hospital's data fit the study.", Fields(("study", Study), ("code", "empty if the data fit, otherwise an error code"),
                 ("trainingPatients", "number of training patients"))),
+        ("question-answered", "A person at the hospital answers or declines a question about the number of its patients. This is a "
+            + "decision of its own, and no part of a study.", Fields(("study", "hash of the question"),
+                ("answeredBy", $"name of the person ({Free})"), ("reason", $"the reason, if the hospital declines ({Free})"),
+                ("counts", "numbers of patients with noise, and how the slides were extracted"))),
         ("head-seen", "Confirms how much of the ledger the site has received.", Fields()),
         ("mask-key-offered", "The site takes part in an attempt of a masked study, with a new key for its masks.", Fields(
             ("study", Study), ("attempt", "number of the attempt"), ("publicKey", "public half of the key; it depends on no patient"))),
@@ -73,6 +77,7 @@ internal static class StatementTexts
 
     private static string Use(DossierSubject subject, string statement, string field) => (statement, field) switch
     {
+        ("question-answered", _) => FieldUse.NotAsked,
         ("mask-key-offered", _) when !subject.Protocol.Plan.Sum.IsMasked => FieldUse.NotAsked,
         ("update-submitted", "loss") => Loss(subject, SiteMetrics.TrainingLoss),
         ("update-submitted", "holdoutLoss" or "holdoutSamples") => Loss(subject, SiteMetrics.HoldoutLoss),

@@ -15,6 +15,7 @@ public static class EventDescriber
         StorageRecovered x => $"The coordinator can write to its disk again, after a failure since {Time(x.Since)} ({x.Code}).",
         StudyProposed x => $"{x.ProposedBy} proposes study {Short(x.Study)} for: "
             + $"{x.Purpose.TrimEnd('.')}.{(x.Metrics.IsEmpty ? "" : $" Metrics requested: {List(x.Metrics)}.")}",
+        QuestionAsked x => $"{x.AskedBy} asks question {Short(x.Study)} for: {x.Purpose.TrimEnd('.')}.",
         StudyCancelled x => $"{x.CancelledBy} cancels study {Short(x.Study)}: {x.Reason}",
         SiteStatement x => Statement(x),
         RunQueued or RunOpened or RunWaiting or RunContinued or RunEnded => Run(e),
@@ -36,6 +37,10 @@ public static class EventDescriber
     public static string Plain(string text) =>
         string.Concat(text.Select(c => char.IsControl(c) || char.GetUnicodeCategory(c) == UnicodeCategory.Format ? '\uFFFD' : c));
 
+    /// <summary>Formats headed lines for a terminal.</summary>
+    internal static string PlainFacts(IEnumerable<(string What, string Words)> facts) =>
+        string.Join('\n', facts.Select(fact => Plain($"  {fact.What,-10}  {fact.Words}")));
+
     /// <summary>Replaces characters that could control a terminal, except line breaks.</summary>
     public static string PlainLines(string text) => string.Join('\n', text.Split('\n').Select(Plain));
 
@@ -47,6 +52,8 @@ public static class EventDescriber
             + $"{Number(x.MostSamples)} patients{(x.Cohort is { } cohort ? $" of cohort {Short(cohort)}" : "")}, metrics: "
             + $"{(x.Metrics.IsEmpty ? "none" : List(x.Metrics))}.",
         StudyRefused x => $"{x.Site} rejects study {Short(x.Study)} ({x.RefusedBy}): {x.Reason}",
+        QuestionAnswered x => x.Counts is null ? $"{x.Site} declines question {Short(x.Study)} ({x.AnsweredBy}): {x.Reason}"
+            : $"{x.Site} answers question {Short(x.Study)} with noisy counts ({x.AnsweredBy}).",
         DataChecked x => $"{x.Site} checks its data for study {Short(x.Study)}: {(x.Code.Length == 0 ? "passed" : $"failed ({x.Code})")}"
             + $"{(x.TrainingPatients is > 0 and var patients ? $", {Number(patients)} training patients" : "")}.",
         ApprovalRevoked x => $"{x.Site} revokes its approval of study {Short(x.Study)} ({x.RevokedBy}): {x.Reason}",

@@ -76,6 +76,9 @@ public static class EventEncoding
     internal static LedgerEvent DecodeWithProtocol(ReadOnlySpan<byte> body)
     {
         var e = Decode(body);
+        if (e is QuestionAsked asked && ProtocolEncoding.HashText(asked.Protocol) == asked.Study
+            && StudyQuestion.Decode(asked.Protocol) is null)
+            throw Unreadable($"this version cannot read question {Readable.Hash(asked.Study)}.");
         return e is StudyProposed proposed && ProtocolEncoding.HashText(proposed.Protocol) == proposed.Study
             && ProtocolEncoding.GetReadError(proposed.Protocol) is not null
                 ? throw Unreadable($"this version cannot read the protocol of study {Readable.Hash(proposed.Study)}.") : e;

@@ -34,6 +34,7 @@ public static class EventValidator
         StatementRefused x => Site(x.Site) ?? Text(x.Code) ?? Text(x.Reason),
         StorageRecovered x => Text(x.Code) ?? Number(x.Since, 0, MaxTime),
         StudyProposed x => Hash(x.Study) ?? Text(x.Protocol) ?? Text(x.Purpose) ?? Each(x.Metrics, m => Text(m)) ?? Text(x.ProposedBy),
+        QuestionAsked x => Hash(x.Study) ?? Text(x.Protocol) ?? Text(x.Purpose) ?? Text(x.AskedBy),
         StudyCancelled x => Hash(x.Study) ?? Text(x.CancelledBy) ?? Whole(x.Reason),
         RunQueued x => Run(x.Run) ?? Text(x.QueuedBy),
         RunOpened x => Run(x.Run) ?? Hash(x.Model) ?? Each(x.ServerState, s => Hash(s)),
@@ -56,6 +57,8 @@ public static class EventValidator
             ?? Number(x.Expires ?? 0, 0, MaxTime) ?? Number(x.LeastSamples) ?? Number(x.MostSamples)
             ?? (x.Cohort is null ? null : Hash(x.Cohort)),
         StudyRefused x => Hash(x.Study) ?? Text(x.RefusedBy) ?? Whole(x.Reason),
+        QuestionAnswered x => Hash(x.Study) ?? Text(x.AnsweredBy) ?? Whole(x.Reason)
+            ?? (x.Counts?.Slides is { } slides ? Hash(slides.Contract) ?? Number(slides.Dimension, 1) : null),
         DataChecked x => Hash(x.Study) ?? (x.Code.Length == 0 ? null : Text(x.Code)) ?? Number(x.TrainingPatients ?? 0),
         ApprovalRevoked x => Hash(x.Study) ?? Text(x.RevokedBy) ?? Whole(x.Reason),
         UpdateSubmitted x =>

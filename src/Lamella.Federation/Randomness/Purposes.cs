@@ -60,6 +60,12 @@ public static class Purposes
     /// <summary>Noise on the cells of a tally.</summary>
     internal const string TallyNoise = "tally-noise";
 
+    /// <summary>Noise on the counts that answer a question.</summary>
+    internal const string AnswerNoise = "answer-noise";
+
+    /// <summary>The made-up patients of a rehearsal.</summary>
+    internal const string Rehearsal = "rehearsal";
+
     /// <summary>The fold with which a hospital begins to deal its patients.</summary>
     internal const string FirstFold = "first-fold";
 

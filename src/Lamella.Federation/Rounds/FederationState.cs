@@ -35,6 +35,9 @@ public sealed record FederationState
 
     public ImmutableSortedDictionary<RunId, RunState> Runs { get; init; } = ImmutableSortedDictionary<RunId, RunState>.Empty;
 
+    /// <summary>Gets the questions, by their hash.</summary>
+    internal ImmutableDictionary<string, QuestionState> Questions { get; private init; } = [];
+
     /// <summary>Gets the runs that have not ended, in the order of their requests.</summary>
     public ImmutableArray<RunId> OpenRuns { get; init; } = [];
 
@@ -82,6 +85,10 @@ public sealed record FederationState
             : StudyStatus.Completed;
     }
 
+    /// <summary>Gets the sites that a study or a question names; null if the hash is unknown.</summary>
+    internal IEnumerable<SiteId>? FindSites(string hash) =>
+        (Studies.GetValueOrDefault(hash)?.Protocol.Sites ?? Questions.GetValueOrDefault(hash)?.Question.Sites)?.Select(site => site.Id);
+
     private static LamellaException Broken(string what) =>
         new(ErrorCodes.LedgerBroken, what,
             "Do not use this copy of the ledger. Compare it with another site's: ./lamella ledger verify FILE --against OTHER");
@@ -105,6 +112,7 @@ public sealed record FederationState
             StatementRefused or StorageRecovered => this,
             SkippedEvent skipped => Skip(skipped.Study),
             StudyProposed proposed => Propose(proposed),
+            QuestionAsked asked => Ask(asked, time),
             StudyCancelled cancelled => WithStudy(StudyNamed(cancelled.Study) is { Cancellation: null } study
                 ? study with { Cancellation = cancelled } : throw Broken("The study is already cancelled.")),
             RunQueued queued => Queue(queued),
@@ -168,6 +176,10 @@ public sealed record FederationState
                 return Answer(revoked.Study, revoked, time);
             case MaskKeyOffered key:
                 return WithStudy(AttemptReducer.Offer(StudyNamed(key.Study), key, SiteOf(key.Site).PublicKey));
+            case QuestionAnswered answer:
+                return Questions.GetValueOrDefault(answer.Study) is { } question && question.Accepts(answer)
+                    ? WithQuestion(question with { Answers = question.Answers.Add(answer) })
+                    : throw Invalid($"{answer.Site}'s answer fits no question that names it.");
             case DataChecked tried:
                 var study = StudyNamed(tried.Study);
                 if (study.Protocol.Sites.All(s => s.Id != tried.Site) || tried.TrainingPatients > MaxPatients)
@@ -244,6 +256,11 @@ public sealed record FederationState
             known with { PublicKey = enrolled.PublicKey, RemovalReason = null, KeyReplacedAt = time, KeyChangeIndex = Head.Index + 1 });
     }
 
+    private FederationState Ask(QuestionAsked asked, long time) => !Questions.ContainsKey(asked.Study)
+        && ProtocolEncoding.HashText(asked.Protocol) == asked.Study && StudyQuestion.Decode(asked.Protocol) is { } question
+            ? WithQuestion(new QuestionState(asked.Study, question, asked.Purpose, asked.AskedBy, time, []))
+            : throw Broken("The question is invalid, or was asked already.");
+
     private FederationState Propose(StudyProposed proposed)
     {
         if (ProtocolEncoding.GetReadError(proposed.Protocol) is { } unreadable)
@@ -313,6 +330,8 @@ public sealed record FederationState
     private FederationState WithSite(SiteState site) => this with { Sites = Sites.SetItem(site.Site, site) };
 
     private FederationState WithStudy(StudyState study) => this with { Studies = Studies.SetItem(study.Study, study) };
+
+    private FederationState WithQuestion(QuestionState asked) => this with { Questions = Questions.SetItem(asked.Hash, asked) };
 
     private FederationState WithRun(RunState run) => this with { Runs = Runs.SetItem(run.Run, run) };
 }

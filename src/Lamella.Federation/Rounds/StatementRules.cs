@@ -28,7 +28,8 @@ public static class StatementRules
     };
 
     /// <summary>Gets whether a site can repeat such a statement without limit, so that only a rate limit helps.</summary>
-    public static bool IsRepeatable(SiteStatement e) => e is StudyApproved or StudyRefused or ApprovalRevoked or DataChecked or WorkFailed;
+    public static bool IsRepeatable(SiteStatement e) =>
+        e is StudyApproved or StudyRefused or ApprovalRevoked or DataChecked or WorkFailed or QuestionAnswered;
 
     /// <summary>Gets what is wrong with a statement whenever it arrives; null for nothing.</summary>
     private static string? GetBreach(FederationState state, SiteStatement e) => e switch
@@ -36,6 +37,7 @@ public static class StatementRules
         StudyApproved x => TooLong(x.Approver, x.Role) ?? ValidateMetrics(state, x),
         StudyRefused x => TooLong(x.RefusedBy, x.Reason),
         ApprovalRevoked x => TooLong(x.RevokedBy, x.Reason),
+        QuestionAnswered x => TooLong(x.AnsweredBy, x.Reason),
         DataChecked x => TooLong(x.Code),
         WorkFailed x => TooLong(x.Code) ?? ValidateRound(state, x.Run, x.Round),
         UpdateSubmitted x => ValidateRound(state, x.Run, x.Round),
@@ -50,6 +52,9 @@ public static class StatementRules
         ApprovalRevoked x => Answer(state, x.Study, x.Site) is StudyApproved ? null : "there is no approval to revoke",
         DataChecked x => state.Studies.GetValueOrDefault(x.Study)?.Checks.GetValueOrDefault(x.Site) is { } last
             && (last.Code, last.TrainingPatients) == (x.Code, x.TrainingPatients) ? "the last check found the same" : null,
+        QuestionAnswered x => state.Questions.GetValueOrDefault(x.Study)?.AnswerOf(x.Site) is { } given
+            && ProtocolEncoding.EncodeText(given.Counts) == ProtocolEncoding.EncodeText(x.Counts)
+                ? "the site has already given this answer" : null,
         HeadSeen x => HasRunEndedSince(state, x) ? null : "no run has ended since the site last confirmed a head",
         MaskKeyOffered x =>
             state.Studies.GetValueOrDefault(x.Study)?.UseOf(x.Site).LastAttempt >= x.Attempt ? "the site has already offered a key" : null,

@@ -35,6 +35,23 @@ public static class ProtocolEncoding
     /// <summary>Gets the hash of a protocol's canonical text, without reading it.</summary>
     internal static string HashText(string canonical) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(canonical)));
 
+    /// <summary>Gets the canonical text of any record of a study.</summary>
+    internal static string EncodeText<T>(T value) => Encoding.UTF8.GetString(EncodeNode(JsonSerializer.SerializeToNode(value, Options)));
+
+    /// <summary>Reads a record from its canonical text; null if the text is invalid, or anything in it would be lost.</summary>
+    internal static T? DecodeExactly<T>(string text)
+        where T : class
+    {
+        try
+        {
+            return JsonSerializer.Deserialize<T>(text, Options) is { } value && EncodeText(value) == text ? value : null;
+        }
+        catch (Exception e) when (IsReadError(e))
+        {
+            return null;
+        }
+    }
+
     /// <summary>Gets why a proposed text is unreadable; null if nothing that sites sign is left out when it is read.</summary>
     internal static string? GetReadError(string text)
     {
@@ -43,11 +60,14 @@ public static class ProtocolEncoding
         {
             return Encode(Decode(bytes)).AsSpan().SequenceEqual(bytes) ? null : "The proposed protocol is not in canonical form.";
         }
-        catch (Exception e) when (e is JsonException or NotSupportedException or ArgumentException or InvalidOperationException)
+        catch (Exception e) when (IsReadError(e))
         {
             return $"The proposal contains no valid protocol: {e.Message}";
         }
     }
+
+    private static bool IsReadError(Exception e) =>
+        e is JsonException or NotSupportedException or ArgumentException or InvalidOperationException;
 
     private static byte[] EncodeNode(JsonNode? node)
     {

@@ -36,6 +36,9 @@ public sealed record SiteMap
     /// <summary>Gets the variables whose columns are right, although there is a <see cref="DataDoubt"/> about them.</summary>
     public ImmutableArray<string> Confirmed { get; init; } = [];
 
+    /// <summary>Gets the variables that the hospital has not recorded; they are missing for every patient.</summary>
+    public ImmutableArray<string> Absent { get; init; } = [];
+
     /// <summary>Gets the column that separates training and test patients; null if the protocol draws the split.</summary>
     public SplitColumn? Split { get; init; }
 

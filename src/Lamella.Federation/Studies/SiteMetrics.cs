@@ -34,6 +34,7 @@ public static class SiteMetrics
         TestCalibration => "whether predicted risks match the test patients' outcomes",
         TileCounts => "counts of the tissue that pathologists name",
         Analyses => "noisy totals for the report's figures, curves, adjusted ratios and subgroups",
+        QuestionCounts.Metric => "noisy counts of patients that answer a question",
         _ => metric,
     };
 

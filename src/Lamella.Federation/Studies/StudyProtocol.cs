@@ -32,6 +32,9 @@ public sealed record StudyProtocol
     /// <summary>Gets the criteria that every patient must meet, in the order of the flow diagram; null: none.</summary>
     public ImmutableArray<Criterion>? Include { get; init; }
 
+    /// <summary>Gets whether patients without a bag are excluded; null: such a patient is an error.</summary>
+    public bool? RequireSlides { get; init; }
+
     /// <summary>Gets what is predicted.</summary>
     public required TaskSpec Task { get; init; }
 

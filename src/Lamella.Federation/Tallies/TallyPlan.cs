@@ -24,7 +24,7 @@ internal sealed class TallyPlan
         OverClinical = model.Inputs.Bags is null ? null
             : new("over-clinical", "the hospital's difference from the clinical model", p => Compare(p.Scored, p.Clinical, byFold: false));
         Effects = new EffectPlan(model, PartOf);
-        Reasons = [.. (model.Include ?? []).Select(c => c.DescribeExclusion()).Distinct(), .. ExclusionReasons.All];
+        Reasons = [.. ExclusionReasons.ListCriteria(model.Include, model.RequireSlides is true), .. ExclusionReasons.All];
         All = Overall is PrivateCounts ? [.. Bins.Declare()] :
         [
             .. ((Tally[])

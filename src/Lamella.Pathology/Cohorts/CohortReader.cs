@@ -21,7 +21,7 @@ public static class CohortReader
         var (problems, notes, gaps) = (new CohortProblems(site), new List<string>(), new List<string>());
         MapValidator.Check(protocol, map, problems);
         var joined = new JoinedTables(folder, map, problems, notes);                                   // (1)
-        var eligible = new EligiblePatients(protocol, map, joined, problems, notes);
+        var eligible = new EligiblePatients(protocol, map, folder, joined, joined.Patients, problems, notes);
         var patients = ReadPatients(protocol, map, joined, eligible.Ids, problems, notes, gaps);       // (2)
         var external = protocol.Sites.First(s => s.Id == site).Role == SiteRole.External;
         var outer = (protocol.Split as FoldSplit)?.Within ?? new OuterSplit(protocol.Split, seed);
@@ -73,7 +73,7 @@ public static class CohortReader
             DealFolds = folds > 0 ? deal => PatientSplit.Deal(patients, folds, protocol.Task, draws, deal,
                 first: !protocol.Plan.HasTotals ? 0 : draws.Open(deal, Purposes.FirstFold).NextInt(folds)) : null,
             Gaps = [.. gaps],
-            Doubts = [.. eligible.Doubts.Concat(CohortDoubts.Of(protocol, map, patients)).DistinctBy(doubt => doubt.Variable)],
+            Doubts = FindDoubts(protocol, map, eligible, patients),
             Excluded = [.. excluded.Where(e => e.Patients > 0)],
         };
     }
@@ -105,6 +105,33 @@ public static class CohortReader
         problems.ThrowIfAny();
         return patients;
     }
+
+    /// <summary>
+    /// Reads the patients whom a study would have, as its training set, which may be empty. Those who withdrew consent are counted nowhere.
+    /// </summary>
+    /// <exception cref="LamellaException">The tables or the map are invalid. The message lists all errors.</exception>
+    internal static Cohort ReadEligible(StudyProtocol protocol, SiteId site, SiteMap map, string folder)
+    {
+        var problems = new CohortProblems(site);
+        MapValidator.Check(protocol, map, problems);
+        var joined = new JoinedTables(folder, map, problems, []);
+        var consenting = joined.Patients.Except(map.Without, ComposedText.Comparer);
+        var eligible = new EligiblePatients(protocol, map, folder, joined, consenting, problems, []);
+        var patients = ReadPatients(protocol, map, joined, eligible.Ids, problems, [], []);
+        problems.ThrowIfAny();
+        return new Cohort(site, [.. patients], [], [])
+        {
+            Drawn = [],
+            DrawnTests = [],
+            Summed = [],
+            Doubts = FindDoubts(protocol, map, eligible, patients),
+            Excluded = [.. eligible.Excluded, (ExclusionReasons.NoOutcome, eligible.Ids.Count - patients.Count)],
+        };
+    }
+
+    private static ImmutableArray<DataDoubt> FindDoubts(StudyProtocol protocol, SiteMap map, EligiblePatients eligible,
+        List<CohortPatient> patients) =>
+        [.. eligible.Doubts.Concat(CohortDoubts.Of(protocol, map, patients)).DistinctBy(doubt => doubt.Variable)];
 
     private static ImmutableArray<CohortPatient> Without(ImmutableArray<CohortPatient> patients, SiteMap map) =>
         [.. patients.Where(p => !map.Without.Contains(p.Id, ComposedText.Comparer))];

@@ -17,7 +17,7 @@ internal sealed class VariableColumn
     public VariableColumn(JoinedTables joined, SiteMap map, TaskSpec task, Variable variable, string column, bool holdsDates)
     {
         (this.joined, this.task, this.variable, this.holdsDates) = (joined, task, variable, holdsDates);
-        reader = joined.Require(column, $"variable '{variable.Name}'") is { } table
+        reader = !map.Absent.Contains(variable.Name) && joined.Require(column, $"variable '{variable.Name}'") is { } table
             ? new CellReader(table, column, variable, map, holdsDates) : null;
     }
 

@@ -34,12 +34,7 @@ internal static class DictionaryLine
             remarks.Add($"{gaps} missing");
         if (v.Typical is not null && !plan.ScaleOf(column).IsKnown)
             remarks.Add("scale from the table");
-        return $"  {(use.Role == ColumnRole.LeftOut ? "# " : "")}- " + YamlText.MapOf($"name: {YamlText.Of(v.Name)}",
-            $"type: {YamlText.Of(v.Type)}", v.Meaning.Length > 0 ? $"meaning: {YamlText.Of(v.Meaning)}" : "",
-            v.Unit.Length > 0 ? $"unit: {YamlText.Of(v.Unit)}" : "",
-            v.Type == VariableType.Code ? $"codes: {YamlText.ListOf(v.Codes)}" : "",
-            v.Typical is null ? "" : $"typical: {v.Typical}, spread: {v.Spread}",
-            v.Missing.IsEmpty ? "" : $"missing: {YamlText.ListOf(v.Missing)}", $"knownAt: {YamlText.Of(v.KnownAt)}")
+        return $"  {(use.Role == ColumnRole.LeftOut ? "# " : "")}- {PatientLines.Variable(v)}"
             + (remarks.Count == 0 ? "" : $"   # {string.Join("; ", remarks)}");
     }
 }

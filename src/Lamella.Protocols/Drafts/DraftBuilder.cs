@@ -14,18 +14,17 @@ internal sealed class DraftBuilder
     /// <summary>A verdict from the figures of single hospitals needs several seeds; one from totals needs one.</summary>
     private const int Seeds = 5;
 
-    private readonly DraftPlan plan;
+    private readonly DraftBasis basis;
     private readonly DraftOptions options;
     private readonly ImmutableArray<Variable> dictionary;
     private readonly ImmutableArray<string> clinical;
     private readonly TaskSpec task;
     private readonly bool hasBags, isSingle;
 
-    public DraftBuilder(DraftPlan plan, DraftOptions options)
+    public DraftBuilder(DraftBasis basis, DraftOptions options)
     {
-        (this.plan, this.options, task, hasBags) = (plan, options, plan.Task.Spec, options.BagDimension > 0);
-        dictionary = [.. plan.Variables.Select(column => DictionaryLine.ToVariable(column, plan))];
-        clinical = [.. plan.Variables.Where(plan.IsPredictor).Select(c => c.Name)];
+        (this.basis, this.options, task, hasBags) = (basis, options, basis.Task, options.BagDimension > 0);
+        (dictionary, clinical) = (basis.Dictionary, basis.Clinical);
         var isRegressionOnly = options.Head is "linear" or "logistic" or "cox";
         HasNetwork = hasBags && options.HasTiles && !isRegressionOnly;
         if (options.Head.Length > 0 && !isRegressionOnly && !(HasNetwork && NetworkRecipe.Heads.Contains(options.Head)))
@@ -35,7 +34,7 @@ internal sealed class DraftBuilder
 
         isSingle = !hasBags || isRegressionOnly || (!HasNetwork && clinical.IsEmpty);
         var columns = dictionary.IntersectBy(clinical, v => v.Name).Sum(v => Math.Max(1, v.Codes.Length));
-        var isBinary = plan.Task.Codes.Length == 2;
+        var isBinary = basis.OutcomeCodes == 2;
         var table = Math.Min(MaxTableRounds, BaseRounds + (columns * (isBinary ? 1 : 2)));
         WantedRounds = !hasBags ? [table] : !clinical.IsEmpty && !isSingle ? [table, PooledRounds] : [PooledRounds];
     }
@@ -51,18 +50,19 @@ internal sealed class DraftBuilder
     /// <param name="rounds">The rounds of each regression.</param>
     public StudyProtocol Build(bool isMasked, bool validates, ImmutableArray<int> rounds)
     {
-        SplitSpec split = plan.Split is not null ? new ColumnSplit() : isMasked ? new CrossValidation() : new SeededSplit(TestShare);
+        SplitSpec split = basis.HasSplitColumn ? new ColumnSplit() : isMasked ? new CrossValidation() : new SeededSplit(TestShare);
         var (isFolded, chooses) = (split is CrossValidation, validates && split is not CrossValidation);
         var models = BuildModels(chooses, isFolded, rounds);
         return new StudyProtocol
         {
             Study = options.Study,
-            Title = Title,
-            Question = Question,
+            Title = basis.Title,
+            Question = basis.Question,
             Seeds = [.. Enumerable.Range(42, isMasked ? 1 : Seeds).Select(seed => (ulong)seed)],
             Sites = [],
             Dictionary = dictionary,
-            Include = plan.Criteria.All is { IsEmpty: false } criteria ? criteria : null,
+            Include = basis.Include,
+            RequireSlides = basis.RequiresSlides ? true : null,
 
             // Under Cox's loss a hospital of three would teach next to nothing, and the scores of each fold would have another offset.
             Task = isMasked && task is SurvivalTask survival && dictionary.First(v => v.Name == survival.Time).Typical
@@ -81,7 +81,7 @@ internal sealed class DraftBuilder
             Models = isSingle ? null : models,
             Primary = isSingle ? null : chooses ? StudyModels.ByValidation : isFolded && HasNetwork ? StudyModels.ByResult : "regression",
             Baselines = new BaselineSpec(),
-            Analyses = new DraftAnalyses(plan, dictionary, isFolded ? 1 : TestShare, isMasked).Build(hasBags),
+            Analyses = DraftAnalyses.Build(basis, isFolded ? 1 : TestShare, isMasked, hasBags),
             SecureAggregation = isMasked ? new SecureAggregationSpec { CommonCode = clinical.IsEmpty ? null : RareCodes.MinCommon } : null,
             Reporting = new ReportingSpec { MinimumCell = StartingPolicy.Value.MinCellSize, Verdict = new VerdictSpec { Margin = 0.05 } },
         };
@@ -116,7 +116,7 @@ internal sealed class DraftBuilder
             Pool = options.HasTiles ? [TileStatistic.Mean, TileStatistic.Spread, TileStatistic.Quartiles] : [TileStatistic.Mean],
             Fusion = isFused ? Fusion.Early : Fusion.None,
         });
-        var outcome = task is RegressionTask ? dictionary.First(v => v.Name == plan.Outcome!.Name) : null;
+        var outcome = task is RegressionTask ? dictionary.First(v => v.Name == task.OutcomeVariables[0]) : null;
         if (HasNetwork)
             models.Add(NetworkRecipe.Build(options, outcome, batch, chooses, isFolded, isFused));
         return [.. models];

@@ -12,15 +12,14 @@ internal sealed class DraftSizes
     /// <summary>The rounds of one regression and of two without masks; fewer only where most patients could not train otherwise.</summary>
     private const int UsualRounds = 18, UsualRoundsOfTwo = 28;
 
-    private readonly List<Hospital> hospitals;
+    private readonly List<DraftHospital> hospitals;
     private readonly List<string> notes = [];
 
-    /// <param name="external">The names or ids of the hospitals that the author holds out.</param>
-    /// <exception cref="LamellaException"><see cref="ErrorCodes.UsageWrong"/>: one is unknown, or none is left to train.</exception>
-    public DraftSizes(DraftPlan plan, DraftBuilder builder, IReadOnlyList<string> external)
+    /// <exception cref="LamellaException">An external hospital is unknown, or none is left to train.</exception>
+    public DraftSizes(DraftBasis basis, DraftOptions options)
     {
-        var counted = plan.Sites.Select(s => Count(plan, s.Id, s.Table, s.Cell)).ToLookup(h => h.All > 0);
-        hospitals = WithoutExternal([.. counted[true]], external);
+        var (builder, counted) = (new DraftBuilder(basis, options), basis.Hospitals.ToLookup(h => h.All > 0));
+        hospitals = WithoutExternal([.. counted[true]], options.External);
         var (wanted, chooses) =
             (builder.WantedRounds, builder.HasNetwork && DraftBuilder.ValidationShare * hospitals.Sum(h => h.All) >= MinToChoose);
         var study = builder.Build(isMasked: true, chooses, [.. wanted.Select(_ => LbfgsSpec.MaxRounds)])
@@ -40,12 +39,13 @@ internal sealed class DraftSizes
 
         CanDeploy = training.Count > 0;
         var testing = CanDeploy ? hospitals.Except(training).ToList() : [];
+        var certain = training.Count(h => !h.MayBeEmpty);
         var canLoseOne = study.Plan.Sum.IsMasked && training.Count > SecureAggregationSpec.UsualMinSites;
         Protocol = study with
         {
             Sites = [.. counted[true].Select(h =>
                 new SiteSpec(h.Id, hospitals.Contains(h) && !testing.Contains(h) ? SiteRole.Train : SiteRole.External, h.Name))],
-            Quorum = new() { Sites = canLoseOne ? training.Count - 1 : 0 },
+            Quorum = new() { Sites = canLoseOne ? Math.Clamp(certain, SecureAggregationSpec.UsualMinSites, training.Count - 1) : 0 },
         };
 
         var size = $"{Enumerable.Range(1, int.MaxValue).First(patients => IsAdmitted(required, patients))} training patients";
@@ -56,8 +56,7 @@ internal sealed class DraftSizes
         if (testing.Count > 0)
             notes.Add($"Test-only (role: external), because the starting policy needs {size} for this study: {Names(testing)}.");
         if (CanDeploy)
-            notes.AddRange(PolicyObjections.OfProtocol(StartingPolicy.Value, Protocol)
-                .Select(o => $"The starting policy objects: {o.Reason}. {o.Remedy}"));
+            notes.AddRange(ListObjections(Protocol));
     }
 
     public StudyProtocol Protocol { get; }
@@ -68,9 +67,13 @@ internal sealed class DraftSizes
     /// <summary>Gets sentences that name the hospitals which cannot take part in full, and what else the policy objects to.</summary>
     public IReadOnlyList<string> Notes => notes;
 
-    private static List<Hospital> WithoutExternal(List<Hospital> all, IReadOnlyList<string> external)
+    public static IEnumerable<string> ListObjections(StudyProtocol study) =>
+        PolicyObjections.OfProtocol(StartingPolicy.Value, study).Select(o => $"The starting policy objects: {o.Reason}. {o.Remedy}");
+
+    private static List<DraftHospital> WithoutExternal(List<DraftHospital> all, IReadOnlyList<string> external)
     {
-        Hospital? Find(string name) => all.Find(h => h.Id.Value == name || h.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
+        DraftHospital? Find(string name) =>
+            all.Find(h => h.Id.Value == name || h.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
         var rest = all.Except(external.SelectMany(given => Find(given) is null ? given.Split(',', StringSplitOptions.TrimEntries) : [given])
             .Select(name => Find(name) ?? throw new LamellaException(ErrorCodes.UsageWrong,
                 $"--external names '{name}', which is no hospital with patients in this study.", $"Choose from: {Names(all)}."))).ToList();
@@ -82,12 +85,12 @@ internal sealed class DraftSizes
     private static ImmutableArray<int> Share(int total, ImmutableArray<int> wanted) => wanted is [var table, var slides]
         && Math.Min(table, Math.Max(total / 2, total - slides)) is var first ? [first, total - first] : [total];
 
-    private static string Names(IEnumerable<Hospital> some) => string.Join(", ", some.Select(h => h.Id));
+    private static string Names(IEnumerable<DraftHospital> some) => string.Join(", ", some.Select(h => h.Id));
 
     private static bool IsAdmitted(StudyProtocol study, long trained) => trained > 0 && !PolicyObjections
         .OfHospital(StartingPolicy.Value, study, default, trained, study.Plan.ExposesRows(trained) ? (int)trained : 0).Any();
 
-    private static bool IsAdmitted(StudyProtocol study, Hospital hospital)
+    private static bool IsAdmitted(StudyProtocol study, DraftHospital hospital)
     {
         var drawn = study.Split switch
         {
@@ -99,26 +102,8 @@ internal sealed class DraftSizes
             : study.Split.CountValidation(hospital.All, study.Reporting.MinimumCell)));
     }
 
-    private static Hospital Count(DraftPlan plan, string id, DraftTable table, string cell)
-    {
-        DraftColumn Own(DraftColumn common) => CommonColumns.Named(table, common.Name)!;
-        var outcomes = new[] { plan.Outcome, plan.Time, plan.Event }.OfType<DraftColumn>()
-            .Select(c => (Own(c).Cells, Missing: DraftGuess.Missing(c))).ToList();
-        var isInDoubt = plan.HasDoubtfulCriterion(plan.HospitalOf(table, cell));
-        var rows = plan.PatientOf(table).Cells.Index().Where(row => (plan.Site is null || plan.Site.Cells[row.Index] == cell)
-            && (isInDoubt || plan.Criteria.Includes(table, row.Index))
-            && outcomes.TrueForAll(o => o.Cells[row.Index] is { Length: > 0 } value && !o.Missing.Contains(value)))
-            .DistinctBy(row => row.Item).ToList();
-        return new Hospital(new SiteId(id), cell, rows.Count, plan.Split is { } column && Own(column) is var split
-            ? rows.Count(row => CodeNormaliser.KeyOf(split.Cells[row.Index]) == "train") : 0);
-    }
-
-    private List<Hospital> FindTraining(StudyProtocol study) => hospitals.FindAll(hospital => IsAdmitted(study, hospital));
+    private List<DraftHospital> FindTraining(StudyProtocol study) => hospitals.FindAll(hospital => IsAdmitted(study, hospital));
 
     private bool LeavesAFederation(StudyProtocol study) => FindTraining(study) is var training
         && training.Count >= Math.Min(2, hospitals.Count) && 2 * training.Sum(h => h.All) >= hospitals.Sum(h => h.All);
-
-    /// <param name="All">Its included patients with an outcome.</param>
-    /// <param name="MarkedTrain">Those of them whom a column of the table marks for training.</param>
-    private sealed record Hospital(SiteId Id, string Name, int All, int MarkedTrain);
 }

@@ -3,17 +3,15 @@ using static Lamella.Protocols.YamlText;
 namespace Lamella.Protocols;
 
 /// <summary>Prints a drafted protocol for its author: without the defaults, and with remarks on what to check.</summary>
-internal sealed class DraftText(DraftPlan plan, DraftSizes sizes)
+internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
 {
     private readonly StudyProtocol study = sizes.Protocol;
 
     private string RoundsRemark => "# lbfgs reads only the rounds; " + (study.Plan.PerturbsGradients
         ? "a fit ends earlier when it has converged" : "a hospital needs more training patients than all regressions have rounds");
 
-    public string Write() => string.Concat(Head().Concat(Dictionary()).Append(Task()).Append(Inputs()).Append(Split()).Concat(Models())
+    public string Write() => string.Concat(Head().Concat(Patients()).Append(Inputs()).Append(Split()).Concat(Models())
         .Concat(Protection()).Select(line => line + "\n"));
-
-    private static string OneLine(string text) => text.ReplaceLineEndings(" ");
 
     private static string Pool(ImmutableArray<TileStatistic>? pool) => pool is null ? "" : $"pool: {ListOf(pool.Value.Select(s => Of(s)))}";
 
@@ -44,59 +42,30 @@ internal sealed class DraftText(DraftPlan plan, DraftSizes sizes)
 
     private IEnumerable<string> Head() =>
     [
-        $"# Drafted from {OneLine(plan.File)} ({plan.Tables.Sum(t => t.Columns.Max(c => c.Cells.Length))} rows). Write the lines marked "
-            + "WRITE, confirm those marked CHECK, which hold a guess, then run 'study check'.",
+        $"# {basis.Heading}",
         $"study: {study.Study}",
-        $"title: {Of(study.Title)}   # WRITE",
-        $"question: {Of(study.Question)}   # WRITE: the report opens with it",
+        $"title: {Of(study.Title)}" + (study.Title == DraftBuilder.Title ? "   # WRITE" : ""),
+        $"question: {Of(study.Question)}" + (study.Question == DraftBuilder.Question ? "   # WRITE: the report opens with it" : ""),
         $"runs: {(sizes.CanDeploy ? "deployed" : "simulated")}   # deployed: 'study check' fails where hospitals would refuse the study; "
             + "simulated: it does not",
         $"seeds: [{string.Join(", ", study.Seeds)}]" + (!study.Plan.HasTotals ? "   # an answer needs at least five" : ""),
         "sites:   # role: external is for a hospital that is only tested on",
-        .. study.Sites.Select(s => "  - " + MapOf([$"id: {s.Id}, role: {Of(s.Role)}", s.Name.Length > 0 ? $"name: {Of(s.Name)}" : ""])),
+        .. study.Sites.Select(PatientLines.Site),
         .. sizes.Notes.Select(note => $"  # {note}"),
     ];
 
-    private IEnumerable<string> Dictionary()
-    {
-        yield return "dictionary:   # knownAt is a guess: only what is known at diagnosis may predict";
-        yield return "  # typical and spread scale a number. A scale from the table is a rounded mean and deviation without the extreme "
-            + "values. The protocol goes to everybody: prefer general knowledge where you have it.";
-        foreach (var column in plan.Uses.Keys)
-            yield return DictionaryLine.Of(column, plan);
-        if (plan.Identifiers.Count > 0)
-            yield return "  # left out, because they may identify patients or only count rows: "
-                + $"{OneLine(string.Join(", ", plan.Identifiers.Select(c => Of(c.Name))))}. If one is a measurement, add it here: "
-                + "- {name: COLUMN, type: number, typical: 50, spread: 10, knownAt: diagnosis}";
-        foreach (var column in plan.Empty)
-            yield return $"  # column {OneLine(column.Name)} holds no value and is left out";
-        foreach (var (name, files) in plan.Partial)
-            yield return $"  # column {OneLine(name)} is only in {OneLine(files)} and is left out. Where other tables name it differently, "
-                + "add it here and write columns: {variable: own column} into their maps";
-        if (plan.OtherOutcomes.Count > 0)
-            yield return $"# CHECK the outcome. Also named like one: {string.Join(", ", plan.OtherOutcomes.Select(c => Of(c.Name)))}";
-        if (study.Include is { } criteria)
-            yield return $"include: [{string.Join(", ", criteria.Select(c => MapOf([$"variable: {Of(c.Variable)}",
-                c.Codes is { } codes ? $"codes: {ListOf(codes)}" : "", c.Min is null ? "" : $"min: {c.Min}",
-                c.Max is null ? "" : $"max: {c.Max}"])))}]";
-    }
-
-    private string Task() => (study.Task, Of(study.Task.OutcomeVariables[0])) switch
-    {
-        (SurvivalTask task, _) => $"task: {{kind: survival, time: {Of(task.Time)}, event: {Of(task.Event)}"
-            + $"{(task.Loss == CoxLoss.Breslow ? "" : $", loss: {Of(task.Loss)}")}}}   # CHECK: the event is 1 where it happened",
-        (BinaryTask task, var outcome) => $"task: {{kind: binary, outcome: {outcome}, positive: "
-            + $"{(task.AlsoPositive is { } others ? ListOf(others.Prepend(task.Positive)) : Of(task.Positive))}}}"
-            + (plan.Task.LacksPositive ? $"   # WRITE: the positive class, one of {OneLine(string.Join(", ", plan.Task.Codes))}"
-                : plan.Task.IsGuessed ? "   # CHECK: the rarer class is the positive one" : ""),
-        (MulticlassTask task, var outcome) => $"task: {{kind: multiclass, outcome: {outcome}, classes: {ListOf(task.Classes)}}}   "
-            + $"# CHECK; for two classes: {{kind: binary, outcome: {outcome}, positive: [the codes that mean yes]}}",
-        var (_, outcome) => $"task: {{kind: regression, outcome: {outcome}}}",
-    };
+    private IEnumerable<string> Patients() =>
+    [
+        .. basis.DictionaryLines,
+        .. PatientLines.Include(study.Include),
+        .. basis.RequiresSlides ? ["requireSlides: true   # patients without a slide are excluded"] : Array.Empty<string>(),
+        PatientLines.Task(study.Task) + (basis.TaskRemark.Length > 0 ? $"   # {basis.TaskRemark}" : ""),
+    ];
 
     private string Inputs()
     {
-        var (inputs, isAll) = (study.Inputs, plan.Uses.Values.All(use => use.Role != ColumnRole.Criterion));
+        var inputs = study.Inputs;
+        var isAll = inputs.Clinical.Length == study.Dictionary.Count(v => v is { KnownAt: KnownAt.Diagnosis, Type: not VariableType.Text });
         return "inputs: " + MapOf([
             inputs.Clinical.IsEmpty ? "" : $"clinical: {(isAll ? "all" : ListOf(inputs.Clinical))}",
             inputs.Standardise == Standardisation.None ? "" : $"standardise: {Of(inputs.Standardise)}",
@@ -154,8 +123,9 @@ internal sealed class DraftText(DraftPlan plan, DraftSizes sizes)
         foreach (var line in study.Analyses is { } analyses ? Analyses(analyses) : [])
             yield return line;
         if (study.Quorum.Sites > 0)
-            yield return $"quorum: {{sites: {study.Quorum.Sites}}}   # after the deadline, one absent hospital is left out";
-        yield return "# privacy: {epsilon: 5}   # a guarantee for each patient, at a cost in accuracy that 'study check' states";
+            yield return $"quorum: {{sites: {study.Quorum.Sites}}}   # after the deadline, the study runs if so many hospitals remain";
+        yield return (basis.Epsilon is { } epsilon ? $"privacy: {{epsilon: {epsilon}}}" : "# privacy: {epsilon: 5}")
+            + "   # a guarantee for each patient, at a cost in accuracy that 'study check' states";
         yield return $"reporting: {{minimumCell: {study.Reporting.MinimumCell}, verdict: {{margin: {study.Reporting.Verdict!.Margin}}}}}   "
             + "# margin: a difference that does not matter";
     }

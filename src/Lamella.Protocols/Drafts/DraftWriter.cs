@@ -1,3 +1,5 @@
+using static Lamella.Protocols.YamlText;
+
 namespace Lamella.Protocols;
 
 /// <summary>Writes a commented protocol and the sites' maps from a table, for the author to check and finish.</summary>
@@ -13,8 +15,9 @@ public static class DraftWriter
         options = SurvivalColumns.WithGdcColumns(tables[0], options);
         tables = TableCleaner.Clean(tables, options);
         var plan = new DraftPlan(tables, options);
-        var sizes = new DraftSizes(plan, new DraftBuilder(plan, options), options.External);
-        return new ProtocolDraft(new DraftText(plan, sizes).Write(),
+        var basis = TableBasis.Read(plan);
+        var sizes = new DraftSizes(basis, options);
+        return new ProtocolDraft(new DraftText(basis, sizes).Write(),
             plan.Sites.IntersectBy(sizes.Protocol.Sites.Select(s => s.Id.Value), s => s.Id)
                 .ToImmutableSortedDictionary(s => s.Id, s => DraftMap.Write(s.Table, plan, s.Cell), StringComparer.Ordinal),
             [.. tables.Select(t => (Table: t, Ids: plan.PatientOf(t))).Where(t => DraftGuess.HasFewPatients(t.Ids))
@@ -26,6 +29,4 @@ public static class DraftWriter
             Checked = sizes.Protocol,
         };
     }
-
-    private static string OneLine(string text) => text.ReplaceLineEndings(" ");
 }

@@ -16,6 +16,9 @@ internal static partial class YamlText
     /// <summary>A flow map of keys with their values; empty ones are left out.</summary>
     public static string MapOf(params string[] keys) => $"{{{string.Join(", ", keys.Where(key => key.Length > 0))}}}";
 
+    /// <summary>Keeps a text within a remark.</summary>
+    public static string OneLine(string text) => text.ReplaceLineEndings(" ");
+
     /// <summary>A flow list.</summary>
     public static string ListOf(IEnumerable<string> texts) => $"[{string.Join(", ", texts.Select(Of))}]";
 

@@ -26,6 +26,7 @@ internal static class MapSchema
             "Variables that are calculated from several columns."),
         new("convert", new DictionarySchema(ConversionSchema(), "variable: {multiplyBy: number, divideBy: number, add: number}"),
             "Numbers in another unit than the study's."),
+        new("absent", Texts, "Variables that the hospital has not recorded; they are missing for every patient."),
         new("confirmed", Texts, "Variables whose unit or meaning is right, although the checks doubt it."),
         new("split", SplitSchema(), "The column that tells train from test."),
         new("slides", SlideSchema(), "Slide to patient; left out: bags are named after patients."),

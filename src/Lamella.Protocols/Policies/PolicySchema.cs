@@ -19,7 +19,7 @@ internal static class PolicySchema
         new("purposes", Texts, "Purposes as they are proposed; * stands for any letters.", true),
         new("approval", ApprovalSchema(), "Who may approve.", true),
         new("metrics", new ListSchema(new ChoiceSchema(SiteMetrics.TrainingLoss, SiteMetrics.HoldoutLoss, SiteMetrics.ColumnSums,
-            SiteMetrics.TestMetrics, SiteMetrics.TestCalibration, SiteMetrics.TileCounts, SiteMetrics.Analyses)),
+            SiteMetrics.TestMetrics, SiteMetrics.TestCalibration, SiteMetrics.TileCounts, SiteMetrics.Analyses, QuestionCounts.Metric)),
             "Figures about patients that may leave beside weights."),
         new("smallestCell", Count(1_000_000), "Fewest patients that a figure may rest on."),
         new("updates", UpdatesSchema(), "What one update may reveal."),

@@ -20,7 +20,8 @@ internal static class StartingPolicy
           persons: 1                # 2: two people must approve, each with their own account
 
         # analyses: noisy totals for curves, adjusted ratios and subgroups. They can reveal a patient to whoever knows all others.
-        metrics: [training-loss, holdout-loss, column-sums, test-metrics, analyses]   # figures that may leave, besides weights
+        # feasibility: noisy counts of patients, when a steward answers a researcher's question.
+        metrics: [training-loss, holdout-loss, column-sums, test-metrics, analyses, feasibility]   # figures that may leave, besides weights
         smallestCell: 5             # minimum number of patients of each class behind a reported number
         tellCounts: false           # true: the coordinator gets the number of patients from 'site check'
 

@@ -37,6 +37,9 @@ internal sealed class GroupSchema(params Field[] fields) : SchemaNode
     public JsonNode? Json(DocumentNode node, string key) =>
         node[key] is { } value ? Array.Find(fields, f => f.Name == key)!.Schema.Json(value) : null;
 
+    /// <summary>Gets some of its keys, for a file that shares them.</summary>
+    public IEnumerable<Field> Pick(params string[] names) => fields.Where(f => names.Contains(f.Name));
+
     public override JsonObject Schema()
     {
         var properties = new JsonObject();

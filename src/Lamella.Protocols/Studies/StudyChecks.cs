@@ -10,20 +10,26 @@ internal static class StudyChecks
     public static void Check(DocumentNode root, FaultList faults)
     {
         var dictionary = new DictionaryView(root, faults);
-        Written(root, "title", DraftBuilder.Title, faults);
-        Written(root, "question", DraftBuilder.Question, faults);
-        DictionaryChecks.Check(root, faults);
-        CriterionChecks.Check(root, dictionary, faults);
-        TaskChecks.Check(root, dictionary, faults);
+        CheckPatients(root, dictionary, faults);
         InputChecks.Check(root, dictionary, faults);
         ModelChecks.Check(root, faults);
         TrainingChecks.Check(root, dictionary, faults);
-        Sites(root, faults);
         RoundChecks.Check(root, faults);
         StartChecks.Check(root, faults);
         Unique(root["seeds"], "seeds", "Seed", e => e.Integer?.ToString(System.Globalization.CultureInfo.InvariantCulture), faults);
         Unique(root["reporting"]?["tileCategories"], "reporting.tileCategories", "The category", e => e.Text, faults);
         Unique(root["strategies"], "strategies", "The name", StudyBuilder.StrategyName, faults);
+    }
+
+    /// <summary>Adds the faults of the sections that a question has too.</summary>
+    public static void CheckPatients(DocumentNode root, DictionaryView dictionary, FaultList faults)
+    {
+        Written(root, "title", DraftBuilder.Title, faults);
+        Written(root, "question", DraftBuilder.Question, faults);
+        DictionaryChecks.Check(root, faults);
+        CriterionChecks.Check(root, dictionary, faults);
+        TaskChecks.Check(root, dictionary, faults);
+        Sites(root, faults);
     }
 
     /// <summary>Says which elements of a list repeat an earlier one.</summary>

@@ -17,6 +17,7 @@ internal static class StudySchema
         new("sites", new ListSchema(SiteSchema(), 1, 1000), "The hospitals.", true),
         new("dictionary", new ListSchema(VariableSchema(), 1, 100_000), "Every variable the study reads.", true),
         new("include", new ListSchema(CriterionSchema(), 1, 100), "Inclusion criteria that every patient must meet; left out: none."),
+        new("requireSlides", Flag, "Whether patients without a bag are excluded; left out: such a patient is an error."),
         new("task", TaskSchema(), "What is predicted.", true),
         new("inputs", InputSchema(), "What it is predicted from.", true),
         new("split", SplitSchema(), "How patients are split into training and test sets; always by patient.", true),

@@ -156,6 +156,13 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
         Questions.AskAsync(new CheckJob { Protocol = JsonOf(protocol), Site = site, Map = cohort.ToMap(), MapFile = cohort.MapFile },
             result => result.Check is { } check && WorkerResultValidator.IsValid(check) ? check : null, null, cancellation);
 
+    /// <summary>Counts a cohort's patients for a question, exactly.</summary>
+    /// <exception cref="LamellaException">The data are invalid, or the worker cannot run.</exception>
+    internal Task<CountResult> CountAsync(StudyQuestion question, SiteId site, SiteCohort cohort, CancellationToken cancellation) =>
+        Questions.AskAsync(new CountJob(question.Encode(), site, cohort.ToMap()),
+            result => result.Slides?.Deserialize<CountResult>() is { Counts: not null, Doubts.IsDefault: false } found
+                && found.Counts.Fits(question) ? found : null, null, cancellation);
+
     /// <summary>Applies a trained model to a cohort.</summary>
     /// <param name="study">The model's study, if this federation had it.</param>
     /// <exception cref="LamellaException">The model or the data are invalid, or the worker cannot run.</exception>

@@ -6,11 +6,13 @@ internal sealed class EgressRules(IWorkPolicy? policy, TimeProvider time)
 {
     /// <summary>
     /// Gets the reason why the approval (<see cref="ErrorCodes.NotApproved"/>) or the hospital's policy (<see
-    /// cref="ErrorCodes.PolicyRefused"/>) does not allow a statement; null when it may leave. Answers of the hospital always may.
+    /// cref="ErrorCodes.PolicyRefused"/>) does not allow a statement; null when it may leave. Decisions of the hospital always may.
     /// </summary>
     /// <param name="state">The federation as the site sees it.</param>
     public (string Code, string Reason)? GetBlockingReason(FederationState state, SiteStatement statement)
     {
+        if (statement is QuestionAnswered { Counts: not null } answer)
+            return Forbid((policy as SitePolicies)?.GetBlockingReason(state.Questions[answer.Study]));
         RunId? run = statement switch { UpdateSubmitted u => u.Run, ModelScored m => m.Run, TilesReviewed t => t.Run, _ => null };
         if (run is { } named && !state.Runs.ContainsKey(named))
             return (ErrorCodes.NotApproved, "its run is unknown at this site");
@@ -19,9 +21,11 @@ internal sealed class EgressRules(IWorkPolicy? policy, TimeProvider time)
         var study = state.Studies[hash];
         if (GetApprovalReason(study, state.Sites.GetValueOrDefault(statement.Site), statement) is { } reason)
             return (ErrorCodes.NotApproved, reason);
-        return policy?.GetBlockingReason(study, statement) is { } against
-            ? (ErrorCodes.PolicyRefused, $"this hospital's policy forbids it: {against}") : null;
+        return Forbid(policy?.GetBlockingReason(study, statement));
     }
+
+    private static (string Code, string Reason)? Forbid(string? against) =>
+        against is null ? null : (ErrorCodes.PolicyRefused, $"this hospital's policy forbids it: {against}");
 
     private string? GetApprovalReason(StudyState study, SiteState? site, SiteStatement statement)
     {

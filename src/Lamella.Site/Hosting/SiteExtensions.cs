@@ -25,7 +25,7 @@ public static class SiteExtensions
         services.AddSingleton<SiteHost>().AddHostedService(s => s.GetRequiredService<SiteHost>());
         services.AddSingleton<ISiteAccess>(s => s.GetRequiredService<SiteHost>())
             .AddSingleton(s => s.GetRequiredService<SiteHost>().StudyPurger);
-        services.AddSingleton<SiteDossiers>().AddConsoleServices();
+        services.AddSingleton<SiteDossiers>().AddSingleton<MatchedCohorts>().AddSingleton<QuestionService>().AddConsoleServices();
         services.AddHealthChecks().AddCheck<SiteHealthCheck>("site");
         return services;
     }
@@ -41,6 +41,7 @@ public static class SiteExtensions
     {
         var console = routes.MapForGuest(GuestSocket.Console);
         console.MapConsoleServices();
+        console.MapSiteQuestions();
         routes.MapForGuest(GuestSocket.Viewer).MapViewer();
         console.MapGet("/status", (SiteHost site) => site.GetStatusAsync());
         routes.MapGet("/ledger", async (SiteHost site) => Results.Stream(await site.ExportLedgerAsync()));

@@ -14,6 +14,9 @@ public sealed class UpdatePipeline(ReleaseRegister releases, IUpdateStore update
     /// <summary>Gets the hospital's privacy budget; null if none is kept.</summary>
     public PrivacyBudget? Budget { get; init; }
 
+    /// <summary>Gets the key under which the budget and the register name patients.</summary>
+    public byte[] NameKey => releases.NameKey;
+
     internal StepChecker Steps { get; init; } = new();
 
     /// <summary>Executes a round's order; a repeated order gives the same bytes.</summary>

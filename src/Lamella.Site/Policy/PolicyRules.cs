@@ -11,21 +11,30 @@ public static class PolicyRules
 {
     /// <summary>Gets the reasons why the policy forbids a proposed study.</summary>
     /// <param name="coordinator">The coordinator's address, host:port.</param>
-    public static IReadOnlyList<string> OfStudy(SitePolicy policy, string coordinator, StudyState study)
-    {
-        var protocol = study.Protocol;
-        var against = new List<string>();
-        Against(!Fits(policy.Coordinators, coordinator), $"coordinators: {coordinator} is not in the list");
-        Against(!Fits(policy.Studies, protocol.Study) && !Fits(policy.Studies, study.Study),
-            $"studies: '{protocol.Study}' is not in the list");
-        Against(!Fits(policy.Purposes, study.Proposal.Purpose), $"purposes: '{study.Proposal.Purpose}' is not in the list");
-        return [.. against, .. PolicyLimits.OfProtocol(policy, protocol).Select(o => o.Reason).Distinct()];
+    public static IReadOnlyList<string> OfStudy(SitePolicy policy, string coordinator, StudyState study) =>
+    [
+        .. OfRequest(policy, coordinator, study.Protocol.Study, study.Study, study.Proposal.Purpose),
+        .. PolicyLimits.OfProtocol(policy, study.Protocol).Select(o => o.Reason).Distinct(),
+    ];
 
-        void Against(bool isAgainst, string words)
-        {
-            if (isAgainst)
-                against.Add(words);
-        }
+    /// <summary>Gets the reasons why the policy forbids answering a question.</summary>
+    internal static IEnumerable<string> OfQuestion(SitePolicy policy, string coordinator, QuestionState asked)
+    {
+        foreach (var reason in OfRequest(policy, coordinator, asked.Question.Study, asked.Hash, asked.Purpose))
+            yield return reason;
+        if (!policy.Metrics.Contains(QuestionCounts.Metric))
+            yield return $"metrics: {QuestionCounts.Metric} is not in the list";
+        if (policy.MaxEpsilon < QuestionCounts.Epsilon)
+            yield return $"privacy.epsilon: an answer has epsilon {QuestionCounts.Epsilon:0.##}; the maximum is {policy.MaxEpsilon}";
+    }
+
+    /// <summary>Gets the reasons why a person may not sign for the hospital.</summary>
+    internal static IEnumerable<string> OfPerson(SitePolicy policy, string person, string account)
+    {
+        if (!Fits(policy.Approvers, person))
+            yield return $"approval.names: '{person}' is not in the list";
+        if (!Fits(policy.Accounts, account))
+            yield return $"approval.accounts: '{account}' is not in the list";
     }
 
     /// <summary>Gets the reasons why the policy forbids a person's approval.</summary>
@@ -37,11 +46,7 @@ public static class PolicyRules
     public static IReadOnlyList<string> OfApproval(SitePolicy policy, StudyProtocol protocol, string person, string account,
         ImmutableArray<string> metrics, long minPatients, int? rebuiltPatients)
     {
-        var against = new List<string>();
-        if (!Fits(policy.Approvers, person))
-            against.Add($"approval.names: '{person}' is not in the list");
-        if (!Fits(policy.Accounts, account))
-            against.Add($"approval.accounts: '{account}' is not in the list");
+        var against = OfPerson(policy, person, account).ToList();
         against.AddRange(metrics.Where(m => !policy.Metrics.Contains(m)).Select(m => $"metrics: {m} is not in the list"));
         against.AddRange(PolicyLimits.OfHospital(policy, protocol, default, minPatients, rebuiltPatients).Select(o => o.Reason));
         return against;
@@ -99,6 +104,16 @@ public static class PolicyRules
     /// <summary>Gets whether work may start at a local time of day.</summary>
     public static bool IsWorkingTime(SitePolicy policy, TimeOnly now) =>
         policy is not { WorkFrom: { } from, WorkUntil: { } until } || from == until || now.IsBetween(from, until);
+
+    private static IEnumerable<string> OfRequest(SitePolicy policy, string coordinator, string name, string hash, string purpose)
+    {
+        if (!Fits(policy.Coordinators, coordinator))
+            yield return $"coordinators: {coordinator} is not in the list";
+        if (!Fits(policy.Studies, name) && !Fits(policy.Studies, hash))
+            yield return $"studies: '{name}' is not in the list";
+        if (!Fits(policy.Purposes, purpose))
+            yield return $"purposes: '{purpose}' is not in the list";
+    }
 
     private static bool Fits(ImmutableArray<string> allowed, string text) => allowed.Any(pattern =>
         pattern == text

@@ -81,6 +81,29 @@ public sealed class SitePolicies : IWorkPolicy
         }
     }
 
+    /// <summary>Gets the reason why the policy forbids answering a question; null when it allows it.</summary>
+    internal string? GetBlockingReason(QuestionState asked)
+    {
+        try
+        {
+            return PolicyRules.OfQuestion(Read(), Coordinator, asked).ToList() is [_, ..] against ? string.Join("; ", against) : null;
+        }
+        catch (LamellaException fault)
+        {
+            return $"{fault.Fault} {fault.Remedy}";
+        }
+    }
+
+    /// <exception cref="LamellaException">The policy forbids a question, or a person's answer to it.</exception>
+    internal void Require(QuestionState asked, string person, string account)
+    {
+        if (PolicyRules.OfQuestion(Read(), Coordinator, asked).Concat(PolicyRules.OfPerson(Read(), person, account)).ToList()
+            is [_, ..] against)
+            throw new LamellaException(ErrorCodes.PolicyRefused,
+                $"This hospital's policy forbids the answer: {string.Join("; ", against)}.",
+                $"Decline the question, or ask the people responsible for the policy to change '{file.Path}'.");
+    }
+
     public bool HasEnded(StudyState study) => purges?.Contains(study.Study) is true;
 
     public int Version => file.Edition;

@@ -3,8 +3,8 @@ using System.Text.Json.Serialization;
 namespace Lamella.Site;
 
 /// <summary>
-/// Books what studies with differential privacy spend of each patient (<c>budget.json</c>), before a file can leave. Abandoned rounds
-/// count. Patients have the pseudonyms of the <see cref="ReleaseRegister"/>. Thread-safe.
+/// Books what answers and studies with differential privacy spend of each patient (<c>budget.json</c>), before anything can leave.
+/// Abandoned rounds count. Patients have the pseudonyms of the <see cref="ReleaseRegister"/>. Thread-safe.
 /// </summary>
 public sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
 {
@@ -36,10 +36,26 @@ public sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
     public void RequireCovered(StudyState study, IEnumerable<string> patients, params StudyState[] approved)
     {
         var accounts = Read();
-        Require(study, GetMaxCost(accounts.Values, patients) + approved.Sum(GetRemainingCost), GetRemainingCost(study));
+        Require(study, GetMaxCost(accounts.Values, patients) + GetRemainingCost(accounts, approved), GetRemainingCost(accounts, study));
+    }
 
-        double GetRemainingCost(StudyState of) => AccountOf(accounts, of).StepCost
-            * Math.Max(0, ((long)PrivacySpec.Steps * of.Protocol.Strategies.Length) - AccountOf(accounts, of).CountSteps());
+    /// <summary>Books the noisy counts that answer a question, before they can leave.</summary>
+    /// <param name="patients">All patients of the table.</param>
+    /// <param name="approved">The studies that the site has approved; their remaining steps count for every patient.</param>
+    /// <exception cref="LamellaException">The budget does not cover them (<see cref="ErrorCodes.BudgetSpent"/>).</exception>
+    internal void Book(QuestionCounts counts, ImmutableArray<string> patients, params StudyState[] approved)
+    {
+        lock (gate)
+        {
+            var accounts = Read();
+            Require("An answer", GetMaxCost(accounts.Values, patients) + GetRemainingCost(accounts, approved), QuestionCounts.Cost,
+                _ => "Decline the question, or raise");
+
+            // Two draws can end in the same counts.
+            var own = accounts.GetValueOrDefault(KeyOf(counts)) ?? new Account(QuestionCounts.Cost, 0, [], [], 0);
+            own = own with { Patients = own.Patients.Union(patients), Steps = own.Steps.Add(own.Steps.Count) };
+            records.Replace(folder.Budget, accounts.SetItem(KeyOf(counts), own));
+        }
     }
 
     /// <summary>Books the step of an order, once however often the order is repeated.</summary>
@@ -85,12 +101,32 @@ public sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
                 compared[study.Study] = sent;
             }
         }
+
+        foreach (var asked in view.Questions.Values.Where(q => q.Answers.Length > compared.GetValueOrDefault(q.Hash)))
+        {
+            lock (gate)
+            {
+                foreach (var key in asked.Answers.Where(a => a.Site == site).Select(a => a.Counts).OfType<QuestionCounts>().Select(KeyOf))
+                {
+                    if (Read() is var accounts && !accounts.ContainsKey(key))
+                        records.Replace(folder.Budget, accounts.Add(key, new Account(QuestionCounts.Cost, 0, [], [], Forgotten: 1)));
+                }
+
+                compared[asked.Hash] = asked.Answers.Length;
+            }
+        }
     }
 
     private static double GetMaxCost(IEnumerable<Account> accounts, IEnumerable<string> patients) => patients.Distinct()
         .Select(patient => accounts.Sum(a =>
         a.StepCost * (a.Forgotten + (a.Patients.Contains(patient) ? Math.Max(0, a.Steps.Count - a.Paid) : 0))))
         .DefaultIfEmpty().Max();
+
+    private static double GetRemainingCost(ImmutableDictionary<string, Account> accounts, params StudyState[] studies) =>
+        studies.Sum(study => AccountOf(accounts, study).StepCost
+            * Math.Max(0, ((long)PrivacySpec.Steps * study.Protocol.Strategies.Length) - AccountOf(accounts, study).CountSteps()));
+
+    private static string KeyOf(QuestionCounts counts) => $"answer:{ProtocolEncoding.HashText(ProtocolEncoding.EncodeText(counts))}";
 
     private static Account OpenTallyAccount(StudyState study) =>
         new(study.Plan.Guarantee!.GetStepCost() * PrivacySpec.Steps / PrivateCounts.Rounds, 0, [], [], 0) { Paid = PrivateCounts.Rounds };
@@ -100,17 +136,20 @@ public sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
     private static Account AccountOf(ImmutableDictionary<string, Account> accounts, StudyState study) =>
         accounts.GetValueOrDefault(study.Study) ?? new Account(study.Plan.Guarantee!.GetStepCost(), 0, [], [], 0);
 
-    private void Require(StudyState study, double spent, double asked)
+    private void Require(StudyState study, double spent, double asked) => Require($"Study {study.Protocol.Study}", spent, asked,
+        left => left > 0 ? $"Ask the researcher to propose it with privacy: {{epsilon: {left:0.#}}}, or raise" : "Raise");
+
+    /// <param name="advise">Gets the start of the remedy from the epsilon that is left.</param>
+    private void Require(string what, double spent, double asked, Func<double, string> advise)
     {
         if (GetLimit?.Invoke() is not { } limit || PrivacyAccountant.GetCost(limit, PrivacySpec.Delta) is var allowed
             && spent + asked <= allowed * (1 + Rounding))
             return;
         var left = Math.Floor(10 * PrivacyAccountant.GetEpsilon(allowed - spent, PrivacySpec.Delta)) / 10;
         throw new LamellaException(ErrorCodes.BudgetSpent,
-            $"Study {study.Protocol.Study} would take a patient beyond this hospital's privacy budget of epsilon {limit:0.##}: "
+            $"{what} would take a patient beyond this hospital's privacy budget of epsilon {limit:0.##}: "
                 + $"{PrivacyAccountant.GetEpsilon(spent, PrivacySpec.Delta):0.##} is spent or promised to approved studies.",
-            (left > 0 ? $"Ask the researcher to propose it with privacy: {{epsilon: {left:0.#}}}, or raise" : "Raise")
-                + " privacy.budget in the site's policy.yaml.");
+            $"{advise(left)} privacy.budget in the site's policy.yaml.");
     }
 
     private ImmutableDictionary<string, Account> Read() => records.Read<ImmutableDictionary<string, Account>>(folder.Budget) ?? [];

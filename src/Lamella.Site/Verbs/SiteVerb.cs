@@ -19,6 +19,8 @@ public static class SiteVerb
         SiteRollCallVerb.Create(),
         SitePolicyVerb.Create(),
         SiteCohortVerb.Create(),
+        SiteQuestionVerbs.CreateList(),
+        SiteQuestionVerbs.CreateAnswer(),
         SiteCheckVerb.Create(),
         SiteReviewVerb.Create(),
         SiteApproveVerb.Create(),

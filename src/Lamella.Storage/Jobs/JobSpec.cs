@@ -9,6 +9,7 @@ namespace Lamella.Storage;
 [JsonDerivedType(typeof(ScoreJob), "score")]
 [JsonDerivedType(typeof(DescribeJob), "describe")]
 [JsonDerivedType(typeof(CheckJob), "check")]
+[JsonDerivedType(typeof(CountJob), "count")]
 [JsonDerivedType(typeof(SlidesJob), "slides")]
 [JsonDerivedType(typeof(InspectJob), "inspect")]
 [JsonDerivedType(typeof(BagsJob), "bags")]

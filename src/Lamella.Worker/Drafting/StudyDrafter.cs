@@ -45,7 +45,7 @@ public static class StudyDrafter
                 External = request.External,
                 Include = request.Include,
                 BagDimension = bag?.Dimension ?? 0,
-                HasTiles = bag is not null && HasTiles(SlideStoreFolder.BagsIn(request.Bags[0])),
+                HasTiles = bag is not null && BagStore.Open(SlideStoreFolder.BagsIn(request.Bags[0])).HasTiles(),
                 Head = request.Head,
                 BagContract = bag is { Layout: BagLayout.Lamella } ? bag.Contract?.Hash() : null,
             });
@@ -117,9 +117,6 @@ public static class StudyDrafter
         FirstOf(bags) is not { Layout: not BagLayout.Lamella } bag || BagFile.ReadProposedContract(bag.Path) is not { } stated ? null
         : stated.EncoderSha256 != FeatureContract.EncoderToName ? stated
         : stated with { EncoderSha256 = encoder.Length > 0 ? encoder : Unnamed };
-
-    private static bool HasTiles(string bags) =>
-        BagStore.Open(bags) is var store && store.Patients.Any(patient => store.Headers(patient)[0].Count > 1);
 
     private static BagHeader FirstOf(string bags)
     {

@@ -14,7 +14,7 @@ public sealed class PinnedNamesTests
     [
         // Hashed, and signed or approved.
         "Federation.LedgerEvent", "Federation.StudyProtocol", "Federation.ColumnSums", "Site.EgressRecord", "Site.StudyReview",
-        "Pathology.ExtractionContract",
+        "Pathology.ExtractionContract", "Federation.StudyQuestion",
 
         // Files of a site, of its worker and of a coordinator.
         "Storage.JobSpec", "Storage.JobResult", "Storage.WorkerMessage", "Federation.UpdateMade", "Site.SiteCohort", "Site.CohortBinding",
@@ -26,6 +26,7 @@ public sealed class PinnedNamesTests
 
         // Files of a console, and its API.
         "Web.PeopleFile+Content", "Web.ActivityEntry", "Web.ProviderSettings", "Coordinator.StudyProgress", "Commands.LedgerExcerpt",
+        "Federation.QuestionState", "Coordinator.QuestionRequest", "Protocols.DraftChoices", "Protocols.AnsweredDraft", "Site.SiteQuestion",
 
         // Results.
         "Simulation.ArmRecord", "Simulation.OutputFolder+Identity", "Evidence.StudyResults", "Evidence.StudyComparisons",

@@ -116,6 +116,15 @@ public abstract class ConsoleTests : FolderTests, IAsyncLifetime
         return visitor;
     }
 
+    /// <summary>Asks a question, and waits until the hospital has it.</summary>
+    protected async Task PutQuestionAsync(string text)
+    {
+        await File.WriteAllTextAsync(PathOf("question.yaml"), text);
+        await Terminal.DoAsync("study", "ask", PathOf("question.yaml"), "--at", CoordinatorFolder, "--purpose", "a test", "--by", "test");
+        var name = QuestionFile.Parse(text, "the question").Study;
+        await Eventually.HoldsAsync(async () => (await Terminal.DoAsync("site", "questions", Site.FullName)).Contains($"Question {name} "));
+    }
+
     /// <summary>Matches the table with all its codes, and waits for the check.</summary>
     protected async Task MatchAsync(ConsoleVisitor steward, params (string, string)[] more)
     {

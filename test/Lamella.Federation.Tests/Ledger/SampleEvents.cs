@@ -54,5 +54,7 @@ internal static class SampleEvents
         new AttemptOpened(Blob, 2, [North], "why"),
         new MaskKeyOffered(North, 1, Seen, Blob, 2, MaskedFiles.PublicKeyOf(North)),
         new RunRestarted(Run, 2),
+        new QuestionAsked(Blob, "{}", "purpose", "Dr A"),
+        new QuestionAnswered(North, 1, Seen, Blob, "Dr B", "why", new QuestionCounts([-2], [30, 12], [[1, 40, 3]], new(Blob, 64, true))),
     ];
 }

@@ -1,3 +1,5 @@
+using Lamella.Protocols;
+
 namespace Lamella.Site.Tests;
 
 public sealed class PrivacyBudgetTests : FolderTests
@@ -84,6 +86,40 @@ public sealed class PrivacyBudgetTests : FolderTests
         Assert.Equal(5, first, 1e-6);
         Assert.Equal(PrivacyAccountant.GetEpsilon(2 * PrivacyAccountant.GetCost(5, PrivacySpec.Delta), PrivacySpec.Delta),
             Budget.GetSpent(), 1e-6);
+    }
+
+    [Fact]
+    public void A_budget_of_ten_admits_eighteen_answers_about_a_patient_and_keeps_its_promises_to_studies()
+    {
+        QuestionCounts counts = new([0], [30, 12], []);
+        Assert.ThrowsCode(ErrorCodes.BudgetSpent, () => Budget.Book(counts, ["ann"], Study("promised", epsilon: 10)));
+
+        Budget.Book(counts, ["ann"]);
+        Assert.Equal(1.9, Budget.GetSpent(), 0.05);
+        Assert.Equal(17, QuestionCounts.CountLeft(Budget.GetSpent(), budget: 10));
+        for (var answer = 2; answer <= 18; answer++)
+            Budget.Book(counts with { Excluded = [answer % 3] }, ["ann"]);
+
+        Assert.ThrowsCode(ErrorCodes.BudgetSpent, () => Budget.Book(counts, ["bea", "ann"]));
+        Budget.Book(counts with { Excluded = [9] }, ["bea"]);
+    }
+
+    [Fact]
+    public void A_restored_site_books_the_answers_in_the_ledger_once()
+    {
+        var text = QuestionFile.FindExample("response").Encode();
+        var (hash, counts) = (ProtocolEncoding.HashText(text), new QuestionCounts([0, 0, 0], [30, 12], [[0], [0], [0, 20, 22]]));
+        LedgerEvent[] events =
+        [
+            new SiteEnrolled(North, "key"), new QuestionAsked(hash, text, "a test", "test"),
+            new QuestionAnswered(North, 1, Head.Empty, hash, "test", "", counts),
+        ];
+        var ledger = events.Aggregate(new LedgerBuilder("test").State, (state, e) => state.Apply(e, 0, state.Head));
+
+        Budget.CatchUp(ledger, North);
+        Budget.CatchUp(ledger, North);
+
+        Assert.Equal(QuestionCounts.Epsilon, Budget.GetSpent(), 1e-9);
     }
 
     private static StudyState Study(string name, double epsilon = 5) =>

@@ -5,6 +5,9 @@ namespace Lamella.Bench;
 internal sealed record OrdinaryStudy(string Name, string Summary, params string[] Options)
 {
     public StudyTargets? Targets { get; init; }
+
+    /// <summary>Gets whether the draft from the tables only supplies a question, whose answers give the protocol.</summary>
+    public bool IsFromAnswers { get; init; }
 }
 
 /// <summary>The least figures over all patients. They follow from pooled models in PyTorch (docs/results.md).</summary>

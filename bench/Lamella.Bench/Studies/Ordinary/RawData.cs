@@ -10,6 +10,15 @@ internal sealed class RawData(string source, string target, DemoTerminal termina
     public Task<PreparedData> UseTableAsync(string table) =>
         Task.FromResult(new PreparedData(source, "--table", Path.Combine(source, table)));
 
+    /// <summary>Copies a table without its published split, which a question cannot ask for.</summary>
+    public async Task<PreparedData> RemoveSplitAsync(string table)
+    {
+        var rows = Array.ConvertAll(await File.ReadAllLinesAsync(Path.Combine(source, table), cancellation), line => line.Split(','));
+        var copy = Path.Combine(Directory.CreateDirectory(target).FullName, table);
+        await File.WriteAllLinesAsync(copy, rows.Select(row => string.Join(',', row.Where((_, i) => rows[0][i] != "split"))), cancellation);
+        return new PreparedData(target, "--table", copy);
+    }
+
     /// <summary>Uses the bags that HIPT published, which do not name their encoder.</summary>
     public Task<PreparedData> UseHiptBagsAsync(string table = "clinical.csv") => Task.FromResult(new PreparedData(source,
         "--table", Path.Combine(source, table), "--bags", Path.Combine(source, "pt_files"), "--encoder", "hipt-vit4k"));

@@ -54,6 +54,8 @@ internal sealed class SeriesRunner(StudySeries series, string folder, bool isDep
         data ??= await series.PrepareAsync(new RawData(source, Path.Combine(folder, "data"), terminal, cancellation));
         var draft = new DraftedStudy(Cli.Commands.All, Path.Combine(folder, study.Name + ".yaml"), data.Folder);
         terminal.Show(draft.Draft([.. data.Options, .. study.Options]));
+        if (study.IsFromAnswers)
+            AnswersBenchmark.Redraft(draft);
         await terminal.ShowAsync(cancellation, "study", "check", draft.File, "--data", draft.Data);
         var results = Path.Combine(folder, study.Name + "-results");
         string[] simulate = ["simulate", draft.File, "--data", draft.Data, "--policy", DefaultPolicy.Name];

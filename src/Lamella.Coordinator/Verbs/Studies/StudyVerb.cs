@@ -11,6 +11,7 @@ public static class StudyVerb
         var command = new Command("study",
             "Write and check study protocols, propose them to hospitals, watch their progress, and download the results.");
         foreach (var verb in others.Concat([
+            .. StudyQuestionVerbs.All(),
             StudyProposeVerb.Create(), StudyStatusVerb.Create(), StudyWatchVerb.Create(), StudyCancelVerb.Create(), StudyFetchVerb.Create(),
             StudyDossierVerb.Create(),
         ]))

@@ -52,6 +52,7 @@ internal static class MethodsSection
             + (p.Sites.Length - sites.Count(s => s.CountPatients(p) > 0) is > 0 and var silent ? $" ({silent} of them reported none)" : "")
             + (p.Split is FoldSplit or CrossValidation || p.Plan.RoundsCounts ? ". "
                 : $": {train:#,0} for training and {test:#,0} for testing{view.Basis.Words.Counted}. ")
+            + (p.RequireSlides is true ? "Patients without a slide were excluded. " : "")
             + (p.Include is { } criteria ? $"Inclusion criteria: {string.Join("; ", criteria.Select(c => c.Describe()))}. Patients in whom "
                 + "one of these was unknown were excluded. " : "")
             + (external > 0 && !p.IsEvaluation ? $"{ReportFormat.Count(external, "hospital")} only tested the models. " : "") + Split(p)

@@ -10,7 +10,7 @@ internal static class PatientFlow
     public static XElement? Build(ReportView view)
     {
         var (sites, minimum) = (view.Model.Sites, view.Protocol.Reporting.MinimumCell);
-        var order = (view.Protocol.Include ?? []).Select(c => c.DescribeExclusion()).ToList();
+        var order = ExclusionReasons.ListCriteria(view.Protocol.Include, view.Protocol.RequireSlides is true).ToList();
         var reasons = order.Intersect(sites.SelectMany(s => s.Excluded).Select(e => e.Reason))
             .Union(sites.SelectMany(s => s.Excluded).Select(e => e.Reason)).ToList();
         if (reasons.Count == 0)

@@ -43,6 +43,8 @@ namespace Lamella.Federation;
 [JsonDerivedType(typeof(AttemptOpened), "attempt-opened")]
 [JsonDerivedType(typeof(MaskKeyOffered), "mask-key-offered")]
 [JsonDerivedType(typeof(RunRestarted), "run-restarted")]
+[JsonDerivedType(typeof(QuestionAsked), "question-asked")]
+[JsonDerivedType(typeof(QuestionAnswered), "question-answered")]
 public abstract record LedgerEvent
 {
     private protected LedgerEvent()

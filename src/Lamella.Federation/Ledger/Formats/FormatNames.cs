@@ -32,9 +32,10 @@ internal static class FormatNames
         ]),
         (4,
         [
+            "question-answered", "question-asked",
             "model-scored.tally", "round-opened.kind: tally", "totals.tally", "study-proposed.metrics: analyses",
             "analyses", "model.clinicalSteps", "model.members", "secureAggregation.commonCode", "start.origin", "strategies.chooseRidge",
-            "strategies.kind: custom", "task.loss: exponential", "task.typicalTime",
+            "strategies.kind: custom", "task.loss: exponential", "task.typicalTime", "requireSlides",
         ]),
     ];
 

@@ -27,7 +27,7 @@ internal static class SkippedEntries
     }
 
     private static IEnumerable<SiteId>? SitesOf(FederationState state, EventEnvelope e) =>
-        state.Studies.GetValueOrDefault(e.StudyHash!)?.Protocol.Sites.Select(s => s.Id) ?? e.FindProposedSites();
+        state.FindSites(e.StudyHash!) ?? e.FindProposedSites();
 
     private static LedgerEvent? Replace(LedgerEntry entry, SiteId reader, Func<EventEnvelope, bool> isSkipped)
     {

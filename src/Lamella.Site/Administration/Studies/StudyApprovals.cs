@@ -115,6 +115,30 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
         return true;
     }
 
+    /// <summary>Accepts a decision on a question by the same rules for people as one on a study.</summary>
+    /// <param name="send">Sends it under the names of all who have signed.</param>
+    /// <returns>Whether it was sent; false when a second person must sign.</returns>
+    /// <exception cref="LamellaException">The policy forbids it, or a text is invalid.</exception>
+    internal bool Submit(QuestionState asked, StudyAnswer answer, string account, Action<string> send)
+    {
+        RequireWords(answer);
+        FirstApproval? first = null;
+        if (answer.Kind == StudyAnswerKind.Approve)
+        {
+            policies.Require(asked, answer.By, account);
+            if (!HasEnough(answer, account, out first))
+            {
+                Note(answer, account, "answers a question, first of two");
+                return false;
+            }
+        }
+
+        send(first is null ? answer.By : $"{first.By}; {answer.By}");
+        Forget(answer.Study);
+        Note(answer, account, answer.Kind == StudyAnswerKind.Approve ? "answers a question" : "declines a question");
+        return true;
+    }
+
     /// <summary>Gets the approval that waits for a second person; null for none.</summary>
     internal StudyAnswer? FindFirst(string study) =>
         JsonFile.Read<FirstApproval>(FirstFile(study), Json) is { } first ? first.Answer with { By = first.By, Role = first.Role } : null;
@@ -133,7 +157,7 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
                 releases.Find(model, cohort.ToMap(), patients);
             if (study.Plan.Guarantee is not null)
                 new PrivacyBudget(folder) { GetLimit = () => policies.Read().Budget }
-                    .RequireCovered(study, patients, ReadView is null ? [] : FindOthersWithNoise(await ReadView(), study));
+                    .RequireCovered(study, patients, ReadView is null ? [] : FindOthersWithNoise(await ReadView(), study.Study));
             return null;
         }
         catch (LamellaException fault) when (fault.Code is ErrorCodes.SumsReleased or ErrorCodes.BudgetSpent)
@@ -142,8 +166,9 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
         }
     }
 
-    private StudyState[] FindOthersWithNoise(FederationState view, StudyState study) =>
-        [.. view.OpenRuns.Select(view.StudyOf).DistinctBy(s => s.Study).Where(s => s.Study != study.Study && s.Plan.Guarantee is not null
+    /// <summary>Finds the approved studies, besides one, to which the hospital has promised a part of its privacy budget.</summary>
+    internal StudyState[] FindOthersWithNoise(FederationState view, string study) =>
+        [.. view.OpenRuns.Select(view.StudyOf).DistinctBy(s => s.Study).Where(s => s.Study != study && s.Plan.Guarantee is not null
             && s.TrainingSites.Contains(site) && s.ApprovalOf(site, time.GetUtcNow().ToUnixTimeMilliseconds()) is not null)];
 
     /// <summary>Validates the texts for the ledger.</summary>

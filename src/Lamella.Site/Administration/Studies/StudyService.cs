@@ -1,20 +1,21 @@
 namespace Lamella.Site;
 
 /// <summary>Leads a data steward from a proposed study to its approval: matches a table, checks the study and writes its dossier.</summary>
-internal sealed class StudyService(SiteHost host, SiteAdministration administration, SiteDossiers dossiers, SiteJobs jobs, DataFolder data,
-    SiteFolder folder, SiteIdentity identity)
+internal sealed class StudyService(SiteHost host, SiteAdministration administration, SiteDossiers dossiers, SiteJobs jobs,
+    MatchedCohorts matched, SiteFolder folder, SiteIdentity identity)
 {
     /// <param name="study">The study's hash, or its first digits.</param>
     /// <exception cref="LamellaException">The study does not exist.</exception>
     public async Task<StudyDetails> ShowAsync(string study)
     {
         var found = await host.GetStudyAsync(study);
-        var (federation, answer) = await host.RunAsync(agent =>
-            (agent.View.Federation, agent.RequireStudy(found.Study).Answers.GetValueOrDefault(identity.Site)));
+        var view = await host.RunAsync(agent => agent.View);
+        var answer = view.Studies[found.Study].Answers.GetValueOrDefault(identity.Site);
         var check = jobs.Find<CheckedStudy>(SubjectOf(found.Study));
-        return new StudyDetails(identity.Site.Value, federation, found, new StudyCohorts(folder).Find(found.Study)?.Cohort,
+        return new StudyDetails(identity.Site.Value, view.Federation, found, new StudyCohorts(folder).Find(found.Study)?.Cohort,
             [.. new CohortStore(folder).List().Select(cohort => cohort.Name)])
         {
+            Matched = answer is null ? matched.Find(view, view.Studies[found.Study].Protocol) : null,
             CheckJob = check?.Job,
             Checked = found.Purged is null ? check?.Result : null,
             FirstApproval = administration.FindFirstApproval(found.Study),
@@ -37,19 +38,17 @@ internal sealed class StudyService(SiteHost host, SiteAdministration administrat
     public async Task<SiteJob> MapAsync(MappingRequest request, string account, CancellationToken cancellation)
     {
         var study = await host.GetStudyAsync(request.Study);
-        _ = data.Require(request.Map.Tables[0].File, choices => choices.Tables);
-        var bags = request.Bags is null ? null : data.Require(request.Bags, choices => choices.Bags);
-        var text = MapWriter.Write(request.Map) + request.MoreLines;
-        _ = MapReader.ParseOrThrow(text, "the map");
+        var cohort = await matched.AddAsync(request, study.Name, study.Study, cancellation);
+        return await CheckAsync(new ReviewRequest(study.Study, cohort), account);
+    }
 
-        // A name of its own, because changing a cohort ends the approvals of all studies with it.
-        var letters = string.Concat(study.Name.ToLowerInvariant().Where(char.IsAsciiLetterOrDigit).Take(40).DefaultIfEmpty('s'));
-        var name = $"{letters}-{study.Study[..6]}";
-        var file = Path.Combine(folder.Maps, name + ".yaml");
-        DurableFile.ReplaceText(file, text);
-        await administration.AddCohortAsync(new CohortRequest(name, file, data.Root!,
-            Store: bags is null || SlideStoreFolder.IsStore(bags) ? bags : SlideStoreFolder.BagsIn(bags)), cancellation);
-        return await CheckAsync(new ReviewRequest(study.Study, name), account);
+    /// <summary>Starts the check with the table and columns that were matched for a question.</summary>
+    /// <exception cref="LamellaException">The study, the cohort or the bags do not exist.</exception>
+    public async Task<SiteJob> ReuseAsync(ReuseRequest request, string account, CancellationToken cancellation)
+    {
+        var (study, earlier) = (await host.GetStudyAsync(request.Study), new CohortStore(folder).Require(request.Cohort));
+        var cohort = await matched.CopyAsync(earlier, request.Bags, study.Name, study.Study, cancellation);
+        return await CheckAsync(new ReviewRequest(study.Study, cohort), account);
     }
 
     /// <summary>Starts to check a study with a cohort, and to write its dossier.</summary>
@@ -78,6 +77,9 @@ internal sealed class StudyService(SiteHost host, SiteAdministration administrat
 /// <param name="Cohorts">The names of all cohorts.</param>
 internal sealed record StudyDetails(string Site, string Federation, SiteStudy Study, string? Cohort, IReadOnlyList<string> Cohorts)
 {
+    /// <summary>Gets what was matched for a question with the same variables; null for nothing, and after a decision.</summary>
+    public EarlierMatch? Matched { get; init; }
+
     /// <summary>Gets the last check since the site started; null for none.</summary>
     public SiteJob? CheckJob { get; init; }
 

@@ -1,0 +1,34 @@
+using Microsoft.AspNetCore.WebUtilities;
+
+namespace Lamella.Coordinator.Console;
+
+/// <summary>Reads a researcher's choices for a draft. They are the query of its address, so that a draft can be shared.</summary>
+internal static class DraftForm
+{
+    /// <summary>The hidden field that carries the query through an act.</summary>
+    public const string Field = "choices";
+
+    public const string Trains = "Trains", Tests = "Only tests the model", LeftOut = "Left out";
+
+    /// <summary>The start of the name of a hospital's field.</summary>
+    public const string Role = "role-";
+
+    /// <exception cref="LamellaException">The epsilon is no number.</exception>
+    public static DraftChoices Read(string query)
+    {
+        var sent = QueryHelpers.ParseQuery(query);
+        List<string> All(string name) => [.. sent.GetValueOrDefault(name).OfType<string>().Where(value => value.Length > 0)];
+        List<string> With(string role) =>
+            [.. sent.Where(f => f.Key.StartsWith(Role, StringComparison.Ordinal) && f.Value == role).Select(f => f.Key[Role.Length..])];
+        return !sent.ContainsKey("study") ? new DraftChoices() : new DraftChoices
+        {
+            Study = All("study").FirstOrDefault()?.Trim(),
+            External = With(Tests),
+            Without = With(LeftOut),
+            Predictors = All("predictor"),
+            AdjustFor = sent.ContainsKey("adjust") ? All("adjust") : null,
+            Head = All("head").FirstOrDefault(),
+            Epsilon = VariableForm.ParseNumber(All("epsilon").FirstOrDefault(""), "epsilon"),
+        };
+    }
+}

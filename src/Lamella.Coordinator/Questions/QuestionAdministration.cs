@@ -1,0 +1,54 @@
+using Microsoft.Extensions.Logging;
+
+namespace Lamella.Coordinator;
+
+/// <summary>Puts researchers' questions to the hospitals, and drafts studies from the answers.</summary>
+internal sealed class QuestionAdministration(CoordinatorHost host, ILogger<QuestionAdministration> log)
+{
+    /// <summary>Lists the questions, the newest first.</summary>
+    public List<QuestionState> List() => [.. host.State.Questions.Values.OrderByDescending(asked => asked.Time)];
+
+    /// <exception cref="LamellaException">The question does not exist.</exception>
+    public QuestionState Find(string name) => QuestionState.Find(List(), name);
+
+    /// <summary>Asks a question. Repeating it changes nothing.</summary>
+    /// <exception cref="LamellaException">It is invalid, or names a hospital that is no member.</exception>
+    public Task<QuestionState> AskAsync(QuestionRequest request, string account) => host.AskAsync(coordinator =>
+    {
+        var question = QuestionFile.Parse(request.Question, "the question");
+        var members = coordinator.State.Sites.Values.Where(site => !site.IsRemoved).Select(site => site.Site).ToList();
+        if (question.Sites.Select(site => site.Id).Except(members).ToList() is [_, ..] unknown)
+            throw new LamellaException(ErrorCodes.RequestRefused, $"The federation has no hospital {string.Join(", ", unknown)}.",
+                members.Count == 0 ? "Invite the hospitals first." : $"Choose from: {string.Join(", ", members)}.");
+        var text = question.Encode();
+        var asked = new QuestionAsked(ProtocolEncoding.HashText(text), text,
+            CoordinatorAdministration.RequireText(request.Purpose, "purpose"),
+            CoordinatorAdministration.RequireText(request.By, "name"));
+        if (!coordinator.State.Questions.ContainsKey(asked.Study))
+        {
+            coordinator.Ask(asked);
+            log.QuestionAsked(question.Study, asked.AskedBy, account);
+        }
+
+        return coordinator.State.Questions[asked.Study];
+    });
+
+    /// <summary>Drafts a protocol from a question's answers; unless it is chosen, its name is one that no study has.</summary>
+    /// <exception cref="LamellaException">The answers allow no study yet, or a choice is invalid.</exception>
+    public AnsweredDraft Draft(string name, DraftChoices choices)
+    {
+        var (asked, used) = (Find(name), host.State.Studies.Values.Select(study => study.Protocol.Study).ToList());
+        var names = Enumerable.Range(2, used.Count).Select(number => $"{asked.Question.Study}-{number}").Prepend(asked.Question.Study);
+        return AnswerDrafter.Draft(asked, choices with { Study = choices.Study ?? names.Except(used).First() });
+    }
+
+    /// <summary>Gets a question that starts from an earlier question, or else from a study.</summary>
+    /// <exception cref="LamellaException">Neither has this name or hash.</exception>
+    public StudyQuestion Copy(string name) =>
+        List().Exists(asked => asked.Question.Study == name || Readable.Hash(asked.Hash) == Readable.Hash(name)) ? Find(name).Question
+            : StudyQuestion.Of(FederationViews.Find(host.State, name).Protocol);
+}
+
+/// <summary>Requests the hospitals' counts.</summary>
+/// <param name="Question">The question as a person writes it, in YAML or JSON.</param>
+internal sealed record QuestionRequest(string Question, string Purpose, string By = "");

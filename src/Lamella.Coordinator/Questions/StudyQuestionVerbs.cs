@@ -1,0 +1,82 @@
+using System.CommandLine;
+using static Lamella.Evidence.EventDescriber;
+
+namespace Lamella.Coordinator;
+
+/// <summary><c>study question|ask|answers</c>: asks hospitals how many patients they would have for a study.</summary>
+internal static class StudyQuestionVerbs
+{
+    public static Command[] All() => [Question(), Ask(), Answers()];
+
+    private static Command Question()
+    {
+        var from = new Argument<string>("from")
+        {
+            Description = "An example: response, survival or biomarker. With --at: an earlier study or question.",
+        };
+        var at = StudyVerbOptions.Coordinator();
+        at.Required = false;
+        var command = new Command("question", "Print a question for the hospitals, to edit and send with 'study ask'.") { from, at };
+        command.SetAction(async (parsed, cancellation) =>
+        {
+            var name = parsed.GetRequiredValue(from);
+            using var client = parsed.GetValue(at) is { } place ? StudyVerbOptions.CreateClient(place) : null;
+            parsed.InvocationConfiguration.Output.Write(
+                QuestionFile.Write(client is null ? QuestionFile.FindExample(name) : await client.CopyQuestionAsync(name, cancellation)));
+        });
+        return command;
+    }
+
+    private static Command Ask()
+    {
+        var file = new Argument<string>("question") { Description = "The question's file; 'study question' prints one to start from." };
+        var purpose = new Option<string>("--purpose") { Description = "What the study would be for, in one sentence.", Required = true };
+        var (at, by) = (StudyVerbOptions.Coordinator(), StudyVerbOptions.By());
+        var command = new Command("ask", "Ask the hospitals how many patients they would have for a study.") { file, at, purpose, by };
+        command.SetAction(async (parsed, cancellation) =>
+        {
+            var place = parsed.GetRequiredValue(at);
+            using var client = StudyVerbOptions.CreateClient(place);
+            var asked = await client.AskAsync(new QuestionRequest(SourceFile.ReadText(parsed.GetRequiredValue(file), "question"),
+                parsed.GetRequiredValue(purpose), StudyVerbOptions.RequireName(parsed.GetValue(by), place)), cancellation);
+            WriteAnswers(asked, place, parsed.InvocationConfiguration.Output);
+        });
+        return command;
+    }
+
+    private static Command Answers()
+    {
+        var name = new Argument<string>("question") { Description = "The question's short name, or the first digits of its hash." };
+        var (at, json) = (StudyVerbOptions.Coordinator(), VerbJson.CreateOption());
+        var command = new Command("answers", "Show the hospitals' answers to a question.") { name, at, json };
+        command.SetAction(async (parsed, cancellation) =>
+        {
+            using var client = StudyVerbOptions.CreateClient(parsed.GetRequiredValue(at));
+            var asked = await client.GetQuestionAsync(parsed.GetRequiredValue(name), cancellation);
+            if (parsed.GetValue(json))
+                VerbJson.Write(asked, parsed.InvocationConfiguration.Output);
+            else
+                WriteAnswers(asked, parsed.GetRequiredValue(at), parsed.InvocationConfiguration.Output);
+        });
+        return command;
+    }
+
+    private static void WriteAnswers(QuestionState asked, string at, TextWriter output)
+    {
+        var (question, found, hash) = (asked.Question, new Feasibility(asked), Readable.Hash(asked.Hash));
+        output.WriteLine(Plain($"Question {question.Study} ({hash}): {question.Title}"));
+        output.WriteLine(PlainFacts(question.Sites.Select(site => (site.Id.Value, asked.AnswerOf(site.Id) switch
+        {
+            null => "no answer yet",
+            { Counts: { } counts } => string.Join(' ', found.ListFindings(site.Id).Prepend(
+                $"about {QuestionWords.Show(counts.Eligible)} eligible ({QuestionWords.List(question.Outcomes, counts.Outcomes)}). "
+                + $"Excluded: {found.DescribeExcluded(counts)}.")),
+            var declined => $"declined: {declined.Reason}",
+        }))));
+        output.WriteLine(found.Usable.Count == 0 ? $"See the answers: ./lamella study answers {hash} --at {ShellWord.Quote(at)}" : $"""
+            About {QuestionWords.Show(found.Eligible)} eligible patients in all. Every count has noise.
+            {DetectableEffect.Describe(found)}
+            Draft the study: ./lamella study new --answers {hash} --at {ShellWord.Quote(at)} --out {question.Study}-study.yaml
+            """);
+    }
+}

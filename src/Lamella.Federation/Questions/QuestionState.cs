@@ -1,0 +1,22 @@
+namespace Lamella.Federation;
+
+/// <summary>A question in a ledger.</summary>
+/// <param name="Time">When it was asked, milliseconds since 1970 UTC.</param>
+/// <param name="Answers">All answers in their order; a hospital's last one counts.</param>
+internal sealed record QuestionState(
+    string Hash, StudyQuestion Question, string Purpose, string AskedBy, long Time, ImmutableArray<QuestionAnswered> Answers)
+{
+    /// <summary>Finds a question by the first digits of its hash, or the newest one with a short name.</summary>
+    /// <exception cref="LamellaException">There is no such question.</exception>
+    public static QuestionState Find(IReadOnlyCollection<QuestionState> all, string name) =>
+        all.Where(asked => asked.Question.Study == name).MaxBy(asked => asked.Time)
+        ?? StudyNames.Find(all, name, asked => asked.Question.Study, asked => asked.Hash, null, $"There is no question '{name}'.",
+            all.Count == 0 ? "No question has arrived here yet."
+                : $"Choose from: {string.Join(", ", all.Select(asked => asked.Question.Study).Distinct())}.");
+
+    public QuestionAnswered? AnswerOf(SiteId site) => Answers.LastOrDefault(answer => answer.Site == site);
+
+    public int CountAnswered() => Answers.DistinctBy(answer => answer.Site).Count();
+
+    public bool Accepts(QuestionAnswered answer) => Question.Names(answer.Site) && answer.Counts?.Fits(Question) is not false;
+}

@@ -1,0 +1,47 @@
+namespace Lamella.Federation;
+
+/// <summary>Says what a question asks and what its answer reveals, for pages and terminals alike.</summary>
+internal static class QuestionWords
+{
+    public static string Protection { get; } = $"Each count leaves with random noise of about {QuestionCounts.Noise} patients, and more "
+        + "for the variables. The coordinator and all hospitals see the noisy counts and your name, permanently. An answer spends epsilon "
+        + $"{QuestionCounts.Epsilon:0.0} of the privacy budget of every patient in the table. It commits the hospital to no study.";
+
+    public static IEnumerable<(string What, string Words)> Describe(StudyQuestion question) =>
+    [
+        ("Outcome", DescribeOutcome(question)),
+        ("Patients", DescribePatients(question)),
+        ("Variables", string.Join(", ", question.Predictors.Select(variable => variable.Name).DefaultIfEmpty("None"))),
+        ("Slides", question.Encoder is { } encoder ? $"Yes. Encoder: {encoder}" : "None"),
+        ("Hospitals", string.Join(", ", question.Sites.Select(site => site.Id))),
+    ];
+
+    public static string DescribeOutcome(StudyQuestion question) => question.Task switch
+    {
+        SurvivalTask task => $"{Name(question.Find(task.Time))}; the event is {Name(question.Find(task.Event))}",
+        BinaryTask task => $"{Name(question.Find(task.Outcome))}: {question.Outcomes[1]} against {question.Outcomes[0]}",
+        MulticlassTask task => $"{Name(question.Find(task.Outcome))}: {string.Join(", ", task.Classes)}",
+        var task => $"{Name(question.Find(task.OutcomeVariables[0]))}, a number",
+    };
+
+    public static string DescribePatients(StudyQuestion question) => "All with a known outcome"
+        + (question.Encoder is null ? "" : " and a slide")
+        + (question.Include is { } criteria ? $", and with {string.Join(" and ", criteria.Select(c => c.Describe()))}" : "");
+
+    /// <summary>Lists every count. One that noise has made negative is shown as 0.</summary>
+    public static IEnumerable<(string What, string Words)> Describe(StudyQuestion question, QuestionCounts counts) =>
+    [
+        ("Eligible", $"{Show(counts.Eligible)} ({List(question.Outcomes, counts.Outcomes)})"),
+        ("Excluded", List(question.Reasons, counts.Excluded)),
+        .. question.Predictors.Zip(counts.Values, (variable, cells) => (variable.Name, List(["missing", .. variable.Codes], cells))),
+        .. question.Encoder is null ? Array.Empty<(string, string)>() : [("Slides", counts.Slides is { } slides
+            ? $"{slides.Dimension} features, contract {Readable.Hash(slides.Contract)}" : "Not extracted yet, and so not counted")],
+    ];
+
+    public static string Show(long count) => $"{Math.Max(0, count):N0}";
+
+    public static string List(IEnumerable<string> names, IEnumerable<long> cells) =>
+        string.Join(", ", names.Zip(cells, (name, cell) => $"{name}: {Show(cell)}"));
+
+    private static string Name(Variable variable) => variable.Meaning.Length > 0 ? $"{variable.Name} ({variable.Meaning})" : variable.Name;
+}

@@ -1,0 +1,102 @@
+namespace Lamella.Federation;
+
+/// <summary>
+/// Asks hospitals how many patients they would have for a study. It has the keys of a protocol that describe patients, and no model.
+/// </summary>
+internal sealed record StudyQuestion
+{
+    /// <summary>The limits that keep an answer short enough for one statement.</summary>
+    public const int MaxVariables = 100, MaxCodes = 100;
+
+    public required string Study { get; init; }
+
+    public required string Title { get; init; }
+
+    public required string Question { get; init; }
+
+    public required ImmutableArray<SiteSpec> Sites { get; init; }
+
+    public required ImmutableArray<Variable> Dictionary { get; init; }
+
+    public ImmutableArray<Criterion>? Include { get; init; }
+
+    public required TaskSpec Task { get; init; }
+
+    /// <summary>Gets the encoder with which hospitals are to extract their slides, in words; null for a study without slides.</summary>
+    public string? Encoder { get; init; }
+
+    /// <summary>Gets the variables that may predict: those known at diagnosis, unless a criterion leaves only one code.</summary>
+    internal ImmutableArray<Variable> Predictors => Dictionary.RemoveAll(v => v.KnownAt != KnownAt.Diagnosis
+        || v.Type == VariableType.Text || Task.OutcomeVariables.Contains(v.Name) || ListIncludedCodes(v).Count == 1);
+
+    /// <summary>Gets the reasons for which a patient is not eligible, in the order in which they apply.</summary>
+    internal ImmutableArray<string> Reasons => [.. ExclusionReasons.ListCriteria(Include, Encoder is not null), ExclusionReasons.NoOutcome];
+
+    /// <summary>Gets the groups into which the outcome divides the eligible patients.</summary>
+    internal ImmutableArray<string> Outcomes => Task switch
+    {
+        BinaryTask binary => [string.Join('/', ListIncludedCodes(Find(binary.Outcome)).Where(code => !binary.IsPositive(code))),
+            binary.PositiveName],
+        MulticlassTask several => several.Classes,
+        SurvivalTask => ["censored", "event"],
+        _ => ["known"],
+    };
+
+    /// <summary>Copies the part of a study that describes its patients.</summary>
+    public static StudyQuestion Of(StudyProtocol study) => new()
+    {
+        Study = study.Study,
+        Title = study.Title,
+        Question = study.Question,
+        Sites = study.Sites,
+        Dictionary = [.. study.Dictionary.IntersectBy(
+            [.. study.Inputs.Clinical, .. study.Task.OutcomeVariables, .. (study.Include ?? []).Select(c => c.Variable)], v => v.Name)],
+        Include = study.Include,
+        Task = study.Task is SurvivalTask task ? new SurvivalTask(task.Time, task.Event) : study.Task,
+        Encoder = study.Inputs.Bags is null ? null : $"as in the study {study.Study}",
+    };
+
+    /// <summary>Reads a question from its canonical text; null if this version cannot answer it.</summary>
+    public static StudyQuestion? Decode(string text) => ProtocolEncoding.DecodeExactly<StudyQuestion>(text) is { } question
+        && question.IsComplete() ? question : null;
+
+    public string Encode() => ProtocolEncoding.EncodeText(this);
+
+    public Variable Find(string name) => Dictionary.First(variable => variable.Name == name);
+
+    public bool Names(SiteId site) => Sites.Any(named => named.Id == site);
+
+    public List<string> ListIncludedCodes(Variable variable) => [.. variable.Codes.Where(code =>
+        (Include ?? []).All(criterion => criterion.Variable != variable.Name || criterion.Codes?.Contains(code) is not false))];
+
+    /// <summary>Gets whether another question has the same counts, whatever its name, title and hospitals.</summary>
+    public bool CountsSameAs(StudyQuestion other) => DescribeCounted() == other.DescribeCounted();
+
+    /// <summary>Gets a protocol by which tables are matched and read. It cannot be trained.</summary>
+    public StudyProtocol ToProtocol() => new()
+    {
+        Study = Study,
+        Title = Title,
+        Sites = Sites,
+        Dictionary = Dictionary,
+        Include = Include,
+        Task = Task,
+        Inputs = new InputSpec { Clinical = [.. Predictors.Select(variable => variable.Name)] },
+        Split = new CrossValidation(),
+        Seeds = [],
+        Strategies = [],
+        Model = HeadPresets.Create("linear"),
+        Training = new TrainingSpec { Rounds = 0, Batch = 1, Optimiser = new() { LearningRate = 0 } },
+        Baselines = new BaselineSpec(),
+    };
+
+    private string DescribeCounted() => ProtocolEncoding.EncodeText(new { Task, Include, Encoder, Dictionary });
+
+    /// <summary>A site does not rely on the checks of the coordinator.</summary>
+    private bool IsComplete() =>
+        this is { Title: not null, Question: not null, Task: not (null or MulticlassTask { Classes.IsEmpty: true }) }
+        && SiteId.IsValid(Study) && Sites.All(site => site is not null)
+        && Dictionary.Length <= MaxVariables && Dictionary.All(v => v is { Name: not null, Codes.Length: <= MaxCodes })
+        && Dictionary.DistinctBy(v => v.Name).Count() == Dictionary.Length
+        && !Task.OutcomeVariables.Concat((Include ?? []).Select(c => c?.Variable)).Except(Dictionary.Select(v => v.Name)).Any();
+}

@@ -1,0 +1,51 @@
+namespace Lamella.Protocols;
+
+/// <summary>All that a draft needs to know about its patients, whether from their tables or from the hospitals' answers.</summary>
+internal sealed record DraftBasis
+{
+    /// <summary>Gets the remark with which the protocol opens.</summary>
+    public required string Heading { get; init; }
+
+    public string Title { get; init; } = DraftBuilder.Title;
+
+    public string Question { get; init; } = DraftBuilder.Question;
+
+    public required ImmutableArray<Variable> Dictionary { get; init; }
+
+    /// <summary>Gets the dictionary as it is printed, with remarks.</summary>
+    public required IEnumerable<string> DictionaryLines { get; init; }
+
+    /// <summary>Gets the names of the predictors.</summary>
+    public required ImmutableArray<string> Clinical { get; init; }
+
+    public required ImmutableArray<Criterion>? Include { get; init; }
+
+    public bool RequiresSlides { get; init; }
+
+    public required TaskSpec Task { get; init; }
+
+    /// <summary>Gets the number of the outcome's codes that included patients have.</summary>
+    public required int OutcomeCodes { get; init; }
+
+    /// <summary>Gets what the author must check about the task; empty for nothing.</summary>
+    public string TaskRemark { get; init; } = "";
+
+    public bool HasSplitColumn { get; init; }
+
+    /// <summary>Gets the epsilon of differential privacy; null for none.</summary>
+    public double? Epsilon { get; init; }
+
+    public required IReadOnlyList<DraftHospital> Hospitals { get; init; }
+
+    public required TermChooser ChooseTerms { get; init; }
+}
+
+/// <param name="All">Its included patients with an outcome.</param>
+/// <param name="MarkedTrain">Those of them whom a column of the table marks for training.</param>
+/// <param name="MayBeEmpty">Whether noise leaves open that it has any patient, so that the study must not depend on it.</param>
+internal sealed record DraftHospital(SiteId Id, string Name, int All, int MarkedTrain = 0, bool MayBeEmpty = false);
+
+/// <summary>Chooses the variables to adjust for.</summary>
+/// <param name="tested">The share of the patients who are tested.</param>
+/// <param name="hasScore">Whether the score of the slides is a further term.</param>
+internal delegate List<Variable> TermChooser(double tested, bool isMasked, bool hasScore);

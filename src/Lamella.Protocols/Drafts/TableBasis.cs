@@ -1,0 +1,70 @@
+using static Lamella.Protocols.YamlText;
+
+namespace Lamella.Protocols;
+
+/// <summary>Gets the basis of a draft from the patients' tables.</summary>
+internal static class TableBasis
+{
+    public static DraftBasis Read(DraftPlan plan)
+    {
+        ImmutableArray<Variable> dictionary = [.. plan.Variables.Select(column => DictionaryLine.ToVariable(column, plan))];
+        return new DraftBasis
+        {
+            Heading = $"Drafted from {OneLine(plan.File)} ({plan.Tables.Sum(t => t.Columns.Max(c => c.Cells.Length))} rows). Write the "
+                + "lines marked WRITE, confirm those marked CHECK, which hold a guess, then run 'study check'.",
+            Dictionary = dictionary,
+            DictionaryLines = ListDictionary(plan),
+            Clinical = [.. plan.Variables.Where(plan.IsPredictor).Select(c => c.Name)],
+            Include = plan.Criteria.All is { IsEmpty: false } criteria ? criteria : null,
+            Task = plan.Task.Spec,
+            OutcomeCodes = plan.Task.Codes.Length,
+            TaskRemark = RemarkOn(plan.Task),
+            HasSplitColumn = plan.Split is not null,
+            Hospitals = [.. plan.Sites.Select(s => Count(plan, s.Id, s.Table, s.Cell))],
+            ChooseTerms = (tested, isMasked, hasScore) => new TableTerms(plan, dictionary, tested, isMasked).Choose(hasScore),
+        };
+    }
+
+    private static string RemarkOn(DraftTask task) => task.Spec switch
+    {
+        SurvivalTask => "CHECK: the event is 1 where it happened",
+        MulticlassTask several =>
+            $"CHECK; for two classes: {{kind: binary, outcome: {Of(several.Outcome)}, positive: [the codes that mean yes]}}",
+        _ when task.LacksPositive => $"WRITE: the positive class, one of {OneLine(string.Join(", ", task.Codes))}",
+        _ => task.IsGuessed ? "CHECK: the rarer class is the positive one" : "",
+    };
+
+    private static DraftHospital Count(DraftPlan plan, string id, DraftTable table, string cell)
+    {
+        DraftColumn Own(DraftColumn common) => CommonColumns.Named(table, common.Name)!;
+        var outcomes = new[] { plan.Outcome, plan.Time, plan.Event }.OfType<DraftColumn>()
+            .Select(c => (Own(c).Cells, Missing: DraftGuess.Missing(c))).ToList();
+        var isInDoubt = plan.HasDoubtfulCriterion(plan.HospitalOf(table, cell));
+        var rows = plan.PatientOf(table).Cells.Index().Where(row => (plan.Site is null || plan.Site.Cells[row.Index] == cell)
+            && (isInDoubt || plan.Criteria.Includes(table, row.Index))
+            && outcomes.TrueForAll(o => o.Cells[row.Index] is { Length: > 0 } value && !o.Missing.Contains(value)))
+            .DistinctBy(row => row.Item).ToList();
+        return new DraftHospital(new SiteId(id), cell, rows.Count, plan.Split is { } column && Own(column) is var split
+            ? rows.Count(row => CodeNormaliser.KeyOf(split.Cells[row.Index]) == "train") : 0);
+    }
+
+    private static IEnumerable<string> ListDictionary(DraftPlan plan)
+    {
+        yield return "dictionary:   # knownAt is a guess: only what is known at diagnosis may predict";
+        yield return "  # typical and spread scale a number. A scale from the table is a rounded mean and deviation without the extreme "
+            + "values. The protocol goes to everybody: prefer general knowledge where you have it.";
+        foreach (var column in plan.Uses.Keys)
+            yield return DictionaryLine.Of(column, plan);
+        if (plan.Identifiers.Count > 0)
+            yield return "  # left out, because they may identify patients or only count rows: "
+                + $"{OneLine(string.Join(", ", plan.Identifiers.Select(c => Of(c.Name))))}. If one is a measurement, add it here: "
+                + "- {name: COLUMN, type: number, typical: 50, spread: 10, knownAt: diagnosis}";
+        foreach (var column in plan.Empty)
+            yield return $"  # column {OneLine(column.Name)} holds no value and is left out";
+        foreach (var (name, files) in plan.Partial)
+            yield return $"  # column {OneLine(name)} is only in {OneLine(files)} and is left out. Where other tables name it differently, "
+                + "add it here and write columns: {variable: own column} into their maps";
+        if (plan.OtherOutcomes.Count > 0)
+            yield return $"# CHECK the outcome. Also named like one: {string.Join(", ", plan.OtherOutcomes.Select(c => Of(c.Name)))}";
+    }
+}

@@ -1,0 +1,101 @@
+namespace Lamella.Protocols;
+
+/// <summary>Drafts a protocol from the answers to a question, by the recipe for tables.</summary>
+internal static class AnswerDrafter
+{
+    /// <summary>A hospital that answers fewer patients trains only under masks, where its size does not matter.</summary>
+    public const int MinAnswered = 20;
+
+    /// <exception cref="LamellaException">The answers allow no study yet, or a choice is invalid.</exception>
+    public static AnsweredDraft Draft(QuestionState asked, DraftChoices choices)
+    {
+        var (question, found) = (asked.Question, new Feasibility(asked, choices.Without ?? []));
+        RequireKnown(choices.Without, question.Sites.Select(site => site.Id.Value), "hospital");
+        RequireKnown([.. choices.Predictors ?? [], .. choices.AdjustFor ?? []], question.Predictors.Select(v => v.Name), "variable");
+        var basis = ReadBasis(asked, found, choices);
+        RequireEnough(found, basis, choices);
+        var sizes = new DraftSizes(basis, new DraftOptions
+        {
+            Study = choices.Study ?? question.Study,
+            External = choices.External ?? [.. found.Usable.Where(h => h.Site.Role == SiteRole.External).Select(h => h.Site.Id.Value)],
+            Head = choices.Head ?? "",
+            BagDimension = found.Slides?.Dimension ?? 0,
+            BagContract = found.Slides?.Contract,
+            HasTiles = found.Slides?.HasTiles ?? false,
+        });
+        var text = new DraftText(basis, sizes).Write();
+        var reading = ProtocolReader.Read(text);
+        var protocol = reading.Protocol ?? throw new LamellaException(ErrorCodes.UsageWrong,
+            string.Join('\n', reading.Faults.Select(fault => $"{fault.Path}: {fault.Wrong} {fault.Allowed}")), "Change these choices.");
+        return new AnsweredDraft(text,
+            [.. ListLeftOut(asked, found, basis, choices), .. sizes.Notes.Union(DraftSizes.ListObjections(protocol))]);
+    }
+
+    private static DraftBasis ReadBasis(QuestionState asked, Feasibility found, DraftChoices choices)
+    {
+        var question = asked.Question;
+        return new DraftBasis
+        {
+            Heading = $"Drafted from the answers to question {question.Study} ({Readable.Hash(asked.Hash)}). Hospitals can reuse their "
+                + "matching if the dictionary stays as it is.",
+            Title = question.Title,
+            Question = question.Question,
+            Dictionary = question.Dictionary,
+            DictionaryLines = PatientLines.Dictionary(question.Dictionary),
+            Clinical = [.. question.Predictors.Select(v => v.Name)
+                .Where((name, i) => choices.Predictors?.Contains(name) ?? !found.IsMostlyMissing(i))],
+            Include = question.Include,
+            RequiresSlides = question.Encoder is not null,
+            Task = question.Task,
+            OutcomeCodes = question.ListIncludedCodes(question.Find(question.Task.OutcomeVariables[0])).Count,
+            Epsilon = choices.Epsilon,
+            Hospitals = found.Usable.ConvertAll(h =>
+                new DraftHospital(h.Site.Id, h.Site.Name, CountAtLeast(h.Counts), MayBeEmpty: Feasibility.MayBeEmpty(h.Counts))),
+            ChooseTerms = (tested, isMasked, hasScore) => choices.AdjustFor?.Distinct().Select(question.Find).ToList()
+                ?? AnswerTerms.Choose(found, tested, isMasked, hasScore),
+        };
+    }
+
+    /// <summary>A policy judges the true number, so a draft takes one that noise has hardly raised.</summary>
+    private static int CountAtLeast(QuestionCounts counts) =>
+        counts.Eligible < MinAnswered ? 1 : (int)Math.Max(MinAnswered, counts.Eligible - (2 * counts.EligibleNoise));
+
+    private static IEnumerable<string> ListLeftOut(QuestionState asked, Feasibility found, DraftBasis basis, DraftChoices choices)
+    {
+        foreach (var site in asked.Question.Sites.Except(found.Usable.Select(h => h.Site)).ExceptBy(choices.Without ?? [], s => s.Id.Value))
+        {
+            yield return asked.AnswerOf(site.Id) switch
+            {
+                null => $"{site.Id} has not answered yet, and is left out.",
+                { Counts: null } => $"{site.Id} has declined, and is left out.",
+                _ => $"{site.Id}: {string.Join(' ', found.ListFindings(site.Id))}",
+            };
+        }
+
+        if (choices.Predictors is null && asked.Question.Predictors.Select(v => v.Name).Except(basis.Clinical).ToList() is [_, ..] lacking)
+            yield return $"Not used, because most patients lack a value: {string.Join(", ", lacking)}.";
+    }
+
+    private static void RequireEnough(Feasibility found, DraftBasis basis, DraftChoices choices)
+    {
+        if (found.Usable.Count == 0)
+            throw new LamellaException(ErrorCodes.RequestRefused, "No hospital with eligible patients is left for a draft.",
+                choices.Without is [_, ..] ? "Leave out fewer hospitals." : "Wait for further answers.");
+        if (basis.RequiresSlides && found.Slides is null)
+            throw new LamellaException(ErrorCodes.RequestRefused, "No hospital has extracted its slides, so their features are unknown.",
+                "Ask one hospital to extract its slides and to answer again.");
+        if (!basis.RequiresSlides && basis.Clinical.IsEmpty)
+            throw new LamellaException(ErrorCodes.UsageWrong, "No variable is left to predict from.",
+                "Choose a variable, or ask a question with other variables or with slides.");
+        if (choices.Study is { } name && !SiteId.IsValid(name))
+            throw new LamellaException(ErrorCodes.UsageWrong, $"Invalid short name: '{name}'.",
+                "Use lower-case letters, digits and hyphens.");
+    }
+
+    private static void RequireKnown(IEnumerable<string>? chosen, IEnumerable<string> known, string what)
+    {
+        if (chosen?.Except(known).ToList() is [var unknown, ..])
+            throw new LamellaException(ErrorCodes.UsageWrong, $"The question has no {what} '{unknown}'.",
+                $"Choose from: {string.Join(", ", known)}.");
+    }
+}

@@ -1,0 +1,48 @@
+namespace Lamella.Protocols;
+
+/// <summary>Says what a drafted protocol will do, for a researcher who does not read YAML.</summary>
+internal static class DraftWords
+{
+    public static IEnumerable<(string What, string Words)> Describe(StudyProtocol study) =>
+    [
+        ("Outcome", QuestionWords.DescribeOutcome(StudyQuestion.Of(study))),
+        ("Patients", QuestionWords.DescribePatients(StudyQuestion.Of(study))),
+        ("Hospitals", $"Training: {Join(study.MainSites)}."
+            + (study.Sites.Select(site => site.Id).Except(study.MainSites).ToList() is [_, ..] external
+                ? $" External validation: {Join(external)}." : "")),
+        ("Models", string.Join(' ', study.EachModel().Select(DescribeModel))
+            + (study.Models is null ? "" : study.ChoosesPrimary() ? " The better model on slides answers the study."
+                : $" The {study.Primary} on slides answers the study.")),
+        ("Testing", study.Split is CrossValidation folds
+            ? $"Cross-validation in {folds.Folds} folds: every patient trains, and is tested by a model that has not seen them."
+            : $"Each hospital sets {100 * DraftBuilder.TestShare} % of its patients aside for testing."),
+        ("Analyses", string.Join(' ', ListAnalyses(study))),
+        ("Protection", (study.Plan.Sum.IsMasked ? "Masks hide each hospital's updates, so that only their sum can be read."
+                : "The coordinator sees each hospital's updates, because masks need three training hospitals.")
+            + (study.Privacy is { } privacy ? $" Differential privacy with epsilon {privacy.Epsilon} protects each patient."
+                : " There is no guarantee of differential privacy.")),
+    ];
+
+    private static string DescribeModel(StudyProtocol model) =>
+        (model.Plan.HasNetwork ? $"A network ({model.Model.Head}) on " : "A regression on ") + model.Inputs switch
+        {
+            { Bags: null } => $"{Join(model.Inputs.Clinical)}.",
+            { Clinical.IsEmpty: true } => "the slides.",
+            _ => $"the slides and {Join(model.Inputs.Clinical)}.",
+        };
+
+    private static IEnumerable<string> ListAnalyses(StudyProtocol study)
+    {
+        yield return "How well each model predicts" + (study.Baselines.Local ? ", and whether training together helps." : ".");
+        if (study.Analyses?.AdjustFor is [_, ..] terms)
+            yield return $"{(study.Task is SurvivalTask ? "Hazard" : "Odds")} ratios, adjusted for {Join(terms)}.";
+        if (study.Analyses?.Subgroups is { } groups)
+            yield return $"Subgroups by {Join(groups.Select(group => group.Variable))}.";
+        if (study.Analyses?.RiskGroups is { } count)
+            yield return $"Survival curves of {count} risk groups.";
+        if (study.Analyses?.Thresholds is { } cuts)
+            yield return $"Sensitivity and specificity at predicted probabilities of {string.Join(" and ", cuts)}.";
+    }
+
+    private static string Join<T>(IEnumerable<T> names) => string.Join(", ", names);
+}

@@ -1,0 +1,81 @@
+namespace Lamella.Protocols;
+
+/// <summary>Reads noisy answers: who has patients, and what is missing. It names only what noise cannot explain.</summary>
+internal sealed class Feasibility
+{
+    /// <summary>The standard deviations of its noise from which a count is taken to be above 0.</summary>
+    private const double Certain = 2.5;
+
+    private readonly QuestionState asked;
+
+    /// <param name="without">Hospitals whose answers are ignored.</param>
+    public Feasibility(QuestionState asked, params IEnumerable<string> without)
+    {
+        this.asked = asked;
+        List<(SiteSpec Site, QuestionCounts Counts)> answered = [.. from site in Question.Sites.ExceptBy(without, site => site.Id.Value)
+                                                                    let counts = asked.AnswerOf(site.Id)?.Counts
+                                                                    where counts is not null && !LacksOutcome(counts)
+                                                                    select (site, counts)];
+        var common = answered.Where(h => h.Counts.Slides is not null).GroupBy(h => h.Counts.Slides!.Contract, h => h.Counts)
+            .MaxBy(same => same.Sum(counts => counts.Eligible));
+        Slides = common?.Select(counts => counts.Slides!).MaxBy(slides => slides.HasTiles);
+        Usable = answered.FindAll(h => !HasOtherContract(h.Counts));
+    }
+
+    public StudyQuestion Question => asked.Question;
+
+    /// <summary>Gets the hospitals that a draft takes.</summary>
+    public List<(SiteSpec Site, QuestionCounts Counts)> Usable { get; }
+
+    /// <summary>Gets how the slides of most patients were extracted; null if no hospital has extracted any.</summary>
+    public ExtractedSlides? Slides { get; }
+
+    /// <summary>Gets their eligible patients by outcome.</summary>
+    public ImmutableArray<long> Outcomes => [.. Question.Outcomes.Select((_, i) => Usable.Sum(h => h.Counts.Outcomes[i]))];
+
+    public long Eligible => Usable.Sum(h => h.Counts.Eligible);
+
+    /// <summary>Gets whether a hospital may have no eligible patient at all.</summary>
+    public static bool MayBeEmpty(QuestionCounts counts) => counts.Eligible < Certain * counts.EligibleNoise;
+
+    /// <summary>Counts the patients of all usable hospitals in a cell of a predictor, with the most that noise can have added.</summary>
+    public (long Patients, double Margin) CountValue(int predictor, int cell) => (Usable.Sum(h => h.Counts.Values[predictor][cell]),
+        Certain * Math.Sqrt(Usable.Sum(h => h.Counts.ValueNoise * h.Counts.ValueNoise)));
+
+    /// <summary>Gets whether most patients of the usable hospitals lack a predictor.</summary>
+    public bool IsMostlyMissing(int predictor) => CountValue(predictor, 0) is var (missing, margin) && IsMost(missing, Eligible, margin);
+
+    /// <summary>Says what a researcher should know about a hospital's answer.</summary>
+    public IEnumerable<string> ListFindings(SiteId site)
+    {
+        if (asked.AnswerOf(site)?.Counts is not { } counts)
+            yield break;
+        if (LacksOutcome(counts))
+            yield return "The outcome is missing for all or nearly all patients, so a draft leaves this hospital out.";
+        else if (MayBeEmpty(counts) && counts.Excluded.Max() is var most and >= Tally.MinGroup)
+            yield return $"Nearly all patients are excluded: {Question.Reasons[counts.Excluded.IndexOf(most)]}. The values may be missing.";
+        else if (MayBeEmpty(counts))
+            yield return "Too few patients to tell from the noise.";
+        if (HasOtherContract(counts))
+            yield return "Its slides were extracted with another encoder or other settings than most, so a draft leaves it out.";
+        if (Question.Encoder is not null && counts.Slides is null)
+            yield return "Its slides are not extracted yet, so patients without a slide are counted too.";
+        var lacking = Question.Predictors
+            .Where((_, i) => IsMost(counts.Values[i][0], counts.Eligible, Certain * counts.ValueNoise)).ToList();
+        if (lacking.Count > 0 && !MayBeEmpty(counts))
+            yield return $"Missing for most patients: {string.Join(", ", lacking.Select(variable => variable.Name))}.";
+    }
+
+    /// <summary>Lists a hospital's excluded patients, for the reasons that stand out from the noise.</summary>
+    public string DescribeExcluded(QuestionCounts counts) => string.Join(", ", Question.Reasons.Zip(counts.Excluded)
+        .Where(reason => reason.Second > Certain * QuestionCounts.Noise).Select(reason => $"{reason.First}: {reason.Second:N0}")
+        .DefaultIfEmpty("few or none"));
+
+    private static bool IsMost(long some, long all, double margin) => 2 * some > all && some > margin;
+
+    /// <summary>A wrong finding would cost the study a hospital, so it takes one more standard deviation.</summary>
+    private static bool LacksOutcome(QuestionCounts counts) => counts.WithoutOutcome > (Certain + 1) * QuestionCounts.Noise
+        && counts.Eligible < Math.Min(counts.WithoutOutcome / 2.0, AnswerDrafter.MinAnswered);
+
+    private bool HasOtherContract(QuestionCounts counts) => counts.Slides is { } own && Slides is { } most && own.Contract != most.Contract;
+}

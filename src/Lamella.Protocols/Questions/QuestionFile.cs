@@ -1,0 +1,89 @@
+namespace Lamella.Protocols;
+
+/// <summary>Reads and writes a question as people do. The keys that it shares with a protocol get the same checks.</summary>
+internal static class QuestionFile
+{
+    private static readonly GroupSchema Root = new(
+    [
+        .. StudySchema.Root.Pick("study", "title", "question", "sites", "dictionary", "task").Select(key => key with { Required = true }),
+        .. StudySchema.Root.Pick("include"),
+        new("encoder", SharedSchemas.Text, "The encoder with which hospitals are to extract their slides; left out: no slides."),
+    ]);
+
+    /// <summary>Gets the questions to start from.</summary>
+    public static IReadOnlyList<StudyQuestion> Examples => field ??= [.. new[] { "response", "survival", "biomarker" }.Select(ReadExample)];
+
+    /// <exception cref="LamellaException">There is no such example.</exception>
+    public static StudyQuestion FindExample(string name) => Examples.FirstOrDefault(example => example.Study == name)
+        ?? throw new LamellaException(ErrorCodes.UsageWrong, $"There is no example '{name}'.",
+            $"Choose from: {string.Join(", ", Examples.Select(example => example.Study))}.");
+
+    /// <param name="source">Where the text is from, for the message.</param>
+    /// <exception cref="LamellaException"><see cref="ErrorCodes.ProtocolInvalid"/>.</exception>
+    public static StudyQuestion Parse(string text, string source)
+    {
+        var faults = new FaultList();
+        return Read(text, source, faults) ?? throw SourceFile.Invalid(ErrorCodes.ProtocolInvalid, source, faults.Sorted());
+    }
+
+    /// <summary>Reads a question; null if there is any fault.</summary>
+    public static StudyQuestion? Read(string text, string source, FaultList faults)
+    {
+        if (DocumentReader.Read(text, source, faults) is not { } root)
+            return null;
+        Root.Check(root, "", faults);
+        StudyChecks.CheckPatients(root, new DictionaryView(root, faults), faults);
+        if (faults.Count > 0)
+            return null;
+        var question = new StudyQuestion
+        {
+            Study = root["study"]!.Text!,
+            Title = root["title"]!.Text!,
+            Question = root["question"]!.Text!,
+            Sites = [.. ProtocolEncoding.Decode<SiteSpec[]>(Root.Json(root, "sites")!).OrderBy(site => site.Id)],
+            Dictionary = StudyBuilder.Dictionary(root),
+            Include = Root.Json(root, "include") is { } criteria ? ProtocolEncoding.Decode<ImmutableArray<Criterion>>(criteria) : null,
+            Task = StudyBuilder.Task(root),
+            Encoder = root["encoder"]?.Text,
+        };
+        if (question.Task is MulticlassTask several && question.ListIncludedCodes(question.Find(several.Outcome)) is var included)
+            question = question with { Task = several with { Classes = [.. several.Classes.Intersect(included)] } };
+        foreach (var (key, wrong, allowed) in FindObstacles(question))
+            faults.Add(root[key]!, key, wrong, $"Allowed: {allowed}.");
+        return faults.Count > 0 ? null : question;
+    }
+
+    public static string Write(StudyQuestion question) => string.Join('\n',
+    [
+        $"study: {YamlText.Of(question.Study)}", $"title: {YamlText.Of(question.Title)}", $"question: {YamlText.Of(question.Question)}",
+        "sites:", .. question.Sites.Select(PatientLines.Site),
+        .. PatientLines.Dictionary(question.Dictionary), .. PatientLines.Include(question.Include), PatientLines.Task(question.Task),
+        question.Encoder is { } encoder ? $"encoder: {YamlText.Of(encoder)}\n" : "",
+    ]);
+
+    /// <summary>Finds what would stop the draft, before any hospital spends its budget on an answer.</summary>
+    private static IEnumerable<(string Key, string Wrong, string Allowed)> FindObstacles(StudyQuestion question)
+    {
+        var outcome = question.Find(question.Task.OutcomeVariables[0]);
+        foreach (var number in question.Predictors.Append(outcome)
+            .Where(v => v is { Type: VariableType.Number } and ({ Typical: null } or { Spread: null })))
+            yield return ("dictionary", $"'{number.Name}' needs a typical value and a spread.", "rough values from general knowledge");
+        if (question.Task is SurvivalTask && outcome.Typical <= 0)
+            yield return ("dictionary", $"The typical value of '{outcome.Name}' is no time.", "a number above 0");
+        if (question.Dictionary.Length > StudyQuestion.MaxVariables
+            || question.Dictionary.Any(v => v.Codes.Length > StudyQuestion.MaxCodes))
+            yield return ("dictionary", "The question is too long.",
+                $"{StudyQuestion.MaxVariables} variables with {StudyQuestion.MaxCodes} codes each");
+        if (question.Predictors.IsEmpty && question.Encoder is null)
+            yield return ("dictionary", "There is nothing to predict from.", "slides, or a variable that is known at diagnosis");
+        if (question.Task is MulticlassTask { Classes.Length: < 2 }
+            || (question.Task is BinaryTask binary && question.ListIncludedCodes(outcome).DistinctBy(binary.IsPositive).Count() < 2))
+            yield return ("task", $"All included patients have the same class of '{outcome.Name}'.", "criteria that leave two classes");
+    }
+
+    private static StudyQuestion ReadExample(string name)
+    {
+        using var text = new StreamReader(typeof(QuestionFile).Assembly.GetManifestResourceStream($"{name}.yaml")!);
+        return Parse(text.ReadToEnd(), name);
+    }
+}

@@ -1,0 +1,55 @@
+namespace Lamella.Site;
+
+/// <summary>Makes cohorts of what stewards match in the console, and finds the one that was matched for a study's question.</summary>
+internal sealed class MatchedCohorts(SiteAdministration administration, DataFolder data, SiteFolder folder)
+{
+    /// <summary>Writes a map, and adds it as the own cohort of a study or question.</summary>
+    /// <returns>The cohort's name.</returns>
+    /// <exception cref="LamellaException">A choice is not in the data folder, or the map is invalid.</exception>
+    public Task<string> AddAsync(MappingRequest request, string name, string hash, CancellationToken cancellation)
+    {
+        _ = data.Require(request.Map.Tables[0].File, choices => choices.Tables);
+        return AddAsync(new CohortRequest(NameOf(name, hash), "", data.Root!, Store: FindBags(request.Bags)),
+            MapWriter.Write(request.Map) + request.MoreLines, cancellation);
+    }
+
+    /// <summary>Adds a copy of a cohort as a study's own.</summary>
+    /// <param name="bags">The chosen bags; null for the cohort's.</param>
+    public Task<string> CopyAsync(SiteCohort cohort, string? bags, string name, string hash, CancellationToken cancellation) => AddAsync(
+        new CohortRequest(NameOf(name, hash), "", cohort.Folder, cohort.Table, FindBags(bags) ?? cohort.Store),
+        cohort.MapText, cancellation);
+
+    /// <summary>Finds the newest question with a study's dictionary that the hospital answered, and its cohort; null for none.</summary>
+    public EarlierMatch? Find(FederationState view, StudyProtocol study) =>
+        (from asked in view.Questions.Values
+         where ProtocolEncoding.EncodeText(asked.Question.Dictionary) == ProtocolEncoding.EncodeText(study.Dictionary)
+         orderby asked.Time descending
+         let cohort = new StudyCohorts(folder).Find(asked.Hash) is { } bound ? new CohortStore(folder).Find(bound.Cohort) : null
+         where cohort is not null
+         select new EarlierMatch(asked.Question.Title, cohort.Name, cohort.ToMap().Bags.Length > 0)).FirstOrDefault();
+
+    /// <summary>Each gets a name of its own, because changing a cohort ends the approvals of all studies with it.</summary>
+    private static string NameOf(string name, string hash) =>
+        $"{string.Concat(name.ToLowerInvariant().Where(char.IsAsciiLetterOrDigit).Take(40).DefaultIfEmpty('s'))}-{hash[..6]}";
+
+    private string? FindBags(string? choice) => choice is null ? null
+        : data.Require(choice, choices => choices.Bags) is var bags && SlideStoreFolder.IsStore(bags)
+            ? bags : SlideStoreFolder.BagsIn(bags);
+
+    private async Task<string> AddAsync(CohortRequest request, string map, CancellationToken cancellation)
+    {
+        _ = MapReader.ParseOrThrow(map, "the map");
+        var file = Path.Combine(folder.Maps, request.Name + ".yaml");
+        DurableFile.ReplaceText(file, map);
+        await administration.AddCohortAsync(request with { MapFile = file }, cancellation);
+        return request.Name;
+    }
+}
+
+/// <summary>The cohort with which the hospital answered a question.</summary>
+/// <param name="Question">The question's title.</param>
+internal sealed record EarlierMatch(string Question, string Cohort, bool HasBags);
+
+/// <summary>Requests a check of a study with an <see cref="EarlierMatch"/>.</summary>
+/// <param name="Bags">The chosen bags, if the hospital answered without any.</param>
+internal sealed record ReuseRequest(string Study, string Cohort, string? Bags);

@@ -1,0 +1,84 @@
+using System.CommandLine;
+using static Lamella.Evidence.EventDescriber;
+
+namespace Lamella.Site;
+
+/// <summary><c>site questions</c> and <c>site answer</c>: tell a researcher how many patients the hospital would have.</summary>
+internal static class SiteQuestionVerbs
+{
+    public static Command CreateList()
+    {
+        var (folder, json) = (SiteVerb.Folder(), VerbJson.CreateOption());
+        var command = new Command("questions", "List researchers' questions about the number of patients.") { folder, json };
+        command.SetAction(async (parsed, cancellation) =>
+        {
+            var (place, output) = (parsed.GetRequiredValue(folder), parsed.InvocationConfiguration.Output);
+            using var client = SiteVerb.Ask(place);
+            var all = await client.ListSiteQuestionsAsync(cancellation);
+            if (parsed.GetValue(json))
+                VerbJson.Write(all, output);
+            else
+                output.WriteLine(string.Join('\n',
+                    all.SelectMany(asked => Describe(asked, place)).DefaultIfEmpty("No question has arrived.")));
+        });
+        return command;
+    }
+
+    public static Command CreateAnswer()
+    {
+        var folder = SiteVerb.Folder();
+        var name = new Argument<string>("question") { Description = "The question's short name, or the first digits of its hash." };
+        var cohort = new Option<string?>("--cohort") { Description = "The cohort to count (see site cohort add)." };
+        var by = new Option<string>("--by") { Description = "Your name; stored in the ledger.", Required = true };
+        var decline = new Option<string?>("--decline") { Description = "Decline the question, for this reason; stored in the ledger." };
+        var again = new Option<bool>("--again") { Description = "Count again in place of a stored answer. This spends the budget again." };
+        var yes = new Option<bool>("--yes") { Description = "Send without a confirmation." };
+        var command = new Command("answer", "Answer a question with noisy counts of patients.")
+        {
+            folder, name, cohort, by, decline, again, yes,
+        };
+        command.SetAction(async (parsed, cancellation) =>
+        {
+            var output = parsed.InvocationConfiguration.Output;
+            using var client = SiteVerb.Ask(parsed.GetRequiredValue(folder));
+            var asked = await client.GetSiteQuestionAsync(parsed.GetRequiredValue(name), cancellation);
+            var reply = new QuestionReply(asked.Hash, parsed.GetRequiredValue(by), Reason: parsed.GetValue(decline));
+            if (reply.Reason is null && asked.Stored is { } stored && !parsed.GetValue(again))
+            {
+                Show("This hospital's stored answer, with its noise:", stored, "It spends no further budget. For new data, add --again.");
+                if (asked.Answer?.Counts is not null)
+                    return 0;
+            }
+            else if (reply.Reason is null)
+            {
+                var found = await client.CountAsync(new ReviewRequest(asked.Hash, parsed.GetValue(cohort) ?? throw new LamellaException(
+                    ErrorCodes.UsageWrong, "Option '--cohort' is required.", "Add --cohort with the name of a cohort.")), cancellation);
+                reply = reply with { Cohort = found.Cohort };
+                Show("The exact counts, which stay at the hospital:", found.Counts, QuestionWords.Protection);
+            }
+
+            var isConfirmed = reply.Reason is not null || parsed.GetValue(yes) || SiteVerb.Confirms("Send the answer?", output);
+            output.WriteLine(!isConfirmed ? "Nothing was sent. To send the answer, add --yes."
+                : reply.Describe(isSent: await client.ReplyAsync(reply, cancellation)));
+            return isConfirmed ? 0 : 1;
+
+            void Show(string heading, QuestionCounts counts, string remark) =>
+                output.WriteLine($"{heading}\n{PlainFacts(QuestionWords.Describe(asked.Question, counts))}\n{remark}");
+        });
+        return command;
+    }
+
+    private static IEnumerable<string> Describe(SiteQuestion asked, string folder)
+    {
+        var hash = Readable.Hash(asked.Hash);
+        yield return Plain(
+            $"Question {asked.Question.Study} ({hash}): {asked.Standing}. Asked by {asked.AskedBy}. Purpose: {asked.Purpose}");
+        if (asked.Answer is not null)
+            yield break;
+        yield return PlainFacts(QuestionWords.Describe(asked.Question));
+        foreach (var line in PatientLines.Dictionary(asked.Question.Dictionary))
+            yield return Plain($"  {line}");
+        yield return asked.Against is { } against ? Plain($"  This hospital's policy forbids an answer: {against}")
+            : $"  Answer it: ./lamella site answer {ShellWord.Quote(folder)} {hash} --cohort NAME --by NAME";
+    }
+}

@@ -1,0 +1,28 @@
+namespace Lamella.Worker;
+
+/// <summary>Counts a hospital's patients for a question, reading them as the study would.</summary>
+internal static class PatientCounter
+{
+    /// <exception cref="LamellaException">The tables, the map or the bags are invalid.</exception>
+    public static CountResult Count(CountJob job)
+    {
+        var question = StudyQuestion.Decode(job.Question)!;
+        var hasSlides = question.Encoder is not null && job.Map.Bags.Length > 0;
+        var cohort = CohortReader.ReadEligible(question.ToProtocol() with { RequireSlides = hasSlides }, job.Site, job.Map, "/");
+        long CountWith(Func<CohortPatient, bool> has) => cohort.Train.Count(has);
+        return new(new QuestionCounts(
+            [.. question.Reasons.Select(reason => cohort.Excluded.Where(e => e.Reason == reason).Sum(e => (long)e.Patients))],
+            [.. question.Outcomes.Select((_, outcome) => CountWith(p => question.Task is RegressionTask || p.OutcomeValue == outcome))],
+            [.. question.Predictors.Select(ImmutableArray<long> (variable, i) =>
+                [CountWith(p => double.IsNaN(p.Values[i])), .. variable.Codes.Select((_, code) => CountWith(p => p.Values[i] == code))])],
+            hasSlides ? DescribeSlides(job.Map) : null), cohort.Doubts);
+    }
+
+    /// <summary>This leaves without noise, so it is read from the whole folder and does not depend on who is eligible.</summary>
+    private static ExtractedSlides DescribeSlides(SiteMap map)
+    {
+        var store = BagStore.Open(map.Bags, new BagStoreOptions { Reading = BagReadOptions.Of(map) });
+        var contract = store.RequireOneContract([.. store.Patients.Take(1)]);
+        return new(contract.Hash(), contract.Dimension, store.HasTiles());
+    }
+}

@@ -1,0 +1,116 @@
+using Microsoft.Playwright;
+using static Lamella.Consoles.Tests.BrowserPerson;
+
+namespace Lamella.Consoles.Tests;
+
+/// <content>The journey of a researcher who has no table and writes no YAML. Alder's outcome column is empty.</content>
+public sealed partial class JourneyTests
+{
+    [Fact]
+    public async Task A_question_becomes_a_study_and_a_model_in_use()
+    {
+        using var playwright = await Playwright.CreateAsync();
+        await using var chromium = browser = await playwright.Chromium.LaunchAsync(
+            new() { ExecutablePath = Chromium.Find() ?? throw new SkipTestException("needs Chromium (Debian's package chromium)") });
+        var hospitals = SyntheticConsortium.Write(PathOf("data"), new SyntheticOptions { PatientsPerSite = 30, SlideWidth = 800 });
+        var answering = hospitals.Where(h => h.Id != "alder").ToList();
+        await FoundAsync();
+        foreach (var hospital in hospitals)
+            await AdmitAsync(hospital.Id);
+
+        await AskAsync();
+        await AnswerWithoutOutcomeAsync();
+        foreach (var hospital in answering)
+            await AnswerAsync(hospital);
+        await DraftAsync();
+        foreach (var steward in answering.Select(hospital => people[hospital.Id]))
+        {
+            await steward.ClickAsync("Studies");
+            await steward.SeeAsync("Waiting for a decision");
+            await steward.ClickAsync(Title);
+            if (steward == Birch)
+                await steward.InspectAsync("reuse");
+            await steward.ClickAsync("Check with the same data");
+            await steward.ClickAsync("Approve and sign");
+        }
+
+        await Operator.ClickAsync("Read the report");
+        await Operator.SeeAsync("90 patients");
+
+        List<string> complaints = [];
+        foreach (var person in people.Values)
+            complaints.AddRange(await person.LeaveAsync());
+        Assert.True(complaints.Count == 0, string.Join('\n', complaints));
+    }
+
+    private async Task AskAsync()
+    {
+        await Operator.ClickAsync("Ask");
+        await Operator.ClickAsync("Response to therapy");
+        await Operator.TypeAsync("Title", Title);
+        await Operator.TypeAsync("Purpose", $"To predict response {Markup}");
+        await Operator.TypeAsync("Meaning", $"Response {Markup}");
+        await Operator.InspectAsync("ask");
+        await Operator.ClickAsync("Send the question");
+        await Operator.SeeAsync("Waiting for the hospitals");
+    }
+
+    private async Task AnswerWithoutOutcomeAsync()
+    {
+        await File.WriteAllLinesAsync(PathOf("data", "empty.csv"),
+            Enumerable.Range(1, 200).Select(i => $"P{i},{40 + (i % 40)},{i % 60},negative,").Prepend("patient,age,ki67,node,response"));
+        await File.WriteAllTextAsync(PathOf("data", "empty.yaml"), "tables: [{file: empty.csv, patient: patient}]");
+        await Terminal.DoAsync("site", "cohort", "add", PathOf("alder"), "all", "--map", PathOf("data", "empty.yaml"));
+        await Eventually.HoldsAsync(async () => (await Terminal.DoAsync("site", "questions", PathOf("alder"))).Contains("needs an answer"));
+        await Terminal.DoAsync("site", "answer", PathOf("alder"), "response", "--cohort", "all", "--by", "Staff of alder", "--yes");
+        await Operator.SeeAsync("The outcome is missing for all or nearly all patients");
+    }
+
+    private async Task AnswerAsync(SyntheticSite hospital)
+    {
+        DemoHospital.Extract(hospital, CancellationToken.None);
+        var steward = people[hospital.Id];
+        Task InspectAsync(string name) => steward == Birch ? steward.InspectAsync(name) : Task.CompletedTask;
+        await steward.SeeAsync("Needs an answer");
+        await InspectAsync("question-inbox");
+        await steward.ClickAsync(Title);
+        await InspectAsync("question");
+        await steward.ClickAsync("Match its columns");
+        await steward.ChooseAsync("Patient", hospital.PatientColumn);
+        var own = MapReader.ReadOrThrow(Path.Combine(hospital.Folder, "map.yaml"));
+        foreach (var (variable, column) in own.Columns)
+            await steward.ChooseAsync(variable, column);
+        await steward.ClickAsync("Save and count");
+        if (await steward.Page.GetByText("One more step").IsVisibleAsync())
+        {
+            foreach (var (variable, cell, code) in own.Codes.SelectMany(v => v.Value.Select(code => (v.Key, code.Key, code.Value))))
+                await steward.Page.GetByLabel(cell, new() { Exact = true }).And(steward.Page.Locator($"[name$=' {variable}']"))
+                    .SelectOptionAsync("=" + code);
+            await steward.ClickAsync("Save and count");
+        }
+
+        await steward.SeeAsync("30 eligible patients");
+        await InspectAsync("question-counted");
+        await steward.ClickAsync("Send noisy counts");
+        await steward.SeeAsync("What left, with its noise");
+    }
+
+    private async Task DraftAsync()
+    {
+        await Operator.SeeAsync("4 of 4 have replied");
+        await Operator.InspectAsync("answers");
+        await Operator.ClickAsync("Draft the study");
+        await Operator.SeeAsync("Training: birch, cedar, elm.");
+        await Operator.ClickAsync("Change the choices");
+        await Operator.InspectAsync("draft");
+        await Operator.ChooseAsync("Network on the slides", "none");
+        await Operator.ClickAsync("Update the draft");
+        await Operator.ClickAsync("Rehearse");
+        await Operator.SeeAsync("The rehearsal has finished");
+        await Operator.InspectAsync("rehearsal");
+        await Operator.ClickAsync("Read the report");
+        await Operator.SeeAsync("This is a rehearsal on made-up patients");
+        await Operator.ClickAsync("Back to the study");
+        await Operator.ClickAsync("Propose to the hospitals");
+    }
+}

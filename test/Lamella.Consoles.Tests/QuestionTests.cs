@@ -1,0 +1,141 @@
+using Lamella.Pathology;
+
+namespace Lamella.Consoles.Tests;
+
+/// <summary>Of the hospital's 48 patients, four are younger than 40 and four have no age.</summary>
+public sealed class QuestionTests : ConsoleTests
+{
+    internal const string Question = """
+        study: first
+        title: Grade and response
+        question: Does the grade tell who responds?
+        sites: [{id: north}]
+        dictionary:
+          - {name: age, type: number, unit: years, typical: 60, spread: 12, knownAt: diagnosis}
+          - {name: size, type: number, typical: 20, spread: 10, knownAt: diagnosis}
+          - {name: response, type: code, codes: ["no", "yes"], knownAt: later}
+        include: [{variable: age, min: 40}]
+        task: {kind: binary, outcome: response, positive: "yes"}
+        """;
+
+    private const string Map = """
+        tables: [{file: export.csv, patient: Fallnummer}]
+        columns: {age: Alter, response: Ansprechen}
+        codes: {response: {ja: "yes", nein: "no"}}
+        missingIn: {age: [k.A.]}
+        absent: [size]
+        """;
+
+    private double Spent => new PrivacyBudget(Site).GetSpent();
+
+    [Fact]
+    public async Task A_repeated_question_gets_the_stored_answer_also_after_a_withdrawal_and_a_new_count_is_booked()
+    {
+        await PutQuestionAsync(Question);
+        await PutQuestionAsync(Question.Replace("first", "second"));
+        await AddCohortAsync(Map);
+
+        var exact = await AnswerAsync("first");
+        await Terminal.DoAsync("site", "cohort", "exclude", Site.FullName, "all", "F-020", "--by", "test");
+        Assert.Contains("stored answer", await AnswerAsync("second"));
+        Assert.Contains("stored answer", await AnswerAsync("first"));
+
+        Assert.Matches("(?s)Eligible +40 .*age not 40 or more: 8, no outcome: 0.*size +missing: 40", exact);
+        Assert.Equal(await ReadAnswerAsync("first"), await ReadAnswerAsync("second"));
+        Assert.Equal(QuestionCounts.Epsilon, Spent, 1e-9);
+        Assert.Matches("(?s)Eligible +39 .*or more: 8, no outcome: 0", await AnswerAsync("first", "--again"));
+        Assert.Equal(PrivacyAccountant.GetEpsilon(2 * QuestionCounts.Cost, PrivacySpec.Delta), Spent, 1e-9);
+    }
+
+    [Theory]
+    [InlineData(", feasibility", "", "metrics: feasibility is not in the list")]
+    [InlineData("names: [\"*\"]", "names: [other]", "approval.names")]
+    [InlineData("smallestCell", "privacy: {budget: 1}\nsmallestCell", "beyond this hospital's privacy budget")]
+    [InlineData("smallestCell", "privacy: {epsilon: 1}\nsmallestCell", "privacy.epsilon")]
+    public async Task What_the_policy_forbids_is_neither_sent_nor_booked_and_can_be_declined(string part, string replacement, string reason)
+    {
+        await PutQuestionAsync(Question);
+        await AddCohortAsync(Map);
+        await File.WriteAllTextAsync(Site.Policy, (await File.ReadAllTextAsync(Site.Policy)).Replace(part, replacement));
+
+        Assert.Contains(reason, (await Assert.ThrowsAsync<InvalidOperationException>(() => AnswerAsync("first"))).Message);
+        await AnswerAsync("first", "--decline", "Not allowed");
+
+        Assert.Equal(("null", 0), (await ReadAnswerAsync("first"), Spent));
+        Assert.Contains("declined: Not allowed", await Terminal.DoAsync("study", "answers", "first", "--at", CoordinatorFolder));
+    }
+
+    [Fact]
+    public async Task Patients_without_a_slide_are_counted_apart_and_the_drafted_study_excludes_them()
+    {
+        var contract =
+            new FeatureContract { EncoderSha256 = "e", MicronsPerPixel = 1, TileSize = 8, Preprocessing = "none", Dimension = 2 };
+        foreach (var i in Enumerable.Range(1, 44))
+            BagFile.Write(PathOf("data", "bags", $"F-{i:000}.h5"), new FeatureBag($"F-{i:000}", 1, new float[] { i % 5, i % 3 }, contract));
+        await PutQuestionAsync(Question + "\nencoder: own");
+        await AddCohortAsync(Map + "\nbags: bags");
+
+        Assert.Matches("(?s)Eligible +37 .*no slide: 3", await AnswerAsync("first"));
+        await ReadAnswerAsync("first");
+        await Terminal.DoAsync("study", "new", "--answers", "first", "--at", CoordinatorFolder, "--out", PathOf("draft.yaml"),
+            "--predictors", "age");
+
+        Assert.All(ProtocolReader.ReadOrThrow(PathOf("draft.yaml")).EachModel(), model => Assert.Equal(37,
+            CohortReader.Read(model, new SiteId("north"), new CohortStore(Site).Require("all").ToMap(), "/", 1).Patients.Count()));
+    }
+
+    [Fact]
+    public async Task The_form_settles_another_unit_and_two_stewards_sign_one_answer()
+    {
+        await File.WriteAllTextAsync(Site.Policy, (await File.ReadAllTextAsync(Site.Policy)).Replace("{names:", "{persons: 2, names:"));
+        await PutQuestionAsync(Question.Replace("years, typical: 60, spread: 12", "months, typical: 720, spread: 144"));
+        var console = await StartAsync(SiteConsole.Kind, null, ("second", "steward"));
+        var (first, second, page) = (await console.EnterAsync("steward"), await console.EnterAsync("second"), "/questions/first");
+        (string, string)[] form = [("patient", "Fallnummer"), ("column age", "Alter"), ("code 0 2 age", "?"),
+            ("column size", MapForm.NotRecorded), ("column response", "Ansprechen"),
+                ("code 0 4 response", "=yes"), ("code 1 4 response", "=no")];
+
+        Assert.Contains("Multiply by 12", (await first.SendAsync($"{page}/map?table=export.csv", $"{page}/map", form)).Page);
+        Assert.Contains("44 eligible patients",
+            (await first.SendAsync($"{page}/map?table=export.csv", $"{page}/map", [.. form, ("unit 2 age", "12/1")])).Page);
+        Assert.Contains("requires a second person", (await first.SendAsync(page, $"{page}/answer")).Page);
+        Assert.Equal(0, Spent);
+        Assert.Contains("Test steward; Test second", (await second.SendAsync(page, $"{page}/answer")).Page);
+        Assert.Equal(QuestionCounts.Epsilon, Spent, 1e-9);
+    }
+
+    [Fact]
+    public async Task The_form_sends_each_example_as_it_is_and_names_the_variable_of_a_mistake()
+    {
+        var researcher = await (await StartAsync(CoordinatorConsole.Kind)).EnterAsync("researcher");
+        async Task<string> SendAsync(Dictionary<string, string> form) => (await researcher.SendAsync("/ask", "/ask",
+            [.. form.Select(field => (field.Key, field.Value)), ("sites", "north"), ("purpose", "a test")])).Page;
+
+        foreach (var example in QuestionFile.Examples)
+        {
+            Assert.Contains("The question is sent", await SendAsync(QuestionForm.Fill(example)));
+            Assert.True(Coordinator.State.Questions.Values.Single(q => q.Question.Study == example.Study).Question.CountsSameAs(example));
+        }
+
+        var refused = await SendAsync(new(QuestionForm.Fill(QuestionFile.Examples[0])) { ["v3-only"] = "positve" });
+        Assert.Contains("node: 'positve' is not a code", refused);
+        Assert.Contains("value=\"positve\"", refused);
+        Assert.Contains("value=\"G1, G2, G3\"", await researcher.ReadAsync("/ask?copy=small"));
+    }
+
+    private async Task AddCohortAsync(string map)
+    {
+        await File.WriteAllTextAsync(PathOf("data", "map.yaml"), map);
+        await Terminal.DoAsync("site", "cohort", "add", Site.FullName, "all", "--map", PathOf("data", "map.yaml"));
+    }
+
+    private Task<string> AnswerAsync(string question, params string[] more) =>
+        Terminal.DoAsync(["site", "answer", Site.FullName, question, "--cohort", "all", "--by", "test", "--yes", .. more]);
+
+    private async Task<string> ReadAnswerAsync(string question)
+    {
+        ImmutableArray<QuestionAnswered> Read() => QuestionState.Find([.. Coordinator.State.Questions.Values], question).Answers;
+        await Eventually.HoldsAsync(() => !Read().IsEmpty);
+        return ProtocolEncoding.EncodeText(Assert.Single(Read()).Counts);
+    }
+}
