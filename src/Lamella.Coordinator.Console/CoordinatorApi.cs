@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.OpenApi;
 using static Lamella.Coordinator.Console.CoordinatorConsole;
+using static Lamella.Web.ApiActs;
 
 namespace Lamella.Coordinator.Console;
 
@@ -30,7 +31,7 @@ internal static class CoordinatorApi
 
     public static void MapCoordinatorApi(this WebApplication app)
     {
-        app.MapOpenApi(StudyVerbOptions.Api + "/openapi.json").AllowAnonymous();
+        app.MapOpenApi(Kind.ApiDescription!).AllowAnonymous();
         var api = app.MapApi(Kind, StudyVerbOptions.Api).WithGroupName("v1").WithTags("Coordinator");
         foreach (var status in new[] { 400, 401, 403, 404, 429, 503 })
             api.WithMetadata(new ProducesResponseTypeMetadata(status, typeof(LocalFault), ["application/json"]));
@@ -58,6 +59,10 @@ internal static class CoordinatorApi
             $"Cancel study {Readable.Hash(study)}", client =>
                 client.CancelAsync(study, request with { By = call.GetName() }, CancellationToken.None)))
             .Allow(Cancellers).WithSummary("Cancel a study.");
+        api.MapPost("/studies/{study}/validation", (string study, ValidationRequest request, HttpContext call) => ActAsync(call,
+            $"Propose a validation of study {Readable.Hash(study)}", _ => ExternalValidation.ProposeAsync(call, study, request),
+            proposed => $"Study {proposed.Name} is proposed."))
+            .Allow(Researcher).WithSummary("Propose a study in which hospitals test a finished study's model.");
         api.MapPost("/models", (Stream file, HttpContext call) => ActAsync(call, "Upload a model", async client =>
         {
             await client.ImportModelAsync(file, call.RequestAborted);
@@ -83,6 +88,8 @@ internal static class CoordinatorApi
             .WithSummary("Get a study's rounds, losses and time left.");
         api.MapGet("/studies/{study}/changes", WatchAsync).Produces<StudyView>(contentType: "application/x-ndjson")
             .WithSummary("Get a study as a line of JSON after each change, until it has ended.");
+        api.MapGet("/studies/{study}/result", async (string study, HttpContext call, FetchedResults results) =>
+            (await results.RequireAsync(call, study)).Answers).WithSummary("Get the answers with which an ended study's report opens.");
         api.MapGet("/studies/{study}/passport", (string study, string? model, HttpContext call) =>
             CopyAsync(call, to =>
                 call.GetClient().CopyPassportAsync(study, model, to, call.RequestAborted))).Produces<Stream>(contentType: Bytes)
@@ -100,11 +107,6 @@ internal static class CoordinatorApi
             ActAsync(call, "Verify the ledger", _ => LedgerCopies.VerifyAsync(call), verified => verified.Describe()))
             .WithSummary("Verify chain, signatures and rules of the ledger.");
     }
-
-    public static Task<T> ActAsync<T>(HttpContext call, LogText what, Func<LocalClient, Task<T>> perform, Func<T,
-        string>? describe = null) =>
-        call.RequestServices.GetRequiredService<ActLog>()
-            .RecordAsync(call, $"{what} (API)", () => perform(call.GetClient()), describe ?? (_ => "Done."));
 
     private static Task CopyAsync(HttpContext call, Func<Stream, Task> copy)
     {

@@ -23,6 +23,12 @@ public static class CoordinatorConsole
         ])
     {
         PagesOfVerbs = [("invite", "/hospitals"), ("admit", "/hospitals"), ("status", "/")],
+        TokenExamples =
+        [
+            "./lamella study propose study.yaml --at ADDRESS --purpose TEXT", "./lamella study watch STUDY --at ADDRESS",
+            "./lamella study fetch STUDY --at ADDRESS --out results",
+        ],
+        ApiDescription = StudyVerbOptions.Api + "/openapi.json",
     };
 
     /// <summary>Gets the roles that may cancel a study.</summary>
@@ -65,7 +71,7 @@ public static class CoordinatorConsole
         {
             var made = await act.Client.InviteAsync(new InviteRequest(act["site"], act["replace"] != ""), CancellationToken.None);
             return new Done("/hospitals", $"Send this join code to the administrator of {made.Site} like a password. It works once, for "
-                + $"{made.Hours:0} hours, with 'lamella site join FOLDER'. The hospital then appears here for admission.")
+                + $"{made.Hours:0} hours, with the command 'lamella site join'. The hospital then appears here for admission.")
             {
                 Secret = made.Code,
             };
@@ -91,6 +97,9 @@ public static class CoordinatorConsole
             await act.Client.CancelAsync(act["study"], new CancelRequest(act.By, act["reason"]), CancellationToken.None);
             return new Done(StudyPage.AddressOf(act["study"]), "The study is cancelled.");
         }).Allow(Cancellers);
+        app.MapPage<ValidationPage>("/studies/{study}/validation").Allow(Researcher);
+        app.MapAct<ValidationPage>("/studies/{study}/validation", "Propose a validation of study {study}", ExternalValidation.ProposeAsync)
+            .Allow(Researcher);
         var everyone = app.MapGroup("").Allow(Kind.Everyone);
         everyone.MapPage<StudyPage>("/studies/{study}");
         everyone.MapLive<StudyCourse>("/studies/{study}/live");

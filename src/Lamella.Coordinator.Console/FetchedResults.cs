@@ -10,7 +10,7 @@ internal sealed class FetchedResults : IDisposable
 
     private const string Archive = ".zip";
 
-    private readonly Preparations<string> fetched = new(MaxKept, folder => Directory.Delete(folder, recursive: true));
+    private readonly Preparations<FetchedStudy> fetched = new(MaxKept, study => Directory.Delete(study.Folder, recursive: true));
 
     /// <summary>Fetching takes memory, so studies take turns.</summary>
     private readonly SemaphoreSlim turn = new(1);
@@ -27,13 +27,14 @@ internal sealed class FetchedResults : IDisposable
     /// <summary>Gets a new path for a file or folder that the next start deletes.</summary>
     public string CreatePath() => Path.Combine(root, RandomNumberGenerator.GetHexString(16));
 
-    /// <summary>Gets the work that ends in the folder of a study's current results.</summary>
-    public Task<string> Fetch(StudyProgress progress) => fetched.Get($"{progress.Study.Study} {progress.Edition}", async _ =>
+    /// <summary>Gets the work that ends in a study's current results.</summary>
+    public Task<FetchedStudy> Fetch(StudyProgress progress) => fetched.Get($"{progress.Study.Study} {progress.Edition}", async _ =>
     {
         await turn.WaitAsync();
         try
         {
-            return (await StudyDownload.FetchAsync(client, progress.Study, CreatePath(), CancellationToken.None)).Outcome.Folder;
+            var (outcome, _) = await StudyDownload.FetchAsync(client, progress.Study, CreatePath(), CancellationToken.None);
+            return new FetchedStudy(progress.Study, outcome.Folder, ReportAnswers.Read(File.OpenRead(outcome.ReportFile)));
         }
         finally
         {
@@ -41,12 +42,21 @@ internal sealed class FetchedResults : IDisposable
         }
     }).Work;
 
+    /// <summary>Waits for a study's current results.</summary>
+    /// <exception cref="LamellaException">The study has not ended.</exception>
+    public async Task<FetchedStudy> RequireAsync(HttpContext call, string study)
+    {
+        var progress = await call.GetClient().GetProgressAsync(study, call.RequestAborted);
+        return progress.Study.IsOver ? await Fetch(progress)
+            : throw new LamellaException(ErrorCodes.RequestRefused, $"Study {progress.Study.Name} has no results yet.",
+                "Wait until it ends.");
+    }
+
     /// <summary>Serves a file of a study's results: a page as a page, another as a download, and <c>FOLDER.zip</c> as an archive.</summary>
     /// <exception cref="LamellaException">The study has not ended, or has no such file.</exception>
     public async Task<IResult> OpenAsync(HttpContext call, string study, string name)
     {
-        var progress = await call.GetClient().GetProgressAsync(study, call.RequestAborted);
-        var folder = progress.Study.IsOver ? await Fetch(progress) : throw Problems.CreateNotFound();
+        var (view, folder, _) = await RequireAsync(call, study);
         var isArchive = name.EndsWith(Archive, StringComparison.Ordinal);
         var path = name == "all" + Archive ? folder : Directory.EnumerateFileSystemEntries(folder, "*", SearchOption.AllDirectories)
             .FirstOrDefault(found =>
@@ -56,11 +66,11 @@ internal sealed class FetchedResults : IDisposable
             var zip = File.Create(CreatePath(), 1 << 16, FileOptions.DeleteOnClose);
             await ZipFile.CreateFromDirectoryAsync(path, zip, call.RequestAborted);
             zip.Position = 0;
-            return Results.File(zip, "application/zip", $"{progress.Study.Name}-{name.Replace('/', '-')}");
+            return Results.File(zip, "application/zip", $"{view.Name}-{name.Replace('/', '-')}");
         }
 
         return !File.Exists(path) ? throw Problems.CreateNotFound()
-            : Path.GetExtension(path) == ".html" ? DocumentResult.Read(path, StudyPage.AddressOf(progress.Study.Study))
+            : Path.GetExtension(path) == ".html" ? DocumentResult.Read(path, StudyPage.AddressOf(view.Study))
             : Results.File(path, "application/octet-stream", Path.GetFileName(path));
     }
 

@@ -13,24 +13,28 @@ public static class SiteConsole
     public static ConsoleKind Kind { get; } = new("site", "Hospital",
         [
             new(Steward, "Decides on studies, and enters withdrawals of consent."),
-            new(Pathologist, "Sees slides and case names in the viewer."),
+            new(Pathologist, "Applies models, and sees slides and case names in the viewer."),
             new(Administrator, "Manages the policy, jobs and accounts."),
         ],
         Manager: Administrator, Auditors: [Steward, Administrator],
         [
-            ("/", "Studies"), ("/patients", "Patients"), ("/jobs", "Slides and jobs"), ("/egress", "What left"),
-            ("/roll-call", "Roll call"), ("/policy", "Policy"), ("/health", "Health"),
+            ("/", "Studies"), ("/predictions", "Use a model"), ("/patients", "Patients"), ("/jobs", "Slides and jobs"),
+            ("/egress", "What left"), ("/roll-call", "Roll call"), ("/policy", "Policy"), ("/health", "Health"), ("/tokens", "Tokens"),
         ])
     {
         PagesOfVerbs =
         [
             ("approve", "/"), ("review", "/"), ("revoke", "/"), ("purge", "/"), ("roll-call", "/roll-call"), ("policy", "/policy"),
-            ("status", "/health"), ("health", "/health"), ("resume", "/health"),
+            ("status", "/health"), ("health", "/health"), ("resume", "/health"), ("predictions", "/predictions"),
         ],
+        TokenExamples = [$"curl -H \"Authorization: Bearer $LAMELLA_TOKEN\" \\\n  ADDRESS{HospitalApi.Prefix}/studies/STUDY/result"],
     };
 
     /// <summary>Gets the roles that look after the hospital's data.</summary>
     internal static IReadOnlyList<string> Staff { get; } = [Steward, Administrator];
+
+    /// <summary>Gets the roles that may download a finished model, and apply it.</summary>
+    internal static IReadOnlyList<string> ModelUsers { get; } = [Steward, Pathologist];
 
     /// <summary>Creates <c>site console FOLDER</c>.</summary>
     public static Command CreateVerb() => ConsoleProgram.CreateVerb(Kind, port: 7481, Build);
@@ -43,6 +47,8 @@ public static class SiteConsole
         app.MapQuestions();
         app.MapStudies();
         app.MapHospital();
+        app.MapResults();
+        app.MapHospitalApi();
         return app;
     }
 }

@@ -23,7 +23,7 @@ internal static class StudyRoutes
             EnterViewerAsync(call, study, isReview: true)).Allow(Pathologist);
 
         var stewards = app.MapGroup("").Allow(Steward);
-        stewards.MapPage<MapPage>("/studies/{study}/map");
+        stewards.MapPage<MapPage>("/studies/{study}/map").AddEndpointFilter(RequireTableAsync);
         stewards.MapAct<MapPage>("/studies/{study}/map", "Match table {table} to study {study}", MapAsync);
         stewards.MapAct<StudyPage>("/studies/{study}/check", "Check study {study} with cohort {cohort}", async act =>
         {
@@ -123,14 +123,12 @@ internal static class StudyRoutes
                 "Ask the administrator to check these files, then try again.");
     }
 
-    private static async Task<IResult> EnterViewerAsync(HttpContext call, string study, bool isReview)
-    {
-        var (services, name) = (call.RequestServices, Readable.Hash(study));
-        var visit = new ViewerVisit(call.GetName(), call.GetAccount(), name, isReview,
-            new Uri(services.GetRequiredService<WebAddress>().Url, AddressOf(study)));
-        var ticket = await services.GetRequiredService<ActLog>().RecordAsync(call,
-            $"Open the {(isReview ? "tiles" : "cases")} of study {new LogText(name)}",
-            () => call.GetClient().IssueTicketAsync(visit, call.RequestAborted), _ => "Entered the viewer.");
-        return Results.Redirect(ticket.AbsoluteUri);
-    }
+    private static Task<IResult> EnterViewerAsync(HttpContext call, string study, bool isReview) => ViewerEntrance.EnterAsync(call,
+        $"Open the {(isReview ? "tiles" : "cases")} of study {new LogText(Readable.Hash(study))}",
+        $"{AddressOf(study)}/{(isReview ? "review" : "cases")}", back: AddressOf(study));
+
+    /// <summary>Leads to the choice of a table, which the address of a refused form lacks.</summary>
+    private static async ValueTask<object?> RequireTableAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next) =>
+        context.HttpContext.GetValue("table").Length > 0 ? await next(context)
+            : Results.Redirect(AddressOf(context.HttpContext.GetValue("study")));
 }

@@ -1,23 +1,32 @@
 namespace Lamella.Viewer;
 
 /// <summary>
-/// Has all patients of a study scored once, and keeps the list in the study's folder until its patients or models change.
+/// Has all patients of a study or a prediction scored once, and keeps the lists in its folder until its patients or models change.
 /// </summary>
 internal sealed class CaseLists(ViewerWorkers workers)
 {
+    private const string Remedy = "Run the prediction again in the console.";
+
     private readonly Preparations<string> lists = new(maxCount: 100);
 
-    /// <summary>Gets the work that ends in the list's file.</summary>
-    public Preparation<string> Prepare(ViewerWork work) => lists.Get(work.Job.Session, async progress =>
-    {
-        var file = Path.Combine(work.Job.Output, $"cases-{work.Job.Session}.json");
-        if (File.Exists(file))
-            return file;
+    /// <summary>Gets the work that ends in the file of the list of cases.</summary>
+    public Preparation<string> Prepare(ViewerWork work) => Prepare(work, SaveLists.Cases, new ListCases());
 
-        // An earlier list names a patient who has withdrawn consent since.
-        Array.ForEach(Directory.GetFiles(work.Job.Output, "cases-*.json"), File.Delete);
-        var list = await workers.AskAsync(work, new ListCases(), CancellationToken.None, progress);
-        DurableFile.ReplacePrivate(file, stream => JsonSerializer.Serialize(stream, list));
-        return file;
-    });
+    public async Task<PredictionList> ReadPredictionsAsync(ViewerWork work) => JsonFile.Read<PredictionList>(
+        await Prepare(work, SaveLists.Predictions, new ListPredictions()).Work, LocalJson.Options, Remedy)
+        ?? throw new LamellaException(ErrorCodes.FileMissing, "The results are missing.", Remedy);
+
+    private Preparation<string> Prepare(ViewerWork work, string name, ViewerQuestion question)
+    {
+        var file = work.FileOf(name);
+        return lists.Get(file, async progress =>
+        {
+            if (File.Exists(file))
+                return file;
+            work.DeleteOutdatedLists();
+            var list = await workers.AskAsync(work, question, CancellationToken.None, progress);
+            DurableFile.ReplacePrivate(file, stream => JsonSerializer.Serialize(stream, list));
+            return file;
+        });
+    }
 }

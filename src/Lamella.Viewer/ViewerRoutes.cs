@@ -19,18 +19,9 @@ internal static class ViewerRoutes
         app.MapGet("/enter", EnterAsync).AllowAnonymous();
         var inside = app.MapGroup("").Allow(Role);
         inside.MapGet("/", (HttpContext call) => Results.Redirect(call.User.FindFirstValue(ConsoleClaim)!));
+        inside.MapGroup("/predictions/{prediction}").MapPrediction();
         var study = inside.MapGroup("/studies/{study}");
-        study.MapGet("/cases", (HttpContext call) => ServedPages.Show(call, ServedPages.Cases));
-        study.MapGet("/cases.json", async (HttpContext call, CaseLists lists) =>
-            await AnswerAsync(lists.Prepare(await FindAsync(call)), file => Results.File(file, "application/json")));
-        study.MapPost("/case", (HttpContext call, ShowCase question) => AskAsync(call, question));
-        study.MapPost("/region", (HttpContext call, ScoreRegion question) => question.Outline is { IsDefault: false, Length: <= MaxOutline }
-            ? AskAsync(call, question) : throw new BadHttpRequestException("The outline is too long.", 413));
-        study.MapGet("/slides/{slide}/{level:int}/{column:int}_{row:int}.jpg",
-            (HttpContext call, string slide, int level, int column, int row) =>
-            RenderAsync(call, new RenderSlide(slide, level, column, row)));
-        study.MapGet("/tiles/{slide}/{x:int}_{y:int}.jpg", (HttpContext call, string slide, int x, int y, double side, int pixels) =>
-            RenderAsync(call, new RenderTile(slide, x, y, double.IsFinite(side) ? side : 0, pixels)));
+        study.MapCases();
         study.MapGet("/review", (HttpContext call) => ServedPages.Show(call, ServedPages.Review));
         study.MapGet("/review.json", async (HttpContext call, BlindReviews reviews) =>
             await AnswerAsync(reviews.Prepare(await FindAsync(call)), review =>
@@ -44,16 +35,41 @@ internal static class ViewerRoutes
         });
     }
 
+    private static void MapPrediction(this RouteGroupBuilder prediction)
+    {
+        prediction.MapCases();
+        prediction.MapGet("/results", async (HttpContext call, CaseLists lists) =>
+            Results.Bytes(PredictionTablePage.Write(await lists.ReadPredictionsAsync(await FindAsync(call))), "text/html; charset=utf-8"));
+        prediction.MapGet("/" + ModelJob.Predictions, async (HttpContext call, CaseLists lists) => Results.File(
+            Encoding.UTF8.GetBytes((await lists.ReadPredictionsAsync(await FindAsync(call))).ToCsv()), "text/csv", ModelJob.Predictions));
+    }
+
+    private static void MapCases(this RouteGroupBuilder cases)
+    {
+        cases.MapGet("/cases", (HttpContext call) => ServedPages.Show(call, ServedPages.Cases));
+        cases.MapGet("/cases.json", async (HttpContext call, CaseLists lists) =>
+            await AnswerAsync(lists.Prepare(await FindAsync(call)), file => Results.File(file, "application/json")));
+        cases.MapPost("/case", (HttpContext call, ShowCase question) => AskAsync(call, question));
+        cases.MapPost("/region", (HttpContext call, ScoreRegion question) => question.Outline is { IsDefault: false, Length: <= MaxOutline }
+            ? AskAsync(call, question) : throw new BadHttpRequestException("The outline is too long.", 413));
+        cases.MapGet("/slides/{slide}/{level:int}/{column:int}_{row:int}.jpg",
+            (HttpContext call, string slide, int level, int column, int row) =>
+            RenderAsync(call, new RenderSlide(slide, level, column, row)));
+        cases.MapGet("/tiles/{slide}/{x:int}_{y:int}.jpg", (HttpContext call, string slide, int x, int y, double side, int pixels) =>
+            RenderAsync(call, new RenderTile(slide, x, y, double.IsFinite(side) ? side : 0, pixels)));
+    }
+
     private static async Task<IResult> EnterAsync(string ticket, HttpContext call, LocalClient site)
     {
         var visit = await site.RedeemTicketAsync(ticket, call.RequestAborted);
         await call.SignInAsync(Visit.CreatePrincipal(visit.Account, visit.Name, [Role],
             new Claim(ConsoleClaim, visit.Console.AbsoluteUri)));
-        return Results.Redirect($"/studies/{Uri.EscapeDataString(visit.Study)}/{(visit.IsReview ? "review" : "cases")}");
+        return Results.LocalRedirect(visit.Page);
     }
 
-    private static Task<ViewerWork> FindAsync(HttpContext call) =>
-        call.GetClient().GetViewerWorkAsync(call.GetValue("study"), call.RequestAborted);
+    private static Task<ViewerWork> FindAsync(HttpContext call) => call.GetRouteValue("prediction") is string id
+        ? call.GetClient().GetPredictionWorkAsync(id, call.RequestAborted)
+        : call.GetClient().GetViewerWorkAsync(call.GetValue("study"), call.RequestAborted);
 
     private static async Task<JsonElement> AskAsync(HttpContext call, ViewerQuestion question) =>
         await call.RequestServices.GetRequiredService<ViewerWorkers>().AskAsync(await FindAsync(call), question, call.RequestAborted);

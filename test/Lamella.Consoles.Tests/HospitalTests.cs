@@ -101,6 +101,44 @@ public sealed class HospitalTests : ConsoleTests
     }
 
     [Fact]
+    public async Task The_decision_opens_with_five_lines_and_counts_no_patient_who_withdrew_consent()
+    {
+        var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");
+        await MatchAsync(steward);
+        Assert.Matches("(?s)What is asked.*predicts response.*Which data.*48 patients: age, grade and response.*What leaves.*"
+            + "Who sees it.*individually.*Main risk.*this hospital's updates", (await steward.ReadAsync(Study)).Split("<details")[0]);
+
+        await steward.SendAsync("/patients", "/patients/withdrawal", ("patient", "F-001"), ("again", "F-001"), ("reason", "by letter"));
+        await MatchAsync(steward);
+
+        Assert.All([await steward.ReadAsync(Study), await steward.ReadAsync($"{Study}/dossier")], page =>
+            Assert.Matches("(?s)^(?!.*(48|36) patients).*47 patients, not counting 1 who withdrew consent", page));
+    }
+
+    [Fact]
+    public async Task The_address_of_a_refused_form_leads_to_its_page_and_the_activity_blames_no_coordinator()
+    {
+        var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");
+        await steward.SendAsync("/patients", "/patients/withdrawal", ("patient", "X"), ("again", "X"), ("reason", "by letter"));
+
+        Assert.Contains("<h1>Patients</h1>", await steward.ReadAsync("/patients/withdrawal"));
+        Assert.Contains("Which data would the study use?", await steward.ReadAsync($"{Study}/approval"));
+        Assert.Contains("Which data would the study use?", await steward.ReadAsync($"{Study}/map"));
+        Assert.Contains("This page does not exist", await steward.ReadAsync("/patients/other"));
+        Assert.Matches("(?s)Exclude a patient.*What it names was unknown", await steward.ReadAsync("/acts"));
+    }
+
+    [Fact]
+    public async Task A_remedy_has_the_folder_of_this_site_and_of_no_other_program()
+    {
+        var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");
+
+        Assert.Contains($"lamella site status {Site.FullName}", await steward.ReadAsync("/studies/unknown/passport"));
+        Assert.Equal("./lamella coordinator invite FOLDER north, then ./lamella site egress verify '/a $1'",
+            SiteConsole.Kind.FillFolder("./lamella coordinator invite FOLDER north, then ./lamella site egress verify FOLDER", "/a $1"));
+    }
+
+    [Fact]
     public async Task A_refused_policy_keeps_its_text_and_changes_nothing()
     {
         var manager = await (await StartAsync(SiteConsole.Kind)).EnterAsync("administrator");

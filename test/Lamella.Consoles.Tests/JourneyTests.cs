@@ -62,8 +62,11 @@ public sealed partial class JourneyTests : FolderTests
         await ExtractAndMapAsync(hospitals.Single(h => h.Id == "birch"));
         await DecideAsync();
         await WatchAsync();
+        await ReadResultAsync();
         await RefuteAsync();
         await ReviewTilesAsync();
+        await PredictAsync();
+        await ValidateAsync();
         await LookAroundAndRevokeAsync();
 
         List<string> complaints = [];
@@ -210,6 +213,8 @@ public sealed partial class JourneyTests : FolderTests
             await steward.ClickAsync(step);
         await steward.InspectAsync("dossier");
         await steward.ClickAsync("Back to the study");
+        await Assertions.Expect(steward.Page.Locator(".brief dt"))
+            .ToHaveTextAsync(["What is asked", "Which data", "What leaves", "Who sees it", "Main risk"]);
         await steward.InspectAsync("decide");
         foreach (var person in new[] { steward, Birch, cedar })
         {
@@ -248,8 +253,7 @@ public sealed partial class JourneyTests : FolderTests
         await Operator.SeeAsync($"Steward {Markup}");
         await Operator.InspectAsync("report");
         await Operator.ClickAsync("Back to the study");
-        var download = await Operator.Page.RunAndWaitForDownloadAsync(() => Operator.ClickAsync("Model with passport"));
-        await ZipFile.ExtractToDirectoryAsync(await download.PathAsync(), PathOf("passport"));
+        await ZipFile.ExtractToDirectoryAsync(await Operator.DownloadAsync("Model with passport"), PathOf("passport"));
         Assert.True(PassportFolder.Open(PathOf("passport")).ProvesIdentity);
         await Operator.ClickAsync("Model card");
         await Operator.InspectAsync("card");
@@ -342,6 +346,7 @@ public sealed partial class JourneyTests : FolderTests
             await Birch.ClickAsync(step);
         await Birch.Page.GetByRole(AriaRole.Button, new() { Name = "Check again" }).ClickAsync();
         await Birch.Page.GetByLabel("Counts of the tissue").CheckAsync();
+        await Birch.ClickAsync("all risks in detail");
         await Birch.InspectAsync("decide-again");
         await Birch.ClickAsync("Approve and sign as");
         await Birch.SeeAsync("Approved and signed");

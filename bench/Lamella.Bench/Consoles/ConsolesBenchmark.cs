@@ -77,6 +77,8 @@ internal sealed class ConsolesBenchmark : IBenchmark
         await ReadPagesAsync("coordinator", researcher, "/", study, "/hospitals", "/propose", "/ledger", "/people", "/tokens", "/acts");
         await ReadPagesAsync("hospital", staff, "/", study, "/studies/table-1", "/studies/table-1/map?table=clinical.csv", "/jobs",
             "/patients", "/egress", "/policy", "/health", "/roll-call");
+        await ReadPagesAsync("coordinator", researcher, $"{study}/validation");
+        await PredictAsync(staff, hospital.Host);
         using var entered = await staff.Http.GetAsync($"{study}/cases");
         await ViewAsync(staff.Http, entered.EnsureSuccessStatusCode().RequestMessage!.RequestUri!);
         foreach (var (name, program) in new[] { ("coordinator's console", first), ("hospital's console", second), ("viewer", viewer) })
@@ -94,6 +96,18 @@ internal sealed class ConsolesBenchmark : IBenchmark
             rows.Add(BenchmarkRow.Plain($"consoles/{console} {page}, median", Alternated.Median(times), "ms"));
             rows.Add(BenchmarkRow.AtMost($"consoles/{console} {page}, longest", times.Max(), "ms", 1000));
         }
+    }
+
+    private async Task PredictAsync(ConsoleVisitor staff, string site)
+    {
+        await DemoTerminal.DoAsync(default, "site", "result", site, "network");
+        await ReadPagesAsync("hospital", staff, "/studies/network/results/report.html", "/studies/network/prediction");
+        var start = Stopwatch.GetTimestamp();
+        await DemoTerminal.DoAsync(default, "site", "predict", site, $"table-{StudiesPerApproval}", "--table", "clinical.csv");
+        rows.Add(BenchmarkRow.Plain("consoles/predicting all patients of the table", Stopwatch.GetElapsedTime(start).TotalSeconds, "s"));
+        await ReadPagesAsync("hospital", staff, "/predictions");
+        var results = (await staff.ReadAsync("/predictions")).Split('"').First(link => link.EndsWith("/results", StringComparison.Ordinal));
+        rows.Add(BenchmarkRow.AtMost("consoles/their results", await TimeAsync(() => staff.Http.GetAsync(results)), "ms", 1000));
     }
 
     private async Task ViewAsync(HttpClient http, Uri page)

@@ -44,13 +44,13 @@ internal static class AskingRoutes
             call.GetClient().CopyQuestionAsync(question, call.RequestAborted))
             .WithSummary("Get the variables, criteria and outcome of an earlier question or study.");
         var researchers = api.MapGroup("").Allow(Researcher);
-        researchers.MapPost("/questions", (QuestionRequest request, HttpContext call) => CoordinatorApi.ActAsync(call, "Ask a question",
+        researchers.MapPost("/questions", (QuestionRequest request, HttpContext call) => ApiActs.ActAsync(call, "Ask a question",
             client => client.AskAsync(request with { By = call.GetName() }, CancellationToken.None)))
             .WithSummary("Ask the hospitals a question, written in YAML or JSON. Repeating the request changes nothing.");
         researchers.MapPost("/questions/{question}/draft", (string question, DraftChoices choices, HttpContext call) =>
             call.GetClient().DraftAsync(question, choices, call.RequestAborted)).WithSummary("Draft a protocol from the answers.");
         researchers.MapPost("/questions/{question}/rehearsal", (string question, DraftChoices choices, HttpContext call, Rehearsals all) =>
-            CoordinatorApi.ActAsync(call, "Rehearse a draft", async client =>
+            ApiActs.ActAsync(call, "Rehearse a draft", async client =>
                 await OpenAsync(all.Start(question, await client.DraftAsync(question, choices, call.RequestAborted), AddressOf(question)))))
             .Produces<string>(contentType: "text/html").WithSummary("Run the draft on made-up patients, and get its report.");
     }

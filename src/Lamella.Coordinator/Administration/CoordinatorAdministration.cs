@@ -10,6 +10,9 @@ internal sealed class CoordinatorAdministration(
     CoordinatorHost host, EnrolmentHandler enrolment, FederationViews views, SiteConnections connections, CoordinatorFolder folder,
     CoordinatorKeys keys, FileBlobStore blobs, KnownPrograms programs, ILogger<CoordinatorAdministration> log)
 {
+    /// <summary>Writes one passport at a time: each reads the whole ledger, and all sites may ask at once.</summary>
+    private readonly TaskFactory passports = new(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler);
+
     /// <summary>Creates a join code for a site; an older code becomes invalid.</summary>
     /// <param name="request">The site, and whether the code may replace a site that has joined under this name.</param>
     /// <param name="account">The caller's account on this machine.</param>
@@ -129,7 +132,7 @@ internal sealed class CoordinatorAdministration(
     /// <summary>Exports the signed passport of a study's model (null: the main one) as a zip file; empty if it has none yet.</summary>
     /// <returns>The file, from its start; the caller disposes it, which deletes it.</returns>
     /// <exception cref="LamellaException">The study does not exist.</exception>
-    public Task<Stream> ExportPassportAsync(string study, string? model) => Task.Run(() =>
+    public Task<Stream> ExportPassportAsync(string study, string? model) => passports.StartNew(() =>
     {
         var place = Directory.CreateDirectory(folder.NewExport());
         try

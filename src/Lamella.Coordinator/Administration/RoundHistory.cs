@@ -36,8 +36,7 @@ internal sealed class RoundHistory(IBlobStore blobs) : ILedgerListener
     {
         var study = state.Studies[view.Study];
         List<RunProgress> recorded = [.. study.Runs.Where(runs.ContainsKey).Select(r => new RunProgress(r.Strategy, r.Seed, [.. runs[r]]))];
-        var edition = $"{study.Runs.Max(run => state.RunOf(run).EndIndex)}-{study.Runs.Sum(run => state.RunOf(run).Scores.Length)}-"
-            + $"{study.TileReviews.Count}-{study.Answers.Values.Sum(answer => answer.Number)}";
+        var edition = DeployedStudy.EditionOf(state, study);
         var isMoving = view.Status == StudyStatus.Running && study.Runs.All(run => state.RunOf(run).Phase != RunPhase.Waiting);
         return new StudyProgress(view, study.Protocol.Title, recorded, isMoving ? EstimateSecondsLeft(view, recorded) : null, edition)
         {

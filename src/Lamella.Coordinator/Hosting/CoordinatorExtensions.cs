@@ -114,7 +114,10 @@ public static class CoordinatorExtensions
             var (host, blobs) = (s.GetRequiredService<CoordinatorHost>(), s.GetRequiredService<FileBlobStore>());
             var incoming = new IncomingBlobs(blobs, s.GetRequiredService<CoordinatorFolder>().Incoming);
             return new SiteFiles(() => host.State, blobs, incoming, s.GetRequiredService<ArrivedFiles>(),
-                s.GetRequiredService<CoordinatorMetrics>(), s.GetRequiredService<TimeProvider>());
+                s.GetRequiredService<CoordinatorMetrics>(), s.GetRequiredService<TimeProvider>())
+            {
+                ExportPassport = s.GetRequiredService<CoordinatorAdministration>().ExportPassportAsync,
+            };
         });
     }
 

@@ -3,7 +3,8 @@ using System.Collections.Concurrent;
 namespace Lamella.Coordinator;
 
 /// <summary>
-/// Decides which files a site may download and upload: files of its rounds, models of ended runs that it may score, and its own updates.
+/// Decides which files a site may download and upload: files of its rounds, models of ended runs that it may score, their passports,
+/// and its own updates.
 /// </summary>
 /// <param name="state">Gets the current state of the federation.</param>
 /// <param name="incoming">Updates that are being received.</param>
@@ -14,11 +15,14 @@ internal sealed class SiteFiles(Func<FederationState> state, FileBlobStore blobs
 {
     private readonly ConcurrentDictionary<RunId, long> maxUpdateBytes = [];
 
+    /// <summary>Gets the function that exports the passport of a study's model; null: sites get no passports.</summary>
+    public Func<string, string?, Task<Stream>>? ExportPassport { get; init; }
+
     public Task<Stream> OpenAsync(SiteId site, string sha256)
     {
         var mayRead = RunsOf(site).SelectMany(Published).Concat(ScoredBy(site).SelectMany(ToScore)).Contains(sha256);
         // The site checks the file's hash; the coordinator need not hash it for each site.
-        return mayRead ? Task.Run(() => blobs.OpenUnchecked(sha256)) : throw NotForSite(site);
+        return mayRead ? Task.Run(() => blobs.OpenUnchecked(sha256)) : OpenPassport(site, sha256) ?? throw NotForSite(site);
     }
 
     public void RecordSent(int bytes) => meters.Sent(bytes);
@@ -56,6 +60,13 @@ internal sealed class SiteFiles(Func<FederationState> state, FileBlobStore blobs
     private static IEnumerable<string?> ToScore(RunState run) => [run.Model, run.Aggregates, run.Masks?.Fits];
 
     private long Now => time.GetUtcNow().ToUnixTimeMilliseconds();
+
+    /// <summary>Exports the passport with a name; null unless the site may read its model.</summary>
+    private Task<Stream>? OpenPassport(SiteId site, string name) =>
+        (from run in RunsOf(site).Where(run => run.IsScorable).Concat(ScoredBy(site))
+         let model = state().StudyOf(run.Run).Protocol.Models is null ? null : run.Run.Strategy
+         where PassportArchive.NameOf(run.Run.ProtocolSha256, model) == name
+         select ExportPassport?.Invoke(run.Run.ProtocolSha256, model)).FirstOrDefault();
 
     /// <summary>Lists the runs in which the site trains.</summary>
     private IEnumerable<RunState> RunsOf(SiteId site)

@@ -44,6 +44,11 @@ public static class DeployedStudy
             : ColumnSums.Read(totals, report.Protocol, "The totals"), signer, scheme.Name);
     }
 
+    /// <summary>Gets a name that changes whenever the study's report would.</summary>
+    internal static string EditionOf(FederationState state, StudyState study) =>
+        $"{study.Runs.Max(run => state.RunOf(run).EndIndex)}-{study.Runs.Sum(run => state.RunOf(run).Scores.Length)}-"
+        + $"{study.TileReviews.Count}-{study.Answers.Values.Sum(answer => answer.Number)}";
+
     private static IReadOnlyList<ModelReport> DescribeModels(DeployedHistory whole, string command, bool provesIdentity) =>
         ModelComparer.Compare(whole.Study.Protocol,
         [

@@ -64,9 +64,12 @@ public static class AuditTexts
 
     /// <summary>Says in one sentence whether outcomes can be read from the sums; null if that was not measured.</summary>
     public static string? DescribeOutcomes(MembershipRisk? risk) => risk?.Outcomes is not { } read ? null
-        : (read.OfMembers - read.OfOthers >= HighGain ? "The sums reveal outcomes: in" : "In")
+        : (IsRevealing(read) ? "The sums reveal outcomes: in" : "In")
             + $" a trial, an attacker who holds a patient's predictors read the outcome from the sums for {read.OfMembers} % of "
             + $"the training patients, and guessed it for {read.OfOthers} % of patients who did not take part.";
+
+    /// <summary>Gets whether the sums count as revealing outcomes.</summary>
+    internal static bool IsRevealing(OutcomeRisk read) => read.OfMembers - read.OfOthers >= HighGain;
 
     private static IEnumerable<string> DescribeMeasured(StudyProtocol protocol, int patients, int sums, int model, bool isOneHospital)
     {

@@ -73,6 +73,14 @@ public static class Html
         html.Save(writer);
     }
 
+    /// <summary>Reads a page that <see cref="Write"/> wrote, and closes its stream.</summary>
+    internal static XElement Read(Stream stream)
+    {
+        using var reader = new StreamReader(stream);
+        _ = reader.ReadLine();
+        return XElement.Parse(reader.ReadToEnd(), LoadOptions.PreserveWhitespace);
+    }
+
     /// <summary>Replaces characters that XML does not allow (control characters, unpaired surrogates).</summary>
     private static string Printable(string text) => text.All(XmlConvert.IsXmlChar)
         ? text

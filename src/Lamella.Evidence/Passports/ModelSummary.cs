@@ -3,6 +3,9 @@ namespace Lamella.Evidence;
 /// <summary>Tells people the result of applying a model.</summary>
 public static class ModelSummary
 {
+    internal const string SlidesUnchecked =
+        "Not checked: whether these slides look like those of the study. The model has no statistics of its slides.";
+
     /// <param name="folder">The folder of the results.</param>
     public static void Write(ModelApplied applied, string folder, TextWriter output)
     {
@@ -13,7 +16,7 @@ public static class ModelSummary
         if (applied.Unlike > 0)
             output.WriteLine($"{applied.Unlike} of them have slides that differ from those of the study. Do not rely on their results.");
         if (applied.Unlike is null)
-            output.WriteLine("Not checked: whether these slides look like those of the study. The model has no statistics of its slides.");
+            output.WriteLine(SlidesUnchecked);
         WritePage(applied, folder, output);
         output.WriteLine(StudyLimits.Research);
     }

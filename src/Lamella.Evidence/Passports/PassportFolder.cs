@@ -180,6 +180,17 @@ public sealed class PassportFolder
         return ColumnSums.Read(file, protocol, Totals);
     }
 
+    /// <summary>Gets the tensors of a model that others can apply.</summary>
+    /// <exception cref="LamellaException">The model has layers that stayed at the hospitals.</exception>
+    internal static ParameterManifest RequireShared(StudyProtocol protocol)
+    {
+        var manifest = UpdateLayout.ShapeOf(protocol).Finished;
+        if (manifest.SharedCount != manifest.TotalCount)
+            throw new LamellaException(ErrorCodes.ManifestMismatch, "Some layers of this model stayed at the hospitals that trained it.",
+                "Use a model of a study without 'keepLocal'.");
+        return manifest;
+    }
+
     private static string DescribeScale(StudyProtocol protocol) => PublishedScale.IsHidden(protocol)
         ? "The means and deviations that scale the inputs carry noise, and the weights make up for it. They do not describe the patients."
         : "This model needs the means and deviations of its study almost exactly. Whoever holds the data may recognise patients by them.";

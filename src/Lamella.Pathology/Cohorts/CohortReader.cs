@@ -167,10 +167,11 @@ public static class CohortReader
         inputs.ForEach(v => v.Report(problems, notes));
         if (ids.Count > patients.Count)
             notes.Add($"{ids.Count - patients.Count} patients have no outcome and are excluded.");
+        var used = Without([.. patients], map);
         for (var i = 0; i < protocol.Inputs.Clinical.Length; i++)
         {
-            if (patients.Count(p => double.IsNaN(p.Values[i])) is var missing and > 0)
-                gaps.Add($"Variable '{protocol.Inputs.Clinical[i]}' is missing for {missing} of {patients.Count} patients.");
+            if (used.Count(p => double.IsNaN(p.Values[i])) is var missing and > 0)
+                gaps.Add($"Variable '{protocol.Inputs.Clinical[i]}' is missing for {missing} of {used.Length} patients.");
         }
 
         notes.AddRange(gaps);

@@ -20,6 +20,8 @@ internal static class ConsoleServices
             new DataFolder(s.GetRequiredService<IOptions<SiteOptions>>().Value.Data, s.GetRequiredService<SiteFolder>()));
         services.AddSingleton<SiteJobs>().AddSingleton<StudyService>().AddSingleton<HospitalService>().AddSingleton<ExtractionService>()
             .AddSingleton<TissueService>().AddSingleton<ViewerJobs>().AddSingleton<ViewerTickets>().AddSingleton<TableOutlines>();
+        services.AddSingleton<ResultArchives>().AddSingleton<ResultService>().AddSingleton<PredictionService>()
+            .AddSingleton<PredictionJobs>().AddHostedService<JobResumer>();
     }
 
     public static void MapConsoleServices(this IEndpointRouteBuilder routes)
@@ -56,6 +58,7 @@ internal static class ConsoleServices
             people.WithdrawAsync(request, CancellationToken.None));
         routes.MapGet("/egress/lines", (HospitalService service) => service.ReadEgress());
         routes.MapPost("/viewer/tickets", (ViewerVisit visit, ViewerTickets tickets) => tickets.Issue(visit));
+        routes.MapResults();
     }
 
     public static void MapViewer(this IEndpointRouteBuilder routes)
@@ -65,5 +68,23 @@ internal static class ConsoleServices
             jobs.CreateAsync(study, cancellation));
         routes.MapGet("/viewer/studies/{study}/tiles", (string study, ViewerJobs jobs, CancellationToken cancellation) =>
             jobs.CreateTilesJobAsync(study, cancellation));
+        routes.MapGet("/viewer/predictions/{id}", (string id, PredictionJobs jobs) => jobs.GetWork(id));
+    }
+
+    private static void MapResults(this IEndpointRouteBuilder routes)
+    {
+        routes.MapGet("/studies/{study}/result", (string study, ResultService service) => service.GetAsync(study));
+        routes.MapGet("/studies/{study}/result/preview", (string study, ResultService service) => service.PreviewAsync(study));
+        routes.MapGet("/studies/{study}/result/file", async (string study, string path, ResultService service) =>
+            Results.Stream(await service.OpenFileAsync(study, path)));
+        routes.MapGet("/studies/{study}/passport", async (string study, string? model, ResultService service, CancellationToken stop) =>
+            Results.Stream(await service.OpenPassportAsync(study, model, stop)));
+        routes.MapGet("/studies/{study}/models", (string study, PredictionService service) => service.ListModelsAsync(study));
+        routes.MapGet("/predictions", (PredictionJobs jobs) => jobs.List());
+        routes.MapPost("/predictions", (PredictionRequest request, PredictionService service, HttpContext call) =>
+            service.StartAsync(request, LocalCaller.AccountOf(call), call.RequestAborted));
+        routes.MapPost("/predictions/repetition", ([FromBody] string id, PredictionJobs jobs, HttpContext call) =>
+            jobs.Repeat(id, LocalCaller.AccountOf(call)));
+        routes.MapPost("/predictions/deletion", ([FromBody] string id, PredictionJobs jobs) => jobs.DeleteAsync(id));
     }
 }

@@ -89,5 +89,5 @@ internal static class SiteRequests
     public static Task<TilesJob> GetTilesJobAsync(this LocalClient client, string study, CancellationToken cancellation) =>
         client.GetAsync<TilesJob>("viewer/" + RouteOf(study, "/tiles"), cancellation);
 
-    private static string RouteOf(string study, string part = "") => $"studies/{Uri.EscapeDataString(study)}{part}";
+    public static string RouteOf(string study, string part = "") => $"studies/{Uri.EscapeDataString(study)}{part}";
 }

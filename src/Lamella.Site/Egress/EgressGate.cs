@@ -137,6 +137,10 @@ public sealed class EgressGate : ICoordinatorConnection, IDisposable
     public Task DownloadAsync(string sha256, string path, long maxBytes, CancellationToken cancellation) =>
         blobs.DownloadAsync(sha256, path, maxBytes, cancellation);
 
+    /// <summary>Downloads the archive of a model's passport, unchecked; only its name leaves the site.</summary>
+    internal Task DownloadPassportAsync(StudyState study, string? model, string path, CancellationToken cancellation) => blobs
+        .DownloadSignedAsync(PassportArchive.NameOf(study.Study, model), path, PassportArchive.GetMaxBytes(study.Protocol), cancellation);
+
     /// <summary>Renews the certificate on a separate connection, and reconnects with it.</summary>
     public async Task RenewAsync(CancellationToken cancellation)
     {

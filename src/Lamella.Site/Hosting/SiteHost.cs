@@ -123,6 +123,10 @@ public sealed class SiteHost : BackgroundService, ISiteAccess, ISiteConnectionEv
         File.Move(part, path, overwrite: true);
     }
 
+    /// <inheritdoc cref="EgressGate.DownloadPassportAsync"/>
+    internal Task DownloadPassportAsync(StudyState study, string? model, string path, CancellationToken cancellation) =>
+        gate.DownloadPassportAsync(study, model, path, cancellation);
+
     public Task<Head> GetHeadAsync() => mailbox.RunAsync(() => agent.Head);
 
     public void OnConnected()

@@ -62,6 +62,9 @@ internal static partial class SiteLog
     [LoggerMessage(1027, LogLevel.Information, "Account {Account} applied the models of {Study} to cohort {Cohort}, into {Output}.")]
     public static partial void ModelApplied(this ILogger log, LogText account, LogText study, LogText cohort, LogText output);
 
+    [LoggerMessage(1040, LogLevel.Information, "Account {Account} applies a model of study {Study} to new patients, as job {Job}.")]
+    public static partial void PredictionStarted(this ILogger log, LogText account, LogText study, string job);
+
     [LoggerMessage(1028, LogLevel.Information, "Roll call: the keys of {Count} members were confirmed by {Person} (account {Account}).")]
     public static partial void KeysConfirmed(this ILogger log, int count, LogText person, LogText account);
 }

@@ -35,6 +35,9 @@ public sealed record SiteStudy(
     /// <summary>Gets whether the viewer can show the hospital's cases with a finished model of the study.</summary>
     public bool HasCases { get; init; }
 
+    /// <summary>Gets whether the study has ended with a model that the hospital has worked on, and was not purged.</summary>
+    public bool HasResult { get; init; }
+
     internal StudyProtocol ReadProtocol() => ProtocolEncoding.Decode(Encoding.UTF8.GetBytes(Protocol));
 
     /// <summary>Lists the studies that name a site.</summary>
@@ -74,6 +77,7 @@ public sealed record SiteStudy(
             _ => null,
         },
         HasCases = ViewerJobs.FindRun(agent.View, study, site.Folder) is not null,
+        HasResult = FinishedStudy.IsFinished(agent.View, study, site.Folder),
         NeedsNewApproval = AttemptRules.GetUncoveredReason(study, site.Identity.Site) is not null,
     };
 }

@@ -10,6 +10,9 @@ public sealed class StudyPurger(ISiteAccess site, SiteId id, SiteFolder folder, 
     private readonly PurgeRecords purges = new(folder);
     private readonly StudyDataDeletion purge = new(folder, worker.Log, time);
 
+    /// <summary>Gets or sets what stops the jobs that people have started with a study's models.</summary>
+    internal Func<string, Task> StopJobs { get; set; } = _ => Task.CompletedTask;
+
     /// <summary>Deletes an ended study's data, and searches for remains.</summary>
     /// <param name="study">The study's hash.</param>
     /// <param name="requestedBy">Who requested the purge.</param>
@@ -41,6 +44,7 @@ public sealed class StudyPurger(ISiteAccess site, SiteId id, SiteFolder folder, 
                     "No new work starts for it. Try again in a few minutes.");
             }
 
+            await StopJobs(study);
             await worker.ReleaseStudyAsync(study);
             return await Task.Run(() => purge.Complete(begun, hashes), cancellation);
         }

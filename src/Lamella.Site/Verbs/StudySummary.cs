@@ -107,22 +107,27 @@ internal static class StudySummary
         void Line(string what, string words) => lines.Add((what, words));
     }
 
+    /// <summary>Says how many patients a study uses in all.</summary>
+    public static string CountPatients(StudyProtocol protocol, StudyReview review) => review.Remaining is { } remaining
+        ? $"{Counted(remaining, "patient")}, not counting {Number(review.Withdrawn)} who withdrew consent"
+        : Counted(review.Patients.Max(s => protocol.Split is CrossValidation ? Math.Max(s.Train, s.Test) : s.Train + s.Test), "patient");
+
     /// <summary>Describes the patients that a study uses.</summary>
     public static string DescribePatients(StudyProtocol protocol, StudyReview review)
     {
+        // The sets were drawn with the excluded patients, so their sizes would contradict the total.
+        if (review.Remaining is not null)
+            return CountPatients(protocol, review);
         var (least, most) = (review.Patients.Min(s => s.Test), review.Patients.Max(s => s.Test));
         var isDrawnAgain = review.Patients.Length > 1 && protocol.Split is SeededSplit { Seed: null } or FoldSplit;
-        var training = review.MaxPatients == 0 ? "" : $"{Counted(review.Patients.Max(s => s.Train + s.Test), "patient")}: "
+        var training = review.MaxPatients == 0 ? "" : $"{CountPatients(protocol, review)}: "
             + $"{Range(review.MinPatients, review.MaxPatients)} for training and ";
         return (protocol.Split is CrossValidation && review.MaxPatients > 0
                 ? $"{Counted(review.MaxPatients, "patient")}: all for training, and each is tested by a fit on others (cross-validation)"
                 : $"{training}{Range(least, most)} for testing{(isDrawnAgain ? ", drawn again for each run" : "")}")
             + (review.MinTrained < review.MinPatients
                 ? $"; updates rest on at least {Number(review.MinTrained.Value)} of the training patients, the others are for validation"
-                    + (review.Withdrawn > 0 ? " or excluded" : "") : "")
-            + $"{(review.Withdrawn > 0
-                ? $"; {Number(review.Withdrawn)} of them {(review.Withdrawn == 1 ? "is" : "are")} excluded because consent was withdrawn"
-                : "")}";
+                : "");
 
         static string Range(long least, long most) =>
             least == most ? Counted(most, "patient") : $"{Number(least)} to {Number(most)} patients";
@@ -134,6 +139,7 @@ internal static class StudySummary
         var (least, most) = PolicyRules.GetReportedPatients(
             policy, protocol, review.MinTrained ?? review.MinPatients, review.GetReportedPatients(protocol.Plan));
         return $"the number of training patients: at first only that it is {Number(least)} to {Number(most)}, and during training "
-            + (protocol.Plan.RoundsCounts ? "with noise, and rounded up" : "exactly");
+            + (protocol.Plan.RoundsCounts ? "with noise, and rounded up" : "exactly")
+            + (review.Withdrawn > 0 ? "; this number still counts those who withdrew consent" : "");
     }
 }

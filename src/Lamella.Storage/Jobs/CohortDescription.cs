@@ -10,6 +10,9 @@ public sealed record CohortDescription(string Fingerprint, ImmutableArray<string
 {
     /// <summary>Gets who can be recognised as a training patient; null if it was not measured.</summary>
     public MembershipRisk? Membership { get; init; }
+
+    /// <summary>Gets the number of the study's patients without those who have withdrawn consent; null if nobody has.</summary>
+    public int? Remaining { get; init; }
 }
 
 /// <summary>

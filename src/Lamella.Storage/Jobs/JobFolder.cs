@@ -256,6 +256,7 @@ public sealed partial class JobFolder(string folder)
         [LocalName, var seed] => isFolder
             && (RunName().IsMatch(seed) || ulong.TryParse(seed, NumberStyles.None, CultureInfo.InvariantCulture, out _)),
         [StateName, _, Tested or Tested + DurableFile.TemporaryExtension] => !isFolder,
+        [StateName, _, OwnFigures.FileName or OwnFigures.FileName + DurableFile.TemporaryExtension] => !isFolder,
         [StateName, _, var round] =>
             isFolder && (round is "committing" or SumsName || round.StartsWith("round-", StringComparison.Ordinal)),
         [StateName, _, _, Update or "state.bin" or "report.json"] => !isFolder,

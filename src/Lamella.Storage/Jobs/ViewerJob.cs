@@ -23,13 +23,21 @@ public sealed record ViewerJob : PatientsJob
     /// <summary>Gets the seed of the training, which also drew the test patients.</summary>
     public required ulong Seed { get; init; }
 
+    /// <summary>
+    /// Gets the folder of the model's passport, which is then applied to all patients of the map; null: the patients are the study's.
+    /// </summary>
+    public string? Passport { get; init; }
+
+    /// <summary>Gets a name that changes with the patients' files, so that the worker reads them again; null if they stay.</summary>
+    public string? Edition { get; init; }
+
     public ViewerQuestion Question { get; init; } = new ListCases();
 
     [JsonIgnore]
-    public override IEnumerable<string> Reads => [.. base.Reads, Model, .. new[] { OwnModel, Totals }.OfType<string>()];
+    public override IEnumerable<string> Reads => [.. base.Reads, Model, .. new[] { OwnModel, Totals, Passport }.OfType<string>()];
 
     [JsonIgnore]
-    public override string? Writes => null;
+    public override string? Writes => (Question as SaveLists)?.Folder;
 
     [JsonIgnore]
     public override string Session =>
@@ -43,7 +51,22 @@ public sealed record ViewerJob : PatientsJob
 [JsonDerivedType(typeof(ScoreRegion), "region")]
 [JsonDerivedType(typeof(RenderSlide), "slide")]
 [JsonDerivedType(typeof(RenderTile), "tile")]
+[JsonDerivedType(typeof(ListPredictions), "predictions")]
+[JsonDerivedType(typeof(SaveLists), "save")]
 public abstract record ViewerQuestion;
+
+/// <summary>Predicts all patients with the model of a passport.</summary>
+internal sealed record ListPredictions : ViewerQuestion;
+
+/// <summary>
+/// Writes the answers to <see cref="ListPredictions"/> and <see cref="ListCases"/> into a folder, and answers with counts. So the site can
+/// ask in advance, and sees no patient.
+/// </summary>
+internal sealed record SaveLists(string Folder) : ViewerQuestion
+{
+    /// <summary>Names of the files; <see cref="ModelJob.Predictions"/> is written too.</summary>
+    public const string Cases = "cases.json", Predictions = "predictions.json";
+}
 
 /// <summary>Scores all patients, and tests the maps on some.</summary>
 public sealed record ListCases : ViewerQuestion;

@@ -68,10 +68,27 @@ public sealed class BlobTransfer : IDisposable
             return;
         File.Delete(path);
         if (isTooLong)
-            throw new LamellaException(ErrorCodes.BlobCorrupt, $"Blob {sha256} is longer than the {maxBytes} bytes that its study allows.",
-                "The download was deleted. Ask the coordinator's administrator what was sent.");
+            throw TooLong(sha256, maxBytes);
         throw new LamellaException(ErrorCodes.BlobCorrupt, $"Blob {sha256} failed its SHA-256 check.", "The site downloads it again.");
     }
+
+    /// <summary>Downloads a file that the coordinator signs for each request, so that it cannot resume. The caller checks it.</summary>
+    /// <param name="name">Its name, in the form of a hash.</param>
+    /// <param name="maxBytes">Maximum size in bytes.</param>
+    /// <exception cref="LamellaException">The coordinator refuses the file, or it is too long.</exception>
+    public Task DownloadSignedAsync(string name, string path, long maxBytes, CancellationToken cancellation) => TryUntilDoneAsync(
+        async calls =>
+        {
+            var pace = new BandwidthLimiter(GetMaxBytesPerSecond, time);
+            await using var file = File.Create(path);
+            await foreach (var piece in Request(calls, name, 0, cancellation))
+            {
+                file.Write(file.Length + piece.Length <= maxBytes ? piece.Span : throw TooLong(name, maxBytes));
+                await pace.WaitAsync(piece.Length, cancellation);
+            }
+        },
+        () => 0,
+        cancellation);
 
     /// <summary>Uploads a file as a blob; resumes where the last attempt stopped.</summary>
     /// <param name="onSending">
@@ -114,6 +131,10 @@ public sealed class BlobTransfer : IDisposable
     }
 
     public void Dispose() => channel.Dispose();
+
+    private static LamellaException TooLong(string name, long maxBytes) =>
+        new(ErrorCodes.BlobCorrupt, $"Blob {name} is longer than the {maxBytes} bytes that its study allows.",
+            "The download was deleted. Ask the coordinator's administrator what was sent.");
 
     private static async Task HashAsync(FileStream file, IncrementalHash hash, CancellationToken cancellation)
     {

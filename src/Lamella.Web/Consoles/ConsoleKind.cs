@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace Lamella.Web;
 
 /// <summary>Describes the console of a coordinator or of a hospital.</summary>
@@ -17,10 +19,20 @@ public sealed record ConsoleKind(string Host, string Title, IReadOnlyList<Consol
     /// <summary>Gets the routes of the pages that do what verbs of <see cref="Host"/> do.</summary>
     public IReadOnlyList<(string Verb, string Route)> PagesOfVerbs { get; init; } = [];
 
+    /// <summary>Gets the lines that show how a token is used; <c>ADDRESS</c> stands for the console's.</summary>
+    public IReadOnlyList<string> TokenExamples { get; init; } = [];
+
+    /// <summary>Gets the route of the API's OpenAPI document; null for none.</summary>
+    public string? ApiDescription { get; init; }
+
     /// <summary>Puts a remedy in this console's words; null if it needs a terminal.</summary>
     internal string? Advise(NextStep step) => step.OnPage
         ?? (Pages.FirstOrDefault(page => PagesOfVerbs.Any(p => p.Route == page.Route && $"{Host} {p.Verb}" == step.Verb)).Label is { } label
             ? $"{step.Advice}: open the page “{label}”." : null);
+
+    /// <summary>Puts the folder of this console's coordinator or site into commands. Those for another machine stay as they are.</summary>
+    internal string FillFolder(string remedy, string folder) => Regex.Replace(remedy,
+        $@"(?<=lamella ({Host}|ledger)( [a-z][a-z-]*)+ )FOLDER\b", _ => ShellWord.Quote(Path.GetFullPath(folder)));
 }
 
 /// <param name="Description">What a person with the role does.</param>

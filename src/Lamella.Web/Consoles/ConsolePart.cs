@@ -31,8 +31,12 @@ public abstract class ConsolePart : ComponentBase
     protected string Advise(string remedy) => Advise(remedy, null);
 
     /// <param name="step">The remedy as data; null if it is only a text.</param>
-    private protected string Advise(string remedy, NextStep? step) =>
-        (step is null ? null : Call.RequestServices.GetService<ConsoleKind>()?.Advise(step)) ?? CommandName.Rename(remedy);
+    private protected string Advise(string remedy, NextStep? step)
+    {
+        var kind = Call.RequestServices.GetService<ConsoleKind>();
+        return (step is null ? null : kind?.Advise(step))
+            ?? CommandName.Rename(kind?.FillFolder(remedy, Call.RequestServices.GetRequiredService<ConsoleOptions>().Host) ?? remedy);
+    }
 
     /// <summary>Reads what the part shows.</summary>
     /// <exception cref="LamellaException">It does not exist, or the program does not answer.</exception>

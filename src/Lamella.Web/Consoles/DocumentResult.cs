@@ -11,8 +11,7 @@ namespace Lamella.Web;
 public sealed class DocumentResult(XElement page, string back) : IResult
 {
     /// <summary>Reads a document that this program has written.</summary>
-    public static DocumentResult Read(string file, string back) =>
-        new(XElement.Parse(string.Join('\n', File.ReadLines(file).Skip(1)), LoadOptions.PreserveWhitespace), back);
+    public static DocumentResult Read(string file, string back) => new(Html.Read(File.OpenRead(file)), back);
 
     public async Task ExecuteAsync(HttpContext httpContext)
     {

@@ -22,7 +22,7 @@ public static class PageRoutes
     /// <param name="what">The act for the log; <c>{name}</c> stands for a value of the route or form.</param>
     public static IEndpointConventionBuilder MapAct<TPage>(this IEndpointRouteBuilder routes, string route, string what,
         Func<Act, Task<Done>> perform)
-        where TPage : IComponent => routes.MapPost(route, call => ActAsync<TPage>(call, what, perform));
+        where TPage : IComponent => routes.MapPost(route, call => ActAsync<TPage>(call, what, perform)).WithMetadata(FormAddresses.Mark);
 
     private static async Task ActAsync<TPage>(HttpContext call, string what, Func<Act, Task<Done>> perform)
         where TPage : IComponent

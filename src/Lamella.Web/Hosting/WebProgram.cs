@@ -76,7 +76,8 @@ public static class WebProgram
         _ = app.Services.GetRequiredService<ProgramLock>();
         app.Use(Problems.CatchAsync).Use(SecurityHeaders.ApplyAsync).UseRouting().UseRateLimiter().UseAuthentication().UseAuthorization();
         app.MapGet("/assets/{name}", (string name) => Assets.Open(name, assets)).AllowAnonymous();
-        app.MapFallback("{**path}", call => Problems.ShowAsync(call, 404, Problems.NotFound)).AllowAnonymous();
+        app.MapFallback("{**path}", call => FormAddresses.FindPage(call) is { } page ? Results.LocalRedirect(page).ExecuteAsync(call)
+            : Problems.ShowAsync(call, 404, Problems.NotFound)).AllowAnonymous();
         return app;
     }
 

@@ -1,22 +1,37 @@
 namespace Lamella.Worker;
 
 /// <summary>Finds reasons why a model's results for other patients than those of its study may be wrong.</summary>
-internal static class InputCautions
+internal sealed class InputCautions
 {
     /// <summary>Standard deviations from the study's mean, above which a single number may be a mistake.</summary>
     private const double MaxDistance = 6;
 
+    private readonly StudyProtocol protocol;
+    private readonly IReadOnlyList<CohortPatient> patients;
+    private readonly List<Variable> inputs;
+    private readonly List<DataDoubt> doubts;
+
     /// <param name="numbers">The study's scale of the clinical numbers; null if it has none.</param>
-    public static IEnumerable<string> Find(StudyProtocol protocol, Standardiser? numbers, SiteMap map,
-        IReadOnlyList<CohortPatient> patients)
+    public InputCautions(StudyProtocol protocol, Standardiser? numbers, SiteMap map, IReadOnlyList<CohortPatient> patients)
     {
-        var inputs = protocol.Inputs.Clinical.Select(name => protocol.Dictionary.First(v => v.Name == name))
+        (this.protocol, this.patients) = (protocol, patients);
+        inputs = [.. protocol.Inputs.Clinical.Select(name => protocol.Dictionary.First(v => v.Name == name))
             .Select(v => numbers is not null && CovariateLayout.Numbers(protocol).IndexOf(v.Name) is >= 0 and var column
-                ? v with { Typical = numbers.Mean[column], Spread = numbers.Deviation[column] } : v).ToList();
-        var doubts = CohortDoubts.OfInputs(inputs, map, patients).ToList();
+                ? v with { Typical = numbers.Mean[column], Spread = numbers.Deviation[column] } : v)];
+        doubts = [.. CohortDoubts.OfInputs(inputs, map, patients)];
+    }
+
+    /// <summary>Lists the reasons for each patient, in their order.</summary>
+    public IEnumerable<ImmutableArray<string>> ListForEach() =>
+        patients.Select(patient => inputs.Zip(patient.Values, (input, value) => Warn(input, value)).OfType<string>().ToImmutableArray());
+
+    /// <summary>Lists the reasons for all patients together.</summary>
+    /// <param name="hasOwnMap">Whether the reader has written the map, and so can settle a doubt in it.</param>
+    public IEnumerable<string> ListForAll(bool hasOwnMap)
+    {
         foreach (var doubt in doubts)
             yield return $"WARNING: {doubt.Words} Do not rely on the results.";
-        foreach (var line in doubts.Count == 0 ? [] : DataDoubt.DescribeRemedy(doubts).Split('\n'))
+        foreach (var line in doubts.Count == 0 || !hasOwnMap ? [] : DataDoubt.DescribeRemedy(doubts).Split('\n'))
             yield return line;
         if (protocol.Include is { } criteria)
             yield return $"The study included only patients with {string.Join(" and ", criteria.Select(c => c.Describe()))}. "
@@ -29,10 +44,20 @@ internal static class InputCautions
         {
             if (patients.Count(p => double.IsNaN(p.Values[i])) is > 0 and var missing)
                 yield return $"'{name}' is missing for {Readable.Counted(missing, "patient")}. Their results are less certain.";
-            if (inputs[i] is { Typical: { } typical, Spread: { } spread } && !doubts.Exists(d => d.Variable == name)
-                && patients.Count(p => Math.Abs(p.Values[i] - typical) > MaxDistance * spread) is > 0 and var far)
-                yield return $"'{name}' is far from the study's typical {typical:G4} for "
+            if (!IsDoubted(inputs[i]) && patients.Count(p => IsFar(inputs[i], p.Values[i])) is > 0 and var far)
+                yield return $"'{name}' is far from the study's typical {inputs[i].Typical:G4} for "
                     + $"{Readable.Counted(far, "patient")}. Do not rely on their results, and check the unit.";
         }
     }
+
+    private static bool IsFar(Variable input, double value) =>
+        input is { Typical: { } typical, Spread: { } spread } && Math.Abs(value - typical) > MaxDistance * spread;
+
+    private bool IsDoubted(Variable input) => doubts.Exists(doubt => doubt.Variable == input.Name);
+
+    private string? Warn(Variable input, double value) =>
+        double.IsNaN(value) ? $"'{input.Name}' is missing, so the result is less certain."
+        : IsDoubted(input) ? $"'{input.Name}' may have another unit or meaning than in the study: do not rely on the result."
+        : IsFar(input, value) ? $"'{input.Name}' is {value:G4}, far from the study's typical {input.Typical:G4}: do not rely on the result."
+        : null;
 }

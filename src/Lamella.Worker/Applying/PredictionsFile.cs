@@ -12,16 +12,18 @@ internal static class PredictionsFile
         return predictions.Exists(p => p.IsUnlike is null) ? null : predictions.Count(p => p.IsUnlike is true);
     }
 
+    /// <summary>Says what each score of a patient is.</summary>
+    public static ImmutableArray<string> NameScores(TaskSpec task) => task switch
+    {
+        MulticlassTask several => [.. several.Classes.Select(c => $"probability of {c}")],
+        BinaryTask binary => [$"probability of {binary.PositiveName}"],
+        SurvivalTask => ["risk score"],
+        _ => [task.OutcomeVariables[0]],
+    };
+
     private static IEnumerable<string> Lines(StudyProtocol protocol, List<Prediction> predictions)
     {
-        var (task, hasSlides) = (protocol.Task, protocol.Inputs.Bags is not null);
-        IEnumerable<string> columns = task switch
-        {
-            MulticlassTask several => several.Classes.Select(c => $"probability of {c}"),
-            BinaryTask binary => [$"probability of {binary.PositiveName}"],
-            SurvivalTask => ["risk score"],
-            _ => [task.OutcomeVariables[0]],
-        };
+        var (columns, hasSlides) = (NameScores(protocol.Task), protocol.Inputs.Bags is not null);
         yield return Line(["patient", .. columns, "slides unlike the study's"]);
         foreach (var (patient, scores, isUnlike) in predictions)
             yield return Line([patient, .. scores.Select(s => s.ToString("0.######")),

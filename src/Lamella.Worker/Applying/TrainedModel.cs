@@ -34,10 +34,7 @@ public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] We
     public static TrainedModel Open(PassportFolder passport)
     {
         var protocol = passport.ReadProtocol();
-        var manifest = UpdateLayout.ShapeOf(protocol).Finished;
-        if (manifest.SharedCount != manifest.TotalCount)
-            throw new LamellaException(ErrorCodes.ManifestMismatch, "Some layers of this model stayed at the hospitals that trained it.",
-                "Use a model of a study without 'keepLocal'.");
+        var manifest = PassportFolder.RequireShared(protocol);
 
         // The caution reaches the page of cases, and the hospitals that approve a test of the model.
         if (passport.Passport.IsSimulated)
@@ -56,6 +53,16 @@ public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] We
     /// <param name="cautions">Receives reasons why results may be wrong.</param>
     public IReadOnlyList<Example> Read(SiteMap map, string mapFile, List<string>? withoutSlides = null, List<string>? cautions = null)
     {
+        var (patients, inputs) = ReadWithCautions(map, mapFile, withoutSlides ?? [], cautions ?? []);
+        cautions?.AddRange(inputs.ListForAll(hasOwnMap: true));
+        return patients;
+    }
+
+    /// <summary>Reads patients as <see cref="Read"/> does, and finds what is unusual in their clinical values.</summary>
+    /// <param name="notes">Receives what was decided about cells that the map does not explain.</param>
+    internal (IReadOnlyList<Example> Patients, InputCautions Inputs) ReadWithCautions(SiteMap map, string mapFile,
+        List<string> withoutSlides, List<string> notes)
+    {
         if (map.Tables.IsEmpty && !Protocol.Inputs.Clinical.IsEmpty)
             throw new LamellaException(ErrorCodes.UsageWrong,
                 $"The model also reads clinical variables: {string.Join(", ", Protocol.Inputs.Clinical)}.",
@@ -65,12 +72,11 @@ public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] We
         if (bags is not null && Protocol.Inputs.Bags!.GetContractFault(bags.Contract) is { } fault)
             throw new LamellaException(ErrorCodes.ContractMismatch, fault, "Ask those who trained the model for contract.json of a slide "
                 + "store, and extract with it: ./lamella slides extract SLIDES --contract contract.json --out STORE");
-        var all = map.Tables.IsEmpty ? [.. bags!.Patients.Order(StringComparer.Ordinal)
+        var all = map.Tables.IsEmpty ? [.. bags!.Patients.Except(map.Without, ComposedText.Comparer).Order(StringComparer.Ordinal)
                 .Select(id => new CohortPatient(id, [], float.NaN, float.NaN))]
-            : CohortReader.ReadAll(Protocol, map, "/", cautions ?? []);
+            : CohortReader.ReadAll(Protocol, map, "/", notes);
         var patients = all.RemoveAll(p => bags?.Patients.Contains(p.Id) is false);
-        foreach (var id in all.Select(p => p.Id).Except(patients.Select(p => p.Id)))
-            withoutSlides?.Add(id);
+        withoutSlides.AddRange(all.Select(p => p.Id).Except(patients.Select(p => p.Id)));
         if (patients.IsEmpty)
             throw new LamellaException(ErrorCodes.CohortEmpty, "There is no patient with all that the model needs.",
                 "In the map, check tables, filter and 'bags'.");
@@ -80,12 +86,11 @@ public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] We
                 "Give it all patients of the hospital together, or use a model that was trained with 'standardise: federated'.");
         var encoder = CovariateEncoder.ForOthers(Protocol);
         var scales = InputScales.FromTotals(Protocol, Totals);
-        cautions?.AddRange(InputCautions.Find(Protocol, scales.Numbers, map, patients));
         var clinical = scales.Numbers ?? encoder.Standardise(Protocol.Inputs.Standardise, patients, []);
         var tiles = Protocol.Inputs.Bags?.Standardise == Standardisation.Site
             ? Standardiser.FromSums([bags!.Sum(patients.Select(p => p.Id))]) : scales.Bags;
-        return [.. patients.Select(p => new Example(p.Id, encoder.Encode(p, clinical, isTested: true), bags?.Of(p.Id, tiles),
-            new Outcome(p.OutcomeValue, p.OutcomeTime)))];
+        return ([.. patients.Select(p => new Example(p.Id, encoder.Encode(p, clinical, isTested: true), bags?.Of(p.Id, tiles),
+            new Outcome(p.OutcomeValue, p.OutcomeTime)))], new InputCautions(Protocol, scales.Numbers, map, patients));
     }
 
     /// <summary>Gets whether a patient's slides look unlike those of the study: the model's answer then means little.</summary>

@@ -12,6 +12,7 @@ internal static class CohortDescriber
         var places = ids.Index().ToDictionary(p => p.Item, p => p.Index);
         ImmutableArray<int> PlacesOf(IEnumerable<string> patients) => job.NameKey is null ? [] : [.. patients.Select(p => places[p])];
         var (splits, leak, membership) = (ImmutableArray.CreateBuilder<SplitDescription>(), (UpdateLeak?)null, (MembershipRisk?)null);
+        int? remaining = null;
         if (job.Study is { } use)
         {
             var protocol = use.ReadProtocol();
@@ -21,6 +22,8 @@ internal static class CohortDescriber
             foreach (var seed in protocol.Seeds)
             {
                 var cohort = loader.ReadCohort(seed);
+                if (!job.Map.Without.IsEmpty)
+                    remaining ??= cohort.Train.UnionBy(cohort.Test, patient => patient.Id).Count();
 
                 // Only the review before an approval refuses: a study that is approved keeps running.
                 if (use.TriesLeak)
@@ -38,6 +41,7 @@ internal static class CohortDescriber
         return new CohortDescription(fingerprint, [.. ids.Select(id => PatientPseudonym.Of(job.NameKey!, id))], splits.ToImmutable(), leak)
         {
             Membership = membership,
+            Remaining = remaining,
         };
     }
 

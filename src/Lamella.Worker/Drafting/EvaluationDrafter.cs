@@ -76,12 +76,12 @@ public static class EvaluationDrafter
         {
             Origin = given.Origin,
         };
-        var protocol = EvaluationOf(model.Protocol, given.Strategy, name, sites, start);
+        var protocol = EvaluationProtocol.Create(model.Protocol, given.Strategy, name, sites, start);
         DurableFile.ReplaceText(file, ProtocolYaml.Write(protocol, protocol.Seeds));
 
         // What cannot be tested is said now, with its line.
         ProtocolReader.ReadOrThrow(file);
-        return new EvaluationDraftResult(file, folder, given.IsSimulated, WarningOf(model.Protocol, sites));
+        return new EvaluationDraftResult(file, folder, given.IsSimulated, EvaluationProtocol.WarningOf(model.Protocol, sites));
     }
 
     private static string Save(string path, Action<Stream> write)
@@ -89,41 +89,6 @@ public static class EvaluationDrafter
         DurableFile.Replace(path, write);
         return Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(path)));
     }
-
-    /// <summary>Warns of hospitals that trained the model; empty without any.</summary>
-    private static string WarningOf(StudyProtocol trained, IEnumerable<string> sites) =>
-        string.Join(", ", sites.Where(s => trained.Sites.Any(t => t.Id.Value == s && t.Role == SiteRole.Train))) is { Length: > 0 } names
-            ? $"The model was trained at {names}: results on its training patients are too high. Sites leave out those whom "
-                + "their records name; a simulation cannot." : "";
-
-    /// <summary>Keeps what describes the model and its patients, and leaves out what trained it.</summary>
-    private static StudyProtocol EvaluationOf(StudyProtocol trained, string strategy, string name, IEnumerable<string> sites,
-        StartSpec start) => trained with
-        {
-            Study = name,
-            Title = $"Test of a finished model: {trained.Title}",
-            Caution = $"{trained.Caution} {WarningOf(trained, sites)}".Trim(),
-            Question = "How well does the model work for the patients of these hospitals?",
-            Seeds = [trained.Seeds[0]],
-            Sites = [.. sites.Distinct().Select(id => new SiteId(id)).Order().Select(id =>
-                new SiteSpec(id, SiteRole.External, trained.Sites.FirstOrDefault(s => s.Id == id)?.Name ?? ""))],
-            Split = ((trained.Split as FoldSplit)?.Folds ?? (trained.Split as CrossValidation)?.Folds) is { } folds
-                ? new SeededSplit(1.0 / folds) : trained.Split,
-            SecureAggregation = null,
-            Privacy = null,
-            Analyses = null,
-            Model = trained.Model with { Members = FoldFits.CountMembers(trained) is > 1 and var members ? members : null },
-            Training = trained.Training with { Rounds = 0, EarlyStopping = null },
-            Strategies = [trained.Strategies.First(s => s.Name == strategy) with { Rounds = null }],
-            Baselines = new BaselineSpec { Local = false, Ensemble = false, Pooled = false },
-            Tune = null,
-            Quorum = new QuorumSpec(),
-            Aggregation = null,
-            Late = null,
-            NormFactor = null,
-            Reporting = trained.Reporting with { Verdict = null, TileCategories = null },
-            Start = start,
-        };
 
     /// <param name="Strategy">The strategy that trained it.</param>
     private sealed record GivenModel(TrainedModel Model, string Strategy, bool IsSimulated, string? Origin = null);

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Worker;
 
 /// <summary>The index of a case book, as its page reads it.</summary>
@@ -58,7 +60,12 @@ internal sealed record ProofCurve(double[] Shares, double[] Relevant, double[] R
 /// <param name="Scores">Each model's result: a probability, a log-risk or a number.</param>
 /// <param name="IsUnlike">Whether the slides look unlike those of the main model's study.</param>
 /// <param name="IsTrained">Whether the models were trained on the patient, so that their results are too good.</param>
-internal sealed record CaseEntry(string Name, string Outcome, double[] Scores, bool IsUnlike = false, bool IsTrained = false);
+internal sealed record CaseEntry(string Name, string Outcome, double[] Scores, bool IsUnlike = false, bool IsTrained = false)
+{
+    /// <summary>Gets what is unusual in a new patient's clinical values; null for a study's patient.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<string>? Warnings { get; init; }
+}
 
 /// <summary>A patient's slides and tiles.</summary>
 /// <param name="Regions">Results without drawn regions; null without any.</param>

@@ -3,6 +3,9 @@ namespace Lamella.Worker;
 /// <summary>Writes the page of cases that a job asks for.</summary>
 internal static class CasePage
 {
+    /// <summary>The caution for patients whose part in the model's study is unknown.</summary>
+    public const string MaybeTrained = "If a model was trained on these patients, its results here are too good.";
+
     /// <param name="models">The models of the study; the first is the main one.</param>
     /// <param name="patients">The hospital's patients, of whom the test patients can be shown.</param>
     /// <param name="site">The hospital's name in the study; null if it is not known who trained the model.</param>
@@ -21,7 +24,7 @@ internal static class CasePage
         var count = Math.Clamp(job.Cases, job.Choices.Patients.Distinct().Count(), test.Length);
         var cautions = new List<string>();
         var others = job.Choices.Passports.Select(folder => OpenOther(folder, job, protocol, cautions)).ToList();
-        var whose = site is not { } id ? "If a model was trained on these patients, its results here are too good."
+        var whose = site is not { } id ? MaybeTrained
             : $"These are {count} of the {test.Length} test patients of {NameOf(protocol, id)}"
                 + (count < test.Length && job.Choices.Patients.IsEmpty && job.Regions is null ? ", drawn at random." : ".")
                 + string.Concat(others.Select(m => $" '{m.Name}' may have been trained on them."));

@@ -16,12 +16,19 @@ internal sealed class ModelScoring(JobFolder folder, StudyProtocol study, RunId 
         ImmutableArray<TallyTotal>? totals, Action<StepProgress> progress, CancellationToken cancellation)
     {
         var ofSlides = totals is null ? null : TestScores.PredictSlides(protocol, trainer, weights, patients.Test, cancellation);
-        return new SiteScoring(folder, study, run, data) { Totals = totals, OfSlides = ofSlides }.Score(arm => arm switch
+        var tested = new Dictionary<string, TestedModel>();
+        var scoring = new SiteScoring(folder, study, run, data) { Totals = totals, OfSlides = ofSlides };
+        var scores = scoring.Score(arm => tested[arm] = arm switch
         {
             ArmNames.OwnModels => TestOwn(patients.AtHome(), progress, cancellation),
             ArmNames.FineTuned => TestFineTuned(weights, patients, cancellation),
             _ => new TestedModel(sha256, Predict(weights, patients, cancellation)),
         });
+        new OwnFigures(patients.Test.Count, Measure(ArmNames.Federated), Measure(ArmNames.OwnModels)).Write(folder, run);
+        return scores;
+
+        ScoredMetric? Measure(string arm) => tested.GetValueOrDefault(arm)?.Patients.Scored is not { Count: > 0 } scored ? null
+            : ScopeScores.MeasureUnsuppressed(protocol, scored, data.Draws.GetBootstrapSeed(run.Seed), ScopeNames.Site(data.Site.Id));
     }
 
     public float[] ScoreOwn(SiteExamples patients, Action<StepProgress> progress, CancellationToken cancellation) =>

@@ -1,6 +1,6 @@
 namespace Lamella.Worker;
 
-/// <summary>Lists, explains and scores all of a hospital's patients of a study, one question at a time.</summary>
+/// <summary>Lists, explains and scores all of a hospital's patients of a study, or new ones, one question at a time.</summary>
 internal sealed class ServedCases : IDisposable
 {
     /// <summary>Number of test patients on whom the maps are tested, and of patients between two reports of progress.</summary>
@@ -10,6 +10,7 @@ internal sealed class ServedCases : IDisposable
     private readonly List<ExplainedModel> models;
     private readonly ExplainedOutcome outcome;
     private readonly SiteExamples patients;
+    private readonly NewPatients? others;
     private readonly Dictionary<string, Example> byName;
     private readonly SlideFiles files;
     private readonly Lazy<CaseDescriber> describer;
@@ -17,18 +18,20 @@ internal sealed class ServedCases : IDisposable
     /// <summary>The last patient in a region's question with its model, because the next question is usually about the same.</summary>
     private (string Patient, int Model, FeatureBag Tiles, ExplainedPatients Scorer)? drawnOn;
 
+    /// <param name="others">The patients; null for those of the study.</param>
     /// <exception cref="LamellaException">A model or the patients' data are invalid.</exception>
-    public ServedCases(ViewerJob job, SlideFiles files, ICasePictures pictures)
+    public ServedCases(ViewerJob job, NewPatients? others, SlideFiles files, ICasePictures pictures)
     {
-        (protocol, this.files) = (job.Study.ReadModelProtocol(), files);
+        (protocol, this.others, this.files) = (job.Study.ReadModelProtocol(), others, files);
         var shape = UpdateLayout.ShapeOf(protocol);
         models = [new(ExplainHandler.Federated, ModelFile.Read(shape, job.Model, isShared: true, job.Seed))];
         if (job.OwnModel is { } own)
             models.Add(new(ExplainHandler.Alone, ModelFile.Read(shape, own, isShared: false, job.Seed)));
         outcome = new ExplainedOutcome(protocol, (protocol.Task as MulticlassTask)?.Classes[^1]);
         using var totals = job.Totals is { } file ? File.OpenRead(file) : null;
-        patients = StudyPatients.Read(job, job.Study, protocol, job.Seed,
-            totals is null ? null : ColumnSums.Read(totals, protocol, "The totals"));
+        patients = others is not null ? new SiteExamples([], []) { Test = others.All }
+            : StudyPatients.Read(job, job.Study, protocol, job.Seed,
+                totals is null ? null : ColumnSums.Read(totals, protocol, "The totals"));
         byName = patients.All.ToDictionary(p => p.PatientId);
         describer = new(() => new CaseDescriber(files, outcome, new SimilarTiles(patients.All), pictures));
     }
@@ -46,7 +49,8 @@ internal sealed class ServedCases : IDisposable
         {
             cancellation.ThrowIfCancellationRequested();
             using var scored = new ExplainedPatients(protocol, models, outcome, some);
-            entries.AddRange(scored.ListEntries().Select(entry => entry with { IsTrained = trained.Contains(entry.Name) }));
+            entries.AddRange(scored.ListEntries().Select(entry =>
+                entry with { IsTrained = trained.Contains(entry.Name), Warnings = others?.Warnings[entry.Name] }));
             progress(new JobProgress(entries.Count, steps));
         }
 
@@ -58,7 +62,8 @@ internal sealed class ServedCases : IDisposable
             progress(new JobProgress(entries.Count + i + 1, steps));
         }
 
-        return explained.ToIndex($"These are all {entries.Count:N0} patients of this hospital in the study.") with { Cases = [.. entries] };
+        var whose = others is null ? $"These are all {entries.Count:N0} patients of this hospital in the study." : CasePage.MaybeTrained;
+        return explained.ToIndex(whose) with { Cases = [.. entries] };
     }
 
     /// <exception cref="LamellaException">The patient is not in the study.</exception>

@@ -5,13 +5,16 @@ internal sealed class ViewerSession : IDisposable
 {
     private readonly ServedSlides slides;
     private readonly Lazy<ServedCases> cases;
+    private readonly Lazy<NewPatients> others;
 
     public ViewerSession(ViewerJob job)
     {
         using var store = job.Store is { } place ? SlideStore.OpenForReading(place) : null;
         var files = new SlideFiles(store?.Catalogue.SlidesByName() ?? []);
         (Name, slides) = (job.Session, new ServedSlides(files));
-        cases = new(() => new ServedCases(job, files, slides), LazyThreadSafetyMode.PublicationOnly);
+        others = new(() => new NewPatients(job), LazyThreadSafetyMode.PublicationOnly);
+        cases = new(() => new ServedCases(job, job.Passport is null ? null : others.Value, files, slides),
+            LazyThreadSafetyMode.PublicationOnly);
     }
 
     /// <summary>Gets the <see cref="JobSpec.Session"/> of the jobs that it can answer.</summary>
@@ -22,6 +25,8 @@ internal sealed class ViewerSession : IDisposable
         JsonSerializer.SerializeToElement<object>(question switch
         {
             ListCases => cases.Value.List(progress, cancellation),
+            ListPredictions => others.Value.Predict(cancellation),
+            SaveLists save => Save(save.Folder, progress, cancellation),
             ShowCase shown => cases.Value.Show(shown.Patient, cancellation),
             ScoreRegion region => cases.Value.Score(region),
             RenderSlide image => slides.Render(image, image.Slide, slide => slide.Render(image.Level, image.Column, image.Row)),
@@ -34,5 +39,18 @@ internal sealed class ViewerSession : IDisposable
         slides.Dispose();
         if (cases.IsValueCreated)
             cases.Value.Dispose();
+    }
+
+    private PredictionCounts Save(string folder, Action<JobProgress> progress, CancellationToken cancellation)
+    {
+        var predictions = others.Value.Predict(cancellation);
+        DurableFile.ReplaceText(Path.Combine(folder, ModelJob.Predictions), predictions.ToCsv());
+        Write(SaveLists.Predictions, predictions);
+        if (predictions.HasMaps)
+            Write(SaveLists.Cases, cases.Value.List(progress, cancellation));
+        return predictions.CountPatients();
+
+        void Write(string name, object list) =>
+            DurableFile.Replace(Path.Combine(folder, name), stream => JsonSerializer.Serialize(stream, list, CaseBookFolder.Format));
     }
 }

@@ -28,6 +28,10 @@ public sealed class PinnedNamesTests
         "Web.PeopleFile+Content", "Web.ActivityEntry", "Web.ProviderSettings", "Coordinator.StudyProgress", "Commands.LedgerExcerpt",
         "Federation.QuestionState", "Coordinator.QuestionRequest", "Protocols.DraftChoices", "Protocols.AnsweredDraft", "Site.SiteQuestion",
 
+        // A hospital's results and predictions.
+        "Storage.OwnFigures", "Site.HospitalResult", "Site.SavedExtraction", "Site.SavedPrediction", "Site.PredictionRequest",
+        "Evidence.PredictionList",
+
         // Results.
         "Simulation.ArmRecord", "Simulation.OutputFolder+Identity", "Evidence.StudyResults", "Evidence.StudyComparisons",
         "Evidence.StudyDossier", "Evidence.ArmChoice",

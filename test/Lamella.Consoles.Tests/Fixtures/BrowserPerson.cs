@@ -49,6 +49,10 @@ internal sealed class BrowserPerson
         await Page.WaitForLoadStateAsync();
     }
 
+    /// <summary>Clicks a link, and gets the path of the file that it downloads.</summary>
+    public async Task<string> DownloadAsync(string words) =>
+        await (await Page.RunAndWaitForDownloadAsync(() => ClickAsync(words))).PathAsync();
+
     public Task TypeAsync(string label, string text) => Field(label).FillAsync(text);
 
     public Task ChooseAsync(string label, string option) => Field(label).SelectOptionAsync(new SelectOptionValue { Label = option });

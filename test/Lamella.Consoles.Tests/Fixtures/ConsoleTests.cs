@@ -25,11 +25,12 @@ public abstract class ConsoleTests : FolderTests, IAsyncLifetime
         model: {head: logistic}
         training: {rounds: 3, roundSteps: 2, batch: 16, optimiser: {kind: sgd, learningRate: 0.1}}
         strategies: [{kind: fedavg}]
-        reporting: {bootstrap: 20}
+        reporting: {bootstrap: 20, minimumCell: 5}
         """;
 
     private readonly Stack<IAsyncDisposable> hosts = [];
     private readonly List<IDisposable> visitors = [];
+    private WebApplication site = null!;
 
     protected TestLog Log { get; } = new();
 
@@ -41,6 +42,8 @@ public abstract class ConsoleTests : FolderTests, IAsyncLifetime
     protected string CoordinatorFolder => PathOf("c");
 
     protected SiteFolder Site => new(PathOf("north"));
+
+    protected SiteHost SiteHost => site.Services.GetRequiredService<SiteHost>();
 
     /// <summary>Gets the address of the study's page in both consoles.</summary>
     protected string Study { get; private set; } = "";
@@ -58,18 +61,11 @@ public abstract class ConsoleTests : FolderTests, IAsyncLifetime
             $"F-{i:000};Name {i};{(i % 12 == 0 ? "k.A." : $"{35 + i},5")};{1 + (i % 3)};"
             + $"{(i * 5 % 7 > 3 ? "ja" : "nein")};{(i % 4 == 3 ? "B" : "A")}")
             .Prepend("Fallnummer;Name;Alter;Grad;Ansprechen;Gruppe"));
-        var builder = LocalServer.CreateBuilder(Site.Socket);
-        builder.Services.AddSingleton<IExecutor>(new InProcessExecutor()).AddSite(o =>
-            (o.Folder, o.Data) = (Site.FullName, PathOf("data")));
-        var site = builder.Build();
-        site.UseLocalFaults();
-        site.MapSite();
-        await site.StartLocalAsync(Site.Socket, CancellationToken.None);
-        hosts.Push(new Running(site));
+        await StartSiteAsync();
         await File.WriteAllTextAsync(PathOf("study.yaml"), Protocol);
         await Terminal.DoAsync("study", "propose", PathOf("study.yaml"), "--at", CoordinatorFolder, "--purpose", "a test", "--by", "test");
         Study = $"/studies/{Readable.Hash(Coordinator.State.Studies.Keys.Single())}";
-        await Eventually.HoldsAsync(async () => (await site.Services.GetRequiredService<SiteHost>().GetStatusAsync()).Studies.Count == 1);
+        await Eventually.HoldsAsync(async () => (await SiteHost.GetStatusAsync()).Studies.Count == 1);
     }
 
     public async ValueTask DisposeAsync()
@@ -81,6 +77,20 @@ public abstract class ConsoleTests : FolderTests, IAsyncLifetime
         GC.SuppressFinalize(this);
         Assert.DoesNotContain(Log.Messages, message => message.Level >= LogLevel.Error);
     }
+
+    protected async Task StartSiteAsync()
+    {
+        var builder = LocalServer.CreateBuilder(Site.Socket);
+        builder.Services.AddSingleton<IExecutor>(new InProcessExecutor()).AddSite(o =>
+            (o.Folder, o.Data) = (Site.FullName, PathOf("data")));
+        site = builder.Build();
+        site.UseLocalFaults();
+        site.MapSite();
+        await site.StartLocalAsync(Site.Socket, CancellationToken.None);
+        hosts.Push(new Running(site));
+    }
+
+    protected ValueTask StopSiteAsync() => hosts.OfType<Running>().Single(host => host.App == site).DisposeAsync();
 
     /// <summary>Starts a console with an account for each role, and those that are named.</summary>
     /// <param name="more">Further accounts with a role each; null: no account at all.</param>
@@ -158,8 +168,14 @@ public abstract class ConsoleTests : FolderTests, IAsyncLifetime
 
     private sealed class Running(WebApplication app) : IAsyncDisposable
     {
+        private bool isStopped;
+
+        public WebApplication App => app;
+
         public async ValueTask DisposeAsync()
         {
+            if (Interlocked.Exchange(ref isStopped, true))
+                return;
             await app.StopLocalAsync();
             await app.DisposeAsync();
         }

@@ -8,12 +8,13 @@ public sealed class InputCautionsTests
     [InlineData(double.NaN, 1)]
     public void An_age_in_days_or_none_at_all_is_named(double age, int cautions)
     {
-        var found = InputCautions.Find(SampleStudy.Of("ages", [new SiteId("north")], variables: 2), new Standardiser([0, 60], [1, 10]),
+        var inputs = new InputCautions(SampleStudy.Of("ages", [new SiteId("north")], variables: 2), new Standardiser([0, 60], [1, 10]),
             new SiteMap { Tables = [] },
-            [new CohortPatient("P1", [0, age], 1), .. Enumerable.Range(2, 10).Select(i => new CohortPatient($"P{i}", [1, 50 + i], 0))])
-                .ToList();
+            [new CohortPatient("P1", [0, age], 1), .. Enumerable.Range(2, 10).Select(i => new CohortPatient($"P{i}", [1, 50 + i], 0))]);
+        var found = inputs.ListForAll(hasOwnMap: true).ToList();
 
         Assert.Equal(cautions, found.Count);
+        Assert.Equal([cautions, .. new int[10]], inputs.ListForEach().Select(warnings => warnings.Length));
         Assert.All(found, caution => Assert.Contains("'x1'", caution));
     }
 }

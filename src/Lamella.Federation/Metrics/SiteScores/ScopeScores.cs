@@ -18,14 +18,25 @@ public sealed record ScopeScores(int Patients, string? Withheld, ImmutableArray<
         var metrics = MetricSet.For(protocol.Task).Metrics;
         if (MinimumCell.GetSuppressionReason(protocol.Task, patients, protocol.Reporting.MinimumCell) is { } reason)
             return new ScopeScores(patients.Distinct.Count, reason, [.. metrics.Select(m => new ScoredMetric(m.Name, null, null, null))]);
-        var draws = new BootstrapDraws(seed, scope, Bootstrap.Strata(protocol.Task, patients), Math.Max(1, protocol.Reporting.Bootstrap));
+        var draws = DrawsOf(protocol, patients, seed, scope);
         return new ScopeScores(patients.Distinct.Count, null, [.. metrics.Select(metric =>
-        {
-            var value = MinimumCell.TellsFew(metric.Name, patients, protocol.Reporting.MinimumCell) ? null : metric.Compute(patients);
-            var interval = value is null ? null
-                : metric.Name == MetricNames.Auc ? AucInterval.Of(protocol.Task, patients)
-                : Bootstrap.Percentile95(Bootstrap.Replicates(metric.Prepare(patients), draws))?.Including(value);
-            return new ScoredMetric(metric.Name, value, interval?.Low, interval?.High);
-        })]);
+            MinimumCell.TellsFew(metric.Name, patients, protocol.Reporting.MinimumCell) ? new ScoredMetric(metric.Name, null, null, null)
+                : Measure(metric, protocol.Task, patients, draws))]);
+    }
+
+    /// <summary>Gets the first metric however few the patients are, so it must not leave their hospital.</summary>
+    internal static ScoredMetric MeasureUnsuppressed(StudyProtocol protocol, ScoredPatients patients, ulong seed, string scope) =>
+        Measure(MetricSet.For(protocol.Task).Primary, protocol.Task, patients, DrawsOf(protocol, patients, seed, scope));
+
+    private static BootstrapDraws DrawsOf(StudyProtocol protocol, ScoredPatients patients, ulong seed, string scope) =>
+        new(seed, scope, Bootstrap.Strata(protocol.Task, patients), Math.Max(1, protocol.Reporting.Bootstrap));
+
+    private static ScoredMetric Measure(Metric metric, TaskSpec task, ScoredPatients patients, BootstrapDraws draws)
+    {
+        var value = metric.Compute(patients);
+        var interval = value is null ? null
+            : metric.Name == MetricNames.Auc ? AucInterval.Of(task, patients)
+            : Bootstrap.Percentile95(Bootstrap.Replicates(metric.Prepare(patients), draws))?.Including(value);
+        return new ScoredMetric(metric.Name, value, interval?.Low, interval?.High);
     }
 }

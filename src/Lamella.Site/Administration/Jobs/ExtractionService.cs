@@ -1,10 +1,14 @@
+using Microsoft.Extensions.Logging;
 using static Lamella.Federation.Readable;
 
 namespace Lamella.Site;
 
 /// <summary>Extracts slides of the data folder into a store of the site, for the console.</summary>
-internal sealed class ExtractionService(DataFolder data, SiteFolder folder, SitePolicies policies, SiteJobs jobs, TimeProvider time)
+internal sealed class ExtractionService(DataFolder data, SiteFolder folder, SitePolicies policies, SiteJobs jobs, TimeProvider time,
+    ILogger<SiteAdministration> log)
 {
+    private readonly SavedJobs<SavedExtraction> saved = new(folder.Stores, ".extraction", log);
+
     /// <summary>Starts an extraction; one into an existing store resumes it.</summary>
     /// <exception cref="LamellaException">The name is invalid, or a choice is not in the data folder.</exception>
     public SiteJob Extract(ExtractionRequest request, string account)
@@ -12,29 +16,48 @@ internal sealed class ExtractionService(DataFolder data, SiteFolder folder, Site
         if (!SiteId.IsValid(request.Store))
             throw new LamellaException(ErrorCodes.UsageWrong, $"Invalid name: '{request.Store}'.",
                 "Use lower-case letters, digits and hyphens.");
-        var job = new SlidesJob
-        {
-            Slides = data.Require(request.Slides, choices => choices.Folders),
-            Store = Path.Combine(folder.Stores, request.Store),
-            Table = request.Table is { } table ? data.Require(table, choices => choices.Tables) : null,
-            Contract = request.Contract is { } contract ? data.Require(contract, choices => choices.Contracts) : null,
-            Encoders = LamellaHome.Encoders,
-            PatientColumn = request.PatientColumn,
-            SlideColumn = request.SlideColumn,
-            MicronsPerPixel = request.MicronsPerPixel,
-            Readers = policies.GetMaxCores(),
-            Threads = policies.GetMaxCores(),
-        };
-        var title = $"Extract the folder '{request.Slides}' as '{request.Store}'";
-        return jobs.Start($"store {request.Store}", title, account, async (progress, stop) =>
-        {
-            var workers = new ConfinedJobs(WorkerSandbox.Detect(), policies.AllowsUnconfinedWork(), null, time);
-            var done = (await new SlideExtraction(workers, 1, cluster: null, time) { OnProgress = progress }.ExtractAsync(job,
-                stop)).Summary;
-            return ($"{Counted(done.Made + done.Kept, "slide")} ready ({done.Made:N0} new), {done.Refused:N0} refused.", null);
-        });
+        var slides = Plan(request) with { Store = Path.Combine(folder.Stores, request.Store) };
+        return Add(new SavedExtraction(jobs.Create($"Extract the folder '{request.Slides}' as '{request.Store}'", account), slides));
+    }
+
+    /// <summary>Lists the last extraction of each store, and resumes those that were interrupted.</summary>
+    public void Resume() => saved.List().ForEach(extraction => Add(extraction));
+
+    /// <summary>Creates the job of a request; the caller adds the store.</summary>
+    /// <exception cref="LamellaException">A choice is not in the data folder.</exception>
+    public SlidesJob Plan(ExtractionRequest request) => new()
+    {
+        Slides = data.Require(request.Slides, choices => choices.Folders),
+        Table = request.Table is { } table ? data.Require(table, choices => choices.Tables) : null,
+        Contract = request.Contract is { } contract ? data.Require(contract, choices => choices.Contracts) : null,
+        Encoders = LamellaHome.Encoders,
+        PatientColumn = request.PatientColumn,
+        SlideColumn = request.SlideColumn,
+        MicronsPerPixel = request.MicronsPerPixel,
+    };
+
+    /// <summary>Creates workers on this machine, as confined as the policy demands.</summary>
+    public ConfinedJobs CreateWorkers() => new(WorkerSandbox.Detect(), policies.AllowsUnconfinedWork(), null, time);
+
+    /// <summary>Extracts slides, and returns a sentence about the outcome.</summary>
+    public async Task<string> RunAsync(SlidesJob job, Action<JobProgress> progress, CancellationToken cancellation)
+    {
+        var (extraction, cores) = (new SlideExtraction(CreateWorkers(), 1, null, time) { OnProgress = progress }, policies.GetMaxCores());
+        var done = (await extraction.ExtractAsync(job with { Readers = cores, Threads = cores }, cancellation)).Summary;
+        return $"{Counted(done.Made + done.Kept, "slide")} ready ({done.Made:N0} new), {done.Refused:N0} refused.";
+    }
+
+    private SiteJob Add(SavedExtraction extraction)
+    {
+        var store = Path.GetFileName(extraction.Slides.Store)!;
+        return jobs.Add($"store {store}", extraction.Job,
+            async (progress, stop) => (await RunAsync(extraction.Slides, progress, stop), null),
+            job => saved.Save(store, extraction with { Job = job }));
     }
 }
+
+/// <summary>Contains all that resumes an extraction.</summary>
+internal sealed record SavedExtraction(SiteJob Job, SlidesJob Slides);
 
 /// <summary>
 /// Requests an extraction. Slides, table and contract are <see cref="DataChoices"/>; what is null is detected or built in.

@@ -7,6 +7,9 @@ internal sealed record SiteJob(string Id, string Title, string Account, DateTime
 {
     public SiteJobState State { get; init; }
 
+    /// <summary>Gets the step that it is at; null if it has only one.</summary>
+    public string? Stage { get; init; }
+
     /// <summary>Gets how far it is; null if it does not say.</summary>
     public JobProgress? Progress { get; init; }
 

@@ -42,7 +42,9 @@ internal sealed class DataFolder
     /// <param name="kind">Selects the choices that are allowed.</param>
     /// <exception cref="LamellaException">It is not among them.</exception>
     public string Require(string name, Func<DataChoices, IReadOnlyList<string>> kind) => !kind(List()).Contains(name)
-        ? throw new LamellaException(ErrorCodes.FileMissing, $"The data folder has no '{name}'.", "Choose from the list.")
+        ? throw new LamellaException(ErrorCodes.FileMissing, $"The data folder has no '{name}'.",
+            kind(List()) is [_, ..] names ? $"Choose one of: {string.Join(", ", names)}."
+                : "Ask the administrator to put it into the folder that the site was started with (--data).")
         : name.StartsWith(Extracted, StringComparison.Ordinal) ? Path.Combine(site.Stores, name[Extracted.Length..])
             : Path.Combine(Root!, name);
 

@@ -51,6 +51,7 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
             Fingerprint = use.Fingerprint,
             Patients = [.. use.Splits.Select(s => new SplitSize(s.Seed, s.Train, s.Test))],
             Withdrawn = own.Exclusions.Length,
+            Remaining = use.Remaining,
             Leak = use.Leak,
             Membership = use.Membership,
             MinTrained = use.Splits.Min(s => s.Trained),

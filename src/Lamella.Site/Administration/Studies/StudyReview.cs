@@ -24,8 +24,12 @@ public sealed record StudyReview
     /// <summary>Gets the number of patients that the study uses, for each seed.</summary>
     public required ImmutableArray<SplitSize> Patients { get; init; }
 
-    /// <summary>Gets the number of excluded patients; the other numbers include them.</summary>
+    /// <summary>Gets the number of excluded patients; <see cref="Patients"/> includes them.</summary>
     public required int Withdrawn { get; init; }
+
+    /// <summary>Gets the number of patients that the study uses without them; null if nobody is excluded.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Remaining { get; init; }
 
     /// <summary>Gets what a simulated attack found in the hospital's updates; null when the hospital sends none.</summary>
     public required UpdateLeak? Leak { get; init; }

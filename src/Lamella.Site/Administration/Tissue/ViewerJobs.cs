@@ -12,7 +12,7 @@ internal sealed class ViewerJobs(SiteHost host, SiteIdentity identity, SiteFolde
     /// <summary>Gets the finished run whose model the viewer shows: the primary one if it reads tiles; null for none.</summary>
     public static RunState? FindRun(FederationState view, StudyState study, SiteFolder folder)
     {
-        if (study.Runs.Any(view.OpenRuns.Contains) || !Directory.Exists(folder.JobsOf(study.Study)))
+        if (!FinishedStudy.IsFinished(view, study, folder))
             return null;
         var primary = StudyModels.FindPrimary(view, study);
         return study.Runs.Select(view.RunOf).Where(run => run.IsScorable && run.Run.Seed == study.Protocol.Seeds[0]
@@ -94,13 +94,4 @@ internal sealed class ViewerJobs(SiteHost host, SiteIdentity identity, SiteFolde
             downloading.Release();
         }
     }
-}
-
-/// <summary>Contains what the viewer needs to show a study's cases.</summary>
-/// <param name="Study">The study's hash.</param>
-/// <param name="Job">The job; its output is the folder in which the viewer keeps everything of the study.</param>
-internal sealed record ViewerWork(string Study, ViewerJob Job, bool AllowsUnconfinedWork)
-{
-    /// <summary>Gets the folder of the blinded review in the viewer's folder of a study.</summary>
-    public static string ReviewIn(string folder) => Path.Combine(folder, "review");
 }

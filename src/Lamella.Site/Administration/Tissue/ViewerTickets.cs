@@ -34,7 +34,6 @@ internal sealed class ViewerTickets(SiteFolder folder, TimeProvider time)
 }
 
 /// <summary>Describes who enters the viewer, and why.</summary>
-/// <param name="Study">The first digits of the study's hash.</param>
-/// <param name="IsReview">Whether the person reviews tiles; otherwise cases.</param>
+/// <param name="Page">The path of the viewer's page to open.</param>
 /// <param name="Console">The address of the console, to return to.</param>
-internal sealed record ViewerVisit(string Name, string Account, string Study, bool IsReview, Uri Console);
+internal sealed record ViewerVisit(string Name, string Account, string Page, Uri Console);

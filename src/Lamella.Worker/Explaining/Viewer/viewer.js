@@ -229,6 +229,7 @@ const book = (() => {
     $('verdict').replaceChildren(hasVerdict ? element('b', { className: wrong ? 'wrong' : undecided ? '' : 'right', textContent: verdict }) : '',
       `${said} ${c.outcome ? `Outcome: ${c.outcome}.` : 'The outcome is not known.'}`,
       c.isUnlike ? element('b', { className: 'wrong', textContent: ' These slides are unlike those of the study: do not rely on the result.' }) : '',
+      ...(c.warnings ?? []).map(warning => element('b', { className: 'wrong', textContent: ` ${warning}` })),
       c.isTrained ? element('small', { textContent: ' The model was trained on this patient, so it looks better here than it is.' }) : '');
     $('tested').className = proven === count ? 'right' : 'wrong';
     const doubtful = models.map(m => index.models[m]).filter(Proof.isDoubtful).map(m => shorten(m.name));

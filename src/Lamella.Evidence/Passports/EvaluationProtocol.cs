@@ -1,0 +1,40 @@
+namespace Lamella.Evidence;
+
+/// <summary>Turns the protocol that trained a model into the one that tests it at other hospitals.</summary>
+internal static class EvaluationProtocol
+{
+    /// <summary>Warns of hospitals that trained the model; empty without any.</summary>
+    public static string WarningOf(StudyProtocol trained, IEnumerable<string> sites) =>
+        string.Join(", ", sites.Where(s => trained.Sites.Any(t => t.Id.Value == s && t.Role == SiteRole.Train))) is { Length: > 0 } names
+            ? $"The model was trained at {names}: results on its training patients are too high. Sites leave out those whom "
+                + "their records name; a simulation cannot." : "";
+
+    /// <summary>Keeps what describes the model and its patients, and leaves out what trained it.</summary>
+    public static StudyProtocol Create(StudyProtocol trained, string strategy, string name, IEnumerable<string> sites,
+        StartSpec start) => trained with
+        {
+            Study = name,
+            Title = $"Test of a finished model: {trained.Title}",
+            Caution = $"{trained.Caution} {WarningOf(trained, sites)}".Trim(),
+            Question = "How well does the model work for the patients of these hospitals?",
+            Seeds = [trained.Seeds[0]],
+            Sites = [.. sites.Distinct().Select(id => new SiteId(id)).Order().Select(id =>
+                new SiteSpec(id, SiteRole.External, trained.Sites.FirstOrDefault(s => s.Id == id)?.Name ?? ""))],
+            Split = ((trained.Split as FoldSplit)?.Folds ?? (trained.Split as CrossValidation)?.Folds) is { } folds
+                ? new SeededSplit(1.0 / folds) : trained.Split,
+            SecureAggregation = null,
+            Privacy = null,
+            Analyses = null,
+            Model = trained.Model with { Members = FoldFits.CountMembers(trained) is > 1 and var members ? members : null },
+            Training = trained.Training with { Rounds = 0, EarlyStopping = null },
+            Strategies = [trained.Strategies.First(s => s.Name == strategy) with { Rounds = null }],
+            Baselines = new BaselineSpec { Local = false, Ensemble = false, Pooled = false },
+            Tune = null,
+            Quorum = new QuorumSpec(),
+            Aggregation = null,
+            Late = null,
+            NormFactor = null,
+            Reporting = trained.Reporting with { Verdict = null, TileCategories = null },
+            Start = start,
+        };
+}

@@ -1,0 +1,17 @@
+namespace Lamella.Site.Console;
+
+/// <summary>Records that a pathologist enters the viewer, and sends them there with a ticket.</summary>
+internal static class ViewerEntrance
+{
+    /// <param name="what">The act for the log.</param>
+    /// <param name="page">The viewer's page.</param>
+    /// <param name="back">The console's page to return to.</param>
+    public static async Task<IResult> EnterAsync(HttpContext call, string what, string page, string back)
+    {
+        var services = call.RequestServices;
+        var visit = new ViewerVisit(call.GetName(), call.GetAccount(), page, new Uri(services.GetRequiredService<WebAddress>().Url, back));
+        var ticket = await services.GetRequiredService<ActLog>().RecordAsync(call, what,
+            () => call.GetClient().IssueTicketAsync(visit, call.RequestAborted), _ => "Entered the viewer.");
+        return Results.Redirect(ticket.AbsoluteUri);
+    }
+}

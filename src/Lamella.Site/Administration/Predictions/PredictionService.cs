@@ -1,0 +1,99 @@
+using Microsoft.Extensions.Logging;
+
+namespace Lamella.Site;
+
+/// <summary>Starts to apply a finished model to new patients, whose data are read as the hospital's were in the model's study.</summary>
+internal sealed class PredictionService(ResultArchives archives, ExtractionService extractions, PredictionJobs predictions, DataFolder data,
+    SiteFolder folder, SiteIdentity identity, ILogger<SiteAdministration> log)
+{
+    /// <summary>Lists a study's models, the primary one first, with what each needs.</summary>
+    /// <exception cref="LamellaException">The study is not finished, or has trained no model.</exception>
+    public async Task<List<UsableModel>> ListModelsAsync(string name)
+    {
+        var study = await archives.FindAsync(name);
+        _ = study.RequireModel(null);
+        var map = ReadMap(study);
+        return [.. study.Released.Select(model => UsableModel.Of(model, study.State.Protocol.ForModel(model), map))];
+    }
+
+    /// <exception cref="LamellaException">The model is not available, or the request lacks what the model reads.</exception>
+    public async Task<SiteJob> StartAsync(PredictionRequest request, string account, CancellationToken cancellation)
+    {
+        var study = await archives.FindAsync(request.Study);
+        var (model, protocol, map) = (study.RequireModel(request.Model), study.State.Protocol, ReadMap(study));
+        request = UsableModel.Of(model, protocol.ForModel(model), map).Select(request);
+        var patients = string.Join(" and ", new[] { request.Slides, request.Table }.OfType<string>().Select(name => $"'{name}'"));
+        var which = protocol.Models is null ? "the model" : $"model '{model}'";
+        var job = predictions.Create($"Predict {patients} with {which} of study {protocol.Study}", account);
+        var place = predictions.PlaceOf(study.State.Study, job.Id);
+        var (extraction, passport) = (PlanExtraction(request, map, place), Path.Combine(place, ResultsPassport.FolderName));
+        var viewing = new ViewerJob
+        {
+            Study = new StudyUse(CohortService.JsonOf(protocol), identity.Site, Secret: null, TriesLeak: false) { Model = model },
+            Passport = passport,
+            Model = Path.Combine(passport, StartSpec.ModelName),
+            Seed = protocol.Seeds[0],
+            Map = MapPatients(request, map, extraction?.Store),
+            MapFile = "the study's map",
+            Slides = request.Slides is not null && data.Root is { } root ? [root] : [],
+            Output = place,
+        };
+        try
+        {
+            PassportArchive.Extract(await archives.GetPassportAsync(study, model, cancellation), passport, protocol);
+            predictions.Add(new SavedPrediction(job, study.State.Study, extraction, viewing));
+        }
+        catch (LamellaException)
+        {
+            DurableFile.Delete(place);
+            throw;
+        }
+
+        log.PredictionStarted(account, protocol.Study, job.Id);
+        return job;
+    }
+
+    /// <summary>Gets the contract of the store that a map's bags are in.</summary>
+    private static string RequireContract(SiteMap map) => Path.GetDirectoryName(map.Bags) is { } store && SlideStoreFolder.IsStore(store)
+        ? Path.Combine(store, SlideStoreFolder.ContractName)
+        : throw new LamellaException(ErrorCodes.UsageWrong, "It is unknown how this hospital's slides were extracted for the study.",
+            "Choose the study's extraction contract, or a folder of features that were made like the study's.");
+
+    private SiteMap ReadMap(FinishedStudy study) =>
+        new CohortStore(folder).Require(new StudyCohorts(folder).Find(study.State.Study)!.Cohort).ToMap();
+
+    private SlidesJob? PlanExtraction(PredictionRequest request, SiteMap map, string place)
+    {
+        if (request.Slides is not { } slides || data.List().Bags.Contains(slides))
+            return null;
+        var job = extractions.Plan(new ExtractionRequest(slides, Store: "", request.Table, request.Contract, map.Tables[0].Patient,
+            request.SlideColumn, request.MicronsPerPixel));
+        return job with { Store = Path.Combine(place, "store"), Contract = job.Contract ?? RequireContract(map) };
+    }
+
+    /// <summary>Keeps the study's columns, codes and units, and replaces its files and its choice of patients.</summary>
+    /// <param name="store">The store that the slides will be extracted into; null if they are not.</param>
+    private SiteMap MapPatients(PredictionRequest request, SiteMap study, string? store)
+    {
+        var first = study.Tables[0];
+        var map = study with
+        {
+            Tables = request.Table is not { } table ? []
+                : [new TableMap(data.Require(table, choices => choices.Tables), first.Patient) { Dates = first.Dates }],
+            Where = study.Where.Clear(),
+            Split = null,
+            Limit = null,
+            Without = [],
+            Slides = null,
+            Bags = "",
+        };
+        if (request.Slides is not { } slides)
+            return map;
+        var bags = store ?? data.Require(slides, choices => choices.Bags);
+        return store is not null || SlideStoreFolder.IsStore(bags) ? SlideStoreFolder.In(map, bags) : map with
+        {
+            Bags = SlideStoreFolder.BagsIn(bags),
+            Slides = request.SlideColumn is { } column && map.Tables is [var own] ? new(own.File, column, own.Patient) : null,
+        };
+    }
+}

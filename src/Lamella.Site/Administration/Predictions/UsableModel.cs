@@ -1,0 +1,28 @@
+namespace Lamella.Site;
+
+/// <summary>Describes a finished model by what it needs of new patients.</summary>
+/// <param name="Columns">The hospital's columns that it reads, after that of the patient's id.</param>
+internal sealed record UsableModel(string Name, string Description, bool NeedsSlides, IReadOnlyList<string> Columns)
+{
+    public bool NeedsTable => Columns.Count > 1;
+
+    /// <param name="map">The hospital's map in the model's study.</param>
+    public static UsableModel Of(string name, StudyProtocol model, SiteMap map) => new(name, ModelWords.Describe(model),
+        model.Inputs.Bags is not null, [map.Tables[0].Patient, .. model.Inputs.Clinical.SelectMany(input => ColumnsOf(input, map))]);
+
+    /// <summary>Gets a request without slides that the model does not read.</summary>
+    /// <exception cref="LamellaException">The request lacks something that the model reads.</exception>
+    public PredictionRequest Select(PredictionRequest request) => request switch
+    {
+        { Table: null } when NeedsTable =>
+            throw Lacks("clinical values", $"a table with the columns {string.Join(", ", Columns)}", "table"),
+        { Slides: null } when NeedsSlides => throw Lacks("slides", "a folder of slides", "slides"),
+        _ => NeedsSlides ? request : request with { Slides = null },
+    };
+
+    private static IEnumerable<string> ColumnsOf(string variable, SiteMap map) => map.Times.GetValueOrDefault(variable) is { } time
+        ? time.To.Prepend(time.From).Where(column => column.Length > 0) : [map.Columns.GetValueOrDefault(variable, variable)];
+
+    private static LamellaException Lacks(string input, string choice, string option) => new(ErrorCodes.UsageWrong,
+        $"The model reads {input}.", new NextStep($"Name {choice}: add --{option} NAME") { OnPage = $"Choose {choice}." });
+}

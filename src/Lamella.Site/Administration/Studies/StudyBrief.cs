@@ -1,0 +1,69 @@
+using static Lamella.Federation.Readable;
+
+namespace Lamella.Site;
+
+/// <summary>Puts a study into the five lines that a data steward reads first. <see cref="StudySummary"/> has the details.</summary>
+/// <param name="review">What the check with the hospital's data has found; null before it.</param>
+internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, StudyReview? review)
+{
+    /// <summary>Number of variables up to which they are named.</summary>
+    private const int MaxNames = 5;
+
+    private readonly TrainingPlan plan = protocol.Plan;
+    private readonly bool trains = !protocol.IsEvaluation && protocol.MainSites.Contains(site);
+
+    /// <summary>Gets whether neither the coordinator nor a single other hospital can read this one's updates.</summary>
+    private bool IsHidden => plan.Sum.MinSites >= SecureAggregationSpec.UsualMinSites;
+
+    public IReadOnlyList<DossierLine> ListLines() =>
+    [
+        new("What is asked", DescribeRequest()),
+        new("Which data", DescribeData()),
+        new("What leaves", (trains ? "Model updates, and sums, counts and test results" : "Counts and test results")
+            + " over groups of patients. Slides, tables and patients' ids stay here."),
+        new("Who sees it", DescribeReaders()),
+        new("Main risk", DescribeRisk()),
+    ];
+
+    private string DescribeRequest()
+    {
+        var (others, outcome) = (protocol.Sites.Length - 1, protocol.Task is SurvivalTask ? "survival" : protocol.Task.OutcomeVariables[0]);
+        return $"To {(trains ? "train and test" : "test")} {(protocol.Models is null ? "a model that predicts" : "models that predict")} "
+            + $"{outcome}{(others == 0 ? "" : $", with {Counted(others, "other hospital")}")}.";
+    }
+
+    private string DescribeData()
+    {
+        List<string> read = protocol.Dictionary.Length > MaxNames ? [Counted(protocol.Dictionary.Length, "clinical variable")]
+            : [.. protocol.Dictionary.Select(variable => variable.Name)];
+        if (protocol.Inputs.Bags is not null)
+            read.Add("features from slides");
+        var patients = review is null ? "The patients whom the hospital chooses" : StudySummary.CountPatients(protocol, review);
+        return $"{patients}: {ReportFormat.List(read)}.";
+    }
+
+    private string DescribeReaders() => (trains ? $"{ReportFormat.Capital(Disclosure.Describe(protocol, Disclosure.ForHospital))}. " : "")
+        + $"All members see {(trains && plan.CoversTests ? "the results, with noise" : "this hospital's results")}.";
+
+    /// <summary>Names the gravest risk that applies: patients' values, then their outcomes, then who took part.</summary>
+    private string DescribeRisk() => review switch
+    {
+        _ when !trains => $"In special cases, {AuditTexts.RevealingResults}",
+        { Leak: { Rebuilt: > 0 } leak } =>
+            $"A trial attack computed the data of {leak.Rebuilt:N0} of {leak.Patients:N0} patients from this hospital's updates."
+            + (IsHidden ? " Only the sum with other hospitals hides them." : ""),
+        _ when plan.Guarantee is { } privacy =>
+            $"Whoever holds patients' data may tell who took part. Differential privacy limits this (epsilon {privacy.Epsilon:0.##}).",
+        _ when !IsHidden =>
+            "Whoever reads this hospital's updates may compute patients' data from them, or tell who took part.",
+        { MinPatients: < TallyRules.MinOwnPatients } =>
+            "So few patients are hidden only by those of the other hospitals, which must not cooperate with the coordinator.",
+        { Membership.Outcomes: { } read } when AuditTexts.IsRevealing(read) =>
+            $"Whoever holds a patient's other data may read the outcome from the sums. A trial attack was right for {read.OfMembers} % "
+            + $"of the training patients, and for {read.OfOthers} % of others.",
+        { Membership: { FromSums: { } sums, FromModel: { } model } } =>
+            $"Whoever holds patients' data may tell who took part. A trial attack{(plan.HasNetwork ? " on the regressions" : "")} "
+            + $"recognised {Math.Max(sums, model)} %; guessing finds {100 * PrivacyAccountant.FalseAlarms:0} %.",
+        _ => "Assume that whoever holds patients' data can tell who took part.",
+    };
+}

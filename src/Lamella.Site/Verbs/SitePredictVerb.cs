@@ -1,0 +1,62 @@
+using System.CommandLine;
+
+namespace Lamella.Site;
+
+/// <summary><c>site predict FOLDER STUDY</c>: applies a finished model to new slides or a table, as a job of the running site.</summary>
+internal static class SitePredictVerb
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
+
+    public static Command Create()
+    {
+        var (folder, study) = (SiteVerb.Folder(), SiteVerb.Study());
+        var model = new Option<string?>("--model") { Description = "One of the study's models. Default: the primary one." };
+        var table = new Option<string?>("--table") { Description = "Name of a table in the site's data folder, with the study's columns." };
+        var slides = new Option<string?>("--slides") { Description = "Name of a folder of slides or features in the site's data folder." };
+        var column = new Option<string?>("--slide-column") { Description = "The table's column with the slide's file." };
+        var contract = new Option<string?>("--contract") { Description = "Name of a contract in the data folder. Default: the study's." };
+        var resolution = new Option<double?>("--mpp") { Description = "Micrometres per pixel of slides that do not state them." };
+        var command = new Command("predict", "Apply a finished study's model to new patients. Research only; nothing leaves the hospital.")
+        {
+            folder, study, model, table, slides, column, contract, resolution,
+        };
+        command.SetAction(async (parsed, cancellation) =>
+        {
+            using var client = SiteVerb.Ask(parsed.GetRequiredValue(folder));
+            var request = new PredictionRequest(parsed.GetRequiredValue(study))
+            {
+                Model = parsed.GetValue(model),
+                Table = parsed.GetValue(table),
+                Slides = parsed.GetValue(slides),
+                SlideColumn = parsed.GetValue(column),
+                Contract = parsed.GetValue(contract),
+                MicronsPerPixel = parsed.GetValue(resolution),
+            };
+            var job = await client.PredictAsync(request, cancellation);
+            await FollowAsync(client, job.Id, parsed.InvocationConfiguration.Output, cancellation);
+        });
+        return command;
+    }
+
+    /// <summary>Waits for a prediction, and says where its results are.</summary>
+    /// <exception cref="LamellaException">It failed, or was cancelled.</exception>
+    public static async Task FollowAsync(LocalClient client, string id, TextWriter output, CancellationToken cancellation)
+    {
+        output.WriteLine($"Prediction {id} has started. It continues if you stop this command.");
+        SiteJob? job;
+        string? stage = null;
+        while ((job = (await client.GetPredictionsAsync(cancellation)).Find(j => j.Id == id)) is { State: SiteJobState.Running })
+        {
+            if (job.Stage != stage)
+                output.WriteLine(stage = job.Stage);
+            await Task.Delay(Interval, TimeProvider.System, cancellation);
+        }
+
+        if (job is not { State: SiteJobState.Done })
+            throw job?.Fault is { } fault ? new LamellaException(fault.Code, fault.Fault, fault.Remedy)
+                : new LamellaException(ErrorCodes.RequestRefused, "The prediction was cancelled.", "Repeat the command.");
+        output.WriteLine(job.Outcome);
+        output.WriteLine($"Results: {(await client.GetPredictionWorkAsync(id, cancellation)).FileOf(ModelJob.Predictions)}");
+        output.WriteLine(StudyLimits.Research);
+    }
+}
