@@ -3,7 +3,7 @@ using static Lamella.Web.ApiActs;
 
 namespace Lamella.Site.Console;
 
-/// <summary>The hospital's operations for programs, version 1. A token signs nothing, and gets no patient's result.</summary>
+/// <summary>The hospital's operations for programs, version 1. A token approves no study, and gets no patient's result.</summary>
 internal static class HospitalApi
 {
     public const string Prefix = "/api/v1";
@@ -12,6 +12,7 @@ internal static class HospitalApi
     {
         var api = app.MapApi(Kind, Prefix);
         var (everyone, users) = (api.MapGroup("").Allow(Kind.Everyone), api.MapGroup("").Allow(ModelUsers));
+        api.MapQuestionApi();
         everyone.MapGet("/studies/{study}/result", (string study, HttpContext call) =>
             call.GetClient().GetResultAsync(study, call.RequestAborted));
         everyone.MapGet("/studies/{study}/results/{**path}", ResultRoutes.DownloadFileAsync);

@@ -24,6 +24,21 @@ internal static class QuestionRoutes
         });
     }
 
+    public static void MapQuestionApi(this RouteGroupBuilder api)
+    {
+        api.MapGet("/questions", (HttpContext call, CancellationToken stop) => call.GetClient().ListSiteQuestionsAsync(stop))
+            .Allow(Kind.Everyone);
+        api.MapPost("/questions/{question}/count", (string question, ApiReply sent, HttpContext call) =>
+            ApiActs.ActAsync(call, $"Count patients for question {Readable.Hash(question)}",
+                client => client.CountAsync(new ReviewRequest(question, sent.Cohort ?? ""), call.RequestAborted))).Allow(Steward);
+        api.MapPost("/questions/{question}/answer", (string question, ApiReply sent, HttpContext call) =>
+        {
+            var reply = new QuestionReply(question, call.GetName(), sent.Cohort, sent.Reason);
+            return ApiActs.ActAsync(call, $"Answer question {Readable.Hash(question)}",
+                client => client.ReplyAsync(reply, CancellationToken.None), reply.Describe);
+        }).Allow(Steward);
+    }
+
     private static async Task<Done> MapAsync(Act act)
     {
         var asked = await act.Client.GetSiteQuestionAsync(act["question"], CancellationToken.None);
@@ -43,4 +58,7 @@ internal static class QuestionRoutes
 
     private static async Task<Done> ReplyAsync(Act act, QuestionReply reply) =>
         new(AddressOf(reply.Question), reply.Describe(isSent: await act.Client.ReplyAsync(reply, CancellationToken.None)));
+
+    /// <inheritdoc cref="QuestionReply"/>
+    private sealed record ApiReply(string? Cohort = null, string? Reason = null);
 }

@@ -36,11 +36,31 @@ public sealed partial class JourneyTests
 
         await Operator.ClickAsync("Read the report");
         await Operator.SeeAsync("90 patients");
+        await OpenNewHeatmapAsync();
 
         List<string> complaints = [];
         foreach (var person in people.Values)
             complaints.AddRange(await person.LeaveAsync());
         Assert.True(complaints.Count == 0, string.Join('\n', complaints));
+    }
+
+    private async Task OpenNewHeatmapAsync()
+    {
+        var later = SyntheticConsortium.Write(PathOf("later"), new SyntheticOptions { Seed = 2, PatientsPerSite = 3, SlideWidth = 800 })
+            .Single(hospital => hospital.Id == "birch");
+        Directory.Move(later.SlideFolder, PathOf("data", "birch", "new-slides"));
+        File.Move(Path.Combine(later.Folder, MapReader.ReadOrThrow(Path.Combine(later.Folder, "map.yaml")).Tables[0].File),
+            PathOf("data", "birch", "new.csv"));
+        await StartWebAsync("site", "viewer", "birch");
+        await Birch.SeeAsync("Read the report");
+        await Birch.ClickAsync("Use a model");
+        await Birch.ClickAsync(Title);
+        await Birch.ChooseAsync("Folder of slides", "new-slides");
+        await Birch.ChooseAsync("Table of patients", "new.csv");
+        await Birch.TypeAsync("Column with the slide's file", later.SlideColumn);
+        foreach (var step in new[] { "Start the prediction", "Open the results", "Heatmap" })
+            await Birch.ClickAsync(step);
+        await Birch.Page.Locator("#views[aria-busy=false] figure:not(.missing) canvas.map").WaitForAsync();
     }
 
     private async Task AskAsync()

@@ -79,6 +79,7 @@ internal sealed class ConsolesBenchmark : IBenchmark
             "/patients", "/egress", "/policy", "/health", "/roll-call");
         await ReadPagesAsync("coordinator", researcher, $"{study}/validation");
         await PredictAsync(staff, hospital.Host);
+        await AskAsync(folder, federation, researcher, staff);
         using var entered = await staff.Http.GetAsync($"{study}/cases");
         await ViewAsync(staff.Http, entered.EnsureSuccessStatusCode().RequestMessage!.RequestUri!);
         foreach (var (name, program) in new[] { ("coordinator's console", first), ("hospital's console", second), ("viewer", viewer) })
@@ -96,6 +97,18 @@ internal sealed class ConsolesBenchmark : IBenchmark
             rows.Add(BenchmarkRow.Plain($"consoles/{console} {page}, median", Alternated.Median(times), "ms"));
             rows.Add(BenchmarkRow.AtMost($"consoles/{console} {page}, longest", times.Max(), "ms", 1000));
         }
+    }
+
+    private async Task AskAsync(DemoFolder folder, DemoFederation federation, ConsoleVisitor researcher, ConsoleVisitor staff)
+    {
+        var file = Path.Combine(folder.FullName, "question.yaml");
+        await File.WriteAllTextAsync(file, QuestionFile.Write(StudyQuestion.Of(folder.ReadProtocol()) with { Question = "How many?" }));
+        await DemoTerminal.DoAsync(default, "study", "ask", file, "--at", federation.CoordinatorPlace, "--purpose", "a benchmark",
+            "--by", "benchmark");
+        await federation.AnswerAsync("network", LargeHospital.Site, "benchmark", default);
+        await ReadPagesAsync("hospital", staff, "/questions/network");
+        await Eventually.HoldsAsync(async () => (await researcher.ReadAsync("/")).Contains("Replies\">1 of"));
+        await ReadPagesAsync("coordinator", researcher, "/ask?example=survival", "/questions/network", "/questions/network/draft");
     }
 
     private async Task PredictAsync(ConsoleVisitor staff, string site)
