@@ -43,6 +43,7 @@ public sealed partial class ResultTests : ConsoleTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task A_prediction_is_corrected_resumes_after_a_restart_shows_patients_only_in_the_viewer_and_is_purged()
     {
         await FinishAsync();
@@ -112,6 +113,14 @@ public sealed partial class ResultTests : ConsoleTests
 
         Assert.Contains(ProtocolEncoding.Hash(ProtocolReader.ReadOrThrow(PathOf("small-validation.yaml"))), Coordinator.State.Studies.Keys);
         Assert.Contains("Does training together help here?", await researcher.ReadAsync(Study));
+        await FollowLedgerAsync();
+        const string Page = "/studies/small-validation";
+        await steward.SendAsync(Page, $"{Page}/check", ("cohort", new CohortStore(Site).List().Single().Name));
+        await Eventually.HoldsAsync(async () => (await steward.ReadAsync(Page)).Contains("Approve and sign"));
+        await steward.SendAsync(Page, $"{Page}/approval", ("metrics", "test-metrics"));
+        await WatchAsync("small-validation");
+        Assert.Matches("(?s)How well does the model work here.*no own model. 12 test patients",
+            await SiteAsync("result", "small-validation"));
         await RevokeAsync();
         Assert.Contains("The coordinator refuses to send the model's passport", await steward.ReadAsync($"{Study}/passport"));
     }
@@ -131,9 +140,17 @@ public sealed partial class ResultTests : ConsoleTests
         }
 
         await steward.SendAsync(Study, $"{Study}/approval", ("metrics", "test-metrics"));
-        await Terminal.DoAsync("study", "watch", "small", "--at", CoordinatorFolder);
-        await Eventually.HoldsAsync(async () => await SiteHost.GetHeadAsync() == Coordinator.State.Head);
+        await WatchAsync("small");
     }
+
+    private async Task WatchAsync(string study)
+    {
+        await Terminal.DoAsync("study", "watch", study, "--at", CoordinatorFolder);
+        await FollowLedgerAsync();
+    }
+
+    private async Task FollowLedgerAsync() =>
+        await Eventually.HoldsAsync(async () => await SiteHost.GetHeadAsync() == Coordinator.State.Head);
 
     private async Task RevokeAsync()
     {
