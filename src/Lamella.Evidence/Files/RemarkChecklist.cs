@@ -15,7 +15,7 @@ internal static class RemarkChecklist
     {
         var (p, effects) = (model.Protocol, TalliedEffects.List(model).FirstOrDefault());
         var (isAlone, isAdjusted) = (effects?.Alone.Any(e => e.Log is not null) is true,
-            effects?.Adjusted.Any(e => e.Log is not null) is true);
+            effects?.Adjusted is [{ Log: not null }, ..]);
         var (hasCurves, hasSlides) = (effects?.Curves.Any(curve => curve.Points.Count > 1) is true, p.Inputs.Bags is not null);
         return TripodChecklist.Format("REMARK", "McShane et al., J Natl Cancer Inst 2005;97:1180", p,
         [

@@ -15,9 +15,9 @@ public sealed class AnalysesAccuracyTests
 
         var totals = TallyTrial.RunExactly(study.Tallies.All, study.Hospitals);
 
-        var found = study.Plan.Adjusted!.Read(totals, overlap: 1)!.Value;
-        Assert.Equal(score, found[0].Value, 1e-4);
-        Assert.Equal(term, found[1].Value, 1e-4);
+        var found = study.Plan.Adjusted!.Read(totals, overlap: 1);
+        Assert.Equal(score, found[0]!.Value, 1e-4);
+        Assert.Equal(term, found[1]!.Value, 1e-4);
         Assert.Equal(logRank, study.Plan.RiskGroups?.Fit.ReadScoreTest(totals, overlap: 1) ?? 0, 0.001 * logRank);
     }
 
@@ -30,6 +30,26 @@ public sealed class AnalysesAccuracyTests
         Enumerable.Range(1, 40)
             .Count(seed => new MadeUpAnalyses(5) { IsPooled = isPooled, HasWholeScore = hasWholeScore }.Claim(seed).Adds),
         least, most);
+
+    /// <summary>The ratio of such a code tends to 0, and its patients then count as little as if they were left out.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_code_without_events_loses_its_ratio_and_the_score_is_still_adjusted_for_it(bool isSurvival)
+    {
+        var study = new MadeUpAnalyses(5) { IsSurvival = isSurvival, Signal = 0.7 }.Run(seed: 1);
+        var hospitals = study.Hospitals.ConvertAll(h => h with
+        {
+            Analysed = [.. h.Scored.Outcome.Select((outcome, row) => ImmutableArray.Create(outcome == 0 && row % 6 == 0 ? 0.5 : -0.5))],
+        });
+        var exact = study.Plan.Subgroups[0].Fit.Read(TallyTrial.RunExactly(study.Tallies.All, hospitals), overlap: 2)[0]!;
+
+        var draws = TallyTrial.Repeat(10, draw => study.Plan.Adjusted!.Read(TallyTrial.Run(study.Protocol, hospitals, draw).Totals, 2));
+
+        Assert.All(draws, found => Assert.Null(found[1]));
+        Assert.All(draws, found => Assert.Equal(exact.Value, found[0]!.Value, 0.25 * exact.Error));
+        Assert.All(draws, found => Assert.Equal(exact.Error, found[0]!.Error, 0.05 * exact.Error));
+    }
 
     [Fact]
     public void Totals_about_clinical_terms_leave_with_one_noise_whatever_the_model_and_all_others_with_their_own()

@@ -45,8 +45,8 @@ internal sealed record MadeUpAnalyses(int Features)
         string[] needed = ["fold-score", "adjusted", "life-table", "risk-groups-patients", ScoreBins.Calls];
         var truth = TallyTrial.RunExactly(
             study.Tallies.All.Where(tally => needed.Any(name => tally.Name.StartsWith(name, StringComparison.Ordinal))), many);
-        var (found, real) = (study.Plan.Adjusted!.Read(figures.Totals, figures.Overlap), study.Plan.Adjusted.Read(truth, 1)!.Value);
-        bool Has(int term) => found?[term].GetInterval() is var (low, high) && low <= real[term].Value && real[term].Value <= high;
+        var (found, real) = (study.Plan.Adjusted!.Read(figures.Totals, figures.Overlap), study.Plan.Adjusted.Read(truth, 1));
+        bool Has(int term) => found[term]?.GetInterval() is var (low, high) && low <= real[term]!.Value && real[term]!.Value <= high;
         if (study.Plan.RiskGroups is { } groups)
         {
             var (point, survival) = (groups.ReadSurvival(figures.Totals, 2, figures.Overlap)[1],

@@ -1,4 +1,4 @@
-using MathNet.Numerics.Distributions;
+using MathNet.Numerics;
 
 namespace Lamella.Evidence;
 
@@ -43,7 +43,7 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
     /// <summary>Gets the log-rank test of the risk groups, stratified by hospital; null if it would be mostly noise.</summary>
     public (double ChiSquared, int Freedom, double P)? LogRank =>
         plan.RiskGroups is { } groups && groups.Fit.ReadScoreTest(totals, overlap) is { } value
-        ? (value, groups.Count - 1, 1 - ChiSquared.CDF(groups.Count - 1, value)) : null;
+        ? (value, groups.Count - 1, SpecialFunctions.GammaUpperRegularized((groups.Count - 1) / 2.0, value / 2)) : null;
 
     /// <summary>Reads those of the training hospitals, and then those of the hospitals that only test.</summary>
     public static ImmutableArray<TalliedEffects> List(ReportModel report) => report.Analysed is not { } figures ? [] :
@@ -62,7 +62,7 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
     private ImmutableArray<Effect> Read(StratifiedFit fit)
     {
         var (found, size) = (fit.Read(totals, overlap), fit.IsSmall(totals) ? null : Count(fit));
-        return [.. fit.Terms.Select(Name).Select((term, i) => new Effect(term.Name, term.Unit, found?[i], size))];
+        return [.. fit.Terms.Select(Name).Select((term, i) => new Effect(term.Name, term.Unit, found[i], size))];
     }
 
     /// <summary>Fits that may have all patients get the same numbers, although each has counted them with its own noise.</summary>

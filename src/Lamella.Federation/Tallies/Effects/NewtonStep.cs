@@ -14,6 +14,10 @@ internal sealed class NewtonStep(ImmutableArray<double> cells, int width)
             + (j < part.From.Length ? part.From.Select((value, k) => value * part.Step.InformationOf(j, k)).Sum() : 0)))],
             parts[0].From.Length);
 
+    /// <summary>Adds a number to the diagonal of the information, which shortens the step where the information is small.</summary>
+    public NewtonStep Damp(double added) =>
+        new(Enumerable.Range(0, width).Aggregate(cells, (all, j) => all.SetItem(CellOf(j, j), InformationOf(j, j) + added)), width);
+
     /// <summary>Inverts the information after adding a number to its diagonal; null unless that is positive definite.</summary>
     public double[][]? Invert(double added = 0)
     {
@@ -44,5 +48,7 @@ internal sealed class NewtonStep(ImmutableArray<double> cells, int width)
     /// <summary>Multiplies the gradient by an inverse of the information.</summary>
     public double[] Solve(double[][] inverse) => Array.ConvertAll(inverse, row => row.Zip(cells, (a, b) => a * b).Sum());
 
-    private double InformationOf(int j, int k) => cells[width + (Math.Max(j, k) * (Math.Max(j, k) + 1) / 2) + Math.Min(j, k)];
+    private double InformationOf(int j, int k) => cells[CellOf(j, k)];
+
+    private int CellOf(int j, int k) => width + (Math.Max(j, k) * (Math.Max(j, k) + 1) / 2) + Math.Min(j, k);
 }

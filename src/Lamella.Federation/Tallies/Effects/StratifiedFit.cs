@@ -17,6 +17,9 @@ internal sealed class StratifiedFit(
     /// <summary>A step changes no coefficient by more, since Newton's method can overshoot far from the end.</summary>
     private const double MaxChange = 2;
 
+    /// <summary>A term is withheld if damping hides a larger share of its variance.</summary>
+    private const double MaxHidden = 0.1;
+
     public ImmutableArray<FitTerm> Terms => terms;
 
     /// <summary>Lists its tallies. Those of a fit without a score get the same noise for all models, and so leave only once.</summary>
@@ -31,28 +34,41 @@ internal sealed class StratifiedFit(
         || CountRarer(patients, events) < Math.Max(1, model.Reporting.MinimumCell));
 
     /// <summary>
-    /// Reads the logarithm of each term's ratio; null if a term would be mostly noise, or the steps have not come to an end.
+    /// Reads the logarithm of each term's ratio; null if the steps have not come to an end, or the term would be mostly noise. A code
+    /// without events thus loses its own ratio, and the other terms are still adjusted for it.
     /// </summary>
     /// <param name="overlap">The factor on the variance of a term that is a score.</param>
-    public ImmutableArray<Estimate>? Read(TallyTotals totals, double overlap)
+    public ImmutableArray<Estimate?> Read(TallyTotals totals, double overlap)
     {
         var parts = totals.Parts.Where(part => !IsSmall(part)).ToList();
-        if (parts.Count == 0 || !parts.TrueForAll(HasConverged))
-            return null;
-        var last = NewtonStep.Join(parts.ConvertAll(part => (ReadStep(part, Steps - 1), GetCoefficients(part, Steps - 1))));
-        return !IsAboveNoise(last, totals) || last.Invert() is not { } inverse ? null
-            : [.. last.Solve(inverse)
-            .Select((value, j) => new Estimate(value, inverse[j][j], Math.Pow(totals.SumNoise, 2) * inverse[j].Sum(x => x * x))
-                { Overlap = terms[j].Variable is null ? overlap : 1 })];
+        NewtonStep Join(double added) => NewtonStep.Join(
+            parts.ConvertAll(part => (ReadStep(part, Steps - 1).Damp(added / parts.Count), GetCoefficients(part, Steps - 1))));
+        if (parts.Count == 0 || IsSmall(totals) || !parts.TrueForAll(HasConverged))
+            return [.. new Estimate?[terms.Length]];
+        var damping = GetDamping(Join(0), totals.SumNoise);
+        var last = Join(damping);
+        if (last.Invert() is not { } inverse)
+            return [.. new Estimate?[terms.Length]];
+        return [.. last.Solve(inverse).Select((value, j) =>
+        {
+            var squares = inverse[j].Sum(x => x * x);
+            var (hidden, noise) = (damping * squares, totals.SumNoise * totals.SumNoise * squares);
+            return hidden > MaxHidden * inverse[j][j] ? null
+                : new Estimate(value, inverse[j][j] + hidden, noise) { Overlap = terms[j].Variable is null ? overlap : 1 };
+        })];
     }
 
     /// <summary>
     /// Reads the statistic of the score test that no term has an effect; for groups in a Cox regression it is the log-rank test.
     /// </summary>
     public double? ReadScoreTest(TallyTotals totals, double overlap) =>
-        ReadStep(totals, 0) is var first && IsAboveNoise(first, totals) && first.Invert(Math.Pow(totals.SumNoise, 2) / overlap)
-            is { } inverse
+        ReadStep(totals, 0) is var first && !IsSmall(totals) && GetDamping(first, totals.SumNoise) == 0
+            && first.Invert(Math.Pow(totals.SumNoise, 2) / overlap) is { } inverse
             ? first.Solve(inverse).Zip(first.Gradient, (a, b) => a * b).Sum() / overlap : null;
+
+    /// <summary>Gets what to add to the information so that a term that is mostly noise disturbs no other; 0 without one.</summary>
+    private static double GetDamping(NewtonStep step, double noise) =>
+        step.Invert(-Tally.MinSignal * noise) is null ? Tally.MinSignal * noise : 0;
 
     private IEnumerable<Tally> DeclareSteps() =>
     [
@@ -65,13 +81,9 @@ internal sealed class StratifiedFit(
                     ? stratum.DeriveCox() : stratum.DeriveLogistic())),
     ];
 
-    private bool IsAboveNoise(NewtonStep step, TallyTotals totals) =>
-        !IsSmall(totals) && step.Invert(-Tally.MinSignal * totals.SumNoise) is not null;
-
-    /// <summary>A hospital that fits alone may lack a code, and so cannot reach an end; the other terms count all the same.</summary>
     private bool HasConverged(TallyTotals totals) => ReadStep(totals, Steps - 1) is var last
-        && (!IsAboveNoise(last, totals) || (last.Invert() is { } inverse && last.Solve(inverse).Index()
-        .All(step => step.Item * step.Item < inverse[step.Index][step.Index])));
+        && last.Invert(GetDamping(last, totals.SumNoise)) is { } inverse
+        && last.Solve(inverse).Index().All(step => step.Item * step.Item < inverse[step.Index][step.Index]);
 
     private string NameOf(int step) => $"{name}-step-{step + 1}";
 
@@ -82,9 +94,7 @@ internal sealed class StratifiedFit(
         var coefficients = new double[terms.Length];
         foreach (var step in Enumerable.Range(0, steps).Select(i => ReadStep(totals, i)))
         {
-            // A term that is mostly noise must not disturb the steps of the others.
-            var damping = step.Invert(-Tally.MinSignal * Tally.SumNoise) is null ? Tally.MinSignal * Tally.SumNoise : 0;
-            var change = step.Invert(damping) is { } inverse ? step.Solve(inverse) : new double[terms.Length];
+            var change = step.Invert(GetDamping(step, Tally.SumNoise)) is { } inverse ? step.Solve(inverse) : new double[terms.Length];
             var share = MaxChange / Math.Max(MaxChange, change.Max(Math.Abs));
             coefficients = [.. coefficients.Zip(change, (b, d) => b + (share * d))];
         }
