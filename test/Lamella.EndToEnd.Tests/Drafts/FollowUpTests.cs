@@ -50,6 +50,21 @@ public sealed class FollowUpTests : TableDraftTests
     }
 
     [Fact]
+    public void A_skewed_marker_whose_highest_values_belong_to_long_survivors_predicts()
+    {
+        var rows = from i in Enumerable.Range(0, 1500)
+                   let days = 200 + (i * 41 % 3800)
+                   let receptor = days > 3000 && i % 8 == 0 ? 2000 + (i * 13 % 900) : i * 11 % 190
+                   select $"p{i},h{i % 3},{40 + (i * 7 % 41)},{receptor},{days},{(i % 7 < 3 ? 1 : 0)}";
+        File.WriteAllLines(PathOf("table.csv"), rows.Prepend("patient,hospital,age,receptor,a,b"));
+
+        DraftFrom(PathOf("table.csv"), "--time a --event b");
+
+        Assert.Equal(["age", "receptor"], Protocol.Inputs.Clinical);
+        Assert.Contains("it never exceeds the survival time", File.ReadAllText(Drafted.File));
+    }
+
+    [Fact]
     public async Task A_figure_that_is_too_good_names_its_column()
     {
         var noise = Draw(u => u);

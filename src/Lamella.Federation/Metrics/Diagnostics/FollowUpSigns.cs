@@ -12,6 +12,12 @@ internal sealed class FollowUpSigns(float[] events, float[] times, string[] hosp
     /// <summary>The odds ratio from which a column is the event of another endpoint. Strong risk factors reach half of it.</summary>
     private const double EventOdds = 10, NeighbourOdds = 3;
 
+    /// <summary>
+    /// The share of another event's times that lie beyond the follow-up of other patients. A marker of long survival has far fewer such
+    /// values, in its tail, and they too lie within their own patients' follow-up.
+    /// </summary>
+    private const double MinLater = 0.05;
+
     /// <summary>Patients are compared within their hospital, since hospitals follow them for different times.</summary>
     private readonly int[][][] latestFirst = [.. Enumerable.Range(0, times.Length).GroupBy(i => hospitals[i])
         .Select(own => own.GroupBy(i => times[i]).OrderByDescending(tied => tied.Key).Select(tied => tied.ToArray()).ToArray())];
@@ -31,12 +37,12 @@ internal sealed class FollowUpSigns(float[] events, float[] times, string[] hosp
             endpoints.Exists(e => e.Variable == c.Variable)
                 ? new("it equals the survival time for many patients, like another endpoint", true)
             : eventsOf.Find(e => e.Event == c.Variable).Time is { } time ? new($"it is the event of {time.Name}", true)
-            : c.Variable.Type == VariableType.Number && EndsWithFollowUp(c.Values)
-                ? new("it never exceeds the survival time, like the time of another event", true)
+            : c.Variable.Type == VariableType.Number && FindBound(c.Values) is { IsLikely: true } bound ? bound
             : numbers.Count <= MaxPairedColumns && c.Variable.Type == VariableType.Number
                 && numbers.Find(other => GrowsWithTime(c.Values, other.Values)).Variable is { } start
                 ? new($"its difference from {start.Name} is the survival time", true)
-            : FindState(c.Values, c.Variable.Type == VariableType.Number))];
+            : FindState(c.Values, c.Variable.Type == VariableType.Number)
+                ?? (c.Variable.Type == VariableType.Number ? FindBound(c.Values) : null))];
     }
 
     /// <summary>Gets for each patient whether a column equals the time, in any unit; null if it does for few more than by chance.</summary>
@@ -68,11 +74,13 @@ internal sealed class FollowUpSigns(float[] events, float[] times, string[] hosp
             ? isEqual : null;
     }
 
-    /// <summary>Gets whether a column's values lie within follow-up, although those of other patients often would not.</summary>
-    private bool EndsWithFollowUp(double[] values)
+    /// <summary>Finds that a column's values lie within follow-up, although those of other patients often would not.</summary>
+    private OutcomeLeak? FindBound(double[] values)
     {
         int CountLater(int shift) => values.Where((v, i) => v > times[(i + shift) % times.Length]).Count();
-        return CountLater(Shift) is >= 2 * MinPatients and var chance && 2 * MinPatients * CountLater(0) <= chance;
+        return CountLater(Shift) is >= 2 * MinPatients and var chance && 2 * MinPatients * CountLater(0) <= chance
+            ? new("it never exceeds the survival time, like the time of another event", chance >= MinLater * values.Count(v => v > 0))
+            : null;
     }
 
     /// <summary>Finds the event of another endpoint. If no column clearly is, one beside its time needs less to be it.</summary>
