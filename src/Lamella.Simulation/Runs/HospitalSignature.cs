@@ -28,8 +28,12 @@ internal static class HospitalSignature
 
         ImmutableArray<float> Fit(double[] patient)
         {
-            var fits = Array.ConvertAll(means, mean => Math.Exp(-0.5 * Enumerable.Range(0, variance.Length)
-                .Where(c => variance[c] > 0).Select(c => Square(patient[c] - mean[c]) / variance[c]).DefaultIfEmpty(0).Average()));
+            var distances = Array.ConvertAll(means, mean => Enumerable.Range(0, variance.Length)
+                .Where(c => variance[c] > 0).Select(c => Square(patient[c] - mean[c]) / variance[c]).DefaultIfEmpty(0).Average());
+
+            // Relative to the nearest hospital, or a patient who is far from all would get 0 / 0.
+            var nearest = distances.Min();
+            var fits = Array.ConvertAll(distances, distance => Math.Exp(-0.5 * (distance - nearest)));
             return [.. fits.Select(f => (float)(f / fits.Sum()))];
         }
     }

@@ -31,6 +31,14 @@ public class HospitalShortcutTests : FolderTests
         Assert.False(Shortcut(comparisons, ShortcutNames.Hospital).Low > 0.5);
     }
 
+    [Fact]
+    public async Task One_patient_who_is_unlike_all_others_does_not_hide_that_inputs_tell_the_hospital()
+    {
+        var comparisons = await RunAsync("outlier", [0.5, 0.5, 0.5], "declared", firstHospitalAlso: "odd,900,0,1\n",
+            "split={kind: folds, folds: 2}", "seeds=[1]", "baselines={local: false, ensemble: false, pooled: false}");
+        Assert.True(Shortcut(comparisons, ShortcutNames.Signature).Low > 0.5);
+    }
+
     private static ArmSummary Shortcut(StudyComparisons comparisons, string name) =>
         comparisons.Shortcuts!.Value.Single(s => s.Arm == name);
 
@@ -40,12 +48,14 @@ public class HospitalShortcutTests : FolderTests
     private static double Pooled(StudyComparisons comparisons) => comparisons.Summaries
         .Single(s => s is { Arm: ArmNames.Federated, Scope: ScopeNames.Pooled }).Mean!.Value;
 
-    private async Task<StudyComparisons> RunAsync(string name, double[] positiveShares, string scaling)
+    private async Task<StudyComparisons> RunAsync(string name, double[] positiveShares, string scaling, string firstHospitalAlso = "",
+        params string[] settings)
     {
         for (var hospital = 0; hospital < positiveShares.Length; hospital++)
         {
             var folder = Directory.CreateDirectory(PathOf(name, $"h{hospital}")).FullName;
-            File.WriteAllText(Path.Combine(folder, "table.csv"), Table(hospital, positiveShares[hospital]));
+            File.WriteAllText(Path.Combine(folder, "table.csv"),
+                Table(hospital, positiveShares[hospital]) + (hospital == 0 ? firstHospitalAlso : ""));
             File.WriteAllText(Path.Combine(folder, "map.yaml"), "tables:\n  - {file: table.csv, patient: id}\n");
         }
 
@@ -67,7 +77,7 @@ public class HospitalShortcutTests : FolderTests
             reporting: {bootstrap: 100}
             """);
         var output = PathOf($"{name}-{scaling}");
-        await Simulation.Simulation.RunAsync(Study.Load(PathOf("study.yaml"), PathOf(name)),
+        await Simulation.Simulation.RunAsync(Study.Load(PathOf("study.yaml"), PathOf(name), settings),
             new SimulationOptions { Output = output, Parallel = 2 });
         return ResultsFile.ReadComparisons(Path.Combine(output, ResultsFile.ComparisonsName));
     }

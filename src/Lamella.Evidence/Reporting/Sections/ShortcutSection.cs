@@ -29,7 +29,7 @@ internal static class ShortcutSection
                 from row in rows
                 where row.Summary is not null
                 select (object?[])[row.Name, ReportFormat.Value(row.Summary.Mean), ReportFormat.Range(row.Summary.Low, row.Summary.High)]),
-            ShortcutWarning.Find(view.Model.Comparisons, ShortcutNames.Signature) is { } signature
+            ShortcutWarning.Find(view.Model.Comparisons, ShortcutNames.Signature) is { Mean: not null } signature
                 ? El("p", $"How well the model\u2019s inputs alone tell the hospital: AUC {ReportFormat.Value(signature.Mean)} "
                     + $"({ReportFormat.Range(signature.Low, signature.High)}); 0.5 is chance.") : null);
     }
