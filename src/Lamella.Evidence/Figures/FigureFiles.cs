@@ -15,7 +15,7 @@ internal static class FigureFiles
     {
         foreach (var figure in page.Descendants("figure").Where(f => f.Descendants("svg").Any()))
         {
-            var plots = figure.Descendants("svg").Where(p => p.Attribute("class")?.Value != DifferencePlot.Narrow).ToList();
+            var plots = figure.Descendants("svg").Where(p => p.Attribute("class")?.Value != Svg.Narrow).ToList();
             var drawing = Draw(plots, [.. figure.Descendants("li").Select((item, i) => LegendItem(item, i * LegendRow))]);
             var name = plots[0].Element("title")!.Attribute("id")!.Value[..^2];
             var path = Path.Combine(folder, name.TrimEnd('0'));

@@ -13,9 +13,7 @@ internal static class ActuarialPlot
     public static XElement Draw(string id, ImmutableArray<RiskCurve> groups, string timeTitle, string test)
     {
         var narrow = Draw($"{id}-narrow", groups, timeTitle, test, width: 350, left: 36, bottom: 250);
-        narrow.SetAttributeValue("class", DifferencePlot.Narrow);
-        narrow.SetAttributeValue("style", "min-width:0");
-        return El("div", Draw(id, groups, timeTitle, test, width: 640, left: 190, bottom: 320), narrow);
+        return Svg.FitScreen(Draw(id, groups, timeTitle, test, width: 640, left: 190, bottom: 320), narrow);
     }
 
     private static XElement Draw(string id, ImmutableArray<RiskCurve> groups, string timeTitle, string test, double width, double left,

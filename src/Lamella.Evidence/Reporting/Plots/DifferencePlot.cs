@@ -7,12 +7,9 @@ internal static class DifferencePlot
 {
     private const double Top = 26, SeedMark = 3;
 
-    /// <summary>Class of the drawing for narrow screens, which only the page has.</summary>
-    public const string Narrow = "narrow";
-
     /// <summary>Names and numbers beside the intervals, or above them where there is little room.</summary>
     private static readonly Layout Beside = new(Width: 720, Left: 215, Right: 545, RowHeight: 30, Names: 0),
-        Above = new(Width: 350, Left: 10, Right: 340, RowHeight: 46, Names: -17);
+        Above = new(Width: 350, Left: 16, Right: 334, RowHeight: 46, Names: -17);
 
     public static XElement? Build(ReportView view)
     {
@@ -22,10 +19,8 @@ internal static class DifferencePlot
         if (rows.Length == 0)
             return null;
         var narrow = Draw(view, "differences-narrow", rows, names, Above);
-        narrow.SetAttributeValue("class", Narrow);
-        narrow.SetAttributeValue("style", "min-width:0");
         return Figure(
-            El("div", Draw(view, "differences", rows, names, Beside), narrow),
+            Svg.FitScreen(Draw(view, "differences", rows, names, Beside), narrow),
             El("b", $"Difference in {view.MetricName}."),
             $" Federated model ({view.Main}) minus the hospital\u2019s own model, on the hospital\u2019s own test patients. "
                 + (rows.Any(r => r.Low is not null)

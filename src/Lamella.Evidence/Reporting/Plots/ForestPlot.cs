@@ -18,13 +18,9 @@ internal sealed class ForestPlot(string id, string title, string unit, double re
 
     public XElement Draw(IReadOnlyList<ForestGroup> groups)
     {
-        var narrow = Draw($"{id}-narrow", groups, width: 350, left: 10, right: 340, above: 15);
-        narrow.SetAttributeValue("class", DifferencePlot.Narrow);
-        narrow.SetAttributeValue("style", "min-width:0");
-        return El("div", Draw(id, groups, width: 720, left: 300, right: 560, above: 0), narrow);
+        var narrow = Draw($"{id}-narrow", groups, width: 350, left: 16, right: 334, above: 15);
+        return Svg.FitScreen(Draw(id, groups, width: 720, left: 300, right: 560, above: 0), narrow);
     }
-
-    private static string Short(string name, int most) => name.Length <= most ? name : name[..(most - 1)] + "\u2026";
 
     private double Scale(double value) => IsRatio ? Math.Log(Math.Clamp(value, Far[0], Far[^1])) : value;
 
@@ -47,18 +43,18 @@ internal sealed class ForestPlot(string id, string title, string unit, double re
             y += RowHeight;
         }
 
-        var top = y - 10;
         foreach (var (head, rows) in groups)
         {
-            content.Add(Svg.Text(0, y, Short(head, above > 0 ? 48 : 44), "strong"));
+            content.Add(Svg.Text(0, y, Svg.Shorten(head, above > 0 ? 42 : 84), "strong"));
             foreach (var row in rows)
             {
                 y += RowHeight + above;
-                var label = Short(row.Name, (above > 0 ? 26 : MaxName) - row.Note.Length);
+                var label = Svg.Shorten(row.Name, (above > 0 ? 26 : MaxName) - row.Note.Length);
                 content.AddRange([Svg.Text(above > 0 ? 0 : 14, y - above, above > 0 && row.Note.Length > 0 ? $"{label} ({row.Note})"
                     : label),
                     Svg.Text(width, y - above, row.Shown, row.Estimate is null ? "small" : "number", "end"),
-                    above > 0 ? Svg.Line(line, y - 9, line, y + 4, "chance") : Svg.Text(left - 16, y, row.Note, "number", "end")]);
+                    Svg.Line(line, y - (above > 0 ? 9 : RowHeight - 4), line, y + 4, "chance"),
+                    Svg.Text(left - 16, y, above > 0 ? "" : row.Note, "number", "end")]);
                 if (row.Estimate is { } known)
                     content.AddRange([Svg.Line(axis[Scale(known.Low!.Value)], y - 4, axis[Scale(known.High!.Value)], y - 4,
                         $"interval {row.Kind}"),
@@ -71,8 +67,7 @@ internal sealed class ForestPlot(string id, string title, string unit, double re
         y -= RowHeight - 4;
         return Svg.Plot(name, width, y + 42, title,
             string.Join(" ", groups.Select(g => $"{g.Head}: {string.Join("; ", g.Rows.Select(r => $"{r.Name} {r.Shown}"))}.")),
-            above > 0 ? null : Svg.Line(line, top, line, y, "chance"),
-                content.Where(shape => shape.Name != "text" || shape.Value.Length > 0), Svg.Line(left, y, right, y, "axis"),
+            content.Where(shape => shape.Name != "text" || shape.Value.Length > 0), Svg.Line(left, y, right, y, "axis"),
             ticks.SelectMany(t => new[] { Svg.Line(t.At, y, t.At, y + 5, "axis"), Svg.Text(t.At, y + 19, t.Label, "small", "middle") }),
             Svg.Text((left + right) / 2, y + 37, unit, "small", "middle"));
     }

@@ -16,10 +16,8 @@ internal static class ModelsPlot
             ?? [new Model(ModelWords.Describe(view.Protocol), [.. shown.OfType<ArmSummary>()])];
         if (models.Where(m => m.Figures.Length > 0).ToList() is not [var first, ..] drawn)
             return null;
-        var narrow = Draw(view, "models-narrow", drawn, width: 350, left: 10, right: 340, above: 15);
-        narrow.SetAttributeValue("class", DifferencePlot.Narrow);
-        narrow.SetAttributeValue("style", "min-width:0");
-        return Figure(El("div", Draw(view, "models", drawn, width: 720, left: 160, right: 545, above: 0), narrow),
+        var narrow = Draw(view, "models-narrow", drawn, width: 350, left: 16, right: 334, above: 15);
+        return Figure(Svg.FitScreen(Draw(view, "models", drawn, width: 720, left: 160, right: 545, above: 0), narrow),
             El("b", $"{view.MetricName} of {(drawn.Count > 1 ? "each" : "the")} federated model."),
             $" Lines: {100 * (first.Figures[0].Level ?? 0.95):0.#} % intervals."
             + (drawn.Count > 1

@@ -3,6 +3,9 @@ namespace Lamella.Evidence;
 /// <summary>Draws shapes. Classes in the page's style set colours and strokes for light, dark and print.</summary>
 public static class Svg
 {
+    /// <summary>Class of the drawing for narrow screens, which only the page has.</summary>
+    internal const string Narrow = "narrow";
+
     /// <summary>Draws the lines and labels of both axes' ticks.</summary>
     public static List<XElement> Grid(Axis x, Axis y)
     {
@@ -57,4 +60,16 @@ public static class Svg
 
     /// <summary>Formats a number for SVG.</summary>
     public static string N(double value) => Math.Round(value, 2).ToString("0.##");
+
+    /// <summary>Joins two drawings of one plot, of which a page shows the one that fits its screen.</summary>
+    internal static XElement FitScreen(XElement wide, XElement narrow)
+    {
+        narrow.SetAttributeValue("class", Narrow);
+        narrow.SetAttributeValue("style", "min-width:0");
+        return El("div", wide, narrow);
+    }
+
+    /// <summary>Shortens a label in its middle, since similar names often differ at their end.</summary>
+    internal static string Shorten(string label, int maxLength) => label.Length <= maxLength ? label
+        : $"{label[..((maxLength - 1) / 2)]}\u2026{label[^(maxLength / 2)..]}";
 }

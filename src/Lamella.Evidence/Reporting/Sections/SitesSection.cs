@@ -3,10 +3,13 @@ namespace Lamella.Evidence;
 /// <summary>Shows the main arms at each hospital as a forest plot.</summary>
 internal static class SitesSection
 {
-    private const double Width = 720, Left = 250, Right = 560, RowHeight = 21, GroupGap = 16;
+    private const double RowHeight = 21, GroupGap = 16;
 
     /// <summary>Fewer hospitals say nothing about a further one.</summary>
     private const int MinHospitals = 3;
+
+    private static readonly Layout Wide = new("forest", Width: 720, Left: 250, Right: 560, Above: 0, MaxName: 70),
+        Narrow = new("forest-narrow", Width: 350, Left: 22, Right: 334, Above: 15, MaxName: 26);
 
     public static XElement Build(ReportView view)
     {
@@ -22,7 +25,7 @@ internal static class SitesSection
             groups.Length == 0
                 ? El("p", "No results by hospital can be shown.")
                 : Figure(
-                    Plot(view, groups),
+                    Svg.FitScreen(Plot(view, groups, Wide), Plot(view, groups, Narrow)),
                     El("b", $"{view.MetricName} by hospital."),
                     Legend(view),
                     groups.Any(g => g.Rows.Any(r => r.Summary.Withheld is not null))
@@ -88,56 +91,57 @@ internal static class SitesSection
         }
     }
 
-    private static XElement Plot(ReportView view, (string Name, string Scope, (string Label, ArmSummary Summary)[] Rows)[] groups)
+    private static XElement Plot(ReportView view, (string Name, string Scope, (string Label, ArmSummary Summary)[] Rows)[] groups,
+        Layout layout)
     {
+        var (id, width, left, right, above, maxName) = layout;
         var values = groups.SelectMany(g => g.Rows)
             .SelectMany(r => new[] { r.Summary.Low ?? r.Summary.Mean, r.Summary.High ?? r.Summary.Mean }).OfType<double>();
         // If all arms are far above chance, including the chance line would compress them.
         var chance = ReportFormat.Chance(view.Metric);
         var shown = values.DefaultIfEmpty(chance).ToArray();
         var nearChance = shown.Min() < chance + 0.2;
-        var axis = Axis.Around(nearChance ? [chance, .. shown] : shown, Left, Right, 7, view.MetricRange.Floor, view.MetricRange.Ceiling);
-        var bottom = 22 + groups.Sum(g => ((g.Rows.Length + 1) * RowHeight) + GroupGap);
-        var content = new List<XElement>();
-        content.AddRange(axis.Ticks.Select(t => Svg.Line(axis[t], 18, axis[t], bottom, "grid")));
-        if (nearChance)
-        {
-            content.Add(Svg.Line(axis[chance], 18, axis[chance], bottom, "chance"));
-            content.Add(Svg.Text(axis[chance], 12, "chance", "small", "middle"));
-        }
-
+        var axis = Axis.Around(nearChance ? [chance, .. shown] : shown, left, right, 7, view.MetricRange.Floor, view.MetricRange.Ceiling);
+        List<XElement> content = nearChance ? [Svg.Text(axis[chance], 12, "chance", "small", "middle")] : [];
         double y = 34;
         foreach (var (name, _, rows) in groups)
         {
-            content.Add(Svg.Text(0, y + 4, name, "strong"));
-            content.Add(Svg.Text(Width, y + 4, Patients(rows.Max(r => r.Summary.N)), "small", "end"));
+            content.Add(Svg.Text(0, y + 4, Svg.Shorten(name, maxName), "strong"));
+            content.Add(Svg.Text(width, y + 4, Patients(rows.Max(r => r.Summary.N)), "small", "end"));
             foreach (var (label, summary) in rows)
             {
-                y += RowHeight;
-                content.AddRange(Row(view, axis, label, summary, y));
+                y += RowHeight + above;
+
+                // The lines of the grid leave out the texts, so that a long name stays readable.
+                var reach = above > 0 ? 6 : RowHeight / 2;
+                content.AddRange(axis.Ticks.Select(t => Svg.Line(axis[t], y - reach, axis[t], y + reach, "grid")));
+                if (nearChance)
+                    content.Add(Svg.Line(axis[chance], y - reach, axis[chance], y + reach, "chance"));
+                content.AddRange(Row(view, axis, label, summary, y, layout));
             }
 
             y += RowHeight + GroupGap;
         }
 
-        content.Add(Svg.Line(Left, bottom, Right, bottom, "axis"));
+        var bottom = y - RowHeight;
+        content.Add(Svg.Line(left, bottom, right, bottom, "axis"));
         content.AddRange(axis.Ticks.Select(t => Svg.Text(axis[t], bottom + 17, axis.Label(t), "small", "middle")));
-        content.Add(Svg.Text((Left + Right) / 2, bottom + 36, view.MetricName, "small", "middle"));
+        content.Add(Svg.Text((left + right) / 2, bottom + 36, view.MetricName, "small", "middle"));
         var description = string.Join(" ",
             groups.Select(g => g.Name + ": " + string.Join("; ", g.Rows.Select(r => $"{r.Label} {Shown(view, r.Summary)}")) + "."));
-        return Svg.Plot("forest", Width, bottom + 42, $"Forest plot of {view.MetricName} by hospital and way of training",
+        return Svg.Plot(id, width, bottom + 42, $"Forest plot of {view.MetricName} by hospital and way of training",
             description, content);
     }
 
-    private static IEnumerable<XElement> Row(ReportView view, Axis axis, string label, ArmSummary summary, double y)
+    private static IEnumerable<XElement> Row(ReportView view, Axis axis, string label, ArmSummary summary, double y, Layout layout)
     {
         var kind = ReportView.Kind(summary.Arm);
-        yield return Svg.Text(14, y + 4, label);
+        yield return Svg.Text(layout.Above > 0 ? 0 : 14, y + 4 - layout.Above, Svg.Shorten(label, layout.MaxName));
         if (summary is { Low: { } low, High: { } high })
             yield return Svg.Line(axis[low], y, axis[high], y, "interval " + kind);
         if (summary.Mean is { } mean)
             yield return Svg.Mark(kind, axis[mean], y);
-        yield return Svg.Text(Width, y + 4, Shown(view, summary), summary.Mean is null ? "small" : "number", "end");
+        yield return Svg.Text(layout.Width, y + 4 - layout.Above, Shown(view, summary), summary.Mean is null ? "small" : "number", "end");
     }
 
     /// <summary>Formats the patient count; a hospital that withholds its results may withhold the count too.</summary>
@@ -146,4 +150,7 @@ internal static class SitesSection
     private static string Shown(ReportView view, ArmSummary s) =>
         s.Withheld is not null ? $"withheld (fewer than {view.Protocol.Reporting.MinimumCell})" : s.Mean is null ? "undefined"
             : s.Low is null ? ReportFormat.Value(s.Mean) : $"{ReportFormat.Value(s.Mean)} ({ReportFormat.Range(s.Low, s.High)})";
+
+    /// <param name="Above">How far the texts of a row stand above its line; 0 for beside it.</param>
+    private sealed record Layout(string Id, double Width, double Left, double Right, double Above, int MaxName);
 }
