@@ -162,7 +162,7 @@ public sealed class HonestHospitalTests : DraftTests
 
         var outcome =
             await SimulateAsync(study, "seeds=[1]", "reporting.permuteOutcome=true", "model={head: mlp}", "strategies=[{kind: fedavg}]",
-            "training={rounds: 6, roundSteps: 20, batch: 16, optimiser: {learningRate: 0.01}}");
+            "training={rounds: 6, roundSteps: 20, batch: 16, optimiser: {learningRate: 0.01}}", "analyses.adjustFor=~");
 
         var report = File.ReadAllText(outcome.ReportFile);
         Assert.True(outcome.Comparisons.Comparisons[0].IsOverfitted);

@@ -8,7 +8,7 @@ public sealed class HospitalCheckTests : DraftTests
     [InlineData("smallestCell", "reporting.minimumCell=2")]
     [InlineData("updates.minBatch", "models.network.training.batch=4")]
     [InlineData("updates.maxWidth", "models.network.model={head: deepmil}", "models.network.fusion=early")]
-    [InlineData("updates.maxSeeds", "split={kind: folds, folds: 5}")]
+    [InlineData("updates.maxSeeds", "split={kind: folds, folds: 5}", "analyses=~")]
     [InlineData("send 60 gradients", "training.rounds=30")]
     [InlineData("sites.h1.role=external", "split.testShare=0.72")]
     public void What_the_starting_policy_forbids_fails_the_check_and_the_remedy_passes(string reason, params string[] settings)

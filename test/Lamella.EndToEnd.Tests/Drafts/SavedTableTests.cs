@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace Lamella.EndToEnd.Tests;
 
 /// <summary>A table as people save it gives the study of the clean one.</summary>
@@ -55,10 +57,10 @@ public sealed class SavedTableTests : DraftTests
     [Theory]
     [InlineData("{variable: grade, codes: high}", false)]
     [InlineData("{variable: age, min: 18}", true)]
-    public async Task The_report_draws_the_flow_of_patients_without_a_small_group(string criterion, bool isWithheld)
+    public async Task Without_totals_the_report_draws_the_exact_flow_without_a_small_group(string criterion, bool isWithheld)
     {
         var study = Save(0);
-        File.AppendAllText(study.File, $"include: [{criterion}]\n");
+        File.WriteAllText(study.File, Regex.Replace(File.ReadAllText(study.File), @"(?m)^analyses:.*(\n .*)*", $"include: [{criterion}]"));
         var analysed = PatientsOf(study).Count;
 
         await TrainAsync(study);
