@@ -21,6 +21,8 @@ internal static class StudyFindingsWriter
             PolicyFindingsWriter.Write(policy, protocol, found.Sites, policyFile, output);
         if (found.OutcomeWarning is { } warning)
             output.WriteLine(warning);
+        foreach (var doubt in AnalysesRequirements.FindDoubts(protocol))
+            output.WriteLine($"Warning: {doubt}");
         if (found.Sites.Count > 0)
             WriteSites(protocol, found, isVerbose, output);
         PrivacyFindingsWriter.Write(protocol, found, output);

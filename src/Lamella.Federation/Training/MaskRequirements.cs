@@ -12,7 +12,7 @@ public static class MaskRequirements
 
     private const int MaxChoosingFolds = 10;
 
-    private const string WithoutMasks = "or remove secureAggregation";
+    private const string WithoutMasks = "or remove secureAggregation", WithoutAnalyses = "or set 'analyses=~'";
 
     /// <summary>Gets the settings of a study that contradict each other.</summary>
     public static IEnumerable<MaskConflict> FindConflicts(StudyProtocol study) => study.EachModel()
@@ -79,11 +79,11 @@ public static class MaskRequirements
         [
             (p.IsEvaluation, new("analyses", "The study trains nothing.", "without analyses")),
             (p.Privacy is not null && (p.Task is not BinaryTask || analyses != new AnalysesSpec { Thresholds = analyses.Thresholds }),
-                new("analyses", "Differential privacy allows only the counts of two classes.", "thresholds; or without analyses")),
+                new("analyses", "Differential privacy allows only the counts of two classes.", "thresholds; " + WithoutAnalyses)),
             (p.SecureAggregation is null && p.Task is not (BinaryTask or SurvivalTask), new("analyses",
-                "Without masks they need two classes or survival.", "with secureAggregation; or without analyses")),
+                "Without masks they need two classes or survival.", "with secureAggregation; " + WithoutAnalyses)),
             (p.Split is FoldSplit || p.Tune is not null || !p.Training.KeepLocal.IsEmpty, new("analyses",
-                "The totals are about the model of one run.", "without split: folds, tune and keepLocal; or without analyses")),
+                "The totals are about the model of one run.", "without split: folds, tune and keepLocal; " + WithoutAnalyses)),
             (analyses.Thresholds is { } cuts
                 && (p.Task is not BinaryTask || cuts.Length > AnalysesSpec.MaxThresholds || cuts.Any(cut => cut is not (> 0 and < 1))),
                 new("analyses.thresholds", "They are probabilities of the positive class.",

@@ -24,6 +24,8 @@ public sealed class AnalysedDraftTests : DraftTests
         Assert.Equal(834, Read(outcome, "subgroups.csv").Where(row => row["variable"] == "nodes").Sum(row => Number(row, "patients")), 8.0);
         Assert.All((string[])["effects.pdf", "subgroups.svg", "subgroup-effects.pdf"], name =>
             Assert.True(File.Exists(Path.Combine(outcome.Folder, "figures", name))));
+        Assert.All((string[])["models", "effects", "subgroups", "forest"], name =>
+            Assert.Contains($"{name}-narrow", File.ReadAllText(outcome.ReportFile)));
         Assert.Equal(20, File.ReadLines(Path.Combine(outcome.Folder, "remark.md"))
             .Count(line => Regex.IsMatch(line, @"^\| \d+ \|.*\|.*\w.*\|$")));
     }
@@ -67,12 +69,15 @@ public sealed class AnalysedDraftTests : DraftTests
         Assert.Equal(0.3 * 1300, Number(nodes, "patients"), 3.0);
         Assert.Equal(["h0", "h1"], Read(outcome, "totals.csv").Select(row => row["site"]).Distinct());
         Assert.Contains("Without masks each hospital sends its totals alone", File.ReadAllText(outcome.ReportFile));
+        Assert.Contains("from the sums that each sent without masks", File.ReadAllText(outcome.ReportFile));
+        var flow = File.ReadAllText(Path.Combine(outcome.Folder, "figures", "flow.svg"));
+        Assert.Equal(1300, double.Parse(Regex.Match(flow, "Analysed: about ([0-9,]+)<").Groups[1].Value), 5.0);
     }
 
     [Fact]
     public async Task Under_differential_privacy_counts_of_test_patients_give_the_figure_and_nothing_is_fitted()
     {
-        var study = DraftTable([700, 500, 300], isSurvival: false);
+        var study = DraftTable([700, 500, 300, 100], isSurvival: false, "--external", "h3");
 
         var outcome = await SimulateAsync(study, "privacy={epsilon: 5}");
 
@@ -81,6 +86,7 @@ public sealed class AnalysedDraftTests : DraftTests
         Assert.Equal(["patients", "scores", "bins", "calls"], Read(outcome, "totals.csv").Select(row => row["tally"]).Distinct());
         Assert.False(File.Exists(Path.Combine(outcome.Folder, "effects.csv")));
         Assert.Contains("hospitals send no sums for adjusted ratios", File.ReadAllText(outcome.ReportFile));
+        Assert.Contains("the hospitals that did not train send no totals", File.ReadAllText(outcome.ReportFile));
     }
 
     [Fact]
@@ -97,7 +103,37 @@ public sealed class AnalysedDraftTests : DraftTests
             File.ReadAllText(outcome.ReportFile));
     }
 
+    [Fact]
+    public async Task The_summary_says_that_the_adjusted_ratio_is_withheld()
+    {
+        var study = Draft(WithSlides(4, 60, 60), "--head", "linear");
+        var term = ProtocolReader.ReadOrThrow(study.File, []).Inputs.Clinical[0];
+
+        var outcome = await SimulateAsync(study, NoBaselines, "seeds=[1]", $"analyses.adjustFor=[{term}]");
+
+        Assert.Null(outcome.Comparisons.SlideEffect);
+        Assert.Contains("adjusted ratio of the slide score is withheld", File.ReadAllText(outcome.ReportFile));
+    }
+
     [Theory]
+    [InlineData("analyses.times=[1, 2, 3]", true)]
+    [InlineData("analyses.times=[365, 730]", true)]
+    [InlineData("analyses.times=[6, 12, 120]", false)]
+    [InlineData("analyses.subgroups=[{variable: age, cuts: [18250]}]", true)]
+    [InlineData("analyses.subgroups=[{variable: age, cuts: [40]}]", false)]
+    public void Times_and_cuts_in_another_unit_get_a_warning(string setting, bool isDoubted)
+    {
+        var study = DraftTable([60, 60, 60], isSurvival: true);
+
+        var check = study.Run("study", "check", study.File, "--set", setting);
+
+        Assert.Equal((0, isDoubted), (check.Exit, check.Text.Contains("may have another unit")));
+    }
+
+    [Theory]
+    [InlineData("split={kind: folds, folds: 5}", "set 'analyses=~'")]
+    [InlineData("analyses.adjustFor=[Age, nodes]", "'Age' does not fit")]
+    [InlineData("analyses.subgroups=[{variable: nodes}, {variable: sex}]", "'sex' does not fit")]
     [InlineData("analyses.adjustFor=[age, height]", "age, nodes")]
     [InlineData("analyses.adjustFor=[outcome]", "without the outcome")]
     [InlineData("analyses.subgroups=[{variable: age}]", "{variable: age, cuts: [50]}")]

@@ -91,6 +91,7 @@ public sealed class DeployedDraftTests : DraftTests
         await consortium.SimulateAsync(policy: "starting");
         await DeployedConsortium.DoAsync("ledger", "report", consortium.PathOf("fetched", StudyDownload.Ledger), "--out",
             consortium.PathOf("rebuilt"));
+        Assert.Contains("The study included 370 patients", File.ReadAllText(consortium.PathOf("fetched", ReportWriter.FileName)));
         Assert.Equal(7, ReadTallyRounds().Count);
         foreach (var table in (string[])["totals.csv", "effects.csv", "survival.csv", "log-rank.csv", "figures/survival.svg"])
         {

@@ -79,7 +79,7 @@ internal abstract class ReportBasis
     public abstract string DescribeFigure(ArmSummary arm, HospitalShare share);
 
     /// <summary>Counts the included patients, for Methods.</summary>
-    public abstract string DescribePatients(int patients);
+    public abstract string DescribePatients(ReportView view);
 
     /// <summary>Describes how figures and their intervals were calculated.</summary>
     public abstract string DescribeStatistics(StudyProtocol protocol);

@@ -66,7 +66,7 @@ internal sealed class SignedBasis(Deployment ledger) : ReportBasis
 
     public override string DescribeFigure(ArmSummary arm, HospitalShare share) => $"mean of {share}";
 
-    public override string DescribePatients(int patients) => "patients";
+    public override string DescribePatients(ReportView view) => "patients";
 
     public override string DescribeStatistics(StudyProtocol protocol) =>
         (protocol.IsEvaluation ? "Each hospital tested the model on its own patients and signed the results."

@@ -64,7 +64,7 @@ internal sealed class SimulatedBasis : ReportBasis
     public override string DescribeFigure(ArmSummary arm, HospitalShare share) =>
         ReportFormat.Range(arm.Low, arm.High) + (arm.Sites is null ? "" : $", mean of {share}");
 
-    public override string DescribePatients(int patients) => $"{patients:#,0} patients";
+    public override string DescribePatients(ReportView view) => DescribeSize(view);
 
     public override string DescribeStatistics(StudyProtocol protocol) =>
         (MetricSet.For(protocol.Task).Primary.Name != MetricNames.Auc ? "Other intervals"

@@ -54,7 +54,9 @@ internal sealed class TalliedBasis(ReportBasis origin, TalliedFigures figures) :
 
     public override string DescribeFigure(ArmSummary arm, HospitalShare share) => origin.DescribeFigure(arm, share);
 
-    public override string DescribePatients(int patients) => origin.DescribePatients(patients);
+    public override string DescribePatients(ReportView view) =>
+        figures.IsCountExact && figures.Tally.Hospitals.AddRange(figures.Tally.External) is var all
+            && all.Length == view.Protocol.Sites.Length ? $"{all.Sum(h => h.Patients):#,0} patients" : origin.DescribePatients(view);
 
     public override string DescribeOwnModels(ReportView view) => origin.DescribeOwnModels(view);
 

@@ -46,6 +46,8 @@ internal sealed record OverallResult(string Headline, ImmutableArray<string> Sen
                 + (within.Sites == share.All ? "" : $" That is {TalliedVerdict.DescribePart(within.Sites, within.N, protocol)}; "
                     + "the others have no patients with different outcomes to compare."),
             external == 0 ? null
+                : protocol.Plan.CoversTests ? "With differential privacy, the hospitals that did not train send no totals. Their own "
+                    + "figures are under \u201CResults at each hospital\u201D."
                 : scopes.Find(s => s.Scope == ScopeNames.External) is not { } tested
                     ? "The hospitals that did not train have no figure together: they have too few patients, or have not sent their totals."
                 : $"On the {ReportFormat.Count(tested.N, "patient")} of {new HospitalShare(tested.Sites!.Value, external)} that did not "

@@ -32,8 +32,8 @@ internal static class TalliedLimits
         { Analyses: null } => null,
         { Plan.HasTotals: false } =>
             "Without masks each hospital sends its totals alone, so ratios and curves rest on the test patients of one seed, "
-            + $"a regression leaves out a hospital with fewer than {StratifiedFit.EventsPerTerm} events for each term"
-            + (protocol.Task is BinaryTask ? ", and there is no decision curve." : "."),
+            + (protocol.Task is BinaryTask ? "there is no decision curve, " : "")
+            + $"and a regression leaves out a hospital with fewer than {StratifiedFit.EventsPerTerm} events for each term.",
         _ when protocol.Task is BinaryTask && protocol.MainSites.Length < protocol.Sites.Length =>
             "The external hospitals have no ROC or calibration curves, because each sends its counts alone and with the full noise.",
         _ => null,

@@ -47,7 +47,7 @@ internal static class MethodsSection
         var (sites, p) = (view.Model.Sites, view.Protocol);
         int train = sites.Sum(s => s.TrainPatients), test = sites.Sum(s => s.TestPatients);
         var external = p.Sites.Count(s => s.Role == SiteRole.External);
-        return $"The study included {view.Basis.DescribePatients(sites.Sum(s => s.CountPatients(p)))}"
+        return $"The study included {view.Basis.DescribePatients(view)}"
             + $" of {ReportFormat.Count(p.Sites.Length, "hospital")}"
             + (p.Sites.Length - sites.Count(s => s.CountPatients(p) > 0) is > 0 and var silent ? $" ({silent} of them reported none)" : "")
             + (p.Split is FoldSplit or CrossValidation || p.Plan.RoundsCounts ? ". "

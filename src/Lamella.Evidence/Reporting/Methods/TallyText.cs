@@ -49,8 +49,9 @@ internal static class TallyText
                 + (plan.HasSlideScore ? " The slide score was the model\u2019s output without its clinical part, standardised to a "
                 + "standard deviation of 1." : "");
         if (plan.RiskGroups is { } groups)
-            yield return $"Patients were divided into {groups.Count} groups of about equal size by their predicted risk. Survival was "
-                + "estimated by the actuarial form of the Kaplan-Meier method, and compared by a log-rank test stratified by hospital.";
+            yield return $"Patients were divided into {groups.Count} groups by their standardised predicted risk, at quantiles of the "
+                + "normal distribution. Survival was estimated by the actuarial form of the Kaplan-Meier method, and compared by a "
+                + "log-rank test stratified by hospital.";
         if (analyses.Subgroups is { } subgroups)
             yield return $"Subgroups by {ReportFormat.List([.. subgroups.Select(group => group.Variable)])} were specified in the "
                 + "protocol, and were not tested for differences.";
@@ -64,8 +65,8 @@ internal static class TallyText
         + $"In regressions they were clipped at {FoldScale.Bound} standard deviations, and numbers at {FoldScale.Bound} declared spreads "
         + "from their typical value. "
         + (protocol.Task is SurvivalTask
-            ? "Each hospital formed its own risk sets, with Breslow\u2019s rule for ties. Risk groups were cut at quantiles of the normal "
-                + "distribution, and the intervals of survival follow Greenwood\u2019s formula on the logarithmic scale. "
+            ? "Each hospital formed its own risk sets, with Breslow\u2019s rule for ties. The intervals of survival follow "
+                + "Greenwood\u2019s formula on the logarithmic scale. "
             : $"Each hospital had its own intercept; one with fewer than {Stratum.MinForIntercept} patients contributed its conditional "
             + "likelihood. ")
         + $"Coefficients follow from {StratifiedFit.Steps} Newton steps on summed gradients and information matrices, and have Wald "

@@ -17,12 +17,15 @@ internal static class ModelsSection
         var difference = shown is null || view.Model.DeclaredProtocol!.ClinicalBaselineOf(shown.Name) is null ? null
             : view.Protocol.Plan.HasTotals ? TalliedVerdict.DescribeSlides(view, gain)
             : SlidesVerdict.GetEvidence(gain, view.MetricName, share);
-        if (effect is null && difference is null)
+        var withheld = TalliedEffects.List(view.Model) is [{ HasSlideScore: true, Adjusted: [{ Log: null }, ..] }, ..]
+            ? "The protocol\u2019s adjusted ratio of the slide score is withheld: there are too few patients or events for its terms."
+            : null;
+        if (effect is null && difference is null && withheld is null)
             yield break;
         yield return El("h3", "Do the slides add to the clinical data?");
         yield return effect is null
             ? El("div", Class(share.GetStyle(gain?.Verdict)), El("p", Class("headline"), SlidesVerdict.GetHeadline(gain, share)),
-            El("p", difference))
+                new[] { withheld, difference }.OfType<string>().Select(text => El("p", text)))
             : El("div", Class(default(HospitalShare).GetStyle(effect.Verdict)),
             El("p", Class("headline"), SlidesVerdict.GetHeadline(effect)),
                 El("p", SlidesVerdict.GetEvidence(effect, view.Protocol.Task), " Slides can mirror a variable that is not in this list."),

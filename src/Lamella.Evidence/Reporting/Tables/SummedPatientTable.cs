@@ -1,6 +1,6 @@
 namespace Lamella.Evidence;
 
-/// <summary>Shows the first table of a deployed study, which comes from one masked sum over all hospitals.</summary>
+/// <summary>Shows the first table of a study from sums with noise over all hospitals.</summary>
 internal static class SummedPatientTable
 {
     public static readonly string[] Heads = ["", "All hospitals"];
@@ -13,7 +13,7 @@ internal static class SummedPatientTable
 
     public static string Caption(StudyProtocol protocol) =>
         $"{(protocol is { Split.IsSameForAllSeeds: true, Analyses: null } ? "Training patients" : "Patients")} of the training hospitals, "
-        + "from one masked sum. The figures are approximate: "
+        + $"from {(protocol.Plan.Sum.IsMasked ? "one masked sum" : "the sums that each sent without masks")}. The figures are approximate: "
         + $"{(protocol.Analyses is null ? "each patient has a secret weight, and " : "")}each sum carries noise. Withheld: a group has "
         + "fewer than "
         + $"{Math.Max(1, protocol.Reporting.MinimumCell)} patients, or the others would reveal one. patients.csv has the same table.";
