@@ -103,6 +103,19 @@ public sealed class AnalysedDraftTests : DraftTests
             File.ReadAllText(outcome.ReportFile));
     }
 
+    [Theory]
+    [InlineData("analyses={}")]
+    [InlineData("analyses.adjustFor=[]")]
+    [InlineData("analyses.subgroups=[{variable: age, cuts: [0, 50.5]}]")]
+    public void The_protocol_beside_the_results_reads_back_as_the_same_study(string setting)
+    {
+        var protocol = ProtocolReader.ReadOrThrow(DraftTable([60, 60, 60], isSurvival: true).File, [setting]);
+
+        var written = ProtocolReader.Read(ProtocolYaml.Write(protocol, protocol.Seeds)).Protocol!;
+
+        Assert.Equal(ProtocolEncoding.Hash(protocol), ProtocolEncoding.Hash(written));
+    }
+
     [Fact]
     public async Task The_summary_says_that_the_adjusted_ratio_is_withheld()
     {
