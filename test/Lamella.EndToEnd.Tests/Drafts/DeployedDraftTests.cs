@@ -80,30 +80,33 @@ public sealed class DeployedDraftTests : DraftTests
             await consortium.ReadAndApproveAsync(site, "small", "Dr " + site);
         }
 
-        await Eventually.HoldsAsync(() => ReadTallyRounds().Count >= 2);
+        var (log, trained) = (new SiteFolder(consortium.PlaceOf("h0")).EgressLog, ProtocolReader.ReadOrThrow(study.File).Training.Rounds);
+        await Eventually.HoldsAsync(() => HasReached(tallyRound: 3));
         await consortium.KillSiteAsync("h0");
         await consortium.StartSiteAsync("h0");
-        await Eventually.HoldsAsync(() => ReadTallyRounds().Count >= 4);
+        await Eventually.HoldsAsync(() => HasReached(tallyRound: 5));
         await consortium.KillCoordinatorAsync();
         await consortium.StartCoordinatorAsync();
         await consortium.FetchAsync();
 
         await consortium.SimulateAsync(policy: "starting");
-        await DeployedConsortium.DoAsync("ledger", "report", consortium.PathOf("fetched", StudyDownload.Ledger), "--out",
-            consortium.PathOf("rebuilt"));
+        await DeployedConsortium.DoAsync("ledger", "report", consortium.PathOf("fetched", StudyDownload.Ledger), "--study", "small",
+            "--out", consortium.PathOf("rebuilt"));
         Assert.Contains("The study included 370 patients", File.ReadAllText(consortium.PathOf("fetched", ReportWriter.FileName)));
-        Assert.Equal(7, ReadTallyRounds().Count);
+        await consortium.EndSitesAsync();
+        var sent = EgressLog.Read(EgressLog.OpenText(log)).Where(r => r.Kind == "update").ToList();
+        Assert.All(Enumerable.Range(trained + 1, 7), round =>
+            Assert.Single(sent.Where(r => r.About.EndsWith($" round {round}", StringComparison.Ordinal)).DistinctBy(r => r.Sha256)));
         foreach (var table in (string[])["totals.csv", "effects.csv", "survival.csv", "log-rank.csv", "figures/survival.svg"])
         {
             Assert.All((string[])["simulated", "rebuilt"], other =>
                 Assert.Equal(File.ReadAllText(consortium.PathOf("fetched", table)), File.ReadAllText(consortium.PathOf(other, table))));
         }
 
-        List<RoundAggregated> ReadTallyRounds()
+        bool HasReached(int tallyRound)
         {
-            using var ledger = LedgerSource.Open(CoordinatorFolder.Open(consortium.Coordinator).Ledger);
-            return [.. ledger.Select(entry => EventEncoding.Decode(entry.Body.AsSpan())).OfType<RoundAggregated>()
-                .Where(round => round.Totals?.Tally is not null)];
+            using var lines = EgressLog.OpenText(log);
+            return lines.ReadToEnd().Contains($" round {trained + tallyRound}\"");
         }
     }
 
