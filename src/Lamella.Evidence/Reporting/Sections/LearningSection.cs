@@ -4,6 +4,7 @@ namespace Lamella.Evidence;
 internal static class LearningSection
 {
     private const double Width = 236, Height = 168, Left = 40, Right = 222, Top = 26, Bottom = 138;
+    private const int MaxTitle = 32;
     private const int MaxTitleLength = 34;
 
     public static XElement Build(ReportView view)
@@ -48,7 +49,7 @@ internal static class LearningSection
         var seeds = points.GroupBy(p => p.Seed).ToArray();
         var kind = ReportView.Kind(arm.Arm);
         var title = name.Length <= MaxTitleLength ? name : name[..(MaxTitleLength - 1)] + "\u2026";
-        var content = new List<XElement> { Svg.Text(0, 14, title, "strong small") };
+        var content = new List<XElement> { Svg.Text(0, 14, Svg.Shorten(title, MaxTitle), "strong small") };
         content.AddRange(y.Ticks.SelectMany(
             t => new[] { Svg.Line(Left, y[t], Right, y[t], "grid"), Svg.Text(Left - 5, y[t] + 3.5, y.Label(t), "tiny", "end") }));
         content.AddRange(x.Ticks.Where(double.IsInteger).Select(t => Svg.Text(x[t], Bottom + 13, x.Label(t), "tiny", "middle")));
