@@ -11,7 +11,7 @@ internal static class QuestionRoutes
     {
         app.MapPage<QuestionPage>("/questions/{question}").Allow(Kind.Everyone);
         var stewards = app.MapGroup("").Allow(Steward);
-        stewards.MapPage<MapPage>("/questions/{question}/map");
+        stewards.MapPage<MapPage>("/questions/{question}/map").AddEndpointFilter(StudyRoutes.RequireTableAsync);
         stewards.MapAct<MapPage>("/questions/{question}/map", "Match table {table} to question {question}", MapAsync);
         stewards.MapAct<QuestionPage>("/questions/{question}/answer", "Answer question {question}",
             act => ReplyAsync(act, new QuestionReply(act["question"], act.By, act.Find("cohort"))));

@@ -128,7 +128,8 @@ internal static class StudyRoutes
         $"{AddressOf(study)}/{(isReview ? "review" : "cases")}", back: AddressOf(study));
 
     /// <summary>Leads to the choice of a table, which the address of a refused form lacks.</summary>
-    private static async ValueTask<object?> RequireTableAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next) =>
+    public static async ValueTask<object?> RequireTableAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next) =>
         context.HttpContext.GetValue("table").Length > 0 ? await next(context)
-            : Results.Redirect(AddressOf(context.HttpContext.GetValue("study")));
+            : Results.Redirect(context.HttpContext.GetValue("question") is [_, ..] question ? QuestionRoutes.AddressOf(question)
+                : AddressOf(context.HttpContext.GetValue("study")));
 }

@@ -15,7 +15,7 @@ public sealed class UpdatePipeline(ReleaseRegister releases, IUpdateStore update
     public PrivacyBudget? Budget { get; init; }
 
     /// <summary>Gets the key under which the budget and the register name patients.</summary>
-    public byte[] NameKey => releases.NameKey;
+    internal byte[] NameKey => releases.NameKey;
 
     internal StepChecker Steps { get; init; } = new();
 
