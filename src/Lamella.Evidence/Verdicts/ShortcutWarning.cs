@@ -9,6 +9,9 @@ internal static class ShortcutWarning
     /// <summary>AUC of inputs that do not tell the hospital.</summary>
     private const double Unknown = 0.5;
 
+    /// <summary>A model that gains less over all patients than this owes little to the hospitals.</summary>
+    private const double MinGain = 0.02;
+
     /// <summary>Gets the warning; null if there is no reason for one.</summary>
     public static string? Of(StudyComparisons comparisons, InputSpec inputs)
     {
@@ -22,13 +25,20 @@ internal static class ShortcutWarning
             ? "The model may recognise hospitals instead of disease. Its inputs tell the hospital "
                 + $"(AUC {ReportFormat.Value(signature.Mean)}), and the hospital alone predicts the outcome "
                 + $"({ReportFormat.Metric(comparisons.Metric)} {ReportFormat.Value(hospital.Mean)}). Look at the results within hospitals "
-                + "and at a hospital that was left out (baselines.leftOut)." + Advice(inputs)
+                + "and at a hospital that was left out (baselines.leftOut)." + Advice(comparisons, inputs)
             : null;
     }
 
-    /// <summary>Scaling bags at each hospital is no remedy: where hospitals differ in outcome, it removes disease too.</summary>
-    private static string Advice(InputSpec inputs) => inputs.Bags is not null ? ""
+    /// <summary>
+    /// Scaling bags at each hospital is no remedy: where hospitals differ in outcome, it removes disease too. Nor is leaving out predictors
+    /// from a model that does as well within hospitals.
+    /// </summary>
+    private static string Advice(StudyComparisons comparisons, InputSpec inputs) => inputs.Bags is not null
+        || FindFederated(comparisons, ScopeNames.Pooled) - FindFederated(comparisons, ScopeNames.WithinSites) < MinGain ? ""
         : " Repeat the study without the predictors in which \u201Cstudy check\u201D finds that hospitals differ.";
+
+    private static double? FindFederated(StudyComparisons comparisons, string scope) =>
+        comparisons.Summaries.FirstOrDefault(s => s.Arm == ArmNames.Federated && s.Scope == scope)?.Mean;
 
     /// <summary>Gets a shortcut's result; null if it was not measured.</summary>
     public static ArmSummary? Find(StudyComparisons comparisons, string name) => comparisons.Shortcuts?.FirstOrDefault(s => s.Arm == name);

@@ -44,13 +44,22 @@ internal sealed class TableTerms
             : variable.Typical!.Value;
         var (width, usual) = (variables.Sum(v => ClinicalTerms.List(v.Variable).Count()),
             patients.CountBy(row => outcomes[row]!).MaxBy(o => o.Value).Key);
-        var parts = patients.GroupBy(row => plan.Rows[row].Hospital).Select(own => new Stratum(
-            [.. own.Select(row =>
-                new FitRow([.. variables.SelectMany(v => ClinicalTerms.Encode(v.Variable, ValueOf(v.Variable, v.Cells[row]!))!)],
-                outcomes[row] != usual, 0))],
-            new double[width]).DeriveLogistic()).ToList();
-        return new NewtonStep([.. parts[0].Select((_, cell) => tested * parts.Sum(part => part[cell]))], width).Invert(-MinInformation)
-            is not null;
+        var hospitals = patients.GroupBy(row => plan.Rows[row].Hospital, row => new FitRow(
+            [.. variables.SelectMany(v => ClinicalTerms.Encode(v.Variable, ValueOf(v.Variable, v.Cells[row]!))!)],
+            outcomes[row] != usual, 0)).Select(own => own.ToList()).ToList();
+
+        // A code without events loses its information only as the fit proceeds.
+        var coefficients = new double[width];
+        for (var i = 0; i < StratifiedFit.Steps; i++)
+        {
+            var parts = hospitals.ConvertAll(own => new Stratum(own, coefficients).DeriveLogistic());
+            var step = new NewtonStep([.. parts[0].Select((_, cell) => tested * parts.Sum(part => part[cell]))], width);
+            if (step.Invert(-MinInformation) is null)
+                return false;
+            coefficients = StratifiedFit.TakeStep(coefficients, step);
+        }
+
+        return true;
     }
 
     public List<Variable> Choose(bool hasScore)

@@ -31,6 +31,20 @@ public sealed class AnalysedDraftTests : DraftTests
     }
 
     [Fact]
+    public void A_draft_does_not_adjust_for_two_codes_that_together_single_out_patients_without_events()
+    {
+        string Row(int i) => $"P{i},h{i % 3},{(i % 5 < 2 ? "a" : "b")},{(i % 5 < 3 ? "a" : "b")},{(i % 5 != 2 && i % 7 < 3 ? 1 : 0)}";
+        File.WriteAllLines(PathOf("nested.csv"), ["patient,hospital,first,second,response", .. Enumerable.Range(0, 600).Select(Row)]);
+        var study = new DraftedStudy(Cli.Commands.All, PathOf("nested.yaml"), Folder);
+
+        study.Draft("--table", PathOf("nested.csv"), "--site", "hospital");
+
+        var protocol = ProtocolReader.ReadOrThrow(study.File);
+        Assert.Equal(2, protocol.Inputs.Clinical.Length);
+        Assert.Equal("first", Assert.Single(protocol.Analyses!.AdjustFor!.Value));
+    }
+
+    [Fact]
     public async Task Risk_groups_together_survive_as_all_patients_do_and_external_hospitals_stand_apart()
     {
         var study = DraftTable([400, 300, 200, 450], isSurvival: true, "--external", "h3");

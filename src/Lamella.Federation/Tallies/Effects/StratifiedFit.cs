@@ -66,6 +66,14 @@ internal sealed class StratifiedFit(
             && first.Invert(Math.Pow(totals.SumNoise, 2) / overlap) is { } inverse
             ? first.Solve(inverse).Zip(first.Gradient, (a, b) => a * b).Sum() / overlap : null;
 
+    /// <summary>Gets the coefficients after a step.</summary>
+    public static double[] TakeStep(double[] coefficients, NewtonStep step)
+    {
+        var change = step.Invert(GetDamping(step, Tally.SumNoise)) is { } inverse ? step.Solve(inverse) : new double[coefficients.Length];
+        var share = MaxChange / Math.Max(MaxChange, change.Max(Math.Abs));
+        return [.. coefficients.Zip(change, (b, d) => b + (share * d))];
+    }
+
     /// <summary>Gets what to add to the information so that a term that is mostly noise disturbs no other; 0 without one.</summary>
     private static double GetDamping(NewtonStep step, double noise) =>
         step.Invert(-Tally.MinSignal * noise) is null ? Tally.MinSignal * noise : 0;
@@ -89,18 +97,8 @@ internal sealed class StratifiedFit(
 
     private NewtonStep ReadStep(TallyTotals totals, int step) => new(totals[NameOf(step)], terms.Length);
 
-    private double[] GetCoefficients(TallyTotals totals, int steps)
-    {
-        var coefficients = new double[terms.Length];
-        foreach (var step in Enumerable.Range(0, steps).Select(i => ReadStep(totals, i)))
-        {
-            var change = step.Invert(GetDamping(step, Tally.SumNoise)) is { } inverse ? step.Solve(inverse) : new double[terms.Length];
-            var share = MaxChange / Math.Max(MaxChange, change.Max(Math.Abs));
-            coefficients = [.. coefficients.Zip(change, (b, d) => b + (share * d))];
-        }
-
-        return coefficients;
-    }
+    private double[] GetCoefficients(TallyTotals totals, int steps) =>
+        Enumerable.Range(0, steps).Select(i => ReadStep(totals, i)).Aggregate(new double[terms.Length], TakeStep);
 
     private double CountRarer(double patients, double events) => model.Task is SurvivalTask ? events : Math.Min(events, patients - events);
 
