@@ -125,12 +125,7 @@ public sealed partial class JourneyTests
         await Operator.InspectAsync("draft");
         await Operator.ChooseAsync("Network on the slides", "none");
         await Operator.ClickAsync("Update the draft");
-        await Operator.ClickAsync("Rehearse");
-        await Operator.SeeAsync("The rehearsal has finished");
-        await Operator.InspectAsync("rehearsal");
-        await Operator.ClickAsync("Read the report");
-        await Operator.SeeAsync("This is a rehearsal on made-up patients");
-        await Operator.ClickAsync("Back to the study");
+        await Operator.SeeAsync("This server cannot train");
         await Operator.ClickAsync("Propose to the hospitals");
     }
 }

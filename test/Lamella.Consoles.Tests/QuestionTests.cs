@@ -123,6 +123,23 @@ public sealed class QuestionTests : ConsoleTests
         Assert.Contains("value=\"G1, G2, G3\"", await researcher.ReadAsync("/ask?copy=small"));
     }
 
+    [Fact]
+    public async Task The_console_rehearses_a_draft_with_its_choices()
+    {
+        await PutQuestionAsync(Question);
+        await AddCohortAsync(Map);
+        await AnswerAsync("first");
+        await ReadAnswerAsync("first");
+        var researcher = await (await StartAsync(CoordinatorConsole.Kind)).EnterAsync("researcher");
+
+        await researcher.SendAsync("/questions/first/draft?study=chosen-name&predictor=age", "/questions/first/rehearsals");
+
+        var report = await researcher.ReadAsync("/questions/first/rehearsal/report");
+        Assert.Contains("This is a rehearsal on made-up patients", report);
+        Assert.Contains("chosen-name", report.Replace("study=chosen-name", ""));
+        Assert.Contains("The rehearsal has finished", await researcher.ReadAsync("/questions/first/rehearsal"));
+    }
+
     private async Task AddCohortAsync(string map)
     {
         await File.WriteAllTextAsync(PathOf("data", "map.yaml"), map);

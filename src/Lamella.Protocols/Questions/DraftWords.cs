@@ -10,6 +10,7 @@ internal static class DraftWords
         ("Hospitals", $"Training: {Join(study.MainSites)}."
             + (study.Sites.Select(site => site.Id).Except(study.MainSites).ToList() is [_, ..] external
                 ? $" External validation: {Join(external)}." : "")),
+        ("Variables", Join(study.Inputs.Clinical.DefaultIfEmpty("None"))),
         ("Models", string.Join(' ', study.EachModel().Select(DescribeModel))
             + (study.Models is null ? "" : study.ChoosesPrimary() ? " The better model on slides answers the study."
                 : $" The {study.Primary} on slides answers the study.")),
@@ -26,9 +27,9 @@ internal static class DraftWords
     private static string DescribeModel(StudyProtocol model) =>
         (model.Plan.HasNetwork ? $"A network ({model.Model.Head}) on " : "A regression on ") + model.Inputs switch
         {
-            { Bags: null } => $"{Join(model.Inputs.Clinical)}.",
+            { Bags: null } => "the variables.",
             { Clinical.IsEmpty: true } => "the slides.",
-            _ => $"the slides and {Join(model.Inputs.Clinical)}.",
+            _ => "slides and variables.",
         };
 
     private static IEnumerable<string> ListAnalyses(StudyProtocol study)

@@ -104,7 +104,7 @@ public abstract class ConsoleTests : FolderTests, IAsyncLifetime
             .ToDictionary(p => p.Account, p => DemoAccounts.Create(options, p.Account, $"Test {p.Account}", p.Role));
         var builder = ConsoleProgram.CreateBuilder(kind, options);
         builder.Logging.AddFilter("Microsoft", LogLevel.Warning).AddProvider(Log);
-        builder.Services.AddSingleton<TimeProvider>(Time);
+        builder.Services.AddSingleton<TimeProvider>(Time).AddSingleton<Rehearser>(StudyRehearseVerb.RunAsync);
         var app = isSite ? SiteConsole.Build(builder) : CoordinatorConsole.Build(builder);
         await app.StartConsoleAsync(CancellationToken.None);
         hosts.Push(new Running(app));

@@ -23,7 +23,7 @@ public sealed partial class EventEncodingTests
         $"{{\"event\":\"head-seen\",{SeenByNorth},\"number\":1}}",
         $"{{\"event\":\"head-seen\",\"number\":1.0,{SeenByNorth}}}",
         $"{{\"event\":\"head-seen\",\"number\":0,{SeenByNorth}}}",
-        $"{{\"event\":\"head-seen\",\"number\":9223392036854775807,{SeenByNorth}}}",
+        $"{{\"event\":\"head-seen\",\"number\":9223372036854775807,{SeenByNorth}}}",
         $"{{\"event\":\"head-seen\",\"more\":1,{Numbered}{SeenByNorth}}}",
         $"{{\"event\":\"head-seen\",\"event\":\"head-seen\",{Numbered}{SeenByNorth}}}",
         "{\"event\":\"head-seen\",\"number\":1,\"seen\":{\"hash\":\"x\",\"index\":3},\"site\":\"north\"}",

@@ -87,7 +87,7 @@ public sealed class SiteDoctorTests : FolderTests
             studies: ["*"]
             purposes: ["*"]
             approval: {names: ["*"], accounts: ["*"]}
-            metrics: [training-loss, holdout-loss, column-sums, test-metrics, analyses]
+            metrics: [training-loss, holdout-loss, column-sums, test-metrics, analyses, feasibility]
             updates:
               minimumPatients: 10
             """;
