@@ -123,9 +123,11 @@ public sealed partial class JourneyTests
         await Operator.SeeAsync("Training: birch, cedar, elm.");
         await Operator.ClickAsync("Change the choices");
         await Operator.InspectAsync("draft");
-        await Operator.ChooseAsync("Network on the slides", "none");
+        await Operator.ChooseAsync("Network on the slides", "none: one regression only");
+        await Assertions.Expect(Operator.Page.GetByText("Propose to the hospitals")).ToBeHiddenAsync();
         await Operator.ClickAsync("Update the draft");
         await Operator.SeeAsync("This server cannot train");
+        await Operator.InspectAsync("draft-ready");
         await Operator.ClickAsync("Propose to the hospitals");
     }
 }

@@ -111,6 +111,8 @@ public sealed class QuestionTests : ConsoleTests
         async Task<string> SendAsync(Dictionary<string, string> form) => (await researcher.SendAsync("/ask", "/ask",
             [.. form.Select(field => (field.Key, field.Value)), ("sites", "north"), ("purpose", "a test")])).Page;
 
+        Assert.Contains("sites:\n  - {id: north, role: train}\ndictionary",
+            await Terminal.DoAsync("study", "question", "survival", "--at", CoordinatorFolder));
         foreach (var example in QuestionFile.Examples)
         {
             Assert.Contains("The question is sent", await SendAsync(QuestionForm.Fill(example)));

@@ -43,7 +43,8 @@ internal sealed class AnswerOptions
         if (File.Exists(file) && !parsed.GetValue(shared.Force))
             throw new LamellaException(ErrorCodes.OutputNotEmpty, $"The draft would replace {file}.",
                 "Add --force to replace it, or choose another file with --out.");
-        string[]? Read(Option<string[]> list) => parsed.GetValue(list) is [_, ..] names ? names : null;
+        string[]? Read(Option<string[]> list) =>
+            parsed.GetValue(list) is [_, ..] names ? [.. names.SelectMany(name => name.Split(','))] : null;
         using var client = StudyVerbOptions.CreateClient(place);
         var asked = await client.GetQuestionAsync(parsed.GetRequiredValue(question), cancellation);
         var draft = await client.DraftAsync(asked.Hash, new DraftChoices

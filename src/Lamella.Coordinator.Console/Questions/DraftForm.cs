@@ -13,6 +13,9 @@ internal static class DraftForm
     /// <summary>The start of the name of a hospital's field.</summary>
     public const string Role = "role-";
 
+    /// <summary>Reads the purpose; null if it is that of the question.</summary>
+    public static string? ReadPurpose(string query) => QueryHelpers.ParseQuery(query).GetValueOrDefault("purpose").FirstOrDefault();
+
     /// <exception cref="LamellaException">The epsilon is no number.</exception>
     public static DraftChoices Read(string query)
     {

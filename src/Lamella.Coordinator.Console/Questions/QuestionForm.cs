@@ -91,7 +91,7 @@ internal static partial class QuestionForm
     {
         [_, { Value: "dictionary" }, var index] => $"{question.Dictionary[int.Parse(index.Value)].Name}: ",
         [_, { Value: "include" }, var index] => $"{question.Include!.Value[int.Parse(index.Value)].Variable}: ",
-        _ => path == "study" ? "Short name: " : "",
+        _ => path == "study" ? "Short name: " : path.StartsWith("task.positive", StringComparison.Ordinal) ? "Category to predict: " : "",
     };
 
     private static LamellaException Refuse(string fault) => new(ErrorCodes.UsageWrong, fault, "Nothing was sent. Correct the form below.");

@@ -16,10 +16,10 @@ internal sealed class QuestionAdministration(CoordinatorHost host, ILogger<Quest
     public Task<QuestionState> AskAsync(QuestionRequest request, string account) => host.AskAsync(coordinator =>
     {
         var question = QuestionFile.Parse(request.Question, "the question");
-        var members = coordinator.State.Sites.Values.Where(site => !site.IsRemoved).Select(site => site.Site).ToList();
+        var members = ListMembers(coordinator.State);
         if (question.Sites.Select(site => site.Id).Except(members).ToList() is [_, ..] unknown)
             throw new LamellaException(ErrorCodes.RequestRefused, $"The federation has no hospital {string.Join(", ", unknown)}.",
-                members.Count == 0 ? "Invite the hospitals first." : $"Choose from: {string.Join(", ", members)}.");
+                members.Count == 0 ? "Invite the hospitals first." : $"Under 'sites', choose from: {string.Join(", ", members)}.");
         var text = question.Encode();
         var asked = new QuestionAsked(ProtocolEncoding.HashText(text), text,
             CoordinatorAdministration.RequireText(request.Purpose, "purpose"),
@@ -42,11 +42,19 @@ internal sealed class QuestionAdministration(CoordinatorHost host, ILogger<Quest
         return AnswerDrafter.Draft(asked, choices with { Study = choices.Study ?? names.Except(used).First() });
     }
 
-    /// <summary>Gets a question that starts from an earlier question, or else from a study.</summary>
-    /// <exception cref="LamellaException">Neither has this name or hash.</exception>
-    public StudyQuestion Copy(string name) =>
-        List().Exists(asked => asked.Question.Study == name || Readable.Hash(asked.Hash) == Readable.Hash(name)) ? Find(name).Question
+    /// <summary>Gets a question to start from: an earlier one, that of a study, or else an example for all members.</summary>
+    /// <exception cref="LamellaException">None has this name or hash.</exception>
+    public StudyQuestion Copy(string name)
+    {
+        if (List().Exists(asked => asked.Question.Study == name || Readable.Hash(asked.Hash) == Readable.Hash(name)))
+            return Find(name).Question;
+        var examples = QuestionFile.Examples.ExceptBy(host.State.Studies.Values.Select(study => study.Protocol.Study), e => e.Study);
+        return examples.FirstOrDefault(e => e.Study == name) is { } example
+            ? example with { Sites = [.. ListMembers(host.State).Select(site => new SiteSpec(site, SiteRole.Train))] }
             : StudyQuestion.Of(FederationViews.Find(host.State, name).Protocol);
+    }
+
+    private static List<SiteId> ListMembers(FederationState state) => [.. state.Sites.Values.Where(s => !s.IsRemoved).Select(s => s.Site)];
 }
 
 /// <summary>Requests the hospitals' counts.</summary>

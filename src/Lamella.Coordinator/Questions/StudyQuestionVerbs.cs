@@ -12,7 +12,7 @@ internal static class StudyQuestionVerbs
     {
         var from = new Argument<string>("from")
         {
-            Description = "An example: response, survival or biomarker. With --at: an earlier study or question.",
+            Description = "An example: response, survival or biomarker. With --at, also an earlier study or question.",
         };
         var at = StudyVerbOptions.Coordinator();
         at.Required = false;

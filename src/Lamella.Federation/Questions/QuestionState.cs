@@ -6,6 +6,10 @@ namespace Lamella.Federation;
 internal sealed record QuestionState(
     string Hash, StudyQuestion Question, string Purpose, string AskedBy, long Time, ImmutableArray<QuestionAnswered> Answers)
 {
+    /// <summary>Gets the names of the cells of each answer's counts, for programs that read them.</summary>
+    public CountLabels Labels => new(Question.Reasons, Question.Outcomes, [.. Question.Predictors.Select(
+        ImmutableArray<string> (variable) => [.. variable.Codes.Prepend("missing").Select(cell => $"{variable.Name}: {cell}")])]);
+
     /// <summary>Finds a question by the first digits of its hash, or the newest one with a short name.</summary>
     /// <exception cref="LamellaException">There is no such question.</exception>
     public static QuestionState Find(IReadOnlyCollection<QuestionState> all, string name) =>
@@ -20,3 +24,7 @@ internal sealed record QuestionState(
 
     public bool Accepts(QuestionAnswered answer) => Question.Names(answer.Site) && answer.Counts?.Fits(Question) is not false;
 }
+
+/// <summary>Names the cells of <see cref="QuestionCounts"/>.</summary>
+internal sealed record CountLabels(
+    ImmutableArray<string> Excluded, ImmutableArray<string> Outcomes, ImmutableArray<ImmutableArray<string>> Values);

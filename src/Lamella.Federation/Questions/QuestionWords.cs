@@ -5,7 +5,8 @@ internal static class QuestionWords
 {
     public static string Protection { get; } = $"Each count leaves with random noise of about {QuestionCounts.Noise} patients, and more "
         + "for the variables. The coordinator and all hospitals see the noisy counts and your name, permanently. An answer spends epsilon "
-        + $"{QuestionCounts.Epsilon:0.0} of the privacy budget of every patient in the table. It commits the hospital to no study.";
+        + $"{QuestionCounts.Epsilon:0.0} of the privacy budget of every patient in the table. Several answers spend less than the sum of "
+        + "their epsilons. An answer commits the hospital to no study.";
 
     public static IEnumerable<(string What, string Words)> Describe(StudyQuestion question) =>
     [

@@ -11,7 +11,7 @@ internal static class AnswerDrafter
     {
         var (question, found) = (asked.Question, new Feasibility(asked, choices.Without ?? []));
         RequireKnown(choices.Without, question.Sites.Select(site => site.Id.Value), "hospital");
-        RequireKnown([.. choices.Predictors ?? [], .. choices.AdjustFor ?? []], question.Predictors.Select(v => v.Name), "variable");
+        RequireKnown([.. choices.Predictors ?? [], .. choices.AdjustFor ?? []], question.Predictors.Select(v => v.Name), "predictor");
         var basis = ReadBasis(asked, found, choices);
         RequireEnough(found, basis, choices);
         var sizes = new DraftSizes(basis, new DraftOptions
@@ -81,6 +81,8 @@ internal static class AnswerDrafter
         if (found.Usable.Count == 0)
             throw new LamellaException(ErrorCodes.RequestRefused, "No hospital with eligible patients is left for a draft.",
                 choices.Without is [_, ..] ? "Leave out fewer hospitals." : "Wait for further answers.");
+        if (found.Usable.TrueForAll(h => choices.External?.Contains(h.Site.Id.Value) is true))
+            throw new LamellaException(ErrorCodes.UsageWrong, "Every hospital would only test the model.", "Let at least one train.");
         if (basis.RequiresSlides && found.Slides is null)
             throw new LamellaException(ErrorCodes.RequestRefused, "No hospital has extracted its slides, so their features are unknown.",
                 "Ask one hospital to extract its slides and to answer again.");

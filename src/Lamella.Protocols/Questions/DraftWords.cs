@@ -15,12 +15,14 @@ internal static class DraftWords
             + (study.Models is null ? "" : study.ChoosesPrimary() ? " The better model on slides answers the study."
                 : $" The {study.Primary} on slides answers the study.")),
         ("Testing", study.Split is CrossValidation folds
-            ? $"Cross-validation in {folds.Folds} folds: every patient trains, and is tested by a model that has not seen them."
+            ? $"Cross-validation in {folds.Folds} folds: at the training hospitals, every patient trains and is tested."
             : $"Each hospital sets {100 * DraftBuilder.TestShare} % of its patients aside for testing."),
         ("Analyses", string.Join(' ', ListAnalyses(study))),
         ("Protection", (study.Plan.Sum.IsMasked ? "Masks hide each hospital's updates, so that only their sum can be read."
                 : "The coordinator sees each hospital's updates, because masks need three training hospitals.")
-            + (study.Privacy is { } privacy ? $" Differential privacy with epsilon {privacy.Epsilon} protects each patient."
+            + (study.Privacy is { } privacy ? $" It uses differential privacy with epsilon {privacy.Epsilon}."
+                : study.Inputs.Bags is not null ? " Without differential privacy, whoever holds a patient's slide can usually read the "
+                    + "outcome from the regression's sums. Hospitals see this risk when they decide."
                 : " There is no guarantee of differential privacy.")),
     ];
 
@@ -34,7 +36,8 @@ internal static class DraftWords
 
     private static IEnumerable<string> ListAnalyses(StudyProtocol study)
     {
-        yield return "How well each model predicts" + (study.Baselines.Local ? ", and whether training together helps." : ".");
+        yield return "How well each model predicts"
+            + (study.Baselines.Local && study.MainSites.Length > 1 ? ", and whether training together helps." : ".");
         if (study.Analyses?.AdjustFor is [_, ..] terms)
             yield return $"{(study.Task is SurvivalTask ? "Hazard" : "Odds")} ratios, adjusted for {Join(terms)}.";
         if (study.Analyses?.Subgroups is { } groups)

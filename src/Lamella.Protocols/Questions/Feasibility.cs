@@ -68,8 +68,13 @@ internal sealed class Feasibility
 
     /// <summary>Lists a hospital's excluded patients, for the reasons that stand out from the noise.</summary>
     public string DescribeExcluded(QuestionCounts counts) => string.Join(", ", Question.Reasons.Zip(counts.Excluded)
-        .Where(reason => reason.Second > Certain * QuestionCounts.Noise).Select(reason => $"{reason.First}: {reason.Second:N0}")
-        .DefaultIfEmpty("few or none"));
+        .Where(reason => reason.Second > Certain * QuestionCounts.Noise)
+        .Select(reason => $"{reason.First}: {DescribeRange(reason.Second, Certain * QuestionCounts.Noise)}")
+        .DefaultIfEmpty("none beyond the noise"));
+
+    /// <summary>Gives the range in which the count behind a noisy one probably lies.</summary>
+    public static string DescribeRange(long count, double margin) =>
+        $"{Math.Floor(count - margin):N0} to {Math.Ceiling(count + margin):N0}";
 
     private static bool IsMost(long some, long all, double margin) => 2 * some > all && some > margin;
 

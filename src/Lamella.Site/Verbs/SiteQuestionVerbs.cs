@@ -51,8 +51,7 @@ internal static class SiteQuestionVerbs
             }
             else if (reply.Reason is null)
             {
-                var found = await client.CountAsync(new ReviewRequest(asked.Hash, parsed.GetValue(cohort) ?? throw new LamellaException(
-                    ErrorCodes.UsageWrong, "Option '--cohort' is required.", "Add --cohort with the name of a cohort.")), cancellation);
+                var found = await CountAsync(client, asked, parsed.GetRequiredValue(folder), parsed.GetValue(cohort), cancellation);
                 reply = reply with { Cohort = found.Cohort };
                 Show("The exact counts, which stay at the hospital:", found.Counts, QuestionWords.Protection);
             }
@@ -66,6 +65,25 @@ internal static class SiteQuestionVerbs
                 output.WriteLine($"{heading}\n{PlainFacts(QuestionWords.Describe(asked.Question, counts))}\n{remark}");
         });
         return command;
+    }
+
+    private static async Task<CountedCohort> CountAsync(LocalClient client, SiteQuestion asked, string folder, string? name,
+        CancellationToken cancellation)
+    {
+        var cohorts = new CohortStore(SiteVerb.Open(folder)).List();
+        var cohort = cohorts.FirstOrDefault(c => c.Name == name) ?? throw new LamellaException(ErrorCodes.UsageWrong,
+            "The answer needs one of this hospital's cohorts.",
+            cohorts.Count > 0 ? $"Add --cohort with one of: {string.Join(", ", cohorts.Select(c => c.Name))}."
+                : $"Add one: ./lamella site cohort add {ShellWord.Quote(folder)} all --map MAP");
+        try
+        {
+            return await client.CountAsync(new ReviewRequest(asked.Hash, cohort.Name), cancellation);
+        }
+        catch (LamellaException fault) when (fault.Code == ErrorCodes.ColumnUnknown)
+        {
+            throw new LamellaException(fault.Code, fault.Fault, $"{fault.Remedy} For a variable that the hospital has not recorded, write "
+                + $"'absent: [VARIABLE]'. Do this in a copy of {cohort.MapFile}, and add that as a new cohort.", fault);
+        }
     }
 
     private static IEnumerable<string> Describe(SiteQuestion asked, string folder)

@@ -34,8 +34,8 @@ public sealed partial class EventEncodingTests
     [Fact]
     public void Every_event_there_is_comes_back_as_it_was()
     {
-        Assert.Equal(typeof(LedgerEvent).Assembly.GetExportedTypes().Count(t => t.IsSubclassOf(typeof(LedgerEvent)) && !t.IsAbstract),
-            SampleEvents.All.Count);
+        Assert.Equal(typeof(LedgerEvent).Assembly.GetTypes().Except([typeof(SkippedEvent), typeof(SkippedStatement)])
+            .Count(t => t.IsSubclassOf(typeof(LedgerEvent)) && !t.IsAbstract), SampleEvents.All.Count);
         foreach (var e in SampleEvents.All)
         {
             Assert.Null(EventValidator.GetError(e));

@@ -60,7 +60,7 @@ internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, StudyRevie
             "So few patients are hidden only by those of the other hospitals, which must not cooperate with the coordinator.",
         { Membership.Outcomes: { } read } when AuditTexts.IsRevealing(read) =>
             $"Whoever holds a patient's other data may read the outcome from the sums. A trial attack was right for {read.OfMembers} % "
-            + $"of the training patients, and for {read.OfOthers} % of others.",
+            + $"of the training patients, and for {read.OfOthers} % of others. To limit this, ask for differential privacy.",
         { Membership: { FromSums: { } sums, FromModel: { } model } } =>
             $"Whoever holds patients' data may tell who took part. A trial attack{(plan.HasNetwork ? " on the regressions" : "")} "
             + $"recognised {Math.Max(sums, model)} %; guessing finds {100 * PrivacyAccountant.FalseAlarms:0} %.",
