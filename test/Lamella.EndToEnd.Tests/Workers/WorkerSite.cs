@@ -122,7 +122,16 @@ internal sealed class WorkerSite : ExecutorMedium
     public override void KillWorker()
     {
         foreach (var worker in Workers())
-            System.Diagnostics.Process.GetProcessById(worker).Kill();
+        {
+            try
+            {
+                System.Diagnostics.Process.GetProcessById(worker).Kill();
+            }
+            catch (ArgumentException)
+            {
+                // It has ended since it was listed.
+            }
+        }
     }
 
     /// <summary>
