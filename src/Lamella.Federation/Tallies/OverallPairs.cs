@@ -34,12 +34,12 @@ internal sealed class OverallPairs(ScoreBins bins) : IOverallFigure
 
             // Other hospitals differ from the reference; the pairs within that difference are all that the surplus lacks.
             var rest = own.Minus(known.Table, size);
-            double GetSurplus((double Right, double Pairs) counted) => counted.Right - (known.Share * counted.Pairs);
-            var weight = size * known.MaxPairs / pairs / bins.Tables;
-            value += ((known.Share + (GetSurplus(rest.CompareAll()) / pairs)) / bins.Tables) + (weight * totals[Surplus][i]);
+            var weight = size * known.Unit / pairs / bins.Tables;
+            value += ((known.Share + (known.GetSurplus(rest.CompareAll()) / pairs)) / bins.Tables) + (weight * totals[Surplus][i]);
             unit += weight;
             noise += Math.Pow(weight * totals.SumNoise, 2)
-                + rest.Cells.Sum(cell => Math.Pow(GetSurplus(rest.Compare(cell.Middle)) * totals.CountNoise / pairs / bins.Tables, 2));
+                + rest.Cells.Sum(cell =>
+                    Math.Pow(known.GetSurplus(rest.Compare(cell.Middle)) * totals.CountNoise / pairs / bins.Tables, 2));
         }
 
         return new Estimate(Math.Clamp(value, 0, 1), unit * unit * Math.Max(0, totals[Squares][0]), noise) { Sizes = [.. sizes] };
@@ -67,8 +67,10 @@ internal sealed class OverallPairs(ScoreBins bins) : IOverallFigure
         {
             var (right, pairs) = table.CompareAll();
             (Table, Share) = (table, pairs > 0 ? right / pairs : 0.5);
-            MaxPairs = Math.Max(1, Math.Max(table.Compare(new(0, true, 0)).Pairs, table.Compare(new(table.Times, false, 0)).Pairs));
-            Weight = MaxPairs / Math.Max(1, pairs);
+            PairPoint[] extremes = [new(0.5, true, 0), new(0.5, true, table.Bins), new(table.Times - 0.5, false, 0),
+                new(table.Times - 0.5, false, table.Bins)];
+            Unit = Math.Max(1, extremes.Max(patient => Math.Abs(GetSurplus(table.Compare(patient)))));
+            Weight = Unit / Math.Max(1, pairs);
         }
 
         public PairTable Table { get; }
@@ -76,13 +78,18 @@ internal sealed class OverallPairs(ScoreBins bins) : IOverallFigure
         /// <summary>Gets the share of the table's pairs that are ordered rightly.</summary>
         public double Share { get; }
 
-        /// <summary>Gets the most pairs that a patient can form, the unit of a surplus.</summary>
-        public double MaxPairs { get; }
+        /// <summary>
+        /// Gets the surplus that counts as 1, and at which others are clipped: that of the most extreme score, in the middle of the first
+        /// or last interval of time. The noise on the figure grows with it, which matters where events are few.
+        /// </summary>
+        public double Unit { get; }
 
         /// <summary>Gets what a surplus of 1 adds to the share.</summary>
         public double Weight { get; }
 
+        public double GetSurplus((double Right, double Pairs) counted) => counted.Right - (Share * counted.Pairs);
+
         public IEnumerable<double> Compare(IEnumerable<PairPoint> patients) =>
-            patients.Select(Table.Compare).Select(own => Math.Clamp((own.Right - (Share * own.Pairs)) / MaxPairs, -1, 1));
+            patients.Select(Table.Compare).Select(own => Math.Clamp(GetSurplus(own) / Unit, -1, 1));
     }
 }

@@ -20,6 +20,21 @@ public sealed class TallyAccuracyTests
         Assert.InRange(errors.Roc, 1e-4, roc);
     }
 
+    [Theory]
+    [InlineData(1.0, 0.02, 0.0045)]
+    [InlineData(0.0, 0.03, 0.0025)]
+    public void The_C_index_has_no_bias_and_little_noise_with_few_events(double effect, double hazard, double maxNoise)
+    {
+        var errors = MeasureConcordance(effect, hazard);
+
+        Assert.InRange(errors.Average(), -0.003, 0.003);
+        Assert.InRange(Math.Sqrt(errors.Average(error => error * error)), 1e-4, maxNoise);
+    }
+
+    [Fact]
+    public void The_C_index_of_a_strong_model_with_many_events_errs_on_the_low_side() =>
+        Assert.InRange(MeasureConcordance(effect: 2, hazard: 0.5).Average(), -0.01, 0);
+
     [Fact]
     public void One_cross_validation_rarely_prefers_one_of_two_equal_models_and_its_interval_has_the_truth()
     {
@@ -36,5 +51,22 @@ public sealed class TallyAccuracyTests
         var studies = Enumerable.Range(0, 20).Select(new MadeUpHospitals(12, 60, HasGain: true).RunTallied);
 
         Assert.InRange(studies.Count(s => s.Verdict == VerdictKind.Better), 10, 20);
+    }
+
+    /// <summary>Gets the errors of the C-index of 1,000 patients, for several draws of the noise.</summary>
+    private static List<double> MeasureConcordance(double effect, double hazard)
+    {
+        var random = new RandomStream(1, "", Purposes.Synthetic, 0);
+        var patients = Enumerable.Range(0, 1000).Select(i =>
+        {
+            var (risk, followed) = (random.NextGaussian(), 8 * random.NextDouble());
+            var time = -Math.Log(1 - random.NextDouble()) / (hazard * Math.Exp(effect * risk));
+            return new TrialPatient(i % 6, time < followed, Math.Min(time, followed), [risk], [(float)risk]);
+        });
+        var study = new TrialStudy([.. patients], times: [4, 8]);
+        var exact = PairMetric.Compute([.. study.Hospitals.SelectMany(h => h.Scored.Scores.Select((score, i) =>
+            new PredictionRow("", default, PredictionTable.Test, h.Scored.Outcome[i], h.Scored.Time[i], [score])))])!.Value;
+        var model = study.Protocol with { Analyses = new AnalysesSpec() };
+        return TallyTrial.Repeat(20, draw => TallyTrial.Run(model, study.Hospitals, draw).Overall!.Value - exact);
     }
 }

@@ -37,10 +37,12 @@ internal sealed class AnalysesBenchmark : IBenchmark
             GetPercentile(draws, noisy => plan.Adjusted.Read(noisy.Totals, 2)
                 .Select((term, i) => term is null ? double.MaxValue : Math.Abs(term.Value - oracle[i]) / fitted[i]!.Error).Max()),
             "standard errors", 0.25);
+        var (metric, question) = plan.RiskGroups is null ? ("AUC", "auc") : ("C-index", "cindex");
+        var overall = ROracle.Ask(question, file)[0];
+        yield return BenchmarkRow.Plain($"{name}/{metric} with noise", GetPercentile(draws, d => Math.Abs(d.Overall!.Value - overall)),
+            "error");
         if (plan.RiskGroups is not { } groups)
         {
-            var auc = ROracle.Ask("auc", file)[0];
-            yield return BenchmarkRow.Plain($"{name}/AUC with noise", GetPercentile(draws, d => Math.Abs(d.Overall!.Value - auc)), "error");
             yield return BenchmarkRow.Plain($"{name}/subgroup AUC with noise", GetPercentile(draws, d => plan.Subgroups.Max(group =>
                 Math.Abs(group.Figure.Read(d.Totals, 1)?.Value - group.Figure.Read(exact, 1)?.Value ?? 0))), "error");
             yield break;

@@ -69,6 +69,8 @@ logrank <- function(file) data.frame(value = survdiff(Surv(time, event) ~ group 
 # Kaplan-Meier estimates of each risk group after one to eight years.
 curves <- function(file) data.frame(value = summary(survfit(Surv(time, event) ~ group, grouped(file)), 1:8, extend = TRUE)$surv)
 
+cindex <- function(file) data.frame(value = concordance(Surv(time, event) ~ raw, read.csv(file), reverse = TRUE)$concordance)
+
 auc <- function(file) with(read.csv(file), data.frame(value = c(pROC::auc(event, raw, direction = "<", quiet = TRUE))))
 
 words <- commandArgs(trailingOnly = TRUE)
