@@ -50,6 +50,25 @@ public sealed class HospitalTests : ConsoleTests
     }
 
     [Fact]
+    public async Task A_steward_reads_beside_the_signature_that_withdrawals_may_be_lost_until_they_are_confirmed()
+    {
+        const string Warning = "withdrawn consent may be included again";
+        var north = new SiteId("north");
+        await StopSiteAsync();
+        Directory.Delete(Site.FullName, recursive: true);
+        await Coordinator.AdmitAsync(north, await Terminal.JoinAsync(Site.FullName, Coordinator.Invite(north, replace: true).Code));
+        OpenPolicy.Write(Site.Policy);
+        await StartSiteAsync();
+        var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");
+        await Eventually.HoldsAsync(async () => (await steward.ReadAsync("/")).Contains(Warning));
+        await MatchAsync(steward);
+
+        Assert.Matches($"(?s){Warning}.*Approve and sign", await steward.ReadAsync(Study));
+        await Terminal.DoAsync("site", "confirm-withdrawals", Site.FullName, "--by", "Steward");
+        Assert.DoesNotContain(Warning, await steward.ReadAsync(Study));
+    }
+
+    [Fact]
     public async Task An_unreadable_newest_table_spoils_neither_the_study_page_nor_another_table()
     {
         var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");

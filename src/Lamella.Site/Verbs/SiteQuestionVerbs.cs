@@ -54,6 +54,7 @@ internal static class SiteQuestionVerbs
                 var found = await CountAsync(client, asked, parsed.GetRequiredValue(folder), parsed.GetValue(cohort), cancellation);
                 reply = reply with { Cohort = found.Cohort };
                 Show("The exact counts, which stay at the hospital:", found.Counts, QuestionWords.Protection);
+                SiteVerb.WarnOfLostRecords(await client.GetSiteAsync(cancellation), output);
             }
 
             var isConfirmed = reply.Reason is not null || parsed.GetValue(yes) || SiteVerb.Confirms("Send the answer?", output);
