@@ -31,6 +31,7 @@ internal sealed partial class ConsortiaBenchmark(int count) : IBenchmark
         DefaultPolicy.WriteIfMissing(Path.Combine(folder, "policy.yaml"), "*");
         var check = draft.Check("--policy", Path.Combine(folder, "policy.yaml"));
         var end = check.Exit != 0 ? $"{Refused}: {Cause().Match(check.Output)}" : Simulate(draft);
+        end += consortium.HasOtherUnit ? ", with a wrong unit" : "";
         Console.Error.WriteLine($"consortium {seed}, {consortium.Sizes.Length} hospitals: {end}");
         Directory.Delete(folder, recursive: true);
         return end;

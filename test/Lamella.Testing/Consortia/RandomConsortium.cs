@@ -37,6 +37,9 @@ public sealed class RandomConsortium
     /// <summary>Whether some hospitals have one class only, or a number in another unit.</summary>
     public bool HasOddHospitals { get; init; } = true;
 
+    /// <summary>Whether a hospital with a number in another unit has been written.</summary>
+    public bool HasOtherUnit { get; private set; }
+
     /// <summary>Writes table and bags.</summary>
     /// <returns>The options of <c>study new</c> for them.</returns>
     public string[] Write(string folder)
@@ -53,6 +56,7 @@ public sealed class RandomConsortium
         var shifts = Array.ConvertAll(effects, _ => random.NextGaussian());
         var (level, gaps, rarity) = (0.5 * random.NextGaussian(), 0.15 * random.NextDouble(), 0.1 + (0.5 * random.NextDouble()));
         var (isOneClass, unit) = (Happens(0.1) && HasOddHospitals && name != "h0", Happens(0.05) && HasOddHospitals ? 10 : 1);
+        HasOtherUnit |= unit != 1;
         for (var i = 0; i < patients; i++)
         {
             var (id, hasLesion) = ($"{name}-{i}", Happens(0.5));
