@@ -33,7 +33,8 @@ public sealed class KeyPageTests
     };
 
     private static string DescribeRange(JsonNode node) => (node["minimum"] is { } min ? $"from {min}" : $"above {node["exclusiveMinimum"]}")
-        + (node["maximum"] is { } max ? $" up to {max}" : $" to below {node["exclusiveMaximum"]}");
+        + (node["maximum"] is not { } max ? $" to below {node["exclusiveMaximum"]}"
+            : $"{max}" == $"{long.MaxValue}" ? "" : $" up to {max}");
 
     private void Compare(string page, JsonNode schema)
     {
