@@ -5,8 +5,7 @@ namespace Lamella.Site.Console;
 /// <param name="NeedsDecision">Whether a data steward is waited for.</param>
 internal sealed record StudyTurn(string Words, string Tone, bool NeedsDecision = false)
 {
-    public static bool IsOpen(SiteStudy study) =>
-        study is { Purged: null, Status: StudyStatus.Proposed or StudyStatus.Approved or StudyStatus.Running };
+    public static bool IsOpen(SiteStudy study) => study.Purged is null && study.Status.IsOpen();
 
     /// <summary>Gets whether a study asks for counts of tissue that the hospital's approval does not let leave.</summary>
     public static bool WithholdsTissue(StudyDetails details) =>

@@ -27,7 +27,6 @@ internal sealed class FederationViews(CoordinatorHost host, EnrolmentHandler enr
         var (paused, studies) = await host.AskAsync(
             c => (c.Paused, ViewsOf(c, c.State.Studies.Values.OrderBy(s => s.Study, StringComparer.Ordinal))));
         var (state, connected) = (host.State, connections.Connected);
-        var refused = enrolment.ListTooOld().Select(site => site.Value).ToList();
         return new FederationView(
             settings.Federation,
             settings.PublicAddress,
@@ -40,8 +39,8 @@ internal sealed class FederationViews(CoordinatorHost host, EnrolmentHandler enr
                 Program = programs.Of(s.PublicKey).Version,
                 LedgerFormat = programs.Of(s.PublicKey).Format,
             })],
-            [.. enrolment.Invited().Concat(refused)],
-            [.. enrolment.Waiting().Select(w => w.Site.Value).Except(refused)],
+            [.. enrolment.Invited().Concat(enrolment.ListTooOld().Select(site => site.Value))],
+            [.. ListUnadmitted().Select(site => site.Value)],
             studies)
         {
             Paused = paused is null ? null : $"{paused.Code}: {paused.Fault}",
@@ -89,10 +88,12 @@ internal sealed class FederationViews(CoordinatorHost host, EnrolmentHandler enr
         }
     }
 
+    private List<SiteId> ListUnadmitted() => [.. enrolment.Waiting().Select(w => w.Site).Except(enrolment.ListTooOld())];
+
     private List<StudyView> ViewsOf(FederationCoordinator coordinator, IEnumerable<StudyState> studies)
     {
         var views = new StudyViewFactory(coordinator.State, connections.Connected, coordinator.WorkInProgress, coordinator.StuckRuns,
-            time.GetUtcNow().ToUnixTimeMilliseconds());
+            ListUnadmitted(), time.GetUtcNow().ToUnixTimeMilliseconds());
         return [.. studies.Select(views.Of)];
     }
 }

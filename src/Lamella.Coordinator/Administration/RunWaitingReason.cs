@@ -38,7 +38,7 @@ internal static class RunWaitingReason
             _ when atWork.GetValueOrDefault(site.Site) is { } work && work.Run == run.Run && work.Round == run.CurrentRound!.Round =>
                 work.Step >= work.Steps ? "sends its update" : $"trains, step {work.Step} of {work.Steps}",
             _ when atWork.GetValueOrDefault(site.Site) is { } other && other.Run != run.Run => "works on another run",
-            _ => "has not started",
+            _ => "has not begun this round",
         };
     }
 

@@ -14,6 +14,9 @@ public sealed record StudySiteView(string Site, bool IsConnected, string? WhyNot
     /// <summary>Gets whether a new key of one of the study's hospitals has ended this site's approval.</summary>
     public bool NeedsNewApproval { get; init; }
 
+    /// <summary>Gets whether the study is open, and a machine has joined under the site's name that is not admitted yet.</summary>
+    public bool AwaitsAdmission { get; init; }
+
     /// <summary>Gets the error code with which the site's last work for the study failed; null if it did not.</summary>
     public string? Failure { get; init; }
 }

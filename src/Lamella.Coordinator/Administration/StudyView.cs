@@ -19,7 +19,7 @@ public sealed record StudyView(string Study, string Name, string Purpose, string
     public string? Attempt { get; init; }
 
     /// <summary>Gets whether every run has ended.</summary>
-    public bool IsOver => Status is not (StudyStatus.Proposed or StudyStatus.Approved or StudyStatus.Running);
+    public bool IsOver => !Status.IsOpen();
 
     /// <summary>Gets whether every connected site has sent its scores.</summary>
     public bool IsScored => Sites.All(s => !s.IsConnected || s.ScoresDue == 0);

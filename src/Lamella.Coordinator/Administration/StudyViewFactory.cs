@@ -4,10 +4,11 @@ namespace Lamella.Coordinator;
 /// <param name="state">The federation.</param>
 /// <param name="atWork">The work that each site last reported.</param>
 /// <param name="stuck">Runs that are blocked by an error of the coordinator.</param>
+/// <param name="unadmitted">Sites that wait for admission.</param>
 /// <param name="now">Milliseconds since 1970 UTC.</param>
 internal sealed class StudyViewFactory(
     FederationState state, IReadOnlyCollection<SiteId> connected, IReadOnlyDictionary<SiteId, WorkProgress> atWork,
-    IReadOnlyDictionary<RunId, LamellaException> stuck, long now)
+    IReadOnlyDictionary<RunId, LamellaException> stuck, IReadOnlyCollection<SiteId> unadmitted, long now)
 {
     public StudyView Of(StudyState study) => new(
         study.Study,
@@ -32,6 +33,7 @@ internal sealed class StudyViewFactory(
             study.GetBlockingReason(state.Sites.GetValueOrDefault(site), now), work,
             SiteRules.GetScoreOrders(state, site, now).Where(o => o.Run.ProtocolSha256 == study.Study).Sum(o => o.Arms.Length))
         {
+            AwaitsAdmission = unadmitted.Contains(site) && state.StatusOf(study).IsOpen(),
             Failure = study.Failures.GetValueOrDefault(site),
             LeftOut = study.DescribeLeftOut(state.Sites.GetValueOrDefault(site), now),
             NeedsNewApproval = Reapprovals.IsDue(state, study, site),

@@ -61,7 +61,7 @@ public static class SiteRules
            let seen = study.Answers[me].Seen.Index
            let partner = study.Protocol.Sites.Select(s => s.Id)
                .FirstOrDefault(s => s != me && view.Sites.GetValueOrDefault(s)?.KeyChangeIndex > seen)
-           where partner != default && view.StatusOf(study) is StudyStatus.Proposed or StudyStatus.Approved or StudyStatus.Running
+           where partner != default && view.StatusOf(study).IsOpen()
            select (study.Study, partner),
     ];
 

@@ -14,7 +14,7 @@ public static class StudyNames
     /// </param>
     /// <param name="none">The message if there is none.</param>
     /// <param name="remedy">Where to find the list of studies.</param>
-    /// <exception cref="LamellaException">There is none, or there are several (<see cref="ErrorCodes.RequestRefused"/>).</exception>
+    /// <exception cref="LamellaException">No study matches, or several do (<see cref="ErrorCodes.RequestRefused"/>).</exception>
     public static T Find<T>(IEnumerable<T> studies, string name, Func<T, string> shortName, Func<T, string> hash,
         Func<T, bool>? isCancelled, string none, string remedy)
     {
@@ -25,7 +25,7 @@ public static class StudyNames
 
     /// <summary>Finds a study. Cancelled and failed studies leave their name to the one that was proposed in their place.</summary>
     /// <param name="isStrict">Whether they keep it, as required before deleting.</param>
-    /// <exception cref="LamellaException">There is none, or there are several (<see cref="ErrorCodes.RequestRefused"/>).</exception>
+    /// <exception cref="LamellaException">No study matches, or several do (<see cref="ErrorCodes.RequestRefused"/>).</exception>
     internal static string Find(IEnumerable<NamedStudy> studies, string name, string none, string remedy, bool isStrict = false) =>
         RequireOne(Match(studies, name, isStrict), name, s => $"{Readable.Hash(s.Hash)} ({Describe(s.Status)})", none, remedy).Hash;
 

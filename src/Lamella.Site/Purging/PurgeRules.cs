@@ -11,7 +11,7 @@ public static class PurgeRules
         if (study.Cancellation is not null || view.Sites.GetValueOrDefault(site) is { IsRemoved: true }
             || study.Answers.GetValueOrDefault(site) is StudyRefused or ApprovalRevoked)
             return null;
-        if (view.StatusOf(study) is StudyStatus.Proposed or StudyStatus.Approved or StudyStatus.Running)
+        if (view.StatusOf(study).IsOpen())
             return study.Answers.ContainsKey(site) ? "its runs have not ended, and this site's approval is still valid"
                 : "it has not ended, and this site has not answered it";
         if (study.Runs.Length < study.Protocol.Strategies.Length * study.Protocol.Seeds.Length)

@@ -5,7 +5,7 @@ internal static class KnownStudies
 {
     /// <summary>Gets the studies that have not ended and that the site has approved.</summary>
     public static IEnumerable<StudyProtocol> GetApproved(FederationState state, SiteId site, DateTimeOffset now) =>
-        state.Studies.Values.Where(s => IsOpen(state.StatusOf(s))
+        state.Studies.Values.Where(s => state.StatusOf(s).IsOpen()
             && s.GetBlockingReason(state.Sites.GetValueOrDefault(site), now.ToUnixTimeMilliseconds()) is null)
             .Select(s => s.Protocol);
 
@@ -21,7 +21,7 @@ internal static class KnownStudies
         {
             var status = await client.GetSiteAsync(cancellation);
             return [
-                .. status.Studies.Where(s => IsOpen(s.Status) && (!isApproved || s.WhyNot is null))
+                .. status.Studies.Where(s => s.Status.IsOpen() && (!isApproved || s.WhyNot is null))
                     .Select(s => ProtocolEncoding.Decode(Encoding.UTF8.GetBytes(s.Protocol)))];
         }
 
@@ -31,9 +31,7 @@ internal static class KnownStudies
         var me = SiteIdentity.SiteOf(place.Identity);
         var state = ledger.Aggregate(FederationState.Empty, (s, entry) => s.Apply(s.Read(entry, me), entry.Time, entry.ToHead()));
         return isApproved ? [.. GetApproved(state, me, TimeProvider.System.GetUtcNow())]
-            : [.. state.Studies.Values.Where(s => s.Protocol.Sites.Any(x => x.Id == me) && IsOpen(state.StatusOf(s)))
+            : [.. state.Studies.Values.Where(s => s.Protocol.Sites.Any(x => x.Id == me) && state.StatusOf(s).IsOpen())
                 .Select(s => s.Protocol)];
     }
-
-    private static bool IsOpen(StudyStatus status) => status is StudyStatus.Proposed or StudyStatus.Approved or StudyStatus.Running;
 }

@@ -41,7 +41,7 @@ internal static class SiteStatusVerb
             output.WriteLine($"Study {study.Name} ({Readable.Hash(study.Study)}): {StatusText.Of(study.Status)}. Proposed by "
                 + $"{EventDescriber.Plain(study.ProposedBy)}. Purpose: {EventDescriber.Plain(study.Purpose)}");
             output.WriteLine($"  requests, besides weights: {string.Join(", ", study.Metrics)}");
-            var isOpen = study.Status is StudyStatus.Proposed or StudyStatus.Approved or StudyStatus.Running;
+            var isOpen = study.Status.IsOpen();
             output.WriteLine("  this site " + (study.WhyNot ?? study.Restriction
                 ?? (!isOpen ? "has approved it" : study.Expires is { } end ? $"takes part until {end:yyyy-MM-dd}" : "takes part")));
             if (study.Failure is { } code)

@@ -113,8 +113,8 @@ public sealed class CoordinatorChannel : IDisposable
             return refused;
 
         return new LamellaException(ErrorCodes.Unreachable, $"The coordinator at {address} is unreachable: {Cause(fault).TrimEnd('.')}.",
-            "Ask its administrator whether it is running, and at this address. Then check the firewall and the proxy. A running site "
-                + "keeps trying.", fault);
+            "Ask its administrator whether it is running, and check the firewall and the proxy. A running site keeps trying. If the "
+                + "coordinator has a new address, see docs/guides/administrator/moves.md.", fault);
     }
 
     public void Dispose()

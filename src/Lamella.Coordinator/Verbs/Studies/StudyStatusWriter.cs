@@ -5,7 +5,9 @@ internal static class StudyStatusWriter
 {
     public static void Write(StudyView study, TextWriter output)
     {
-        output.WriteLine($"Study {study.Name} ({Readable.Hash(study.Study)}): {StatusText.Of(study.Status)}. "
+        var approvals = study.Status is StudyStatus.Approved
+            ? $" by {study.Sites.Count(s => s.WhyNot is null)} of {Readable.Counted(study.Sites.Count, "hospital")}, not started" : "";
+        output.WriteLine($"Study {study.Name} ({Readable.Hash(study.Study)}): {StatusText.Of(study.Status)}{approvals}. "
             + $"Proposed by {EventDescriber.Plain(study.By)}. Purpose: {EventDescriber.Plain(study.Purpose)}");
         if (study.Runs.Any(r => r.Rounds > 0))
             output.WriteLine($"  {study.Disclosure}");
@@ -14,7 +16,7 @@ internal static class StudyStatusWriter
         var width = study.Sites.Max(s => s.Site.Length);
         foreach (var site in study.Sites)
             output.WriteLine(
-                $"  {site.Site.PadRight(width)}  {(site.IsConnected ? "connected    " : "not connected")}  {site.WhyNot ?? Work(site)}");
+                $"  {site.Site.PadRight(width)}  {(site.IsConnected ? "connected    " : "not connected")}  {Describe(site)}");
         foreach (var run in study.Runs)
             output.WriteLine($"  {Line(run)}");
     }
@@ -27,9 +29,11 @@ internal static class StudyStatusWriter
         return $"{run.Strategy}, seed {run.Seed}: {StatusText.Of(run.Status)}{round}{loss}{why}";
     }
 
-    /// <summary>Describes what a site does that takes part.</summary>
-    public static string Work(StudySiteView site) => site switch
+    /// <summary>Describes what a site does, or why it does not take part.</summary>
+    public static string Describe(StudySiteView site) => site switch
     {
+        { AwaitsAdmission: true, IsConnected: false } => "has joined, and waits for the coordinator's administrator to admit it",
+        { WhyNot: { } why } => why,
         { Failure: { } code } => $"its last work failed: {EventDescriber.Plain(code)}; the hospital's log says more",
         { LeftOut: { } why } => why,
         { Work: { Round: < 0 } work } => $"{work.Strategy}, seed {work.Seed}: preparing",

@@ -90,6 +90,22 @@ public sealed class StudyLifeTests : FolderTests
     }
 
     [Fact]
+    public async Task A_study_that_has_not_started_counts_its_approvals_and_names_a_machine_that_waits_for_admission()
+    {
+        await using var consortium = Create(["north", "west"]);
+        await consortium.ProposeAsync();
+        await consortium.ApproveAsync("north");
+        await consortium.StopSiteAsync("west");
+        var invited = await DeployedConsortium.DoAsync("coordinator", "invite", consortium.Coordinator, "west", "--replace");
+        await File.WriteAllTextAsync(PathOf("code"), invited.Split('\n')[0], TestContext.Current.CancellationToken);
+
+        await DeployedConsortium.DoAsync("site", "join", PathOf("new"), "--code-file", PathOf("code"));
+
+        await UntilAsync("(?s)approved by 1 of 2 hospitals, not started.*west +not connected +has joined, and waits for .* to admit it",
+            "study", "status", "small", "--at", consortium.Coordinator);
+    }
+
+    [Fact]
     public async Task A_cancelled_study_is_not_proposed_again_and_leaves_its_name_to_its_correction()
     {
         await using var consortium = Create(["west"]);
