@@ -64,6 +64,11 @@ public sealed class QuestionJourneyTests : Journey
             PathOf("data", "birch", "new.csv"));
         await StartWebAsync("site", "viewer", "birch");
         await Birch.SeeAsync("Read the report");
+        await Birch.ClickAsync("Open the cases");
+        await Birch.SeeAsync("which never saw them");
+        await Birch.SeeAsync("Outcome:");
+        await Assertions.Expect(Birch.Page.GetByText("was trained on this patient")).ToBeHiddenAsync();
+        await Birch.ClickAsync("Console");
         await Birch.ClickAsync("Use a model");
         await Birch.ClickAsync(Title);
         await Birch.ChooseAsync("Folder of slides", "new-slides");

@@ -11,6 +11,9 @@ internal sealed class ExplainedPatients(StudyProtocol protocol, IReadOnlyList<Ex
     private readonly List<double>[] range = [.. models.Select(_ => new List<double>())];
     private readonly List<double>[] attentionRange = [.. models.Select(_ => new List<double>())];
 
+    /// <summary>Gets whether a patient who trains is explained by the model of a fold that lacks her.</summary>
+    public static bool IsHeldOut(StudyProtocol protocol, Example patient) => FoldFits.AveragesFolds(protocol) && patient.Fold is not null;
+
     /// <summary>Lists the patients with their results.</summary>
     public IEnumerable<CaseEntry> ListEntries() => patients.Select((p, i) =>
         new CaseEntry(p.PatientId, outcome.Of(p.Outcome), [.. explained.Select(m => m.Scores[i])],
@@ -46,7 +49,7 @@ internal sealed class ExplainedPatients(StudyProtocol protocol, IReadOnlyList<Ex
     /// <param name="whose">Whose patients these are, as a sentence for readers.</param>
     public CaseIndex ToIndex(string whose)
     {
-        var fitted = FoldFits.AveragesFolds(protocol) && patients.Any(p => p.Fold is not null)
+        var fitted = patients.Any(p => IsHeldOut(protocol, p))
             ? " Each is explained by the model of their fold, which never saw them."
             : protocol.Plan.Methods[0].HasFinalFit ? " The model was fitted to all patients of the study's training hospitals." : "";
         return new CaseIndex(protocol.Title, $"{StudyLimits.Research} {protocol.Caution} {whose}{fitted}".Trim(), outcome.Output,

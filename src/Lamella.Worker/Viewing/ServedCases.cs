@@ -43,7 +43,8 @@ internal sealed class ServedCases : IDisposable
         Example[] tested = [.. CasePage.ListTestPatients(patients)];
         new RandomStream(1, "cases", "", 0).Shuffle(tested.AsSpan());
         tested = tested[..Math.Min(MaxTested, tested.Length)];
-        var trained = patients.Train.Concat(patients.Validation).Select(p => p.PatientId).ToHashSet();
+        var trained = patients.Train.Concat(patients.Validation).Where(p => !ExplainedPatients.IsHeldOut(protocol, p))
+            .Select(p => p.PatientId).ToHashSet();
         var (entries, steps) = (new List<CaseEntry>(), byName.Count + tested.Length);
         foreach (var some in byName.Values.OrderBy(p => p.PatientId, StringComparer.Ordinal).Chunk(ScoredAtOnce))
         {
