@@ -25,7 +25,10 @@ internal sealed class CoordinatorAdministration(
             throw new LamellaException(
                 ErrorCodes.RequestRefused, $"A site named \"{site}\" has already joined. {connections.DescribeLastSeen(site)}",
                 new NextStep("For another hospital, choose another name. To replace this site", "coordinator invite",
-                    $"{ShellWord.Quote(folder.Root)} {site} --replace"));
+                    $"{ShellWord.Quote(folder.Root)} {site} --replace")
+                {
+                    OnPage = "For another hospital, choose another name. Otherwise tick “Replace the member of this name”.",
+                });
         }
 
         var (code, hours) = enrolment.CreateCode(site);

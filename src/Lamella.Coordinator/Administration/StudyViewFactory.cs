@@ -30,7 +30,7 @@ internal sealed class StudyViewFactory(
             ? new SiteWorkView(at.Run.Strategy, at.Run.Seed, at.Round, at.Step, at.Steps)
             : null;
         return new StudySiteView(site.Value, connected.Contains(site),
-            study.GetBlockingReason(state.Sites.GetValueOrDefault(site), now), work,
+            Reapprovals.DescribeAbsence(state, study, site, now), work,
             SiteRules.GetScoreOrders(state, site, now).Where(o => o.Run.ProtocolSha256 == study.Study).Sum(o => o.Arms.Length))
         {
             AwaitsAdmission = unadmitted.Contains(site) && state.StatusOf(study).IsOpen(),

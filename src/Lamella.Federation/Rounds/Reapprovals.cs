@@ -15,6 +15,13 @@ internal static class Reapprovals
     public static bool IsDue(FederationState state, StudyState study, SiteId site) => study.Lapsed.Contains(site)
         && !state.Sites[site].IsRemoved && study.Runs.Any(state.OpenRuns.Contains);
 
+    /// <summary>Says to people why a site does not work for a study; null if it does. An ended study needs no new approval.</summary>
+    /// <param name="time">Milliseconds since 1970 UTC.</param>
+    public static string? DescribeAbsence(FederationState state, StudyState study, SiteId site, long time) =>
+        study.GetBlockingReason(state.Sites.GetValueOrDefault(site), time) is not { } why ? null
+        : study.Lapsed.Contains(site) && !state.Sites[site].IsRemoved && !state.StatusOf(study).IsOpen()
+            ? $"had approved it until {study.KeyChange!.Site} got a new key" : why;
+
     /// <summary>Applies a site's new key to a study.</summary>
     /// <param name="index">The entry that enrols the key.</param>
     /// <param name="time">Milliseconds since 1970 UTC.</param>

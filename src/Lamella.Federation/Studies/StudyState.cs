@@ -107,7 +107,8 @@ public sealed record StudyState(string Study, StudyProtocol Protocol, StudyPropo
         { IsRemoved: true } => "its identity was revoked",
         _ => Answers.GetValueOrDefault(site.Site) switch
         {
-            null or ApprovalRevoked when Lapsed.Contains(site.Site) => $"must approve again, because {KeyChange!.Describe()}",
+            null or ApprovalRevoked when Lapsed.Contains(site.Site) => $"must approve again, because {KeyChange!.Describe()}"
+                + (Checks.GetValueOrDefault(site.Site) is { Code.Length: > 0 } ? Found(site.Site) : ""),
             null => "has not approved the study" + Found(site.Site),
             StudyRefused => "has refused the study",
             ApprovalRevoked => "has revoked its approval",

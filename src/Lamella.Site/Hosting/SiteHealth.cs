@@ -42,6 +42,7 @@ internal static class SiteHealth
         try
         {
             return new LostRecords(site.Folder, site.Identity.Site).FindWarning(view) is { } lost ? Warn("records", lost)
+                : !view.Sites.ContainsKey(site.Identity.Site) ? new("records", HealthVerdict.NotTried, "The ledger has not arrived yet.")
                 : new("records", HealthVerdict.Pass, "No withdrawal of consent is in doubt.");
         }
         catch (LamellaException fault)

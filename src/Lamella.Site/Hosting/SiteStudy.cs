@@ -61,7 +61,7 @@ public sealed record SiteStudy(
         [.. study.Proposal.Metrics],
         study.Proposal.Protocol,
         agent.View.StatusOf(study),
-        study.GetBlockingReason(agent.View.Sites.GetValueOrDefault(site.Identity.Site), now.ToUnixTimeMilliseconds()) is { } why
+        Reapprovals.DescribeAbsence(agent.View, study, site.Identity.Site, now.ToUnixTimeMilliseconds()) is { } why
             ? why + (study.Answers.GetValueOrDefault(site.Identity.Site) is ApprovalRevoked { Reason.Length: > 0 } revoked
                 && !Reapprovals.IsAutomatic(revoked) ? $": {revoked.Reason}" : "") : null,
         site.Policies.GetBlockingReason(study),

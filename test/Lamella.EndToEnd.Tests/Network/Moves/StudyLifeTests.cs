@@ -56,6 +56,7 @@ public sealed class StudyLifeTests : FolderTests
         await consortium.JoinAsync("west");
         await ProposeAsync(consortium, "--set", "study=second", "inputs.standardise=federated");
         await UntilAsync("Study second", "site", "status", west);
+        await UntilAsync("west .*had approved it until west got a new key", "study", "status", "small", "--at", consortium.Coordinator);
         Assert.Contains("lacks earlier records", (await LamellaCommand.RunAsync("site", "doctor", west)).Output);
         await DeployedConsortium.DoAsync("site", "confirm-withdrawals", west, "--by", "Steward");
 
