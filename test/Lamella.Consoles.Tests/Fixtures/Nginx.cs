@@ -17,7 +17,7 @@ internal sealed class Nginx : IDisposable
         Certificate = LoopbackCertificate.Write(folder);
         var server = Guide.ReadBlock("reverse-proxy.md", "Set it up", "nginx");
         (string Guide, string Here)[] changes = [("listen 443", $"listen 127.0.0.1:{Address.Url.Port}"), ("/etc/ssl/lamella", folder),
-            ("lamella.example.org", Address.Url.Host), ("127.0.0.1:7481", $"{Address.Listen}")];
+            ("site.example.org", Address.Url.Host), ("127.0.0.1:7481", $"{Address.Listen}")];
         Assert.All(changes, change => Assert.Contains(change.Guide, server));
         File.WriteAllText(Path.Combine(folder, "nginx.conf"), $$"""
             daemon off; master_process off; pid pid; error_log errors;
