@@ -23,6 +23,8 @@ internal sealed class MaskedRound
             NetworkRounds.Samples, 0, 1, null, null, 0, 0);
     }
 
+    private RunState Run => new(plan.Run) { Masks = new MaskedRun(1) };
+
     /// <summary>Masks and stores a site's update.</summary>
     public void Mask(SiteId id)
     {
@@ -30,7 +32,7 @@ internal sealed class MaskedRound
         var pipeline = new UpdatePipeline(new ReleaseRegister(new SiteFolder(folder)), site) { Masks = new SiteMasks(id, site) };
         var order = new RoundOrder(plan.Run, 1, RoundKind.Training, model, null, null, 1, [])
         {
-            Attempt = new AttemptOrder(1, study.TrainingSites.Length, [], KeepsState: true) { Context = new Head(1, model) },
+            Attempt = new AttemptOrder(1, study.TrainingSites.Length, [], KeepsState: true) { Context = new Head(1, model), Run = Run },
         };
         var made = pipeline.TrainAsync(order, study, site, _ => { }, CancellationToken.None).GetAwaiter().GetResult();
         masked.Add(new CountedUpdate(id, 1, made.Update, made.Samples, 1));
@@ -44,7 +46,7 @@ internal sealed class MaskedRound
             Contributions = [.. masked],
             Population = new Population(masked.Count, masked.Sum(update => update.Samples)),
         };
-        var run = new RunState(plan.Run) { CurrentRound = round, Masks = new MaskedRun(1) };
+        var run = Run with { CurrentRound = round };
         if (new RoundJobExecutor(blobs).Execute(new AggregateRound(plan.Run, 1), plan, run) is JobFailed failed)
             throw new InvalidOperationException($"{failed.Code}: {failed.Reason}");
     }
