@@ -33,6 +33,8 @@ public sealed class SlipTests
                 wrong.Add($"line {line}, '{sign}' for character {at - text.LastIndexOf('\n', Math.Max(at - 1, 0))}: {faults[0]}");
         }
 
+        TestContext.Current.TestOutputHelper!.WriteLine(
+            $"{((text.Length * Slips.Length) + every - 1) / every} changes of one character, {wrong.Count} reported on a wrong line");
         Assert.Empty(wrong);
     }
 

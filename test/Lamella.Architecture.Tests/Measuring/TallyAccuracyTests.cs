@@ -32,8 +32,13 @@ public sealed class TallyAccuracyTests
     }
 
     [Fact]
-    public void The_C_index_of_a_strong_model_with_many_events_errs_on_the_low_side() =>
-        Assert.InRange(MeasureConcordance(effect: 2, hazard: 0.5).Average(), -0.01, 0);
+    public void The_C_index_of_a_strong_model_with_many_events_errs_on_the_low_side()
+    {
+        var errors = MeasureConcordance(effect: 2, hazard: 0.5);
+
+        TestContext.Current.TestOutputHelper!.WriteLine($"mean error of the C-index over {errors.Count} draws: {errors.Average():F4}");
+        Assert.InRange(errors.Average(), -0.01, 0);
+    }
 
     [Fact]
     public void One_cross_validation_rarely_prefers_one_of_two_equal_models_and_its_interval_has_the_truth()

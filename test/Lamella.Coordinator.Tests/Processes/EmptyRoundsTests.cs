@@ -26,6 +26,8 @@ public class EmptyRoundsTests
         using var store = new SqliteEventStore(Path.Combine(folder.File("federation"), "ledger.db"), readOnly: true);
         long Hashes(long round) => HashBytes * (long)BitOperations.RoundUpToPowerOf2((ulong)(store.Count * round / rounds));
         var grown = told[^1][1] - told[0][1] - (Hashes(rounds) - Hashes(rounds / 10));
+        TestContext.Current.TestOutputHelper!.WriteLine($"{rounds} rounds, {store.Count} entries: after the first tenth, the heap grows by "
+            + $"{told[^1][1] - told[0][1]} bytes; the hashes of the entries take {Hashes(rounds) - Hashes(rounds / 10)} bytes more");
         Assert.True(Math.Abs(grown) < MaxBytesPerRound * rounds,
             $"{grown} bytes more than the hashes; by round, heap, resident set:\n{string.Join('\n', lines)}");
     }

@@ -16,6 +16,7 @@ public class KilledProcessTests : FolderTests
         Assert.InRange(undisturbed.Writes, (undisturbed.Entries / 2) + 10, undisturbed.Entries + 10);
 
         string[] places = [.. Enumerable.Range(0, undisturbed.Writes / step).Select(write => PathOf($"killed-{write}"))];
+        TestContext.Current.TestOutputHelper!.WriteLine($"killed after {places.Length} of {undisturbed.Writes} durable writes");
         Parallel.For(0, places.Length, new ParallelOptions { MaxDegreeOfParallelism = 2 },
             i => Assert.True(RoundsProbe.Drawing.TrainUntilKilled(places[i], coordinator: (i + 1) * step, sites: 0)));
         var ended = RoundsProbe.Drawing.Train(places);

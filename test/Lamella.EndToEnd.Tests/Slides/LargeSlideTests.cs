@@ -33,7 +33,7 @@ public sealed class LargeSlideTests : FolderTests
         Assert.True(exit == 0, errors);
         var peak = memory.PeakMegabytes ?? throw new InvalidOperationException("No worker of the command was seen.");
         var tiles = JsonDocument.Parse(output).RootElement.GetProperty("summary").GetProperty("tiles").GetInt32();
-        TestContext.Current.SendDiagnosticMessage($"60,000 x 60,000 px: {tiles} tiles, worker's peak {peak:F0} MB, "
+        TestContext.Current.TestOutputHelper!.WriteLine($"60,000 x 60,000 px: {tiles} tiles, worker's peak {peak:F0} MB, "
             + $"{Stopwatch.GetElapsedTime(started).TotalSeconds:F1} s (built in {Stopwatch.GetElapsedTime(built, started).TotalSeconds:F1} "
             + $"s, {new FileInfo(PathOf("slides", "large.tif")).Length / 1e6:F0} MB)");
         // Islands of 3,000 px every 12,000 px: 25 of them, each about 12 x 12 tiles of 224 px.

@@ -17,6 +17,8 @@ public class TissueChanceTests
         var draw = new RandomStream(1, "", "test", (uint)tissues);
         var found = Enumerable.Range(0, Readings).Count(_ => Tables(tissues, (_, _) => draw.NextInt(tissues))
             .Any(t => OddsRatio.Of(t) is { Interval: var i } && (i.Low > 1 || i.High < 1)));
+        TestContext.Current.TestOutputHelper!.WriteLine($"{tissues} categories: an interval excludes 1 in {(double)found / Readings:P1} "
+            + $"of {Readings} readings; the report predicts {TissueChance.GetFindingRate(tissues):P1}");
         Assert.Equal(TissueChance.GetFindingRate(tissues), (double)found / Readings, 0.06);
     }
 
@@ -35,8 +37,11 @@ public class TissueChanceTests
                 return kind != TileKind.Random && draw.NextDouble() < 0.7 ? tissue : draw.NextInt(3);
             });
         }).ToList();
-        Assert.InRange(tables.Count(t => t.FisherP < 0.05) / (double)tables.Count, 0.08, 1);
-        Assert.InRange(tables.Count(t => TissueChance.GetProbability(t) < 0.05) / (double)tables.Count, 0, 0.05);
+        var plain = tables.Count(t => t.FisherP < 0.05) / (double)tables.Count;
+        var adjusted = tables.Count(t => TissueChance.GetProbability(t) < 0.05) / (double)tables.Count;
+        TestContext.Current.TestOutputHelper!.WriteLine($"p-values below .05: {adjusted:P1}; with Fisher's test alone: {plain:P1}");
+        Assert.InRange(plain, 0.08, 1);
+        Assert.InRange(adjusted, 0, 0.05);
     }
 
     private static IEnumerable<TwoByTwo> Tables(int tissues, Func<int, TileKind, int> see)

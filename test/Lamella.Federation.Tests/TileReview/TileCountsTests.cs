@@ -79,6 +79,8 @@ public class TileCountsTests
                 .OfType<TwoByTwo>()])?.Interval is { Low: > 1 } or { High: < 1 }));
         }
 
+        foreach (var (tissue, count) in found.CountBy(tissue => tissue))
+            TestContext.Current.TestOutputHelper!.WriteLine($"{tissue}: {count / (double)Studies:P1} of {Studies} intervals exclude 1");
         Assert.All(found.CountBy(tissue => tissue), tissue => Assert.InRange(tissue.Value / (double)Studies, 0, 0.07));
     }
 

@@ -102,7 +102,7 @@ public sealed class ReferenceTests
         void AssertFar(ITileEncoder encoder)
         {
             var distance = ReferenceCheck.Distance(ReferenceCheck.Features(encoder), expected);
-            TestContext.Current.SendDiagnosticMessage($"{encoder.Contract.Preprocessing} {encoder.GetType().Name}: {distance:G3}");
+            TestContext.Current.TestOutputHelper!.WriteLine($"{encoder.Contract.Preprocessing} {encoder.GetType().Name}: {distance:G3}");
             Assert.True(distance > 100 * ReferenceCheck.DefaultTolerance, $"{distance}");
             Assert.ThrowsCode(ErrorCodes.ReferenceDiffers, () => ReferenceCheck.Require(encoder, expected));
         }

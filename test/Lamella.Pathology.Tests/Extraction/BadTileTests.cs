@@ -159,8 +159,10 @@ public sealed class BadTileTests : ExtractionTests
     {
         var there = tiles.Where(tile => tile.X >= left && tile.X + Tile <= right).ToList();
         var others = tiles.Except(there).ToList();
-        return (there.Count(tile => tile.Score.Has(defect)) / (double)there.Count,
-            others.Count(tile => tile.Score.FindDefect([]) is not null) / (double)others.Count);
+        var (found, wrong) = (there.Count(tile => tile.Score.Has(defect)), others.Count(tile => tile.Score.FindDefect([]) is not null));
+        TestContext.Current.TestOutputHelper!.WriteLine(
+            $"{defect}: found in {found} of {there.Count} tiles; false alarms in {wrong} of {others.Count} other tiles");
+        return (found / (double)there.Count, wrong / (double)others.Count);
     }
 
     private IReadOnlyList<ScoredTile> Tiles(string hospital, Action<PaintedPicture> alter,

@@ -29,8 +29,11 @@ public sealed class FocusTests
         var options = new QualityOptions();
         var files = Directory.GetFiles(SharedData.Require(folder), pattern, SearchOption.AllDirectories)
             .Where(file => !Path.GetFileName(file).StartsWith("ADI", StringComparison.Ordinal)).Order().ToArray();
-        Assert.All(files, file => Assert.True(Sharpness(file, 0) > options.MinFocus));
-        Assert.InRange(Median(files, 2), options.MinUsableFocus, options.MinFocus);
+        var (sharp, blurred) = (Array.ConvertAll(files, file => Sharpness(file, 0)), Median(files, 2));
+        TestContext.Current.TestOutputHelper!.WriteLine(
+            $"Laplacian variance of {files.Length} tiles: {sharp.Min():F0} to {sharp.Max():F0}; blurred by 2 px, median {blurred:F1}");
+        Assert.All(sharp, variance => Assert.True(variance > options.MinFocus));
+        Assert.InRange(blurred, options.MinUsableFocus, options.MinFocus);
         Assert.InRange(Median(files, 3), 0, options.MinUsableFocus);
     }
 

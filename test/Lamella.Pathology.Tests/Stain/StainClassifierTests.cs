@@ -64,6 +64,8 @@ public sealed class StainClassifierTests
     {
         var verdicts = Directory.GetFiles(SharedData.Require(folder), pattern, SearchOption.AllDirectories)
             .Select(file => StainClassifier.Classify(StainPainter.Load(file))).Where(verdict => verdict is not null).ToArray();
+        TestContext.Current.TestOutputHelper!.WriteLine(
+            $"{verdicts.Count(verdict => verdict != StainVerdict.HaematoxylinEosin)} of {verdicts.Length} tiles are called another stain");
         Assert.True(verdicts.Length >= atLeast);
         Assert.All(verdicts, verdict => Assert.Equal(StainVerdict.HaematoxylinEosin, verdict));
     }
@@ -87,8 +89,10 @@ public sealed class StainClassifierTests
                 slides.Add(estimate.Matrix);
         }
 
+        var mistaken = verdicts.Count(verdict => verdict is not null and not StainVerdict.HaematoxylinEosin);
+        TestContext.Current.TestOutputHelper!.WriteLine($"{mistaken} of {verdicts.Count} patients are called another stain");
         // Of all 193, two are not called H&E: one has a tile beside the slide, tinted; one is cut through dyed margin.
-        Assert.True(verdicts.Count(verdict => verdict is not null and not StainVerdict.HaematoxylinEosin) <= 2);
+        Assert.True(mistaken <= 2);
         var profile = HospitalStainProfile.Of(slides)!;
         Assert.InRange(profile.Slides, 45, 49);
         Assert.InRange(StainPainter.Angle(profile.Mean.Haematoxylin, StainMatrix.Reference.Haematoxylin), 0, 2);

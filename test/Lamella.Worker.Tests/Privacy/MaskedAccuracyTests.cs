@@ -57,7 +57,8 @@ public sealed class MaskedAccuracyTests
         var (plain, hidden) = (Picked((id, _) => Minus(everybody, exact.FirstGradient(2, id))),
             Picked((id, i) => Minus(blurred.FirstGradient((2 * i) + 1), blurred.FirstGradient((2 * i) + 2, id))));
 
-        TestContext.Current.SendDiagnosticMessage($"withdrawn patient picked, of {withdrawn.Count}: {plain:P1} exact, {hidden:P1} blurred");
+        TestContext.Current.TestOutputHelper!.WriteLine(
+            $"withdrawn patient picked, of {withdrawn.Count}: {plain:P1} exact, {hidden:P1} blurred");
         Assert.InRange(plain, 0.85, 1);
         Assert.InRange(hidden, 0, 0.02);
 
@@ -77,7 +78,7 @@ public sealed class MaskedAccuracyTests
     private static void AssertAtLeast(double least, List<double> scores, string remark)
     {
         var spread = Spread.Of(scores.Select(s => (double?)s));
-        TestContext.Current.SendDiagnosticMessage($"mean {spread.Mean:0.0000} (SD {spread.Deviation:0.0000}), {remark}");
+        TestContext.Current.TestOutputHelper!.WriteLine($"mean {spread.Mean:0.0000} (SD {spread.Deviation:0.0000}), {remark}");
         Assert.InRange(spread.Mean!.Value, least, 1);
     }
 }
