@@ -1,6 +1,6 @@
 namespace Lamella.Worker;
 
-/// <summary>Reads from a simulated study's results how well each model did at each hospital.</summary>
+/// <summary>Reads from a simulated study's results how well each model did.</summary>
 /// <param name="results">The file of the results.</param>
 internal sealed class StudyAccuracies(StudyProtocol protocol, string results, ulong seed)
 {
@@ -14,13 +14,13 @@ internal sealed class StudyAccuracies(StudyProtocol protocol, string results, ul
             return null;
         var isHome = run.Metrics.Where(m => m.Name == metric && m.Value is not null && ScopeNames.SiteOf(m.Scope) is not null)
             .ToLookup(m => IsTrainedAt(run.Arm, ScopeNames.SiteOf(m.Scope)!));
-        if (isHome.Count == 0)
-            return null;
 
-        // The report's mean counts: it leaves out hospitals that tested too few patients.
-        var reported = run.Metrics.FirstOrDefault(m => arm == ArmNames.Federated && m.Name == metric && m.Scope == ScopeNames.MeanOfSites);
-        return new StudyAccuracy(reported?.Value ?? isHome[true].Average(m => m.Value), isHome[false].Average(m => m.Value),
-            IntervalOf(reported is { Value: not null, Low: not null } ? [reported] : [.. isHome[isHome.Contains(true)]]));
+        // The report's headline covers all patients. Without totals, it is the mean over the hospitals that tested enough patients.
+        var scope = protocol.Plan.HasTotals ? ScopeNames.Pooled : ScopeNames.MeanOfSites;
+        var reported = run.Metrics.FirstOrDefault(m => arm == ArmNames.Federated && m.Name == metric && m.Scope == scope);
+        MetricResult[] basis = reported is { Value: not null, Low: not null } ? [reported] : [.. isHome[isHome.Contains(true)]];
+        return basis.Length == 0 ? null : new StudyAccuracy(reported?.Value ?? isHome[true].Average(m => m.Value),
+            isHome[false].Average(m => m.Value), IntervalOf(basis));
     }
 
     /// <summary>Gets the interval of a mean over hospitals from those of the hospitals.</summary>

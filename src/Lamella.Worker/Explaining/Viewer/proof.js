@@ -37,19 +37,21 @@ class Proof {
     const interval = m => number(m.mean) + (m.low === null ? '' : ` (${number(m.low)} to ${number(m.high)})`);
     const text = (textContent, className = '') => element('p', { className, textContent });
     const { needed, enough, truth, curves, changedWithout, changedWith } = model;
-    const useless = Proof.#describeUseless(model), times = numbers => numbers.map(n => Number(n.toFixed(1))).join(' and ');
+    const useless = Proof.#describeUseless(model), about = mean => `about ${Math.round(mean)}`;
     const change = classes ? 'answers change' : 'patients move between the lower and the higher half';
     return [
-      changedWithout && text(`Without the most relevant tenth of the tiles, ${changedWithout.relevant[0]} of ${changedWithout.patients} ${change}; `
-        + `without half of them, ${changedWithout.relevant[1]}. Without random tiles: ${times(changedWithout.random)}.`),
-      changedWith && text(`These tiles were also added to a patient with the opposite answer. A tenth of them changes ${changedWith.relevant[0]} `
-        + `of ${changedWith.patients} answers, half of them ${changedWith.relevant[1]}. Random tiles change ${times(changedWith.random)}.`),
+      changedWithout && text(`When the most relevant tenth of the tiles is removed, ${changedWithout.relevant[0]} of ${changedWithout.patients} ${change}, `
+        + `against ${about(changedWithout.random[0])} for a random tenth. For the most relevant half it is ${changedWithout.relevant[1]}, `
+        + `against ${about(changedWithout.random[1])} for a random half.`),
+      changedWith && text(`When the most relevant tenth is added to a patient with the opposite answer, ${changedWith.relevant[0]} `
+        + `of ${changedWith.patients} answers change, against ${about(changedWith.random[0])} for a random tenth. For the most relevant half `
+        + `it is ${changedWith.relevant[1]}, against ${about(changedWith.random[1])}.`),
       truth && !Proof.#canJudge(model) && text(`Too few patients have marked areas to judge the model by them. AUC of tiles: ${number(truth.mean)}.`),
       Proof.#canJudge(model) && text(Proof.#describeTruth(truth, output, isMarkedFor), truth.low > Proof.#useful && !useless ? 'right' : truth.low > 0.5 ? '' : 'wrong'),
       Proof.#describeAccuracy(model, classes ? 'AUC' : 'C-index', known),
       curves.needed && element('div', {},
-        needed && text(`The model's raw output moves by ${interval(needed)} more than without random tiles`
-          + `${enough ? `, and by ${interval(enough)} more when they are added` : ''}.`),
+        needed && text(`Removing relevant tiles moves the model's score by ${interval(needed)} more than removing random ones. `
+          + `${enough ? `Adding them moves it by ${interval(enough)} more. ` : ''}The map passes the test if removal has an interval above 0.`),
         text('How far it moves with the most relevant tiles first (orange), and with random ones (dashed):'),
         ...Proof.#plot('tiles taken away', own?.needed, curves.needed), ...Proof.#plot('added to another patient', own?.enough, curves.enough)),
     ].filter(part => part);
@@ -81,7 +83,7 @@ class Proof {
   static #describeAccuracy({ accuracy, inStudy }, metric, count) {
     const parts = [typeof accuracy === 'number' && `${number(accuracy)} on the ${count} tested patients`,
       typeof inStudy?.home === 'number' && `${number(inStudy.home)} in the study at the hospitals that trained it`,
-      typeof inStudy?.elsewhere === 'number' && `${number(inStudy.elsewhere)} elsewhere`].filter(part => part);
+      typeof inStudy?.elsewhere === 'number' && `${number(inStudy.elsewhere)} on average at other hospitals`].filter(part => part);
     return parts.length > 0 && element('p', { textContent: `${metric} of the model: ${parts.join('; ')}.` });
   }
 
