@@ -24,6 +24,8 @@ public sealed class OverrideTests
     [Theory]
     [InlineData("training.round=3", "Did you mean 'rounds'?")]
     [InlineData("strategies.FedAvgg.rounds=3", "There is no 'FedAvgg'")]
+    [InlineData("models.network.training.rounds=40", "this protocol has no models")]
+    [InlineData("include.0.max=80", "this protocol has no include")]
     [InlineData("training.rounds.more=3", "single value")]
     [InlineData("training.rounds=", "does not fit")]
     [InlineData("training.rounds=[", "cannot be read")]

@@ -57,8 +57,8 @@ public static class MaskRequirements
             "A cross-validation sets no patients aside.", "without validationShare, and regressions without earlyStopping")),
         (p.Plan.Methods.Any(m => m.Spec is not (LbfgsSpec or FedAvgSpec or FedProxSpec)) || !p.Training.KeepLocal.IsEmpty
             || p.Start is not null || p.Plan.Methods.DistinctBy(m => (m.IsRegression, m.ChoosesRidge)).Count() > 1, new("split",
-            "One run trains all folds only with lbfgs alone, or with fedavg and fedprox, from drawn weights and without keepLocal.",
-            "split: {kind: folds, folds: 5}")),
+            "This kind of split needs a model that trains with lbfgs alone, or with fedavg or fedprox, and without start or keepLocal.",
+            "split: {kind: seeded, testShare: 0.3}, without chooseRidge")),
         (p.Plan.Methods.Any(m => m.ChoosesRidge) && folds.Folds is < RidgeChoice.MinFolds or > MaxChoosingFolds, new("split.folds",
             "Each fold chooses its penalties on the others, with several fits.", $"{RidgeChoice.MinFolds} to {MaxChoosingFolds} folds")),
         (p.Tune is not null || p.Inputs.IsHarmonised, new("split", "Settings and scales would be chosen on tested patients.",

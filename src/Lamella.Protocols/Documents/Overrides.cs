@@ -50,6 +50,13 @@ internal static class Overrides
     private static void Set(DocumentNode root, string path, DocumentNode value, Func<DocumentNode, string?> nameOf, FaultList faults)
     {
         var keys = path.Split('.');
+        if (keys.Length > 1 && root[keys[0]] is null && StudySchema.Root.Pick(keys[0]).Any(field => field.Schema is ListSchema))
+        {
+            faults.Add(0, path, $"There is no '{keys[1]}' in {keys[0]}, because this protocol has no {keys[0]}.",
+                $"Its keys: {string.Join(", ", root.Entries.Select(entry => entry.Key))}.");
+            return;
+        }
+
         var node = root;
         for (var i = 0; i < keys.Length; i++)
         {
