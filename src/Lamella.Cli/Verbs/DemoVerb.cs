@@ -117,7 +117,7 @@ internal static class DemoVerb
             ResultsFile.ReadComparisons(Path.Combine(folder.FullName, ResultsFile.ComparisonsName)));
         output.WriteLine($"""
 
-            The hospitals exchanged only weights, counts, sums and test results.
+            The hospitals exchanged only weights, counts, sums and accuracy figures.
             Open first: {cases}
               What each model looks at. Responders have a small focus; Elm also inks their lesions.
             Then the report: {Path.Combine(folder.FullName, ReportWriter.FileName)}

@@ -17,12 +17,12 @@ internal static class CoordinatorStatusVerb
             if (parsed.GetValue(json))
                 VerbJson.Write(view, parsed.InvocationConfiguration.Output);
             else
-                Show(view, parsed.InvocationConfiguration.Output);
+                Show(view, ShellWord.Quote(parsed.GetRequiredValue(folder)), parsed.InvocationConfiguration.Output);
         });
         return command;
     }
 
-    private static void Show(FederationView view, TextWriter output)
+    private static void Show(FederationView view, string folder, TextWriter output)
     {
         output.WriteLine($"Federation '{view.Federation}', sites connect to {view.Address}; ledger entries: {view.Entries}.");
         foreach (var problem in view.Health.Where(f => f.Verdict is HealthVerdict.Warn or HealthVerdict.Fail))
@@ -42,11 +42,11 @@ internal static class CoordinatorStatusVerb
 
         foreach (var site in view.Waiting)
             output.WriteLine($"  {site.PadRight(width)}  waits for admission: ask for its six words by telephone, then run ./lamella "
-                + $"coordinator admit FOLDER {site}");
+                + $"coordinator admit {folder} {site}");
         foreach (var site in view.Invited)
             output.WriteLine($"  {site.PadRight(width)}  invited, not joined yet");
         if (view.Sites.Count + view.Invited.Count + view.Waiting.Count == 0)
-            output.WriteLine("  No sites yet. Invite one: ./lamella coordinator invite FOLDER SITE");
+            output.WriteLine($"  No sites yet. Invite one: ./lamella coordinator invite {folder} SITE");
         foreach (var study in view.Studies)
         {
             output.WriteLine();

@@ -97,8 +97,8 @@ internal static class RiskTexts
             + "feign, or across studies. The totals are approximate where there is noise"
             + $"{(protocol.NeedsSums ? "; sums that scale inputs are exact" : "")}. One approval "
             + $"covers {protocol.Plan.Sum.Attempts} attempts, of which one may have fewer hospitals."),
-        new("Test results are not masked", "Each hospital's results leave under its name, without noise. Results from before and "
-            + "after a withdrawal of consent can reveal that patient's outcome."),
+        new("Accuracy figures are not masked", "Each hospital's figures on the model's accuracy leave under its name, without noise. "
+            + "Figures from before and after a withdrawal of consent can reveal that patient's outcome."),
         new("A hospital can spoil the model unnoticed", "Masks also hide a manipulated update."),
     ];
 }

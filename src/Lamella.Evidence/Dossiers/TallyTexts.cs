@@ -7,7 +7,7 @@ internal static class TallyTexts
     public static string Describe(StudyProtocol protocol) =>
         (protocol.Plan.HasTotals ? $"After each model's training, up to {protocol.Plan.Methods.Max(m => m.Tally!.Rounds)} masked sums give "
             + "the report's figures. Half of the hospitals together add "
-            : "With its test results, each hospital signs totals for the report under its own name and without masks. It adds ")
+            : "With its accuracy figures, each hospital signs totals for the report under its own name and without masks. It adds ")
         + (protocol.Plan.CoversTests ? "the noise that the study's epsilon requires. "
         : $"noise of {Tally.CountNoise} to each count and {Tally.SumNoise} to each other sum. ")
         + string.Concat(ListAnalyses(protocol).Select(analysis => $"{ReportFormat.Capital(analysis)}. ")) + "A patient adds: "

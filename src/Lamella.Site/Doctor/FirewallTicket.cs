@@ -17,7 +17,8 @@ public static class FirewallTicket
         text.AppendLine("FIREWALL REQUEST: Lamella, training of models across hospitals").AppendLine();
         Line("From", $"{machine} (this machine; the program is 'lamella site run FOLDER')");
         Line("To", $"{host}, port {port}");
-        Line("Direction", "outbound only; no inbound access is needed, and the machine listens on no port");
+        Line("Direction", "outbound only; no access from outside is needed. The optional console and viewer need ports within the "
+            + "hospital");
         Line("Protocol", "TCP with TLS 1.3 and HTTP/2 (ALPN h2); both sides have certificates. Large files use HTTP/1.1 on the same port, "
             + "or the slower HTTP/2 if that is blocked");
         Line("Through", proxy is null ? "a direct connection, no proxy"
@@ -25,8 +26,9 @@ public static class FirewallTicket
         text.AppendLine();
         Line("Not wanted", $"TLS inspection of {coordinator}. Both sides accept only the federation's certificates. A device that presents "
             + "another certificate or blocks HTTP/2 breaks the connection (LML9005, LML9009). Please exclude this address.");
-        Line("Idle", "One connection stays open for days, kept alive by an HTTP/2 ping every 20 seconds. Please do not limit the duration "
-            + "of connections, and allow at least 60 seconds without traffic. The site reconnects after an interruption.");
+        Line("Idle", "One connection stays open for days, kept alive by an HTTP/2 ping every "
+            + $"{CoordinatorChannel.PingInterval.TotalSeconds:0} seconds. Please do not limit the duration of connections, and allow at "
+            + "least 60 seconds without traffic. The site reconnects after an interruption.");
         Line("Volume", studies.Count > 0
             ? "Maximum for the current studies of this site:"
             : "This site has no study yet. Example: a model of 1,000,000 numbers, 50 rounds, 3 runs:");
@@ -43,7 +45,7 @@ public static class FirewallTicket
             + "ledger entries a round.");
         text.AppendLine();
         Line("What leaves", "Changes of a model's weights, counts and metrics, each of a declared kind and size. No slides, tables or "
-            + "patient ids. The hospital's own log lists every message: lamella site egress show FOLDER.");
+            + "patient ids. The hospital's own log records them: lamella site egress show FOLDER.");
         Line("Checked by", "lamella site doctor FOLDER, on this machine, before and after the change.");
         return text.ToString();
 

@@ -73,7 +73,7 @@ public sealed record SiteStudy(
         Attempt = study.Runs.Any(agent.View.OpenRuns.Contains) ? AttemptRules.Describe(study, [site.Identity.Site]) : null,
         Restriction = study.DescribeLeftOut(agent.View.Sites.GetValueOrDefault(site.Identity.Site), now.ToUnixTimeMilliseconds())
             ?? (!new LostRecords(site.Folder, site.Identity.Site).HasLostSplit(agent.View, study) ? null
-                : "sends no further test results, because its folder no longer knows which patients the model has learned from"),
+                : "sends no further accuracy figures, because its folder no longer knows which patients the model has learned from"),
         Title = study.Protocol.Title,
         Failure = study.Failures.GetValueOrDefault(site.Identity.Site),
         Answer = study.Answers.GetValueOrDefault(site.Identity.Site) switch

@@ -35,7 +35,7 @@ internal static class SiteEgressVerb
                 var most = kind.MaxBytes == long.MaxValue ? "as the study's model"
                     : $"{kind.MaxBytes:N0} bytes";
                 parsed.InvocationConfiguration.Output.WriteLine(
-                    $"{kind.Name,-10}  at most {most}{(kind.IsSummarised ? ", one line a round in the log" : "")}: "
+                    $"{kind.Name,-10}  at most {most}{(kind.IsSummarised ? ", counted and logged later, in one line a round" : "")}: "
                         + $"{string.Join(", ", kind.Fields.Select(f => f.Words))}");
             }
         });

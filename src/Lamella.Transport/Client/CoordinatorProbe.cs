@@ -184,7 +184,7 @@ public sealed class CoordinatorProbe(string address, Uri? proxy, X509Certificate
                 ErrorCodes.Unreachable,
                 $"{(proxy is null ? "The coordinator" : "The proxy")} at {host}:{port} is unreachable: {fault.Message}.",
                 proxy is null ? $"Ask the coordinator's administrator whether it is running. If it is, allow outgoing TCP connections to "
-                    + $"{host}:{port} in the firewall, or use the hospital's proxy (--proxy)."
+                    + $"{host}:{port} in the firewall, or use the hospital's proxy: --proxy when joining, or 'proxy' in site.json."
                     : "Correct the proxy's address in site.json.", fault);
         }
         catch

@@ -37,7 +37,8 @@ public sealed class HandleLimitTests : FolderTests
                 await stranger.DisposeAsync();
         }
 
-        Assert.Contains("coordinator admit FOLDER alder", await DeployedConsortium.DoAsync("coordinator", "status", PathOf("hub")));
+        Assert.Contains($"coordinator admit {PathOf("hub")} alder",
+            await DeployedConsortium.DoAsync("coordinator", "status", PathOf("hub")));
         Assert.False(coordinator.HasExited);
     }
 

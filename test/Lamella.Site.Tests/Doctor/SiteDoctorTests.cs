@@ -150,7 +150,7 @@ public sealed class SiteDoctorTests : FolderTests
         Assert.True(lines.Length <= 60 && lines.All(l => l.TrimEnd('\r').Length <= 80), ticket);
         Assert.All(
             ["reader1", "hub.example.org, port 7443", "outbound only", "TLS 1.3", "ALPN h2", "CONNECT hub.example.org:7443",
-                "proxy.example.org:3128", "TLS inspection", "ping every 20 seconds", "egress "],
+                "proxy.example.org:3128", "TLS inspection", "ping every 12 seconds", "egress "],
             words => Assert.Contains(words, OneLine(ticket)));
         Assert.DoesNotContain(" example ", OneLine(ticket));
         Assert.Contains(" example ", OneLine(FirewallTicket.Of("reader1", "hub.example.org:7443", null, [])));

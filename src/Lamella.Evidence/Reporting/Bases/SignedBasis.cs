@@ -10,7 +10,7 @@ internal sealed class SignedBasis(Deployment ledger) : ReportBasis
         Rerun = "The ledger contains every result, signed by the hospital that measured it. This command checks a copy of the ledger "
             + "and recreates this report:",
         TrafficTitle = "What crossed the network",
-        Traffic = "The table shows the size of all models and model updates exchanged, as signed by the hospitals. Test results "
+        Traffic = "The table shows the size of all models and model updates exchanged, as signed by the hospitals. Accuracy figures "
             + "were also sent; the ledger contains them. Slides, tiles, labels and identifiers did not leave the hospitals.",
         TrainingLoss = "Mean over the hospitals of the round, weighted by their training patients.",
         SitesLegend = " Mark: mean over seeds; line: 95 % interval over patients"

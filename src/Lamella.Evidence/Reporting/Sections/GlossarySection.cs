@@ -10,7 +10,7 @@ internal static class GlossarySection
     private static IEnumerable<(string Term, string Meaning)> Terms(ReportView view)
     {
         yield return ("Federated", "Hospitals train one model together. Each hospital trains it on its own patients and sends changed "
-            + "weights, counts and test results. Patient data stay at the hospital.");
+            + "weights, counts and figures on the model's accuracy. Patient data stay at the hospital.");
         yield return ("Alone (local)", "A model trained on one hospital's patients only.");
         foreach (var term in view.Basis.Terms)
             yield return term;

@@ -40,7 +40,7 @@ internal static class ModelsSection
         var columns = ModelColumn.List(models, view.Protocol);
         return Table(
             $"All federated models, on the same test patients ({view.MetricName}). Each name leads to that model\u2019s report. Choosing "
-                + "the best one after seeing this table would overstate its performance.",
+                + "the best one after seeing this table overstates its performance, unless the intervals allow for that choice.",
             columns.Select(c => char.ToUpperInvariant(c.Head[0]) + c.Head[1..]).Prepend("Model"),
             models.Select(m => (object?[])[
                 new object?[] { Link(view, m), m.IsPrimary ? " (primary)" : null, El("br"), El("span", Class("small"), m.Description) },

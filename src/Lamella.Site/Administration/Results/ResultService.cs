@@ -85,7 +85,7 @@ internal sealed record HospitalResult(ReportAnswers? Consortium, IReadOnlyList<O
 {
     /// <summary>Says why <see cref="Own"/> may be empty.</summary>
     public const string NoFigures = "No figures are stored here. They appear when the site tests the model, which needs an approval "
-        + "that allows test results.";
+        + "that allows accuracy figures.";
 
     /// <summary>Gets why writing the report failed; null unless it did.</summary>
     public LocalFault? Fault { get; init; }

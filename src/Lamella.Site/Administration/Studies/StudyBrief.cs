@@ -19,8 +19,8 @@ internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, StudyRevie
     [
         new("What is asked", DescribeRequest()),
         new("Which data", DescribeData()),
-        new("What leaves", (trains ? "Model updates, and sums, counts and test results" : "Counts and test results")
-            + " over groups of patients. Slides, tables and patients' ids stay here."),
+        new("What leaves", (trains ? "Model updates, and sums, counts" : "Counts")
+            + " and the model's accuracy over groups of patients. Slides, tables and patients' ids stay here."),
         new("Who sees it", DescribeReaders()),
         new("Main risk", DescribeRisk()),
     ];

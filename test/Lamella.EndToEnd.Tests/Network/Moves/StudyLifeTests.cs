@@ -36,7 +36,7 @@ public sealed class StudyLifeTests : FolderTests
 
         await consortium.FetchAsync();
         Assert.Equal("completed", (await consortium.StatusAsync()).GetProperty("status").GetString(), ignoreCase: true);
-        await UntilShownAsync("west", "sends no further test results");
+        await UntilShownAsync("west", "sends no further accuracy figures");
         Assert.Equal(["north", "south"], StudyFiles.Read(consortium.PathOf("fetched"))!.Results.Runs.SelectMany(run => run.Metrics)
             .Where(m => m.Value is not null).Select(m => $"{ScopeNames.SiteOf(m.Scope)}").Where(s => s.Length > 0).Distinct().Order());
 
