@@ -20,11 +20,12 @@ machines_possible() {
 
 # Starts a machine. Arguments: name; what it is given lies in $check/NAME/given and comes into the home folder of its user 'admin', the names it knows in $check/NAME/hosts.
 machine_start() {
-  local name=$1 folder=$check/$1 group=$groups/lamella-$$-$1 outer children
+  local name=$1 folder=$check/$1 group=$groups/lamella-$$-$1 outer children sdk
+  sdk=$(dirname -- "$(readlink -f -- "$dotnet")")
   mkdir -p "$folder"/{memory,tree,opt,home,given} "$group"
   (
     echo "$BASHPID" >"$group/cgroup.procs"
-    exec setpriv --pdeathsig KILL unshare --mount --net --pid --uts --ipc --cgroup --fork --kill-child bash "$root/eng/bundle/machine-init.sh" "$folder" "$name" "$system" "$root" "$(dirname -- "$(readlink -f -- "$dotnet")")"
+    exec setpriv --pdeathsig KILL unshare --mount --net --pid --uts --ipc --cgroup --fork --kill-child bash "$root/eng/bundle/machine-init.sh" "$folder" "$name" "$system" "$root" "$sdk"
   ) >"$folder/start.log" 2>&1 9>&- &
   outer=$!
   disown "$outer"

@@ -51,10 +51,10 @@ precompile_outputs() {
   return "$status"
 }
 
-# A line for each assembly in each output: its key, a tab, its path.
+# A line for each assembly in each output: its key, a tab, its path. The fuzzer can only instrument plain assemblies.
 list_assemblies() {
   find "$root"/artifacts/bin/*/release -maxdepth 1 -regextype posix-extended -regex ".*/($busy_assemblies)[^/]*\.dll" \
-    -printf '%s-%T@-%f\t%p\n'
+    -not -path '*/Lamella.Fuzz/release/*' -printf '%s-%T@-%f\t%p\n'
 }
 
 compile_assembly() {
