@@ -27,7 +27,7 @@ public static class FirewallTicket
         Line("Not wanted", $"TLS inspection of {coordinator}. Both sides accept only the federation's certificates. A device that presents "
             + "another certificate or blocks HTTP/2 breaks the connection (LML9005, LML9009). Please exclude this address.");
         Line("Idle", "One connection stays open for days, kept alive by an HTTP/2 ping every "
-            + $"{CoordinatorChannel.PingInterval.TotalSeconds:0} seconds. Please do not limit the duration of connections, and allow at "
+            + $"{CoordinatorProbe.PingInterval.TotalSeconds:0} seconds. Please do not limit the duration of connections, and allow at "
             + "least 60 seconds without traffic. The site reconnects after an interruption.");
         Line("Volume", studies.Count > 0
             ? "Maximum for the current studies of this site:"

@@ -19,6 +19,9 @@ public sealed class CoordinatorProbe(string address, Uri? proxy, X509Certificate
 
     private readonly (string Host, int Port) endpoint = Split(address);
 
+    /// <summary>Gets how often a site sends a ping on this path.</summary>
+    internal static TimeSpan PingInterval => CoordinatorChannel.PingInterval;
+
     /// <summary>Gets the coordinator's address, host:port.</summary>
     public string Address => address;
 

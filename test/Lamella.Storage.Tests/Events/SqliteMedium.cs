@@ -9,6 +9,7 @@ internal sealed class SqliteMedium : EventStoreMedium
     private readonly TemporaryFolder plain = new();
     private readonly SmallDisk? small;
     private SqliteEventStore? store;
+    private bool isFull;
 
     public SqliteMedium(SmallDisk? small = null)
     {
@@ -28,9 +29,17 @@ internal sealed class SqliteMedium : EventStoreMedium
         return store = new SqliteEventStore(Path);
     }
 
-    public override void Fill() => small!.Fill(leave: 64 << 10);
+    public override void Fill()
+    {
+        small!.Fill(leave: 64 << 10);
+        isFull = true;
+    }
 
-    public override void MakeRoom() => small!.MakeRoom();
+    public override void MakeRoom()
+    {
+        small!.MakeRoom();
+        isFull = false;
+    }
 
     /// <summary>The log grows with an append; a crash cuts it somewhere between the two lengths.</summary>
     public override void CrashDuringAppend(int way, Action append)
@@ -53,12 +62,19 @@ internal sealed class SqliteMedium : EventStoreMedium
     /// <summary>Ends the process and leaves these files.</summary>
     public void Crash(IReadOnlyDictionary<string, byte[]> files)
     {
+        var free = isFull ? (int)new DriveInfo(Folder).AvailableFreeSpace : 0;
         store?.Dispose();
         store = null;
+
+        // A process that another test is starting can keep the deleted files open, so their space may not be free yet.
+        if (isFull)
+            small!.Fill(leave: 1 << 20);
         foreach (var file in Directory.EnumerateFiles(Folder))
             File.Delete(file);
         foreach (var (path, bytes) in files)
             File.WriteAllBytes(path, bytes);
+        if (isFull)
+            small!.Fill(leave: free);
     }
 
     protected override void Dispose(bool disposing)
