@@ -34,7 +34,8 @@ internal sealed class FetchedResults : IDisposable
         try
         {
             var (outcome, _) = await StudyDownload.FetchAsync(client, progress.Study, CreatePath(), CancellationToken.None);
-            return new FetchedStudy(progress.Study, outcome.Folder, ReportAnswers.Read(File.OpenRead(outcome.ReportFile)));
+            var findings = await File.ReadAllBytesAsync(Path.Combine(outcome.Folder, ReportFindings.FileName));
+            return new FetchedStudy(progress.Study, outcome.Folder, ReportAnswers.Read(findings));
         }
         finally
         {

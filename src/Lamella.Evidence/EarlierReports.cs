@@ -9,6 +9,7 @@ public static class EarlierReports
     [
         ReportWriter.FileName, ResultsFile.ResultsName, ResultsFile.ComparisonsName, ProtocolYaml.FileName, TripodChecklist.FileName,
         StudyTables.SummaryName, StudyTables.ComparisonsName, StudyTables.CurvesName, PatientTable.FileName, CoefficientTable.FileName,
+        ReportFindings.FileName,
     ];
 
     /// <summary>

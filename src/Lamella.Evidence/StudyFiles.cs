@@ -14,17 +14,15 @@ public static class StudyFiles
     /// <summary>Writes all files.</summary>
     /// <param name="folder">The output folder; created if missing. A report that it has goes to <see cref="EarlierReports"/>.</param>
     /// <param name="model">The report without what follows from its runs.</param>
-    public static StudyOutcome Write(string folder, ReportModel model, IReadOnlyCollection<FederatedRun> runs)
+    public static StudyOutcome Write(string folder, ReportModel model, IReadOnlyCollection<FederatedRun> runs) =>
+        Write(folder, RunSummaries.Add(model, runs), LeakWarning.OfFigure(folder, model));
+
+    /// <param name="tooGood">The warning that a model on the study's clinical data is too good; null for none.</param>
+    private static StudyOutcome Write(string folder, ReportModel model, string? tooGood)
     {
-        model = model with
-        {
-            Comparisons = model.Comparisons
-                with
-            { Warning = LeakWarning.Of(model) ?? model.Suspicion ?? LeakWarning.OfFigure(folder, model) },
-            Participation = [.. runs.SelectMany(Participation)],
-            Endings = [.. runs.Select(r => new RunConclusion(r.Strategy, r.Seed, StatusText.ToCode(r.Status), r.Detail))],
-            Traffic = [.. runs.Where(r => r.Rounds.Count > 0).GroupBy(r => r.Strategy).Select(Traffic)],
-        };
+        var readsClinicalData = !model.Protocol.Inputs.Clinical.IsEmpty;
+        var warning = LeakWarning.Of(model) ?? (readsClinicalData ? tooGood : null);
+        model = model with { Comparisons = model.Comparisons with { Warning = warning } };
         EarlierReports.KeepIfChanged(folder, () => WriteFiles(folder, model));
         return new StudyOutcome(folder, model.Results, model.Comparisons);
     }
@@ -32,12 +30,14 @@ public static class StudyFiles
     private static void WriteFiles(string folder, ReportModel model)
     {
         Directory.CreateDirectory(Path.Combine(folder, FigureFiles.FolderName));
-        ResultsFile.Write(Path.Combine(folder, ResultsFile.ComparisonsName), model.Comparisons);
+        var view = new ReportView(model);
+        ResultsFile.Write(Path.Combine(folder, ReportFindings.FileName), view.Findings);
+        ResultsFile.Write(Path.Combine(folder, ResultsFile.ComparisonsName), view.Findings.Comparisons);
         StudyTables.WriteSummary(folder, model);
         StudyTables.WriteComparisons(folder, model.Comparisons);
         StudyTables.WriteCurves(folder, model);
         StudyTables.WriteTotals(folder, model);
-        EffectTables.Write(folder, model);
+        EffectTables.Write(folder, view.Findings);
         if (!model.Patients.IsEmpty && model.SummedPatients.IsEmpty)
         {
             var patients = new PatientTable(model);
@@ -53,8 +53,8 @@ public static class StudyFiles
             ProtocolYaml.Write(model.DeclaredProtocol ?? model.Protocol, model.Protocol.Seeds));
         WriteText(Path.Combine(folder, TripodChecklist.FileName), TripodChecklist.Write(model));
         if (model.Protocol is { Analyses: not null, Task: BinaryTask or SurvivalTask })
-            WriteText(Path.Combine(folder, RemarkChecklist.FileName), RemarkChecklist.Write(model));
-        var page = ReportWriter.Write(Path.Combine(folder, ReportWriter.FileName), model);
+            WriteText(Path.Combine(folder, RemarkChecklist.FileName), RemarkChecklist.Write(model, view.Findings));
+        var page = ReportWriter.Write(Path.Combine(folder, ReportWriter.FileName), view);
         FigureFiles.Write(Path.Combine(folder, FigureFiles.FolderName), page);
         ResultsFile.Write(Path.Combine(folder, ResultsFile.ResultsName), model.Results);
     }
@@ -64,14 +64,16 @@ public static class StudyFiles
     /// <param name="models">The models, after <see cref="ModelComparer"/>.</param>
     public static StudyOutcome Write(string folder, IReadOnlyList<ModelReport> models)
     {
-        var suspicion = models.Select(m => LeakWarning.OfFigure(Path.Combine(folder, ByModelName, m.Name), m.Report)).OfType<string>()
-            .FirstOrDefault();
-        models = [.. models.Select(m => m.Report.Protocol.Inputs.Clinical.IsEmpty ? m
-            : m with { Report = m.Report with { Suspicion = suspicion } })];
-        foreach (var model in models.Where(m => m.Report.Comparisons.Model is not null))
-            Write(Path.Combine(folder, ByModelName, model.Name), model.Report with { ModelsLink = ".." }, model.Runs);
-        var primary = models.Single(m => m.IsPrimary);
-        return Write(folder, primary.Report, primary.Runs);
+        var primary = models.Single(model => model.IsPrimary);
+        if (primary.Report.Comparisons.Model is null)
+            return Write(folder, primary.Report, primary.Runs);
+
+        string FolderOf(ModelReport model) => Path.Combine(folder, ByModelName, model.Name);
+
+        var tooGood = models.Select(model => LeakWarning.OfFigure(FolderOf(model), model.Report)).OfType<string>().FirstOrDefault();
+        foreach (var model in models)
+            Write(FolderOf(model), model.Report with { ModelsLink = ".." }, tooGood);
+        return Write(folder, primary.Report, tooGood);
     }
 
     /// <summary>Gets the model that an output folder is about; null in a study with one.</summary>
@@ -88,27 +90,12 @@ public static class StudyFiles
     public static bool HasLaterFiles(string folder)
     {
         bool Has(params string[] parts) => File.Exists(Path.Combine([folder, .. parts]));
-        return Has(ProtocolYaml.FileName) && Has(TripodChecklist.FileName)
+        return Has(ProtocolYaml.FileName) && Has(TripodChecklist.FileName) && Has(ReportFindings.FileName)
             && (Has(ResultsPassport.FolderName, PassportFolder.Facts) || Has(ResultsPassport.ReasonName));
     }
 
     private static void WriteText(string path, string text) =>
         DurableFile.Replace(path, stream => stream.Write(Encoding.UTF8.GetBytes(text)));
-
-    private static IEnumerable<SiteParticipation> Participation(FederatedRun run)
-    {
-        static int Count(IEnumerable<Participation> all, ParticipationKind kind) => all.Count(p => p.Kind == kind);
-        return run.Rounds.SelectMany(o => o.Sites).GroupBy(p => p.Site).Select(site => new SiteParticipation(
-            run.Strategy, run.Seed, site.Key, site.Count(), Count(site, ParticipationKind.Contributed), Count(site, ParticipationKind.Late),
-            Count(site, ParticipationKind.Excluded),
-            string.Join("; ", site.Select(p => p.Reason).Where(r => r.Length > 0).Distinct())));
-    }
-
-    private static ArmTraffic Traffic(IGrouping<string, FederatedRun> runs)
-    {
-        long Mean(Func<Participation, long> bytes) => (long)runs.Average(r => r.Rounds.Sum(o => o.Sites.Sum(bytes)));
-        return new ArmTraffic(ArmNames.Federated, runs.Key, Mean(p => p.BytesIn), Mean(p => p.BytesOut));
-    }
 }
 
 /// <summary>A federated run as its report shows it.</summary>

@@ -21,7 +21,7 @@ internal sealed record TallyErrors(double Auc, double Roc, double Calibration, d
     private static TallyErrors Compare(TalliedFigures figures, ScoredPatients all, double auc)
     {
         var (bins, totals) = (figures.Plan.Bins, figures.Totals);
-        var (table, places, calls) = (bins.ReadTable(totals, totals, 0), bins.Place(all, totals, 0).ToList(), totals[ScoreBins.Calls]);
+        var (table, places, calls) = (bins.ReadTable(totals, totals, 0), bins.Place(all, totals, 0).ToList(), totals[ConfusionCounts.Name]);
         double GetRate(bool isEvent, int from) => places.Where(p => p.IsEvent == isEvent).Average(p => p.Score >= from ? 1.0 : 0);
         var roc = new TalliedCurves(figures).GetRoc(0).Select((point, i) =>
             Math.Max(Math.Abs(point.X - GetRate(false, table.Bins - i)), Math.Abs(point.Y - GetRate(true, table.Bins - i))));

@@ -68,7 +68,7 @@ internal sealed record MadeUpHospitals(int Hospitals, int Patients, bool HasGain
         var truth = models.Select(m => m.Federated)
             .Average(w => MathNet.Numerics.Distributions.Normal.CDF(0, 1, Signal * w.Sum() / Math.Sqrt(2 * w.Sum(x => x * x))));
         var (low, high) = figures.Overall!.GetInterval();
-        return new(MeanDifference.Decide(figures.OverOwn!.Figure.GetInterval(), margin: null), figures.Overall.Value - truth,
+        return new(VerdictRule.Decide(figures.OverOwn!.Figure.GetInterval(), margin: null), figures.Overall.Value - truth,
             low <= truth && truth <= high);
     }
 

@@ -113,8 +113,8 @@ internal static class DemoVerb
     private static void PrintSummary(DemoFolder folder, string cases, TextWriter output)
     {
         output.WriteLine();
-        ResultText.Write(output, folder.ReadProtocol(),
-            ResultsFile.ReadComparisons(Path.Combine(folder.FullName, ResultsFile.ComparisonsName)));
+        var protocol = folder.ReadProtocol();
+        ResultText.Write(output, protocol, ReportFindings.Read(folder.FullName, protocol));
         output.WriteLine($"""
 
             The hospitals exchanged only weights, counts, sums and accuracy figures.

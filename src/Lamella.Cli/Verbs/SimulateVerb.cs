@@ -72,7 +72,7 @@ internal static class SimulateVerb
                 terminal.WriteLine($"{run.Status}: {run.Strategy}, seed {run.Seed}: a site missed at least one round. "
                     + "See the report for details.");
             terminal.WriteLine();
-            ResultText.Write(terminal, loaded.Protocol, report.Comparisons);
+            ResultText.Write(terminal, loaded.Protocol, ReportFindings.Read(report.Folder, loaded.Protocol));
             terminal.WriteLine();
             terminal.WriteLine($"Report: {report.ReportFile}");
             terminal.WriteLine($"Results: {report.ResultsFile}");

@@ -47,7 +47,8 @@ internal sealed class DeployedResults
     public StudyResults Results() => new(protocol.Study, history.Study.Study, [.. FederatedRuns(), .. OwnMeans(), .. Own()]);
 
     /// <summary>Gets the content of comparisons.json.</summary>
-    public StudyComparisons Comparisons()
+    /// <param name="hasMaskedTotals">Whether the differences from own models are left out, because the totals give them.</param>
+    public StudyComparisons Comparisons(bool hasMaskedTotals)
     {
         IEnumerable<ArmSummary> summaries =
         [
@@ -57,9 +58,9 @@ internal sealed class DeployedResults
                select summary,
             .. Summaries(ArmNames.OwnModels, null, site => [.. Seeds.Select(seed => history.Own(site, seed))]),
         ];
-        return new(protocol.Study, history.Study.Study, Primary,
-            EvaluationResult.AddInterval(protocol, [.. summaries]),
-            [.. strategies.Where(s => s.Runs.All(r => r.State.Samples.Count > 1)).SelectMany(s => Differences(s.Strategy, s.Runs))]);
+        var compared = hasMaskedTotals ? [] : strategies.Where(s => s.Runs.All(run => run.State.Samples.Count > 1));
+        var differences = compared.SelectMany(s => Differences(s.Strategy, s.Runs));
+        return new(protocol.Study, history.Study.Study, Primary, EvaluationMean.AddInterval(protocol, [.. summaries]), [.. differences]);
     }
 
     private IEnumerable<RunResult> FederatedRuns() =>

@@ -67,7 +67,8 @@ public static class DeployedStudy
     {
         var figures = new DeployedResults(history);
         var results = figures.Results();
-        var comparisons = ChanceCheck.Apply(history.Study.Protocol, results, figures.Comparisons());
+        var tally = history.Runs.IsEmpty ? null : StudyTally.Read(history.Study, history.Runs[0].State);
+        var comparisons = ChanceCheck.Apply(history.Study.Protocol, results, figures.Comparisons(ReportModel.HasMaskedTotals(tally)));
         return new ReportModel
         {
             Protocol = history.Study.Protocol,
@@ -84,7 +85,7 @@ public static class DeployedStudy
                 .FirstOrDefault(table => !table.IsEmpty, []),
             Attempts = history.Study.Attempt?.Number ?? 0,
             Failures = history.Study.Failures,
-            Tally = history.Runs.IsEmpty ? null : StudyTally.Read(history.Study, history.Runs[0].State),
+            Tally = tally,
             Deployment = Deployment(history, figures, provesIdentity),
             Written = history.Runs.Max(r => r.Ended) is { } last ? Date(last) : "",
         };

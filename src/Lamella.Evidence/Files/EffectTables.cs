@@ -3,41 +3,64 @@ namespace Lamella.Evidence;
 /// <summary>Writes the ratios, subgroups and survival of a report as CSV tables. A withheld figure is an empty cell.</summary>
 internal static class EffectTables
 {
-    public const string EffectsName = "effects.csv", SubgroupsName = "subgroups.csv", SurvivalName = "survival.csv",
-        LogRankName = "log-rank.csv";
+    public const string EffectsName = "effects.csv", SubgroupsName = "subgroups.csv", SurvivalName = "survival.csv";
+    public const string LogRankName = "log-rank.csv";
 
     private static readonly string[] RatioHeads = ["patients", "events", "ratio", "low", "high", "logRatio", "standardError", "p"];
 
-    public static void Write(string folder, ReportModel model)
+    public static void Write(string folder, ReportFindings findings)
     {
-        var parts = TalliedEffects.List(model);
-        Write(EffectsName, ["analysis", "term", "unit", .. RatioHeads], part =>
-            from analysis in new (string Name, ImmutableArray<Effect> Terms)[] { ("alone", part.Alone), ("adjusted", part.Adjusted),
-                ("risk-groups", part.RiskGroups) }
-            from term in analysis.Terms
-            select (object?[])[analysis.Name, term.Name, term.Unit, .. Cells(term)]);
-        Write(SubgroupsName, ["variable", "group", .. RatioHeads, "metric", "value", "valueLow", "valueHigh"], part =>
-            from one in part.Subgroups
-            let figure = one.GetFigure()
-            select (object?[])[one.Variable.Name, one.Label, .. Cells(one.Score), model.Comparisons.Metric, figure?.Mean, figure?.Low,
-                figure?.High]);
-        Write(SurvivalName, ["group", "time", "atRisk", "survival", "low", "high"], part =>
-            from curve in part.Curves
-            from point in curve.Points
-            select (object?[])[curve.Name, point.Time, Math.Round(Math.Max(0, point.AtRisk)), point.Survival, point.Low, point.High]);
-        Write(LogRankName, ["chiSquared", "degreesOfFreedom", "p", "varianceFactor"], part =>
-            part.LogRank is var (value, freedom, p) ? [[value, freedom, p, part.Overlap]] : []);
-
-        void Write(string name, string[] heads, Func<TalliedEffects, IEnumerable<object?[]>> list)
+        void WriteTable(string name, string[] heads, Func<EffectFindings, IEnumerable<object?[]>> listRows)
         {
-            var rows = parts.SelectMany(part => list(part).Select(row => (object?[])[part.IsExternal ? "external" : "training", .. row]))
-                .ToList();
+            var rows = new List<object?[]>();
+            foreach (var effects in findings.Effects)
+            {
+                foreach (var row in listRows(effects))
+                    rows.Add([effects.IsExternal ? "external" : "training", .. row]);
+            }
+
             if (rows.Count > 0)
                 StudyTables.Write(Path.Combine(folder, name), ["hospitals", .. heads], rows);
         }
+
+        WriteTable(EffectsName, ["analysis", "term", "unit", .. RatioHeads], ListRatios);
+        WriteTable(SubgroupsName, ["variable", "group", .. RatioHeads, "metric", "value", "valueLow", "valueHigh"],
+            effects => ListSubgroups(effects, findings.Metric));
+        WriteTable(SurvivalName, ["group", "time", "atRisk", "survival", "low", "high"], ListSurvival);
+        WriteTable(LogRankName, ["chiSquared", "degreesOfFreedom", "p", "varianceFactor"], ListLogRank);
     }
 
-    private static object?[] Cells(Effect effect) => effect.GetRatio() is var ratio
-        ? [effect.Size?.Patients, effect.Size?.Events, ratio?.Value, ratio?.Interval.Low, ratio?.Interval.High, effect.Log?.Value,
-        effect.Log?.Error, effect.P] : [];
+    private static IEnumerable<object?[]> ListRatios(EffectFindings effects)
+    {
+        var analyses = new[] { ("alone", effects.Alone), ("adjusted", effects.Adjusted), ("risk-groups", effects.RiskGroups) };
+        foreach (var (analysis, terms) in analyses)
+        {
+            foreach (var term in terms)
+                yield return [analysis, term.Name, term.Unit, .. GetCells(term)];
+        }
+    }
+
+    private static IEnumerable<object?[]> ListSubgroups(EffectFindings effects, string metric)
+    {
+        foreach (var (variable, label, score, figure) in effects.Subgroups)
+            yield return [variable, label, .. GetCells(score), metric, figure?.Mean, figure?.Low, figure?.High];
+    }
+
+    private static IEnumerable<object?[]> ListSurvival(EffectFindings effects)
+    {
+        foreach (var curve in effects.Curves)
+        {
+            foreach (var point in curve.Points)
+                yield return [curve.Name, point.Time, Math.Round(Math.Max(0, point.AtRisk)), point.Survival, point.Low, point.High];
+        }
+    }
+
+    private static IEnumerable<object?[]> ListLogRank(EffectFindings effects)
+    {
+        if (effects.LogRank is { } test)
+            yield return [test.ChiSquared, test.DegreesOfFreedom, test.P, effects.VarianceFactor];
+    }
+
+    private static object?[] GetCells(Effect term) =>
+        [term.Size?.Patients, term.Size?.Events, term.Ratio, term.Low, term.High, term.LogRatio, term.StandardError, term.P];
 }

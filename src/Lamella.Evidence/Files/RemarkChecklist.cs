@@ -11,12 +11,14 @@ internal static class RemarkChecklist
     private const string Methods = "Report, \"Methods\"", Supplement = "Report, \"Supplementary methods\"",
         People = "Report, \"Who took part\"";
 
-    public static string Write(ReportModel model)
+    public static string Write(ReportModel model, ReportFindings findings)
     {
-        var (p, effects) = (model.Protocol, TalliedEffects.List(model).FirstOrDefault());
-        var (isAlone, isAdjusted) = (effects?.Alone.Any(e => e.Log is not null) is true,
-            effects?.Adjusted is [{ Log: not null }, ..]);
-        var (hasCurves, hasSlides) = (effects?.Curves.Any(curve => curve.Points.Count > 1) is true, p.Inputs.Bags is not null);
+        var p = model.Protocol;
+        var effects = findings.Effects.FirstOrDefault();
+        var isAlone = effects?.Alone.Any(effect => effect.Ratio is not null) is true;
+        var isAdjusted = effects?.Adjusted is [{ Ratio: not null }, ..];
+        var hasCurves = effects?.Curves.Any(curve => curve.Points.Count > 1) is true;
+        var hasSlides = p.Inputs.Bags is not null;
         return TripodChecklist.Format("REMARK", "McShane et al., J Natl Cancer Inst 2005;97:1180", p,
         [
             ("1", "marker, objectives, hypotheses", "Report, \"Summary\" (question); protocol.yaml (analyses)", "why this marker"),

@@ -14,7 +14,8 @@ internal static class TripodChecklist
 
     /// <summary>Gets the text of the file.</summary>
     public static string Write(ReportModel model) => Format("TRIPOD+AI", "Collins et al., BMJ 2024;385:e078378", model.Protocol,
-        Texts(model.Protocol).Concat(model.Analysed is null ? ReportBasis.Of(model).ChecklistItems : Tallied(model)).Concat(Results(model))
+        Texts(model.Protocol).Concat(model.HasTalliedPatients ? Tallied(model) : ReportBasis.Of(model).ChecklistItems)
+            .Concat(Results(model))
             .OrderBy(i => int.Parse(i.Item.TrimEnd('a', 'b', 'c', 'd', 'e', 'f', 'g'))).ThenBy(i => i.Item, StringComparer.Ordinal));
 
     /// <summary>Writes the items of a checklist as a table. </summary>

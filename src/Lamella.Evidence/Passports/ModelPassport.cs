@@ -88,9 +88,10 @@ public sealed record ModelPassport
     /// <param name="results">How well it did.</param>
     public static ModelPassport Of(ReportModel model, FederatedRun run, ImmutableArray<MetricResult> results)
     {
-        var (protocol, view) = (model.Protocol, new ReportView(model));
-        if (model.Figures is { } figures)
-            results = [.. GetOverall(figures, view.Metric), .. results.Where(r => ScopeNames.SiteOf(r.Scope) is not null)];
+        var protocol = model.Protocol;
+        var findings = FindingsReader.Read(model);
+        if (findings.Source == FigureSource.Totals)
+            results = [.. ListOverall(findings), .. results.Where(r => ScopeNames.SiteOf(r.Scope) is not null)];
         var passport = new ModelPassport
         {
             Study = protocol.Study,
@@ -113,7 +114,7 @@ public sealed record ModelPassport
                 r.Sites.Where(s => s.Kind == ParticipationKind.Contributed)
                     .ToImmutableSortedDictionary(s => s.Site.Value, s => s.Samples, StringComparer.Ordinal)))],
             Results = results,
-            Answer = AnswerOf(view),
+            Answer = AnswerOf(findings),
             Privacy =
             [
                 $"In training, {Disclosure.Describe(protocol, Disclosure.ForEveryone)}.",
@@ -123,11 +124,12 @@ public sealed record ModelPassport
                     : "Differential privacy: none. The model may reveal information about single patients.",
                 $"Results on fewer than {protocol.Reporting.MinimumCell} patients of an outcome were withheld.",
             ],
-            Limits = [.. view.Basis.GetLimits(view)],
+            Limits = findings.Limits,
             Written = model.Written,
         };
-        passport = view.Basis.AddOrigin(passport);
-        return LeakWarning.Of(model) is { } leak ? passport with { Limits = [leak, .. passport.Limits] } : passport;
+        passport = ReportBasis.Of(model).AddOrigin(passport);
+        var warnings = findings.Warnings.Where(warning => warning.Kind == WarningKind.Leak).Select(warning => warning.Text);
+        return passport with { Limits = [.. warnings, .. passport.Limits] };
     }
 
     /// <summary>Gets what a hospital did for this model, whatever its role in the protocol.</summary>
@@ -140,16 +142,19 @@ public sealed record ModelPassport
             : hasTrained ? "trained only" : "neither trained nor tested";
     }
 
-    /// <summary>Gets the study's answer with its figure.</summary>
     /// <summary>A study with totals has one figure over all hospitals, also where a simulation knows the exact one.</summary>
-    private static MetricResult[] GetOverall(TalliedFigures figures, string metric) => figures.Overall?.GetInterval() is var (low, high)
-        ? [new(ScopeNames.Pooled, metric, figures.Overall.Value, low, Math.Min(1, high), figures.Patients)] : [];
-
-    private static string AnswerOf(ReportView view)
+    private static MetricResult[] ListOverall(ReportFindings findings)
     {
-        var answer = view.Basis.GetVerdict(view);
-        return string.Join(' ', [view.Overall?.Headline, answer.Headline, .. answer.Sentences.Take(1)]).TrimStart();
+        if (findings.Figures.Find(FigureKind.Overall) is not { } overall)
+            return [];
+
+        var interval = findings.OverallInterval95;
+        return [new MetricResult(ScopeNames.Pooled, findings.Metric, overall.Value, interval?.Low, interval?.High, overall.Patients)];
     }
+
+    /// <summary>Gets the study's answer with its figure.</summary>
+    private static string AnswerOf(ReportFindings findings) =>
+        string.Join(' ', [findings.Accuracy?.Headline, findings.Together.Headline, .. findings.Together.Sentences.Take(1)]).TrimStart();
 }
 
 /// <param name="Role">What it did in the study.</param>

@@ -3,21 +3,53 @@ namespace Lamella.Evidence;
 /// <summary>Formats numbers and names for readers.</summary>
 internal static class ReportFormat
 {
+    /// <summary>Stands for a value that is absent.</summary>
+    public const string Dash = "\u2013";
+
+    /// <summary>The level of an interval that states none.</summary>
+    public const double UsualLevel = 0.95;
+
     private const string Minus = "\u2212";
 
     /// <summary>Formats a value with three decimals; a dash if it is null.</summary>
-    public static string Value(double? value) =>
-        value is { } v ? (Math.Round(v, 3) < 0 ? Minus : "") + Math.Abs(v).ToString("0.000") : "\u2013";
+    public static string Value(double? value)
+    {
+        if (value is null)
+            return Dash;
+
+        var sign = Math.Round(value.Value, 3) < 0 ? Minus : "";
+        return $"{sign}{Math.Abs(value.Value):0.000}";
+    }
 
     /// <summary>Formats a difference with three decimals and a sign.</summary>
-    public static string Difference(double? value) => value is not { } v ? "\u2013"
-        : Math.Round(v, 3) == 0 ? "0.000"
-        : (v < 0 ? Minus : "+") + Math.Abs(v).ToString("0.000");
+    public static string Difference(double? value) => Math.Round(value ?? 0, 3) > 0 ? $"+{Value(value)}" : Value(value);
 
     /// <summary>Formats a range as "low to high"; a dash if an end is null.</summary>
-    public static string Range(double? low, double? high, bool signed = false) => low is null || high is null
-        ? "\u2013"
-        : signed ? $"{Difference(low)} to {Difference(high)}" : $"{Value(low)} to {Value(high)}";
+    public static string Range(double? low, double? high, bool signed = false)
+    {
+        if (low is null || high is null)
+            return Dash;
+        return signed ? $"{Difference(low)} to {Difference(high)}" : $"{Value(low)} to {Value(high)}";
+    }
+
+    /// <summary>Formats the level of an interval, such as "97.5 %".</summary>
+    public static string Level(double? level) => $"{100 * (level ?? UsualLevel):0.#} %";
+
+    public static string ValueWithInterval(ReportedFigure figure)
+    {
+        if (figure.Low is null)
+            return Value(figure.Value);
+        return $"{Value(figure.Value)} ({Level(figure.Level)} interval {Range(figure.Low, figure.High)})";
+    }
+
+    public static string DifferenceWithInterval(ArmComparison difference)
+    {
+        if (difference.Low is null)
+            return Difference(difference.Mean);
+        return $"{Difference(difference.Mean)} ({Level(difference.Level)} interval {Range(difference.Low, difference.High, signed: true)})";
+    }
+
+    public static string RatioName(TaskSpec task) => task is SurvivalTask ? "hazard ratio" : "odds ratio";
 
     /// <summary>Formats a p-value as journals print it.</summary>
     public static string P(double p) => p < 0.001 ? "p < 0.001" : $"p = {p:0.000}";
@@ -25,7 +57,12 @@ internal static class ReportFormat
     /// <summary>Formats an odds or hazard ratio with its interval.</summary>
     public static string Ratio(OddsRatio ratio) => $"{Ratio(ratio.Value)} ({Ratio(ratio.Interval.Low)} to {Ratio(ratio.Interval.High)})";
 
-    public static string Ratio(double ratio) => ratio.ToString(ratio < 0.1 ? "0.000" : ratio < 10 ? "0.00" : "#,0");
+    public static string Ratio(double ratio) => ratio switch
+    {
+        < 0.1 => $"{ratio:0.000}",
+        < 10 => $"{ratio:0.00}",
+        _ => $"{ratio:#,0}",
+    };
 
     /// <summary>Joins names as a sentence does: "a, b and c".</summary>
     public static string List(IReadOnlyList<string> names) => names.Count < 2 ? string.Concat(names)

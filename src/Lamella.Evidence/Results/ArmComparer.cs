@@ -21,6 +21,9 @@ public sealed class ArmComparer
         counted = RunScorer.CountedSites(protocol, predictions);
     }
 
+    /// <summary>Gets whether the first strategy's figure over all patients is left out, because the study's totals give it.</summary>
+    internal bool HasMaskedTotals { get; init; }
+
     /// <summary>
     /// Compares the arms. Where several hospitals train, values are means over them, so that a model gains nothing by recognising the
     /// hospital.
@@ -29,37 +32,59 @@ public sealed class ArmComparer
     /// <param name="unfinished">Arms (and strategies) whose training had not come to its end under a seed.</param>
     public StudyComparisons Compute(IReadOnlyList<SiteSummary> sites, IReadOnlySet<(string Arm, string? Strategy)> unfinished)
     {
-        var summaries = arms.SelectMany(arm => RunScorer.Scopes(protocol, arm[0].Arm).Select(scope => Summarise(arm, scope)));
+        var summaries = arms.SelectMany(arm => ListScopes(arm[0]).Select(scope => Summarise(arm, scope))).ToList();
+        var federatedArms = Array.FindAll(arms, arm => arm[0].Arm == ArmNames.Federated);
+        var comparisons = new List<ArmComparison>();
+        var mainScope = ScopeNames.Pooled;
 
         // A study with totals has the comparisons with own models, and the external hospitals, from these.
-        var isTallied = protocol.Plan.HasTotals;
-        var main = isTallied ? ScopeNames.Pooled : RunScorer.MainScope(protocol);
-        if (main == ScopeNames.MeanOfSites && OwnModels() is { Length: > 0 } own)
-            summaries = summaries.Append(Summarise(own, main));
-        if (!isTallied && !protocol.IsEvaluation && protocol.Sites.Length - protocol.MainSites.Length > 1)
-            summaries = summaries.Concat(arms.Where(arm => arm[0].Arm == ArmNames.Federated).Select(SummariseExternal));
-        var comparisons =
-            from federated in arms
-            where federated[0].Arm == ArmNames.Federated
-            from other in new[] { ArmNames.Ensemble, ArmNames.Pooled }
-            let arm = arms.FirstOrDefault(a => a[0].Arm == other)
-            where arm is not null
-            let isUnfinished = unfinished.Contains((ArmNames.Federated, federated[0].Strategy)) || unfinished.Contains((other, null))
-            select Compare(federated, arm, main) with { IsUnfinished = isUnfinished ? true : null };
-        var answers = arms.Where(a => !isTallied && a[0].Arm == ArmNames.Federated)
-            .SelectMany(a => AgainstOwnModels(a, sites, unfinished));
-        return new StudyComparisons(protocol.Study, ProtocolEncoding.Hash(protocol), metric.Name,
-            EvaluationResult.AddInterval(protocol, [.. summaries]),
-            [.. answers, .. comparisons]);
+        if (!protocol.Plan.HasTotals)
+        {
+            mainScope = RunScorer.MainScope(protocol);
+            if (mainScope == ScopeNames.MeanOfSites && OwnModels() is { Length: > 0 } own)
+                summaries.Add(Summarise(own, mainScope));
+            if (protocol.Sites.Length - protocol.MainSites.Length > 1)
+                summaries.AddRange(federatedArms.Select(SummariseExternal));
+            comparisons.AddRange(federatedArms.SelectMany(arm => AgainstOwnModels(arm, sites, unfinished)));
+        }
+
+        comparisons.AddRange(federatedArms.SelectMany(arm => AgainstBaselines(arm, mainScope, unfinished)));
+        var withInterval = EvaluationMean.AddInterval(protocol, [.. summaries]);
+        return new StudyComparisons(protocol.Study, ProtocolEncoding.Hash(protocol), metric.Name, withInterval, [.. comparisons]);
     }
 
     /// <summary>Summarises the arms over their seeds, on the test patients of all sites together.</summary>
     public ImmutableArray<ArmSummary> Summarise() => [.. arms.Select(arm => Summarise(arm, ScopeNames.Pooled))];
 
     /// <summary>Averages the primary metric over seeds, with a 95 % interval.</summary>
-    internal static SeedMean Mean(StudyProtocol protocol, IReadOnlyList<SeedScores> seeds) =>
-        MetricSet.For(protocol.Task).Primary is var metric && metric.Name == MetricNames.Auc ? AucInterval.Mean(protocol.Task, seeds)
-            : SeedBootstrap.Mean(protocol.Task, metric, seeds, protocol.Seeds[0], Math.Max(1, protocol.Reporting.Bootstrap));
+    internal static SeedMean Mean(StudyProtocol protocol, IReadOnlyList<SeedScores> seeds)
+    {
+        var metric = MetricSet.For(protocol.Task).Primary;
+        if (metric.Name == MetricNames.Auc)
+            return AucInterval.Mean(protocol.Task, seeds);
+        return SeedBootstrap.Mean(protocol.Task, metric, seeds, protocol.Seeds[0], Math.Max(1, protocol.Reporting.Bootstrap));
+    }
+
+    private IEnumerable<string> ListScopes(PredictionTable arm)
+    {
+        var scopes = RunScorer.Scopes(protocol, arm.Arm);
+        var isTallied = HasMaskedTotals && arm.Arm == ArmNames.Federated && arm.Strategy == protocol.Strategies[0].Name;
+        return isTallied ? scopes.Except([ScopeNames.Pooled]) : scopes;
+    }
+
+    private IEnumerable<ArmComparison> AgainstBaselines(PredictionTable[] federated, string scope,
+        IReadOnlySet<(string Arm, string? Strategy)> unfinished)
+    {
+        foreach (var name in new[] { ArmNames.Ensemble, ArmNames.Pooled })
+        {
+            var baseline = Array.Find(arms, arm => arm[0].Arm == name);
+            if (baseline is null)
+                continue;
+
+            var isUnfinished = unfinished.Contains((ArmNames.Federated, federated[0].Strategy)) || unfinished.Contains((name, null));
+            yield return Compare(federated, baseline, scope) with { IsUnfinished = isUnfinished ? true : null };
+        }
+    }
 
     /// <summary>Gets the test patients of every hospital with the scores of that hospital's own model, under each seed.</summary>
     private PredictionTable[] OwnModels()

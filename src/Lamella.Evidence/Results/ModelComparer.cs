@@ -6,90 +6,108 @@ namespace Lamella.Evidence;
 /// </summary>
 public static class ModelComparer
 {
-    /// <summary>Adds the overview of all models to the report of each, and marks those that overfit.</summary>
+    /// <summary>Adds to each model's results what follows from its totals and rounds, and the overview of all models.</summary>
     public static IReadOnlyList<ModelReport> Compare(StudyProtocol study, IReadOnlyList<ModelReport> models)
     {
-        var tallied = models.ToDictionary(m => m.Name, m => TalliedResults.Of(study, m));
-        models = [.. models.Select(m => tallied[m.Name]?.Apply() ?? m)
-            .Select(m => m with { Report = TrainingAdvice.MarkOverfitted(m.Report) })];
+        var completed = models.Select(model => Complete(study, model)).ToList();
         if (study.Models is null)
-            return models;
-        var named = models.ToDictionary(m => m.Name);
-        var primary = study.ChoosePrimary(name =>
-            study.Primary == StudyModels.ByResult ? -named[name].Report.Figures?.Overall?.Value : named[name].ValidationLoss);
-        ImmutableArray<ModelResult> overview =
-        [
-            .. from model in models
-               let view = new ReportView(model.Report)
-               select new ModelResult(model.Name, ModelWords.Describe(view.Protocol), model.Name == primary, model.ValidationLoss,
-                   view.Summary(ArmNames.Federated, model.Name, view.MainScope),
-                   view.OwnModels.FirstOrDefault(c => c.Scope == ScopeNames.MeanOfSites),
-                   study.ClinicalBaselineOf(model.Name) is not { } clinical ? null
-                   : !study.Plan.HasTotals ? OverClinical(model, named[clinical], view.IsAtChance)
-                   : tallied[model.Name]?.CompareWith(named[clinical]))
-               {
-                   Overall = view.Summary(ArmNames.Federated, model.Name, ScopeNames.Pooled),
-                   Within = view.Summary(ArmNames.Federated, model.Name, ScopeNames.WithinSites),
-               },
-        ];
-        var hash = ProtocolEncoding.Hash(study);
-        return [.. models.Select(m => m with
-        {
-            Report = m.Report with
-            {
-                DeclaredProtocol = study,
-                Results = m.Report.Results with { ProtocolSha256 = hash },
-                Comparisons = m.Report.Comparisons with { ProtocolSha256 = hash, Model = m.Name, Models = overview },
-            },
-        })];
+            return completed;
+
+        var byName = completed.ToDictionary(model => model.Name);
+        var primary = study.ChoosePrimary(name => GetLoss(study, byName[name]));
+        ImmutableArray<ModelResult> overview = [.. completed.Select(model => Summarise(study, model, model.Name == primary, byName))];
+        return completed.ConvertAll(model => AddOverview(study, model, overview));
     }
 
-    private static ArmComparison? OverClinical(ModelReport model, ModelReport clinical, bool isAtChance)
+    private static ModelReport Complete(StudyProtocol study, ModelReport model)
     {
-        var protocol = model.Report.Protocol;
-        var hospitals = ReportBasis.Of(model.Report).CompareWithClinical(model, clinical);
-        if (hospitals.Count == 0)
-            return null;
-        var mean = MeanDifference.Of([.. hospitals.Select(h => h.Difference)]);
-        var verdict = mean.Decide(margin: null);
+        var report = model.Report;
+        if (report.ReadTotals() is { } totals)
+            report = AddTotals(report, totals, new TalliedComparer(study, model, totals));
+        return model with { Report = RunSummaries.Add(MarkOverfitted(report), model.Runs) };
+    }
 
-        // More training could only help the model that is behind.
-        var isUnfinished = !(verdict == VerdictKind.Better ? clinical : model).HasConverged;
-        ImmutableArray<SeedDifference> perSeed = [.. protocol.Seeds.Select(protocol.Split.RepetitionOf).Distinct().Order()
-            .Select((seed, i) => new SeedDifference(seed, hospitals.Average(h => h.Difference.PerSeed[i])))];
-        var interval = mean.IntervalFor(protocol.Task);
-        return new ArmComparison
+    /// <summary>The other results have no row for what the totals give (<see cref="ReportModel.HasMaskedTotals"/>).</summary>
+    private static ReportModel AddTotals(ReportModel report, TalliedFigures totals, TalliedComparer comparer)
+    {
+        var summaries = comparer.Summarise().ToList();
+        var differences = report.Comparisons.Comparisons;
+        if (comparer.CompareWithOwnModels() is { } overOwn)
+            differences = differences.Insert(0, overOwn);
+
+        return report with
         {
-            Strategy = model.Name,
-            Against = StudyComparisons.ClinicalModel,
-            Arm = ArmNames.Federated,
-            Scope = ScopeNames.MeanOfSites,
-            Sites = mean.Sites,
-            Mean = mean.Mean,
-            Sd = Spread.Of(perSeed.Select(d => d.Difference)).Deviation,
-            Low = interval?.Low,
-            High = interval?.High,
-            Level = mean.Level is 0.95 ? null : mean.Level,
-            Verdict = isUnfinished || (isAtChance && verdict == VerdictKind.Better) ? VerdictKind.NotShown : verdict,
-            IsUnfinished = isUnfinished ? true : null,
-            IsAtChance = isAtChance ? true : null,
-            Detectable = mean.Detectable,
-            N = hospitals.Sum(h => h.Patients),
-            PerSeed = perSeed,
+            Results = AddOverallMetric(report, summaries.Find(summary => summary.Scope == ScopeNames.Pooled)),
+            Comparisons = report.Comparisons with
+            {
+                Summaries = [.. summaries, .. report.Comparisons.Summaries],
+                Comparisons = differences,
+                SlideEffect = comparer.ReadSlideEffect(),
+            },
+            SummedPatients = report.Protocol.Plan.CoversTests ? [] : totals.Plan.Cohort.ReadTable(totals.Totals),
         };
     }
 
-    /// <summary>Computes from a simulation's predictions what each hospital would sign.</summary>
-    internal static IEnumerable<(int Patients, SiteDifference Difference)> Measure(ReportModel model, ReportModel clinical)
+    /// <summary>Gives a deployed study's first run its metric over all patients. A simulated run has the exact one.</summary>
+    private static StudyResults AddOverallMetric(ReportModel report, ArmSummary? overall)
     {
-        var comparer = new ArmComparer(model.Protocol, model.Predictions);
-        foreach (var site in model.Sites.Where(s => model.Protocol.MainSites.Contains(s.Site)))
-        {
-            if (comparer.CompareAt(site, Federated(model), Federated(clinical), SiteDifference.OfDifferentInputs)
-                is { Difference: { } difference } found)
-                yield return (found.Patients, difference);
-        }
+        if (report.Deployment is null || overall is null)
+            return report.Results;
 
-        static PredictionTable[] Federated(ReportModel report) => [.. report.Predictions.Where(p => p.Arm == ArmNames.Federated)];
+        var metric = new MetricResult(overall.Scope, report.Comparisons.Metric, overall.Mean, overall.Low, overall.High, overall.N);
+        var runs = report.Results.Runs;
+        var first = runs[0] with { Metrics = runs[0].Metrics.Insert(0, metric) };
+        return report.Results with { Runs = runs.SetItem(0, first) };
+    }
+
+    /// <summary>Marks the comparisons of overfitted models, for which more rounds are no remedy.</summary>
+    private static ReportModel MarkOverfitted(ReportModel report)
+    {
+        var overfitted = report.Protocol.Strategies.Select(s => s.Name).Where(name => TrainingAdvice.IsOverfitted(report, name)).ToList();
+        var marked = report.Comparisons.Comparisons.Select(c => overfitted.Contains(c.Strategy) ? c with { IsOverfitted = true } : c);
+        return report with { Comparisons = report.Comparisons with { Comparisons = [.. marked] } };
+    }
+
+    /// <summary>Gets the number by which the primary model is chosen; lower is better.</summary>
+    private static double? GetLoss(StudyProtocol study, ModelReport model) =>
+        study.Primary == StudyModels.ByResult ? -model.Report.ReadTotals()?.Overall?.Value : model.ValidationLoss;
+
+    private static ModelResult Summarise(StudyProtocol study, ModelReport model, bool isPrimary, Dictionary<string, ModelReport> models)
+    {
+        var results = new ResultIndex(model.Report);
+        var clinical = study.ClinicalBaselineOf(model.Name);
+        return new ModelResult(
+            model.Name,
+            ModelWords.Describe(results.Protocol),
+            isPrimary,
+            model.ValidationLoss,
+            Federated: results.Summary(ArmNames.Federated, model.Name, results.MainScope),
+            OverOwn: model.Report.Comparisons.FindOverOwn(),
+            OverClinical: clinical is null ? null : CompareWithClinical(study, model, models[clinical]))
+        {
+            Overall = results.Summary(ArmNames.Federated, model.Name, ScopeNames.Pooled),
+            Within = results.Summary(ArmNames.Federated, model.Name, ScopeNames.WithinSites),
+        };
+    }
+
+    private static ArmComparison? CompareWithClinical(StudyProtocol study, ModelReport model, ModelReport clinical)
+    {
+        if (!study.Plan.HasTotals)
+            return ClinicalComparer.Compare(model, clinical);
+
+        var totals = model.Report.ReadTotals();
+        return totals is null ? null : new TalliedComparer(study, model, totals).CompareWithClinical(clinical);
+    }
+
+    private static ModelReport AddOverview(StudyProtocol study, ModelReport model, ImmutableArray<ModelResult> overview)
+    {
+        var hash = ProtocolEncoding.Hash(study);
+        var report = model.Report with
+        {
+            DeclaredProtocol = study,
+            Results = model.Report.Results with { ProtocolSha256 = hash },
+            Comparisons = model.Report.Comparisons with { ProtocolSha256 = hash, Model = model.Name, Models = overview },
+        };
+        return model with { Report = report };
     }
 }

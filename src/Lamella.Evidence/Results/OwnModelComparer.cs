@@ -20,61 +20,17 @@ public static class OwnModelComparer
         IReadOnlyList<OwnModelDifference> hospitals, IReadOnlyCollection<SiteId> counted, bool isUnfinished)
     {
         if (GetBlockingReason(protocol) is not null)
-            yield break;
-        var inMean = hospitals.Where(h => counted.Contains(h.Site)).ToList();
+            return [];
+
+        var comparison = new Comparison(protocol, strategy, isUnfinished);
+        var inMean = hospitals.Where(hospital => counted.Contains(hospital.Site)).ToList();
+        var differences = new List<ArmComparison>();
         if (inMean.Count > 0)
-        {
-            var means = inMean[0].PerSeed.Select(
-                (first, s) => new SeedDifference(first.Seed, Mean(inMean.Select(h => h.PerSeed[s].Difference))));
-            var mean = inMean.All(h => h.Difference is not null) ? MeanDifference.Of([.. inMean.Select(h => h.Difference!)]) : null;
-            if (Describe([.. means], mean, mean?.Decide(protocol.Reporting.Verdict?.Margin), inMean) is { } described)
-                yield return described with
-                {
-                    Arm = ArmNames.OwnModels,
-                    Scope = ScopeNames.MeanOfSites,
-                    Sites = inMean.Count,
-                    N = inMean.Sum(h => h.Patients),
-                };
-        }
+            differences.Add(comparison.OverHospitals(inMean));
 
-        var single = hospitals.Select(h => h.Difference is { IsTiny: null } own ? MeanDifference.Of([own]) : null).ToList();
-        var verdicts = MeanDifference.DecideEach([.. single.OfType<MeanDifference>()]);
-        var next = 0;
-        foreach (var (hospital, own) in hospitals.Zip(single))
-        {
-            if (Describe(hospital.PerSeed, own, own is null ? null : verdicts[next++], [hospital]) is { } described)
-                yield return described with
-                {
-                    Arm = ArmNames.Local(hospital.Site),
-                    IsOutOfMean = hospital.Difference is null && inMean.Exists(h => h.Difference is not null) ? true : null,
-                    Scope = ScopeNames.Site(hospital.Site),
-                    N = hospital.Patients,
-                };
-        }
-
-        ArmComparison? Describe(ImmutableArray<SeedDifference> perSeed, MeanDifference? mean, VerdictKind? verdict,
-            IReadOnlyList<OwnModelDifference> of)
-        {
-            var unfinished = isUnfinished || of.Any(h => h.Difference?.OwnIsUnfinished is true);
-            var spread = Spread.Of(perSeed.Select(d => d.Difference));
-            return spread.Count == 0 ? null : new ArmComparison
-            {
-                Strategy = strategy,
-                Against = StudyComparisons.OwnModel,
-                Arm = "",
-                Mean = mean?.Mean ?? spread.Mean,
-                Sd = spread.Deviation,
-                // Without any spread, as between models that rank few patients alike, nothing is known about chance.
-                Low = mean?.IntervalFor(protocol.Task)?.Low,
-                High = mean?.IntervalFor(protocol.Task)?.High,
-                Level = mean?.Level is 0.95 ? null : mean?.Level,
-                Verdict = unfinished && verdict is not null ? VerdictKind.NotShown : verdict,
-                IsUnfinished = unfinished ? true : null,
-                Detectable = mean?.Detectable,
-                N = 0,
-                PerSeed = perSeed,
-            };
-        }
+        var meanHasInterval = inMean.Exists(hospital => hospital.Difference is not null);
+        differences.AddRange(comparison.AtEachHospital(hospitals, meanHasInterval));
+        return differences.Where(difference => difference.PerSeed.Any(seed => seed.Difference is not null));
     }
 
     /// <summary>Gets the mean, or null if a value is missing: means over different hospitals are not comparable.</summary>
@@ -87,4 +43,57 @@ public static class OwnModelComparer
     /// <summary>Gets the reason why a study has no comparison: a single hospital's two models differ only in their fitting.</summary>
     internal static string? GetBlockingReason(StudyProtocol protocol) => protocol.Sites.Count(s => s.Role == SiteRole.Train) < 2
         ? "Only one hospital trained, so the study has no federated training to compare." : null;
+
+    private sealed class Comparison(StudyProtocol protocol, string strategy, bool isFederatedUnfinished)
+    {
+        public ArmComparison OverHospitals(List<OwnModelDifference> hospitals)
+        {
+            var perSeed = new List<SeedDifference>();
+            foreach (var (i, first) in hospitals[0].PerSeed.Index())
+                perSeed.Add(new SeedDifference(first.Seed, Mean(hospitals.Select(hospital => hospital.PerSeed[i].Difference))));
+
+            var hasInterval = hospitals.TrueForAll(hospital => hospital.Difference is not null);
+            var mean = hasInterval ? MeanDifference.Of([.. hospitals.Select(hospital => hospital.Difference!)]) : null;
+            var verdict = mean?.Decide(protocol.Reporting.Verdict?.Margin);
+            var difference = Describe(ArmNames.OwnModels, [.. perSeed], mean, verdict, hospitals);
+            return difference with { Scope = ScopeNames.MeanOfSites, Sites = hospitals.Count };
+        }
+
+        public IEnumerable<ArmComparison> AtEachHospital(IReadOnlyList<OwnModelDifference> hospitals, bool meanHasInterval)
+        {
+            var means = hospitals.Select(h => h.Difference is { IsTiny: null } own ? MeanDifference.Of([own]) : null).ToList();
+            var verdicts = new Queue<VerdictKind>(MeanDifference.DecideEach([.. means.OfType<MeanDifference>()]));
+            foreach (var (hospital, mean) in hospitals.Zip(means))
+            {
+                VerdictKind? verdict = mean is null ? null : verdicts.Dequeue();
+                var isOutOfMean = hospital.Difference is null && meanHasInterval;
+                var difference = Describe(ArmNames.Local(hospital.Site), hospital.PerSeed, mean, verdict, [hospital]);
+                yield return difference with { Scope = ScopeNames.Site(hospital.Site), IsOutOfMean = isOutOfMean ? true : null };
+            }
+        }
+
+        private ArmComparison Describe(string arm, ImmutableArray<SeedDifference> perSeed, MeanDifference? mean, VerdictKind? verdict,
+            List<OwnModelDifference> hospitals)
+        {
+            var overSeeds = Spread.Of(perSeed.Select(seed => seed.Difference));
+            var interval = mean?.IntervalFor(protocol.Task);
+            var difference = new ArmComparison
+            {
+                Strategy = strategy,
+                Against = StudyComparisons.OwnModel,
+                Arm = arm,
+                Mean = mean?.Mean ?? overSeeds.Mean,
+                Sd = overSeeds.Deviation,
+                Low = interval?.Low,
+                High = interval?.High,
+                Level = mean?.UnusualLevel,
+                Verdict = verdict,
+                Detectable = mean?.Detectable,
+                N = hospitals.Sum(hospital => hospital.Patients),
+                PerSeed = perSeed,
+            };
+            var isUnfinished = isFederatedUnfinished || hospitals.Exists(hospital => hospital.Difference?.OwnIsUnfinished is true);
+            return VerdictRule.ApplyExceptions(difference, isUnfinished, isAtChance: false);
+        }
+    }
 }

@@ -3,14 +3,14 @@ using System.Text.Json.Serialization;
 
 namespace Lamella.Evidence;
 
-/// <summary>Reads and writes <c>results.json</c> and <c>comparisons.json</c>.</summary>
+/// <summary>Reads and writes <c>results.json</c>, <c>comparisons.json</c> and <c>findings.json</c>.</summary>
 public static class ResultsFile
 {
     /// <summary>Name of the results in the output folder.</summary>
     public const string ResultsName = "results.json";
 
     /// <summary>Name of the comparisons in the output folder.</summary>
-    public const string ComparisonsName = "comparisons.json";
+    public const string ComparisonsName = ResultModels.ComparisonsName;
 
     private static readonly JsonSerializerOptions Options = new()
     {
@@ -18,7 +18,7 @@ public static class ResultsFile
         WriteIndented = true,
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
         RespectNullableAnnotations = true,
-        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.KebabCaseLower) },
+        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.KebabCaseLower), new FiniteNumberConverter() },
         RespectRequiredConstructorParameters = true,
     };
 
@@ -34,13 +34,21 @@ public static class ResultsFile
     /// <summary>Reads comparisons. Faults: <see cref="ErrorCodes.FileMissing"/>, <see cref="ErrorCodes.ResultsUnreadable"/>.</summary>
     public static StudyComparisons ReadComparisons(string path) => Read<StudyComparisons>(path);
 
-    private static T Read<T>(string path)
+    internal static void Write(string path, ReportFindings findings) => JsonFile.Replace(path, findings, Options);
+
+    internal static T Read<T>(string path)
     {
         if (!File.Exists(path))
             throw new LamellaException(ErrorCodes.FileMissing, $"{path} does not exist.", "Use the output folder of a finished study.");
+        return Parse<T>(path, File.ReadAllBytes(path));
+    }
+
+    /// <param name="path">The file, for a message.</param>
+    internal static T Parse<T>(string path, ReadOnlySpan<byte> json)
+    {
         try
         {
-            return FormatVersion.Deserialize<T>(path, File.ReadAllBytes(path), Options);
+            return FormatVersion.Deserialize<T>(path, json, Options);
         }
         catch (JsonException e)
         {

@@ -35,4 +35,7 @@ public sealed record RunResult
 
     /// <summary>Metrics by scope, pooled first, then the sites in site-id order.</summary>
     public required ImmutableArray<MetricResult> Metrics { get; init; }
+
+    internal MetricResult? FindMetric(string scope, string name) =>
+        Metrics.FirstOrDefault(metric => metric.Scope == scope && metric.Name == name);
 }

@@ -27,24 +27,31 @@ public static class ChanceCheck
     {
         var runs = results.Runs.Where(r => r.Arm == ArmNames.Federated && r.Strategy == strategy).ToList();
         var outOfMean = comparisons.Comparisons.Where(c => c.IsOutOfMean is true).Select(c => c.Scope).ToHashSet();
-        var hospitals = protocol.MainSites.Select(ScopeNames.Site).Where(scope => !outOfMean.Contains(scope))
-            .Select(scope => runs.ConvertAll(r => r.Metrics.FirstOrDefault(m => m.Scope == scope && m.Name == comparisons.Metric)))
-            .Where(seeds => seeds.Count > 0 && seeds.TrueForAll(m => m is { Value: not null, Low: not null })).ToList();
-        if (hospitals.Count == 0)
-            return false;
-        var squares = hospitals.Sum(seeds => seeds.Average(m => Math.Pow(Signed(m!.Value) - Signed(m.Low), 2)));
-        var below = Math.Sqrt(squares * VarianceShare(protocol, runs.Count)) / hospitals.Count;
-        return hospitals.Average(seeds => seeds.Average(m => Signed(m!.Value))) - below <= ReportFormat.Chance(comparisons.Metric);
+        var values = new List<double>();
+        var lowerMargins = new List<double>();
+        foreach (var scope in protocol.MainSites.Select(ScopeNames.Site).Where(scope => !outOfMean.Contains(scope)))
+        {
+            var seeds = runs.ConvertAll(run => run.FindMetric(scope, comparisons.Metric));
+            if (seeds.Count == 0 || seeds.Exists(seed => seed is not { Value: not null, Low: not null }))
+                continue;
 
-        // Hospitals sign four decimals.
-        static double Signed(double? value) => Math.Round(value!.Value, 4);
+            var squaredMargin = seeds.Average(seed => Math.Pow(AsSigned(seed!.Value) - AsSigned(seed.Low), 2));
+            lowerMargins.Add(Math.Sqrt(squaredMargin * VarianceShare(protocol, runs.Count)));
+            values.Add(seeds.Average(seed => AsSigned(seed!.Value)));
+        }
+
+        if (values.Count == 0)
+            return false;
+
+        var low = values.Average() - MeanInterval.CombineMargins([.. lowerMargins]);
+        return low <= ReportFormat.Chance(comparisons.Metric);
     }
 
-    private static ArmComparison Mark(ArmComparison comparison) => comparison with
-    {
-        IsAtChance = true,
-        Verdict = comparison.Verdict is VerdictKind.Better or VerdictKind.NotInferior ? VerdictKind.NotShown : comparison.Verdict,
-    };
+    /// <summary>Hospitals sign four decimals.</summary>
+    private static double AsSigned(double? value) => Math.Round(value!.Value, 4);
+
+    private static ArmComparison Mark(ArmComparison comparison) =>
+        VerdictRule.ApplyExceptions(comparison, comparison.IsUnfinished is true, isAtChance: true);
 
     /// <summary>Gets the variance of a mean over runs, as a share of that of one run: they test some of the same patients.</summary>
     private static double VarianceShare(StudyProtocol protocol, int runs) => protocol.Split switch

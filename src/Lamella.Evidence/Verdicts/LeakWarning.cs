@@ -38,15 +38,23 @@ public static class LeakWarning
     /// <param name="folder">The folder of the model's results.</param>
     internal static string? OfFigure(string folder, ReportModel model)
     {
-        var (view, protocol) = (new ReportView(model), model.Protocol);
-        var figure = view.Summary(ArmNames.Federated, view.Main, ScopeNames.Pooled)?.Mean
-            ?? view.Summary(ArmNames.Federated, view.Main, view.MainScope)?.Mean;
-        if (!(figure >= view.Metric switch { MetricNames.Auc => TooGoodAuc, MetricNames.CIndex => TooGoodConcordance, _ => TooGoodFit })
-            || CoefficientTable.FindStrongest(folder, model) is not { } strongest)
+        var results = new ResultIndex(model);
+        var figure = results.Summary(ArmNames.Federated, results.Main, ScopeNames.Pooled)?.Mean
+            ?? results.Summary(ArmNames.Federated, results.Main, results.MainScope)?.Mean;
+        var tooGood = results.Metric switch
+        {
+            MetricNames.Auc => TooGoodAuc,
+            MetricNames.CIndex => TooGoodConcordance,
+            _ => TooGoodFit,
+        };
+        if (figure is null || figure < tooGood)
             return null;
-        return $"Warning: clinical data rarely reach {view.MetricName} {figure:0.00} for an outcome that lies in the future. The model "
-            + "rests "
-            + $"most on {strongest}. If that is unknown at diagnosis, set knownAt: later for it, and repeat the study.";
+
+        var strongest = CoefficientTable.FindStrongest(folder, model);
+        if (strongest is null)
+            return null;
+        return $"Warning: clinical data rarely reach {results.MetricName} {figure:0.00} for an outcome that lies in the future. The model "
+            + $"rests most on {strongest}. If that is unknown at diagnosis, set knownAt: later for it, and repeat the study.";
     }
 
     internal static string? Of(ReportModel model) => Of(model.Protocol, [.. model.Patients.Select(p => (p.Values, p.Outcome, p.Time))],

@@ -27,15 +27,33 @@ public sealed record MeanDifference(double Mean, double Error, double Freedom, d
     }
 
     /// <summary>Gets the interval within what two values of a task's metric can differ by; null without any spread.</summary>
-    internal Interval? IntervalFor(TaskSpec task) =>
-        Error > 0 && MetricNames.Range(MetricSet.For(task).Primary.Name) is var (least, greatest)
-        ? new Interval(Math.Max(Interval.Low, least - greatest), Math.Min(Interval.High, greatest - least)) : null;
+    internal Interval? IntervalFor(TaskSpec task)
+    {
+        if (!(Error > 0))
+            return null;
+
+        var (least, greatest) = MetricNames.Range(MetricSet.For(task).Primary.Name);
+        return new Interval(Math.Max(Interval.Low, least - greatest), Math.Min(Interval.High, greatest - least));
+    }
+
+    /// <summary>Gets the level as results store it: null for 95 %.</summary>
+    internal double? UnusualLevel => Level is ReportFormat.UsualLevel ? null : Level;
 
     /// <summary>Gets the true difference that 4 of 5 studies of this size would show.</summary>
     public double Detectable => (Quantile((1 + Level) / 2) + Quantile(0.8)) * Error;
 
     /// <summary>Gets the two-sided p value of the difference.</summary>
-    public double Probability => Error == 0 ? Mean == 0 ? 1 : 0 : 2 * StudentT.CDF(0, 1, UsableFreedom, -Math.Abs(Mean) / Error);
+    public double Probability
+    {
+        get
+        {
+            if (Error == 0)
+                return Mean == 0 ? 1 : 0;
+
+            var t = Math.Abs(Mean) / Error;
+            return 2 * StudentT.CDF(0, 1, UsableFreedom, -t);
+        }
+    }
 
     /// <summary>Seeds that differ only by rounding give so many degrees of freedom that t cannot be computed, and is normal.</summary>
     private double UsableFreedom => Freedom <= 1e6 ? Freedom : double.PositiveInfinity;
@@ -44,25 +62,26 @@ public sealed record MeanDifference(double Mean, double Error, double Freedom, d
     public static MeanDifference Of(IReadOnlyList<SiteDifference> sites)
     {
         var seeds = sites[0].PerSeed.Length;
-        var means = Enumerable.Range(0, seeds).Select(s => sites.Average(site => site.PerSeed[s])).ToList();
-        var spread = Spread.Of(means.Select(m => (double?)m));
-        var ofSeeds = seeds < 2 ? 0 : Math.Pow(spread.Deviation!.Value, 2) / seeds;
-        var ofPatients = Math.Max(0, sites.Sum(s => s.PatientVariance) / (sites.Count * sites.Count));
-        var variance = ofSeeds + ofPatients;
-        var freedom = ofSeeds == 0 ? double.PositiveInfinity : variance * variance / (ofSeeds * ofSeeds / (seeds - 1));
-        return new MeanDifference(spread.Mean!.Value, Math.Sqrt(variance), freedom, sites.Any(s => s.IsSmall) ? 0.99 : 0.95, sites.Count,
-            seeds);
+        var meanOfEachSeed = Enumerable.Range(0, seeds).Select(seed => (double?)sites.Average(site => site.PerSeed[seed]));
+        var overSeeds = Spread.Of(meanOfEachSeed);
+
+        // More seeds average the chance in training away, but they share the patients. Hospitals are independent.
+        var seedVariance = seeds < 2 ? 0 : Math.Pow(overSeeds.Deviation!.Value, 2) / seeds;
+        var patientVariance = Math.Max(0, sites.Sum(site => site.PatientVariance) / (sites.Count * sites.Count));
+        var variance = seedVariance + patientVariance;
+
+        // Satterthwaite's degrees of freedom, with the patients' part taken as known (Hillis 2007).
+        var freedom = double.PositiveInfinity;
+        if (seedVariance != 0)
+            freedom = variance * variance / (seedVariance * seedVariance / (seeds - 1));
+
+        var level = sites.Any(site => site.IsSmall) ? 0.99 : 0.95;
+        return new MeanDifference(overSeeds.Mean!.Value, Math.Sqrt(variance), freedom, level, sites.Count, seeds);
     }
 
     /// <summary>Decides by the rule that was fixed before the test patients were opened.</summary>
     /// <param name="margin">Difference that does not matter, from the protocol; null: being not inferior is not asked.</param>
-    public VerdictKind Decide(double? margin) => Seeds < MinSeeds ? VerdictKind.NotShown : Decide(Interval, margin);
-
-    internal static VerdictKind Decide(Interval difference, double? margin) =>
-        difference.Low > 0 ? VerdictKind.Better
-        : difference.High < 0 ? VerdictKind.Worse
-        : margin is { } least && difference.Low > -least ? VerdictKind.NotInferior
-        : VerdictKind.NotShown;
+    public VerdictKind Decide(double? margin) => Seeds < MinSeeds ? VerdictKind.NotShown : VerdictRule.Decide(Interval, margin);
 
     /// <summary>
     /// Decides for each hospital alone, corrected for their number (Holm 1979): without that, one of six hospitals would be called better
@@ -75,7 +94,8 @@ public sealed record MeanDifference(double Mean, double Error, double Freedom, d
         for (var rank = 0; rank < order.Count; rank++)
         {
             var hospital = hospitals[order[rank]];
-            if (hospital.Seeds < MinSeeds || hospital.Probability > (1 - hospital.Level) / (order.Count - rank))
+            var alpha = (1 - hospital.Level) / (order.Count - rank);
+            if (hospital.Seeds < MinSeeds || hospital.Probability > alpha)
                 break;
             verdicts[order[rank]] = hospital.Mean > 0 ? VerdictKind.Better : VerdictKind.Worse;
         }

@@ -18,6 +18,12 @@ public sealed record MeanInterval(double Mean, double? Low, double? High)
         return new MeanInterval(mean, mean - half, mean + half);
     }
 
+    /// <summary>
+    /// Gets one margin of the interval of a mean of k independent estimates from their margins on that side:
+    /// <c>sqrt(sum(margin^2)) / k</c> (Zou and Donner 2008).
+    /// </summary>
+    internal static double CombineMargins(double[] margins) => Math.Sqrt(margins.Sum(margin => Math.Pow(margin, 2))) / margins.Length;
+
     /// <summary>Cuts the interval to the values that a metric can have.</summary>
     public MeanInterval Within(string metric)
     {

@@ -14,38 +14,51 @@ public sealed record NextHospital(double Mean, double Low, double High)
     /// <summary>Mean and standard deviation of the logarithm of the spread between hospitals.</summary>
     public const double PriorMean = -2.936, PriorDeviation = 0.268;
 
+    /// <summary>The prior is integrated on a grid of so many points, within four standard deviations.</summary>
     private const int Points = 81;
 
-    /// <summary>Predicts from each hospital's AUC (or C-index) and its variance.</summary>
+    /// <summary>Predicts from each hospital's AUC (or C-index) and its variance, by a Bayesian random-effects meta-analysis.</summary>
     public static NextHospital Of(IReadOnlyList<(double Value, double Variance)> hospitals)
     {
-        var parts = new (double Weight, double Mean, double Deviation)[Points];
-        for (var i = 0; i < Points; i++)
-        {
-            var z = -4 + (8.0 * i / (Points - 1));
-            var spread = Math.Exp(2 * (PriorMean + (z * PriorDeviation)));
-            var weights = hospitals.Select(h => 1 / (h.Variance + spread)).ToArray();
-            var total = weights.Sum();
-            var mean = weights.Zip(hospitals, (w, h) => w * h.Value).Sum() / total;
-            var log = (-z * z / 2) + (weights.Sum(Math.Log) / 2) - (Math.Log(total) / 2)
-                - (weights.Zip(hospitals, (w, h) => w * (h.Value - mean) * (h.Value - mean)).Sum() / 2);
-            parts[i] = (log, mean, Math.Sqrt((1 / total) + spread));
-        }
+        // The predictive distribution is a mixture of normal ones, weighted by the posterior of tau.
+        var grid = Enumerable.Range(0, Points).Select(i => -4 + (8.0 * i / (Points - 1)));
+        var components = grid.Select(z => PredictGivenTau(hospitals, z)).ToList();
+        var highest = components.Max(component => component.LogPosterior);
+        var weights = components.ConvertAll(component => Math.Exp(component.LogPosterior - highest));
 
-        var greatest = parts.Max(p => p.Weight);
-        var sum = parts.Sum(p => Math.Exp(p.Weight - greatest));
-        parts = Array.ConvertAll(parts, p => (Math.Exp(p.Weight - greatest) / sum, p.Mean, p.Deviation));
-        return new NextHospital(parts.Sum(p => p.Weight * p.Mean), Math.Max(0, Quantile(parts, 0.025)),
-            Math.Min(1, Quantile(parts, 0.975)));
+        double Average(Func<Component, double> value) => components.Zip(weights, (c, weight) => weight * value(c)).Sum() / weights.Sum();
+        double GetCumulative(double x) => Average(component => Normal.CDF(component.Mean, component.Deviation, x));
+
+        var low = Math.Max(0, FindQuantile(GetCumulative, 0.025));
+        var high = Math.Min(1, FindQuantile(GetCumulative, 0.975));
+        return new NextHospital(Average(component => component.Mean), low, high);
     }
 
-    private static double Quantile((double Weight, double Mean, double Deviation)[] parts, double share)
+    /// <param name="z">The logarithm of tau, the spread between hospitals, in standard deviations of its prior.</param>
+    private static Component PredictGivenTau(IReadOnlyList<(double Value, double Variance)> hospitals, double z)
     {
-        var (low, high) = (-10.0, 10.0);
+        var tauSquared = Math.Exp(2 * (PriorMean + (z * PriorDeviation)));
+        var (mean, weights) = RandomEffects.Weigh(hospitals, tauSquared);
+
+        // The likelihood of tau, with a flat prior on the mean integrated out.
+        var weightedSquares = weights.Zip(hospitals, (w, h) => w * Math.Pow(h.Value - mean, 2)).Sum();
+        var logLikelihood = (weights.Sum(Math.Log) - Math.Log(weights.Sum()) - weightedSquares) / 2;
+        var logPrior = -z * z / 2;
+
+        // A new hospital varies by tau around a mean that has the variance 1 / sum(w).
+        var deviation = Math.Sqrt((1 / weights.Sum()) + tauSquared);
+        return new Component(logPrior + logLikelihood, mean, deviation);
+    }
+
+    /// <summary>Inverts a cumulative distribution by bisection.</summary>
+    private static double FindQuantile(Func<double, double> getCumulative, double share)
+    {
+        var low = -10.0;
+        var high = 10.0;
         while (high - low > 1e-9)
         {
             var middle = (low + high) / 2;
-            if (parts.Sum(p => p.Weight * Normal.CDF(p.Mean, p.Deviation, middle)) < share)
+            if (getCumulative(middle) < share)
                 low = middle;
             else
                 high = middle;
@@ -53,4 +66,6 @@ public sealed record NextHospital(double Mean, double Low, double High)
 
         return (low + high) / 2;
     }
+
+    private readonly record struct Component(double LogPosterior, double Mean, double Deviation);
 }

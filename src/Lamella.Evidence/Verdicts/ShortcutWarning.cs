@@ -18,24 +18,35 @@ internal static class ShortcutWarning
         var signature = Find(comparisons, ShortcutNames.Signature);
         var hospital = Find(comparisons, ShortcutNames.Hospital);
         var chance = ReportFormat.Chance(comparisons.Metric);
-        if (Find(comparisons, ShortcutNames.TileCount) is { } tiles && tiles.Low > chance && !(hospital?.Low > chance))
-            return $"The number of tiles alone predicts the outcome ({ReportFormat.Metric(comparisons.Metric)} "
-                + $"{ReportFormat.Value(tiles.Mean)}). The model may see how large the tissue is, and not what is in it.";
-        return signature?.Low > Unknown && hospital?.Low > chance
-            ? $"The model may recognise hospitals instead of disease. Its inputs reveal the hospital (AUC "
-                + $"{ReportFormat.Value(signature.Mean)}), and the hospital alone predicts the outcome "
-                + $"({ReportFormat.Metric(comparisons.Metric)} {ReportFormat.Value(hospital.Mean)}). Look at the results within hospitals "
-                + "and at a hospital that was left out (baselines.leftOut)." + Advice(comparisons, inputs)
-            : null;
+        var tiles = Find(comparisons, ShortcutNames.TileCount);
+        var metric = ReportFormat.Metric(comparisons.Metric);
+        var hospitalPredicts = hospital?.Low > chance;
+        if (tiles?.Low > chance && !hospitalPredicts)
+        {
+            return $"The number of tiles alone predicts the outcome ({metric} {ReportFormat.Value(tiles.Mean)}). The model may see how "
+                + "large the tissue is, and not what is in it.";
+        }
+
+        var inputsRevealHospital = signature?.Low > Unknown;
+        if (!inputsRevealHospital || !hospitalPredicts)
+            return null;
+        return "The model may recognise hospitals instead of disease. Its inputs reveal the hospital (AUC "
+            + $"{ReportFormat.Value(signature!.Mean)}), and the hospital alone predicts the outcome ({metric} "
+            + $"{ReportFormat.Value(hospital!.Mean)}). Look at the results within hospitals and at a hospital that was left out "
+            + $"(baselines.leftOut).{Advice(comparisons, inputs)}";
     }
 
     /// <summary>
     /// Scaling bags at each hospital is no remedy: where hospitals differ in outcome, it removes disease too. Nor is leaving out predictors
     /// from a model that does as well within hospitals.
     /// </summary>
-    private static string Advice(StudyComparisons comparisons, InputSpec inputs) => inputs.Bags is not null
-        || FindFederated(comparisons, ScopeNames.Pooled) - FindFederated(comparisons, ScopeNames.WithinSites) < MinGain ? ""
-        : " Repeat the study without the predictors in which \u201Cstudy check\u201D finds that hospitals differ.";
+    private static string Advice(StudyComparisons comparisons, InputSpec inputs)
+    {
+        var gain = FindFederated(comparisons, ScopeNames.Pooled) - FindFederated(comparisons, ScopeNames.WithinSites);
+        if (inputs.Bags is not null || gain < MinGain)
+            return "";
+        return " Repeat the study without the predictors in which \u201Cstudy check\u201D finds that hospitals differ.";
+    }
 
     private static double? FindFederated(StudyComparisons comparisons, string scope) =>
         comparisons.Summaries.FirstOrDefault(s => s.Arm == ArmNames.Federated && s.Scope == scope)?.Mean;

@@ -1,6 +1,9 @@
 namespace Lamella.Federation;
 
-/// <summary>Divides values into bins that would be about equally full if the values were normal.</summary>
+/// <summary>
+/// Divides values into bins that would be about equally full if the values were normal. The place of a value x is
+/// <c>Bins / (1 + exp(-1.702 (x - Mean) / Deviation))</c>.
+/// </summary>
 internal readonly record struct BinScale(double Mean, double Deviation, int Bins)
 {
     /// <summary>The slope with which the logistic function is closest to the normal distribution.</summary>
@@ -16,15 +19,26 @@ internal readonly record struct BinScale(double Mean, double Deviation, int Bins
         return [clipped.Sum(), clipped.Sum(value => value * value)];
     }
 
-    /// <summary>Reads the totals of <see cref="Sum"/>. The deviation is at least what noise alone would give.</summary>
+    /// <summary>Reads the mean and the standard deviation from the totals of <see cref="Sum"/>.</summary>
     public static BinScale Read(ReadOnlySpan<double> sums, double patients, double unit, int bins)
     {
         var mean = sums[0] / patients;
-        return new BinScale(unit * mean, unit * Math.Sqrt(Math.Max((sums[1] / patients) - (mean * mean), Tally.SumNoise / patients)), bins);
+        var variance = (sums[1] / patients) - (mean * mean);
+
+        // Noise can make the variance negative, so it is at least what noise alone would give.
+        var minVariance = Tally.SumNoise / patients;
+        var deviation = Math.Sqrt(Math.Max(variance, minVariance));
+        return new BinScale(unit * mean, unit * deviation, bins);
     }
 
     /// <summary>Gets where a value lies: its bin, from 0, and as a fraction its place in the bin.</summary>
-    public double PlaceOf(double value) => Math.Min(Bins / (1 + Math.Exp(-Slope * (value - Mean) / Deviation)), Math.BitDecrement(Bins));
+    public double PlaceOf(double value)
+    {
+        var place = Bins / (1 + Math.Exp(-Slope * (value - Mean) / Deviation));
+
+        // Rounding must not move a very high value beyond the last bin.
+        return Math.Min(place, Math.BitDecrement(Bins));
+    }
 
     /// <summary>Gets the value at a place; a bin begins at its number.</summary>
     public double ValueAt(double place) => Mean + (Deviation * Math.Log(place / (Bins - place)) / Slope);

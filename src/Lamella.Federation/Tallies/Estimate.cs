@@ -1,28 +1,53 @@
 namespace Lamella.Federation;
 
-/// <summary>A figure that follows from totals.</summary>
-/// <param name="Sampling">Its variance over patients, as if they were independent.</param>
-/// <param name="Noise">The variance that the noise adds.</param>
-internal sealed record Estimate(double Value, double Sampling, double Noise)
+/// <summary>
+/// A figure that follows from totals. Its variance is <c>VarianceFactor * SamplingVariance + NoiseVariance</c>, because the noise is
+/// independent of the patients.
+/// </summary>
+/// <param name="SamplingVariance">Its variance over patients, as if they were independent.</param>
+/// <param name="NoiseVariance">The variance that the noise adds.</param>
+internal sealed record Estimate(double Value, double SamplingVariance, double NoiseVariance)
 {
-    /// <summary>Gets the patients with and without each class if it is a share of pairs, whose interval is skewed; else empty.</summary>
-    public (double With, double Without)[] Sizes { get; init; } = [];
+    /// <summary>Gets the patients with and without each class if it is an AUC or a C-index, whose interval is skewed; else empty.</summary>
+    public (double With, double Without)[] ClassSizes { get; init; } = [];
 
     /// <summary>
-    /// Gets the factor on the variance over patients. In a cross-validation it is 2: each patient's outcome shapes the scores of the
-    /// others, so every pair counts twice.
+    /// Gets the factor on the sampling variance. In a cross-validation it is 2: patient i's outcome shapes the score of j, and j's that
+    /// of i. For a linear model without signal, a statistic is thus a sum over pairs in which each term appears twice. That gives it
+    /// twice the variance of a sum of as many independent terms.
     /// </summary>
-    public double Overlap { get; init; } = 1;
+    public double VarianceFactor { get; init; } = 1;
 
-    public double Error => Math.Sqrt((Overlap * Sampling) + Noise);
+    public double StandardError => Math.Sqrt((VarianceFactor * SamplingVariance) + NoiseVariance);
 
-    /// <summary>Gets the interval that reaches z standard errors to each side.</summary>
+    /// <summary>Gets Wald's interval, or for an AUC or a C-index the score interval of <see cref="AucInterval"/>.</summary>
+    /// <param name="z">The quantile of the normal distribution for the interval's level.</param>
     public Interval GetInterval(double z = Interval.Z95)
     {
-        if (Sizes.Length == 0)
-            return new Interval(Value - (z * Error), Value + (z * Error));
-        var (low, high) = AucInterval.Of(Value, Sampling, Sizes, z * Math.Sqrt(Overlap));
-        double Widen(double distance) => Math.Sqrt((distance * distance) + (z * z * Noise));
-        return new Interval(Math.Max(0, Value - Widen(Value - low)), Math.Min(1, Value + Widen(high - Value)));
+        if (ClassSizes.Length == 0)
+            return new Interval(Value - (z * StandardError), Value + (z * StandardError));
+
+        var withoutNoise = AucInterval.Of(Value, SamplingVariance, ClassSizes, z * Math.Sqrt(VarianceFactor));
+        return WidenShare(Value, withoutNoise, squaredNoiseMargin: z * z * NoiseVariance);
+    }
+
+    /// <summary>Gets the interval of an AUC, a C-index or an R2, none of which can exceed 1.</summary>
+    public Interval GetMetricInterval(double z = Interval.Z95)
+    {
+        var interval = GetInterval(z);
+        return interval with { High = Math.Min(1, interval.High) };
+    }
+
+    /// <summary>
+    /// Widens the interval of a share for independent noise. On each side, the squared margins add up (the method of variance estimates
+    /// recovery, Zou and Donner 2008).
+    /// </summary>
+    public static Interval WidenShare(double share, Interval withoutNoise, double squaredNoiseMargin)
+    {
+        var below = share - withoutNoise.Low;
+        var above = withoutNoise.High - share;
+        var low = share - Math.Sqrt((below * below) + squaredNoiseMargin);
+        var high = share + Math.Sqrt((above * above) + squaredNoiseMargin);
+        return new Interval(Math.Max(0, low), Math.Min(1, high));
     }
 }

@@ -1,64 +1,138 @@
 namespace Lamella.Federation;
 
 /// <summary>
-/// A task's first metric among some patients of one hospital, as a gain and a weight that add up over hospitals. The weight is the
-/// number of pairs over the number of patients (van Elteren 1960), so that one patient changes either by at most 1; for a number it is
-/// the variation of the outcome.
+/// One hospital's part in a stratified metric, which is <c>sum(Numerator) / sum(Weight)</c> over the hospitals.
+/// <para>AUC and C-index: Weight = comparable pairs / patients (van Elteren 1960), and Numerator = Weight * the hospital's metric.
+/// One patient changes either by at most 1. With several classes, those of each class against the rest are added.</para>
+/// <para>R2: Weight = the total sum of squares around the hospital's mean, and Numerator = Weight - the residual sum of squares.</para>
 /// </summary>
-/// <param name="Moves">What each patient's weight changes in the gain, at the part's own metric.</param>
-/// <param name="Spread">The sum of the squares of the patients' shares in the weight.</param>
-internal sealed record HospitalPart(double Gain, double Weight, double[] Moves, double Spread)
+/// <param name="Influences">For each patient, Weight times the derivative of the hospital's metric by that patient's case weight.</param>
+/// <param name="WeightSquares">The sum over patients of the squared contribution to Weight.</param>
+internal sealed record HospitalPart(double Numerator, double Weight, double[] Influences, double WeightSquares)
 {
+    /// <summary>Outcomes with a smaller sum of squares are all equal, but for rounding.</summary>
+    private const double MinVariation = 1e-9;
+
     /// <param name="scale">Scales a numeric outcome.</param>
     public static HospitalPart Of(TaskSpec task, ScoredPatients patients, Func<float, double> scale) => task switch
     {
-        RegressionTask => OfNumbers(Array.ConvertAll(patients.Outcome, y => scale(y)), Array.ConvertAll(patients.Scores, s => scale(s))),
-        SurvivalTask => OfPairs(patients.Count, CountPairs(patients), ConcordanceIndex.Of(patients.Time, patients.Outcome, patients.Scores),
-            () => ConcordanceIndex.Slopes(patients.Time, patients.Outcome, patients.Scores)),
-        _ => Enumerable.Range(0, task.Outputs).Select(output => OfClass(patients, output, task is BinaryTask ? 1 : output))
-            .Aggregate((sum, next) => sum.Add(next, 1) with { Weight = sum.Weight + next.Weight, Spread = sum.Spread + next.Spread }),
+        BinaryTask => OfAuc(patients, output: 0, positiveClass: 1),
+        MulticlassTask => OfEachClass(patients, task.Outputs),
+        SurvivalTask => OfConcordanceIndex(patients),
+        RegressionTask => OfRSquared([.. patients.Outcome.Select(scale)], [.. patients.Scores.Select(scale)]),
+        _ => throw new ArgumentOutOfRangeException(nameof(task)),
     };
 
-    /// <summary>Adds a multiple of another model's gain among the same patients.</summary>
-    public HospitalPart Add(HospitalPart other, double factor) =>
-        this with { Gain = Gain + (factor * other.Gain), Moves = [.. Moves.Zip(other.Moves, (own, added) => own + (factor * added))] };
-
-    /// <summary>Sums the squares of what the patients change in the metric of all hospitals, times its weight.</summary>
-    public double SumSquares(double metric) => Weight <= 0 ? 0 : Moves.Sum(m => m * m) + (Spread * Math.Pow((Gain / Weight) - metric, 2));
-
-    private static HospitalPart OfClass(ScoredPatients patients, int output, int positive)
+    /// <summary>Gets the paired difference from another model on the same patients, who give both the same weight.</summary>
+    public HospitalPart Subtract(HospitalPart other) => this with
     {
-        float[] scores = [.. patients.Scores.Where((_, i) => i % patients.Outputs == output)];
-        var outcome = Array.ConvertAll(patients.Outcome, y => y == positive ? 1f : 0f);
-        double positives = outcome.Count(y => y == 1);
-        return OfPairs(outcome.Length, positives * (outcome.Length - positives), RocAuc.Of(scores, outcome), () =>
-            RocAuc.Slopes(scores, outcome));
+        Numerator = Numerator - other.Numerator,
+        Influences = [.. Influences.Zip(other.Influences, (own, others) => own - others)],
+    };
+
+    /// <summary>
+    /// Gets the hospital's part in the variance of the stratified metric, which is the sum of these parts over <c>sum(Weight)^2</c>
+    /// (the infinitesimal jackknife).
+    /// </summary>
+    /// <param name="stratifiedMetric">The metric over all hospitals.</param>
+    public double SumSquaredInfluences(double stratifiedMetric)
+    {
+        if (Weight <= 0)
+            return 0;
+
+        // A patient moves the hospital's metric, and also its weight. The second matters as far as the hospital differs from the others.
+        var throughMetric = Influences.Sum(influence => influence * influence);
+        var ownMetric = Numerator / Weight;
+        var throughWeight = WeightSquares * Math.Pow(ownMetric - stratifiedMetric, 2);
+        return throughMetric + throughWeight;
     }
 
-    private static HospitalPart OfPairs(int patients, double pairs, double? share, Func<double[]> getSlopes) =>
-        share is { } known && pairs / patients is var weight
-            ? new(weight * known, weight, Array.ConvertAll(getSlopes(), slope => weight * slope), weight)
-            : new(0, 0, new double[patients], 0);
+    private static HospitalPart WithoutWeight(int patients) => new(Numerator: 0, Weight: 0, new double[patients], WeightSquares: 0);
 
-    private static double CountPairs(ScoredPatients patients)
+    private static HospitalPart OfEachClass(ScoredPatients patients, int classes)
     {
-        var (pairs, later) = (0.0, 0);
-        foreach (var tied in patients.Time.Zip(patients.Outcome).GroupBy(p => p.First, p => p.Second).OrderByDescending(g => g.Key))
+        var sum = OfAuc(patients, output: 0, positiveClass: 0);
+        for (var output = 1; output < classes; output++)
         {
-            var events = tied.Count(outcome => outcome == 1);
-            (pairs, later) = (pairs + ((double)events * (later + tied.Count() - events)), later + tied.Count());
+            var next = OfAuc(patients, output, positiveClass: output);
+            double[] influences = [.. sum.Influences.Zip(next.Influences, (first, second) => first + second)];
+            sum = new(sum.Numerator + next.Numerator, sum.Weight + next.Weight, influences, sum.WeightSquares + next.WeightSquares);
+        }
+
+        return sum;
+    }
+
+    private static HospitalPart OfAuc(ScoredPatients patients, int output, int positiveClass)
+    {
+        var scores = patients.GetScores(output);
+        var isPositive = Array.ConvertAll(patients.Outcome, outcome => outcome == positiveClass ? 1f : 0f);
+        var auc = RocAuc.Of(scores, isPositive);
+        if (auc is null)
+            return WithoutWeight(patients.Count);
+
+        double positives = isPositive.Count(value => value == 1);
+        var negatives = patients.Count - positives;
+        return OfPairs(auc.Value, positives * negatives, RocAuc.Slopes(scores, isPositive));
+    }
+
+    private static HospitalPart OfConcordanceIndex(ScoredPatients patients)
+    {
+        var index = ConcordanceIndex.Of(patients.Time, patients.Outcome, patients.Scores);
+        if (index is null)
+            return WithoutWeight(patients.Count);
+
+        var derivatives = ConcordanceIndex.Slopes(patients.Time, patients.Outcome, patients.Scores);
+        return OfPairs(index.Value, CountComparablePairs(patients), derivatives);
+    }
+
+    /// <param name="derivatives">The derivative of the metric by each patient's case weight.</param>
+    private static HospitalPart OfPairs(double metric, double pairs, double[] derivatives)
+    {
+        var patients = derivatives.Length;
+        var weight = pairs / patients;
+        var influences = Array.ConvertAll(derivatives, derivative => weight * derivative);
+
+        // A patient contributes at most 1 to the weight, so the weight is an upper bound for the sum of the squares.
+        return new HospitalPart(weight * metric, weight, influences, WeightSquares: weight);
+    }
+
+    /// <summary>Counts Harrell's pairs: a patient with the event, and one who is followed longer or censored at the same time.</summary>
+    private static double CountComparablePairs(ScoredPatients patients)
+    {
+        var pairs = 0.0;
+        var followedLonger = 0;
+        var rowsByTime = Enumerable.Range(0, patients.Count).GroupBy(row => patients.Time[row]);
+        foreach (var tied in rowsByTime.OrderByDescending(rows => rows.Key))
+        {
+            var events = tied.Count(row => patients.Outcome[row] == 1);
+            var censored = tied.Count() - events;
+            pairs += (double)events * (followedLonger + censored);
+            followedLonger += tied.Count();
         }
 
         return pairs;
     }
 
-    private static HospitalPart OfNumbers(double[] outcomes, double[] scores)
+    private static HospitalPart OfRSquared(double[] outcomes, double[] predictions)
     {
-        var mean = outcomes.DefaultIfEmpty().Average();
-        var weights = Array.ConvertAll(outcomes, y => (y - mean) * (y - mean));
-        double[] gains = [.. outcomes.Select((y, i) => weights[i] - Math.Pow(y - scores[i], 2))];
-        var (gain, weight) = (gains.Sum(), weights.Sum());
-        return weight < 1e-9 ? new(0, 0, new double[outcomes.Length], 0)
-            : new(gain, weight, [.. gains.Zip(weights, (g, w) => g - (gain / weight * w))], weights.Sum(w => w * w));
+        var meanOutcome = outcomes.DefaultIfEmpty().Average();
+        var squaredDeviations = new double[outcomes.Length];
+        var explained = new double[outcomes.Length];
+        for (var i = 0; i < outcomes.Length; i++)
+        {
+            var deviation = outcomes[i] - meanOutcome;
+            var residual = outcomes[i] - predictions[i];
+            squaredDeviations[i] = deviation * deviation;
+            explained[i] = squaredDeviations[i] - Math.Pow(residual, 2);
+        }
+
+        var totalSquares = squaredDeviations.Sum();
+        if (totalSquares < MinVariation)
+            return WithoutWeight(outcomes.Length);
+
+        // The derivative of a ratio A / B by patient i's case weight is (a_i - (A / B) b_i) / B.
+        var rSquared = explained.Sum() / totalSquares;
+        double[] influences = [.. explained.Zip(squaredDeviations, (a, b) => a - (rSquared * b))];
+        return new HospitalPart(explained.Sum(), totalSquares, influences, squaredDeviations.Sum(b => b * b));
     }
 }

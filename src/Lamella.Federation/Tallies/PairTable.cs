@@ -6,6 +6,11 @@ namespace Lamella.Federation;
 /// <param name="Score">The place among the bins of the score.</param>
 internal readonly record struct PairPoint(double Time, bool IsEvent, double Score);
 
+/// <summary>Expected numbers of pairs of patients. The AUC and the C-index are <c>Concordant / Comparable</c>.</summary>
+/// <param name="Concordant">The comparable pairs in which the patient with the class, or the earlier event, scores higher.</param>
+/// <param name="Comparable">The pairs in which only one patient has the class, or one is known to have had the event first.</param>
+internal readonly record struct PairCounts(double Concordant, double Comparable);
+
 /// <summary>Counts of patients by interval of time, outcome and bin of the score, spread evenly within their cells.</summary>
 /// <param name="counts">[times, outcomes, bins]; the event is the second outcome.</param>
 internal sealed class PairTable(double[] counts, int times, int bins)
@@ -14,39 +19,93 @@ internal sealed class PairTable(double[] counts, int times, int bins)
 
     public int Bins => bins;
 
-    public IEnumerable<(PairPoint Middle, double Count)> Cells =>
-        counts.Select((count, i) => (new PairPoint((i / bins / 2) + 0.5, i / bins % 2 == 1, (i % bins) + 0.5), count));
+    public IEnumerable<(PairPoint Middle, double Count)> Cells => counts.Select((count, cell) => (GetMiddle(cell), count));
+
+    private bool IsSurvival => times > 1;
 
     public double this[int time, bool isEvent, int bin] => counts[IndexOf(new PairPoint(time, isEvent, bin), bins)];
 
-    public static int IndexOf(PairPoint point, int bins) => (((2 * (int)point.Time) + (point.IsEvent ? 1 : 0)) * bins) + (int)point.Score;
+    public static int IndexOf(PairPoint point, int bins)
+    {
+        var outcome = point.IsEvent ? 1 : 0;
+        var row = (2 * (int)point.Time) + outcome;
+        return (row * bins) + (int)point.Score;
+    }
 
     public double Count(bool isEvent) => Cells.Where(cell => cell.Middle.IsEvent == isEvent).Sum(cell => cell.Count);
 
-    /// <summary>Gets the table without a multiple of another.</summary>
-    public PairTable Minus(PairTable other, double factor) =>
+    /// <summary>Gets the patients with the event or class, and the mean number of patients that each of them is compared with.</summary>
+    public (double With, double Without) GetClassSizes()
+    {
+        var events = Count(isEvent: true);
+        var others = IsSurvival ? CountPairs().Comparable / events : Count(isEvent: false);
+        return (events, others);
+    }
+
+    /// <summary>Gets whether either of these groups may be smaller than the smallest cell.</summary>
+    /// <param name="countNoise">The standard deviation of each count.</param>
+    public bool HasSmallClass(int minimumCell, double countNoise)
+    {
+        // Noise must not lift a small group over the limit, so the limit rises by the standard deviation of a group's size.
+        var sizeNoise = countNoise * Math.Sqrt(times * bins);
+        var sizes = GetClassSizes();
+        return Math.Min(sizes.With, sizes.Without) < Math.Max(2, minimumCell) + sizeNoise;
+    }
+
+    /// <summary>Subtracts a multiple of another table, cell by cell.</summary>
+    public PairTable Subtract(PairTable other, double factor) =>
         new([.. counts.Zip(other.Cells, (count, cell) => count - (factor * cell.Count))], times, bins);
 
-    /// <summary>Counts the pairs that a patient forms with those of the table, and those of them that the scores order rightly.</summary>
-    public (double Right, double Pairs) Compare(PairPoint patient)
+    /// <summary>Counts the pairs that a patient forms with those of the table.</summary>
+    public PairCounts CountPairsWith(PairPoint patient)
     {
-        var (right, pairs) = (0.0, 0.0);
+        var concordant = 0.0;
+        var comparable = 0.0;
         foreach (var (other, count) in Cells)
         {
-            var (first, second, higher) = (GetFirst(patient, other), GetFirst(other, patient), GetAbove(patient.Score - other.Score));
-            (right, pairs) = (right + (count * ((first * higher) + (second * (1 - higher)))), pairs + (count * (first + second)));
+            var shouldBeHigher = GetChanceOfEarlierEvent(patient, other);
+            var shouldBeLower = GetChanceOfEarlierEvent(other, patient);
+            var isHigher = GetChanceAbove(patient.Score - other.Score);
+            concordant += count * ((shouldBeHigher * isHigher) + (shouldBeLower * (1 - isHigher)));
+            comparable += count * (shouldBeHigher + shouldBeLower);
         }
 
-        return (right, pairs);
+        return new PairCounts(concordant, comparable);
     }
 
     /// <summary>Counts the pairs within the table.</summary>
-    public (double Right, double Pairs) CompareAll() => Cells.Aggregate((Right: 0.0, Pairs: 0.0), (sum, cell) =>
-        Compare(cell.Middle) is var (right, pairs) ? (sum.Right + (cell.Count * right / 2), sum.Pairs + (cell.Count * pairs / 2)) : sum);
+    public PairCounts CountPairs()
+    {
+        var concordant = 0.0;
+        var comparable = 0.0;
+        foreach (var (middle, count) in Cells)
+        {
+            // Each pair is found twice, once from each of its patients.
+            var pairs = CountPairsWith(middle);
+            concordant += count * pairs.Concordant / 2;
+            comparable += count * pairs.Comparable / 2;
+        }
 
-    private static double GetAbove(double distance) => Math.Clamp(distance + 0.5, 0, 1);
+        return new PairCounts(concordant, comparable);
+    }
 
-    /// <summary>Gets the chance that the first of a pair should have the higher score.</summary>
-    private double GetFirst(PairPoint first, PairPoint second) =>
-        !first.IsEvent ? 0 : times > 1 ? GetAbove(second.Time - first.Time) : second.IsEvent ? 0 : 1;
+    /// <summary>Gets the chance that a value lies above one that is uniform in a cell of width 1.</summary>
+    /// <param name="distance">The value minus the middle of that cell.</param>
+    private static double GetChanceAbove(double distance) => Math.Clamp(distance + 0.5, 0, 1);
+
+    private PairPoint GetMiddle(int cell)
+    {
+        var row = cell / bins;
+        return new PairPoint(Time: (row / 2) + 0.5, IsEvent: row % 2 == 1, Score: (cell % bins) + 0.5);
+    }
+
+    /// <summary>Gets the chance that the first patient had the event while the second had not.</summary>
+    private double GetChanceOfEarlierEvent(PairPoint first, PairPoint second)
+    {
+        if (!first.IsEvent)
+            return 0;
+        if (IsSurvival)
+            return GetChanceAbove(second.Time - first.Time);
+        return second.IsEvent ? 0 : 1;
+    }
 }

@@ -1,17 +1,22 @@
 namespace Lamella.Federation;
 
-/// <summary>Tallies the test patients by outcome and bin of their score, for curves: one table for each output of the model.</summary>
+/// <summary>
+/// Tallies the test patients by outcome and bin of their score, for curves: one table for each output of the model. The first round
+/// fixes the borders of the bins, and the second fills them.
+/// </summary>
 internal sealed class ScoreBins(StudyProtocol model)
 {
-    public const string Patients = "patients", Scores = "scores", Times = "times", Counts = "bins", Predicted = "predicted",
-        Calls = "calls";
+    public const string Patients = "patients", Scores = "scores", Times = "times", Counts = "bins", Predicted = "predicted";
 
-    /// <summary>With fewer patients, and without masks, half as many bins keep the noise small beside the counts.</summary>
+    /// <summary>With fewer patients, and without masks, fewer bins keep the noise small beside the counts.</summary>
     private const int MinForAllBins = 300;
 
-    private const int Intervals = 5;
+    /// <summary>A numeric outcome and its prediction are clipped at so many declared spreads.</summary>
+    private const double MaxSpreads = 5;
+
+    private const double MinProbability = 1e-9;
+
     private readonly TaskSpec task = model.Task;
-    private readonly ImmutableArray<double> thresholds = model.Analyses!.Thresholds ?? [];
     private readonly Variable declared = TallyPlan.ScaleOf(model);
 
     public int Tables => task.Outputs;
@@ -20,123 +25,165 @@ internal sealed class ScoreBins(StudyProtocol model)
 
     private bool IsPrivate => model.Plan.CoversTests;
 
+    private int TimeIntervals => IsSurvival ? 5 : 1;
+
     private int MaxBins => IsSurvival ? 6 : 10;
 
-    private int TableCells => (IsSurvival ? Intervals : 1) * 2 * MaxBins;
+    private int MinBins => IsSurvival ? 4 : 5;
+
+    private int TableCells => TimeIntervals * 2 * MaxBins;
 
     /// <summary>Gets the unit in which scores are summed: logits reach further than log-risks and scaled numbers.</summary>
     private double ScoreUnit => task is BinaryTask or MulticlassTask ? 4 : 2;
 
-    public IEnumerable<Tally> Declare()
-    {
-        yield return new(Patients, 0, 1, Tally.CountNoise, "1, if the patient is tested", (p, _) => [p.Scored.Count]) { IsExternal = true };
-        yield return IsPrivate ? PrivateCounts.DeclareScores()
-            : new(Scores, 0, 2 * Tables, Tally.SumNoise, "the score and its square, clipped", (p, _) =>
-            [.. Enumerable.Range(0, Tables).SelectMany(table => BinScale.Sum(ScoresOf(p.Scored, table), ScoreUnit))]);
-        if (IsSurvival)
-            yield return new(Times, 0, 2, Tally.SumNoise, "the root of the follow-up time and its square, clipped", (p, _) =>
-                BinScale.Sum(p.Scored.Time.Select(RootOf), 1));
-        yield return new(Counts, 1, Tables * TableCells, Tally.CountNoise,
-            $"1 at the {(IsSurvival ? "interval of time, the " : "")}outcome and the range of the score", (p, totals) =>
-                SumByCell(p.Scored, totals, Tables * TableCells, (table, point, _) => (IndexOf(table, point, totals), 1)))
-        { IsExternal = task is not RegressionTask };
-        if (!IsSurvival && !IsPrivate)
-            yield return DeclarePredicted();
-        if (task is MulticlassTask || !thresholds.IsEmpty)
-            yield return new(Calls, 1, task is MulticlassTask ? Tables * Tables : 4 * thresholds.Length, Tally.CountNoise,
-                "1 at the true and the predicted class", (p, _) => CountCalls(p.Scored));
-    }
+    public IEnumerable<Tally> Declare() => [.. DeclareScales(), .. DeclareTables(), .. new ConfusionCounts(model).Declare()];
 
     /// <summary>Gets the number of test patients; at least 1.</summary>
     public static double CountPatients(TallyTotals totals) => Math.Max(1, totals[Patients][0]);
 
-    public static double ToLogit(float probability) => Math.Log(Math.Max(probability, 1e-9) / Math.Max(1.0 - probability, 1e-9));
+    public static double ToLogit(float probability) =>
+        Math.Log(Math.Max(probability, MinProbability) / Math.Max(1.0 - probability, MinProbability));
 
-    public BinScale GetScale(TallyTotals totals, int table) => IsPrivate ? PrivateCounts.ReadScale(totals, CountBins(totals))
-        : BinScale.Read(totals[Scores].AsSpan(2 * table, 2), CountPatients(totals), ScoreUnit, CountBins(totals));
+    public BinScale GetScale(TallyTotals totals, int output)
+    {
+        if (IsPrivate)
+            return PrivateCounts.ReadScale(totals, CountBins(totals));
+        return BinScale.Read(totals[Scores].AsSpan(2 * output, 2), CountPatients(totals), ScoreUnit, CountBins(totals));
+    }
 
     /// <summary>Reads the counts of an output.</summary>
     /// <param name="scales">The totals that have fixed the bins.</param>
-    public PairTable ReadTable(TallyTotals totals, TallyTotals scales, int table)
+    public PairTable ReadTable(TallyTotals totals, TallyTotals scales, int output)
     {
-        var (times, bins) = (IsSurvival ? Intervals : 1, CountBins(scales));
-        return new PairTable([.. totals[Counts].AsSpan(table * TableCells, times * 2 * bins)], times, bins);
+        var bins = CountBins(scales);
+        var counts = totals[Counts].AsSpan(output * TableCells, TimeIntervals * 2 * bins);
+        return new PairTable([.. counts], TimeIntervals, bins);
     }
 
-    /// <summary>
-    /// Reads the sum of the predictions in a bin, and of a number also the sum of the outcomes, both scaled. With privacy all predict the
-    /// middle of their bin.
-    /// </summary>
-    public (double Predicted, double Measured) ReadSums(TallyTotals totals, int table, int bin) => IsPrivate
-        ? (ReadTable(totals, totals, table).Cells.Where(cell => (int)cell.Middle.Score == bin)
-        .Sum(cell => cell.Count) / (1 + Math.Exp(-GetScale(totals, table).ValueAt(bin + 0.5))), 0)
-        : (totals[Predicted][(table * MaxBins) + bin], task is RegressionTask ? totals[Predicted][MaxBins + bin] : 0);
+    /// <summary>Reads the sum of the predicted probabilities, or of the scaled predictions of a number, in a bin.</summary>
+    public double ReadPredictionSum(TallyTotals totals, int output, int bin)
+    {
+        if (!IsPrivate)
+            return totals[Predicted][(output * MaxBins) + bin];
+
+        // Under differential privacy only counts leave, so every patient gets the probability in the middle of the bin.
+        var table = ReadTable(totals, totals, output);
+        var patients = table[0, false, bin] + table[0, true, bin];
+        var logit = GetScale(totals, output).ValueAt(bin + 0.5);
+        return patients / (1 + Math.Exp(-logit));
+    }
+
+    /// <summary>Reads the sum of the scaled numeric outcomes in a bin.</summary>
+    public double ReadOutcomeSum(TallyTotals totals, int bin) => totals[Predicted][MaxBins + bin];
 
     /// <summary>Gets where the patients lie in the table of an output.</summary>
-    public IEnumerable<PairPoint> Place(ScoredPatients patients, TallyTotals totals, int table)
+    public IEnumerable<PairPoint> Place(ScoredPatients patients, TallyTotals totals, int output)
     {
-        var (scale, times) = (GetScale(totals, table), IsSurvival ? GetTimeScale(totals) : default);
-        return ScoresOf(patients, table).Select((score, i) => new PairPoint(IsSurvival ? times.PlaceOf(RootOf(patients.Time[i])) : 0.5,
-            task is not RegressionTask && patients.Outcome[i] == (task is MulticlassTask ? table : 1), scale.PlaceOf(score)));
+        var scoreScale = GetScale(totals, output);
+        var eventClass = task is MulticlassTask ? output : 1;
+        foreach (var (row, score) in TransformScores(patients, output).Index())
+        {
+            var time = IsSurvival ? GetTimeScale(totals).PlaceOf(TransformTime(patients.Time[row])) : 0.5;
+            var isEvent = task is not RegressionTask && patients.Outcome[row] == eventClass;
+            yield return new PairPoint(time, isEvent, scoreScale.PlaceOf(score));
+        }
     }
 
     /// <summary>Scales a numeric outcome or its prediction as the dictionary declares, and clips it.</summary>
-    public double Scale(float value) => Math.Clamp((value - declared.Typical!.Value) / declared.Spread!.Value, -5, 5);
+    public double Scale(float value) => Math.Clamp((value - declared.Typical!.Value) / declared.Spread!.Value, -MaxSpreads, MaxSpreads);
 
-    private static BinScale GetTimeScale(TallyTotals totals) => BinScale.Read(totals[Times].AsSpan(), CountPatients(totals), 1, Intervals);
-
-    private int CountBins(TallyTotals totals) => model.Plan.HasTotals && CountPatients(totals) >= MinForAllBins ? MaxBins : IsSurvival ? 4
-        : MaxBins / 2;
-
-    private int IndexOf(int table, PairPoint point, TallyTotals totals) =>
-        (table * TableCells) + PairTable.IndexOf(point, CountBins(totals));
-
-    private double RootOf(float time) => Math.Sqrt(Math.Max(0, time) / declared.Typical!.Value);
-
-    private IEnumerable<double> ScoresOf(ScoredPatients patients, int table) =>
-        Enumerable.Range(0, patients.Count).Select(i => patients.Scores[(i * Tables) + table]).Select(score => task switch
-        {
-            SurvivalTask => score,
-            RegressionTask => Scale(score),
-            _ => ToLogit(score),
-        });
-
-    private Tally DeclarePredicted() => task is RegressionTask
-        ? new(Predicted, 1, 2 * MaxBins, Tally.SumNoise, "the prediction and the outcome, scaled, at the range of the score", (p, totals) =>
-        [
-            .. SumByCell(p.Scored, totals, MaxBins, (_, point, i) => ((int)point.Score, Scale(p.Scored.Scores[i]))),
-            .. SumByCell(p.Scored, totals, MaxBins, (_, point, i) => ((int)point.Score, Scale(p.Scored.Outcome[i]))),
-        ])
-        : new(Predicted, 1, Tables * MaxBins, Tally.SumNoise, "the predicted probability, at the range of the score", (p, totals) =>
-            SumByCell(p.Scored, totals, Tables * MaxBins, (table, point, i) =>
-                ((table * MaxBins) + (int)point.Score, p.Scored.Scores[(i * Tables) + table])));
-
-    private double[] SumByCell(ScoredPatients patients, TallyTotals totals, int cells,
-        Func<int, PairPoint, int, (int Cell, double Value)> add)
+    private IEnumerable<Tally> DeclareScales()
     {
-        var sums = new double[cells];
-        for (var table = 0; table < Tables; table++)
+        yield return Tally.OfCounts(Patients, round: 0, cells: 1, "1, if the patient is tested", (patients, _) => [patients.Scored.Count])
+            .WithExternalHospitals();
+        if (IsPrivate)
+            yield return PrivateCounts.DeclareScores();
+        else
+            yield return Tally.OfSums(Scores, round: 0, cells: 2 * Tables, "the score and its square, clipped", SumScores);
+        if (IsSurvival)
+            yield return Tally.OfSums(Times, round: 0, cells: 2, "the root of the follow-up time and its square, clipped", SumTimes);
+    }
+
+    private IEnumerable<Tally> DeclareTables()
+    {
+        var rows = IsSurvival ? "interval of time, the outcome" : "outcome";
+        var counts = Tally.OfCounts(Counts, round: 1, cells: Tables * TableCells,
+            $"1 at the {rows} and the range of the score", CountCells);
+        yield return task is RegressionTask ? counts : counts.WithExternalHospitals();
+        if (IsSurvival || IsPrivate)
+            yield break;
+
+        if (task is RegressionTask)
         {
-            foreach (var (cell, value) in Place(patients, totals, table).Select((point, i) => add(table, point, i)))
-                sums[cell] += value;
+            yield return Tally.OfSums(Predicted, round: 1, cells: 2 * MaxBins,
+                "the prediction and the outcome, scaled, at the range of the score", SumPredictionsAndOutcomes);
+        }
+        else
+        {
+            yield return Tally.OfSums(Predicted, round: 1, cells: Tables * MaxBins,
+                "the predicted probability, at the range of the score", SumProbabilities);
+        }
+    }
+
+    private BinScale GetTimeScale(TallyTotals totals) => BinScale.Read(totals[Times].AsSpan(), CountPatients(totals), 1, TimeIntervals);
+
+    private int CountBins(TallyTotals totals) => model.Plan.HasTotals && CountPatients(totals) >= MinForAllBins ? MaxBins : MinBins;
+
+    /// <summary>Follow-up times are skewed, and their roots are closer to normal.</summary>
+    private double TransformTime(float time) => Math.Sqrt(Math.Max(0, time) / declared.Typical!.Value);
+
+    private IEnumerable<double> TransformScores(ScoredPatients patients, int output) => patients.GetScores(output).Select(TransformScore);
+
+    /// <summary>Puts a score on a scale on which scores are about normal.</summary>
+    private double TransformScore(float score) => task switch
+    {
+        SurvivalTask => score,
+        RegressionTask => Scale(score),
+        _ => ToLogit(score),
+    };
+
+    private double[] SumScores(TalliedPatients patients, TallyTotals earlier) =>
+        [.. Enumerable.Range(0, Tables).SelectMany(output => BinScale.Sum(TransformScores(patients.Scored, output), ScoreUnit))];
+
+    private double[] SumTimes(TalliedPatients patients, TallyTotals earlier) => BinScale.Sum(patients.Scored.Time.Select(TransformTime), 1);
+
+    private double[] CountCells(TalliedPatients patients, TallyTotals earlier)
+    {
+        var counts = new double[Tables * TableCells];
+        var bins = CountBins(earlier);
+        for (var output = 0; output < Tables; output++)
+        {
+            foreach (var patient in Place(patients.Scored, earlier, output))
+                counts[(output * TableCells) + PairTable.IndexOf(patient, bins)]++;
+        }
+
+        return counts;
+    }
+
+    private double[] SumProbabilities(TalliedPatients patients, TallyTotals earlier)
+    {
+        var sums = new double[Tables * MaxBins];
+        for (var output = 0; output < Tables; output++)
+        {
+            var probabilities = patients.Scored.GetScores(output);
+            foreach (var (row, patient) in Place(patients.Scored, earlier, output).Index())
+                sums[(output * MaxBins) + (int)patient.Score] += probabilities[row];
         }
 
         return sums;
     }
 
-    /// <summary>Counts [true, predicted] classes; in a binary task for each threshold.</summary>
-    private double[] CountCalls(ScoredPatients patients)
+    private double[] SumPredictionsAndOutcomes(TalliedPatients patients, TallyTotals earlier)
     {
-        if (task is MulticlassTask)
-            return patients.Count == 0 ? new double[Tables * Tables]
-                : [.. Classification.Confusion(patients).Cast<int>().Select(n => (double)n)];
-        var counts = new double[4 * thresholds.Length];
-        foreach (var (place, threshold) in thresholds.Index())
+        var predictions = new double[MaxBins];
+        var outcomes = new double[MaxBins];
+        foreach (var (row, patient) in Place(patients.Scored, earlier, output: 0).Index())
         {
-            for (var i = 0; i < patients.Count; i++)
-                counts[(4 * place) + (2 * (int)patients.Outcome[i]) + (patients.Scores[i] >= (float)threshold ? 1 : 0)]++;
+            var bin = (int)patient.Score;
+            predictions[bin] += Scale(patients.Scored.Scores[row]);
+            outcomes[bin] += Scale(patients.Scored.Outcome[row]);
         }
 
-        return counts;
+        return [.. predictions, .. outcomes];
     }
 }

@@ -11,21 +11,34 @@ internal sealed record StudyTally(
     /// <summary>Reads the tally of a run; null if it has none, or has not finished.</summary>
     public static StudyTally? Read(StudyState study, RunState run)
     {
-        ImmutableArray<TalliedHospital> ReadAlone(SiteRole role) =>
-        [
-            .. study.Protocol.Sites.Where(site => site.Role == role).Select(site => run.ScoreOf(site.Id, ArmNames.Federated))
-                .OfType<ModelScored>().Where(score => score.Tally is not null)
-                .Select(score => new TalliedHospital(score.Site, score.Patients, score.Tally!.Value)),
-        ];
-        return !run.IsScorable || !study.Plan[run.Run.Strategy].IsAnalysed(run.Run) ? null
-            : !study.Plan.HasTotals ? new StudyTally([], 0, ReadAlone(SiteRole.Train), ReadAlone(SiteRole.External))
-            : !TallyRules.HasEnded(study, run) ? null
-            : new StudyTally(run.Masks!.Tally, run.LastOutcome!.Sites.Count(s => s.Kind == ParticipationKind.Contributed),
-                [.. run.Masks.Tallied.Select(site => new TalliedHospital(site, run.Samples.GetValueOrDefault(site), []))],
-                ReadAlone(SiteRole.External));
+        if (!run.IsScorable || !study.Plan[run.Run.Strategy].IsAnalysed(run.Run))
+            return null;
+
+        var external = ReadSignedTotals(study, run, SiteRole.External);
+        if (!study.Plan.HasTotals)
+            return new StudyTally(Totals: [], Summed: 0, ReadSignedTotals(study, run, SiteRole.Train), external);
+        if (!TallyRules.HasEnded(study, run))
+            return null;
+
+        var summed = run.LastOutcome!.Sites.Count(site => site.Kind == ParticipationKind.Contributed);
+        var hospitals = run.Masks!.Tallied.Select(site => new TalliedHospital(site, run.Samples.GetValueOrDefault(site), Totals: []));
+        return new StudyTally(run.Masks.Tally, summed, [.. hospitals], external);
     }
 
     public TalliedFigures GetFigures(StudyProtocol model) => new(model, this);
+
+    private static ImmutableArray<TalliedHospital> ReadSignedTotals(StudyState study, RunState run, SiteRole role)
+    {
+        var hospitals = new List<TalliedHospital>();
+        foreach (var site in study.Protocol.Sites.Where(site => site.Role == role))
+        {
+            var score = run.ScoreOf(site.Id, ArmNames.Federated);
+            if (score?.Tally is { } totals)
+                hospitals.Add(new TalliedHospital(score.Site, score.Patients, totals));
+        }
+
+        return [.. hospitals];
+    }
 }
 
 /// <param name="Totals">Its own totals; empty if they were masked.</param>

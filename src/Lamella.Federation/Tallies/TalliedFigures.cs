@@ -3,34 +3,32 @@ namespace Lamella.Federation;
 /// <summary>The figures that follow from a model's totals. One is null if too few patients stand behind it.</summary>
 internal sealed class TalliedFigures
 {
+    private readonly StudyProtocol model;
+
     public TalliedFigures(StudyProtocol model, StudyTally tally)
     {
-        (Plan, Tally) = (model.Plan.Methods[0].Tally!, tally);
-        Totals = tally is { Summed: 0, Hospitals.IsEmpty: false } ? TallyTotals.Add(tally.Hospitals)
-            : new TallyTotals(tally.Totals, Math.Sqrt(tally.Summed) * Plan.GetShare(tally.Summed));
+        this.model = model;
+        Tally = tally;
+        Totals = ReadTotals();
         ExternalTotals = tally.External.IsEmpty ? null : TallyTotals.Add(tally.External);
-        (Overlap, IsCountExact) = model.Split is CrossValidation ? (2, true) : (1, false);
         if (tally.Hospitals.IsEmpty)
             return;
-        Patients = (int)(IsCountExact || tally.Summed == 0 ? tally.Hospitals.Sum(h => h.Patients)
-            : Math.Round(ScoreBins.CountPatients(Totals)));
-        if (tally.Summed == 0)
+
+        Patients = CountPatients();
+        if (!IsMasked)
             return;
-        Overall = Plan.Overall.Read(Totals, Totals, model.Reporting.MinimumCell) is { } overall ? overall with { Overlap = Overlap } : null;
+
+        Overall = ReadOverall();
         if (model.Plan.CoversTests)
             return;
-        Within = Read(Plan.Within);
-        (OverOwn, OverClinical) = (Read(Plan.OverOwn), Read(Plan.OverClinical));
-        if (Within is { Figure: var within } && Overall is { Sizes.Length: > 0 })
-            Within = Within with { Figure = within with { Value = Math.Max(0, within.Value), Sizes = Overall.Sizes } };
-        if (ExternalTotals is not null && Plan.Overall.Read(ExternalTotals, Totals, model.Reporting.MinimumCell) is { } figure)
-            External = new PartEstimate(figure, tally.External.Length, (int)tally.External.Sum(h => h.Patients));
 
-        PartEstimate? Read(WithinFigure? declared) => declared?.ReadPart(Totals, Overlap) is { } part
-            ? part with { Patients = CountPatients(part) } : null;
+        Within = ReadWithin();
+        OverOwn = ReadPart(Plan.Stratified.OverOwn);
+        OverClinical = ReadPart(Plan.Stratified.OverClinical);
+        External = ReadExternal();
     }
 
-    public TallyPlan Plan { get; }
+    public TallyPlan Plan => model.Plan.Methods[0].Tally!;
 
     public StudyTally Tally { get; }
 
@@ -39,14 +37,17 @@ internal sealed class TalliedFigures
     /// <summary>Gets the sum of the totals of the hospitals that only test; null without any.</summary>
     public TallyTotals? ExternalTotals { get; }
 
-    /// <summary>Gets the factor on every variance over patients; see <see cref="Estimate.Overlap"/>.</summary>
-    public double Overlap { get; }
+    /// <summary>Gets whether the totals come from one masked sum. Otherwise each hospital has scaled and binned its own scores.</summary>
+    public bool IsMasked => Tally.Summed > 0;
+
+    /// <inheritdoc cref="Estimate.VarianceFactor"/>
+    public double VarianceFactor => model.Split is CrossValidation ? 2 : 1;
 
     /// <summary>Gets the tested patients of the training hospitals.</summary>
     public int Patients { get; }
 
-    /// <summary>Gets whether hospitals have signed that number; otherwise it has noise.</summary>
-    public bool IsCountExact { get; }
+    /// <summary>Gets whether these are the training patients, whose number the hospitals have signed.</summary>
+    public bool IsCountExact => model.Split is CrossValidation;
 
     public Estimate? Overall { get; }
 
@@ -59,7 +60,64 @@ internal sealed class TalliedFigures
     /// <summary>Gets the figure over all patients of the hospitals that only test.</summary>
     public PartEstimate? External { get; }
 
+    public int ExternalPatients => (int)Tally.External.Sum(hospital => hospital.Patients);
+
+    private TallyTotals ReadTotals()
+    {
+        if (!IsMasked && !Tally.Hospitals.IsEmpty)
+            return TallyTotals.Add(Tally.Hospitals);
+
+        // The variances of the hospitals' noise add up.
+        var noiseFactor = Math.Sqrt(Tally.Summed) * Plan.GetNoiseFactor(Tally.Summed);
+        return new TallyTotals(Tally.Totals, noiseFactor);
+    }
+
+    private int CountPatients()
+    {
+        if (IsCountExact || !IsMasked)
+            return (int)Tally.Hospitals.Sum(hospital => hospital.Patients);
+        return (int)Math.Round(ScoreBins.CountPatients(Totals));
+    }
+
+    private Estimate? ReadOverall()
+    {
+        var overall = Plan.Overall.Read(Totals, reference: Totals, model.Reporting.MinimumCell);
+        return overall is null ? null : overall with { VarianceFactor = VarianceFactor };
+    }
+
+    private PartEstimate? ReadWithin()
+    {
+        var within = ReadPart(Plan.Stratified.Within);
+        if (within is null || Overall is null || Overall.ClassSizes.Length == 0)
+            return within;
+
+        // An AUC or a C-index gets the score interval, with the classes' sizes over all hospitals.
+        var share = within.Figure with { Value = Math.Max(0, within.Figure.Value), ClassSizes = Overall.ClassSizes };
+        return within with { Figure = share };
+    }
+
+    private PartEstimate? ReadExternal()
+    {
+        if (ExternalTotals is null)
+            return null;
+
+        var figure = Plan.Overall.Read(ExternalTotals, reference: Totals, model.Reporting.MinimumCell);
+        return figure is null ? null : new PartEstimate(figure, Tally.External.Length, ExternalPatients);
+    }
+
+    private PartEstimate? ReadPart(WithinFigure? declared)
+    {
+        var part = declared?.ReadPart(Totals, VarianceFactor);
+        return part is null ? null : part with { Patients = CountPatients(part) };
+    }
+
     /// <summary>The same hospitals get the same number in every figure, although each has counted them with its own noise.</summary>
-    private int CountPatients(PartEstimate part) => part.Hospitals == Tally.Hospitals.Length ? Patients
-        : part.Hospitals == Within?.Hospitals ? Within.Patients : Math.Min(Patients, part.Patients);
+    private int CountPatients(PartEstimate part)
+    {
+        if (part.Hospitals == Tally.Hospitals.Length)
+            return Patients;
+        if (part.Hospitals == Within?.Hospitals)
+            return Within.Patients;
+        return Math.Min(Patients, part.Patients);
+    }
 }

@@ -26,4 +26,7 @@ internal sealed record TalliedPatients(ScoredPatients Scored)
     public bool IsAlone { get; init; }
 
     public bool AllFinite => Scored.AllFinite && (OfSlides ?? []).All(float.IsFinite);
+
+    /// <summary>Gets the fold of a test patient; 0 without a cross-validation.</summary>
+    public int FoldOf(int row) => Scored.Groups.ElementAtOrDefault(row);
 }

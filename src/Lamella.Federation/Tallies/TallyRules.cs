@@ -15,28 +15,49 @@ internal static class TallyRules
     }
 
     /// <summary>Gets whether a run has all rounds of a tally.</summary>
-    public static bool HasEnded(StudyState study, RunState run) =>
-        run.Masks is { TallyRounds: > 0 and var rounds } && rounds == study.Plan[run.Run.Strategy].Tally!.Rounds;
+    public static bool HasEnded(StudyState study, RunState run)
+    {
+        var rounds = run.Masks?.TallyRounds ?? 0;
+        return rounds > 0 && rounds == study.Plan[run.Run.Strategy].Tally!.Rounds;
+    }
 
     /// <summary>Gets whether a hospital that is part of no masked sum is asked for totals of its own about a finished run.</summary>
-    public static bool IsAskedAlone(StudyState study, RunState run, SiteId site, long time) => HasApproved(study, site, time)
-        && (!study.Plan.HasTotals ? study.Plan[run.Run.Strategy].IsAnalysed(run.Run)
-            : !study.Plan.CoversTests && HasEnded(study, run) && !run.Masks!.Tallied.IsEmpty && !study.TrainingSites.Contains(site));
+    public static bool IsAskedAlone(StudyState study, RunState run, SiteId site, long time)
+    {
+        if (!HasApproved(study, site, time))
+            return false;
+        if (!study.Plan.HasTotals)
+            return study.Plan[run.Run.Strategy].IsAnalysed(run.Run);
+        if (study.Plan.CoversTests || study.TrainingSites.Contains(site))
+            return false;
+
+        // An external hospital compares its patients with the totals of the training hospitals.
+        return HasEnded(study, run) && !run.Masks!.Tallied.IsEmpty;
+    }
 
     /// <summary>Gets whether a run's tally waits for the model on clinical variables, with which it compares.</summary>
-    public static bool AwaitsBaseline(FederationState state, RunId run) =>
-        state.StudyOf(run).Protocol.ClinicalBaselineOf(run.Strategy) is { } clinical
-            && state.OpenRuns.Contains(run with { Strategy = clinical });
+    public static bool AwaitsBaseline(FederationState state, RunId run)
+    {
+        var clinical = state.StudyOf(run).Protocol.ClinicalBaselineOf(run.Strategy);
+        return clinical is not null && state.OpenRuns.Contains(run with { Strategy = clinical });
+    }
 
     /// <summary>Gets whether a hospital trains a model of its own. Without totals every hospital does.</summary>
     /// <param name="outcomes">The outcomes of its training patients.</param>
-    public static bool HasOwnModel(StudyProtocol protocol, IReadOnlyCollection<float> outcomes) =>
-        !protocol.Plan.HasTotals || (outcomes.Count >= MinOwnPatients && protocol.Task switch
+    public static bool HasOwnModel(StudyProtocol protocol, IReadOnlyCollection<float> outcomes)
+    {
+        if (!protocol.Plan.HasTotals)
+            return true;
+        if (outcomes.Count < MinOwnPatients)
+            return false;
+
+        return protocol.Task switch
         {
             RegressionTask => true,
             SurvivalTask => outcomes.Count(outcome => outcome == 1) >= MinOwnOutcome,
             _ => outcomes.CountBy(outcome => outcome).Count(group => group.Value >= MinOwnOutcome) >= 2,
-        });
+        };
+    }
 
     private static bool HasApproved(StudyState study, SiteId site, long time) =>
         study.ApprovalOf(site, time)?.Metrics.Contains(SiteMetrics.Analyses) is true;

@@ -1,46 +1,79 @@
 namespace Lamella.Federation;
 
-/// <summary>Tallies a task's first metric within hospitals, or by how much it exceeds that of another model there.</summary>
+/// <summary>
+/// Tallies a task's first metric stratified by hospital, or its paired difference from another model. The figure is the ratio
+/// <c>sum(Numerator) / sum(Weight)</c> of the <see cref="HospitalPart"/> of all hospitals.
+/// </summary>
 /// <param name="words">The figure, for the dossier.</param>
-/// <param name="divide">Gets a hospital's parts; none if it lacks the other model.</param>
-internal sealed class WithinFigure(string name, string words, Func<TalliedPatients, List<HospitalPart>> divide)
+/// <param name="getParts">Gets a hospital's parts; none if it lacks the other model.</param>
+internal sealed class WithinFigure(string name, string words, Func<TalliedPatients, List<HospitalPart>> getParts)
 {
+    private readonly string squaresName = $"{name}-squares";
+    private readonly string patientsName = $"{name}-patients";
+    private readonly string hospitalsName = $"{name}-hospitals";
+
     /// <summary>Gets whether the hospitals and patients that have the figure are counted.</summary>
     public bool HasSizes { get; init; } = true;
 
-    public IEnumerable<Tally> Declare() =>
-    [
-        new(name, 1, 2, Tally.SumNoise, $"a share in {words}, and in its weight",
-            (p, _) => divide(p) is var parts ? [parts.Sum(part => part.Gain), parts.Sum(part => part.Weight)] : []),
-        .. HasSizes ? DeclareSizes() : [],
-        new($"{name}-squares", 2, 1, Tally.SumNoise, "the square of that share",
-            (p, totals) => [divide(p).Sum(part => part.SumSquares(totals[name][0] / Math.Max(Tally.SumNoise, totals[name][1])))]),
-    ];
+    public IEnumerable<Tally> Declare()
+    {
+        yield return Tally.OfSums(name, round: 1, cells: 2, $"a share in {words}, and in its weight", SumParts);
+        if (HasSizes)
+        {
+            yield return Tally.OfCounts(patientsName, round: 1, cells: 1, "1 if the hospital has such a figure", CountPatients);
+            yield return new Tally(hospitalsName, Round: 1, Cells: 1, Noise: 0, Words: "", CountHospital);
+        }
+
+        yield return Tally.OfSums(squaresName, round: 2, cells: 1, "the square of that share", SumSquaredInfluences);
+    }
 
     /// <summary>Reads the figure; null if it would be mostly noise.</summary>
-    public Estimate? Read(TallyTotals totals, double overlap)
+    public Estimate? Read(TallyTotals totals, double varianceFactor)
     {
-        var (gain, weight) = (totals[name][0], totals[name][1]);
+        var numerator = totals[name][0];
+        var weight = totals[name][1];
         if (weight < Tally.MinSignal * totals.SumNoise)
             return null;
-        var (value, unit) = (Math.Min(1, gain / weight), 1 / (weight * weight));
-        return new Estimate(value, unit * totals.GetSquares($"{name}-squares"),
-            unit * totals.SumNoise * totals.SumNoise * (1 + (value * value)))
-        { Overlap = overlap };
+
+        var value = Math.Min(1, numerator / weight);
+        var inverseSquaredWeight = 1 / (weight * weight);
+        var samplingVariance = inverseSquaredWeight * totals.GetSquares(squaresName);
+
+        // Delta method: noise of variance s^2 on both A and B gives A / B the variance s^2 (1 + (A / B)^2) / B^2.
+        var noiseVariance = inverseSquaredWeight * totals.SumNoise * totals.SumNoise * (1 + (value * value));
+        return new Estimate(value, samplingVariance, noiseVariance) { VarianceFactor = varianceFactor };
     }
 
     /// <summary>Reads the figure with its hospitals and patients.</summary>
-    public PartEstimate? ReadPart(TallyTotals totals, double overlap) =>
-        Read(totals, overlap) is { } figure && (int)Math.Round(totals[$"{name}-hospitals"][0]) is > 0 and var hospitals
-            ? new PartEstimate(figure, hospitals, (int)Math.Round(Math.Max(0, totals[$"{name}-patients"][0]))) : null;
+    public PartEstimate? ReadPart(TallyTotals totals, double varianceFactor)
+    {
+        var figure = Read(totals, varianceFactor);
+        var hospitals = (int)Math.Round(totals[hospitalsName][0]);
+        if (figure is null || hospitals <= 0)
+            return null;
 
-    private Tally[] DeclareSizes() =>
-    [
-        new($"{name}-patients", 1, 1, Tally.CountNoise, "1 if the hospital has such a figure", (p, _) => [Has(p) ? p.Scored.Count : 0]),
-        new($"{name}-hospitals", 1, 1, 0, "", (p, _) => [Has(p) ? 1 : 0]),
-    ];
+        var patients = (int)Math.Round(Math.Max(0, totals[patientsName][0]));
+        return new PartEstimate(figure, hospitals, patients);
+    }
 
-    private bool Has(TalliedPatients patients) => divide(patients).Exists(part => part.Weight > 0);
+    private double[] SumParts(TalliedPatients patients, TallyTotals earlier)
+    {
+        var parts = getParts(patients);
+        return [parts.Sum(part => part.Numerator), parts.Sum(part => part.Weight)];
+    }
+
+    private double[] SumSquaredInfluences(TalliedPatients patients, TallyTotals earlier)
+    {
+        var numerator = earlier[name][0];
+        var weight = Math.Max(Tally.SumNoise, earlier[name][1]);
+        return [getParts(patients).Sum(part => part.SumSquaredInfluences(numerator / weight))];
+    }
+
+    private double[] CountPatients(TalliedPatients patients, TallyTotals earlier) => [HasFigure(patients) ? patients.Scored.Count : 0];
+
+    private double[] CountHospital(TalliedPatients patients, TallyTotals earlier) => [HasFigure(patients) ? 1 : 0];
+
+    private bool HasFigure(TalliedPatients patients) => getParts(patients).Exists(part => part.Weight > 0);
 }
 
 /// <summary>A figure of some hospitals.</summary>

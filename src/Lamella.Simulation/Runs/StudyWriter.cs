@@ -45,7 +45,9 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
         ImmutableArray<SiteSummary> sites = [.. data.Values.First().Sites.Select(s => Summary(protocol.Task, s))];
         var unfinished = records.Where(r => !IsFinished(r) && !(protocol.Plan.HasTotals && protocol.Plan.HasNetwork))
             .Select(r => (r.Key.Arm, r.Key.Strategy)).ToHashSet();
-        var comparisons = ChanceCheck.Apply(protocol, results, new ArmComparer(protocol, predictions).Compute(sites, unfinished)) with
+        var tally = JsonFile.Read<StudyTally>(folder.PathOf(ArmTrainer.TallyFile));
+        var comparer = new ArmComparer(protocol, predictions) { HasMaskedTotals = ReportModel.HasMaskedTotals(tally) };
+        var comparisons = ChanceCheck.Apply(protocol, results, comparer.Compute(sites, unfinished)) with
         {
             ProtocolSha256 = study.ProtocolSha256,
             Shortcuts = new ShortcutModels(protocol, data).Summarise(),
@@ -73,7 +75,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
             DataSha256 = dataSha256,
             DroppedColumns = [.. records.SelectMany(r => r.Outcomes.LastOrDefault()?.Dropped ?? []).Distinct()],
             SyntheticData = options.SyntheticData,
-            Tally = JsonFile.Read<StudyTally>(folder.PathOf(ArmTrainer.TallyFile)),
+            Tally = tally,
             Written = options.Time.GetUtcNow().ToString("d MMMM yyyy"),
         };
         return new ModelReport(model,

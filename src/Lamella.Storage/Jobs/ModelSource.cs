@@ -31,5 +31,15 @@ public sealed record PassportModel(string Folder, string? OwnModel = null) : Mod
 public sealed record ResultModels(string Results, ulong Seed, ImmutableArray<ArmFile> Arms, ColumnSums? Totals,
     ImmutableArray<SimulatedHospital> ScaledBy) : ModelSource
 {
-    internal override IEnumerable<string> Reads => [Results, .. Arms.Select(a => a.File), .. ScaledBy.SelectMany(h => h.Reads)];
+    /// <summary>The files beside the results that have the report's figures. Folders of 0.3.0 or earlier lack the first.</summary>
+    internal const string FindingsName = "findings.json", ComparisonsName = "comparisons.json";
+
+    internal override IEnumerable<string> Reads =>
+        [Results, .. ListReportFiles(), .. Arms.Select(a => a.File), .. ScaledBy.SelectMany(h => h.Reads)];
+
+    private IEnumerable<string> ListReportFiles()
+    {
+        var folder = Path.GetDirectoryName(Results) ?? "";
+        return new[] { FindingsName, ComparisonsName }.Select(name => Path.Combine(folder, name)).Where(File.Exists);
+    }
 }

@@ -67,7 +67,8 @@ internal static class ExplainHandler
         CancellationToken cancellation)
     {
         var (protocol, seed) = (study.ReadModelProtocol(), source.Seed);
-        var (shape, accuracies) = (UpdateLayout.ShapeOf(protocol), new StudyAccuracies(protocol, source.Results, seed));
+        var shape = UpdateLayout.ShapeOf(protocol);
+        var accuracies = StudyAccuracies.Read(protocol, source.Results, seed);
         var models = source.Arms.Select(m => new ExplainedModel(
             ArmNames.SiteOf(m.Arm) is { } site ? $"{CasePage.NameOf(protocol, new SiteId(site))} alone" : Federated,
             ModelFile.Read(shape, m.File, isShared: m.Arm == ArmNames.Federated, seed))

@@ -1,37 +1,47 @@
 namespace Lamella.Worker;
 
-/// <summary>Reads from a simulated study's results how well each model did.</summary>
-/// <param name="results">The file of the results.</param>
-internal sealed class StudyAccuracies(StudyProtocol protocol, string results, ulong seed)
+/// <summary>Says how well each model did in its study. The federated model's figure is the one that the report has.</summary>
+/// <param name="runs">The results of the explained models at each hospital.</param>
+internal sealed class StudyAccuracies(StudyProtocol protocol, ReportFindings findings, IReadOnlyList<RunResult> runs)
 {
-    private readonly string metric = protocol.Task is SurvivalTask ? MetricNames.CIndex : MetricNames.Auc;
-    private readonly List<RunResult> runs = [.. ResultsFile.ReadResults(results).Runs.Where(r => r.Seed == seed)];
+    /// <param name="results">The file of the results, which has the findings beside it.</param>
+    public static StudyAccuracies Read(StudyProtocol protocol, string results, ulong seed)
+    {
+        var runs = ResultsFile.ReadResults(results).Runs.Where(run => run.Seed == seed);
+        return new StudyAccuracies(protocol, ReportFindings.Read(Path.GetDirectoryName(results)!, protocol), [.. runs]);
+    }
 
-    /// <summary>Gets the accuracy of an arm's model; null if it has none, or only a mean over classes.</summary>
+    /// <summary>Gets the AUC or C-index of an arm's model; null if it has none, or only a mean over classes.</summary>
     public StudyAccuracy? Find(string arm)
     {
-        if (protocol.Task is MulticlassTask || runs.FirstOrDefault(r => r.Arm == arm) is not { } run)
+        var run = runs.FirstOrDefault(candidate => candidate.Arm == arm);
+        if (run is null || protocol.Task is not (BinaryTask or SurvivalTask))
             return null;
-        var isHome = run.Metrics.Where(m => m.Name == metric && m.Value is not null && ScopeNames.SiteOf(m.Scope) is not null)
-            .ToLookup(m => IsTrainedAt(run.Arm, ScopeNames.SiteOf(m.Scope)!));
 
-        // The report's headline covers all patients. Without totals, it is the mean over the hospitals that tested enough patients.
-        var scope = protocol.Plan.HasTotals ? ScopeNames.Pooled : ScopeNames.MeanOfSites;
-        var reported = run.Metrics.FirstOrDefault(m => arm == ArmNames.Federated && m.Name == metric && m.Scope == scope);
-        MetricResult[] basis = reported is { Value: not null, Low: not null } ? [reported] : [.. isHome[isHome.Contains(true)]];
-        return basis.Length == 0 ? null : new StudyAccuracy(reported?.Value ?? isHome[true].Average(m => m.Value),
-            isHome[false].Average(m => m.Value), IntervalOf(basis));
+        var home = Average(run, protocol.Sites.Where(site => IsTrainedAt(arm, site)));
+        var elsewhere = Average(run, protocol.Sites.Where(site => !IsTrainedAt(arm, site)));
+        var reported = arm == ArmNames.Federated ? findings.FindFigureOfTrainingHospitals(protocol) : null;
+
+        // A mean of the figures that hospitals have signed has no interval of its own.
+        var interval = reported?.Low is null ? home ?? elsewhere : new MeanInterval(reported.Value!.Value, reported.Low, reported.High);
+        if (interval is null)
+            return null;
+        return new StudyAccuracy(reported?.Value ?? home?.Mean, elsewhere?.Mean, interval);
     }
 
-    /// <summary>Gets the interval of a mean over hospitals from those of the hospitals.</summary>
-    private static MeanInterval IntervalOf(MetricResult[] hospitals)
+    private static bool IsTrainedAt(string arm, SiteSpec site) =>
+        ArmNames.SiteOf(arm) is { } own ? own == site.Id.Value : site.Role == SiteRole.Train;
+
+    private MeanInterval? Average(RunResult run, IEnumerable<SiteSpec> sites)
     {
-        var mean = hospitals.Average(m => m.Value!.Value);
-        double Half(Func<MetricResult, double?> end) =>
-            Math.Sqrt(hospitals.Sum(m => Math.Pow(m.Value!.Value - (end(m) ?? m.Value.Value), 2))) / hospitals.Length;
-        return new MeanInterval(mean, mean - Half(m => m.Low), mean + Half(m => m.High));
-    }
+        var results = sites.Select(site => run.FindMetric(ScopeNames.Site(site.Id), findings.Metric)).OfType<MetricResult>();
+        var known = results.Where(result => result.Value is not null).ToList();
+        if (known.Count == 0)
+            return null;
 
-    private bool IsTrainedAt(string arm, string site) => ArmNames.SiteOf(arm) is { } own ? own == site
-        : protocol.Sites.First(s => s.Id.Value == site).Role == SiteRole.Train;
+        var mean = known.Average(result => result.Value!.Value);
+        var below = MeanInterval.CombineMargins([.. known.Select(result => (result.Value - result.Low) ?? 0)]);
+        var above = MeanInterval.CombineMargins([.. known.Select(result => (result.High - result.Value) ?? 0)]);
+        return new MeanInterval(mean, mean - below, mean + above);
+    }
 }

@@ -36,7 +36,7 @@ public sealed class PinnedNamesTests
         "Simulation.ArmRecord", "Simulation.OutputFolder+Identity", "Evidence.StudyResults", "Evidence.StudyComparisons",
         "Evidence.StudyDossier", "Evidence.ArmChoice",
         "Evidence.TileKey", "Evidence.TileAnswers", "Evidence.ModelPassport", "Evidence.PassportSignature",
-        "Evidence.TestedTissue", "Simulation.StudyTiles",
+        "Evidence.TestedTissue", "Simulation.StudyTiles", "Evidence.ReportFindings",
 
         // Output of --json.
         "Pathology.SlideScan", "Worker.ExtractionReport", "Storage.SlidesExtracted", "Pathology.SlideRecord",

@@ -21,7 +21,7 @@ public sealed class LopsidedStudyTests : FolderTests
         Assert.StartsWith(overall, Box(summary, "overall").Value);
         Assert.StartsWith(overall, terminal.ToString());
         Assert.Contains($"in about {100 * auc:0} of 100 pairs", summary.Value);
-        Assert.Equal(VerdictKind.Better, StudyVerdict.Of(new ReportView(model)).Kind);
+        Assert.Equal(VerdictKind.Better, FindingsReader.Read(model).Figures.Find(FigureKind.MinusOwnModels)!.Verdict);
         Assert.StartsWith("Only 1 of 4 hospitals could be compared. There, on average", Box(summary, "verdict notshown").Value);
         Assert.Contains("averaged over 1 of 4 hospitals with 60 test patients", summary.Value);
         Assert.All(Box(summary, "tiles").Elements(), tile => Assert.EndsWith("mean of 1 of 4 hospitals", tile.Value));

@@ -45,7 +45,7 @@ public sealed class MeasuredLimitsTests
         ResultText.Write(terminal, model.Protocol, model.Comparisons);
 
         Assert.All(model.Comparisons.Comparisons, c => Assert.Null(c.Verdict));
-        Assert.Equal(VerdictKind.Unknown, StudyVerdict.Of(new ReportView(model)).Kind);
+        Assert.Equal(VerdictKind.Unknown, FindingsReader.Read(model).Together.Verdict);
         Assert.Contains("Only one hospital trained", terminal.ToString());
     }
 
@@ -73,5 +73,5 @@ public sealed class MeasuredLimitsTests
         Assert.Contains("ypT (its name", LeakWarning.Of(later, []));
     }
 
-    private static string LimitsOf(ReportModel model) => string.Join('\n', StudyLimits.Of(new ReportView(model)));
+    private static string LimitsOf(ReportModel model) => string.Join('\n', FindingsReader.Read(model).Limits);
 }

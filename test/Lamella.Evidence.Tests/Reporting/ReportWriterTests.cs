@@ -84,7 +84,7 @@ public sealed class ReportWriterTests : FolderTests
     {
         var page = Write(ExampleReports.Model(ExampleStudies.Protocol(Binary, seeds: 5), federatedGain: -1.3));
         var headline = page.Descendants("p").Single(p => p.Attribute("class")?.Value == "headline").Value;
-        var answer = StudyVerdict.GetHeadline(VerdictKind.Worse);
+        var answer = VerdictText.GetHeadline(VerdictKind.Worse);
         Assert.EndsWith(answer, headline);
         Assert.NotEqual(answer, headline);
         Assert.DoesNotContain("calibration slope", Section(page, "summary").Value);

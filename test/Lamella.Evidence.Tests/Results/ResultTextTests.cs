@@ -12,7 +12,7 @@ public sealed class ResultTextTests
             Training = training.Training with { Rounds = 0 },
             Sites = [.. training.Sites.Select(s => s with { Role = SiteRole.External })],
         };
-        Assert.Equal($"{Write(evaluation)}\n{StudyVerdict.GetHeadline(VerdictKind.Unknown)}\n", Write(training));
+        Assert.Equal($"{Write(evaluation)}\n{VerdictText.GetHeadline(VerdictKind.Unknown)}\n", Write(training));
     }
 
     private static string Write(StudyProtocol protocol)

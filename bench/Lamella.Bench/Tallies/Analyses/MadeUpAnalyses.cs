@@ -29,8 +29,8 @@ internal sealed record MadeUpAnalyses(int Features)
     {
         var study = Run(seed);
         var figures = TallyTrial.Run(study.Protocol, study.Hospitals, seed);
-        var effects = new TalliedEffects(study.Protocol, figures.Totals, overlap ?? figures.Overlap, Patients, isExternal: false);
-        return (effects.Adjusted[0].GetRatio()?.Interval.Low > 1, effects.LogRank?.P < 0.05);
+        var effects = new TalliedEffects(study.Protocol, figures.Totals, overlap ?? figures.VarianceFactor, Patients);
+        return (effects.ReadAdjusted()[0].Low > 1, effects.ReadLogRank()?.P < 0.05);
     }
 
     /// <summary>
@@ -42,20 +42,20 @@ internal sealed record MadeUpAnalyses(int Features)
         var study = Run(seed);
         var figures = TallyTrial.Run(study.Protocol, study.Hospitals, seed);
         var many = study.Score(Draw(-1 - seed, Population), row => row / Hospitals % TrialStudy.Folds);
-        string[] needed = ["fold-score", "adjusted", "life-table", "risk-groups-patients", ScoreBins.Calls];
+        string[] needed = ["fold-score", "adjusted", "life-table", "risk-groups-patients", ConfusionCounts.Name];
         var truth = TallyTrial.RunExactly(
             study.Tallies.All.Where(tally => needed.Any(name => tally.Name.StartsWith(name, StringComparison.Ordinal))), many);
-        var (found, real) = (study.Plan.Adjusted!.Read(figures.Totals, figures.Overlap), study.Plan.Adjusted.Read(truth, 1));
+        var (found, real) = (study.Plan.Adjusted!.Read(figures.Totals, figures.VarianceFactor), study.Plan.Adjusted.Read(truth, 1));
         bool Has(int term) => found[term]?.GetInterval() is var (low, high) && low <= real[term]!.Value && real[term]!.Value <= high;
         if (study.Plan.RiskGroups is { } groups)
         {
-            var (point, survival) = (groups.ReadSurvival(figures.Totals, 2, figures.Overlap)[1],
+            var (point, survival) = (groups.ReadSurvival(figures.Totals, 2, figures.VarianceFactor)[1],
                 groups.ReadSurvival(truth, 2, 1)[1].Survival);
             return (Has(0), Has(1), point.Low <= survival && survival <= point.High);
         }
 
-        var (calls, all) = (figures.Totals[ScoreBins.Calls], truth[ScoreBins.Calls]);
-        var (share, sensitivity) = (new TalliedCurves(figures).GetShare(calls[3], calls[2], 1)!, all[3] / (all[2] + all[3]));
+        var (calls, all) = (figures.Totals[ConfusionCounts.Name], truth[ConfusionCounts.Name]);
+        var (share, sensitivity) = (new TalliedRates(figures).GetProportion(calls[3], calls[2], 1)!, all[3] / (all[2] + all[3]));
         return (Has(0), Has(1), share.Low <= sensitivity && sensitivity <= share.High);
     }
 

@@ -17,9 +17,6 @@ internal sealed record BasisWords
     /// <summary>Gets what the curve of the training loss shows.</summary>
     public required string TrainingLoss { get; init; }
 
-    /// <summary>Gets the legend of the plot by hospital.</summary>
-    public required string SitesLegend { get; init; }
-
     /// <summary>Gets what follows the numbers of training and test patients in Methods.</summary>
     public required string Counted { get; init; }
 

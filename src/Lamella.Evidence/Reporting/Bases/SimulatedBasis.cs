@@ -12,9 +12,6 @@ internal sealed class SimulatedBasis : ReportBasis
         Traffic = "In this simulation, no data left the computer. A deployed study would have exchanged models and model updates of the "
             + "size below. Slides, tiles, labels and identifiers would have stayed at the hospitals.",
         TrainingLoss = "Each arm's loss is measured on its own training patients, so do not compare its level between arms.",
-        SitesLegend = " Mark: mean over seeds; line: 95 % interval over patients"
-            + ". \u201CIts own model\u201D was trained on that hospital alone. Hospitals with few patients have long lines. "
-            + "Compare hospitals by their lines, not only by their marks.",
         Counted = "",
         WhyNoIntervals = "the models do not differ, or few patients were tested",
         NoInterval = "There is no interval, because too few patients were tested, or because the models never differ.",
@@ -28,11 +25,7 @@ internal sealed class SimulatedBasis : ReportBasis
         ("Pooled", "One model trained on all data in one place. Only a simulation can do this."),
     ];
 
-    public override bool HasShortcuts => true;
-
     public override IEnumerable<(string Item, string Asks, string Place, string Authors)> ChecklistItems => TripodChecklist.Simulated();
-
-    public override string GetMainScope(StudyProtocol protocol) => RunScorer.MainScope(protocol);
 
     public override BaselineSpec GetBaselines(StudyProtocol protocol) => protocol.Baselines;
 
@@ -41,19 +34,16 @@ internal sealed class SimulatedBasis : ReportBasis
 
     public override ulong GetRepetition(StudyProtocol protocol, RunResult run) => run.Seed;
 
-    public override bool IsComplete(ReportView view) => true;
+    public override bool IsComplete(ResultIndex results) => true;
 
-    public override bool CanHaveInterval(StudyProtocol protocol) => true;
-
-    public override SiteCalibration? GetCalibration(ReportView view, SiteId site) =>
-        PredictionTable.Score(view.MainPredictions()!.TestRows(ScopeNames.Site(site))) is { Count: > 0 } patients
-        && MinimumCell.GetSuppressionReason(view.Protocol.Task, patients, view.Protocol.Reporting.MinimumCell) is null
-            ? SiteCalibration.Of(patients.Distinct, 1, 1) : null;
-
-    public override IReadOnlyList<(int Patients, SiteDifference Difference)> CompareWithClinical(ModelReport model, ModelReport clinical) =>
-        [.. ModelComparer.Measure(model.Report, clinical.Report)];
-
-    public override IEnumerable<string> GetLimits(ReportView view) => StudyLimits.Of(view);
+    public override SiteCalibration? GetCalibration(ResultIndex results, SiteId site)
+    {
+        var protocol = results.Protocol;
+        var patients = PredictionTable.Score(results.MainPredictions()!.TestRows(ScopeNames.Site(site)));
+        if (patients.Count == 0 || MinimumCell.GetSuppressionReason(protocol.Task, patients, protocol.Reporting.MinimumCell) is not null)
+            return null;
+        return SiteCalibration.Of(patients.Distinct, 1, 1);
+    }
 
     public override string DescribeFixing() =>
         "The protocol names these analyses. A simulation cannot show that it was written before the results.";
@@ -66,20 +56,7 @@ internal sealed class SimulatedBasis : ReportBasis
 
     public override string DescribePatients(ReportView view) => DescribeSize(view);
 
-    public override string DescribeStatistics(StudyProtocol protocol) =>
-        (MetricSet.For(protocol.Task).Primary.Name != MetricNames.Auc ? "Other intervals"
-            : "The 95 % interval of an AUC is a score interval (Newcombe 2006) with the variance of Hanley and McNeil (1982) or, where it "
-                + "is larger, of DeLong et al. (1988). Other intervals")
-            + $" are 95 % percentile bootstrap intervals ({protocol.Reporting.Bootstrap:#,0} replicates) over patients, "
-            + "stratified by outcome group. For means and differences, each resampled patient is used for all seeds and both "
-            + "models, so testing the same patients under several seeds does not narrow the interval. "
-            + "They are not corrected for multiple comparisons."
-            + (protocol.Reporting.MinimumCell > 1
-                ? $" Results on outcome groups of fewer than {protocol.Reporting.MinimumCell} patients are withheld." : "");
-
-    public override XElement BuildSites(ReportView view) => ParticipationSection.Sites(view);
-
-    public override XElement BuildArms(ReportView view) => ArmsSection.Build(view);
+    public override XElement BuildSites(ReportView view) => new HospitalTable(view).Build();
 
     public override XElement BuildPredictions(ReportView view) => PredictionSection.Build(view);
 

@@ -15,11 +15,23 @@ internal static class SupplementSection
         El("p", ModelText.Describe(view.Protocol)),
         El("p", string.Join(' ', TrainingText.Federated(view))),
         El("p", string.Join(' ', TrainingText.Baselines(view))),
-        ModelsSection.Methods(view),
-        !view.Protocol.Plan.Sum.IsMasked ? null : new[] { El("h3", "Privacy"), El("p", string.Join(' ', PrivacyText.Describe(view))) },
+        ModelsSection.BuildMethods(view),
+        BuildPrivacy(view),
         El("h3", "Statistical analysis"),
-        El("p", view.Basis.DescribeVerdict(view)),
-        El("p", view.Basis.DescribeStatistics(view.Protocol)),
-        view.Model.Analysed is not null && TallyText.DescribeEffects(view.Protocol).Any() ? El("p", TallyText.DescribeFits(view.Protocol))
-            : null);
+        view.Findings.Methods.Select(paragraph => El("p", paragraph)),
+        BuildFits(view));
+
+    private static XElement[] BuildPrivacy(ReportView view)
+    {
+        if (!view.Protocol.Plan.Sum.IsMasked)
+            return [];
+        return [El("h3", "Privacy"), El("p", string.Join(' ', PrivacyText.Describe(view)))];
+    }
+
+    private static XElement? BuildFits(ReportView view)
+    {
+        if (view.Findings.Effects.IsEmpty || !TallyText.DescribeEffects(view.Protocol).Any())
+            return null;
+        return El("p", TallyText.DescribeFits(view.Protocol));
+    }
 }

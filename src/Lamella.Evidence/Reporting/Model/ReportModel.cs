@@ -69,9 +69,6 @@ public sealed record ReportModel
     /// <summary>Gets the clinical columns that masked runs have left out, because too few patients have them.</summary>
     public ImmutableArray<string> DroppedColumns { get; init; } = [];
 
-    /// <summary>Gets the warning that another model of the study, which reads the same clinical data, is too good; null for none.</summary>
-    internal string? Suspicion { get; init; }
-
     /// <summary>Gets the doubts about hospitals' columns that a simulation found, as sentences.</summary>
     internal ImmutableArray<string> Doubts { get; init; } = [];
 
@@ -84,12 +81,26 @@ public sealed record ReportModel
     /// <summary>Gets the totals of the first strategy; null if the study has none, or its run has not finished.</summary>
     internal StudyTally? Tally { get; init; }
 
-    /// <summary>Gets what follows from the totals, with masks or without; null if no training hospital's patients are in them.</summary>
-    internal TalliedFigures? Analysed { get; init; }
+    /// <summary>Gets whether a training hospital's patients are in the totals, with masks or without.</summary>
+    internal bool HasTalliedPatients => Tally is { Hospitals.IsEmpty: false };
 
-    /// <summary>Gets the same if the study's answers rest on it.</summary>
-    internal TalliedFigures? Figures => Protocol.Plan.HasTotals ? Analysed : null;
+    /// <summary>Gets what the figures over several hospitals are calculated from.</summary>
+    internal FigureSource Source
+    {
+        get
+        {
+            if (HasMaskedTotals(Tally))
+                return FigureSource.Totals;
+            return Deployment is null ? FigureSource.Predictions : FigureSource.SignedScores;
+        }
+    }
 
     /// <summary>Gets the table of the patients of all hospitals, from a masked sum; empty without one.</summary>
     public ImmutableArray<TableRowSummary> SummedPatients { get; init; } = [];
+
+    /// <summary>Gets whether a tally gives the figure over all patients, and the differences between models.</summary>
+    internal static bool HasMaskedTotals(StudyTally? tally) => tally is { Summed: > 0, Hospitals.IsEmpty: false };
+
+    /// <summary>Reads what follows from the totals; null unless <see cref="HasTalliedPatients"/>.</summary>
+    internal TalliedFigures? ReadTotals() => HasTalliedPatients ? Tally!.GetFigures(Protocol) : null;
 }

@@ -5,4 +5,16 @@ namespace Lamella.Evidence;
 /// <param name="RequestedModels">Models to test so far.</param>
 /// <param name="Withheld">Why metrics are withheld; empty if they are not.</param>
 /// <param name="IsCounted">True if the site counts in means over sites.</param>
-public sealed record SiteScoringStatus(SiteId Site, int ReportedModels, int RequestedModels, string Withheld, bool IsCounted);
+public sealed record SiteScoringStatus(SiteId Site, int ReportedModels, int RequestedModels, string Withheld, bool IsCounted)
+{
+    internal string DescribeProgress()
+    {
+        if (RequestedModels == 0)
+            return "no model to test yet";
+        if (ReportedModels == 0)
+            return "not tested yet";
+
+        var progress = ReportedModels < RequestedModels ? $"{ReportedModels} of {RequestedModels} so far" : $"all {RequestedModels}";
+        return Withheld.Length == 0 ? progress : $"{progress}, withheld: {Withheld}";
+    }
+}

@@ -21,6 +21,11 @@ public sealed record SiteSummary(SiteId Site, int TrainPatients, int TestPatient
     /// <summary>Gets the patients who were found in the tables and excluded, by reason.</summary>
     public ImmutableArray<(string Reason, int Patients)> Excluded { get; init; } = [];
 
+    internal int CountExcluded(string reason) => Excluded.FirstOrDefault(group => group.Reason == reason).Patients;
+
+    /// <summary>Gets whether a reason excludes too few patients to show any such count.</summary>
+    internal bool WithholdsExclusions(int minimumCell) => Excluded.Any(group => group.Patients < minimumCell);
+
     /// <summary>Gets whether an outcome has too few patients to show counts; a total would reveal a single withheld count.</summary>
     public bool WithholdsOutcomes(int minimumCell, bool isTest) =>
         minimumCell > 1 && (isTest ? TestPatients : TrainPatients) > 0 && Outcomes.Any(o => (isTest ? o.Test : o.Train) < minimumCell);

@@ -19,7 +19,7 @@ internal static class ActuarialPlot
     private static XElement Draw(string id, ImmutableArray<RiskCurve> groups, string timeTitle, string test, double width, double left,
         double bottom)
     {
-        var times = groups.MaxBy(g => g.Points.Count)!.Points.ConvertAll(p => p.Time);
+        var times = groups.MaxBy(g => g.Points.Count)!.Points.Select(p => p.Time).ToList();
         var (x, y) = (new Axis(0, times[^1], left, width - 18), new Axis(0, 1, bottom, Top));
         var (isBeside, line) = (left > width / 4, bottom + 62);
         List<XElement> content =

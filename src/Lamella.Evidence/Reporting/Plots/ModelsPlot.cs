@@ -5,23 +5,36 @@ internal static class ModelsPlot
 {
     private const double RowHeight = 22, Gap = 12;
 
-    public static ImmutableArray<(string Scope, string Name)> Scopes { get; } =
+    private static readonly (string Scope, string Name)[] Scopes =
         [(ScopeNames.Pooled, "All patients"), (ScopeNames.WithinSites, "Within hospitals"), (ScopeNames.External, "External hospitals")];
 
     public static XElement? Build(ReportView view)
     {
-        ArmSummary?[] shown = [.. Scopes.Select(s => view.Summary(ArmNames.Federated, view.Main, s.Scope))];
-        var models = view.Model.Comparisons.Models?.Select(m => new Model(m.Description + (m.IsPrimary ? " (primary)" : ""),
-            [.. (m.Name == view.Main ? shown : [m.Overall, m.Within]).OfType<ArmSummary>()]))
-            ?? [new Model(ModelWords.Describe(view.Protocol), [.. shown.OfType<ArmSummary>()])];
-        if (models.Where(m => m.Figures.Length > 0).ToList() is not [var first, ..] drawn)
+        var models = ListModels(view).Where(model => model.Figures.Length > 0).ToList();
+        if (models.Count == 0)
             return null;
-        var narrow = Draw(view, "models-narrow", drawn, width: 350, left: 16, right: 334, above: 15);
-        return Figure(Svg.FitScreen(Draw(view, "models", drawn, width: 720, left: 160, right: 545, above: 0), narrow),
-            El("b", $"{view.MetricName} of {(drawn.Count > 1 ? "each" : "the")} federated model."),
-            $" Lines: {100 * (first.Figures[0].Level ?? 0.95):0.#} % intervals."
-            + (drawn.Count > 1
-            ? " All models were tested on the same patients, so their differences are more certain than the lines suggest." : ""));
+
+        var wide = Draw(view, "models", models, width: 720, left: 160, right: 545, above: 0);
+        var narrow = Draw(view, "models-narrow", models, width: 350, left: 16, right: 334, above: 15);
+        var title = $"{view.MetricName} of {(models.Count > 1 ? "each" : "the")} federated model.";
+        var legend = $" Lines: {ReportFormat.Level(models[0].Figures[0].Level)} intervals.";
+        if (models.Count > 1)
+            legend += " All models were tested on the same patients, so their differences are more certain than the lines suggest.";
+        return Figure(Svg.FitScreen(wide, narrow), El("b", title), legend);
+    }
+
+    private static IEnumerable<Model> ListModels(ReportView view)
+    {
+        ArmSummary?[] shown = [.. Scopes.Select(scope => view.Summary(ArmNames.Federated, view.Main, scope.Scope))];
+        var models = view.Findings.Comparisons.Models;
+        if (models is null)
+            yield return new Model(ModelWords.Describe(view.Protocol), [.. shown.OfType<ArmSummary>()]);
+        foreach (var model in models ?? [])
+        {
+            var name = model.IsPrimary ? $"{model.Description} (primary)" : model.Description;
+            var figures = model.Name == view.Main ? shown : [model.Overall, model.Within];
+            yield return new Model(name, [.. figures.OfType<ArmSummary>()]);
+        }
     }
 
     /// <param name="above">How far the texts of a row stand above its line; 0 for beside it.</param>

@@ -1,117 +1,174 @@
 namespace Lamella.Evidence;
 
-/// <summary>Shows the odds or hazard ratios that the protocol's analyses declare, and its subgroups.</summary>
-internal sealed class EffectsSection(ReportView view, TalliedEffects effects)
+/// <summary>Shows the odds or hazard ratios that the protocol's analyses declare, and its subgroups. An empty section is null.</summary>
+internal sealed class EffectsSection(ReportView view, EffectFindings effects)
 {
-    private const int MaxLabel = 24;
+    private const int MaxLabelLength = 24;
+    private const string CountHead = "Events / patients";
 
-    private readonly string prefix = effects.IsExternal ? "external-" : "", ratio = ReportFormat.Capital(effects.RatioName);
+    private readonly string idPrefix = effects.IsExternal ? "external-" : "";
+    private readonly string ratio = ReportFormat.Capital(effects.RatioName);
+    private readonly string withheldNote = $" Withheld: {effects.WhyWithheld}.";
 
-    private string Withheld =>
-        $" Withheld: fewer than {Tally.MinGroup} patients, or too few events or patients with a code to stand out from the noise"
-        + (view.Protocol.Plan.HasTotals && !effects.IsExternal ? "."
-        : $"; without masks a hospital needs {StratifiedFit.EventsPerTerm} events for each term.");
-
-    /// <summary>
-    /// Builds the sections of the training hospitals, and one for the hospitals that only test, each with the section that it follows.
-    /// </summary>
-    public static IEnumerable<(string After, string Title, XElement Section)> Build(ReportView view)
+    public static XElement BuildCell(Effect effect)
     {
-        foreach (var effects in TalliedEffects.List(view.Model))
-        {
-            var own = new EffectsSection(view, effects);
-            var (ratios, subgroups) = (own.BuildRatios().ToList(), own.BuildSubgroups().ToList());
-            if (effects.IsExternal && ratios.Count + subgroups.Count + effects.Curves.Length > 0)
-                yield return ("predictions", "External hospitals", Section("external", "Analyses at the external hospitals",
-                    El("p", $"The released model was tested at {ReportFormat.Count(view.Model.Tally!.External.Length, "hospital")} that "
-                        + "did not train. Each standardised the scores of its own patients."),
-                    effects.Curves.IsEmpty ? null : new SurvivalSection(view, effects).Build(), ratios, subgroups));
-            if (!effects.IsExternal && ratios.Count > 0)
-                yield return ("arms", $"{own.ratio}s",
-                    Section("effects", effects.HasSlideScore ? "What the slides add" : $"{own.ratio}s of the clinical variables",
-                    El("p", view.Basis.DescribeFixing()), ratios));
-            if (!effects.IsExternal && subgroups.Count > 0)
-                yield return ("arms", "Subgroups",
-                    Section("subgroups", "Subgroups", El("p", "The protocol fixed these groups beforehand. They get no verdicts: among "
-                    + "many groups, some differ by chance."), subgroups));
-        }
+        if (effect.GetRatio() is not { } known)
+            return El("td", Class("withheld"), "withheld");
+
+        return El(
+            "td",
+            El("b", ReportFormat.Ratio(known.Value)),
+            El("span", Class("sub"), $"{ReportFormat.Ratio(known.Interval.Low)} to {ReportFormat.Ratio(known.Interval.High)}"),
+            El("span", Class("sub"), ReportFormat.P(effect.P!.Value)));
     }
 
-    public static XElement Show(Effect effect) => effect.GetRatio() is not { Interval: var (low, high) } known
-        ? El("td", Class("withheld"), "withheld")
-        : El("td", El("b", ReportFormat.Ratio(known.Value)),
-        El("span", Class("sub"), $"{ReportFormat.Ratio(low)} to {ReportFormat.Ratio(high)}"),
-            El("span", Class("sub"), ReportFormat.P(effect.P!.Value)));
+    public XElement? BuildRatios()
+    {
+        if (effects.Alone.IsEmpty)
+            return null;
 
-    private static string Count(GroupSize? size) => size is null ? "" : $"{size.Events:#,0} / {size.Patients:#,0}";
+        var heading = effects.HasSlideScore ? "What the slides add" : $"{ratio}s of the clinical variables";
+        return Section("effects", heading, El("p", view.Basis.DescribeFixing()), ListRatios());
+    }
+
+    public XElement? BuildSubgroups()
+    {
+        if (effects.Subgroups.IsEmpty)
+            return null;
+
+        const string Note = "The protocol fixed these groups beforehand. They get no verdicts: among many groups, some differ by chance.";
+        return Section("subgroups", "Subgroups", El("p", Note), ListSubgroups());
+    }
+
+    /// <summary>Builds one section with all analyses of the hospitals that only test.</summary>
+    public XElement? BuildExternal()
+    {
+        var survival = effects.Curves.IsEmpty ? [] : new SurvivalSection(view, effects).Build();
+        XElement[] content = [.. survival, .. ListRatios(), .. ListSubgroups()];
+        if (content.Length == 0)
+            return null;
+
+        var introduction = $"The released model was tested at {ReportFormat.Count(effects.Hospitals, "hospital")} that did not train. "
+            + "Each standardised the scores of its own patients.";
+        return Section("external", "Analyses at the external hospitals", El("p", introduction), content);
+    }
+
+    private static string DescribeSize(GroupSize? size) => size is null ? "" : $"{size.Events:#,0} / {size.Patients:#,0}";
+
+    private static ForestRow CreateRatioRow(string name, Effect effect) =>
+        ForestRow.Of(name, effect.GetRatio()) with { Note = DescribeSize(effect.Size) };
+
+    private static ForestRow CreateMetricRow(SubgroupEffect group)
+    {
+        var shown = group.Figure is { } figure ? $"{figure.Mean:0.00} ({figure.Low:0.00} to {figure.High:0.00})" : "withheld";
+        return new ForestRow(group.Label, group.Figure, shown) { Note = DescribeSize(group.Score.Size) };
+    }
+
+    private IEnumerable<XElement> ListRatios()
+    {
+        if (effects.Alone.Any(effect => effect.Ratio is not null))
+            yield return DrawRatios();
+        if (!effects.Alone.IsEmpty)
+            yield return BuildRatioTable();
+    }
+
+    private XElement DrawRatios()
+    {
+        var terms = new List<ForestGroup>();
+        foreach (var (i, alone) in effects.Alone.Index())
+        {
+            List<ForestRow> rows = [CreateRatioRow("Alone", alone) with { Kind = ArmNames.Pooled }];
+            if (!effects.Adjusted.IsEmpty)
+                rows.Add(CreateRatioRow("Adjusted", effects.Adjusted[i]));
+            terms.Add(new ForestGroup($"{GetLabel(alone.Name)}, {alone.Unit}", rows));
+        }
+
+        var title = effects.Adjusted.IsEmpty ? $"{ratio}s." : $"{ratio}s, alone and adjusted for each other.";
+        var legend = " Only patients of the same hospital are compared. Lines: 95 % intervals. Counts are approximate.";
+        if (effects.HasSlideScore)
+            legend += " The slide score is the part of the model\u2019s score that comes from the slides.";
+        return Figure(CreateRatioPlot("effects", $"{ratio}s, alone and adjusted").Draw(terms), El("b", title), legend);
+    }
+
+    private XElement BuildRatioTable()
+    {
+        var caption = $"{ratio}s with 95 % intervals, stratified by hospital. A patient who lacks a variable is left out of the "
+            + "regressions with it.";
+        if (effects.HasSlideScore && effects.VarianceFactor > 1)
+            caption += " The variance of the slide score is doubled for the cross-validation.";
+        if (effects.Alone.Concat(effects.Adjusted).Any(effect => effect.Ratio is null))
+            caption += withheldNote;
+
+        string[] heads = effects.Adjusted.IsEmpty ? ["Term", ratio] : ["Term", "Alone", "Adjusted"];
+        return Table(caption, heads, effects.Alone.Select(BuildRatioRow));
+    }
+
+    private object?[] BuildRatioRow(Effect alone, int term)
+    {
+        object[] name = [GetLabel(alone.Name), El("span", Class("sub"), alone.Unit)];
+        if (effects.Adjusted.IsEmpty)
+            return [name, BuildCell(alone)];
+        return [name, BuildCell(alone), BuildCell(effects.Adjusted[term])];
+    }
+
+    private IEnumerable<XElement> ListSubgroups()
+    {
+        var hasMetric = effects.Subgroups.Any(group => group.Figure is not null);
+        var hasRatio = effects.Subgroups.Any(group => group.Score.Ratio is not null);
+        if (hasMetric)
+            yield return DrawSubgroupMetrics();
+        if (hasRatio)
+            yield return DrawSubgroupRatios();
+        if (!hasMetric && !hasRatio && !effects.Subgroups.IsEmpty)
+            yield return El("p", Class("withheld"), "No subgroup has a result." + withheldNote);
+    }
+
+    private XElement DrawSubgroupMetrics()
+    {
+        var metric = view.MetricName;
+        var chance = ReportFormat.Chance(view.Metric);
+        var plot = new ForestPlot($"{idPrefix}subgroups", $"{metric} in subgroups", $"{metric} (dotted: chance)", chance)
+        {
+            Heads = (CountHead, $"{metric} (95 % interval)"),
+        };
+        var legend = " within hospitals. Lines: 95 % intervals. Counts are approximate.";
+        if (effects.Subgroups.Any(group => group.Figure is null))
+            legend += withheldNote;
+        return Figure(plot.Draw(GroupByVariable(CreateMetricRow)), El("b", $"{metric} of the model in subgroups,"), legend);
+    }
+
+    private XElement DrawSubgroupRatios()
+    {
+        var title = $"{ratio} of the {effects.ScoreName} in subgroups";
+        var groups = GroupByVariable(group => CreateRatioRow(group.Label, group.Score));
+        var legend = " per standard deviation, stratified by hospital and not adjusted. Lines: 95 % intervals.";
+        if (effects.Subgroups.Any(group => group.Score.Ratio is null))
+            legend += withheldNote;
+        return Figure(CreateRatioPlot("subgroup-effects", title).Draw(groups), El("b", $"{title},"), legend);
+    }
+
+    private ForestPlot CreateRatioPlot(string id, string title) =>
+        new(idPrefix + id, title, $"{ratio} (logarithmic scale)", reference: 1) { Heads = (CountHead, $"{ratio} (95 % interval)") };
+
+    private List<ForestGroup> GroupByVariable(Func<SubgroupEffect, ForestRow> createRow)
+    {
+        var variables = new List<ForestGroup>();
+        foreach (var groups in effects.Subgroups.GroupBy(group => group.Variable))
+        {
+            var unit = FindVariable(groups.Key)!.Unit;
+            var head = unit.Length == 0 ? GetLabel(groups.Key) : $"{GetLabel(groups.Key)} ({unit})";
+            variables.Add(new ForestGroup(head, [.. groups.Select(createRow)]));
+        }
+
+        return variables;
+    }
+
+    private Variable? FindVariable(string name) => view.Protocol.Dictionary.FirstOrDefault(variable => variable.Name == name);
 
     /// <summary>Gets what a variable means if the dictionary says so in a few words, and else its name.</summary>
-    private string Label(string name) => view.Protocol.Dictionary.FirstOrDefault(v => v.Name == name)
-        is { Meaning.Length: > 0 and <= MaxLabel } known ? known.Meaning : name;
-
-    private IEnumerable<XElement> BuildRatios()
+    private string GetLabel(string name)
     {
-        var (alone, adjusted) = (effects.Alone, effects.Adjusted);
-        if (alone.IsEmpty)
-            yield break;
-        if (alone.Any(effect => effect.Log is not null))
-            yield return Figure(
-                new ForestPlot($"{prefix}effects", $"{ratio}s, alone and adjusted", $"{ratio} (logarithmic scale)",
-                    1)
-                { Heads = ("Events / patients", $"{ratio} (95 % interval)") }
-                    .Draw([.. alone.Select((effect, i) => new ForestGroup($"{Label(effect.Name)}, {effect.Unit}",
-                    [
-                        ForestRow.Of("Alone", effect.GetRatio()) with { Kind = ArmNames.Pooled, Note = Count(effect.Size) },
-                        .. adjusted.Skip(i).Take(1)
-                            .Select(beside => ForestRow.Of("Adjusted", beside.GetRatio()) with { Note = Count(beside.Size) }),
-                    ]))]),
-                El("b", $"{ratio}s{(adjusted.IsEmpty ? "" : ", alone and adjusted for each other")}."),
-                " Only patients of the same hospital are compared. Lines: 95 % intervals. Counts are approximate."
-                + (effects.HasSlideScore ? " The slide score is the part of the model\u2019s score that comes from the slides." : ""));
-
-        yield return Table(
-            $"{ratio}s with 95 % intervals, stratified by hospital. A patient who lacks a variable is left out of the regressions with it."
-            + (effects is { HasSlideScore: true, Overlap: > 1 } ? " The variance of the slide score is doubled for the cross-validation."
-            : "")
-            + (alone.Concat(adjusted).Any(effect => effect.Log is null) ? Withheld : ""),
-            adjusted.IsEmpty ? ["Term", ratio] : ["Term", "Alone", "Adjusted"],
-            alone.Select((effect, i) => (object?[])
-                [new object[] { Label(effect.Name), El("span", Class("sub"), effect.Unit) }, Show(effect),
-                    .. adjusted.Skip(i).Take(1).Select(Show)]));
-    }
-
-    private IEnumerable<XElement> BuildSubgroups()
-    {
-        var groups = effects.Subgroups;
-        ForestGroup[] Divide(Func<SubgroupEffect, ForestRow> row) =>
-        [
-            .. groups.GroupBy(group => group.Variable)
-                .Select(some => new ForestGroup(Label(some.Key.Name) + (some.Key.Unit.Length > 0 ? $" ({some.Key.Unit})" : ""),
-                    [.. some.Select(group => row(group) with { Note = Count(group.Score.Size) })])),
-        ];
-        if (!groups.IsEmpty && groups.All(group => group.Figure is null && group.Score.Log is null))
-            yield return El("p", Class("withheld"), "No subgroup has a result." + Withheld);
-        if (groups.Any(group => group.Figure is not null))
-            yield return Figure(
-                new ForestPlot($"{prefix}subgroups", $"{view.MetricName} in subgroups", $"{view.MetricName} (dotted: chance)",
-                    ReportFormat.Chance(view.Metric))
-                {
-                    Heads = ("Events / patients", $"{view.MetricName} (95 % interval)"),
-                }.Draw(Divide(group => group.GetFigure() is { } figure
-                    ? new(group.Label, figure, $"{figure.Mean:0.00} ({figure.Low:0.00} to {figure.High:0.00})")
-                    : new(group.Label, null, "withheld"))),
-                El("b", $"{view.MetricName} of the model in subgroups,"),
-                    " within hospitals. Lines: 95 % intervals. Counts are approximate."
-                + (groups.Any(group => group.Figure is null) ? Withheld : ""));
-        if (groups.Any(group => group.Score.Log is not null))
-            yield return Figure(
-                new ForestPlot($"{prefix}subgroup-effects", $"{ratio} of the {effects.ScoreName} in subgroups",
-                    $"{ratio} (logarithmic scale)", 1)
-                {
-                    Heads = ("Events / patients", $"{ratio} (95 % interval)"),
-                }.Draw(Divide(group => ForestRow.Of(group.Label, group.Score.GetRatio()))),
-                El("b", $"{ratio} of the {effects.ScoreName} in subgroups,"),
-                    " per standard deviation, stratified by hospital and not adjusted. Lines: 95 % intervals."
-                + (groups.Any(group => group.Score.Log is null) ? Withheld : ""));
+        var meaning = FindVariable(name)?.Meaning ?? "";
+        return meaning.Length is > 0 and <= MaxLabelLength ? meaning : name;
     }
 }

@@ -12,7 +12,7 @@ internal static class GlossarySection
         yield return ("Federated", "Hospitals train one model together. Each hospital trains it on its own patients and sends changed "
             + "weights, counts and figures on the model's accuracy. Patient data stay at the hospital.");
         yield return ("Alone (local)", "A model trained on one hospital's patients only.");
-        foreach (var term in view.Basis.Terms)
+        foreach (var term in view.Layout.Terms.Concat(view.Basis.Terms))
             yield return term;
         yield return ("Strategy", "The rule for combining the hospitals' weights.");
         yield return ("Round", "One cycle of training: hospitals receive the model, train it, and send updates, which are "
@@ -29,7 +29,8 @@ internal static class GlossarySection
                 + "does not show a difference.");
         foreach (var term in OfTask(view))
             yield return term;
-        if (TalliedEffects.List(view.Model) is [var effects, ..] && effects.Alone.Length + effects.Subgroups.Length
+        var effects = view.Findings.Effects.FirstOrDefault();
+        if (effects is not null && effects.Alone.Length + effects.Subgroups.Length
             + effects.Curves.Length > 0)
             yield return ($"{ReportFormat.Capital(effects.RatioName)} of a term", "The factor by which one step of a term multiplies the "
                 + $"{(view.Protocol.Task is SurvivalTask ? "rate of events" : "odds of the outcome")}; 1 means no association. Adjusted: "

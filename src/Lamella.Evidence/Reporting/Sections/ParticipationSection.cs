@@ -5,121 +5,75 @@ namespace Lamella.Evidence;
 /// <summary>Lists the hospitals, their patients, and their contribution to each federated run.</summary>
 internal static partial class ParticipationSection
 {
+    /// <summary>A longer table is closed at first.</summary>
     private const int MaxOpenRows = 15;
 
-    public static XElement Build(ReportView view) => Section("participation", "Who took part",
-        FoldMany(view, "Patients at each hospital", view.Basis.BuildSites(view)), view.Model.Analysed is { } figures
-            && !view.Protocol.Plan.CoversTests ? PatientFlow.Build(figures) : PatientFlow.Build(view), Notes(view),
-        Characteristics(view), Endings(view), FoldMany(view, "Rounds of each hospital", Rounds(view)), Reasons(view));
-
-    /// <summary>Closes a table with a row for each hospital at first, if there are many.</summary>
-    private static XElement? FoldMany(ReportView view, string title, XElement? table) =>
-        table is null || view.Protocol.Sites.Length <= MaxOpenRows ? table
-            : El("details", El("summary", $"{title} ({view.Protocol.Sites.Length} rows)"), table);
-
-    /// <summary>Shows the table of patients. With many predictors it is closed at first.</summary>
-    private static XElement Characteristics(ReportView view)
+    public static XElement Build(ReportView view)
     {
+        var hospitals = view.Protocol.Sites.Length;
+        return Section(
+            "participation",
+            "Who took part",
+            Collapse("Patients at each hospital", hospitals, view.Basis.BuildSites(view)),
+            view.Findings.Flow is { } flow ? PatientFlow.Build(flow) : PatientFlow.Build(view),
+            BuildNotes(view),
+            BuildCharacteristics(view),
+            BuildEndings(view.Model.Endings),
+            view.Protocol.IsEvaluation ? null : Collapse("Rounds of each hospital", hospitals, BuildRounds(view)),
+            BuildReasons(view));
+    }
+
+    private static XElement Collapse(string title, int rows, XElement table) =>
+        rows <= MaxOpenRows ? table : El("details", El("summary", $"{title} ({rows} rows)"), table);
+
+    private static XElement BuildCharacteristics(ReportView view)
+    {
+        static XElement BuildTable(string caption, IEnumerable<string> heads, List<string[]> rows) =>
+            Collapse("Characteristics of the patients", rows.Count, Table(caption, heads, rows));
+
+        var protocol = view.Protocol;
         if (!view.Model.SummedPatients.IsEmpty)
-            return Folded(SummedPatientTable.Caption(view.Protocol), SummedPatientTable.Heads, [.. SummedPatientTable.Rows(view.Model)]);
+            return BuildTable(SummedPatientTable.Caption(protocol), SummedPatientTable.Heads, [.. SummedPatientTable.Rows(view.Model)]);
         if (view.Model.Patients.IsEmpty)
-            return El("p", "This report has no table of patients\u2019 characteristics and missing values, because these stay at the "
-                + "hospitals.");
+        {
+            return El("p",
+                "This report has no table of patients\u2019 characteristics and missing values, because these stay at the hospitals.");
+        }
+
+        var caption = "Patients by hospital: number (%) unless said otherwise. patients.csv has the same table.";
+        if (!HospitalTable.HasOneSplit(protocol))
+            caption += $" Training and test: under seed {protocol.Seeds[0]}.";
+        if (protocol.Reporting.MinimumCell > 1)
+            caption += $" Withheld: a group has fewer than {protocol.Reporting.MinimumCell} patients, or the total would reveal one.";
+
         var patients = new PatientTable(view.Model);
-        var caption = "Patients by hospital: number (%) unless said otherwise. patients.csv has the same table."
-            + (HasOneSplit(view.Protocol) ? "" : $" Training and test: under seed {view.Protocol.Seeds[0]}.")
-            + (view.Protocol.Reporting.MinimumCell > 1
-                ? $" Withheld: a group has fewer than {view.Protocol.Reporting.MinimumCell} patients, or the total would reveal one." : "");
-        return Folded(caption, patients.Heads(view.SiteName), [.. patients.Rows()]);
+        return BuildTable(caption, patients.Heads(view.SiteName), [.. patients.Rows()]);
     }
 
-    private static XElement Folded(string caption, IEnumerable<string> heads, List<string[]> rows)
+    /// <summary>Lists each of the hospitals' notes once.</summary>
+    private static XElement? BuildNotes(ReportView view)
     {
-        var table = Table(caption, heads, rows);
-        return rows.Count <= MaxOpenRows ? table
-            : El("details", El("summary", $"Characteristics of the patients ({rows.Count} rows)"), table);
+        var sites = view.Model.Sites.OrderBy(site => site.Site).ToList();
+        var items = new List<XElement>();
+        foreach (var note in sites.SelectMany(site => site.Notes).Distinct().Where(note => !RevealsSmallGroup(view, note)))
+        {
+            var owners = sites.FindAll(site => site.Notes.Contains(note));
+            var isCommon = owners.Count > 1 && owners.Count == sites.Count;
+            var names = isCommon ? "All hospitals" : view.JoinNames(owners.Select(site => site.Site));
+            items.Add(El("li", $"{names}: {note}"));
+        }
+
+        return items.Count == 0 ? null : El("ul", items);
     }
 
-    public static XElement Sites(ReportView view)
+    private static bool RevealsSmallGroup(ReportView view, string note)
     {
-        var sites = view.Model.Sites.OrderBy(s => s.Site).ToArray();
         var minimum = view.Protocol.Reporting.MinimumCell;
-        var columns = new List<(string Head, Func<SiteSummary, object> Cell, string Total)>
-        {
-            ("Role", s => view.Protocol.Sites.FirstOrDefault(p => p.Id == s.Site)?.Role == SiteRole.External ? "tests only" : "trains", ""),
-        };
-        void AddCount(string head, Func<SiteSummary, int> count) =>
-            columns.Add((head, s => count(s).ToString("#,0"), sites.Sum(count).ToString("#,0")));
-        columns.AddRange(Exclusions(sites, view.Protocol));
-        var labels = sites.SelectMany(s => s.Outcomes.Select(o => o.Label)).Distinct();
-        if (view.Protocol.Split is CrossValidation)
-        {
-            AddCount("Patients", s => s.TestPatients);
-            foreach (var label in labels)
-                columns.Add((label, s => Outcome(s, label, minimum, isTest: true), ""));
-        }
-        else
-        {
-            AddCount("Training patients", s => s.TrainPatients);
-            if (sites.Any(s => s.ValidationPatients > 0))
-                AddCount("of them validation", s => s.ValidationPatients);
-            AddCount("Test patients", s => s.TestPatients);
-            foreach (var label in labels)
-                columns.Add(($"{label} (train / test)", s => El("td", Outcome(s, label, minimum, isTest: false), " / ",
-                    Outcome(s, label, minimum, isTest: true)), minimum > 1 ? "" : Sum(sites, label)));
-        }
-
-        var rows = sites.Select(s => (object?[])[view.SiteName(s.Site.Value), .. columns.Select(c => c.Cell(s))]).ToList();
-        if (sites.Length > 1)
-            rows.Add(["Total", .. columns.Select(c => c.Total)]);
-        var withheldNote = minimum > 1 ? $" Withheld: a group has fewer than {minimum} patients." : "";
-        var seeded = view.Protocol.Split is CrossValidation
-            ? " In a cross-validation every patient of a training hospital trains and is tested."
-            : HasOneSplit(view.Protocol) ? "" : $" Splits differ by seed; counts are those of seed {view.Protocol.Seeds[0]}.";
-        return Table($"Hospitals and their patients.{seeded}{withheldNote}", ["Hospital", .. columns.Select(c => c.Head)], rows);
-    }
-
-    private static bool HasOneSplit(StudyProtocol protocol) =>
-        protocol.Split is CrossValidation or { IsSameForAllSeeds: true } || protocol.Seeds.Length == 1;
-
-    /// <summary>Shows who was found and excluded. The number found would reveal a small exclusion.</summary>
-    private static IEnumerable<(string Head, Func<SiteSummary, object> Cell, string Total)> Exclusions(SiteSummary[] sites,
-        StudyProtocol protocol)
-    {
-        var minimum = protocol.Reporting.MinimumCell;
-        var reasons = sites.SelectMany(s => s.Excluded.Select(e => e.Reason)).Distinct().ToArray();
-        if (reasons.Length == 0)
-            yield break;
-        object Cell(SiteSummary site, int count) => site.Excluded.Any(e => e.Patients < minimum)
-            ? El("span", Class("withheld"), "withheld") : count.ToString("#,0");
-        yield return ("Found", s => Cell(s, s.CountPatients(protocol) + s.Excluded.Sum(e => e.Patients)), "");
-        foreach (var reason in reasons)
-            yield return ($"Excluded: {reason}", s => Cell(s, s.Excluded.FirstOrDefault(e => e.Reason == reason).Patients), "");
-    }
-
-    private static object Outcome(SiteSummary site, string label, int minimum, bool isTest) => site.WithholdsOutcomes(minimum, isTest)
-        ? El("span", Class("withheld"), "withheld")
-        : site.Outcomes.Where(o => o.Label == label).Sum(o => isTest ? o.Test : o.Train).ToString("#,0");
-
-    private static string Sum(SiteSummary[] sites, string label)
-    {
-        var counts = sites.SelectMany(s => s.Outcomes).Where(o => o.Label == label).ToArray();
-        return $"{counts.Sum(o => o.Train):#,0} / {counts.Sum(o => o.Test):#,0}";
-    }
-
-    /// <summary>Lists the hospitals' notes, without those that name a number of patients below the minimum cell.</summary>
-    private static XElement? Notes(ReportView view)
-    {
-        bool IsSmall(Match number) => int.TryParse(number.Value, out var n) && n > 0 && n < view.Protocol.Reporting.MinimumCell;
-        var sites = view.Model.Sites.OrderBy(s => s.Site).ToArray();
+        if (Number().Matches(note).Any(number => int.TryParse(number.Value, out var count) && count > 0 && count < minimum))
+            return true;
 
         // The patients that a map selects, less those analysed, would be a withheld exclusion.
-        var withholds = sites.Any(s => s.Excluded.Any(e => e.Patients < view.Protocol.Reporting.MinimumCell));
-        var notes = sites.SelectMany(s => s.Notes.Select(n => (Text: n, Name: view.SiteName(s.Site.Value))))
-            .Where(n => !Number().Matches(n.Text).Any(IsSmall) && !(withholds && Selected().IsMatch(n.Text)))
-            .GroupBy(n => n.Text).ToArray();
-        return notes.Length == 0 ? null : El("ul", notes.Select(n => El("li",
-            $"{(n.Count() > 1 && n.Count() == sites.Length ? "All hospitals" : string.Join(", ", n.Select(x => x.Name)))}: {n.Key}")));
+        return Selected().IsMatch(note) && view.Model.Sites.Any(site => site.WithholdsExclusions(minimum));
     }
 
     [GeneratedRegex(@"\b\d+\b")]
@@ -128,59 +82,72 @@ internal static partial class ParticipationSection
     [GeneratedRegex(@"^\d+ of \d+ patients")]
     private static partial Regex Selected();
 
-    private static XElement? Endings(ReportView view)
+    private static XElement? BuildEndings(ImmutableArray<RunConclusion> endings)
     {
-        var endings = view.Model.Endings;
         if (endings.IsEmpty)
             return null;
-        var partial = endings.Where(e => e.Status != "completed").ToArray();
-        if (partial.Length == 0)
-            return El("p", $"{(endings.Length == 1 ? "The federated run" : $"All {endings.Length} federated runs")} completed.");
-        return El("div", Class("notice"),
-            El("p", El("b", $"{partial.Length} of {ReportFormat.Count(endings.Length, "federated run")} did not complete with all "
-            + "hospitals.")),
-            El("ul",
-                partial.Select(e => El("li", $"{e.Strategy}, seed {e.Seed}: {e.Status}{(e.Detail.Length > 0 ? ". " + e.Detail : "")}"))));
+
+        var incomplete = endings.Where(run => run.Status != StatusText.ToCode(RunStatus.Completed)).ToList();
+        if (incomplete.Count == 0)
+            return El("p", endings.Length == 1 ? "The federated run completed." : $"All {endings.Length} federated runs completed.");
+
+        var warning = $"{incomplete.Count} of {ReportFormat.Count(endings.Length, "federated run")} did not complete with all hospitals.";
+        return El("div", Class("notice"), El("p", El("b", warning)), El("ul", incomplete.Select(BuildEnding)));
     }
 
-    private static XElement? Rounds(ReportView view)
+    private static XElement BuildEnding(RunConclusion run)
+    {
+        var status = $"{run.Strategy}, seed {run.Seed}: {run.Status}";
+        return El("li", run.Detail.Length == 0 ? status : $"{status}. {run.Detail}");
+    }
+
+    private static XElement BuildRounds(ReportView view)
     {
         var all = view.Model.Participation;
-        if (view.Protocol.IsEvaluation)
-            return null;
         if (all.IsEmpty)
             return El("p", "No federated run took place.");
-        var strategies = all.Select(p => p.Strategy).Distinct().ToArray();
-        var rows = all.GroupBy(p => p.Site).OrderBy(g => g.Key).Select(site => (object?[])[
-            view.SiteName(site.Key.Value),
-            .. strategies.Select(s => Contribution(site.Where(p => p.Strategy == s).ToArray()))]);
-        return Table(
-            "Rounds in which each hospital took part, out of those it was invited to, over "
-                + $"{ReportFormat.Count(all.Select(p => p.Seed).Distinct().Count(), "seed")}. In a round, hospitals train the model on "
-                + "their own patients, and the coordinator combines the results. If both numbers are equal, the hospital missed no round.",
-            ["Hospital", .. strategies],
-            rows);
+
+        var strategies = all.Select(part => part.Strategy).Distinct().ToList();
+        var rows = new List<object?[]>();
+        foreach (var site in all.GroupBy(part => part.Site).OrderBy(group => group.Key))
+        {
+            var cells = strategies.Select(strategy => BuildContribution([.. site.Where(part => part.Strategy == strategy)]));
+            rows.Add([view.SiteName(site.Key.Value), .. cells]);
+        }
+
+        var seeds = ReportFormat.Count(all.DistinctBy(part => part.Seed).Count(), "seed");
+        var caption = $"Rounds in which each hospital took part, out of those it was invited to, over {seeds}. In a round, hospitals train "
+            + "the model on their own patients, and the coordinator combines the results. If both numbers are equal, the hospital missed "
+            + "no round.";
+        return Table(caption, ["Hospital", .. strategies], rows);
     }
 
-    private static object Contribution(SiteParticipation[] runs)
+    private static XElement BuildContribution(SiteParticipation[] runs)
     {
         if (runs.Length == 0)
-            return "\u2013";
-        int invited = runs.Sum(r => r.Invited), contributed = runs.Sum(r => r.Contributed), late = runs.Sum(r => r.Late),
-            excluded = runs.Sum(r => r.Excluded);
-        var text = $"{contributed:#,0} of {invited:#,0}" + (late > 0 ? $", {late} late" : "")
-            + (excluded > 0 ? $", {excluded} excluded" : "");
-        return contributed < invited ? El("td", Class("short"), text) : text;
+            return El("td", ReportFormat.Dash);
+
+        var invited = runs.Sum(run => run.Invited);
+        var contributed = runs.Sum(run => run.Contributed);
+        var late = runs.Sum(run => run.Late);
+        var excluded = runs.Sum(run => run.Excluded);
+        var text = $"{contributed:#,0} of {invited:#,0}";
+        if (late > 0)
+            text += $", {late} late";
+        if (excluded > 0)
+            text += $", {excluded} excluded";
+        return El("td", contributed < invited ? Class("short") : null, text);
     }
 
-    private static XElement? Reasons(ReportView view)
+    private static XElement? BuildReasons(ReportView view)
     {
         var reasons = view.Model.Participation
-            .Where(p => p.Reason.Length > 0)
-            .Select(p => $"{view.SiteName(p.Site.Value)}, {p.Strategy}, seed {p.Seed}: {p.Reason}")
+            .Where(part => part.Reason.Length > 0)
+            .Select(part => $"{view.SiteName(part.Site.Value)}, {part.Strategy}, seed {part.Seed}: {part.Reason}")
             .Distinct()
-            .ToArray();
-        return reasons.Length == 0 ? null
-            : El("div", El("p", "Reasons for late or excluded updates:"), El("ul", reasons.Select(r => El("li", r))));
+            .ToList();
+        if (reasons.Count == 0)
+            return null;
+        return El("div", El("p", "Reasons for late or excluded updates:"), El("ul", reasons.Select(reason => El("li", reason))));
     }
 }

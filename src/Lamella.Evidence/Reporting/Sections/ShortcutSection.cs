@@ -3,35 +3,52 @@ namespace Lamella.Evidence;
 /// <summary>Shows whether the model reads the tissue, or something simpler that goes with the outcome.</summary>
 internal static class ShortcutSection
 {
-    /// <summary>Builds the section. Only a simulation has the models that do not read the tissue.</summary>
     public static XElement Build(ReportView view)
     {
-        var shortcuts = view.Model.Comparisons.Shortcuts ?? [];
-        var federated = view.Summary(ArmNames.Federated, view.Main, ScopeNames.Pooled);
-        (string Name, ArmSummary? Summary)[] rows =
-        [
-            ("Federated model, all test patients", federated),
-            view.Model.Figures is null
-                ? ("Federated model within hospitals (mean over hospitals)",
-                view.Summary(ArmNames.Federated, view.Main, ScopeNames.MeanOfSites))
-                : ("Federated model within hospitals", view.Summary(ArmNames.Federated, view.Main, ScopeNames.WithinSites)),
-            ("Federated model at a hospital that was left out (mean over hospitals)",
-                view.Summary(ArmNames.LeftOut, view.Main, ScopeNames.MeanOfSites)),
-            .. shortcuts.Where(s => s.Arm != ShortcutNames.Signature).Select(s => (NameOf(s.Arm), (ArmSummary?)s)),
-        ];
-        return Section(
-            "shortcuts",
-            "Disease or hospital?",
-            view.Model.Figures is null ? null : El("p", "Where hospitals differ in outcome, a model can score by recognising the hospital. "
-                + "It is then clearly better over all patients than within hospitals."),
-            Table($"{view.MetricName} of the federated model{(shortcuts.IsEmpty ? "" : " beside models that do not read the tissue")}.",
-                ["Prediction from", view.MetricName, view.Model.Figures is null ? "95 % interval" : "Interval"],
-                from row in rows
-                where row.Summary is not null
-                select (object?[])[row.Name, ReportFormat.Value(row.Summary.Mean), ReportFormat.Range(row.Summary.Low, row.Summary.High)]),
-            ShortcutWarning.Find(view.Model.Comparisons, ShortcutNames.Signature) is { Mean: not null } signature
-                ? El("p", $"How well the model\u2019s inputs alone reveal the hospital: AUC {ReportFormat.Value(signature.Mean)} "
-                    + $"({ReportFormat.Range(signature.Low, signature.High)}); 0.5 is chance.") : null);
+        var table = BuildTable(view, ScopeNames.MeanOfSites, "within hospitals (mean over hospitals)", "95 % interval");
+        return Build(view, introduction: null, table);
+    }
+
+    public static XElement BuildBesideTotals(ReportView view)
+    {
+        var introduction = El("p", "Where hospitals differ in outcome, a model can score by recognising the hospital. It is then clearly "
+            + "better over all patients than within hospitals.");
+        return Build(view, introduction, BuildTable(view, ScopeNames.WithinSites, "within hospitals", "Interval"));
+    }
+
+    private static XElement Build(ReportView view, XElement? introduction, XElement table) =>
+        Section("shortcuts", "Disease or hospital?", introduction, table, DescribeSignature(view));
+
+    /// <summary>Only a simulation has the models that do not read the tissue.</summary>
+    private static XElement BuildTable(ReportView view, string withinScope, string withinName, string intervalHead)
+    {
+        var rows = new List<object?[]>();
+        void Add(string name, ArmSummary? summary)
+        {
+            if (summary is not null)
+                rows.Add([name, ReportFormat.Value(summary.Mean), ReportFormat.Range(summary.Low, summary.High)]);
+        }
+
+        Add("Federated model, all test patients", view.Summary(ArmNames.Federated, view.Main, ScopeNames.Pooled));
+        Add($"Federated model {withinName}", view.Summary(ArmNames.Federated, view.Main, withinScope));
+        Add("Federated model at a hospital that was left out (mean over hospitals)",
+            view.Summary(ArmNames.LeftOut, view.Main, ScopeNames.MeanOfSites));
+
+        var shortcuts = view.Findings.Comparisons.Shortcuts ?? [];
+        foreach (var shortcut in shortcuts.Where(shortcut => shortcut.Arm != ShortcutNames.Signature))
+            Add(NameOf(shortcut.Arm), shortcut);
+
+        var others = shortcuts.IsEmpty ? "" : " beside models that do not read the tissue";
+        return Table($"{view.MetricName} of the federated model{others}.", ["Prediction from", view.MetricName, intervalHead], rows);
+    }
+
+    private static XElement? DescribeSignature(ReportView view)
+    {
+        var signature = ShortcutWarning.Find(view.Findings.Comparisons, ShortcutNames.Signature);
+        if (signature?.Mean is null)
+            return null;
+        return El("p", $"How well the model\u2019s inputs alone reveal the hospital: AUC {ReportFormat.Value(signature.Mean)} "
+            + $"({ReportFormat.Range(signature.Low, signature.High)}); 0.5 is chance.");
     }
 
     private static string NameOf(string shortcut) => shortcut switch

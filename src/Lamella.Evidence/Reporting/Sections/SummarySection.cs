@@ -1,73 +1,80 @@
 namespace Lamella.Evidence;
 
-/// <summary>Shows the question, the answer, and what cannot be concluded.</summary>
+/// <summary>Shows the question, the answers, and what cannot be concluded.</summary>
 internal static class SummarySection
 {
-    public static XElement Build(ReportView view)
+    public static XElement Build(ReportView view) => El(
+        "section",
+        At("id", "summary"),
+        Class("summary"),
+        El("h2", "Summary"),
+        BuildWarnings(view, WarningKind.Leak, WarningKind.Data, WarningKind.MissingHospitals),
+        El("h3", "Question"),
+        El("p", GetQuestion(view.Protocol)),
+        ModelsSection.BuildSubject(view),
+        BuildAnswer(view.Findings.Accuracy, boxStyle: "overall", headlineStyle: "lead"),
+        BuildVerdict(view.Findings.Together),
+        BuildWarnings(view, WarningKind.Model),
+        BuildVerdict(view.Findings.Slides),
+        view.Layout.BuildOverview(view),
+        view.Findings.Remarks.Select(remark => El("p", remark)),
+        El("h3", "What cannot be concluded"),
+        El("ul", view.Findings.Limits.Select(limit => El("li", limit))));
+
+    public static IEnumerable<XElement> BuildWarnings(ReportView view, params WarningKind[] kinds)
     {
-        var verdict = view.Basis.GetVerdict(view);
-        return El(
-            "section",
-            At("id", "summary"),
-            Class("summary"),
-            El("h2", "Summary"),
-            (view.Model.Comparisons.Warning ?? LeakWarning.Of(view.Model)) is { } leak ? El("p", Class("notice"), leak) : null,
-            view.Model.Doubts.Select(doubt => El("p", Class("notice"), doubt)),
-            TalliedLimits.DescribeMissing(view) is { } missing ? El("p", Class("notice"), missing) : null,
-            El("h3", "Question"),
-            El("p", Question(view)),
-            ModelsSection.Subject(view),
-            Overall(view.Overall),
-            El("h3", view.Protocol.IsEvaluation ? "How well does the model work here?" : "Does training together help here?"),
-            El(
-                "div",
-                Class(verdict.Share.GetStyle(verdict.Kind)),
-                El("p", Class("headline"), verdict.Headline),
-                verdict.Sentences.Take(2).Select(s => El("p", s))),
-            ShortcutWarning.Of(view.Model.Comparisons, view.Protocol.Inputs) is { } warning ? El("p", Class("notice"), warning) : null,
-            Overfitting(view),
-            ModelsSection.Summary(view),
-            view.Basis.BuildOverview(view),
-            verdict.Sentences.Skip(2).Select(s => El("p", s)),
-            El("h3", "What cannot be concluded"),
-            El("ul", view.Basis.GetLimits(view).Select(l => El("li", l))));
+        foreach (var warning in view.Findings.Warnings.Where(warning => kinds.Contains(warning.Kind)))
+        {
+            var title = warning.Title.Length == 0 ? null : El("b", $"{warning.Title} ");
+            yield return El("p", Class("notice"), title, warning.Text);
+        }
     }
 
-    public static IEnumerable<XElement?> BuildOverview(ReportView view) =>
-    [
-        ModelsSection.BuildTable(view),
-        view.Model.Comparisons.Models is null ? null : El("h3", $"The {ModelWords.Describe(view.Protocol)}"),
-        Tiles(view),
-        DifferencePlot.Build(view),
-    ];
-
-    private static XElement[] Overall(OverallResult? result) => result is null ? [] :
-    [
-        El("h3", "How well does the model predict?"),
-        El("div", Class("overall"), El("p", Class("lead"), result.Headline), result.Sentences.Select(s => El("p", s))),
-    ];
-
-    /// <summary>Warns of overfitting, unless the answer already gives it as its reason.</summary>
-    private static XElement? Overfitting(ReportView view) =>
-        view.Main is not null && view.OwnModels is not [{ IsUnfinished: true }, ..] && TrainingAdvice.IsOverfitted(view.Model, view.Main)
-            ? El("p", Class("notice"), TrainingAdvice.ForOverfitted(view.Protocol)) : null;
-
-    private static string Question(ReportView view) => view.Protocol.Question.Length > 0
-        ? view.Protocol.Question
-        : view.Protocol.IsEvaluation ? "How well does a finished model work for the patients of these hospitals?"
-        : $"Does a model for \u201C{view.Protocol.Title}\u201D improve when hospitals train it together instead of alone?";
-
-    private static XElement? Tiles(ReportView view)
+    /// <summary>Builds the overview of a study whose answer is a mean over hospitals.</summary>
+    public static IEnumerable<XElement?> BuildOverview(ReportView view)
     {
-        var arms = view.MainArms().Select(a => view.Summary(a.Arm, a.Strategy, view.MainScope)!).ToArray();
-        return arms.Length == 0 ? null : El("dl", Class("tiles"), arms.Select(a => El(
+        if (ModelsSection.BuildTable(view) is { } models)
+        {
+            yield return models;
+            yield return El("h3", $"The {ModelWords.Describe(view.Protocol)}");
+        }
+
+        var arms = view.MainArms().Select(arm => view.Summary(arm.Arm, arm.Strategy, view.MainScope)!).ToList();
+        if (arms.Count > 0)
+            yield return El("dl", Class("tiles"), arms.Select(arm => BuildTile(view, arm)));
+        yield return DifferencePlot.Build(view);
+    }
+
+    private static XElement[] BuildVerdict(ReportAnswer? answer) =>
+        BuildAnswer(answer, boxStyle: $"verdict {answer?.Verdict}".ToLowerInvariant(), headlineStyle: "headline");
+
+    private static XElement[] BuildAnswer(ReportAnswer? answer, string boxStyle, string headlineStyle)
+    {
+        if (answer is null)
+            return [];
+
+        var headline = El("p", Class(headlineStyle), answer.Headline);
+        var sentences = answer.Sentences.Select(sentence => El("p", sentence));
+        return [El("h3", answer.Question), El("div", Class(boxStyle), headline, sentences)];
+    }
+
+    private static string GetQuestion(StudyProtocol protocol)
+    {
+        if (protocol.Question.Length > 0)
+            return protocol.Question;
+        if (protocol.IsEvaluation)
+            return "How well does a finished model work for the patients of these hospitals?";
+        return $"Does a model for \u201C{protocol.Title}\u201D improve when hospitals train it together instead of alone?";
+    }
+
+    private static XElement BuildTile(ReportView view, ArmSummary arm)
+    {
+        var hospitals = new HospitalShare(arm.Sites, view.Protocol);
+        var note = arm.Withheld is null ? $"{view.MetricName}, {view.Basis.DescribeFigure(arm, hospitals)}" : $"withheld: {arm.Withheld}";
+        return El(
             "div",
-            Class(ReportView.Kind(a.Arm)),
-            El("dt", view.ArmName(a.Arm, a.Strategy)),
-            El(
-                "dd",
-                El("span", Class("figure"), a.Withheld is null ? ReportFormat.Value(a.Mean) : "\u2013"),
-                El("span", Class("unit"), a.Withheld is { } reason ? "withheld: " + reason
-                    : $"{view.MetricName}, {view.Basis.DescribeFigure(a, new(a.Sites, view.Protocol))}")))));
+            Class(ReportView.Kind(arm.Arm)),
+            El("dt", view.ArmName(arm.Arm, arm.Strategy)),
+            El("dd", El("span", Class("figure"), ReportFormat.Value(arm.Mean)), El("span", Class("unit"), note)));
     }
 }

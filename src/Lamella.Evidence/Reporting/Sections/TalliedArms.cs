@@ -3,33 +3,47 @@ namespace Lamella.Evidence;
 /// <summary>Shows the figures of all models from the totals, and what only a simulation can add.</summary>
 internal static class TalliedArms
 {
-    public static XElement Build(ReportView view) => Section(
-        "arms",
-        "Results of each way of training",
-        Table($"{view.MetricName} of the federated model, and its differences from other models within hospitals.",
-            ["Figure", view.MetricName, "Interval", "Hospitals", "Patients"], Rows(view)),
-        ModelsSection.BuildTable(view),
-        view.Comparison(ArmNames.Ensemble) is { Mean: not null } ensemble
-            ? El("p", $"Averaging the predictions of the hospitals\u2019 own models {StudyVerdict.Versus(view, ensemble)}") : null,
-        view.Comparison(ArmNames.Pooled) is { Mean: not null } pooled
-            ? El("p", $"Pooling all data in one place, which only a simulation can do, {StudyVerdict.Versus(view, pooled)}") : null);
+    private static readonly (FigureKind Kind, string Name)[] Rows =
+    [
+        (FigureKind.Overall, "All patients"),
+        (FigureKind.WithinHospitals, "Within hospitals"),
+        (FigureKind.External, "External hospitals"),
+        (FigureKind.MinusOwnModels, "Minus own models"),
+        (FigureKind.MinusClinicalModel, "Minus clinical data alone"),
+    ];
 
-    private static IEnumerable<object?[]> Rows(ReportView view)
+    public static XElement Build(ReportView view)
     {
-        foreach (var (scope, name) in ModelsPlot.Scopes)
+        var baselines = BaselineText.DescribeEnsembleAndPooled(view, "Averaging the predictions of the hospitals\u2019 own models");
+        return Section(
+            "arms",
+            "Results of each way of training",
+            BuildFigures(view),
+            ModelsSection.BuildTable(view),
+            baselines.Select(sentence => El("p", sentence)));
+    }
+
+    private static XElement BuildFigures(ReportView view)
+    {
+        var rows = new List<object?[]>();
+        foreach (var (kind, name) in Rows)
         {
-            if (view.Summary(ArmNames.Federated, view.Main, scope) is { } figure)
-                yield return [name, El("b", ReportFormat.Value(figure.Mean)), ReportFormat.Range(figure.Low, figure.High), figure.Sites,
-                    $"{figure.N:#,0}"];
+            if (view.Findings.Figures.Find(kind) is { } figure)
+                rows.Add(BuildRow(name, figure));
         }
 
-        var clinical = view.Model.Comparisons.Models?.Single(m => m.Name == view.Main).OverClinical;
-        foreach (var (name, difference) in new[] { ("Minus own models", view.OwnModels.SingleOrDefault()),
-            ("Minus clinical data alone", clinical) })
-        {
-            if (difference is not null)
-                yield return [name, El("b", ReportFormat.Difference(difference.Mean)),
-                    ReportFormat.Range(difference.Low, difference.High, signed: true), difference.Sites, $"{difference.N:#,0}"];
-        }
+        if (rows.Count == 0)
+            return El("p", Class("withheld"), view.Findings.Figures.FindAbsence(FigureKind.Overall));
+
+        var caption = $"{view.MetricName} of the federated model, and its differences from other models within hospitals.";
+        return Table(caption, ["Figure", view.MetricName, "Interval", "Hospitals", "Patients"], rows);
+    }
+
+    private static object?[] BuildRow(string name, ReportedFigure figure)
+    {
+        var isDifference = figure.Kind is FigureKind.MinusOwnModels or FigureKind.MinusClinicalModel;
+        var value = isDifference ? ReportFormat.Difference(figure.Value) : ReportFormat.Value(figure.Value);
+        var interval = ReportFormat.Range(figure.Low, figure.High, signed: isDifference);
+        return [name, El("b", value), interval, figure.Hospitals, $"{figure.Patients:#,0}"];
     }
 }

@@ -3,43 +3,46 @@ namespace Lamella.Evidence;
 /// <summary>Shows true classes by predicted class, shaded by share of the true class.</summary>
 internal static class ConfusionTable
 {
-    public static XElement Build(ReportView view, MulticlassTask task, ScoredPatients patients) =>
-        Draw(task, Classification.Confusion(patients), view.Protocol.Reporting.MinimumCell, PredictionSection.DescribeRun(view));
+    public static XElement Build(ReportView view, MulticlassTask task, ScoredPatients patients)
+    {
+        var rows = Classification.Confusion(patients).Cast<int>().Chunk(task.Classes.Length).Select(row => row.ToImmutableArray());
+        return Draw(task, [.. rows], view.Protocol.Reporting.MinimumCell, PredictionSection.DescribeRun(view));
+    }
 
     /// <param name="minimum">The smallest count that is shown.</param>
     /// <param name="subject">What has predicted.</param>
-    public static XElement Draw(MulticlassTask task, int[,] counts, int minimum, string subject)
+    public static XElement Draw(MulticlassTask task, ImmutableArray<ImmutableArray<int>> counts, int minimum, string subject)
     {
-        object?[] Row(int actual)
-        {
-            var row = Enumerable.Range(0, task.Classes.Length).Select(c => counts[actual, c]).ToArray();
-            var total = row.Sum();
-
-            // The total or a percentage would reveal a withheld cell.
-            return row.Any(n => n > 0 && n < minimum)
-                ? [task.Classes[actual], .. row.Select(
-                    n => n > 0 && n < minimum ? El("td", Class("withheld"), $"< {minimum}") : El("td", n.ToString("#,0"))), "\u2013"]
-                : [task.Classes[actual], .. row.Select((n, c) => Cell(n, total, c == actual)), total.ToString("#,0")];
-        }
-
-        return El(
-            "div",
-            Class("confusion"),
-            Table(
-                $"Test patients by true class (rows) and predicted class (columns); {subject}. Shade and "
-                    + "percentage: share of the true class.",
-                ["True \\ predicted", .. task.Classes, "All"],
-                Enumerable.Range(0, task.Classes.Length).Select(Row)));
+        var caption = $"Test patients by true class (rows) and predicted class (columns); {subject}. Shade and percentage: share of the "
+            + "true class.";
+        var rows = counts.Select((row, trueClass) => BuildRow(task.Classes[trueClass], row, trueClass, minimum));
+        return El("div", Class("confusion"), Table(caption, ["True \\ predicted", .. task.Classes, "All"], rows));
     }
 
-    private static XElement Cell(int count, int total, bool right)
+    private static object?[] BuildRow(string name, ImmutableArray<int> counts, int trueClass, int minimum)
+    {
+        bool IsSmall(int count) => count > 0 && count < minimum;
+
+        // The total or a percentage would reveal a withheld cell.
+        if (counts.Any(IsSmall))
+        {
+            var cells = counts.Select(count => IsSmall(count) ? El("td", Class("withheld"), $"< {minimum}") : El("td", $"{count:#,0}"));
+            return [name, .. cells, ReportFormat.Dash];
+        }
+
+        var total = counts.Sum();
+        return [name, .. counts.Select((count, predicted) => BuildCell(count, total, isRight: predicted == trueClass)), $"{total:#,0}"];
+    }
+
+    private static XElement BuildCell(int count, int total, bool isRight)
     {
         var share = total == 0 ? 0 : (double)count / total;
+        var percent = total == 0 ? ReportFormat.Dash : $"{100 * share:0} %";
         return El(
             "td",
-            Class(right ? "right" : "wrong"),
+            Class(isRight ? "right" : "wrong"),
             At("style", $"--share:{Math.Round(100 * share)}%"),
-            El("b", count.ToString("#,0")),
-            El("span", Class("sub"), total == 0 ? "\u2013" : $"{100 * share:0} %"));
+            El("b", $"{count:#,0}"),
+            El("span", Class("sub"), percent));
     }
 }

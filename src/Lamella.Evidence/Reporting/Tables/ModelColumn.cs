@@ -6,22 +6,37 @@ internal sealed record ModelColumn(string Head, Func<ModelResult, (string Value,
 {
     public static List<ModelColumn> List(ImmutableArray<ModelResult> models, StudyProtocol protocol)
     {
-        var (inMean, hasWithin) = (models.Max(m => m.Federated?.Sites), protocol.Plan.HasTotals
-            && models.Any(m => m.Within is not null));
-        ModelColumn?[] columns =
-        [
-            !hasWithin && models.All(m => m.Overall is null || m.Overall == m.Federated) ? null : new("all patients", m => Show(m.Overall)),
-            hasWithin ? new("within hospitals", m => Show(m.Within))
-                : new(inMean is null ? "federated" : $"mean of {new HospitalShare(inMean, protocol)}", m => Show(m.Federated)),
-            new("minus own models", m => Show(m.OverOwn)),
-            models.All(m => m.OverClinical is null) ? null : new("minus clinical", m => Show(m.OverClinical)),
-        ];
-        return [.. columns.OfType<ModelColumn>()];
+        var columns = new List<ModelColumn>();
+        var hasWithin = models.Any(model => model.Within is not null);
+        if (hasWithin || models.Any(model => model.Overall is not null && model.Overall != model.Federated))
+            columns.Add(new("all patients", model => Show(model.Overall)));
+        if (hasWithin)
+            columns.Add(new("within hospitals", model => Show(model.Within)));
+        else
+            columns.Add(new(NameMainFigure(models, protocol), model => Show(model.Federated)));
+
+        columns.Add(new("minus own models", model => Show(model.OverOwn)));
+        if (models.Any(model => model.OverClinical is not null))
+            columns.Add(new("minus clinical", model => Show(model.OverClinical)));
+        return columns;
     }
 
-    private static (string, string?) Show(ArmSummary? arm) => arm?.Withheld is not null ? ("withheld", null)
-        : (ReportFormat.Value(arm?.Mean), arm?.Low is null ? null : ReportFormat.Range(arm.Low, arm.High));
+    public static (string Value, string? Range) Show(ArmSummary? arm)
+    {
+        if (arm?.Withheld is not null)
+            return ("withheld", null);
+        return (ReportFormat.Value(arm?.Mean), arm?.Low is null ? null : ReportFormat.Range(arm.Low, arm.High));
+    }
 
-    private static (string, string?) Show(ArmComparison? difference) => (ReportFormat.Difference(difference?.Mean),
-        difference?.Low is null ? null : ReportFormat.Range(difference.Low, difference.High, signed: true));
+    public static (string Value, string? Range) Show(ArmComparison? difference)
+    {
+        var range = difference?.Low is null ? null : ReportFormat.Range(difference.Low, difference.High, signed: true);
+        return (ReportFormat.Difference(difference?.Mean), range);
+    }
+
+    private static string NameMainFigure(ImmutableArray<ModelResult> models, StudyProtocol protocol)
+    {
+        var inMean = models.Max(model => model.Federated?.Sites);
+        return inMean is null ? "federated" : $"mean of {new HospitalShare(inMean, protocol)}";
+    }
 }

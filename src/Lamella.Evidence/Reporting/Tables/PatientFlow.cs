@@ -9,53 +9,65 @@ internal static class PatientFlow
     /// <summary>Builds the figure; null if nobody was excluded, or hospitals kept that to themselves.</summary>
     public static XElement? Build(ReportView view)
     {
-        var (sites, minimum) = (view.Model.Sites, view.Protocol.Reporting.MinimumCell);
-        var order = ExclusionReasons.ListCriteria(view.Protocol.Include, view.Protocol.RequireSlides is true).ToList();
-        var reasons = order.Intersect(sites.SelectMany(s => s.Excluded).Select(e => e.Reason))
-            .Union(sites.SelectMany(s => s.Excluded).Select(e => e.Reason)).ToList();
+        var sites = view.Model.Sites;
+        var minimum = view.Protocol.Reporting.MinimumCell;
+        var used = sites.SelectMany(site => site.Excluded).Select(group => group.Reason).ToList();
+        var criteria = ExclusionReasons.ListCriteria(view.Protocol.Include, view.Protocol.RequireSlides is true);
+        var reasons = criteria.Intersect(used).Union(used).ToList();
         if (reasons.Count == 0)
             return null;
 
-        // The table of hospitals shows the others' counts, so a total would tell what these withhold.
-        var withholding = sites.Where(s => s.Excluded.Any(e => e.Patients < minimum)).ToList();
-        int Count(IEnumerable<SiteSummary> of, string reason) => of.Sum(s => s.Excluded.FirstOrDefault(e => e.Reason == reason).Patients);
-        bool IsSmall(string reason) => Count(withholding, reason) is var count && count > 0 && count < minimum;
-        int train = sites.Sum(s => s.TrainPatients), test = sites.Sum(s => s.TestPatients);
-        var analysed = sites.Sum(s => s.CountPatients(view.Protocol));
-        var found = reasons.Exists(IsSmall) ? "number withheld" : $"{analysed + reasons.Sum(r => Count(sites, r)):#,0}";
-        (double Left, string Head, string Text)[] boxes =
-        [
-            (0, $"Patients found: {found}", $"in the tables of {ReportFormat.Count(sites.Length, "hospital")}"),
-            .. reasons.Select(r => (Indent, $"Excluded: {(IsSmall(r) ? "number withheld" : $"{Count(sites, r):#,0}")}", r)),
-            (0, $"Analysed: {analysed:#,0}",
-                view.Protocol.Split is CrossValidation ? "each tested in cross-validation"
-                    : $"{train:#,0} for training, {test:#,0} for testing"),
-        ];
+        // The table of hospitals shows the others' counts, so a total would tell what the withholding hospitals hide.
+        bool IsSmall(string reason)
+        {
+            var hidden = sites.Where(site => site.WithholdsExclusions(minimum)).Sum(site => site.CountExcluded(reason));
+            return hidden > 0 && hidden < minimum;
+        }
+
+        int CountExcluded(string reason) => sites.Sum(site => site.CountExcluded(reason));
+        static string Show(int count, bool isWithheld) => isWithheld ? "number withheld" : $"{count:#,0}";
+
+        var analysed = sites.Sum(site => site.CountPatients(view.Protocol));
+        var found = Show(analysed + reasons.Sum(CountExcluded), reasons.Exists(IsSmall));
+        List<Box> boxes = [new(0, $"Patients found: {found}", $"in the tables of {ReportFormat.Count(sites.Length, "hospital")}")];
+        foreach (var reason in reasons)
+            boxes.Add(new Box(Indent, $"Excluded: {Show(CountExcluded(reason), IsSmall(reason))}", reason));
+
+        var sets = $"{sites.Sum(site => site.TrainPatients):#,0} for training, {sites.Sum(site => site.TestPatients):#,0} for testing";
+        var use = view.Protocol.Split is CrossValidation ? "each tested in cross-validation" : sets;
+        boxes.Add(new Box(0, $"Analysed: {analysed:#,0}", use));
         return Draw(boxes, reasons.Exists(IsSmall) ? $" Withheld: the number would reveal a group of fewer than {minimum} patients." : "");
     }
 
-    /// <summary>Builds the figure from a study's totals. A count that noise alone could give is not shown.</summary>
-    public static XElement Build(TalliedFigures figures)
+    /// <summary>Builds the figure from a study's totals.</summary>
+    public static XElement Build(FlowCounts flow)
     {
-        var (included, excluded) = figures.Plan.ReadFlow(figures.Totals);
-        var (analysed, least) = (figures.IsCountExact ? figures.Patients
-            : Math.Round(included), Math.Ceiling(3 * figures.Totals.CountNoise));
-        var shown = excluded.Where(e => e.Patients >= least || !ExclusionReasons.All.Contains(e.Reason)).ToList();
-        return Draw(
-        [
-            (0, $"Patients found: about {analysed + shown.Where(e => e.Patients >= least).Sum(e => Math.Round(e.Patients)):#,0}",
-                $"in the tables of {ReportFormat.Count(figures.Tally.Hospitals.Length, "training hospital")}"),
-            .. shown.Select(e => (Indent, $"Excluded: {(e.Patients < least ? "none or a few" : $"about {Math.Round(e.Patients):#,0}")}",
-                e.Reason)),
-            figures.IsCountExact ? (0, $"Analysed: {analysed:#,0}", "each trained and was tested in cross-validation")
-                : (0, $"Analysed: about {analysed:#,0}", $"about {figures.Patients:#,0} of them for testing"),
-        ], $" The counts carry noise of about {figures.Totals.CountNoise:0.0}, so a reason that excludes fewer than {least} may be "
-            + "missing.");
+        // Noise alone could give a count within three standard deviations of 0. Only the protocol's own criteria keep their box then.
+        var minShown = Math.Ceiling(3 * flow.CountNoise);
+        var found = flow.Analysed + flow.Excluded.Where(group => group.Patients >= minShown).Sum(group => Math.Round(group.Patients));
+        var hospitals = ReportFormat.Count(flow.Hospitals, "training hospital");
+        List<Box> boxes = [new(0, $"Patients found: about {found:#,0}", $"in the tables of {hospitals}")];
+        foreach (var (reason, patients) in flow.Excluded)
+        {
+            if (patients >= minShown)
+                boxes.Add(new Box(Indent, $"Excluded: about {Math.Round(patients):#,0}", reason));
+            else if (!ExclusionReasons.All.Contains(reason))
+                boxes.Add(new Box(Indent, "Excluded: none or a few", reason));
+        }
+
+        if (flow.IsExact)
+            boxes.Add(new Box(0, $"Analysed: {flow.Analysed:#,0}", "each trained and was tested in cross-validation"));
+        else
+            boxes.Add(new Box(0, $"Analysed: about {flow.Analysed:#,0}", $"about {flow.Tested:#,0} of them for testing"));
+        return Draw(boxes,
+            $" The counts carry noise of about {flow.CountNoise:0.0}, so a reason that excludes fewer than {minShown} may be missing.");
     }
 
-    private static XElement Draw((double Left, string Head, string Text)[] boxes, string remark)
+    private static XElement Draw(List<Box> boxes, string remark)
     {
-        var (shapes, y, stemTop) = (new List<XElement>(), 1.0, 0.0);
+        var shapes = new List<XElement>();
+        var y = 1.0;
+        var stemTop = 0.0;
         foreach (var (left, head, text) in boxes)
         {
             var lines = Wrap(text);
@@ -93,4 +105,6 @@ internal static class PatientFlow
 
         return lines;
     }
+
+    private sealed record Box(double Left, string Head, string Text);
 }

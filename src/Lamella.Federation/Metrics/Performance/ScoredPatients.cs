@@ -61,6 +61,9 @@ public sealed class ScoredPatients
             Groups = [.. folds.SelectMany((f, i) => Enumerable.Repeat(i, f.Count))],
         };
 
+    /// <summary>Gets each patient's score for one output.</summary>
+    internal float[] GetScores(int output) => [.. Enumerable.Range(0, Count).Select(row => Scores[(row * Outputs) + output])];
+
     /// <summary>Gets some of the patients, without their groups.</summary>
     internal ScoredPatients Take(int[] rows) => new([.. rows.Select(r => Outcome[r])],
         [.. rows.SelectMany(r => Scores[(r * Outputs)..((r + 1) * Outputs)])], Outputs,

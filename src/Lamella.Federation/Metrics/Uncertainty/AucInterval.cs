@@ -46,27 +46,41 @@ public static class AucInterval
     /// <param name="sizes">The patients with and without each class.</param>
     internal static Interval Of(double auc, double variance, (double M, double N)[] sizes, double z)
     {
-        var inner = sizes.Average(s => ((auc * s.M * s.N) + 0.5) / ((s.M * s.N) + 1));
-        var growth = Math.Max(1, variance / Variance(inner));
-        return new Interval(Limit(0), Limit(1));
+        // Half a pair on each side keeps an AUC of 0 or 1 from having the variance 0.
+        var shrunkAuc = sizes.Average(size => ((auc * size.M * size.N) + 0.5) / ((size.M * size.N) + 1));
+        var inflation = Math.Max(1, variance / GetHanleyMcNeilVariance(shrunkAuc, sizes));
 
-        double Variance(double a) => sizes.Sum(s =>
-            ((a * (1 - a)) + ((s.M - 1) * ((a / (2 - a)) - (a * a))) + ((s.N - 1) * ((2 * a * a / (1 + a)) - (a * a)))) / (s.M * s.N))
-            / (sizes.Length * sizes.Length);
+        bool IsInside(double trueAuc) => Math.Abs(auc - trueAuc) <= z * Math.Sqrt(inflation * GetHanleyMcNeilVariance(trueAuc, sizes));
 
-        double Limit(double end)
+        var low = FindLimit(inside: auc, outside: 0, IsInside);
+        var high = FindLimit(inside: auc, outside: 1, IsInside);
+        return new Interval(low, high);
+    }
+
+    /// <summary>Gets the variance of a mean AUC whose true value is a, over independent classes of m patients against n.</summary>
+    private static double GetHanleyMcNeilVariance(double a, (double M, double N)[] sizes)
+    {
+        // For exponential scores: the chances that two positive patients both outrank a negative one, and that one outranks two.
+        var q1 = a / (2 - a);
+        var q2 = 2 * a * a / (1 + a);
+        var sum = 0.0;
+        foreach (var (m, n) in sizes)
+            sum += ((a * (1 - a)) + ((m - 1) * (q1 - (a * a))) + ((n - 1) * (q2 - (a * a)))) / (m * n);
+        return sum / (sizes.Length * sizes.Length);
+    }
+
+    /// <summary>Finds an end of the interval by bisection.</summary>
+    private static double FindLimit(double inside, double outside, Func<double, bool> isInside)
+    {
+        for (var step = 0; step < 60; step++)
         {
-            var (near, far) = (auc, end);
-            for (var step = 0; step < 60; step++)
-            {
-                var middle = (near + far) / 2;
-                if (Math.Abs(auc - middle) <= z * Math.Sqrt(growth * Variance(middle)))
-                    near = middle;
-                else
-                    far = middle;
-            }
-
-            return near;
+            var middle = (inside + outside) / 2;
+            if (isInside(middle))
+                inside = middle;
+            else
+                outside = middle;
         }
+
+        return inside;
     }
 }

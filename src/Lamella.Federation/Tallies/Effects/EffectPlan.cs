@@ -4,27 +4,34 @@ namespace Lamella.Federation;
 internal sealed class EffectPlan
 {
     private readonly StudyProtocol model;
-    private readonly ImmutableArray<string> variables;
-    private readonly FoldScale whole, effective;
+    private readonly ImmutableArray<string> analysedVariables;
 
-    /// <param name="partOf">Gets what some patients of a hospital add to a figure within hospitals.</param>
-    public EffectPlan(StudyProtocol model, Func<ScoredPatients, HospitalPart> partOf)
+    /// <summary>The model's score, which divides the risk groups.</summary>
+    private readonly FoldScale modelScore;
+
+    /// <summary>The score that gets a ratio: that of the slides, or else the model's.</summary>
+    private readonly FoldScale ratioScore;
+
+    public EffectPlan(StudyProtocol model, StratifiedMetrics metrics)
     {
+        this.model = model;
         var analyses = model.Analyses!;
-        (this.model, variables) = (model, analyses.ListVariables());
-        HasSlideScore = analyses.AdjustFor is not null && model.Inputs.Bags is not null;
-        whole = new("fold-score", model, p => p.Scored.Scores);
-        effective = NeedsSlideScores ? new("fold-slides", model, p => p.OfSlides!) : whole;
-        var terms = (analyses.AdjustFor ?? []).Select(Named).ToList();
-        Alone = [.. HasSlideScore ? [Fit("slides", hasScore: true, [])] : Array.Empty<StratifiedFit>(),
-            .. terms.Select(term => Fit($"alone:{term.Name}", hasScore: false, [term]))];
-        Adjusted = Alone.Length > 1 ? Fit("adjusted", HasSlideScore, terms) : null;
-        Subgroups = [.. (analyses.Subgroups ?? []).SelectMany(group => Divide(group, partOf))];
-        RiskGroups = model.Task is SurvivalTask ? new RiskGroups(model, whole) : null;
+        analysedVariables = analyses.ListVariables();
+        modelScore = new FoldScale("fold-score", model, patients => patients.Scored.Scores);
+        ratioScore = NeedsSlideScores ? new FoldScale("fold-slides", model, patients => patients.OfSlides!) : modelScore;
+
+        var covariates = (analyses.AdjustFor ?? []).Select(FindVariable).ToList();
+        Alone = [.. CreateUnivariableFits(covariates)];
+        if (Alone.Length > 1)
+            Adjusted = CreateFit("adjusted", HasSlideScore, covariates);
+
+        Subgroups = [.. (analyses.Subgroups ?? []).SelectMany(spec => Subgroup.List(model, spec, ratioScore, metrics))];
+        if (model.Task is SurvivalTask)
+            RiskGroups = new RiskGroups(model, modelScore);
     }
 
     /// <summary>Gets whether ratios are about the part of the score that comes from the slides, and not about the whole score.</summary>
-    public bool HasSlideScore { get; }
+    public bool HasSlideScore => model.Analyses!.AdjustFor is not null && model.Inputs.Bags is not null;
 
     /// <summary>Gets whether that part differs from the whole score, so that patients are scored again without clinical values.</summary>
     public bool NeedsSlideScores => HasSlideScore && !model.Inputs.Clinical.IsEmpty;
@@ -39,52 +46,65 @@ internal sealed class EffectPlan
 
     public RiskGroups? RiskGroups { get; }
 
-    public IEnumerable<Tally> Declare() =>
-    [
-        .. new[] { RiskGroups is null ? null : whole, HasSlideScore || !Subgroups.IsEmpty ? effective : null }.OfType<FoldScale>()
-            .Distinct()
-            .SelectMany(scale => scale.Declare()),
-        .. Alone.SelectMany(fit => fit.Declare()), .. Adjusted?.Declare() ?? [], .. RiskGroups?.Declare() ?? [],
-        .. Subgroups.SelectMany(group => group.Figure.Declare().Concat(group.Fit.Declare())),
-    ];
-
-    private Variable Named(string name) => model.Dictionary.First(variable => variable.Name == name);
-
-    private double ValueOf(TalliedPatients patients, int row, string name) => patients.Analysed[row][variables.IndexOf(name)];
-
-    /// <summary>A patient who lacks one of the variables is not part of the fit.</summary>
-    private StratifiedFit Fit(string name, bool hasScore, List<Variable> terms) =>
-        new(name, model, [.. hasScore ? [new FitTerm(null)] : Array.Empty<FitTerm>(), .. terms.SelectMany(ClinicalTerms.List)],
-            (p, totals) =>
-            (hasScore ? effective.Standardise(p, totals).Select(score => (double[]?)[score])
-                : Enumerable.Repeat<double[]?>([], p.Scored.Count))
-            .Select((first, row) => terms.Aggregate(first, (known, term) =>
-                known is not null && ClinicalTerms.Encode(term, ValueOf(p, row, term.Name)) is { } values ? [.. known, .. values] : null)));
-
-    private IEnumerable<Subgroup> Divide(SubgroupSpec group, Func<ScoredPatients, HospitalPart> partOf)
+    public IEnumerable<Tally> Declare()
     {
-        var variable = Named(group.Variable);
-        var labels = group.Cuts is not { } cuts ? variable.Codes
-            : [$"below {cuts[0]}", .. cuts.Zip(cuts.Skip(1), (from, to) => $"{from} to below {to}"), $"{cuts[^1]} or more"];
-        return labels.Select((label, level) =>
+        var scores = new List<FoldScale>();
+        if (RiskGroups is not null)
+            scores.Add(modelScore);
+        if (HasSlideScore || !Subgroups.IsEmpty)
+            scores.Add(ratioScore);
+
+        var tallies = scores.Distinct().SelectMany(score => score.Declare()).ToList();
+        tallies.AddRange(Alone.SelectMany(fit => fit.Declare()));
+        if (Adjusted is not null)
+            tallies.AddRange(Adjusted.Declare());
+        if (RiskGroups is not null)
+            tallies.AddRange(RiskGroups.Declare());
+        tallies.AddRange(Subgroups.SelectMany(group => group.Declare()));
+        return tallies;
+    }
+
+    private Variable FindVariable(string name) => model.Dictionary.First(variable => variable.Name == name);
+
+    private IEnumerable<StratifiedFit> CreateUnivariableFits(List<Variable> covariates)
+    {
+        if (HasSlideScore)
+            yield return CreateFit("slides", hasScore: true, covariates: []);
+        foreach (var covariate in covariates)
+            yield return CreateFit($"alone:{covariate.Name}", hasScore: false, [covariate]);
+    }
+
+    private StratifiedFit CreateFit(string name, bool hasScore, List<Variable> covariates)
+    {
+        var terms = new List<FitTerm>();
+        if (hasScore)
+            terms.Add(FitTerm.Score);
+        terms.AddRange(covariates.SelectMany(ClinicalTerms.List));
+        return new StratifiedFit(name, model, [.. terms], (patients, earlier) => ListDesignRows(patients, earlier, hasScore, covariates));
+    }
+
+    private IEnumerable<double[]?> ListDesignRows(TalliedPatients patients, TallyTotals earlier, bool hasScore, List<Variable> covariates)
+    {
+        var scores = hasScore ? ratioScore.Standardise(patients, earlier) : null;
+        for (var row = 0; row < patients.Scored.Count; row++)
+            yield return GetDesignRow(patients, row, scores?[row], covariates);
+    }
+
+    /// <summary>Gets a patient's terms; null if she lacks a variable, since the fit is a complete-case analysis.</summary>
+    private double[]? GetDesignRow(TalliedPatients patients, int row, double? score, List<Variable> covariates)
+    {
+        var values = new List<double>();
+        if (score is not null)
+            values.Add(score.Value);
+        foreach (var covariate in covariates)
         {
-            bool Has(TalliedPatients p, int row) => ValueOf(p, row, variable.Name) is var value && !double.IsNaN(value)
-                && (group.Cuts?.Count(cut => value >= cut) ?? value) == level;
-            var name = $"subgroup:{variable.Name}:{level + 1}";
-            return new Subgroup(variable, label,
-                new($"{name}-within", "the hospital's figure in the patient's subgroups",
-                    p => p.Scored.Take([.. Enumerable.Range(0, p.Scored.Count).Where(row => Has(p, row))]) is var some
-                    && (!p.IsAlone || (some.Count >= Tally.MinGroup
-                    && MinimumCell.GetSuppressionReason(model.Task, some, model.Reporting.MinimumCell) is null))
-                    ? [partOf(some)] : [])
-                { HasSizes = false },
-                new(name, model, [new(null)], (p, totals) =>
-                    effective.Standardise(p, totals).Select((score, row) => Has(p, row) ? new[] { score } : null)));
-        });
+            var value = patients.Analysed[row][analysedVariables.IndexOf(covariate.Name)];
+            var terms = ClinicalTerms.Encode(covariate, value);
+            if (terms is null)
+                return null;
+            values.AddRange(terms);
+        }
+
+        return [.. values];
     }
 }
-
-/// <summary>The patients with one code of a variable, or in one range of a number.</summary>
-/// <param name="Figure">The task's first metric within hospitals.</param>
-/// <param name="Fit">The regression on the score.</param>
-internal sealed record Subgroup(Variable Variable, string Label, WithinFigure Figure, StratifiedFit Fit);

@@ -4,43 +4,76 @@ namespace Lamella.Federation;
 /// Tallies the mean and the deviation of a score in each fold, since every fold has a model of its own. The first round finds the size of
 /// the scores, and the second measures them in that size, where noise hardly matters.
 /// </summary>
-internal sealed class FoldScale(string name, StudyProtocol model, Func<TalliedPatients, float[]> select)
+internal sealed class FoldScale(string name, StudyProtocol model, Func<TalliedPatients, float[]> getScores)
 {
     public const int Rounds = 2;
 
     /// <summary>A term of a small regression is clipped at so many deviations or spreads.</summary>
     public const double Bound = 3;
 
+    /// <summary>The unit in which scores are summed.</summary>
     private const double Unit = 2;
+
     private readonly int folds = Math.Max(1, FoldFits.FoldsOf(model));
+    private readonly string patientsName = $"{name}-patients";
 
-    public IEnumerable<Tally> Declare() =>
-    [
-        new($"{name}-patients", 0, folds, Tally.CountNoise, "1 at the fold",
-            (p, _) => [.. Enumerable.Range(0, folds)
-                .Select(fold => (double)Enumerable.Range(0, p.Scored.Count).Count(i => FoldOf(p, i) == fold))]),
-        .. Enumerable.Range(0, Rounds).Select(round => new Tally($"{name}-{round + 1}", round, 2 * folds, Tally.SumNoise,
-            "the score and its square at the fold, clipped", (p, totals) => Scale(p, totals, round) is var scores
-                ? [.. Enumerable.Range(0, folds).SelectMany(fold => BinScale.Sum(scores.Where((_, i) => FoldOf(p, i) == fold), Unit))]
-                : [])),
-    ];
-
-    /// <summary>Gets each patient's score in deviations from the mean of the fold.</summary>
-    public IEnumerable<double> Standardise(TalliedPatients patients, TallyTotals totals) =>
-        Scale(patients, totals, Rounds).Select(score => double.IsFinite(score) ? Math.Clamp(score, -Bound, Bound) : 0);
-
-    private static int FoldOf(TalliedPatients patients, int row) => patients.Scored.Groups.ElementAtOrDefault(row);
-
-    private double[] Scale(TalliedPatients patients, TallyTotals totals, int rounds)
+    public IEnumerable<Tally> Declare()
     {
-        double[] scores = [.. select(patients).Select(score => model.Task is SurvivalTask ? score : ScoreBins.ToLogit(score))];
-        for (var round = 0; round < rounds; round++)
+        yield return Tally.OfCounts(patientsName, round: 0, cells: folds, "1 at the fold", CountPatients);
+        foreach (var round in Enumerable.Range(0, Rounds))
         {
-            var scales = totals[$"{name}-{round + 1}"].Chunk(2)
-                .Zip(totals[$"{name}-patients"], (sums, count) => BinScale.Read(sums, Math.Max(1, count), Unit, 1)).ToList();
-            scores = [.. scores.Select((score, i) => (score - scales[FoldOf(patients, i)].Mean) / scales[FoldOf(patients, i)].Deviation)];
+            yield return Tally.OfSums(NameOf(round), round, cells: 2 * folds, "the score and its square at the fold, clipped",
+                (patients, earlier) => SumScores(patients, earlier, round));
+        }
+    }
+
+    /// <summary>Gets each patient's z-score within the fold, clipped at <see cref="Bound"/>.</summary>
+    public double[] Standardise(TalliedPatients patients, TallyTotals totals) =>
+        Array.ConvertAll(Scale(patients, totals, Rounds), score => double.IsFinite(score) ? Math.Clamp(score, -Bound, Bound) : 0);
+
+    private string NameOf(int round) => $"{name}-{round + 1}";
+
+    private double[] CountPatients(TalliedPatients patients, TallyTotals earlier)
+    {
+        var counts = new double[folds];
+        for (var fold = 0; fold < folds; fold++)
+            counts[fold] = Enumerable.Range(0, patients.Scored.Count).Count(row => patients.FoldOf(row) == fold);
+        return counts;
+    }
+
+    private double[] SumScores(TalliedPatients patients, TallyTotals earlier, int round)
+    {
+        var scores = Scale(patients, earlier, round);
+        var sums = new List<double>();
+        for (var fold = 0; fold < folds; fold++)
+        {
+            var ofFold = scores.Where((_, row) => patients.FoldOf(row) == fold);
+            sums.AddRange(BinScale.Sum(ofFold, Unit));
+        }
+
+        return [.. sums];
+    }
+
+    /// <summary>Standardises the log-risks or logits by the totals of each finished round in turn.</summary>
+    private double[] Scale(TalliedPatients patients, TallyTotals totals, int finishedRounds)
+    {
+        var scores = Array.ConvertAll(getScores(patients), score => model.Task is SurvivalTask ? score : ScoreBins.ToLogit(score));
+        for (var round = 0; round < finishedRounds; round++)
+        {
+            var scales = Enumerable.Range(0, folds).Select(fold => ReadScale(totals, round, fold)).ToList();
+            for (var row = 0; row < scores.Length; row++)
+            {
+                var scale = scales[patients.FoldOf(row)];
+                scores[row] = (scores[row] - scale.Mean) / scale.Deviation;
+            }
         }
 
         return scores;
+    }
+
+    private BinScale ReadScale(TallyTotals totals, int round, int fold)
+    {
+        var patients = Math.Max(1, totals[patientsName][fold]);
+        return BinScale.Read(totals[NameOf(round)].AsSpan(2 * fold, 2), patients, Unit, bins: 1);
     }
 }

@@ -1,44 +1,79 @@
 namespace Lamella.Federation;
 
-/// <summary>The gradient and the information of a small regression, summed over hospitals.</summary>
-/// <param name="cells">As <see cref="Stratum"/> lists them.</param>
+/// <summary>
+/// The gradient U of a log-likelihood and its information matrix I, summed over hospitals. Newton's method adds <c>inverse(I) U</c> to the
+/// coefficients.
+/// </summary>
+/// <param name="cells">The gradient, and then the lower triangle of the information by rows.</param>
+/// <param name="width">The number of coefficients.</param>
 internal sealed class NewtonStep(ImmutableArray<double> cells, int width)
 {
     public double[] Gradient => [.. cells.Take(width)];
 
-    private ImmutableArray<double> Cells => cells;
+    public static int CountCells(int width) => width + (width * (width + 1) / 2);
 
-    /// <summary>Gets the step from 0 that ends where some steps from other coefficients agree, each weighted by its information.</summary>
-    public static NewtonStep Join(List<(NewtonStep Step, double[] From)> parts) => new(
-        [.. parts[0].Step.Cells.Select((_, j) => parts.Sum(part => part.Step.Cells[j]
-            + (j < part.From.Length ? part.From.Select((value, k) => value * part.Step.InformationOf(j, k)).Sum() : 0)))],
-            parts[0].From.Length);
+    /// <summary>Gets the cell of the information in a row and a column.</summary>
+    public static int CellOf(int width, int row, int column)
+    {
+        var lowerRow = Math.Max(row, column);
+        var lowerColumn = Math.Min(row, column);
+        return width + (lowerRow * (lowerRow + 1) / 2) + lowerColumn;
+    }
+
+    /// <summary>
+    /// Combines fits by inverse-variance weighting (fixed effects). A fit at the coefficients b ends at <c>b + inverse(I) U</c>, so their
+    /// weighted mean is <c>inverse(sum(I)) sum(U + I b)</c>. That is a step from 0.
+    /// </summary>
+    public static NewtonStep Join(List<(NewtonStep Step, double[] Coefficients)> fits)
+    {
+        var width = fits[0].Coefficients.Length;
+        var sums = new double[CountCells(width)];
+        foreach (var (step, coefficients) in fits)
+        {
+            var information = step.GetInformation();
+            for (var row = 0; row < width; row++)
+            {
+                sums[row] += step.Gradient[row] + Dot(coefficients, information[row]);
+                for (var column = 0; column <= row; column++)
+                    sums[CellOf(width, row, column)] += information[row][column];
+            }
+        }
+
+        return new NewtonStep([.. sums], width);
+    }
+
+    /// <summary>Gets the scalar product of two vectors.</summary>
+    public static double Dot(double[] first, double[] second) => first.Zip(second, (a, b) => a * b).Sum();
 
     /// <summary>Adds a number to the diagonal of the information, which shortens the step where the information is small.</summary>
-    public NewtonStep Damp(double added) =>
-        new(Enumerable.Range(0, width).Aggregate(cells, (all, j) => all.SetItem(CellOf(j, j), InformationOf(j, j) + added)), width);
+    public NewtonStep Damp(double added)
+    {
+        var damped = cells.ToArray();
+        for (var term = 0; term < width; term++)
+            damped[CellOf(width, term, term)] += added;
+        return new NewtonStep([.. damped], width);
+    }
 
     /// <summary>Inverts the information after adding a number to its diagonal; null unless that is positive definite.</summary>
     public double[][]? Invert(double added = 0)
     {
-        double[][] rows = [.. Enumerable.Range(0, width).Select(j => (double[])[.. Enumerable.Range(0, width).Select(k =>
-            InformationOf(j, k) + (j == k ? added : 0))])];
-
         // Gauss-Jordan elimination in place; the pivots of a positive definite matrix are all positive.
-        foreach (var (j, own) in rows.Index())
+        var rows = Damp(added).GetInformation();
+        foreach (var (j, pivotRow) in rows.Index())
         {
-            var pivot = own[j];
+            var pivot = pivotRow[j];
             if (!(pivot > 0))
                 return null;
-            own[j] = 1;
+
+            pivotRow[j] = 1;
             for (var k = 0; k < width; k++)
-                own[k] /= pivot;
-            foreach (var other in rows.Where(row => row != own))
+                pivotRow[k] /= pivot;
+            foreach (var other in rows.Where(row => row != pivotRow))
             {
                 var factor = other[j];
                 other[j] = 0;
                 for (var k = 0; k < width; k++)
-                    other[k] -= factor * own[k];
+                    other[k] -= factor * pivotRow[k];
             }
         }
 
@@ -46,9 +81,18 @@ internal sealed class NewtonStep(ImmutableArray<double> cells, int width)
     }
 
     /// <summary>Multiplies the gradient by an inverse of the information.</summary>
-    public double[] Solve(double[][] inverse) => Array.ConvertAll(inverse, row => row.Zip(cells, (a, b) => a * b).Sum());
+    public double[] Solve(double[][] inverse) => Array.ConvertAll(inverse, row => Dot(row, Gradient));
 
-    private double InformationOf(int j, int k) => cells[CellOf(j, k)];
+    private double[][] GetInformation()
+    {
+        var matrix = new double[width][];
+        for (var row = 0; row < width; row++)
+        {
+            matrix[row] = new double[width];
+            for (var column = 0; column < width; column++)
+                matrix[row][column] = cells[CellOf(width, row, column)];
+        }
 
-    private int CellOf(int j, int k) => width + (Math.Max(j, k) * (Math.Max(j, k) + 1) / 2) + Math.Min(j, k);
+        return matrix;
+    }
 }

@@ -5,7 +5,8 @@ internal sealed class RiskGroups
 {
     public const int Usual = 3;
 
-    private const string Name = "life-table", Missed = $"{Name}-missed";
+    private const string CountsName = "life-table";
+    private const string MissedName = "life-table-missed";
     private const int UsualTimes = 5;
 
     /// <summary>The quantiles of the normal distribution that give two, three and four equal groups.</summary>
@@ -16,9 +17,10 @@ internal sealed class RiskGroups
     public RiskGroups(StudyProtocol model, FoldScale score)
     {
         this.score = score;
-        (Count, Times) = (model.Analyses!.RiskGroups ?? Usual, model.Analyses.Times ?? GetUsualTimes(TallyPlan.ScaleOf(model)));
-        Fit = new("risk-groups", model, [.. Enumerable.Range(1, Count - 1).Select(group => new FitTerm(null, group))],
-            (p, totals) => Divide(p, totals).Select(group => ClinicalTerms.Compare(group, Count)));
+        Count = model.Analyses!.RiskGroups ?? Usual;
+        Times = model.Analyses.Times ?? GetUsualTimes(TallyPlan.ScaleOf(model));
+        var terms = Enumerable.Range(1, Count - 1).Select(group => new FitTerm(Variable: null, group));
+        Fit = new StratifiedFit("risk-groups", model, [.. terms], ListDesignRows);
     }
 
     public int Count { get; }
@@ -28,70 +30,107 @@ internal sealed class RiskGroups
     /// <summary>Gets the regression that compares each group with that of the lowest risk.</summary>
     public StratifiedFit Fit { get; }
 
+    /// <summary>Gets the number of intervals: one up to each time, and one after the last.</summary>
+    private int Intervals => Times.Length + 1;
+
     /// <summary>Gets equal, round steps through the usual follow-up.</summary>
     public static ImmutableArray<double> GetUsualTimes(Variable time)
     {
-        var rough = (time.Typical!.Value + time.Spread!.Value) / UsualTimes;
-        var power = Math.Pow(10, Math.Floor(Math.Log10(rough)));
-        bool IsIn(string unit) => (time.Unit.Length > 0 ? time.Unit : time.Name).Contains(unit, StringComparison.OrdinalIgnoreCase);
-        double[] round = IsIn("day") && rough > 20 ? [30, 90, 180, 365, 730, 1825]
-            : IsIn("month") && rough > 1 ? [1, 3, 6, 12, 24, 60] : [power, 2 * power, 5 * power, 10 * power];
-        var step = round.MinBy(candidate => Math.Abs(Math.Log(candidate / rough)));
+        var exactStep = (time.Typical!.Value + time.Spread!.Value) / UsualTimes;
+        var step = ListRoundSteps(time, exactStep).MinBy(candidate => Math.Abs(Math.Log(candidate / exactStep)));
         return [.. Enumerable.Range(1, UsualTimes).Select(i => Math.Round(i * step, 9))];
     }
 
-    public IEnumerable<Tally> Declare() =>
-    [
-        new(Name, FoldScale.Rounds, Count * 2 * (Times.Length + 1), Tally.CountNoise,
-            "1 at the risk group, the interval of time and the outcome", Sum),
-        new(Missed, FoldScale.Rounds, Count * Times.Length, Tally.CountNoise,
-            "if censored, how much more or less than half of that interval the patient missed", SumMissed),
-        .. Fit.Declare(),
-    ];
+    public IEnumerable<Tally> Declare()
+    {
+        var counts = Tally.OfCounts(CountsName, FoldScale.Rounds, cells: Count * Intervals * 2,
+            "1 at the risk group, the interval of time and the outcome", CountOutcomes);
+        var missed = Tally.OfCounts(MissedName, FoldScale.Rounds, cells: Count * Times.Length,
+            "if censored, how much more or less than half of that interval the patient missed", SumMissed);
+        return [counts, missed, .. Fit.Declare()];
+    }
 
     /// <summary>Reads the survival of a group, from 0 for the lowest risk.</summary>
-    public List<SurvivalPoint> ReadSurvival(TallyTotals totals, int group, double overlap) =>
-        LifeTable.Read(Times, ReadCounts(totals, group), totals[Missed].Slice(group * Times.Length, Times.Length), totals.CountNoise,
-            overlap);
+    public List<SurvivalPoint> ReadSurvival(TallyTotals totals, int group, double varianceFactor)
+    {
+        var missed = totals[MissedName].Slice(group * Times.Length, Times.Length);
+        return LifeTable.Read(Times, ReadCounts(totals, group), missed, totals.CountNoise, varianceFactor);
+    }
 
     /// <summary>Reads the patients and events of a group, with noise.</summary>
-    public (double Patients, double Events) CountGroup(TallyTotals totals, int group) => ReadCounts(totals, group) is var counts
-        ? (counts.Sum(count => count.Censored + count.Events), counts.Sum(count => count.Events)) : default;
+    public (double Patients, double Events) CountGroup(TallyTotals totals, int group)
+    {
+        var counts = ReadCounts(totals, group);
+        return (counts.Sum(count => count.Censored + count.Events), counts.Sum(count => count.Events));
+    }
 
-    /// <summary>
-    /// The fit has counted the same patients in fewer cells, so the table is shifted to its sums unless it lacks a hospital.
-    /// </summary>
+    private static double[] ListRoundSteps(Variable time, double exactStep)
+    {
+        var unit = time.Unit.Length > 0 ? time.Unit : time.Name;
+        if (unit.Contains("day", StringComparison.OrdinalIgnoreCase) && exactStep > 20)
+            return [30, 90, 180, 365, 730, 1825];
+        if (unit.Contains("month", StringComparison.OrdinalIgnoreCase) && exactStep > 1)
+            return [1, 3, 6, 12, 24, 60];
+
+        var powerOfTen = Math.Pow(10, Math.Floor(Math.Log10(exactStep)));
+        return [powerOfTen, 2 * powerOfTen, 5 * powerOfTen, 10 * powerOfTen];
+    }
+
     private ImmutableArray<(double Censored, double Events)> ReadCounts(TallyTotals totals, int group)
     {
-        var (pairs, (patients, events)) = (totals[Name].Chunk(2).ToList(), Fit.Count(totals));
-        var (censoredShift, eventShift) = ((patients - events - pairs.Sum(p => p[0])) / pairs.Count,
-            (events - pairs.Sum(p => p[1])) / pairs.Count);
-        var share = totals.Parts.Any(Fit.IsSmall) ? 0 : 1;
-        return [.. pairs.Skip(group * (Times.Length + 1)).Take(Times.Length + 1)
-            .Select(p => (p[0] + (share * censoredShift), p[1] + (share * eventShift)))];
+        var table = totals[CountsName].Chunk(2).Select(pair => (Censored: pair[0], Events: pair[1])).ToList();
+        var ofGroup = table.Skip(group * Intervals).Take(Intervals);
+        var fitLacksHospital = totals.Parts.Any(Fit.IsSmall);
+        if (fitLacksHospital)
+            return [.. ofGroup];
+
+        // The fit has counted the same patients in two cells, and so with less noise. All cells are shifted equally to its sums.
+        var fit = Fit.Count(totals);
+        var censoredShift = (fit.Patients - fit.Events - table.Sum(cell => cell.Censored)) / table.Count;
+        var eventShift = (fit.Events - table.Sum(cell => cell.Events)) / table.Count;
+        return [.. ofGroup.Select(cell => (cell.Censored + censoredShift, cell.Events + eventShift))];
     }
 
     private int IntervalOf(float time) => Times.Count(end => time > (float)end);
 
-    private IEnumerable<int> Divide(TalliedPatients patients, TallyTotals totals) =>
-        score.Standardise(patients, totals).Select(value => Borders[Count - 2].Count(border => value >= border));
-
-    private double[] Sum(TalliedPatients patients, TallyTotals totals)
+    private IEnumerable<int> AssignGroups(TalliedPatients patients, TallyTotals earlier)
     {
-        var cells = new double[Count * 2 * (Times.Length + 1)];
-        foreach (var (group, time, outcome) in Divide(patients, totals).Zip(patients.Scored.Time, patients.Scored.Outcome))
-            cells[(2 * ((group * (Times.Length + 1)) + IntervalOf(time))) + (int)outcome]++;
+        var borders = Borders[Count - 2];
+        return score.Standardise(patients, earlier).Select(risk => borders.Count(border => risk >= border));
+    }
+
+    private IEnumerable<double[]?> ListDesignRows(TalliedPatients patients, TallyTotals earlier) =>
+        AssignGroups(patients, earlier).Select(group => ClinicalTerms.GetIndicators(group, Count));
+
+    /// <summary>Counts the patients by [group, interval, outcome].</summary>
+    private double[] CountOutcomes(TalliedPatients patients, TallyTotals earlier)
+    {
+        var cells = new double[Count * Intervals * 2];
+        foreach (var (row, group) in AssignGroups(patients, earlier).Index())
+        {
+            var interval = IntervalOf(patients.Scored.Time[row]);
+            var outcome = (int)patients.Scored.Outcome[row];
+            cells[(2 * ((group * Intervals) + interval)) + outcome]++;
+        }
+
         return cells;
     }
 
-    private double[] SumMissed(TalliedPatients patients, TallyTotals totals)
+    private double[] SumMissed(TalliedPatients patients, TallyTotals earlier)
     {
         var cells = new double[Count * Times.Length];
-        foreach (var (group, time, outcome) in Divide(patients, totals).Zip(patients.Scored.Time, patients.Scored.Outcome))
+        foreach (var (row, group) in AssignGroups(patients, earlier).Index())
         {
-            if (outcome == 0 && IntervalOf(time) is var i && i < Times.Length)
-                cells[(group * Times.Length) + i] += Math.Clamp((Times[i] - time) / (Times[i] - Times.ElementAtOrDefault(i - 1)), 0,
-                    1) - 0.5;
+            var time = patients.Scored.Time[row];
+            var interval = IntervalOf(time);
+            var isCensored = patients.Scored.Outcome[row] == 0;
+            if (!isCensored || interval == Times.Length)
+                continue;
+
+            var start = interval == 0 ? 0 : Times[interval - 1];
+            var end = Times[interval];
+            var missedShare = Math.Clamp((end - time) / (end - start), 0, 1);
+            cells[(group * Times.Length) + interval] += missedShare - 0.5;
         }
 
         return cells;

@@ -1,18 +1,20 @@
 namespace Lamella.Federation;
 
 /// <summary>
-/// Tallies a small logistic or Cox regression that is stratified by hospital. Each round is one step of Newton's method, and everybody
-/// derives the coefficients from the totals of the earlier ones.
+/// Tallies a small logistic or Cox regression that is stratified by hospital (<see cref="Stratum"/> has the likelihoods). Each round is
+/// one step of Newton's method from 0, and everybody derives the coefficients from the totals of the earlier ones.
 /// </summary>
 /// <param name="terms">The terms, in the order of a patient's values.</param>
-/// <param name="read">Gets the values of each tested patient; null for a patient who is not part of the fit.</param>
-internal sealed class StratifiedFit(
-    string name, StudyProtocol model, ImmutableArray<FitTerm> terms, Func<TalliedPatients, TallyTotals, IEnumerable<double[]?>> read)
+/// <param name="listDesignRows">Gets the values of each tested patient; null for a patient who is not part of the fit.</param>
+internal sealed class StratifiedFit(string name, StudyProtocol model, ImmutableArray<FitTerm> terms,
+    Func<TalliedPatients, TallyTotals, IEnumerable<double[]?>> listDesignRows)
 {
     /// <summary>The events that a term needs, in a draft and at a hospital whose totals have no masks.</summary>
     public const int EventsPerTerm = 10;
 
     public const int Steps = 5;
+
+    private const int LastStep = Steps - 1;
 
     /// <summary>A step changes no coefficient by more, since Newton's method can overshoot far from the end.</summary>
     private const double MaxChange = 2;
@@ -20,100 +22,192 @@ internal sealed class StratifiedFit(
     /// <summary>A term is withheld if damping hides a larger share of its variance.</summary>
     private const double MaxHidden = 0.1;
 
+    private readonly string patientsName = $"{name}-patients";
+
     public ImmutableArray<FitTerm> Terms => terms;
 
     /// <summary>Lists its tallies. Those of a fit without a score get the same noise for all models, and so leave only once.</summary>
-    public IEnumerable<Tally> Declare() =>
-        DeclareSteps().Select(tally => tally with { IsAboutModel = terms.Any(term => term.Variable is null) });
+    public IEnumerable<Tally> Declare()
+    {
+        var hasScore = terms.Any(term => term.IsFromScore);
+        return DeclareSteps().Select(tally => tally with { IsAboutModel = hasScore });
+    }
 
     /// <summary>Reads the patients of the fit and their events, with noise.</summary>
-    public (double Patients, double Events) Count(TallyTotals totals) => (totals[$"{name}-patients"].Sum(), totals[$"{name}-patients"][1]);
+    public (double Patients, double Events) Count(TallyTotals totals) => (totals[patientsName].Sum(), totals[patientsName][1]);
 
     /// <summary>Gets whether so few patients stand behind the fit that nothing about them is shown.</summary>
-    public bool IsSmall(TallyTotals totals) => Count(totals) is var (patients, events) && (patients < Tally.MinGroup
-        || CountRarer(patients, events) < Math.Max(1, model.Reporting.MinimumCell));
-
-    /// <summary>
-    /// Reads the logarithm of each term's ratio; null if the steps have not come to an end, or the term would be mostly noise. A code
-    /// without events thus loses its own ratio, and the other terms are still adjusted for it.
-    /// </summary>
-    /// <param name="overlap">The factor on the variance of a term that is a score.</param>
-    public ImmutableArray<Estimate?> Read(TallyTotals totals, double overlap)
+    public bool IsSmall(TallyTotals totals)
     {
-        var parts = totals.Parts.Where(part => !IsSmall(part)).ToList();
-        NewtonStep Join(double added) => NewtonStep.Join(
-            parts.ConvertAll(part => (ReadStep(part, Steps - 1).Damp(added / parts.Count), GetCoefficients(part, Steps - 1))));
-        if (parts.Count == 0 || IsSmall(totals) || !parts.TrueForAll(HasConverged))
-            return [.. new Estimate?[terms.Length]];
-        var damping = GetDamping(Join(0), totals.SumNoise);
-        var last = Join(damping);
-        if (last.Invert() is not { } inverse)
-            return [.. new Estimate?[terms.Length]];
-        return [.. last.Solve(inverse).Select((value, j) =>
-        {
-            var squares = inverse[j].Sum(x => x * x);
-            var (hidden, noise) = (damping * squares, totals.SumNoise * totals.SumNoise * squares);
-            return hidden > MaxHidden * inverse[j][j] ? null
-                : new Estimate(value, inverse[j][j] + hidden, noise) { Overlap = terms[j].Variable is null ? overlap : 1 };
-        })];
+        var (patients, events) = Count(totals);
+        return patients < Tally.MinGroup || CountRarerOutcome(patients, events) < Math.Max(1, model.Reporting.MinimumCell);
     }
 
     /// <summary>
-    /// Reads the statistic of the score test that no term has an effect; for groups in a Cox regression it is the log-rank test.
+    /// Reads each term's coefficient, which is the logarithm of its odds or hazard ratio. It is null if the steps have not converged, or
+    /// the term would be mostly noise. A code without events thus loses its own ratio, and the other terms are still adjusted for it.
     /// </summary>
-    public double? ReadScoreTest(TallyTotals totals, double overlap) =>
-        ReadStep(totals, 0) is var first && !IsSmall(totals) && GetDamping(first, totals.SumNoise) == 0
-            && first.Invert(Math.Pow(totals.SumNoise, 2) / overlap) is { } inverse
-            ? first.Solve(inverse).Zip(first.Gradient, (a, b) => a * b).Sum() / overlap : null;
+    /// <param name="varianceFactor">The factor on the sampling variance of a term that follows from the score.</param>
+    public ImmutableArray<Estimate?> Read(TallyTotals totals, double varianceFactor)
+    {
+        var estimates = new Estimate?[terms.Length];
+        var parts = totals.Parts.Where(part => !IsSmall(part)).ToList();
+        if (parts.Count == 0 || IsSmall(totals) || !parts.TrueForAll(HasConverged))
+            return [.. estimates];
+
+        var damping = GetDamping(JoinLastSteps(parts, damping: 0), totals.SumNoise);
+        var joined = JoinLastSteps(parts, damping);
+
+        // V = inverse(I + damping), where the damping is added to the diagonal of the information I.
+        var covariance = joined.Invert();
+        if (covariance is null)
+            return [.. estimates];
+
+        foreach (var (j, coefficient) in joined.Solve(covariance).Index())
+        {
+            // To the first order, inverse(I) = V + damping V^2. So damping hides this much of the variance.
+            var diagonalOfSquare = covariance[j].Sum(value => value * value);
+            var hiddenVariance = damping * diagonalOfSquare;
+            if (hiddenVariance > MaxHidden * covariance[j][j])
+                continue;
+
+            // Noise of variance s^2 on the gradient U gives the step V U the covariance s^2 V^2.
+            var noiseVariance = totals.SumNoise * totals.SumNoise * diagonalOfSquare;
+            estimates[j] = new Estimate(coefficient, covariance[j][j] + hiddenVariance, noiseVariance)
+            {
+                VarianceFactor = terms[j].IsFromScore ? varianceFactor : 1,
+            };
+        }
+
+        return [.. estimates];
+    }
+
+    /// <summary>
+    /// Reads the chi-squared statistic of Rao's score test that no term has an effect; null if it would be mostly noise. For groups in a
+    /// Cox regression it is the stratified log-rank test. It is <c>U' inverse(varianceFactor I + s^2) U</c>, with the gradient U and the
+    /// information I at 0, and the variance s^2 of the noise on the diagonal.
+    /// </summary>
+    public double? ReadScoreTest(TallyTotals totals, double varianceFactor)
+    {
+        var atZero = ReadStep(totals, 0);
+        if (IsSmall(totals) || GetDamping(atZero, totals.SumNoise) > 0)
+            return null;
+
+        var inverse = atZero.Invert(Math.Pow(totals.SumNoise, 2) / varianceFactor);
+        if (inverse is null)
+            return null;
+        return NewtonStep.Dot(atZero.Solve(inverse), atZero.Gradient) / varianceFactor;
+    }
 
     /// <summary>Gets the coefficients after a step.</summary>
     public static double[] TakeStep(double[] coefficients, NewtonStep step)
     {
-        var change = step.Invert(GetDamping(step, Tally.SumNoise)) is { } inverse ? step.Solve(inverse) : new double[coefficients.Length];
-        var share = MaxChange / Math.Max(MaxChange, change.Max(Math.Abs));
-        return [.. coefficients.Zip(change, (b, d) => b + (share * d))];
+        var inverse = step.Invert(GetDamping(step, Tally.SumNoise));
+        if (inverse is null)
+            return coefficients;
+
+        var changes = step.Solve(inverse);
+        var stepLength = MaxChange / Math.Max(MaxChange, changes.Max(Math.Abs));
+        return [.. coefficients.Zip(changes, (coefficient, change) => coefficient + (stepLength * change))];
     }
 
     /// <summary>Gets what to add to the information so that a term that is mostly noise disturbs no other; 0 without one.</summary>
-    private static double GetDamping(NewtonStep step, double noise) =>
-        step.Invert(-Tally.MinSignal * noise) is null ? Tally.MinSignal * noise : 0;
+    private static double GetDamping(NewtonStep step, double noise)
+    {
+        // A matrix stays positive definite after subtracting a number from its diagonal if all eigenvalues are above that number.
+        var minEigenvalue = Tally.MinSignal * noise;
+        var hasEnoughInformation = step.Invert(-minEigenvalue) is not null;
+        return hasEnoughInformation ? 0 : minEigenvalue;
+    }
 
-    private IEnumerable<Tally> DeclareSteps() =>
-    [
-        new($"{name}-patients", FoldScale.Rounds, 2, Tally.CountNoise,
-            "1 at the outcome, in each small regression that includes the patient",
-            (p, totals) => ReadRows(p, totals) is var rows ? [rows.Count(row => !row.IsEvent), rows.Count(row => row.IsEvent)] : []),
-        .. Enumerable.Range(0, Steps).Select(step => new Tally(NameOf(step), FoldScale.Rounds + step, Stratum.CountCells(terms.Length),
-            Tally.SumNoise, $"a share in the gradient and the information of each such regression, in {Steps} steps", (p, totals) =>
-                new Stratum(ReadRows(p, totals), GetCoefficients(totals, step)) is var stratum && model.Task is SurvivalTask
-                    ? stratum.DeriveCox() : stratum.DeriveLogistic())),
-    ];
+    private IEnumerable<Tally> DeclareSteps()
+    {
+        yield return Tally.OfCounts(patientsName, FoldScale.Rounds, cells: 2,
+            "1 at the outcome, in each small regression that includes the patient", CountOutcomes);
+        foreach (var step in Enumerable.Range(0, Steps))
+        {
+            yield return Tally.OfSums(NameOf(step), FoldScale.Rounds + step, NewtonStep.CountCells(terms.Length),
+                $"a share in the gradient and the information of each such regression, in {Steps} steps",
+                (patients, earlier) => SumDerivatives(patients, earlier, step));
+        }
+    }
 
-    private bool HasConverged(TallyTotals totals) => ReadStep(totals, Steps - 1) is var last
-        && last.Invert(GetDamping(last, totals.SumNoise)) is { } inverse
-        && last.Solve(inverse).Index().All(step => step.Item * step.Item < inverse[step.Index][step.Index]);
+    private double[] CountOutcomes(TalliedPatients patients, TallyTotals earlier)
+    {
+        var rows = ReadRows(patients, earlier);
+        return [rows.Count(row => !row.IsEvent), rows.Count(row => row.IsEvent)];
+    }
+
+    private double[] SumDerivatives(TalliedPatients patients, TallyTotals earlier, int step)
+    {
+        var stratum = new Stratum(ReadRows(patients, earlier), GetCoefficients(earlier, step));
+        return model.Task is SurvivalTask ? stratum.DeriveCox() : stratum.DeriveLogistic();
+    }
+
+    /// <summary>Combines the fits of hospitals that answered alone. A masked sum is a single part.</summary>
+    private NewtonStep JoinLastSteps(List<TallyTotals> parts, double damping)
+    {
+        var fits = new List<(NewtonStep, double[])>();
+        foreach (var part in parts)
+        {
+            var step = ReadStep(part, LastStep).Damp(damping / parts.Count);
+            fits.Add((step, GetCoefficients(part, LastStep)));
+        }
+
+        return NewtonStep.Join(fits);
+    }
+
+    /// <summary>Gets whether the last step changes each coefficient by less than its standard error.</summary>
+    private bool HasConverged(TallyTotals totals)
+    {
+        var last = ReadStep(totals, LastStep);
+        var covariance = last.Invert(GetDamping(last, totals.SumNoise));
+        if (covariance is null)
+            return false;
+
+        var changes = last.Solve(covariance);
+        return Enumerable.Range(0, terms.Length).All(j => changes[j] * changes[j] < covariance[j][j]);
+    }
 
     private string NameOf(int step) => $"{name}-step-{step + 1}";
 
     private NewtonStep ReadStep(TallyTotals totals, int step) => new(totals[NameOf(step)], terms.Length);
 
-    private double[] GetCoefficients(TallyTotals totals, int steps) =>
-        Enumerable.Range(0, steps).Select(i => ReadStep(totals, i)).Aggregate(new double[terms.Length], TakeStep);
+    private double[] GetCoefficients(TallyTotals totals, int finishedSteps)
+    {
+        var coefficients = new double[terms.Length];
+        for (var step = 0; step < finishedSteps; step++)
+            coefficients = TakeStep(coefficients, ReadStep(totals, step));
+        return coefficients;
+    }
 
-    private double CountRarer(double patients, double events) => model.Task is SurvivalTask ? events : Math.Min(events, patients - events);
+    private double CountRarerOutcome(double patients, double events) =>
+        model.Task is SurvivalTask ? events : Math.Min(events, patients - events);
 
-    private List<FitRow> ReadRows(TalliedPatients patients, TallyTotals totals) => ReadAllRows(patients, totals) is var rows
-        && (!patients.IsAlone || CountRarer(rows.Count, rows.Count(row => row.IsEvent)) >= EventsPerTerm * terms.Length) ? rows : [];
+    private List<FitRow> ReadRows(TalliedPatients patients, TallyTotals earlier)
+    {
+        var rows = new List<FitRow>();
+        foreach (var (i, values) in listDesignRows(patients, earlier).Index())
+        {
+            if (values is not null)
+                rows.Add(new FitRow(values, IsEvent: patients.Scored.Outcome[i] == 1, patients.Scored.Time.ElementAtOrDefault(i)));
+        }
 
-    private List<FitRow> ReadAllRows(TalliedPatients patients, TallyTotals totals) =>
-    [
-        .. from row in read(patients, totals).Index()
-           where row.Item is not null
-           select new FitRow(row.Item, patients.Scored.Outcome[row.Index] == 1, patients.Scored.Time.ElementAtOrDefault(row.Index)),
-    ];
+        // Without masks, the derivatives of a fit with few events would reveal its patients.
+        var rarer = CountRarerOutcome(rows.Count, rows.Count(row => row.IsEvent));
+        if (patients.IsAlone && rarer < EventsPerTerm * terms.Length)
+            return [];
+        return rows;
+    }
 }
 
 /// <summary>A term of a small regression.</summary>
 /// <param name="Variable">Its clinical variable; null if it follows from the model's score.</param>
 /// <param name="Level">The code or group that is compared with the first; 0 for a number.</param>
-internal sealed record FitTerm(Variable? Variable, int Level = 0);
+internal sealed record FitTerm(Variable? Variable, int Level = 0)
+{
+    /// <summary>Gets the term of a standardised score.</summary>
+    public static FitTerm Score { get; } = new(Variable: null);
+
+    public bool IsFromScore => Variable is null;
+}

@@ -1,8 +1,9 @@
 namespace Lamella.Federation;
 
 /// <summary>
-/// Calculates the gradient and the information of one hospital's likelihood. Only its own patients are compared with each other, so its
-/// baseline risk neither matters nor leaves.
+/// Calculates the gradient U and the information I of one hospital's log-likelihood, as the cells of a <see cref="NewtonStep"/>. A patient
+/// with the terms x has the relative risk <c>exp(x' coefficients)</c>. Only the hospital's own patients are compared with each other, so
+/// its baseline risk neither matters nor leaves.
 /// </summary>
 internal sealed class Stratum(IReadOnlyList<FitRow> rows, double[] coefficients)
 {
@@ -12,101 +13,117 @@ internal sealed class Stratum(IReadOnlyList<FitRow> rows, double[] coefficients)
     /// <summary>Keeps a product of the risks of all patients of a small hospital finite.</summary>
     private const double MaxLogRisk = 12;
 
-    private const int InterceptHalvings = 50;
+    private const int BisectionSteps = 50;
 
-    private readonly int width = coefficients.Length, events = rows.Count(row => row.IsEvent);
-    private readonly double[] risks =
-        [.. rows.Select(row => Math.Exp(Math.Clamp(row.Terms.Zip(coefficients, (x, b) => x * b).Sum(), -MaxLogRisk, MaxLogRisk)))];
+    private readonly int width = coefficients.Length;
+    private readonly int events = rows.Count(row => row.IsEvent);
+    private readonly double[] risks = [.. rows.Select(row => GetRelativeRisk(row, coefficients))];
 
-    /// <summary>Gets the gradient, and then the lower triangle of the information by rows.</summary>
-    public static int CountCells(int width) => width + (width * (width + 1) / 2);
-
-    /// <summary>Derives Cox's partial likelihood, with Breslow's rule for ties.</summary>
+    /// <summary>
+    /// Derives Cox's partial likelihood, with Breslow's rule for ties. Over the events, <c>U = sum(x - mean)</c> and
+    /// <c>I = sum(covariance)</c>. Mean and covariance are those of x among the patients at risk at that time, weighted by their risks.
+    /// </summary>
     public double[] DeriveCox()
     {
-        var (cells, atRisk) = (SumEvents(), new Moments(width));
-        foreach (var tied in rows.Index().GroupBy(row => row.Item.Time).OrderByDescending(group => group.Key))
+        var cells = SumTermsOfEvents();
+        var riskSet = new WeightedMoments(width);
+        var rowsByTime = Enumerable.Range(0, rows.Count).GroupBy(i => rows[i].Time);
+        foreach (var tied in rowsByTime.OrderByDescending(group => group.Key))
         {
-            foreach (var (i, row) in tied)
-                atRisk.Add(Moments.One(width), row.Terms, risks[i]);
-            atRisk.Expect(cells, tied.Count(row => row.Item.IsEvent));
+            foreach (var i in tied)
+                riskSet.AddPatient(rows[i].Terms, risks[i]);
+
+            var tiedEvents = tied.Count(i => rows[i].IsEvent);
+            riskSet.SubtractMeanFromGradient(cells, tiedEvents);
+            riskSet.AddCovarianceToInformation(cells, tiedEvents);
         }
 
         return cells;
     }
 
-    public double[] DeriveLogistic() => events == 0 || events == rows.Count ? new double[CountCells(width)]
-        : rows.Count < MinForIntercept ? DeriveConditional() : DeriveWithIntercept();
-
-    /// <summary>Sums over all sets of as many patients as have the outcome (Gail et al. 1981).</summary>
-    private double[] DeriveConditional()
+    public double[] DeriveLogistic()
     {
-        Moments[] sets = [Moments.One(width), .. Enumerable.Range(0, events).Select(_ => new Moments(width))];
-        foreach (var (i, row) in rows.Index())
+        // A hospital with one outcome says nothing about the coefficients.
+        if (events == 0 || events == rows.Count)
+            return new double[NewtonStep.CountCells(width)];
+        return rows.Count < MinForIntercept ? DeriveConditionalLikelihood() : DeriveProfileLikelihood();
+    }
+
+    private static double GetRelativeRisk(FitRow row, double[] coefficients)
+    {
+        var logRisk = NewtonStep.Dot(row.Terms, coefficients);
+        return Math.Exp(Math.Clamp(logRisk, -MaxLogRisk, MaxLogRisk));
+    }
+
+    /// <summary>
+    /// Derives the conditional logistic likelihood. Each set of as many patients as have the outcome has the sum t of their terms, and
+    /// the product of their risks as its weight. <c>U = observed t - mean(t)</c>, and <c>I = covariance(t)</c>.
+    /// </summary>
+    private double[] DeriveConditionalLikelihood()
+    {
+        var setsOfSize = new WeightedMoments[events + 1];
+        setsOfSize[0] = WeightedMoments.OfEmptySet(width);
+        for (var size = 1; size <= events; size++)
+            setsOfSize[size] = new WeightedMoments(width);
+
+        // The recursion of Gail et al. (1981): a set either lacks patient i, or is a smaller set with her added.
+        for (var i = 0; i < rows.Count; i++)
         {
             for (var size = Math.Min(i + 1, events); size > 0; size--)
-                sets[size].Add(sets[size - 1], row.Terms, risks[i]);
+                setsOfSize[size].AddSetsWithPatient(setsOfSize[size - 1], rows[i].Terms, risks[i]);
         }
 
-        var cells = SumEvents();
-        sets[events].Expect(cells, 1);
+        var cells = SumTermsOfEvents();
+        setsOfSize[events].SubtractMeanFromGradient(cells, times: 1);
+        setsOfSize[events].AddCovarianceToInformation(cells, times: 1);
         return cells;
     }
 
-    private double[] DeriveWithIntercept()
+    /// <summary>
+    /// Derives the logistic likelihood at the hospital's best intercept. With the probabilities p and the weights <c>w = p (1 - p)</c>,
+    /// <c>U = sum((y - p) x)</c> and <c>I = sum(w) * weighted covariance(x)</c>.
+    /// </summary>
+    private double[] DeriveProfileLikelihood()
     {
-        var (low, high) = (-3 * MaxLogRisk, 3 * MaxLogRisk);
-        double[] ProbabilitiesAt(double intercept) => Array.ConvertAll(risks, risk => risk / (risk + Math.Exp(-intercept)));
-        for (var i = 0; i < InterceptHalvings; i++)
-            (low, high) = ProbabilitiesAt((low + high) / 2).Sum() < events ? ((low + high) / 2, high) : (low, (low + high) / 2);
-        var (cells, spread) = (new double[CountCells(width)], new Moments(width));
-        var probabilities = ProbabilitiesAt(low);
-        foreach (var (row, p) in rows.Zip(probabilities))
-            spread.Add(Moments.One(width), row.Terms, p * (1 - p));
-        spread.Expect(cells, spread.Weight);
+        var cells = new double[NewtonStep.CountCells(width)];
+        var moments = new WeightedMoments(width);
+        foreach (var (row, p) in rows.Zip(GetProbabilities(FitIntercept())))
+        {
+            var y = row.IsEvent ? 1 : 0;
+            for (var j = 0; j < width; j++)
+                cells[j] += (y - p) * row.Terms[j];
+            moments.AddPatient(row.Terms, p * (1 - p));
+        }
+
+        moments.AddCovarianceToInformation(cells, times: moments.S0);
+        return cells;
+    }
+
+    /// <summary>Finds by bisection the intercept at which as many events are expected as were observed.</summary>
+    private double FitIntercept()
+    {
+        var low = -3 * MaxLogRisk;
+        var high = 3 * MaxLogRisk;
+        for (var step = 0; step < BisectionSteps; step++)
+        {
+            var middle = (low + high) / 2;
+            if (GetProbabilities(middle).Sum() < events)
+                low = middle;
+            else
+                high = middle;
+        }
+
+        return low;
+    }
+
+    private double[] GetProbabilities(double intercept) => Array.ConvertAll(risks, risk => risk / (risk + Math.Exp(-intercept)));
+
+    /// <summary>Gets cells whose gradient is the sum of x over the events, and whose information is 0.</summary>
+    private double[] SumTermsOfEvents()
+    {
+        var cells = new double[NewtonStep.CountCells(width)];
         for (var j = 0; j < width; j++)
-            cells[j] = rows.Zip(probabilities, (row, p) => ((row.IsEvent ? 1 : 0) - p) * row.Terms[j]).Sum();
+            cells[j] = rows.Where(row => row.IsEvent).Sum(row => row.Terms[j]);
         return cells;
-    }
-
-    private double[] SumEvents() =>
-    [
-        .. Enumerable.Range(0, CountCells(width)).Select(j => j < width ? rows.Where(row => row.IsEvent).Sum(row => row.Terms[j]) : 0),
-    ];
-
-    /// <summary>The weighted sums of 1, of the terms and of their products, over some sets of patients.</summary>
-    private sealed class Moments(int width)
-    {
-        private readonly double[] sums = new double[CountCells(width)];
-
-        public double Weight { get; private set; }
-
-        /// <summary>Gets those of the empty set.</summary>
-        public static Moments One(int width) => new(width) { Weight = 1 };
-
-        /// <summary>Adds the sets that a further patient forms with each of some sets.</summary>
-        public void Add(Moments sets, double[] terms, double risk)
-        {
-            for (int j = 0, cell = width; j < width; j++)
-            {
-                sums[j] += risk * (sets.sums[j] + (terms[j] * sets.Weight));
-                for (var k = 0; k <= j; k++, cell++)
-                    sums[cell] += risk * (sets.sums[cell] + (terms[j] * sets.sums[k])
-                        + (terms[k] * (sets.sums[j] + (terms[j] * sets.Weight))));
-            }
-
-            Weight += risk * sets.Weight;
-        }
-
-        /// <summary>Takes a multiple of the mean from a gradient, and adds that of the covariance to the information.</summary>
-        public void Expect(double[] cells, double times)
-        {
-            for (int j = 0, cell = width; j < width; j++)
-            {
-                cells[j] -= times * sums[j] / Weight;
-                for (var k = 0; k <= j; k++, cell++)
-                    cells[cell] += times * ((sums[cell] / Weight) - (sums[j] / Weight * (sums[k] / Weight)));
-            }
-        }
     }
 }

@@ -59,7 +59,9 @@ internal sealed class ResultArchives(SiteHost host, SiteIdentity identity, SiteF
     /// <param name="write">Writes a missing archive, with an empty folder to work in.</param>
     private async Task<string> GetAsync(FinishedStudy study, string place, Func<string, string, Task> write)
     {
-        var path = Path.Combine(place, $"{study.Edition}.zip");
+        // Another release writes other files about the same study.
+        var release = typeof(ResultArchives).Assembly.GetName().Version!.ToString(3);
+        var path = Path.Combine(place, $"{study.Edition}-{release}.zip");
         if (File.Exists(path))
             return path;
         var scratch = Directory.CreateTempSubdirectory("lamella-result-");

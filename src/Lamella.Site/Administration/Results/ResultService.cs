@@ -60,20 +60,24 @@ internal sealed class ResultService(ResultArchives archives, SiteIdentity identi
     }
 
     private async Task<ReportAnswers> ReadAnswersAsync(FinishedStudy study) =>
-        ReportAnswers.Read(await OpenFileAsync(study, ReportWriter.FileName));
+        ReportAnswers.Read(await ReadFileAsync(study, ReportFindings.FileName));
 
     private async Task<Stream> OpenFileAsync(FinishedStudy study, string path)
     {
-        var file = File.OpenRead(await archives.GetReportAsync(study));
         if (path == AllFiles)
-            return file;
-        await using var archive = new ZipArchive(file);
+            return File.OpenRead(await archives.GetReportAsync(study));
+        return new MemoryStream(await ReadFileAsync(study, path));
+    }
+
+    private async Task<byte[]> ReadFileAsync(FinishedStudy study, string path)
+    {
+        await using var archive = new ZipArchive(File.OpenRead(await archives.GetReportAsync(study)));
         var entry = archive.GetEntry(path)
             ?? throw new LamellaException(ErrorCodes.FileMissing, $"The report has no file '{path}'.", "Check the address.");
         await using var content = await entry.OpenAsync();
         var bytes = new byte[entry.Length];
         await content.ReadExactlyAsync(bytes);
-        return new MemoryStream(bytes);
+        return bytes;
     }
 }
 

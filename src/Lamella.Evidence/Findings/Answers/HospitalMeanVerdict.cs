@@ -1,0 +1,156 @@
+namespace Lamella.Evidence;
+
+/// <summary>Answers a study without masked totals, from each hospital's own figures and their mean.</summary>
+internal sealed class HospitalMeanVerdict(ResultIndex results, ImmutableArray<ReportedFigure> figures)
+{
+    private readonly StudyProtocol protocol = results.Protocol;
+
+    /// <summary>The federated model minus the own model, at each hospital.</summary>
+    private readonly List<ArmComparison> hospitals = [.. results.OwnModels.Where(difference => difference.Scope != ScopeNames.MeanOfSites)];
+
+    public ReportAnswer Read()
+    {
+        if (protocol.IsEvaluation)
+            return AnswerEvaluation();
+        if (figures.FindAbsence(FigureKind.MinusOwnModels) is { } absence)
+            return AnswerUnknown(absence);
+
+        var mean = results.Model.Comparisons.FindOverOwn()!;
+        List<string> sentences = [DescribeDifference(mean), Explain(mean)];
+        sentences.AddRange(NameClearlyServed(VerdictKind.Better, "better"));
+        sentences.AddRange(NameClearlyServed(VerdictKind.Worse, "worse"));
+        if (mean.Verdict is not null)
+            sentences.AddRange(NameUnanswered());
+        sentences.AddRange(BaselineText.DescribeLeftOut(results));
+        sentences.AddRange(ListRemarks());
+        return VerdictText.Answer(protocol, mean, sentences);
+    }
+
+    private ReportAnswer AnswerUnknown(string absence)
+    {
+        var hasRun = results.Model.Results.Runs.Any(run => run.Arm == ArmNames.Federated);
+        var reason = hasRun ? absence : results.Basis.Words.NoRun;
+        var answer = VerdictText.Answer(protocol, difference: null, [reason, .. ListRemarks()]);
+        if (results.Basis.IsComplete(results))
+            return answer;
+        return answer with { Headline = "It is too early to say whether training together helps." };
+    }
+
+    /// <summary>Says how well a finished model does on average, and at each hospital.</summary>
+    private ReportAnswer AnswerEvaluation()
+    {
+        var tested = protocol.MainSites.Select(FindFigure).OfType<ReportedFigure>().ToList();
+        var mean = figures.Find(protocol.MainSites.Length > 1 ? FigureKind.MeanOfHospitals : FigureKind.Hospital);
+        var headline = "No hospital has a result yet.";
+        if (tested.Count > 0 && mean is not null)
+        {
+            var where = tested.Count == 1 ? $"at {NameOf(tested[0])}" : $"on average over {new HospitalShare(tested.Count, protocol)}";
+            headline = $"The model reached {results.MetricName} {ReportFormat.ValueWithInterval(mean)} {where}.";
+        }
+
+        var sentences = tested.Select(figure =>
+            $"{NameOf(figure)}: {ReportFormat.ValueWithInterval(figure)}, {ReportFormat.Count(figure.Patients, "patient")}.");
+        return new ReportAnswer("How well does the model work here?", headline, [.. sentences, .. ListRemarks()], VerdictKind.Unknown);
+    }
+
+    private string DescribeDifference(ArmComparison mean)
+    {
+        var inMean = hospitals.FindAll(hospital => hospital.IsOutOfMean is null);
+        var federated = OwnModelComparer.Mean(inMean.Select(h => results.Summary(ArmNames.Federated, results.Main, h.Scope!)?.Mean));
+        var own = OwnModelComparer.Mean(inMean.Select(h => results.Summary(h.Arm, null, h.Scope!)?.Mean));
+        return $"On each hospital\u2019s own test patients the federated model ({results.Main}) reached {results.MetricName} "
+            + $"{ReportFormat.Value(federated)} and the hospital\u2019s own model {ReportFormat.Value(own)}, averaged over "
+            + $"{new HospitalShare(mean.Sites, protocol)} with {ReportFormat.Count(mean.N, "test patient")}, and "
+            + $"{ReportFormat.Count(mean.PerSeed.Length, "seed")}. The difference is {ReportFormat.DifferenceWithInterval(mean)}.";
+    }
+
+    private string Explain(ArmComparison mean)
+    {
+        if (mean.Verdict is null)
+            return protocol.Plan.HasTotals ? "An interval needs the totals." : results.Basis.Words.NoInterval;
+
+        var lacksLoss = !protocol.Plan.HasTotals && results.Model.Curves.All(point => point.Loss is null);
+        if (mean.IsUnfinished is true && lacksLoss)
+        {
+            return "No hospital reported its training loss, so nobody can tell whether training had come to its end. "
+                + "Allow the metric training-loss in the hospitals\u2019 policies.";
+        }
+
+        return VerdictText.Explain(results.Model.DeclaredProtocol ?? protocol, mean);
+    }
+
+    private IEnumerable<string> NameClearlyServed(VerdictKind verdict, string comparative)
+    {
+        var names = JoinNames(hospitals.Where(hospital => hospital.Verdict == verdict).Select(hospital => hospital.Scope!));
+        if (names.Length == 0)
+            yield break;
+        yield return $"Clearly {comparative} served than by their own model, also after correction for the number of hospitals: {names}.";
+    }
+
+    private IEnumerable<string> NameUnanswered()
+    {
+        var inMean = hospitals.FindAll(hospital => hospital.IsOutOfMean is null);
+        var small = JoinNames(inMean.Where(hospital => hospital is { Verdict: null, Low: null }).Select(hospital => hospital.Scope!));
+        if (small.Length > 0)
+            yield return $"Too few patients of an outcome were tested for an answer of their own: {small}.";
+
+        var training = protocol.Sites.Where(site => site.Role == SiteRole.Train).Select(site => ScopeNames.Site(site.Id));
+        var absent = JoinNames(training.Except(inMean.Select(hospital => hospital.Scope!)));
+        if (absent.Length > 0)
+        {
+            yield return "Not in the mean, since results are missing, or withheld because fewer than "
+                + $"{Math.Max(2, protocol.Reporting.MinimumCell)} patients of an outcome were tested: {absent}.";
+        }
+    }
+
+    private List<string> ListRemarks()
+    {
+        const string Ensemble = "Simply averaging the predictions of the hospitals\u2019 own models, which needs no federated training,";
+        var remarks = new List<string>();
+        if (OwnModelComparer.GetBlockingReason(protocol) is null)
+            remarks.AddRange(BaselineText.DescribeEnsembleAndPooled(results, Ensemble));
+        if (new AccuracyAnswer(protocol, figures).FindOverall() is null)
+            remarks.AddRange(ExplainMean());
+        if (!protocol.IsEvaluation)
+            remarks.AddRange(DescribeExternal());
+        remarks.AddRange(DescribeIncomplete());
+        return remarks;
+    }
+
+    private IEnumerable<string> ExplainMean()
+    {
+        var mean = results.Summary(ArmNames.Federated, results.Main, results.MainScope);
+        if (mean?.Mean is not { } value)
+            return [];
+
+        var share = new HospitalShare(mean.Sites, protocol);
+        return AccuracyAnswer.Explain(results.Metric, value, share.IsPart ? $" at {share}" : "");
+    }
+
+    private IEnumerable<string> DescribeExternal()
+    {
+        var external = protocol.Sites.Where(site => site.Role == SiteRole.External).Select(site => site.Id).Order();
+        foreach (var figure in external.Select(FindFigure).OfType<ReportedFigure>())
+        {
+            yield return $"At {NameOf(figure)}, which did not train, the federated model reached {results.MetricName} "
+                + $"{ReportFormat.Value(figure.Value)} on {ReportFormat.Count(figure.Patients, "test patient")}.";
+        }
+    }
+
+    private IEnumerable<string> DescribeIncomplete()
+    {
+        var incomplete = results.Basis.ScoringStatuses
+            .Where(site => site.RequestedModels > 0 && (site.ReportedModels < site.RequestedModels || site.Withheld.Length > 0))
+            .Select(site => $"{results.SiteName(site.Site.Value)} ({site.DescribeProgress()})")
+            .ToList();
+        if (incomplete.Count > 0)
+            yield return $"Missing or incomplete results: {string.Join("; ", incomplete)}.";
+    }
+
+    private ReportedFigure? FindFigure(SiteId site) => figures.Find(site);
+
+    private string NameOf(ReportedFigure hospital) => results.SiteName(hospital.Sites!.Value[0]);
+
+    private string JoinNames(IEnumerable<string> scopes) =>
+        string.Join(", ", scopes.Select(scope => results.SiteName(ScopeNames.SiteOf(scope)!)));
+}

@@ -1,0 +1,83 @@
+namespace Lamella.Evidence;
+
+/// <summary>Lists what a reader must not conclude from a study.</summary>
+public static class StudyLimits
+{
+    /// <summary>The last limit of every study.</summary>
+    public const string Research = "This is research. The model is not a medical device. Do not use it for decisions about patients.";
+
+    /// <summary>Minimum number of events and non-events advised for validating a model (Collins et al. 2016, Stat Med 35:214).</summary>
+    internal const int EnoughEvents = 100;
+
+    internal const string Simulated =
+        "All sites were simulated on one computer. The results cover the method and the data, not networks, firewalls or staff.";
+
+    internal const string Ranks =
+        "The model ranks patients by risk. It gives no probability of survival, and its calibration was not measured.";
+
+    internal const string ChoosingOverstates = "Choosing the best strategy after seeing the results would overstate its performance.";
+
+    /// <summary>Lists the limits that do not depend on where the figures come from.</summary>
+    internal static List<string> OfEveryStudy(ResultIndex results, bool isAtChance)
+    {
+        var protocol = results.Protocol;
+        var limits = new List<string>();
+        if (results.Model.SyntheticData)
+        {
+            limits.Add("The patients or tissue are computer-generated. The results say nothing about real patients; they only show that "
+                + "the software works.");
+        }
+
+        if (protocol.Reporting.PermuteOutcome)
+            limits.Add("This is a negative control: outcomes were shuffled before training, so every value should be near chance.");
+        if (isAtChance)
+        {
+            limits.Add("The model may tell patients apart no better than chance. This study does not show that its scores say anything "
+                + "about a patient.");
+        }
+
+        limits.AddRange(MeasuredLimits.OfHospitals(results));
+        if (protocol.IsEvaluation)
+        {
+            limits.Add("If patients of these hospitals were used to train the model, its results there are too high. A site leaves out "
+                + "those whom its own records name, which it has only for studies of its federation.");
+            return limits;
+        }
+
+        if (DescribeOmittedAnalyses(protocol) is { } omitted)
+            limits.Add(omitted);
+        if (protocol.Split is CrossValidation)
+        {
+            var released = FoldFits.AveragesFolds(protocol) ? "is the mean of these models" : "was fitted to all patients";
+            limits.Add($"Each patient was tested by a model trained on the other patients. The released model {released}, so only new "
+                + "patients can test it.");
+        }
+
+        limits.AddRange(MeasuredLimits.OfRuns(results));
+        return limits;
+    }
+
+    /// <summary>Says in one sentence which analyses the kind of study does not allow; null if it allows all.</summary>
+    private static string? DescribeOmittedAnalyses(StudyProtocol protocol)
+    {
+        if (protocol.Plan.Guarantee is not null)
+        {
+            return "With differential privacy, hospitals send no sums for adjusted ratios, survival curves, subgroups or a table of "
+                + "patients, because such sums tie patients to each other or would drown in the noise.";
+        }
+
+        if (protocol.Analyses is null)
+            return null;
+        if (!protocol.Plan.HasTotals)
+        {
+            var decisionCurve = protocol.Task is BinaryTask ? "there is no decision curve, " : "";
+            return "Without masks each hospital sends its totals alone, so ratios and curves rest on the test patients of one seed, "
+                + $"{decisionCurve}and a regression leaves out a hospital with fewer than {StratifiedFit.EventsPerTerm} events for each "
+                + "term.";
+        }
+
+        if (protocol.Task is BinaryTask && protocol.MainSites.Length < protocol.Sites.Length)
+            return "The external hospitals have no ROC or calibration curves, because each sends its counts alone and with the full noise.";
+        return null;
+    }
+}

@@ -1,0 +1,72 @@
+namespace Lamella.Evidence;
+
+/// <summary>Lists what a reader must know beside the answers, in the order of the report.</summary>
+internal static class StudyWarnings
+{
+    public static IEnumerable<ReportWarning> List(ResultIndex results) =>
+        [.. ListOrigin(results.Model), .. ListData(results), .. ListModel(results)];
+
+    private static IEnumerable<ReportWarning> ListOrigin(ReportModel model)
+    {
+        if (model.Deployment is { ProvesIdentity: false })
+        {
+            yield return new(WarningKind.Origin, "This ledger uses the signatures of simulations, which anyone can forge.",
+                "Signatures prove nothing.");
+        }
+
+        if (model.SyntheticData)
+            yield return new(WarningKind.Origin, "The patients or tissue in this report are computer-generated.", "Synthetic data.");
+        if (model.Protocol.Caution.Length > 0)
+            yield return new(WarningKind.Origin, model.Protocol.Caution, "Caution.");
+    }
+
+    private static IEnumerable<ReportWarning> ListData(ResultIndex results)
+    {
+        var leak = results.Model.Comparisons.Warning ?? LeakWarning.Of(results.Model);
+        if (leak is not null)
+            yield return new(WarningKind.Leak, leak);
+        foreach (var doubt in results.Model.Doubts)
+            yield return new(WarningKind.Data, doubt);
+        if (DescribeMissingHospitals(results) is { } missing)
+            yield return new(WarningKind.MissingHospitals, missing);
+    }
+
+    private static IEnumerable<ReportWarning> ListModel(ResultIndex results)
+    {
+        if (ShortcutWarning.Of(results.Model.Comparisons, results.Protocol.Inputs) is { } shortcut)
+            yield return new(WarningKind.Model, shortcut);
+
+        // The answer about an unfinished training already gives overfitting as its reason.
+        var isUnfinished = results.OwnModels is [{ IsUnfinished: true }, ..];
+        if (results.Main is not null && !isUnfinished && TrainingAdvice.IsOverfitted(results.Model, results.Main))
+            yield return new(WarningKind.Model, TrainingAdvice.ForOverfitted(results.Protocol));
+    }
+
+    /// <summary>Names the training hospitals whose patients are not in the totals; null if there are none.</summary>
+    private static string? DescribeMissingHospitals(ResultIndex results)
+    {
+        const string Remedy =
+            $"A hospital allows it with \u201C{SiteMetrics.Analyses}\u201D in the metrics of its policy and of its approval.";
+        if (results.Model.Tally is not { } tally)
+            return null;
+
+        var protocol = results.Protocol;
+        var missing = results.JoinNames(protocol.MainSites.Except(tally.Hospitals.Select(hospital => hospital.Site)));
+        if (missing.Length == 0)
+            return null;
+        if (!protocol.Plan.HasTotals)
+        {
+            return $"The analyses lack the patients of {missing}, which have too few test patients, have not answered yet, or did not "
+                + $"allow their totals. {Remedy}";
+        }
+
+        if (tally.Hospitals.IsEmpty)
+        {
+            var needed = Math.Min(protocol.MainSites.Length, SecureAggregationSpec.UsualMinSites);
+            return $"This report has no totals over all hospitals, because fewer than {needed} hospitals allowed their totals. {Remedy}";
+        }
+
+        return $"The figures and tables of this report lack the patients of {missing}, which had left the study or did not allow their "
+            + $"totals. {Remedy}";
+    }
+}

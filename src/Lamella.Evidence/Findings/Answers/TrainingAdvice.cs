@@ -1,0 +1,113 @@
+namespace Lamella.Evidence;
+
+/// <summary>Tells overfitting from unfinished training, and advises only what this study can do.</summary>
+internal static class TrainingAdvice
+{
+    /// <summary>How many times its loss on training patients a model must have on others to count as overfitted.</summary>
+    private const double MinGap = 2;
+
+    /// <summary>A survival model that ranks its test patients this well has not overfitted.</summary>
+    private const double GoodConcordance = 0.8;
+
+    /// <summary>A validation loss has risen again if it ends this many times above its lowest value.</summary>
+    private const double MinRise = 1.1;
+
+    /// <summary>
+    /// Gets whether a strategy's models fit their training patients far better than new ones, and those no better than untrained.
+    /// </summary>
+    public static bool IsOverfitted(ReportModel model, string strategy)
+    {
+        var curves = ListCurves(model, strategy, point => point.Loss);
+        if (curves.Count == 0 || model.Protocol.Training.EarlyStopping is not null || model.Protocol.Plan[strategy].IsRegression)
+            return false;
+
+        var firstLoss = curves.Average(curve => curve.First().Loss);
+        var lastLoss = curves.Average(curve => curve.Last().Loss);
+
+        // Test patients have no partial likelihood; but halving it takes an almost perfect ranking.
+        if (model.Protocol.Task is SurvivalTask)
+            return firstLoss > MinGap * lastLoss && GetTestMean(model, strategy, MetricNames.CIndex) < GoodConcordance;
+        if (model.Protocol.Task is RegressionTask)
+        {
+            var error = GetTestMean(model, strategy, MetricNames.Mae);
+            return GetTestMean(model, strategy, MetricNames.R2) < 0 && error * error > MinGap * lastLoss;
+        }
+
+        var testLoss = GetTestMean(model, strategy, MetricNames.LogLoss);
+        return testLoss > MinGap * lastLoss && testLoss > firstLoss;
+    }
+
+    /// <summary>Says that a model overfits, and what helps.</summary>
+    public static string ForOverfitted(StudyProtocol protocol)
+    {
+        const string Finding = "The model overfits: it has learned its training patients by heart, and more rounds would make it worse.";
+        var canStopEarly = protocol.Training.KeepLocal.IsEmpty && !protocol.Plan.Methods.Any(method => method.TrainsInTurn);
+        if (!canStopEarly)
+            return $"{Finding} Lower training.rounds.";
+
+        var setting = protocol.Split.ValidationShare is null ? "{share: 0.2, patience: 5}" : "{patience: 5}";
+        return $"{Finding} Add earlyStopping: {setting} to its training.";
+    }
+
+    /// <summary>Says why a comparison with the hospitals' own models has no answer yet, and what helps.</summary>
+    public static string ForUnfinished(StudyProtocol study, ArmComparison difference)
+    {
+        if (difference.IsOverfitted is true)
+            return ForOverfitted(study.ForModel(difference.Strategy));
+
+        var method = study.Plan[difference.Strategy];
+        var setting = study.RoundsPathOf(method.Spec);
+        if (!method.IsRegression)
+        {
+            return $"Training had not come to its end, so the difference may be due to the learning rate. Raise {setting}, or try another "
+                + "learningRate.";
+        }
+
+        var rounds = RunLength.Visits(study, method.Spec);
+        var finding = $"Training had not come to its end: the regression had not converged after {rounds} rounds.";
+        if (rounds >= LbfgsSpec.MaxRounds)
+            return $"{finding} Check the scale of its numbers (typical and spread), or raise the strategy\u2019s ridge.";
+
+        var advice = $"{finding} Raise {setting}, up to {LbfgsSpec.MaxRounds}.";
+        if (method.EndsWhenConverged)
+            return advice;
+        return $"{advice} A hospital needs more training patients than all regressions have rounds; if that leaves no room, raise the "
+            + "strategy\u2019s ridge, or give the smallest hospital role: external.";
+    }
+
+    /// <summary>Says what the learning curves show about the main model; null if there is nothing to say.</summary>
+    public static string? Describe(ResultIndex results)
+    {
+        var curves = ListCurves(results.Model, results.Main, point => point.ValidationLoss);
+        if (results.Protocol.Training.EarlyStopping is null || curves.Count == 0)
+            return null;
+        if (FoldFits.AveragesFolds(results.Protocol))
+        {
+            return "The network of each fold was kept at the round with its lowest validation loss. The federated curves are means over "
+                + "the folds; the others show the first fold.";
+        }
+
+        // A round judges the model of the one before.
+        var keptRounds = curves.Select(curve => curve.MinBy(point => point.ValidationLoss)!.Round - 1);
+        var text = $"Early stopping kept the model of the round with the lowest validation loss; by seed: {string.Join(", ", keptRounds)}.";
+        var risen = curves.Count(curve => curve.Last().ValidationLoss > MinRise * curve.Min(point => point.ValidationLoss));
+        if (2 * risen > curves.Count)
+            text += " Later rounds overfitted and were discarded, so more rounds would not help.";
+        return text;
+    }
+
+    /// <summary>Lists the federated curve of a loss under each seed.</summary>
+    private static List<IGrouping<ulong, LearningCurvePoint>> ListCurves(ReportModel model, string? strategy,
+        Func<LearningCurvePoint, double?> getLoss)
+    {
+        var federated = model.Curves.Where(point => point.Arm == ArmNames.Federated && point.Strategy == strategy);
+        return [.. federated.Where(point => getLoss(point) is not null).GroupBy(point => point.Seed)];
+    }
+
+    /// <summary>Gets a metric's mean over hospitals and seeds.</summary>
+    private static double? GetTestMean(ReportModel model, string strategy, string metric) => model.Results.Runs
+        .Where(run => run.Arm == ArmNames.Federated && run.Strategy == strategy)
+        .SelectMany(run => run.Metrics)
+        .Where(result => result.Name == metric && ScopeNames.SiteOf(result.Scope) is not null)
+        .Average(result => result.Value);
+}

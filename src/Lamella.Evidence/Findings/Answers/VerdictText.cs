@@ -1,0 +1,115 @@
+namespace Lamella.Evidence;
+
+/// <summary>Says in plain language whether the federated model is better for the hospitals' patients than their own models.</summary>
+internal static class VerdictText
+{
+    /// <summary>An interval ends close to a limit if the distance is less than this share of its width.</summary>
+    private const double CloseShare = 0.1;
+
+    /// <param name="difference">The federated model minus the own models; null if unknown.</param>
+    public static VerdictKind GetKind(ArmComparison? difference)
+    {
+        if (difference?.Mean is null)
+            return VerdictKind.Unknown;
+        return difference.Verdict ?? VerdictKind.NotShown;
+    }
+
+    /// <summary>Gets the answer, which begins with a warning where the federated model may be no better than chance.</summary>
+    public static ReportAnswer Answer(StudyProtocol protocol, ArmComparison? difference, IReadOnlyList<string> sentences)
+    {
+        var kind = GetKind(difference);
+        var hospitals = new HospitalShare(difference?.Sites, protocol);
+        var headline = new List<string>();
+        if (difference?.IsAtChance is true)
+        {
+            var metric = MetricSet.For(protocol.Task).Primary.Name;
+            headline.Add($"The federated model may not tell the outcomes apart: its {ReportFormat.Metric(metric)} may be "
+                + $"{ReportFormat.Chance(metric)} or lower.");
+            if (kind != VerdictKind.Worse)
+                headline.Add("So the comparison says little.");
+        }
+
+        headline.Add(GetHeadline(kind, hospitals));
+        return new ReportAnswer("Does training together help here?", string.Join(' ', headline), sentences, hospitals.Generalise(kind));
+    }
+
+    public static string GetHeadline(VerdictKind kind, HospitalShare hospitals = default) => kind switch
+    {
+        VerdictKind.Better => hospitals.Answer("Yes", DescribeAverage("better")),
+        VerdictKind.Worse => hospitals.Answer("No", DescribeAverage("worse")),
+        VerdictKind.NotInferior => hospitals.Answer(
+            "The federated model is not inferior to the hospitals\u2019 own models. This study does not show that it is better."),
+        VerdictKind.NotShown => hospitals.Answer(
+            "This study does not show whether the federated model is better for the hospitals\u2019 patients than their own models."),
+        VerdictKind.Unknown => "This study cannot say whether training together helps.",
+        _ => throw new ArgumentOutOfRangeException(nameof(kind)),
+    };
+
+    /// <summary>Says by which part of the protocol's rule a difference got its verdict.</summary>
+    public static string Explain(StudyProtocol study, ArmComparison difference)
+    {
+        var reason = GetReason(study, difference);
+        if (!EndsCloseToLimit(study, difference))
+            return reason;
+        return $"{reason} It ends close to the limit that decides: with other seeds the answer may differ.";
+    }
+
+    /// <summary>Says what the researcher must change to get a verdict at all; null if nothing.</summary>
+    public static string? FindObstacle(StudyProtocol study, ArmComparison difference)
+    {
+        if (difference.IsUnfinished is true)
+            return TrainingAdvice.ForUnfinished(study, difference);
+        if (difference.Verdict is not null && HasTooFewSeeds(study, difference))
+            return $"An answer needs at least {MeanDifference.MinSeeds} seeds; this study has {difference.PerSeed.Length}.";
+        return null;
+    }
+
+    /// <summary>An interval from totals needs no spread over seeds.</summary>
+    public static bool HasTooFewSeeds(StudyProtocol study, ArmComparison difference) =>
+        !study.Plan.HasTotals && difference.PerSeed.Length < MeanDifference.MinSeeds;
+
+    /// <summary>Says which differences a study without an answer could have shown.</summary>
+    public static string DescribePower(ArmComparison difference)
+    {
+        if (difference.Detectable is not < 1)
+            return "The interval includes 0. This study is too small to show a difference.";
+        return $"The interval includes 0. A study of this size shows a true difference of {ReportFormat.Value(difference.Detectable)} in "
+            + "4 of 5 cases; a smaller one may exist.";
+    }
+
+    private static string DescribeAverage(string comparative) =>
+        $"on average over the hospitals, the federated model is {comparative} for their patients than their own models.";
+
+    private static string GetReason(StudyProtocol study, ArmComparison difference)
+    {
+        if (difference.Verdict is VerdictKind.Better or VerdictKind.Worse)
+        {
+            var coverage = study.Plan.HasTotals ? "" : ", which covers chance in training and in the choice of patients,";
+            return $"By the protocol\u2019s rule the interval{coverage} must not include 0.";
+        }
+
+        if (FindObstacle(study, difference) is { } obstacle)
+            return obstacle;
+        if (difference.Verdict == VerdictKind.NotInferior)
+        {
+            return $"The interval includes 0 and lies above \u2212{study.Reporting.Verdict!.Margin:0.###}, the difference that the "
+                + "protocol calls unimportant.";
+        }
+
+        if (difference.IsAtChance is true)
+            return "By the protocol\u2019s rule, a model that may be no better than chance is never called better or not inferior.";
+        return DescribePower(difference);
+    }
+
+    private static bool EndsCloseToLimit(StudyProtocol study, ArmComparison difference)
+    {
+        var distance = difference.Verdict switch
+        {
+            VerdictKind.Better => difference.Low,
+            VerdictKind.Worse => -difference.High,
+            VerdictKind.NotInferior => difference.Low + study.Reporting.Verdict!.Margin,
+            _ => null,
+        };
+        return distance < CloseShare * (difference.High - difference.Low);
+    }
+}

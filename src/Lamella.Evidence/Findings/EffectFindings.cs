@@ -1,0 +1,89 @@
+using MathNet.Numerics.Distributions;
+
+namespace Lamella.Evidence;
+
+/// <summary>The ratios, subgroups and survival curves of the training hospitals, or of those that only test.</summary>
+internal sealed record EffectFindings
+{
+    public required bool IsExternal { get; init; }
+
+    public required int Hospitals { get; init; }
+
+    /// <summary>Gets "odds ratio" or "hazard ratio".</summary>
+    public required string RatioName { get; init; }
+
+    /// <summary>Gets the score that the ratios of subgroups are about.</summary>
+    public required string ScoreName { get; init; }
+
+    /// <summary>Gets whether the first term of <see cref="Alone"/> and <see cref="Adjusted"/> is the slide score.</summary>
+    public required bool HasSlideScore { get; init; }
+
+    /// <summary>Gets the factor on the variance of what depends on the score.</summary>
+    public required double VarianceFactor { get; init; }
+
+    /// <summary>Gets the reasons for which a ratio or a subgroup's figure is null.</summary>
+    public required string WhyWithheld { get; init; }
+
+    /// <summary>Gets the terms of the regressions with one variable each.</summary>
+    public required ImmutableArray<Effect> Alone { get; init; }
+
+    /// <summary>Gets the same terms in the regression with all of them; empty without one.</summary>
+    public required ImmutableArray<Effect> Adjusted { get; init; }
+
+    /// <summary>Gets each risk group but the lowest, against that.</summary>
+    public required ImmutableArray<Effect> RiskGroups { get; init; }
+
+    public required ImmutableArray<SubgroupEffect> Subgroups { get; init; }
+
+    /// <summary>Gets the curve of each risk group, from the lowest risk; empty in other tasks.</summary>
+    public required ImmutableArray<RiskCurve> Curves { get; init; }
+
+    /// <summary>Gets the test of the risk groups; null if it would be mostly noise.</summary>
+    public required LogRankTest? LogRank { get; init; }
+}
+
+/// <summary>The odds or hazard ratio of a term, with Wald's 95 % interval and test.</summary>
+/// <param name="Unit">The step that it is about, such as "per 10 years".</param>
+/// <param name="LogRatio">The coefficient; null if it is withheld.</param>
+/// <param name="Size">The patients of its regression; null if they are too few to be counted.</param>
+internal sealed record Effect(string Name, string Unit, double? LogRatio, double? StandardError, GroupSize? Size)
+{
+    public double? Ratio => GetRatio()?.Value;
+
+    public double? Low => GetRatio()?.Interval.Low;
+
+    public double? High => GetRatio()?.Interval.High;
+
+    /// <summary>Gets the two-sided p value.</summary>
+    public double? P
+    {
+        get
+        {
+            var z = LogRatio / StandardError;
+            return z is null ? null : 2 * Normal.CDF(0, 1, -Math.Abs(z.Value));
+        }
+    }
+
+    /// <summary>Gets the ratio with the interval <c>exp(LogRatio +- z StandardError)</c>.</summary>
+    public OddsRatio? GetRatio(double z = Interval.Z95)
+    {
+        if (LogRatio is not { } log)
+            return null;
+
+        var margin = z * StandardError!.Value;
+        return new OddsRatio(Math.Exp(log), new Interval(Math.Exp(log - margin), Math.Exp(log + margin)));
+    }
+}
+
+/// <summary>Patients and their events, counted with noise.</summary>
+internal sealed record GroupSize(int Patients, int Events);
+
+/// <summary>The results of a subgroup.</summary>
+/// <param name="Figure">The task's first metric within hospitals, with its 95 % interval; null if it is withheld.</param>
+internal sealed record SubgroupEffect(string Variable, string Label, Effect Score, MeanInterval? Figure);
+
+/// <summary>The survival of a group by predicted risk.</summary>
+internal sealed record RiskCurve(string Name, GroupSize Size, IReadOnlyList<SurvivalPoint> Points);
+
+/// <summary>The log-rank test, stratified by hospital.</summary>
+internal sealed record LogRankTest(double ChiSquared, int DegreesOfFreedom, double P);

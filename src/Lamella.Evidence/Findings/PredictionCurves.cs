@@ -1,0 +1,52 @@
+namespace Lamella.Evidence;
+
+/// <summary>The curves and tables of a task, from counts by range of score. What the task does not have is empty.</summary>
+/// <param name="CountNoise">The standard deviation of the noise on each count.</param>
+/// <param name="IsWithinHospitals">Whether each hospital has divided its own scores into ranges.</param>
+internal sealed record PredictionCurves(double CountNoise, bool IsWithinHospitals)
+{
+    /// <summary>Gets why there are neither curves nor tables.</summary>
+    public string? Absence { get; init; }
+
+    /// <summary>Gets why there are tables, but no curves.</summary>
+    public string? CurvesAbsence { get; init; }
+
+    /// <summary>Gets the curves of the positive class, or of each class against the others.</summary>
+    public ImmutableArray<ClassCurves> Classes { get; init; } = [];
+
+    /// <summary>Gets the decision curve: the net benefit against the threshold.</summary>
+    public ImmutableArray<PlotPoint> NetBenefit { get; init; } = [];
+
+    /// <summary>Gets the share of positive patients, beside a decision curve.</summary>
+    public double? Prevalence { get; init; }
+
+    /// <summary>Gets the rates at each threshold, or of each class against the others.</summary>
+    public ImmutableArray<DiagnosticRates> Rates { get; init; } = [];
+
+    /// <summary>Gets the patients by true class, and then by predicted class.</summary>
+    public ImmutableArray<ImmutableArray<int>> Confusion { get; init; } = [];
+
+    /// <summary>Gets the mean measured number against the mean prediction, for groups of patients.</summary>
+    public ImmutableArray<PlotPoint> Means { get; init; } = [];
+}
+
+/// <param name="Roc">The sensitivity against 1 - specificity.</param>
+internal sealed record ClassCurves(string Name, ImmutableArray<PlotPoint> Roc, ImmutableArray<CalibrationGroup> Calibration);
+
+internal readonly record struct PlotPoint(double X, double Y);
+
+/// <summary>Proportions with 95 % intervals. One is null if too few patients stand behind it.</summary>
+/// <param name="Name">The threshold or the class.</param>
+internal sealed record DiagnosticRates(string Name)
+{
+    public MeanInterval? Sensitivity { get; init; }
+
+    public MeanInterval? Specificity { get; init; }
+
+    public MeanInterval? PositivePredictiveValue { get; init; }
+
+    public MeanInterval? NegativePredictiveValue { get; init; }
+
+    /// <summary>Gets the net benefit at a threshold; null for a class.</summary>
+    public double? NetBenefit { get; init; }
+}

@@ -1,0 +1,104 @@
+namespace Lamella.Evidence;
+
+/// <summary>Lists the figures that a study asks for, each with its hospitals and method, or with the reason for its absence.</summary>
+/// <param name="tally">Names the hospitals in the totals; null if there are none, or they are unknown.</param>
+internal sealed class FigureList(StudyProtocol protocol, StudyComparisons comparisons, FigureSource source, StudyTally? tally)
+{
+    private readonly FigureNotes notes = new(protocol, source);
+
+    public string? Model { get; } = comparisons.FindMainStrategy(protocol, source);
+
+    private List<SiteId> ExternalSites => [.. protocol.Sites.Select(site => site.Id).Except(protocol.MainSites)];
+
+    private List<SiteId> TalliedSites => [.. tally?.Hospitals.Select(hospital => hospital.Site) ?? protocol.MainSites];
+
+    public ImmutableArray<ReportedFigure> Read()
+    {
+        var together = source == FigureSource.Totals ? ReadFromTotals() : ReadFromHospitals();
+        var each = protocol.Sites.Select(site => ReadMetric(FigureKind.Hospital, ScopeNames.Site(site.Id), [site.Id]));
+        return [.. together, .. ReadComparisons(), .. each];
+    }
+
+    private IEnumerable<ReportedFigure> ReadFromTotals()
+    {
+        yield return ReadMetric(FigureKind.Overall, ScopeNames.Pooled, TalliedSites);
+        yield return ReadMetric(FigureKind.WithinHospitals, ScopeNames.WithinSites, TalliedSites);
+        if (ExternalSites.Count == 0)
+            yield break;
+
+        var external = tally?.External.Select(hospital => hospital.Site) ?? ExternalSites;
+        yield return ReadMetric(FigureKind.External, ScopeNames.External, [.. external]);
+    }
+
+    private IEnumerable<ReportedFigure> ReadFromHospitals()
+    {
+        var pooled = protocol.Plan.HasTotals ? protocol.MainSites : protocol.Sites.Select(site => site.Id);
+        yield return ReadMetric(FigureKind.Overall, ScopeNames.Pooled, [.. pooled.Where(HasTested)]);
+        if (protocol.MainSites.Length > 1 || source == FigureSource.SignedScores)
+            yield return ReadMetric(FigureKind.MeanOfHospitals, ScopeNames.MeanOfSites, [.. protocol.MainSites.Where(HasValue)]);
+        if (ExternalSites.Count > 1)
+            yield return ReadMetric(FigureKind.External, ScopeNames.External, [.. ExternalSites.Where(HasTested)]);
+    }
+
+    private IEnumerable<ReportedFigure> ReadComparisons()
+    {
+        if (protocol.IsEvaluation)
+            yield break;
+
+        yield return ReadDifference(FigureKind.MinusOwnModels, comparisons.FindOverOwn());
+        if (comparisons.Model is not null && protocol.ClinicalBaselineOf(comparisons.Model) is not null)
+            yield return ReadDifference(FigureKind.MinusClinicalModel, comparisons.FindShownModel()!.OverClinical);
+
+        var model = comparisons.Model is null ? protocol : protocol.ForModel(comparisons.Model);
+        if (model is { Inputs.Bags: not null, Analyses.AdjustFor.Length: > 0 })
+            yield return ReadSlideRatio();
+    }
+
+    private ReportedFigure ReadMetric(FigureKind kind, string scope, List<SiteId> sites)
+    {
+        var summary = FindSummary(scope);
+        var figure = Create(kind, summary?.Sites, sites) with { Patients = summary?.N ?? 0 };
+        if (summary?.Withheld is { } reason)
+            return figure with { Absence = $"Withheld: {reason}." };
+        return Fill(figure, summary?.Mean, summary?.Low, summary?.High, summary?.Level);
+    }
+
+    private ReportedFigure ReadDifference(FigureKind kind, ArmComparison? difference)
+    {
+        var sites = source == FigureSource.Totals ? TalliedSites : [.. protocol.MainSites.Where(HasValue)];
+        var figure = Create(kind, difference?.Sites, sites) with { Patients = difference?.N ?? 0, Verdict = difference?.Verdict };
+        return Fill(figure, difference?.Mean, difference?.Low, difference?.High, difference?.Level);
+    }
+
+    private ReportedFigure ReadSlideRatio()
+    {
+        var effect = comparisons.SlideEffect;
+        var figure = Create(FigureKind.SlideRatio, hospitals: null, TalliedSites);
+        figure = figure with { Patients = effect?.Patients ?? 0, Verdict = effect?.Verdict };
+        return Fill(figure, effect?.Ratio, effect?.Low, effect?.High, effect?.Level);
+    }
+
+    /// <param name="hospitals">How many of the candidates stand behind the figure; null for all.</param>
+    private ReportedFigure Create(FigureKind kind, int? hospitals, List<SiteId> candidates)
+    {
+        var count = hospitals ?? candidates.Count;
+        return new ReportedFigure(kind, notes.DescribeMethod(kind))
+        {
+            Hospitals = count,
+            Sites = count == candidates.Count ? [.. candidates.Select(site => site.Value)] : null,
+        };
+    }
+
+    private ReportedFigure Fill(ReportedFigure figure, double? value, double? low, double? high, double? level)
+    {
+        if (value is null)
+            return figure with { Absence = notes.DescribeAbsence(figure.Kind) };
+        return figure with { Value = value, Low = low, High = high, Level = low is null ? null : level ?? ReportFormat.UsualLevel };
+    }
+
+    private ArmSummary? FindSummary(string scope) => comparisons.FindSummary(ArmNames.Federated, Model, scope);
+
+    private bool HasTested(SiteId site) => FindSummary(ScopeNames.Site(site))?.N > 0;
+
+    private bool HasValue(SiteId site) => FindSummary(ScopeNames.Site(site))?.Mean is not null;
+}

@@ -1,0 +1,112 @@
+namespace Lamella.Evidence;
+
+/// <summary>Says how each figure is calculated, and why it can be absent.</summary>
+internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
+{
+    private const string NoTotals = "The comparison needs the totals. They are pending, or too few hospitals have allowed them.";
+    private const string Undefined =
+        "The result is pending or undefined: no two tested patients differ in outcome, or a score is not finite.";
+
+    private bool IsTallied => source == FigureSource.Totals;
+
+    private string Metric => ReportFormat.Metric(MetricSet.For(protocol.Task).Primary.Name);
+
+    /// <summary>Says which patients a hospital needs for a model of its own in a study with totals.</summary>
+    public static string DescribeOwnModel(StudyProtocol protocol) => $"{TallyRules.MinOwnPatients} training patients" + protocol.Task switch
+    {
+        RegressionTask => "",
+        SurvivalTask => $" with {TallyRules.MinOwnOutcome} events",
+        _ => $" ({TallyRules.MinOwnOutcome} in each of two classes)",
+    };
+
+    /// <summary>Says what weighs a hospital in a figure within hospitals.</summary>
+    public static string DescribeWeight(TaskSpec task) =>
+        task is RegressionTask ? "the variation of its outcomes" : "its comparable pairs over its patients (van Elteren 1960)";
+
+    public string DescribeMethod(FigureKind kind)
+    {
+        var pooling = IsTallied ? "from totals with noise" : "from their predictions, averaged over seeds";
+        var mean = IsTallied ? $"each weighted by {DescribeWeight(protocol.Task)}" : "each with the same weight, and over seeds";
+        return kind switch
+        {
+            FigureKind.Overall => $"{Metric} of all tested patients together, {pooling}.",
+            FigureKind.External => $"{Metric} of the patients of the hospitals that did not train, {pooling}.",
+            FigureKind.WithinHospitals or FigureKind.MeanOfHospitals => $"Mean {Metric} over hospitals, {mean}.",
+            FigureKind.Hospital => $"{Metric} of the hospital's tested patients, averaged over folds and seeds.",
+            FigureKind.MinusOwnModels or FigureKind.MinusClinicalModel => $"Paired difference in {Metric}: mean over hospitals, {mean}.",
+            FigureKind.SlideRatio => $"Adjusted {ReportFormat.RatioName(protocol.Task)} per standard deviation of the slide score, "
+                + "stratified by hospital, with Wald's interval.",
+            _ => throw new ArgumentOutOfRangeException(nameof(kind)),
+        };
+    }
+
+    public string DescribeAbsence(FigureKind kind) => kind switch
+    {
+        FigureKind.Overall or FigureKind.External when source == FigureSource.SignedScores =>
+            "Predictions stay at the hospitals, and the study has no totals for this figure.",
+        FigureKind.Overall when IsTallied => DescribeSmallGroup(),
+        FigureKind.External when IsTallied => DescribeAbsentExternal(),
+        FigureKind.WithinHospitals when protocol.Plan.CoversTests => "With differential privacy, hospitals send no sums for this figure.",
+        FigureKind.WithinHospitals => "Too few tested patients of the same hospital differ in outcome.",
+        FigureKind.MeanOfHospitals => "No hospital has a result of its own.",
+        FigureKind.Overall or FigureKind.External or FigureKind.Hospital => Undefined,
+        FigureKind.MinusOwnModels => DescribeAbsentOwnModels(),
+        FigureKind.MinusClinicalModel => DescribeAbsentClinicalModel(),
+        FigureKind.SlideRatio when protocol.Plan.HasTotals && !IsTallied => NoTotals,
+        FigureKind.SlideRatio =>
+            "The protocol\u2019s adjusted ratio of the slide score is withheld: there are too few patients or events for its terms.",
+        _ => throw new ArgumentOutOfRangeException(nameof(kind)),
+    };
+
+    private string DescribeSmallGroup()
+    {
+        var group = protocol.Task switch
+        {
+            RegressionTask => "patients with different outcomes",
+            SurvivalTask => "patients with the event",
+            _ => "patients of one of the classes",
+        };
+        var noise = protocol.Plan.CoversTests ? "the noise of differential privacy" : "the noise that protects patients";
+        return $"The hospitals that trained have tested too few {group}. The figure needs at least "
+            + $"{Math.Max(2, protocol.Reporting.MinimumCell)} of them, and enough to stand out from {noise}.";
+    }
+
+    private string DescribeAbsentExternal()
+    {
+        if (protocol.Plan.CoversTests)
+        {
+            return "With differential privacy, the hospitals that did not train send no totals. Their own figures are under "
+                + "\u201CResults at each hospital\u201D.";
+        }
+
+        return "The hospitals that did not train have no figure together: they have too few patients, or have not sent their totals.";
+    }
+
+    private string DescribeAbsentOwnModels()
+    {
+        if (OwnModelComparer.GetBlockingReason(protocol) is { } reason)
+            return reason;
+        if (!protocol.Baselines.Local)
+            return "The protocol does not include hospitals\u2019 own models, so the federated model has nothing to be compared with.";
+        if (IsTallied)
+        {
+            return "The hospitals that could train a model of their own have too few patients for a comparison. A hospital needs "
+                + $"{DescribeOwnModel(protocol)} for one.";
+        }
+
+        if (protocol.Plan.HasTotals)
+            return NoTotals;
+        return "No hospital has results for both the federated model and its own model under every seed. Results are pending, withheld, "
+            + "or undefined: all of its test patients have the same outcome, or a model gave no finite score.";
+    }
+
+    private string DescribeAbsentClinicalModel()
+    {
+        if (IsTallied)
+            return "The totals have no difference between the two models: they are pending, or too few patients stand behind them.";
+        if (protocol.Plan.HasTotals)
+            return NoTotals;
+        return "No hospital has results for both models under every seed: they are pending, or withheld because it tested too few "
+            + "patients.";
+    }
+}

@@ -1,0 +1,113 @@
+namespace Lamella.Evidence;
+
+/// <summary>Reads what a study found. There is one reader for each <see cref="FigureSource"/>, and nothing changes its result.</summary>
+internal abstract class FindingsReader(ResultIndex results)
+{
+    /// <summary>The sentences that belong to the answer about training together; further ones are remarks.</summary>
+    private const int AnswerSentences = 2;
+
+    protected ResultIndex Results => results;
+
+    protected StudyProtocol Protocol => results.Protocol;
+
+    /// <summary>Gets whether the model may tell the outcomes apart no better than chance.</summary>
+    protected virtual bool IsAtChance =>
+        results.Main is not null && ChanceCheck.IsAtChance(Protocol, results.Model.Results, results.Model.Comparisons, results.Main);
+
+    /// <summary>Reads the findings about a model, after <see cref="ModelComparer"/> has compared it with the others.</summary>
+    public static ReportFindings Read(ReportModel model)
+    {
+        var results = new ResultIndex(model);
+        var totals = model.ReadTotals();
+        FindingsReader reader = model.Source switch
+        {
+            FigureSource.Totals => new TotalsReader(results, totals!),
+            FigureSource.SignedScores => new SignedScoresReader(results),
+            FigureSource.Predictions => new PredictionsReader(results),
+            _ => throw new ArgumentOutOfRangeException(nameof(model)),
+        };
+        return reader.Read(totals);
+    }
+
+    /// <summary>Reads the figures and the answers' headlines from a study's comparisons alone.</summary>
+    public static ReportFindings ReadMain(StudyProtocol study, StudyComparisons comparisons)
+    {
+        var source = comparisons.FindSource();
+        var list = new FigureList(study, comparisons, source, tally: null);
+        var figures = list.Read();
+        return new ReportFindings
+        {
+            Model = list.Model,
+            Source = source,
+            Figures = figures,
+            Accuracy = new AccuracyAnswer(study, figures).Read(source),
+            Together = VerdictText.Answer(study, comparisons.FindOverOwn(), sentences: []),
+            Slides = new SlidesAnswer(study, comparisons, figures).Read(),
+            Warnings = comparisons.Warning is { } leak ? [new ReportWarning(WarningKind.Leak, leak)] : [],
+            Comparisons = comparisons,
+        };
+    }
+
+    /// <summary>Answers whether training together helps, with all sentences about it.</summary>
+    protected virtual ReportAnswer AnswerTogether(ImmutableArray<ReportedFigure> figures) =>
+        new HospitalMeanVerdict(results, figures).Read();
+
+    /// <summary>Lists the limits that only this source has.</summary>
+    protected abstract IEnumerable<string> ListLimits();
+
+    /// <summary>Describes the main comparison, and then the figures.</summary>
+    protected abstract IEnumerable<string> DescribeMethods();
+
+    private static FlowCounts ReadFlow(TalliedFigures totals)
+    {
+        var flow = totals.Plan.Cohort.ReadFlow(totals.Totals);
+        return new FlowCounts(
+            Hospitals: totals.Tally.Hospitals.Length,
+            Analysed: totals.IsCountExact ? totals.Patients : Math.Round(flow.Included),
+            Tested: totals.Patients,
+            IsExact: totals.IsCountExact,
+            Excluded: [.. flow.Excluded.Select(group => new ExcludedCount(group.Reason, group.Patients))],
+            CountNoise: totals.Totals.CountNoise);
+    }
+
+    /// <param name="totals">The totals, which two hospitals also have, but without masks; null if there are none.</param>
+    private ReportFindings Read(TalliedFigures? totals)
+    {
+        var model = results.Model;
+        var study = model.DeclaredProtocol ?? Protocol;
+        var list = new FigureList(study, model.Comparisons, model.Source, model.Tally);
+        var figures = list.Read();
+        var together = AnswerTogether(figures);
+        var flow = totals is null || Protocol.Plan.CoversTests ? null : ReadFlow(totals);
+        var curves = totals is null ? null : new TalliedCurves(totals).Read(Protocol);
+        var effects = totals is null ? [] : TalliedEffects.List(Protocol, totals);
+        return new ReportFindings
+        {
+            Model = list.Model,
+            Source = model.Source,
+            Figures = figures,
+            OverallInterval95 = totals?.Overall?.GetMetricInterval(),
+            Accuracy = new AccuracyAnswer(Protocol, figures).Read(model.Source),
+            Together = together with { Sentences = [.. together.Sentences.Take(AnswerSentences)] },
+            Slides = new SlidesAnswer(study, model.Comparisons, figures).Read(),
+            Remarks = [.. together.Sentences.Skip(AnswerSentences)],
+            Warnings = [.. StudyWarnings.List(results)],
+            Limits = [.. StudyLimits.OfEveryStudy(results, IsAtChance), .. ListLimits(), StudyLimits.Research],
+            Methods = [.. DescribeMethods()],
+            Patients = CountAllPatients(totals),
+            Flow = flow,
+            Curves = curves,
+            Effects = [.. effects],
+            Comparisons = model.Comparisons,
+        };
+    }
+
+    private int? CountAllPatients(TalliedFigures? totals)
+    {
+        if (totals is not { IsMasked: true, IsCountExact: true })
+            return null;
+
+        var counted = totals.Tally.Hospitals.Length + totals.Tally.External.Length;
+        return counted == Protocol.Sites.Length ? totals.Patients + totals.ExternalPatients : null;
+    }
+}

@@ -1,0 +1,155 @@
+namespace Lamella.Evidence;
+
+/// <summary>Derives curves from the counts of a tally. Counts stay as they are, and only results are clipped.</summary>
+internal sealed class TalliedCurves(TalliedFigures figures)
+{
+    /// <summary>Groups that are closed when they reach a seventh of the patients end with about a fifth.</summary>
+    private const int MaxGroups = 7;
+
+    private readonly ScoreBins bins = figures.Plan.Bins;
+    private readonly TallyTotals totals = figures.Totals;
+    private readonly TalliedRates rates = new(figures);
+
+    public PredictionCurves Read(StudyProtocol model)
+    {
+        var empty = new PredictionCurves(totals.CountNoise, IsWithinHospitals: !figures.IsMasked);
+        var hasEnoughPatients = figures.IsMasked ? figures.Overall is not null : figures.Patients >= Tally.MinGroup;
+        if (!hasEnoughPatients)
+            return empty with { Absence = "Withheld: too few patients of an outcome were tested." };
+
+        return model.Task switch
+        {
+            BinaryTask task => ReadTwoClasses(model, task, empty),
+            MulticlassTask task => empty with
+            {
+                Classes = [.. task.Classes.Select(ReadClass)],
+                Rates = [.. rates.ReadClasses(task.Classes)],
+                Confusion = rates.ReadConfusion(task.Classes.Length),
+            },
+            RegressionTask => empty with { Means = [.. ReadMeans(TallyPlan.ScaleOf(model))] },
+            SurvivalTask => empty,
+            _ => throw new ArgumentOutOfRangeException(nameof(model)),
+        };
+    }
+
+    /// <summary>Gets the ROC curve of an output, with a point at each border between two bins.</summary>
+    public ImmutableArray<PlotPoint> GetRoc(int output)
+    {
+        var table = ReadTable(output);
+        List<PlotPoint> points = [new(0, 0)];
+        for (var border = table.Bins - 1; border > 0; border--)
+        {
+            var above = new BinRange(table, border, table.Bins);
+            var falsePositiveRate = above.Negatives / table.Count(isEvent: false);
+            var sensitivity = above.Positives / table.Count(isEvent: true);
+
+            // A negative count must not turn the curve back.
+            var last = points[^1];
+            points.Add(new PlotPoint(Math.Clamp(falsePositiveRate, last.X, 1), Math.Clamp(sensitivity, last.Y, 1)));
+        }
+
+        return [.. points, new(1, 1)];
+    }
+
+    /// <summary>Joins neighbouring bins until each group has about a fifth of the patients, and enough to be shown.</summary>
+    private static IEnumerable<BinRange> JoinBins(PairTable table)
+    {
+        var minPatients = Math.Max(Tally.MinGroup, new BinRange(table, 0, table.Bins).Patients / MaxGroups);
+        var start = 0;
+        for (var end = 1; end < table.Bins; end++)
+        {
+            var group = new BinRange(table, start, end);
+            var rest = new BinRange(table, end, table.Bins);
+            if (group.Patients < minPatients || rest.Patients < minPatients)
+                continue;
+
+            yield return group;
+            start = end;
+        }
+
+        yield return new BinRange(table, start, table.Bins);
+    }
+
+    private PredictionCurves ReadTwoClasses(StudyProtocol model, BinaryTask task, PredictionCurves empty)
+    {
+        var tables = empty with { Rates = [.. rates.ReadThresholds(model.Analyses!.Thresholds ?? [])] };
+        if (model.Plan.CoversTests && figures.Patients < PrivateCounts.MinForCurves)
+        {
+            var reason = $"There are no curves: with fewer than {PrivateCounts.MinForCurves} test patients they would be mostly noise.";
+            return tables with { CurvesAbsence = reason };
+        }
+
+        // A decision curve needs borders that are the same probabilities at all hospitals.
+        var curves = tables with { Classes = [ReadClass(task.PositiveName, output: 0)] };
+        if (!figures.IsMasked)
+            return curves;
+
+        var table = ReadTable(0);
+        var all = new BinRange(table, 0, table.Bins);
+        return curves with { Prevalence = all.Positives / all.Patients, NetBenefit = [.. ReadDecisionCurve(all)] };
+    }
+
+    private ClassCurves ReadClass(string name, int output) => new(name, GetRoc(output), [.. ReadCalibration(output)]);
+
+    private IEnumerable<PlotPoint> ReadDecisionCurve(BinRange all)
+    {
+        for (var border = 1; border < all.End; border++)
+        {
+            var threshold = GetProbability(output: 0, border);
+            var treated = all with { Start = border };
+            var benefit = TalliedRates.GetNetBenefit(treated.Positives, treated.Negatives, all.Patients, threshold);
+            yield return new PlotPoint(threshold, benefit);
+        }
+    }
+
+    /// <summary>Gets the observed share of positive patients, and their mean predicted probability, in each group.</summary>
+    private IEnumerable<CalibrationGroup> ReadCalibration(int output)
+    {
+        foreach (var group in JoinBins(ReadTable(output)))
+        {
+            var observed = rates.GetProportion(group.Positives, group.Negatives, cells: group.End - group.Start);
+            if (observed is null)
+                continue;
+
+            // Noise must not move the mean prediction beyond the group's borders.
+            var mean = group.Sum(bin => bins.ReadPredictionSum(totals, output, bin)) / group.Patients;
+            var lowest = figures.IsMasked ? GetProbability(output, group.Start) : 0;
+            var highest = figures.IsMasked ? GetProbability(output, group.End) : 1;
+            var predicted = Math.Clamp(mean, lowest, highest);
+            var patients = (int)Math.Round(group.Patients);
+            yield return new CalibrationGroup(predicted, observed.Mean, observed.Low!.Value, observed.High!.Value, patients);
+        }
+    }
+
+    private IEnumerable<PlotPoint> ReadMeans(Variable outcome)
+    {
+        double Unscale(double value) => outcome.Typical!.Value + (outcome.Spread!.Value * value);
+
+        foreach (var group in JoinBins(ReadTable(0)).Where(group => group.Patients >= Tally.MinGroup))
+        {
+            var predicted = group.Sum(bin => bins.ReadPredictionSum(totals, 0, bin)) / group.Patients;
+            var measured = group.Sum(bin => bins.ReadOutcomeSum(totals, bin)) / group.Patients;
+            yield return new PlotPoint(Unscale(predicted), Unscale(measured));
+        }
+    }
+
+    private PairTable ReadTable(int output) => bins.ReadTable(totals, totals, output);
+
+    private double GetProbability(int output, int border)
+    {
+        var logit = bins.GetScale(totals, output).ValueAt(border);
+        return 1 / (1 + Math.Exp(-logit));
+    }
+
+    /// <summary>The bins from Start to just below End.</summary>
+    private sealed record BinRange(PairTable Table, int Start, int End)
+    {
+        public double Positives => Sum(bin => Table[0, true, bin]);
+
+        public double Negatives => Sum(bin => Table[0, false, bin]);
+
+        public double Patients => Positives + Negatives;
+
+        public double Sum(Func<int, double> ofBin) => Enumerable.Range(Start, End - Start).Sum(ofBin);
+    }
+}

@@ -1,0 +1,75 @@
+namespace Lamella.Evidence;
+
+/// <summary>Derives proportions from the noisy counts of a tally.</summary>
+internal sealed class TalliedRates(TalliedFigures figures)
+{
+    private ImmutableArray<double> Counts => figures.Totals[ConfusionCounts.Name];
+
+    /// <summary>Gets the net benefit of treating from a threshold t: <c>(TP - FP t / (1 - t)) / n</c> (Vickers and Elkin 2006).</summary>
+    public static double GetNetBenefit(double truePositives, double falsePositives, double patients, double threshold) =>
+        (truePositives - (falsePositives * threshold / (1 - threshold))) / patients;
+
+    /// <summary>Gets <c>some / (some + others)</c> with Wilson's 95 % interval (1927), widened for noise; null for few patients.</summary>
+    /// <param name="cells">The noisy cells that were added in each of the two counts.</param>
+    public MeanInterval? GetProportion(double some, double others, int cells)
+    {
+        const double Z = Interval.Z95;
+        var patients = some + others;
+        if (patients < Tally.MinGroup)
+            return null;
+
+        // A larger variance is that of fewer patients, so n is the effective sample size.
+        var p = Math.Clamp(some / patients, 0, 1);
+        var n = patients / figures.VarianceFactor;
+        var denominator = 1 + (Z * Z / n);
+        var centre = (p + (Z * Z / (2 * n))) / denominator;
+        var halfWidth = Z / denominator * Math.Sqrt((p * (1 - p) / n) + (Z * Z / (4 * n * n)));
+
+        // Delta method: the derivatives of p by the two counts are (1 - p) / patients and -p / patients.
+        var countVariance = cells * Math.Pow(figures.Totals.CountNoise, 2);
+        var noiseVariance = countVariance * ((p * p) + ((1 - p) * (1 - p))) / (patients * patients);
+        var interval = Estimate.WidenShare(p, new Interval(centre - halfWidth, centre + halfWidth), Z * Z * noiseVariance);
+        return new MeanInterval(p, interval.Low, interval.High);
+    }
+
+    public IEnumerable<DiagnosticRates> ReadThresholds(ImmutableArray<double> thresholds)
+    {
+        foreach (var (i, threshold) in thresholds.Index())
+        {
+            var cells = Counts.Slice(4 * i, 4);
+            var calls = new Calls(TrueNegatives: cells[0], FalsePositives: cells[1], FalseNegatives: cells[2], TruePositives: cells[3]);
+            var benefit = GetNetBenefit(calls.TruePositives, calls.FalsePositives, cells.Sum(), threshold);
+            yield return GetRates($"{threshold}", calls, cells: 1) with { NetBenefit = benefit };
+        }
+    }
+
+    /// <summary>Reads each class against the others.</summary>
+    public IEnumerable<DiagnosticRates> ReadClasses(ImmutableArray<string> classes)
+    {
+        var matrix = Counts.Chunk(classes.Length).ToArray();
+        foreach (var (c, name) in classes.Index())
+        {
+            var truePositives = matrix[c][c];
+            var falseNegatives = matrix[c].Sum() - truePositives;
+            var falsePositives = matrix.Sum(row => row[c]) - truePositives;
+            var trueNegatives = Counts.Sum() - truePositives - falseNegatives - falsePositives;
+            yield return GetRates(name, new Calls(trueNegatives, falsePositives, falseNegatives, truePositives), classes.Length - 1);
+        }
+    }
+
+    public ImmutableArray<ImmutableArray<int>> ReadConfusion(int classes)
+    {
+        var whole = Counts.Select(count => (int)Math.Max(0, Math.Round(count)));
+        return [.. whole.Chunk(classes).Select(row => row.ToImmutableArray())];
+    }
+
+    private DiagnosticRates GetRates(string name, Calls calls, int cells) => new(name)
+    {
+        Sensitivity = GetProportion(calls.TruePositives, calls.FalseNegatives, cells),
+        Specificity = GetProportion(calls.TrueNegatives, calls.FalsePositives, cells),
+        PositivePredictiveValue = GetProportion(calls.TruePositives, calls.FalsePositives, cells),
+        NegativePredictiveValue = GetProportion(calls.TrueNegatives, calls.FalseNegatives, cells),
+    };
+
+    private readonly record struct Calls(double TrueNegatives, double FalsePositives, double FalseNegatives, double TruePositives);
+}

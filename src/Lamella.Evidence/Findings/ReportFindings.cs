@@ -1,0 +1,99 @@
+namespace Lamella.Evidence;
+
+/// <summary>
+/// What a study found about one model. The report, the terminal, the consoles, the passport and the page of cases read this record, and
+/// <c>findings.json</c> has it as it is (docs/reference/results-format.md). <see cref="FindingsReader"/> makes it.
+/// </summary>
+internal sealed record ReportFindings
+{
+    public const string FileName = ResultModels.FindingsName;
+
+    public string Study => Comparisons.Study;
+
+    /// <summary>Gets the model or strategy that figures and answers are about.</summary>
+    public required string? Model { get; init; }
+
+    public string Metric => Comparisons.Metric;
+
+    public required FigureSource Source { get; init; }
+
+    public required ImmutableArray<ReportedFigure> Figures { get; init; }
+
+    /// <summary>Gets the 95 % interval of the overall figure from totals, not widened for the choice of a model; else null.</summary>
+    public Interval? OverallInterval95 { get; init; }
+
+    /// <summary>Gets how well the model predicts over all patients; null if such a study has no such figure.</summary>
+    public required ReportAnswer? Accuracy { get; init; }
+
+    /// <summary>Gets whether training together helps; in the test of a finished model, how well that works.</summary>
+    public required ReportAnswer Together { get; init; }
+
+    /// <summary>Gets whether the slides add to the clinical data; null if the study does not ask.</summary>
+    public required ReportAnswer? Slides { get; init; }
+
+    /// <summary>Gets further sentences about single hospitals and other ways of training.</summary>
+    public ImmutableArray<string> Remarks { get; init; } = [];
+
+    public required ImmutableArray<ReportWarning> Warnings { get; init; }
+
+    /// <summary>Gets what cannot be concluded.</summary>
+    public ImmutableArray<string> Limits { get; init; } = [];
+
+    /// <summary>Gets how comparisons and figures were calculated, a paragraph for each.</summary>
+    public ImmutableArray<string> Methods { get; init; } = [];
+
+    /// <summary>Gets the patients of all hospitals, if the totals count each of them exactly.</summary>
+    public int? Patients { get; init; }
+
+    /// <summary>Gets the flow of patients from the totals; null if they have none.</summary>
+    public FlowCounts? Flow { get; init; }
+
+    /// <summary>Gets the curves from the totals; null without totals.</summary>
+    public PredictionCurves? Curves { get; init; }
+
+    /// <summary>Gets the ratios of the training hospitals, and then those of the external ones; empty without totals.</summary>
+    public ImmutableArray<EffectFindings> Effects { get; init; } = [];
+
+    /// <summary>Gets every arm and model, as in <c>comparisons.json</c>.</summary>
+    public required StudyComparisons Comparisons { get; init; }
+
+    /// <summary>Reads the findings in a results folder. In one of 0.3.0 or earlier, the comparisons give the main ones.</summary>
+    public static ReportFindings Read(string folder, StudyProtocol protocol)
+    {
+        var path = Path.Combine(folder, FileName);
+        if (File.Exists(path))
+            return ResultsFile.Read<ReportFindings>(path);
+        return FindingsReader.ReadMain(protocol, ResultsFile.ReadComparisons(Path.Combine(folder, ResultsFile.ComparisonsName)));
+    }
+
+    /// <summary>Finds the report's first figure that is about training hospitals alone; null if it has none.</summary>
+    public ReportedFigure? FindFigureOfTrainingHospitals(StudyProtocol protocol)
+    {
+        var external = protocol.Sites.Where(site => site.Role == SiteRole.External).Select(site => site.Id.Value).ToList();
+        return Figures
+            .Where(figure => figure.Kind is FigureKind.Overall or FigureKind.WithinHospitals or FigureKind.MeanOfHospitals)
+            .FirstOrDefault(figure => figure.Value is not null && !external.Intersect(figure.Sites ?? []).Any());
+    }
+}
+
+/// <summary>What a study's figures over several hospitals are calculated from.</summary>
+internal enum FigureSource
+{
+    /// <summary>The masked totals of a tally, in a simulation or between hospitals.</summary>
+    Totals,
+
+    /// <summary>The figures that each hospital has signed.</summary>
+    SignedScores,
+
+    /// <summary>Every patient's predictions, which only a simulation has.</summary>
+    Predictions,
+}
+
+/// <summary>The patients of the training hospitals, counted with noise.</summary>
+/// <param name="Tested">Those of the analysed patients who were tested.</param>
+/// <param name="IsExact">Whether the analysed patients are counted without noise, as in a cross-validation.</param>
+/// <param name="CountNoise">The standard deviation of the noise on each other count.</param>
+internal sealed record FlowCounts(
+    int Hospitals, double Analysed, int Tested, bool IsExact, ImmutableArray<ExcludedCount> Excluded, double CountNoise);
+
+internal sealed record ExcludedCount(string Reason, double Patients);

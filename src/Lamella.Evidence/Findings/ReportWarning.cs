@@ -1,0 +1,27 @@
+namespace Lamella.Evidence;
+
+/// <summary>Something that a reader must know beside the answers.</summary>
+/// <param name="Title">A few words that stand before the text; may be empty.</param>
+internal sealed record ReportWarning(WarningKind Kind, string Text, string Title = "")
+{
+    public override string ToString() => Title.Length == 0 ? Text : $"{Title} {Text}";
+}
+
+/// <summary>What a warning is about.</summary>
+internal enum WarningKind
+{
+    /// <summary>Where the data or the signatures come from.</summary>
+    Origin,
+
+    /// <summary>A predictor that may give away the outcome.</summary>
+    Leak,
+
+    /// <summary>A hospital's column that differs from those of the others.</summary>
+    Data,
+
+    /// <summary>Hospitals whose patients the figures lack.</summary>
+    MissingHospitals,
+
+    /// <summary>What the model has learned.</summary>
+    Model,
+}

@@ -1,0 +1,103 @@
+namespace Lamella.Evidence;
+
+/// <summary>Gives the figures that follow from a model's totals their intervals and verdicts.</summary>
+/// <param name="study">The study with all its models.</param>
+internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, TalliedFigures figures)
+{
+    /// <summary>The quantile of the normal distribution for a power of 80 %.</summary>
+    private const double PowerQuantile = 0.8416;
+
+    private readonly StudyProtocol protocol = model.Report.Protocol;
+
+    /// <summary>Where these figures choose the primary model, intervals have Bonferroni's correction for two candidates.</summary>
+    private readonly bool isChosen = study.Primary == StudyModels.ByResult && study.ListCandidates().Length > 1;
+
+    private double? Level => isChosen ? 0.975 : null;
+
+    private double Z => isChosen ? Interval.Z975 : Interval.Z95;
+
+    /// <summary>Lists the figures over all patients, within hospitals and at external hospitals, as far as the totals have them.</summary>
+    public IEnumerable<ArmSummary> Summarise()
+    {
+        if (figures.Overall is not null)
+            yield return Summarise(ScopeNames.Pooled, new PartEstimate(figures.Overall, figures.Tally.Hospitals.Length, figures.Patients));
+        if (figures.Within is not null)
+            yield return Summarise(ScopeNames.WithinSites, figures.Within);
+        if (figures.External is not null)
+            yield return Summarise(ScopeNames.External, figures.External);
+    }
+
+    public ArmComparison? CompareWithOwnModels()
+    {
+        if (figures.OverOwn is null || OwnModelComparer.GetBlockingReason(protocol) is not null)
+            return null;
+
+        var difference = Compare(figures.OverOwn, StudyComparisons.OwnModel, ArmNames.OwnModels, protocol.Reporting.Verdict?.Margin);
+        return VerdictRule.ApplyExceptions(difference, IsUnfinished(model), IsAtChance(figures.Overall));
+    }
+
+    public ArmComparison? CompareWithClinical(ModelReport clinical)
+    {
+        if (figures.OverClinical is null)
+            return null;
+
+        // More training could only help the model that is behind.
+        var difference = Compare(figures.OverClinical, StudyComparisons.ClinicalModel, ArmNames.Federated, margin: null);
+        var behind = difference.Verdict == VerdictKind.Better ? clinical : model;
+        return VerdictRule.ApplyExceptions(difference, IsUnfinished(behind), IsAtChance(figures.Overall));
+    }
+
+    /// <summary>Reads the adjusted ratio of the slide score; null if there is none.</summary>
+    public SlideEffect? ReadSlideEffect()
+    {
+        if (!figures.Plan.Effects.HasSlideScore)
+            return null;
+
+        var slides = new TalliedEffects(protocol, figures.Totals, figures.VarianceFactor, figures.Patients).ReadAdjusted().FirstOrDefault();
+        if (slides?.Size is null || slides.GetRatio(Z) is not { } ratio)
+            return null;
+
+        var verdict = ratio.Interval.Low > 1 ? VerdictKind.Better : VerdictKind.NotShown;
+        return new SlideEffect(protocol.Analyses!.AdjustFor!.Value, ratio.Value, ratio.Interval.Low, ratio.Interval.High,
+            Level ?? ReportFormat.UsualLevel, slides.Size.Patients, verdict);
+    }
+
+    /// <summary>Networks stop by a rule or after their planned rounds; only a fit can lack its end.</summary>
+    private static bool IsUnfinished(ModelReport trained) => trained.Report.Protocol.Plan.HasRegression && !trained.HasConverged;
+
+    private bool IsAtChance(Estimate? figure) =>
+        figure is null || figure.GetInterval(Z).Low <= ReportFormat.Chance(model.Report.Comparisons.Metric);
+
+    private ArmSummary Summarise(string scope, PartEstimate part)
+    {
+        var interval = part.Figure.GetMetricInterval(Z);
+        var summary = new ArmSummary(ArmNames.Federated, model.Name, scope, part.Figure.Value, Sd: null,
+            interval.Low, interval.High, Seeds: 1, part.Patients);
+        return summary with { Sites = part.Hospitals, Level = Level };
+    }
+
+    private ArmComparison Compare(PartEstimate difference, string against, string arm, double? margin)
+    {
+        var interval = difference.Figure.GetInterval(Z);
+        return new ArmComparison
+        {
+            Strategy = model.Name,
+            Against = against,
+            Arm = arm,
+
+            // The mean is weighted, but programs find the study's answer in comparisons.json by this scope.
+            Scope = ScopeNames.MeanOfSites,
+            Sites = difference.Hospitals,
+            Mean = difference.Figure.Value,
+            Low = interval.Low,
+            High = interval.High,
+            Level = Level,
+            Verdict = VerdictRule.Decide(interval, margin),
+
+            // The minimum detectable effect of a two-sided z-test.
+            Detectable = (Z + PowerQuantile) * difference.Figure.StandardError,
+            N = difference.Patients,
+            PerSeed = [new SeedDifference(protocol.Seeds.Min(), difference.Figure.Value)],
+        };
+    }
+}

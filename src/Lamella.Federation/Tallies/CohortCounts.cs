@@ -1,0 +1,44 @@
+namespace Lamella.Federation;
+
+/// <summary>Tallies the flow of patients and the table of their characteristics. Both are the same for all models of a study.</summary>
+internal sealed class CohortCounts(StudyProtocol model)
+{
+    private const string FlowName = "flow";
+    private const string TableName = "table";
+
+    private readonly FirstTable table = new(model);
+    private readonly ImmutableArray<string> reasons =
+        [.. ExclusionReasons.ListCriteria(model.Include, model.RequireSlides is true), .. ExclusionReasons.All];
+
+    public IEnumerable<Tally> Declare()
+    {
+        var flow = Tally.OfCounts(FlowName, round: 0, cells: 1 + reasons.Length,
+            "1 if included, or else at the first reason for exclusion", CountFlow);
+        var characteristics = Tally.OfCounts(TableName, round: 0, cells: table.Length,
+            "1 at each code and the outcome; each number and its square, scaled", SumCharacteristics);
+        return [flow with { IsAboutModel = false }, characteristics with { IsAboutModel = false }];
+    }
+
+    /// <summary>Reads the included patients, and those whom each reason excludes.</summary>
+    public (double Included, ImmutableArray<(string Reason, double Patients)> Excluded) ReadFlow(TallyTotals totals)
+    {
+        var counts = totals[FlowName];
+        return (counts[0], [.. reasons.Zip(counts.Skip(1))]);
+    }
+
+    public ImmutableArray<TableRowSummary> ReadTable(TallyTotals totals) => table.Describe(totals[TableName].AsSpan());
+
+    private double[] CountFlow(TalliedPatients patients, TallyTotals earlier)
+    {
+        List<double> counts = [patients.Rows.Count];
+        foreach (var reason in reasons)
+            counts.Add(patients.Excluded.Where(group => group.Reason == reason).Sum(group => group.Patients));
+        return [.. counts];
+    }
+
+    private double[] SumCharacteristics(TalliedPatients patients, TallyTotals earlier)
+    {
+        var equalWeights = Enumerable.Repeat(1.0, patients.Rows.Count);
+        return table.Sum(patients.Rows, [.. equalWeights]);
+    }
+}

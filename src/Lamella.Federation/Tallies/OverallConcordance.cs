@@ -1,0 +1,88 @@
+namespace Lamella.Federation;
+
+/// <summary>
+/// Tallies the AUC or Harrell's C-index over all patients, as a one-step estimator. With several classes it is the mean over the classes.
+/// <para>The noisy table R of the training hospitals has the concordance c, which errs by about 0.015. Write Q(P) for
+/// <c>concordant - c * comparable</c> pairs among some patients P. Their concordance is <c>c + Q(P) / pairs(P)</c>.</para>
+/// <para>Q is a quadratic form, and Q(R) = 0. For any factor k, therefore, <c>Q(P) = k * sum(residuals) + Q(P - k R)</c>, with each
+/// patient's residual against R (<see cref="ReferenceTable"/>). Hospitals sum the residuals from exact scores, so bins and their noise
+/// enter only the small second term. We take k = patients of P / patients of R. For the training hospitals that term is then 0.</para>
+/// </summary>
+internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
+{
+    private const string ResidualsName = "surplus";
+    private const string SquaresName = "surplus-squares";
+
+    public IEnumerable<Tally> Declare()
+    {
+        yield return Tally.OfSums(ResidualsName, round: 2, cells: bins.Tables,
+            "the share of pairs with all patients that the score orders rightly, less their mean", SumResiduals).WithExternalHospitals();
+        yield return Tally.OfSums(SquaresName, round: 2, cells: 1, "the square of that share", SumSquaredResiduals).WithExternalHospitals();
+    }
+
+    public Estimate? Read(TallyTotals totals, TallyTotals reference, int minimumCell)
+    {
+        var k = ScoreBins.CountPatients(totals) / ScoreBins.CountPatients(reference);
+        var classes = bins.Tables;
+        var classSizes = new List<(double With, double Without)>();
+        var value = 0.0;
+        var noiseVariance = 0.0;
+        var summedWeights = 0.0;
+        foreach (var (output, training) in ReadReferences(reference).Index())
+        {
+            var table = bins.ReadTable(totals, reference, output);
+            if (table.HasSmallClass(minimumCell, totals.CountNoise))
+                return null;
+            classSizes.Add(table.GetClassSizes());
+
+            var pairs = table.CountPairs().Comparable;
+            var difference = table.Subtract(training.Table, k);
+            var secondTerm = training.GetResidual(difference.CountPairs()) / pairs;
+
+            // Hospitals have divided their residuals by MaxResidual.
+            var weight = k * training.MaxResidual / pairs / classes;
+            value += ((training.Concordance + secondTerm) / classes) + (weight * totals[ResidualsName][output]);
+            summedWeights += weight;
+
+            // Delta method: the sum of the residuals has noise, and so has each count in the second term.
+            var fromCounts = 0.0;
+            foreach (var cell in difference.Cells)
+            {
+                var derivative = training.GetResidual(difference.CountPairsWith(cell.Middle));
+                fromCounts += Math.Pow(derivative * totals.CountNoise / pairs / classes, 2);
+            }
+
+            noiseVariance += Math.Pow(weight * totals.SumNoise, 2) + fromCounts;
+        }
+
+        // DeLong et al. (1988): the variance is the sum of the patients' squared influences.
+        var samplingVariance = summedWeights * summedWeights * Math.Max(0, totals[SquaresName][0]);
+        return new Estimate(Math.Clamp(value, 0, 1), samplingVariance, noiseVariance) { ClassSizes = [.. classSizes] };
+    }
+
+    private List<ReferenceTable> ReadReferences(TallyTotals totals) =>
+        [.. Enumerable.Range(0, bins.Tables).Select(output => new ReferenceTable(bins.ReadTable(totals, totals, output)))];
+
+    private double[] SumResiduals(TalliedPatients patients, TallyTotals earlier)
+    {
+        var sums = new double[bins.Tables];
+        foreach (var (output, reference) in ReadReferences(earlier).Index())
+            sums[output] = bins.Place(patients.Scored, earlier, output).Sum(reference.GetScaledResidual);
+        return sums;
+    }
+
+    /// <summary>A patient's residuals for several classes are correlated, so their weighted mean is squared.</summary>
+    private double[] SumSquaredResiduals(TalliedPatients patients, TallyTotals earlier)
+    {
+        var references = ReadReferences(earlier);
+        var summedWeights = references.Sum(reference => reference.MaxInfluence);
+        var meanResiduals = new double[patients.Scored.Count];
+        foreach (var (output, reference) in references.Index())
+        {
+            foreach (var (row, patient) in bins.Place(patients.Scored, earlier, output).Index())
+                meanResiduals[row] += reference.GetScaledResidual(patient) * reference.MaxInfluence / summedWeights;
+        }
+
+        return [meanResiduals.Sum(residual => residual * residual)];
+    }
+}

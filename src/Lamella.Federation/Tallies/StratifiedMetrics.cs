@@ -1,0 +1,57 @@
+namespace Lamella.Federation;
+
+/// <summary>The figures that compare only patients of the same hospital: the model's metric, and its differences from others.</summary>
+internal sealed class StratifiedMetrics
+{
+    private readonly StudyProtocol model;
+    private readonly ScoreBins bins;
+
+    public StratifiedMetrics(StudyProtocol model, ScoreBins bins)
+    {
+        this.model = model;
+        this.bins = bins;
+        Within = new WithinFigure("within", "the hospital's figure", patients => [GetPart(patients.Scored)]);
+        OverOwn = new WithinFigure("over-own", "the hospital's difference from its own model", CompareWithOwn);
+        if (model.Inputs.Bags is not null)
+            OverClinical = new WithinFigure("over-clinical", "the hospital's difference from the clinical model", CompareWithClinical);
+    }
+
+    public WithinFigure Within { get; }
+
+    public WithinFigure OverOwn { get; }
+
+    /// <summary>Gets the difference from the study's model on clinical variables alone; null unless the model reads slides.</summary>
+    public WithinFigure? OverClinical { get; }
+
+    public IEnumerable<Tally> Declare() => [.. Within.Declare(), .. OverOwn.Declare(), .. OverClinical?.Declare() ?? []];
+
+    /// <summary>Gets what some patients of one hospital add to the model's metric.</summary>
+    public HospitalPart GetPart(ScoredPatients patients) => HospitalPart.Of(model.Task, patients, bins.Scale);
+
+    private List<HospitalPart> CompareWithOwn(TalliedPatients patients)
+    {
+        // A small hospital's own intercept differs by fold, against the patients who are left out. So ranks are compared within folds.
+        var isByFold = model.Task is not RegressionTask;
+        return Compare(patients, patients.Own, isByFold);
+    }
+
+    private List<HospitalPart> CompareWithClinical(TalliedPatients patients) => Compare(patients, patients.Clinical, isByFold: false);
+
+    private List<HospitalPart> Compare(TalliedPatients patients, float[]? otherScores, bool isByFold)
+    {
+        if (otherScores is null || !Array.TrueForAll(otherScores, float.IsFinite))
+            return [];
+
+        var federated = patients.Scored;
+        var other = new ScoredPatients(federated.Outcome, otherScores, federated.Outputs, federated.Time);
+        var differences = new List<HospitalPart>();
+        foreach (var rows in Enumerable.Range(0, federated.Count).GroupBy(row => isByFold ? patients.FoldOf(row) : 0))
+        {
+            var ofFederated = GetPart(federated.Take([.. rows]));
+            var ofOther = GetPart(other.Take([.. rows]));
+            differences.Add(ofFederated.Subtract(ofOther));
+        }
+
+        return differences;
+    }
+}
