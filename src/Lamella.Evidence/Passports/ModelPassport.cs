@@ -128,7 +128,7 @@ public sealed record ModelPassport
             Written = model.Written,
         };
         passport = ReportBasis.Of(model).AddOrigin(passport);
-        var warnings = findings.Warnings.Where(warning => warning.Kind == WarningKind.Leak).Select(warning => warning.Text);
+        var warnings = findings.Warnings.Where(warning => warning.Kind != WarningKind.Origin).Select(warning => warning.Text);
         return passport with { Limits = [.. warnings, .. passport.Limits] };
     }
 

@@ -28,7 +28,7 @@ public static class ResultText
         var terminal = new TerminalTable(output);
         if (findings.Accuracy is not null)
         {
-            terminal.WriteParagraph(findings.Accuracy.Headline);
+            terminal.WriteParagraph($"{findings.Accuracy.Headline} {findings.Figures.FindAbsence(FigureKind.Overall)}".TrimEnd());
             terminal.WriteLine();
         }
 
@@ -44,7 +44,8 @@ public static class ResultText
             WriteSlides(terminal, protocol, findings);
         }
 
-        foreach (var warning in findings.Warnings.Where(warning => warning.Kind is WarningKind.Leak))
+        // Whoever runs the command knows its origin, and has seen the doubts about the data before the training.
+        foreach (var warning in findings.Warnings.Where(warning => warning.Kind is not (WarningKind.Origin or WarningKind.Data)))
             terminal.WriteParagraph(warning.Text);
     }
 
@@ -52,9 +53,7 @@ public static class ResultText
     {
         var text = findings.Together.Headline + DescribeDifference(protocol, findings, FigureKind.MinusOwnModels);
         var difference = findings.Comparisons.FindOverOwn();
-        if (difference?.IsOverfitted is true)
-            text += $" {TrainingAdvice.ForUnfinished(protocol, difference)}";
-        else if (difference is not null && VerdictText.FindObstacle(protocol, difference) is { } obstacle)
+        if (difference is not null && VerdictText.FindObstacle(protocol, difference) is { } obstacle)
             text += $" {obstacle}";
 
         terminal.WriteParagraph(text);

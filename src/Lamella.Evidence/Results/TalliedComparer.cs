@@ -16,6 +16,8 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
 
     private double Z => isChosen ? Interval.Z975 : Interval.Z95;
 
+    private bool IsAtChance => ReachesChance(figures.Overall ?? figures.Within?.Figure);
+
     /// <summary>Lists the figures over all patients, within hospitals and at external hospitals, as far as the totals have them.</summary>
     public IEnumerable<ArmSummary> Summarise()
     {
@@ -23,7 +25,9 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
             yield return Summarise(ScopeNames.Pooled, new PartEstimate(figures.Overall, figures.Tally.Hospitals.Length, figures.Patients));
         if (figures.Within is not null)
             yield return Summarise(ScopeNames.WithinSites, figures.Within);
-        if (figures.External is not null)
+        if (FindOnlyExternalHospital() is { } exact)
+            yield return exact with { Scope = ScopeNames.External, Sites = 1 };
+        else if (figures.External is not null)
             yield return Summarise(ScopeNames.External, figures.External);
     }
 
@@ -33,7 +37,7 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
             return null;
 
         var difference = Compare(figures.OverOwn, StudyComparisons.OwnModel, ArmNames.OwnModels, protocol.Reporting.Verdict?.Margin);
-        return VerdictRule.ApplyExceptions(difference, IsUnfinished(model), IsAtChance(figures.Overall));
+        return VerdictRule.ApplyExceptions(difference, IsUnfinished(model), IsAtChance);
     }
 
     public ArmComparison? CompareWithClinical(ModelReport clinical)
@@ -44,7 +48,9 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
         // More training could only help the model that is behind.
         var difference = Compare(figures.OverClinical, StudyComparisons.ClinicalModel, ArmNames.Federated, margin: null);
         var behind = difference.Verdict == VerdictKind.Better ? clinical : model;
-        return VerdictRule.ApplyExceptions(difference, IsUnfinished(behind), IsAtChance(figures.Overall));
+        // A model that only recognises the hospital can still lead a clinical model that is worse than chance.
+        var isAtChance = IsAtChance || ReachesChance(figures.Within?.Figure);
+        return VerdictRule.ApplyExceptions(difference, IsUnfinished(behind), isAtChance);
     }
 
     /// <summary>Reads the adjusted ratio of the slide score; null if there is none.</summary>
@@ -65,8 +71,18 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
     /// <summary>Networks stop by a rule or after their planned rounds; only a fit can lack its end.</summary>
     private static bool IsUnfinished(ModelReport trained) => trained.Report.Protocol.Plan.HasRegression && !trained.HasConverged;
 
-    private bool IsAtChance(Estimate? figure) =>
+    private bool ReachesChance(Estimate? figure) =>
         figure is null || figure.GetInterval(Z).Low <= ReportFormat.Chance(model.Report.Comparisons.Metric);
+
+    /// <summary>The figure that a single external hospital signs is about the same patients as its totals, and has no noise.</summary>
+    private ArmSummary? FindOnlyExternalHospital()
+    {
+        if (!figures.IsMasked || figures.Tally.External is not [var only])
+            return null;
+
+        var signed = model.Report.Comparisons.FindSummary(ArmNames.Federated, model.Name, ScopeNames.Site(only.Site));
+        return signed is { Seeds: 1, Low: not null } ? signed : null;
+    }
 
     private ArmSummary Summarise(string scope, PartEstimate part)
     {

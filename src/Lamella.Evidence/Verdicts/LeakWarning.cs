@@ -39,15 +39,18 @@ public static class LeakWarning
     internal static string? OfFigure(string folder, ReportModel model)
     {
         var results = new ResultIndex(model);
-        var figure = results.Summary(ArmNames.Federated, results.Main, ScopeNames.Pooled)?.Mean
-            ?? results.Summary(ArmNames.Federated, results.Main, results.MainScope)?.Mean;
+        var summary = results.Summary(ArmNames.Federated, results.Main, ScopeNames.Pooled);
+        var figure = summary?.Mean ?? results.Summary(ArmNames.Federated, results.Main, results.MainScope)?.Mean;
+
+        // The noise of differential privacy alone can lift a figure that far, but not its whole interval.
+        var judged = model.Protocol.Plan.CoversTests ? summary?.Low : figure;
         var tooGood = results.Metric switch
         {
             MetricNames.Auc => TooGoodAuc,
             MetricNames.CIndex => TooGoodConcordance,
             _ => TooGoodFit,
         };
-        if (figure is null || figure < tooGood)
+        if (judged is null || judged < tooGood)
             return null;
 
         var strongest = CoefficientTable.FindStrongest(folder, model);

@@ -4,7 +4,8 @@ namespace Lamella.Federation;
 /// One hospital's part in a stratified metric, which is <c>sum(Numerator) / sum(Weight)</c> over the hospitals.
 /// <para>AUC and C-index: Weight = comparable pairs / patients (van Elteren 1960), and Numerator = Weight * the hospital's metric.
 /// One patient changes either by at most 1. With several classes, those of each class against the rest are added.</para>
-/// <para>R2: Weight = the total sum of squares around the hospital's mean, and Numerator = Weight - the residual sum of squares.</para>
+/// <para>R2: Weight = the total sum of squares around the hospital's mean, and Numerator = Weight - the residual sum of squares.
+/// The residuals are centred at the hospital's mean residual, so that a model gains nothing by recognising the hospital.</para>
 /// </summary>
 /// <param name="Influences">For each patient, Weight times the derivative of the hospital's metric by that patient's case weight.</param>
 /// <param name="WeightSquares">The sum over patients of the squared contribution to Weight.</param>
@@ -19,9 +20,13 @@ internal sealed record HospitalPart(double Numerator, double Weight, double[] In
         BinaryTask => OfAuc(patients, output: 0, positiveClass: 1),
         MulticlassTask => OfEachClass(patients, task.Outputs),
         SurvivalTask => OfConcordanceIndex(patients),
-        RegressionTask => OfRSquared([.. patients.Outcome.Select(scale)], [.. patients.Scores.Select(scale)]),
+        RegressionTask => OfRSquared(patients, scale, centresResiduals: true),
         _ => throw new ArgumentOutOfRangeException(nameof(task)),
     };
+
+    /// <summary>Gets the part in an R2 that also counts by how much the model misses the hospital's mean outcome.</summary>
+    public static HospitalPart OfUncentredRSquared(ScoredPatients patients, Func<float, double> scale) =>
+        OfRSquared(patients, scale, centresResiduals: false);
 
     /// <summary>Gets the paired difference from another model on the same patients, who give both the same weight.</summary>
     public HospitalPart Subtract(HospitalPart other) => this with
@@ -113,17 +118,19 @@ internal sealed record HospitalPart(double Numerator, double Weight, double[] In
         return pairs;
     }
 
-    private static HospitalPart OfRSquared(double[] outcomes, double[] predictions)
+    private static HospitalPart OfRSquared(ScoredPatients patients, Func<float, double> scale, bool centresResiduals)
     {
+        double[] outcomes = [.. patients.Outcome.Select(scale)];
+        double[] residuals = [.. outcomes.Zip(patients.Scores, (outcome, prediction) => outcome - scale(prediction))];
         var meanOutcome = outcomes.DefaultIfEmpty().Average();
+        var centre = centresResiduals ? residuals.DefaultIfEmpty().Average() : 0;
         var squaredDeviations = new double[outcomes.Length];
         var explained = new double[outcomes.Length];
         for (var i = 0; i < outcomes.Length; i++)
         {
             var deviation = outcomes[i] - meanOutcome;
-            var residual = outcomes[i] - predictions[i];
             squaredDeviations[i] = deviation * deviation;
-            explained[i] = squaredDeviations[i] - Math.Pow(residual, 2);
+            explained[i] = squaredDeviations[i] - Math.Pow(residuals[i] - centre, 2);
         }
 
         var totalSquares = squaredDeviations.Sum();

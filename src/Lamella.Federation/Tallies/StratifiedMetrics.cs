@@ -30,14 +30,19 @@ internal sealed class StratifiedMetrics
 
     private List<HospitalPart> CompareWithOwn(TalliedPatients patients)
     {
+        // Knowing its hospital's mean outcome is a real merit of an own model, so this comparison keeps the whole error.
+        if (model.Task is RegressionTask)
+            return Compare(patients, patients.Own, scored => HospitalPart.OfUncentredRSquared(scored, bins.Scale), isByFold: false);
+
         // A small hospital's own intercept differs by fold, against the patients who are left out. So ranks are compared within folds.
-        var isByFold = model.Task is not RegressionTask;
-        return Compare(patients, patients.Own, isByFold);
+        return Compare(patients, patients.Own, GetPart, isByFold: true);
     }
 
-    private List<HospitalPart> CompareWithClinical(TalliedPatients patients) => Compare(patients, patients.Clinical, isByFold: false);
+    private List<HospitalPart> CompareWithClinical(TalliedPatients patients) =>
+        Compare(patients, patients.Clinical, GetPart, isByFold: false);
 
-    private List<HospitalPart> Compare(TalliedPatients patients, float[]? otherScores, bool isByFold)
+    private static List<HospitalPart> Compare(TalliedPatients patients, float[]? otherScores, Func<ScoredPatients, HospitalPart> getPart,
+        bool isByFold)
     {
         if (otherScores is null || !Array.TrueForAll(otherScores, float.IsFinite))
             return [];
@@ -47,8 +52,8 @@ internal sealed class StratifiedMetrics
         var differences = new List<HospitalPart>();
         foreach (var rows in Enumerable.Range(0, federated.Count).GroupBy(row => isByFold ? patients.FoldOf(row) : 0))
         {
-            var ofFederated = GetPart(federated.Take([.. rows]));
-            var ofOther = GetPart(other.Take([.. rows]));
+            var ofFederated = getPart(federated.Take([.. rows]));
+            var ofOther = getPart(other.Take([.. rows]));
             differences.Add(ofFederated.Subtract(ofOther));
         }
 

@@ -27,6 +27,14 @@ internal sealed record StudyTally(
 
     public TalliedFigures GetFigures(StudyProtocol model) => new(model, this);
 
+    /// <summary>Leaves out the training hospitals that have signed only noise.</summary>
+    public StudyTally WithoutSilentHospitals()
+    {
+        if (Summed > 0)
+            return this;
+        return this with { Hospitals = Hospitals.RemoveAll(hospital => TallyRules.IsSilentAlone(hospital.Patients)) };
+    }
+
     private static ImmutableArray<TalliedHospital> ReadSignedTotals(StudyState study, RunState run, SiteRole role)
     {
         var hospitals = new List<TalliedHospital>();

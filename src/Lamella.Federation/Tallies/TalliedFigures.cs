@@ -8,10 +8,9 @@ internal sealed class TalliedFigures
     public TalliedFigures(StudyProtocol model, StudyTally tally)
     {
         this.model = model;
-        Tally = tally;
+        Tally = tally.WithoutSilentHospitals();
         Totals = ReadTotals();
-        ExternalTotals = tally.External.IsEmpty ? null : TallyTotals.Add(tally.External);
-        if (tally.Hospitals.IsEmpty)
+        if (Tally.Hospitals.IsEmpty)
             return;
 
         Patients = CountPatients();
@@ -20,6 +19,10 @@ internal sealed class TalliedFigures
 
         Overall = ReadOverall();
         if (model.Plan.CoversTests)
+            return;
+
+        // The other figures would describe the same few patients. Only with three or more classes can the common ones still give them.
+        if (Overall is null && !HasTwoCommonClasses())
             return;
 
         Within = ReadWithin();
@@ -33,9 +36,6 @@ internal sealed class TalliedFigures
     public StudyTally Tally { get; }
 
     public TallyTotals Totals { get; }
-
-    /// <summary>Gets the sum of the totals of the hospitals that only test; null without any.</summary>
-    public TallyTotals? ExternalTotals { get; }
 
     /// <summary>Gets whether the totals come from one masked sum. Otherwise each hospital has scaled and binned its own scores.</summary>
     public bool IsMasked => Tally.Summed > 0;
@@ -85,23 +85,34 @@ internal sealed class TalliedFigures
         return overall is null ? null : overall with { VarianceFactor = VarianceFactor };
     }
 
+    private bool HasTwoCommonClasses() => model.Task is MulticlassTask && ListCommonClasses().Length >= 2;
+
+    /// <summary>Lists the patients with and without each class that is large enough for a figure.</summary>
+    private (double With, double Without)[] ListCommonClasses()
+    {
+        var tables = Enumerable.Range(0, Plan.Bins.Tables).Select(output => Plan.Bins.ReadTable(Totals, Totals, output));
+        var common = tables.Where(table => !table.HasSmallClass(model.Reporting.MinimumCell, Totals.CountNoise));
+        return [.. common.Select(table => table.GetClassSizes())];
+    }
+
     private PartEstimate? ReadWithin()
     {
         var within = ReadPart(Plan.Stratified.Within);
-        if (within is null || Overall is null || Overall.ClassSizes.Length == 0)
+        if (within is null || model.Task is RegressionTask)
             return within;
 
         // An AUC or a C-index gets the score interval, with the classes' sizes over all hospitals.
-        var share = within.Figure with { Value = Math.Max(0, within.Figure.Value), ClassSizes = Overall.ClassSizes };
+        var share = within.Figure with { Value = Math.Max(0, within.Figure.Value), ClassSizes = ListCommonClasses() };
         return within with { Figure = share };
     }
 
     private PartEstimate? ReadExternal()
     {
-        if (ExternalTotals is null)
+        // External patients are compared with those of the training hospitals. If these give no figure, they are no reference either.
+        if (Tally.External.IsEmpty || Overall is null)
             return null;
 
-        var figure = Plan.Overall.Read(ExternalTotals, reference: Totals, model.Reporting.MinimumCell);
+        var figure = Plan.Overall.Read(TallyTotals.Add(Tally.External), reference: Totals, model.Reporting.MinimumCell);
         return figure is null ? null : new PartEstimate(figure, Tally.External.Length, ExternalPatients);
     }
 

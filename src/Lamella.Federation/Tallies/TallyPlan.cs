@@ -122,7 +122,7 @@ internal sealed class TallyPlan
         {
             var isComparedWithTraining = tally.IsExternal && !summed.IsEmpty;
             var earlier = isComparedWithTraining ? summed : own;
-            var sendsOnlyNoise = !isComparedWithTraining && patients.Scored.Count < Tally.MinGroup;
+            var sendsOnlyNoise = !isComparedWithTraining && TallyRules.IsSilentAlone(patients.Scored.Count);
             var included = sendsOnlyNoise ? null : patients with { IsAlone = true };
             var cells = SumWithNoise(tally, included, earlier, noise);
             own = own.Add(ToTotal(tally, cells.Select(cell => (double)cell)));

@@ -11,8 +11,14 @@ internal static class TallyRules
     public static ImmutableArray<SiteId> GetContributors(StudyState study, long time)
     {
         ImmutableArray<SiteId> approving = [.. study.Attempt!.Sites.Keys.Where(site => HasApproved(study, site, time))];
-        return approving.Length >= Math.Min(study.Plan.Sum.MinSites, SecureAggregationSpec.UsualMinSites) ? approving : [];
+        return approving.Length >= GetMinContributors(study.Protocol) ? approving : [];
     }
+
+    /// <summary>Gets the fewest hospitals whose patients can hide each other in masked totals.</summary>
+    public static int GetMinContributors(StudyProtocol study) => Math.Min(study.Plan.Sum.MinSites, SecureAggregationSpec.UsualMinSites);
+
+    /// <summary>Gets whether a hospital outside a masked sum is so small that the totals on its own scales are only noise.</summary>
+    public static bool IsSilentAlone(long testPatients) => testPatients < Tally.MinGroup;
 
     /// <summary>Gets whether a run has all rounds of a tally.</summary>
     public static bool HasEnded(StudyState study, RunState run)

@@ -24,11 +24,11 @@ internal sealed class AccuracyAnswer(StudyProtocol protocol, ImmutableArray<Repo
     /// <summary>Finds the figure that the answer is about. The test of a finished model at one hospital would only repeat it.</summary>
     public ReportedFigure? FindOverall() => protocol.IsEvaluation && protocol.Sites.Length == 1 ? null : figures.Find(FigureKind.Overall);
 
-    /// <summary>Gets the answer; null without such a figure, as where predictions stay at the hospitals.</summary>
+    /// <summary>Gets the answer; null if neither totals nor predictions give such a figure.</summary>
     public ReportAnswer? Read(FigureSource source)
     {
         if (FindOverall() is not { } overall)
-            return null;
+            return source == FigureSource.Totals ? AnswerWithoutFigure() : null;
         return source == FigureSource.Totals ? AnswerFromTotals(overall) : AnswerFromPredictions(overall);
     }
 
@@ -47,6 +47,23 @@ internal sealed class AccuracyAnswer(StudyProtocol protocol, ImmutableArray<Repo
         if (figures.Find(FigureKind.External) is { } external)
             sentences.Add($"On the {DescribeTested(external)} that did not train, the model reached {Show(external)}.");
         var headline = $"Over all {DescribeTested(overall)}, the model reached {Show(overall)}.";
+        return new ReportAnswer(Question, headline, sentences, Verdict: null);
+    }
+
+    /// <summary>Says why the figure is withheld, and what the study has instead.</summary>
+    private ReportAnswer AnswerWithoutFigure()
+    {
+        List<string> sentences = [figures.FindAbsence(FigureKind.Overall)!];
+        if (figures.Find(FigureKind.WithinHospitals) is { } within)
+        {
+            var hospitals = new HospitalShare(within.Hospitals, protocol).WithPatients(within.Patients, protocol);
+            sentences.Add($"Within hospitals, where rare classes weigh little, the model reached {Show(within)}. That is {hospitals}.");
+        }
+
+        sentences.AddRange(DescribeExternal());
+        if (figures.Find(FigureKind.External) is null && figures.Find(FigureKind.Hospital) is not null)
+            sentences.Add("Some hospitals have a figure of their own, under \u201CResults at each hospital\u201D.");
+        var headline = $"This study has no {ReportFormat.Metric(metric)} over all patients.";
         return new ReportAnswer(Question, headline, sentences, Verdict: null);
     }
 

@@ -70,7 +70,7 @@ internal sealed class SlidesAnswer(StudyProtocol study, StudyComparisons compari
         if (VerdictText.HasTooFewSeeds(study, undecided))
             return $"An answer needs at least {MeanDifference.MinSeeds} seeds.";
         if (undecided.IsAtChance is true)
-            return "The model with slides may be no better than chance.";
+            return "The model with slides may be no better than chance within hospitals.";
         if (undecided.IsUnfinished is true)
             return "The training of one of the two had not come to its end; its report says what helps.";
         return VerdictText.DescribePower(undecided);

@@ -6,6 +6,15 @@ internal static class StudyWarnings
     public static IEnumerable<ReportWarning> List(ResultIndex results) =>
         [.. ListOrigin(results.Model), .. ListData(results), .. ListModel(results)];
 
+    /// <summary>Lists the warnings that a study's comparisons record.</summary>
+    public static IEnumerable<ReportWarning> ListStored(StudyProtocol study, StudyComparisons comparisons)
+    {
+        if (comparisons.Warning is not null)
+            yield return new(WarningKind.Leak, comparisons.Warning);
+        if (comparisons.FindOverOwn() is { IsOverfitted: true, IsUnfinished: not true } overfitted)
+            yield return new(WarningKind.Model, TrainingAdvice.ForOverfitted(study.ForModel(overfitted.Strategy)));
+    }
+
     private static IEnumerable<ReportWarning> ListOrigin(ReportModel model)
     {
         if (model.Deployment is { ProvesIdentity: false })
@@ -47,7 +56,7 @@ internal static class StudyWarnings
     {
         const string Remedy =
             $"A hospital allows it with \u201C{SiteMetrics.Analyses}\u201D in the metrics of its policy and of its approval.";
-        if (results.Model.Tally is not { } tally)
+        if (results.Model.Tally?.WithoutSilentHospitals() is not { } tally)
             return null;
 
         var protocol = results.Protocol;
@@ -62,7 +71,7 @@ internal static class StudyWarnings
 
         if (tally.Hospitals.IsEmpty)
         {
-            var needed = Math.Min(protocol.MainSites.Length, SecureAggregationSpec.UsualMinSites);
+            var needed = TallyRules.GetMinContributors(protocol);
             return $"This report has no totals over all hospitals, because fewer than {needed} hospitals allowed their totals. {Remedy}";
         }
 

@@ -82,7 +82,7 @@ internal sealed class FigureList(StudyProtocol protocol, StudyComparisons compar
     private ReportedFigure Create(FigureKind kind, int? hospitals, List<SiteId> candidates)
     {
         var count = hospitals ?? candidates.Count;
-        return new ReportedFigure(kind, notes.DescribeMethod(kind))
+        return new ReportedFigure(kind, notes.DescribeMethod(kind, count))
         {
             Hospitals = count,
             Sites = count == candidates.Count ? [.. candidates.Select(site => site.Value)] : null,
@@ -92,7 +92,7 @@ internal sealed class FigureList(StudyProtocol protocol, StudyComparisons compar
     private ReportedFigure Fill(ReportedFigure figure, double? value, double? low, double? high, double? level)
     {
         if (value is null)
-            return figure with { Absence = notes.DescribeAbsence(figure.Kind) };
+            return figure with { Absence = notes.DescribeAbsence(figure.Kind, hasOverall: FindSummary(ScopeNames.Pooled) is not null) };
         return figure with { Value = value, Low = low, High = high, Level = low is null ? null : level ?? ReportFormat.UsualLevel };
     }
 

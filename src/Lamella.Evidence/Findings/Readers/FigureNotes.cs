@@ -23,34 +23,50 @@ internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
     public static string DescribeWeight(TaskSpec task) =>
         task is RegressionTask ? "the variation of its outcomes" : "its comparable pairs over its patients (van Elteren 1960)";
 
-    public string DescribeMethod(FigureKind kind)
+    /// <summary>Says how the figures about a number are freed of the hospitals' levels, after a space; empty for other tasks.</summary>
+    public static string DescribeCentring(TaskSpec task)
     {
+        if (task is not RegressionTask)
+            return "";
+        return " For R\u00B2 within hospitals and the difference from the clinical model, each hospital with Lamella 0.4.0 or later first "
+            + "removed each model\u2019s mean error there.";
+    }
+
+    public string DescribeMethod(FigureKind kind, int hospitals)
+    {
+        var centring = DescribeCentring(protocol.Task);
         var pooling = IsTallied ? "from totals with noise" : "from their predictions, averaged over seeds";
         var mean = IsTallied ? $"each weighted by {DescribeWeight(protocol.Task)}" : "each with the same weight, and over seeds";
         return kind switch
         {
             FigureKind.Overall => $"{Metric} of all tested patients together, {pooling}.",
+            FigureKind.External when IsTallied && hospitals == 1 =>
+                $"{Metric} at the hospital that did not train: its own figure if it has one, and else {pooling}.",
             FigureKind.External => $"{Metric} of the patients of the hospitals that did not train, {pooling}.",
-            FigureKind.WithinHospitals or FigureKind.MeanOfHospitals => $"Mean {Metric} over hospitals, {mean}.",
+            FigureKind.WithinHospitals => $"Mean {Metric} over hospitals, {mean}.{centring}",
+            FigureKind.MeanOfHospitals => $"Mean {Metric} over hospitals, {mean}.",
             FigureKind.Hospital => $"{Metric} of the hospital's tested patients, averaged over folds and seeds.",
-            FigureKind.MinusOwnModels or FigureKind.MinusClinicalModel => $"Paired difference in {Metric}: mean over hospitals, {mean}.",
+            FigureKind.MinusClinicalModel => $"Paired difference in {Metric}: mean over hospitals, {mean}.{centring}",
+            FigureKind.MinusOwnModels => $"Paired difference in {Metric}: mean over hospitals, {mean}.",
             FigureKind.SlideRatio => $"Adjusted {ReportFormat.RatioName(protocol.Task)} per standard deviation of the slide score, "
                 + "stratified by hospital, with Wald's interval.",
             _ => throw new ArgumentOutOfRangeException(nameof(kind)),
         };
     }
 
-    public string DescribeAbsence(FigureKind kind) => kind switch
+    /// <param name="hasOverall">Whether the study has its figure over all patients.</param>
+    public string DescribeAbsence(FigureKind kind, bool hasOverall) => kind switch
     {
         FigureKind.Overall or FigureKind.External when source == FigureSource.SignedScores =>
             "Predictions stay at the hospitals, and the study has no totals for this figure.",
         FigureKind.Overall when IsTallied => DescribeSmallGroup(),
-        FigureKind.External when IsTallied => DescribeAbsentExternal(),
-        FigureKind.WithinHospitals when protocol.Plan.CoversTests => "With differential privacy, hospitals send no sums for this figure.",
+        FigureKind.External when IsTallied => DescribeAbsentExternal(hasOverall),
+        FigureKind.WithinHospitals or FigureKind.MinusClinicalModel when protocol.Plan.CoversTests =>
+            "With differential privacy, hospitals send no sums that compare patients or models within a hospital.",
         FigureKind.WithinHospitals => "Too few tested patients of the same hospital differ in outcome.",
         FigureKind.MeanOfHospitals => "No hospital has a result of its own.",
         FigureKind.Overall or FigureKind.External or FigureKind.Hospital => Undefined,
-        FigureKind.MinusOwnModels => DescribeAbsentOwnModels(),
+        FigureKind.MinusOwnModels => DescribeAbsentOwnModels(hasOverall),
         FigureKind.MinusClinicalModel => DescribeAbsentClinicalModel(),
         FigureKind.SlideRatio when protocol.Plan.HasTotals && !IsTallied => NoTotals,
         FigureKind.SlideRatio =>
@@ -71,7 +87,7 @@ internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
             + $"{Math.Max(2, protocol.Reporting.MinimumCell)} of them, and enough to stand out from {noise}.";
     }
 
-    private string DescribeAbsentExternal()
+    private string DescribeAbsentExternal(bool hasOverall)
     {
         if (protocol.Plan.CoversTests)
         {
@@ -79,15 +95,19 @@ internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
                 + "\u201CResults at each hospital\u201D.";
         }
 
+        if (!hasOverall)
+            return "The hospitals that did not train have no figure together, because it needs that of the training hospitals.";
         return "The hospitals that did not train have no figure together: they have too few patients, or have not sent their totals.";
     }
 
-    private string DescribeAbsentOwnModels()
+    private string DescribeAbsentOwnModels(bool hasOverall)
     {
         if (OwnModelComparer.GetBlockingReason(protocol) is { } reason)
             return reason;
         if (!protocol.Baselines.Local)
             return "The protocol does not include hospitals\u2019 own models, so the federated model has nothing to be compared with.";
+        if (IsTallied && !hasOverall)
+            return "The hospitals that trained have tested too few patients for a comparison.";
         if (IsTallied)
         {
             return "The hospitals that could train a model of their own have too few patients for a comparison. A hospital needs "

@@ -43,7 +43,7 @@ internal abstract class FindingsReader(ResultIndex results)
             Accuracy = new AccuracyAnswer(study, figures).Read(source),
             Together = VerdictText.Answer(study, comparisons.FindOverOwn(), sentences: []),
             Slides = new SlidesAnswer(study, comparisons, figures).Read(),
-            Warnings = comparisons.Warning is { } leak ? [new ReportWarning(WarningKind.Leak, leak)] : [],
+            Warnings = [.. StudyWarnings.ListStored(study, comparisons)],
             Comparisons = comparisons,
         };
     }
@@ -75,7 +75,7 @@ internal abstract class FindingsReader(ResultIndex results)
     {
         var model = results.Model;
         var study = model.DeclaredProtocol ?? Protocol;
-        var list = new FigureList(study, model.Comparisons, model.Source, model.Tally);
+        var list = new FigureList(study, model.Comparisons, model.Source, totals?.Tally);
         var figures = list.Read();
         var together = AnswerTogether(figures);
         var flow = totals is null || Protocol.Plan.CoversTests ? null : ReadFlow(totals);

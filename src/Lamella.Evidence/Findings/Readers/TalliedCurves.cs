@@ -13,8 +13,7 @@ internal sealed class TalliedCurves(TalliedFigures figures)
     public PredictionCurves Read(StudyProtocol model)
     {
         var empty = new PredictionCurves(totals.CountNoise, IsWithinHospitals: !figures.IsMasked);
-        var hasEnoughPatients = figures.IsMasked ? figures.Overall is not null : figures.Patients >= Tally.MinGroup;
-        if (!hasEnoughPatients)
+        if (figures.Patients < Tally.MinGroup || (figures.IsMasked && figures.Overall is null))
             return empty with { Absence = "Withheld: too few patients of an outcome were tested." };
 
         return model.Task switch
@@ -26,7 +25,7 @@ internal sealed class TalliedCurves(TalliedFigures figures)
                 Rates = [.. rates.ReadClasses(task.Classes)],
                 Confusion = rates.ReadConfusion(task.Classes.Length),
             },
-            RegressionTask => empty with { Means = [.. ReadMeans(TallyPlan.ScaleOf(model))] },
+            RegressionTask => ReadNumber(TallyPlan.ScaleOf(model), empty),
             SurvivalTask => empty,
             _ => throw new ArgumentOutOfRangeException(nameof(model)),
         };
@@ -87,6 +86,12 @@ internal sealed class TalliedCurves(TalliedFigures figures)
         var table = ReadTable(0);
         var all = new BinRange(table, 0, table.Bins);
         return curves with { Prevalence = all.Positives / all.Patients, NetBenefit = [.. ReadDecisionCurve(all)] };
+    }
+
+    private PredictionCurves ReadNumber(Variable outcome, PredictionCurves empty)
+    {
+        ImmutableArray<PlotPoint> means = [.. ReadMeans(outcome)];
+        return means.IsEmpty ? empty with { Absence = "Withheld: too few patients were tested." } : empty with { Means = means };
     }
 
     private ClassCurves ReadClass(string name, int output) => new(name, GetRoc(output), [.. ReadCalibration(output)]);

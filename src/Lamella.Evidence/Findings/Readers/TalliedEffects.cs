@@ -19,12 +19,14 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
     {
         var training = new TalliedEffects(model, figures.Totals, figures.VarianceFactor, figures.Patients);
         yield return training.Read(figures.Tally.Hospitals.Length, isExternal: false);
-        if (figures.ExternalTotals is null)
+        var hospitals = figures.Tally.External.RemoveAll(hospital => TallyRules.IsSilentAlone(hospital.Patients));
+        if (hospitals.IsEmpty)
             yield break;
 
         // External patients have not shaped each other's scores.
-        var external = new TalliedEffects(model, figures.ExternalTotals, varianceFactor: 1, figures.ExternalPatients);
-        yield return external.Read(figures.Tally.External.Length, isExternal: true);
+        var patients = (int)hospitals.Sum(hospital => hospital.Patients);
+        var external = new TalliedEffects(model, TallyTotals.Add(hospitals), varianceFactor: 1, patients);
+        yield return external.Read(hospitals.Length, isExternal: true);
     }
 
     public ImmutableArray<Effect> ReadAdjusted() => ReadTerms(plan.Adjusted);

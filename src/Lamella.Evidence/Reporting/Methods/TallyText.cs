@@ -34,7 +34,7 @@ internal static class TallyText
 
         var seed = protocol.Seeds.Length > 1 ? $", under seed {protocol.Seeds.Min()}" : "";
         var text = $"{main}{seed}. Figures within hospitals, and differences between models, are means over hospitals, each weighted by "
-            + $"{FigureNotes.DescribeWeight(protocol.Task)}.";
+            + $"{FigureNotes.DescribeWeight(protocol.Task)}.{FigureNotes.DescribeCentring(protocol.Task)}";
         if (protocol.Baselines.Local)
         {
             var isByFold = protocol is { Split: CrossValidation, Task: not RegressionTask };

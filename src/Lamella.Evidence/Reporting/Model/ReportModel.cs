@@ -82,7 +82,7 @@ public sealed record ReportModel
     internal StudyTally? Tally { get; init; }
 
     /// <summary>Gets whether a training hospital's patients are in the totals, with masks or without.</summary>
-    internal bool HasTalliedPatients => Tally is { Hospitals.IsEmpty: false };
+    internal bool HasTalliedPatients => Tally?.WithoutSilentHospitals() is { Hospitals.IsEmpty: false };
 
     /// <summary>Gets what the figures over several hospitals are calculated from.</summary>
     internal FigureSource Source

@@ -18,6 +18,8 @@ internal static class ModelsPlot
         var narrow = Draw(view, "models-narrow", models, width: 350, left: 16, right: 334, above: 15);
         var title = $"{view.MetricName} of {(models.Count > 1 ? "each" : "the")} federated model.";
         var legend = $" Lines: {ReportFormat.Level(models[0].Figures[0].Level)} intervals.";
+        if (models.SelectMany(model => model.Figures).DistinctBy(figure => figure.Level).Count() > 1)
+            legend += " That of the external hospital is a 95 % interval.";
         if (models.Count > 1)
             legend += " All models were tested on the same patients, so their differences are more certain than the lines suggest.";
         return Figure(Svg.FitScreen(wide, narrow), El("b", title), legend);

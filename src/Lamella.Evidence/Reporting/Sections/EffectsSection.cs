@@ -50,6 +50,8 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
 
         var introduction = $"The released model was tested at {ReportFormat.Count(effects.Hospitals, "hospital")} that did not train. "
             + "Each standardised the scores of its own patients.";
+        if (effects.Hospitals < view.Protocol.Sites.Length - view.Protocol.MainSites.Length)
+            introduction += $" The other external hospitals have fewer than {Tally.MinGroup} patients, or have sent no totals.";
         return Section("external", "Analyses at the external hospitals", El("p", introduction), content);
     }
 

@@ -52,6 +52,8 @@ internal static class ModelsSection
         {
             text += " Models with slides were compared with the federated model on clinical data alone, by the same paired analysis as "
                 + "with the hospitals\u2019 own models.";
+            if (study.Task is RegressionTask)
+                text += " Hospitals with Lamella 0.4.0 or later first removed each model\u2019s mean error there.";
         }
 
         return El("p", text);

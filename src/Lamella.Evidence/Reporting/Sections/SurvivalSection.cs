@@ -15,9 +15,18 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
     private XElement DrawCurves()
     {
         var id = effects.IsExternal ? "external-survival" : "survival";
-        var test = effects.LogRank is null ? "" : $"Log-rank {ReportFormat.P(effects.LogRank.P)}";
+        var test = effects.LogRank is null ? "" : $"Log-rank {ReportFormat.P(effects.LogRank.P)}, stratified by hospital";
         var legend = " Kaplan-Meier curves by the actuarial method, with 95 % intervals. They are estimated at the marks, and end when "
             + $"fewer than {Tally.MinGroup} patients are at risk. Counts are approximate.";
+        if (effects.LogRank is not null && effects.Hospitals > 1)
+        {
+            legend += " The curves pool the hospitals, but the test compares only patients of the same hospital. If curves lie apart "
+                + "and the p value is high, differences between hospitals may be the cause.";
+        }
+
+        if (effects.LogRank is not null && effects.VarianceFactor > 1)
+            legend += " The test\u2019s variance is doubled for the cross-validation.";
+
         var plot = ActuarialPlot.Draw(id, effects.Curves, SurvivalPlot.TimeTitle(view), test);
         return Figure(plot, El("b", "Survival by predicted risk."), legend);
     }

@@ -36,6 +36,9 @@ internal sealed record ModelColumn(string Head, Func<ModelResult, (string Value,
 
     private static string NameMainFigure(ImmutableArray<ModelResult> models, StudyProtocol protocol)
     {
+        if (models.Any(model => model.Federated is { Scope: ScopeNames.Pooled, Sites: not null }))
+            return "all patients";
+
         var inMean = models.Max(model => model.Federated?.Sites);
         return inMean is null ? "federated" : $"mean of {new HospitalShare(inMean, protocol)}";
     }

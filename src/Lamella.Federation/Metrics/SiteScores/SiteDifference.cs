@@ -50,8 +50,15 @@ public sealed record SiteDifference(ImmutableArray<double> PerSeed, double Patie
     /// every pair of patients counts twice. Between models on the same inputs, most of that cancels.
     /// </summary>
     internal static SiteDifference? OfDifferentInputs(
-        StudyProtocol protocol, IReadOnlyDictionary<ulong, PairedScores> tests, double testShare) =>
-        Measure(protocol, tests, protocol.Split is CrossValidation or FoldSplit ? 2 : GetOverlap(testShare));
+        StudyProtocol protocol, IReadOnlyDictionary<ulong, PairedScores> tests, double testShare)
+    {
+        // Slides show the hospital, and so its mean outcome. That must not count as something that they add.
+        if (protocol.Task is RegressionTask)
+            tests = tests.ToDictionary(test => test.Key, test => RemoveMeanErrors(test.Value));
+
+        var varianceFactor = protocol.Split is CrossValidation or FoldSplit ? 2 : GetOverlap(testShare);
+        return Measure(protocol, tests, varianceFactor);
+    }
 
     /// <summary>Gets whether the numbers are possible in a study, and no more than it asks for.</summary>
     public bool Fits(StudyProtocol protocol) =>
@@ -61,6 +68,17 @@ public sealed record SiteDifference(ImmutableArray<double> PerSeed, double Patie
 
     /// <summary>Gets the factor by which overlapping training sets enlarge the variance (Nadeau and Bengio 2003).</summary>
     private static double GetOverlap(double testShare) => 1 + (testShare / (1 - testShare));
+
+    private static PairedScores RemoveMeanErrors(PairedScores scores) =>
+        new(scores.Patients, RemoveMeanError(scores.First), RemoveMeanError(scores.Second));
+
+    private static ScoredPatients RemoveMeanError(ScoredPatients patients)
+    {
+        var errors = patients.Scores.Zip(patients.Outcome, (prediction, outcome) => (double)prediction - outcome);
+        var meanError = errors.DefaultIfEmpty().Average();
+        var shifted = Array.ConvertAll(patients.Scores, prediction => (float)(prediction - meanError));
+        return new ScoredPatients(patients.Outcome, shifted) { Groups = patients.Groups };
+    }
 
     private static SiteDifference? Measure(StudyProtocol protocol, IReadOnlyDictionary<ulong, PairedScores> tests, double overlap)
     {
