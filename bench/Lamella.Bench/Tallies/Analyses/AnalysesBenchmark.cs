@@ -31,11 +31,11 @@ internal sealed class AnalysesBenchmark : IBenchmark
         var (plan, exact) = (study.Plan, TallyTrial.RunExactly(study.Tallies.All, study.Hospitals));
         var draws = TallyTrial.Repeat(Draws, draw => TallyTrial.Run(study.Protocol, study.Hospitals, draw));
         ROracle.Write(file, study, exact);
-        var (oracle, fitted) = (ROracle.Ask("coefficients", file), plan.Adjusted!.Read(exact, overlap: 2));
+        var (oracle, fitted) = (ROracle.Ask("coefficients", file), plan.Adjusted!.Read(exact, varianceFactor: 2));
         yield return BenchmarkRow.AtMost($"{name}/coefficients", fitted.Zip(oracle, (a, b) => Math.Abs(a!.Value - b)).Max(), "error", 1e-4);
         yield return BenchmarkRow.AtMost($"{name}/coefficients with noise",
             GetPercentile(draws, noisy => plan.Adjusted.Read(noisy.Totals, 2)
-                .Select((term, i) => term is null ? double.MaxValue : Math.Abs(term.Value - oracle[i]) / fitted[i]!.Error).Max()),
+                .Select((term, i) => term is null ? double.MaxValue : Math.Abs(term.Value - oracle[i]) / fitted[i]!.StandardError).Max()),
             "standard errors", 0.25);
         var (metric, question) = plan.RiskGroups is null ? ("AUC", "auc") : ("C-index", "cindex");
         var overall = ROracle.Ask(question, file)[0];
