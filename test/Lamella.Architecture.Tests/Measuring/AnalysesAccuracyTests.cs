@@ -15,10 +15,10 @@ public sealed class AnalysesAccuracyTests
 
         var totals = TallyTrial.RunExactly(study.Tallies.All, study.Hospitals);
 
-        var found = study.Plan.Adjusted!.Read(totals, overlap: 1);
+        var found = study.Plan.Adjusted!.Read(totals, varianceFactor: 1);
         Assert.Equal(score, found[0]!.Value, 1e-4);
         Assert.Equal(term, found[1]!.Value, 1e-4);
-        Assert.Equal(logRank, study.Plan.RiskGroups?.Fit.ReadScoreTest(totals, overlap: 1) ?? 0, 0.001 * logRank);
+        Assert.Equal(logRank, study.Plan.RiskGroups?.Fit.ReadScoreTest(totals, varianceFactor: 1) ?? 0, 0.001 * logRank);
     }
 
     [Theory]
@@ -42,13 +42,13 @@ public sealed class AnalysesAccuracyTests
         {
             Analysed = [.. h.Scored.Outcome.Select((outcome, row) => ImmutableArray.Create(outcome == 0 && row % 6 == 0 ? 0.5 : -0.5))],
         });
-        var exact = study.Plan.Subgroups[0].Fit.Read(TallyTrial.RunExactly(study.Tallies.All, hospitals), overlap: 2)[0]!;
+        var exact = study.Plan.Subgroups[0].Fit.Read(TallyTrial.RunExactly(study.Tallies.All, hospitals), varianceFactor: 2)[0]!;
 
         var draws = TallyTrial.Repeat(10, draw => study.Plan.Adjusted!.Read(TallyTrial.Run(study.Protocol, hospitals, draw).Totals, 2));
 
         Assert.All(draws, found => Assert.Null(found[1]));
-        Assert.All(draws, found => Assert.Equal(exact.Value, found[0]!.Value, 0.25 * exact.Error));
-        Assert.All(draws, found => Assert.Equal(exact.Error, found[0]!.Error, 0.05 * exact.Error));
+        Assert.All(draws, found => Assert.Equal(exact.Value, found[0]!.Value, 0.25 * exact.StandardError));
+        Assert.All(draws, found => Assert.Equal(exact.StandardError, found[0]!.StandardError, 0.05 * exact.StandardError));
     }
 
     [Fact]
