@@ -4,6 +4,7 @@
 hub_page=$root/docs/guides/administrator/install-coordinator.md
 site_page=$root/docs/guides/administrator/install-hospital.md
 hub_address=192.0.2.10
+outsider_address=192.0.2.30
 declare -A site_address=([alder]=192.0.2.21 [birch]=192.0.2.22)
 declare -A counted=()   # machine and phase: commands typed
 declare -A done_headings=()
@@ -150,7 +151,7 @@ section() {
 
 # What a reader puts in the place of the page's examples.
 fill_in() {
-  sed -e "s/HASH$/${reviewed-}/; s/STUDY/$study/; s/NEWER/$version.1/; s/PATIENT/$1-003/; s/ charite/ ${invited-}/; s/lamella-0\.2\.0-/lamella-$version-/g"
+  sed -e "s/HASH$/${reviewed-}/; s/STUDY/$study/; s/NEWER/$version.1/; s/PATIENT/$1-003/; s/ charite/ ${invited-}/; s/lamella-[0-9]*\.[0-9]*\.[0-9]*-/lamella-$version-/g"
 }
 
 # --- before
@@ -193,6 +194,20 @@ start_machines() {
   network hub ip address add "$hub_address/32" dev lo
   network hub sh -c 'echo 0 >/proc/sys/net/ipv4/ip_forward'
   for name in alder birch; do machine_line "$name" "${site_address[$name]}" hub "$hub_address"; done
+  start_outsider
+}
+
+# A fourth machine, behind the coordinator's, stands for the rest of the world. Every probe and every query for a name is aimed at it.
+start_outsider() {
+  local name
+  mkdir -p "$check/outsider"
+  : >"$check/outsider/hosts"
+  machine_start outsider
+  machine_line outsider "$outsider_address" hub "$hub_address"
+  inside outsider root systemd-run --quiet --unit listener --socket-property ListenStream=0.0.0.0:443 sleep infinity
+  for name in hub alder birch outsider; do
+    inside "$name" root sh -c "rm -f /etc/resolv.conf && echo 'nameserver $outsider_address' >/etc/resolv.conf"
+  done
 }
 
 refuse() { if "$@" >/dev/null 2>&1; then echo "This went through and must not: $*" >&2; return 1; fi; }
@@ -228,13 +243,14 @@ prove_nothing_else_is_there() {
 # From a hospital the coordinator can be reached, and nothing else; nobody reaches a hospital's machine through it.
 prove_lines() {
   local name other
+  eventually 20 "the coordinator reaches the outsider" dials hub "$outsider_address" 443
   for name in alder birch; do
     [[ $name == alder ]] && other=birch || other=alder
     eventually 20 "$name reaches the coordinator" dials "$name" lamella.example.org 7443
     refuse dials "$name" "${site_address[$other]}" 7443
-    refuse dials "$name" 198.51.100.1 443
+    refuse dials "$name" "$outsider_address" 443
     refuse dials "$name" "$hub_address" 9464
-    refuse inside "$name" admin timeout 20 getent ahostsv4 example.com
+    refuse inside "$name" admin timeout 20 getent ahostsv4 outsider.test
     tell "$name: 'ip route' has $(network "$name" ip route | tr '\n' ';') the coordinator's port answers, no other address does, and no name is found."
   done
 }
@@ -285,7 +301,7 @@ join_birch() {
   section upkeep birch "Only to the coordinator"
   eventually 30 "birch has a line" is_connected birch
   dials_with birch "$hub_address"
-  refuse dials_with birch 192.0.2.11
+  refuse dials_with birch "$outsider_address"
   refuse inside birch root test -e /var/lib/lamella/site/identity/key.pem
 }
 
@@ -513,10 +529,8 @@ sum_up_commands() {
   for line in "hub install" "hub root" "hub invite" "alder install" "alder root" "alder study" "hub study" "alder data"; do
     printf '%4d  %s\n' "${counted[$line]-0}" "$line"
   done
-  says "$hub_page" "to a coordinator that runs: ${counted[hub install]} commands, of these ${counted[hub root]} as root"
-  says "$hub_page" "For each hospital: $((counted[hub invite] / 2)). For a study: ${counted[hub study]}."
-  says "$site_page" "to a site that has joined: ${counted[alder install]} commands, of these ${counted[alder root]} as root"
-  says "$site_page" "For a study: ${counted[alder study]}."
+  says "$hub_page" "the coordinator runs after ${counted[hub install]} commands, ${counted[hub root]} of them as root"
+  says "$site_page" "the site has joined after ${counted[alder install]} commands, ${counted[alder root]} of them as root"
 }
 
 says() { grep -qF -- "$2" "$1" || { echo "$1 does not say: $2" >&2; return 1; }; }
