@@ -24,13 +24,14 @@ public static class ProtocolReader
         var protocol = root["models"] is null ? ReadOneModel(root, faults) : SeveralModelsReader.Read(root, faults);
         if (protocol is not null && root["tune"] is { } tune)
             protocol = TuneChecks.AddSettings(protocol, tune, setting => Read(text, [.. overrides ?? [], .. setting]), faults);
-        protocol = protocol is null ? null : NoiseSettings.Apply(protocol, root);
-        protocol = protocol is null || hasRun ? protocol : NoiseSettings.WithoutSums(protocol, root, faults);
+        var asked = protocol is null ? null : NoiseSettings.Apply(protocol, root);
+        protocol = asked is null || hasRun ? asked : PrivateInputs.Apply(asked);
         foreach (var (key, fault, allowed) in protocol is null ? [] : MaskRequirements.FindConflicts(protocol))
             faults.Add(key.Split('.').Aggregate(root, (node, part) => node[part] ?? node), key, fault, $"Allowed: {allowed}.");
         return new ProtocolReading(faults.Count > 0 ? null : protocol, faults.Sorted())
         {
             IsDeployed = root["runs"] is { } runs ? runs.Text == "deployed" : null,
+            Asked = asked,
         };
     }
 
@@ -63,7 +64,8 @@ public static class ProtocolReader
         return faults.Count > 0 ? null : StudyBuilder.Build(root);
     }
 
-    private static StudyProtocol Require(ProtocolReading reading, string source) =>
+    /// <summary>Gets the protocol of a reading, or throws with all its faults.</summary>
+    internal static StudyProtocol Require(ProtocolReading reading, string source) =>
         reading.Protocol ?? throw SourceFile.Invalid(ErrorCodes.ProtocolInvalid, source, reading.Faults);
 
     private static string? NameOf(DocumentNode element) => element["id"]?.Text ?? StudyBuilder.StrategyName(element);

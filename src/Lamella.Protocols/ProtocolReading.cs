@@ -9,4 +9,10 @@ public sealed record ProtocolReading(StudyProtocol? Protocol, ImmutableArray<Pro
     /// Gets whether the file says that hospitals are to run the study; null if it does not say. Not part of the study's hash.
     /// </summary>
     public bool? IsDeployed { get; init; }
+
+    /// <summary>Gets the protocol with the scaling that the file asks for, which differential privacy may replace.</summary>
+    internal StudyProtocol? Asked { get; init; }
+
+    /// <summary>Gets the warnings about settings of the file that the protocol replaces.</summary>
+    internal IEnumerable<string> Warnings => Asked is null ? [] : PrivateInputs.ListWarnings(Asked);
 }

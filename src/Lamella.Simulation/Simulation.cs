@@ -29,8 +29,9 @@ public static class Simulation
         var asked = options.Seeds.Count == 0 ? protocol.Seeds
             : protocol.Split is FoldSplit { Seed: null } folds ? folds.RunsOf(options.Seeds) : options.Seeds;
         var seeds = OutputFolder.SeedsIn(Path.Combine(options.Output, PlaceOf(protocol))).Concat(asked).Distinct().Order().ToList();
-        if (NeedsOwnSeeds(protocol, seeds))
-            study = study.With(protocol = protocol with { Seeds = [.. seeds] });
+        var seeded = NeedsOwnSeeds(protocol, seeds) ? study.With(protocol with { Seeds = [.. seeds] }) : study;
+        study = StartedScaling.Choose(seeded, study.Asked, options);
+        protocol = study.Protocol;
         var models = study.EachModel().Select(model => new SimulatedModel(model, seeds, options)).ToList();
         var ofPolicy = options.Policy is { } policy ? SimulatedApprovals.Require(study, seeds, policy) : [];
         foreach (var note in SiteNotes.Describe(models.SelectMany(m => m.Notes))
@@ -42,7 +43,13 @@ public static class Simulation
         var data = (models.Find(m => m.Protocol.Inputs.Bags is not null) ?? models[0]).Fingerprint();
         using var folder = OutputFolder.Open(options.Output, new OutputFolder.Identity(protocol.Study, study.ProtocolSha256, data));
         var writers = models.ConvertAll(m => m.CreateWriter(folder.Enter(PlaceOf(m.Protocol))));
-        if (writers.TrueForAll(w => w.ReadFinished() is not null) && models.Select(m => m.CreateWriter(folder).ReadFinished())
+        var places = models.Select(m => folder.Enter(PlaceOf(m.Protocol))).Append(folder);
+        if (places.Any(place => ResultsPassport.HasExactSums(place.FullName)))
+        {
+            options.Progress.WriteNote("The passport in this folder has exact sums, from which patients can be recognised. It gets sums "
+                + "with noise. Replace every copy that you gave away, and do not share the one in 'earlier'.");
+        }
+        else if (writers.TrueForAll(w => w.ReadFinished() is not null) && models.Select(m => m.CreateWriter(folder).ReadFinished())
             .FirstOrDefault(outcome => outcome is not null) is { } finished)
         {
             options.Progress.WriteNote(

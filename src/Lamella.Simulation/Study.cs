@@ -38,17 +38,23 @@ public sealed class Study
     /// <summary>Gets the sites that train, in site-id order.</summary>
     public ImmutableArray<SiteId> TrainingSites => [.. Protocol.Sites.Where(s => s.Role == SiteRole.Train).Select(s => s.Id).Order()];
 
+    /// <inheritdoc cref="ProtocolReading.Asked"/>
+    internal StudyProtocol? Asked { get; private init; }
+
     /// <summary>Reads protocol and maps; <see cref="SiteMapLocator"/> finds the maps.</summary>
     /// <param name="protocolFile">The protocol, YAML or JSON.</param>
     /// <param name="overrides"><c>key=value</c> pairs that replace parts of the protocol.</param>
-    public static Study Load(string protocolFile, string dataFolder, IReadOnlyList<string>? overrides = null) =>
-        Locate(ProtocolReader.ReadOrThrow(protocolFile, overrides ?? []), protocolFile, dataFolder);
+    public static Study Load(string protocolFile, string dataFolder, IReadOnlyList<string>? overrides = null)
+    {
+        var reading = ProtocolReader.ReadFile(protocolFile, overrides);
+        return Locate(ProtocolReader.Require(reading, protocolFile), protocolFile, dataFolder, reading.Asked);
+    }
 
     /// <summary>Checks a protocol that a program has built as one in a file is checked, and reads the maps.</summary>
     /// <param name="dataFolder">Has a folder for each site, with its <c>map.yaml</c>.</param>
     /// <exception cref="LamellaException">The protocol or a map is invalid.</exception>
     public static Study Create(StudyProtocol protocol, string dataFolder) =>
-        Locate(Check(protocol), Path.Combine(dataFolder, ProtocolYaml.FileName), dataFolder);
+        Locate(Check(protocol), Path.Combine(dataFolder, ProtocolYaml.FileName), dataFolder, protocol);
 
     /// <summary>Gets a study on the same data with a changed protocol, which may have fewer sites.</summary>
     /// <exception cref="LamellaException">The changed protocol is invalid, or names a further site.</exception>
@@ -68,7 +74,7 @@ public sealed class Study
         return read with { Strategies = [.. read.Strategies.Select(s => own.Find(custom => custom?.Name == s.Name) ?? s)] };
     }
 
-    private static Study Locate(StudyProtocol protocol, string protocolFile, string dataFolder)
+    private static Study Locate(StudyProtocol protocol, string protocolFile, string dataFolder, StudyProtocol? asked = null)
     {
         if (!Directory.Exists(dataFolder))
             throw new LamellaException(ErrorCodes.FileMissing, $"The data folder {dataFolder} does not exist.", "Choose it with --data.");
@@ -79,7 +85,7 @@ public sealed class Study
             sites[site.Id] = new SiteSource(MapReader.ReadOrThrow(mapFile), mapFile, folder);
         }
 
-        return new Study(protocol, protocolFile, sites.ToImmutable());
+        return new Study(protocol, protocolFile, sites.ToImmutable()) { Asked = asked };
     }
 
     /// <summary>Loads the study of an output folder, with the sites' random draws if the folder has them.</summary>
@@ -141,5 +147,6 @@ public sealed class Study
                 : throw new LamellaException(ErrorCodes.FileMissing,
                     $"Site {s.Key} has not yet worked on this study: '{secret}' is missing.",
                     "Choose the folder that contains the sites' folders, after they have worked on the study.");
-        }));
+        }))
+    { Asked = Asked };
 }

@@ -27,7 +27,6 @@ internal static class PolicyFindingsWriter
             output.WriteLine($"  Only a simulation trains: {string.Join(", ", found.SimulatedOnly)}.");
         foreach (var metric in found.ForbiddenMetrics)
             output.WriteLine($"  A hospital sends {metric} only if it adds this to its policy; otherwise it approves --without {metric}."
-                + (metric == SiteMetrics.Analyses
-                ? $" The report's {(protocol.Plan.HasTotals ? "figures and answers" : "curves and ratios")} then lack its patients." : ""));
+                + (metric == SiteMetrics.Analyses ? " " + WithheldAnalyses.DescribeLoss(protocol, protocol.MainSites.Take(1)) : ""));
     }
 }

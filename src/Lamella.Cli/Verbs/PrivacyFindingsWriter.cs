@@ -12,6 +12,8 @@ internal static class PrivacyFindingsWriter
         if (protocol.Plan.Guarantee is { } privacy)
         {
             WriteGuarantee(protocol, privacy, output);
+            foreach (var warning in found.Reading.Warnings)
+                output.WriteLine(warning);
             WriteAccuracy(protocol, found, output);
             return;
         }

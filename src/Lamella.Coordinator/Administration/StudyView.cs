@@ -18,6 +18,9 @@ public sealed record StudyView(string Study, string Name, string Purpose, string
     /// <summary>Describes the current attempt of a masked study; null for none.</summary>
     public string? Attempt { get; init; }
 
+    /// <summary>Gets the warning of hospitals that withhold their totals; null for none.</summary>
+    public string? Warning { get; init; }
+
     /// <summary>Gets whether every run has ended.</summary>
     public bool IsOver => !Status.IsOpen();
 

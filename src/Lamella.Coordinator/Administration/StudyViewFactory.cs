@@ -22,6 +22,7 @@ internal sealed class StudyViewFactory(
         Models = [.. (study.Protocol.Models ?? []).Select(m => m.Name)],
         Disclosure = Disclosure.Describe(study.Protocol, Disclosure.ForEveryone),
         Attempt = AttemptRules.Describe(study, study.TrainingSites),
+        Warning = WithheldAnalyses.GetWarning(study, now),
     };
 
     private StudySiteView SiteIn(StudyState study, SiteId site)

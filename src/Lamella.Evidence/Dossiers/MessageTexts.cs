@@ -45,6 +45,9 @@ internal static class MessageTexts
         "update",
         "Sends the changes to the model from one round of training. They are computed from all training patients of the site and name none "
             + "of them." + (protocol.Plan.Guarantee is null ? "" : " The site adds noise.")
+            + (!protocol.Plan.Methods.Any(method => method is PrivateGradient { Scale: not null }) ? ""
+                : $" The first {PrivateScale.Steps} rounds of a regression instead count the patients in ranges of each input, with the "
+                    + "same noise.")
             + (!protocol.Plan.Sum.HidesHospitals ? ""
                 : " The site masks the file, so that only the sum of all hospitals' files can be read."),
         protocol.Plan.Sum.IsMasked && protocol.Plan.HasRegression

@@ -120,7 +120,7 @@ public sealed record ModelPassport
                 $"In training, {Disclosure.Describe(protocol, Disclosure.ForEveryone)}.",
                 protocol.Plan.Guarantee is { } guarantee
                     ? $"Differential privacy: epsilon {guarantee.Epsilon:0.##}, delta 0.00001. {Disclosure.DescribeGuarantee(protocol)} "
-                        + "The numbers of training patients have noise, and are rounded up."
+                        + Disclosure.DescribeCounts(protocol)
                     : "Differential privacy: none. The model may reveal information about single patients.",
                 $"Results on fewer than {protocol.Reporting.MinimumCell} patients of an outcome were withheld.",
             ],

@@ -48,6 +48,9 @@ public sealed class PassportFolder
     /// <summary>Gets whether the signature proves who signed; false for simulated studies, where anybody can sign.</summary>
     public bool ProvesIdentity { get; }
 
+    /// <summary>Gets whether the folder has the sums that scale the inputs without noise, as releases up to 0.2.0 write them.</summary>
+    internal bool HasExactSums => Passport.TrainedSha256 is null && File.Exists(Path.Combine(folder, Totals));
+
     /// <summary>Writes a passport's folder.</summary>
     /// <param name="folder">Created if missing; earlier files are replaced.</param>
     /// <param name="weights">The model's file.</param>
@@ -178,6 +181,15 @@ public sealed class PassportFolder
             return null;
         using var file = File.OpenRead(Path.Combine(folder, Totals));
         return ColumnSums.Read(file, protocol, Totals);
+    }
+
+    /// <summary>Deletes a passport's files, so that none stays beside the next passport. Other files stay.</summary>
+    internal static void Clear(string folder)
+    {
+        if (!Directory.Exists(folder))
+            return;
+        foreach (var name in FileNames)
+            File.Delete(Path.Combine(folder, name));
     }
 
     /// <summary>Gets the tensors of a model that others can apply.</summary>

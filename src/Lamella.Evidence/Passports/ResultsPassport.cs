@@ -21,6 +21,22 @@ public static class ResultsPassport
     public static string Describe(string results) => GetMissingReason(results) is { } reason ? $"No model for other patients. {reason}"
         : $"Model: {Path.Combine(results, FolderName)} (simulated, signed by no federation)";
 
+    /// <summary>Gets whether the passport in a study's results has exact sums. A damaged one with any sums counts too.</summary>
+    internal static bool HasExactSums(string results)
+    {
+        var folder = Path.Combine(results, FolderName);
+        if (!File.Exists(Path.Combine(folder, StartSpec.ScalingName)))
+            return false;
+        try
+        {
+            return PassportFolder.Open(folder).HasExactSums;
+        }
+        catch (LamellaException fault) when (fault.Code is ErrorCodes.PassportInvalid or ErrorCodes.FileMissing)
+        {
+            return true;
+        }
+    }
+
     private static string? GetMissingReason(string results)
     {
         if (File.Exists(Path.Combine(results, FolderName, PassportFolder.Facts)))

@@ -23,6 +23,12 @@ public sealed record PrivacySpec
     /// <summary>Gets the number of models that share the epsilon.</summary>
     public int SharedBy { get; init; } = 1;
 
+    /// <summary>Gets whether regressions spend their first steps on the scale of the bags' columns; null: no.</summary>
+    public bool? ScaleBags { get; init; }
+
+    /// <summary>Gets whether regressions spend their first steps on the scale of the clinical numbers; null: no.</summary>
+    public bool? ScaleNumbers { get; init; }
+
     /// <summary>Gets the cost of the whole study; see <see cref="PrivacyAccountant"/>.</summary>
     public double GetCost() => PrivacyAccountant.GetCost(Epsilon, Delta);
 
@@ -30,6 +36,7 @@ public sealed record PrivacySpec
     public double GetStepCost() => GetCost() / ((double)Steps * SharedBy);
 
     /// <summary>Gets the least standard deviation of one hospital's noise: half of the hospitals together add what a step costs.</summary>
+    [Obsolete("Hospitals add more noise than this, to pay for their number of patients and for hospitals that an attempt lacks.")]
     public double GetDeviation(int sites) => Clip / Math.Sqrt(GetStepCost() * ((sites + 1) / 2));
 
     /// <summary>Rounds a number of patients up to 10, 20, 50, 100, 200 and so on.</summary>

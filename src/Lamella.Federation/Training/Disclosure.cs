@@ -33,4 +33,16 @@ public static class Disclosure
                     + (protocol.MainSites.Length < protocol.Sites.Length ? ", but not the patients of hospitals that only test" : ""))
             + (protocol.NeedsSums ? ", nor the exact sums that scale inputs, from which patients can be recognised." : ".");
     }
+
+    /// <summary>Describes what hid the hospitals' numbers of training patients in a study with differential privacy.</summary>
+    internal static string DescribeCounts(StudyProtocol protocol)
+    {
+        // The ledger does not record the sites' versions. But every release that reads this format adds the noise.
+        const int FormatWithNoisyCounts = 4;
+        var names = WrittenNames.OfProtocol(Encoding.UTF8.GetString(ProtocolEncoding.Encode(protocol)));
+        if (names.Any(name => FormatNames.FormatOf(name) >= FormatWithNoisyCounts))
+            return "The numbers of training patients have noise, and are rounded up.";
+        return "The numbers of training patients are rounded up. The guarantee covers the number of a hospital only if it trained with "
+            + "Lamella 0.3.0 or later, which also adds noise to it.";
+    }
 }

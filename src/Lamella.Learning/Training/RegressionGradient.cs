@@ -25,14 +25,20 @@ public sealed class RegressionGradient
         (width, outputs, loss) = (shape.Blocks[0].In.Width, shape.Outputs, TaskLosses.Create(task, classWeights));
         outcomes = [.. patients.Select(p => p.Outcome)];
         rows = ExampleTensors.VectorsOf(patients, shape);
-        interleaved = new float[(patients.Count + Lanes - 1) / Lanes * Lanes * width];
-        for (var patient = 0; patient < patients.Count; patient++)
-        {
-            var (group, lane) = Math.DivRem(patient, Lanes);
-            for (var c = 0; c < width; c++)
-                interleaved[(((group * width) + c) * Lanes) + lane] = rows[(patient * width) + c];
-        }
+        interleaved = Interleave();
     }
+
+    private RegressionGradient(RegressionGradient patients, float[] otherRows)
+    {
+        width = patients.width;
+        outputs = patients.outputs;
+        loss = patients.loss;
+        outcomes = patients.outcomes;
+        rows = otherRows;
+        interleaved = Interleave();
+    }
+
+    internal int PatientCount => outcomes.Length;
 
     private static int Lanes => Vector<float>.Count;
 
@@ -125,6 +131,32 @@ public sealed class RegressionGradient
 
     /// <summary>Gets the derivative of the summed loss by each output of each patient.</summary>
     public double[] GetSlopes(ReadOnlySpan<float> weights) => GetSlopesAt(Score(weights));
+
+    /// <summary>Gets the same patients with standardised columns.</summary>
+    internal RegressionGradient Standardise(Standardiser scale)
+    {
+        var scaled = new float[rows.Length];
+        for (var i = 0; i < rows.Length; i++)
+        {
+            var column = i % width;
+            scaled[i] = (float)((rows[i] - scale.Mean[column]) / scale.Deviation[column]);
+        }
+
+        return new RegressionGradient(this, scaled);
+    }
+
+    private float[] Interleave()
+    {
+        var values = new float[(PatientCount + Lanes - 1) / Lanes * Lanes * width];
+        for (var patient = 0; patient < PatientCount; patient++)
+        {
+            var (group, lane) = Math.DivRem(patient, Lanes);
+            for (var c = 0; c < width; c++)
+                values[(((group * width) + c) * Lanes) + lane] = rows[(patient * width) + c];
+        }
+
+        return values;
+    }
 
     private double[] GetSlopesAt(float[] scores)
     {

@@ -31,31 +31,6 @@ internal static class NoiseSettings
         Reporting = study.Reporting with { Verdict = null },
     };
 
-    /// <summary>
-    /// Gets a study with noise without the exact sums that would scale its inputs: numbers get the dictionary's scale, and bags none.
-    /// </summary>
-    public static StudyProtocol WithoutSums(StudyProtocol study, DocumentNode root, FaultList faults)
-    {
-        if (study.Privacy is null || !study.NeedsSums)
-            return study;
-        var inputs = study.Inputs;
-        var numbers = inputs.Standardise == Standardisation.Federated ? CovariateLayout.Numbers(study) : [];
-        if (study.Dictionary.FirstOrDefault(v => numbers.Contains(v.Name) && (v.Typical is null || v.Spread is null)) is { } number)
-            faults.Add(root["inputs"]!, "inputs.standardise", $"With privacy no sums may scale '{number.Name}', and it declares no scale.",
-                "Allowed: numbers that have typical and spread in the dictionary, by general knowledge and not from the patients.");
-        if (study.EachModel().Any(model => model.Inputs.Bags?.HasShares is true))
-            faults.Add(root["inputs"]!, "inputs.bags.pool", "'share' needs the exact mean of the training patients.",
-                "Allowed: with privacy, a pool without share.");
-        return study with
-        {
-            Inputs = inputs with
-            {
-                Standardise = inputs.Standardise == Standardisation.Federated ? Standardisation.Declared : inputs.Standardise,
-                Bags = inputs.Bags is { UsesSums: true } bags ? bags with { Standardise = null } : inputs.Bags,
-            },
-        };
-    }
-
     private static ImmutableArray<double>? GetUsualCuts(StudyProtocol study) =>
         study.Task is SurvivalTask task && study.Dictionary.First(v => v.Name == task.Time).Typical is { } typical
             ? [.. UsualCuts.Select(share => Math.Round(share * typical, 6))] : null;

@@ -58,7 +58,10 @@ internal static class RoundSchemas
         new("epsilon", Epsilon, "The guarantee for each training patient, at delta 1e-5; smaller is stronger.", true),
         new("cuts", new ListSchema(new NumberSchema(0, 1e12, isMinExclusive: true), 1, 50),
             "Survival: rising times that divide the follow-up into intervals. Default: multiples of the time's typical value."),
-        new("sharedBy", Count(1000), "The number of models that share epsilon. Default: those of the study."));
+        new("sharedBy", Count(1000), "The number of models that share epsilon. Default: those of the study."),
+        new("scaleBags", Flag, "Whether regressions estimate the scale of bags, within epsilon. Default: if sums would scale the bags."),
+        new("scaleNumbers", Flag, "Whether regressions estimate the scale of clinical numbers, within epsilon. Default: if sums would "
+            + "scale them, and one lacks typical or spread."));
 
     /// <summary>How far from the median norm an update may be.</summary>
     public static readonly NumberSchema NormFactor = new(1, 1e9, isMinExclusive: true);

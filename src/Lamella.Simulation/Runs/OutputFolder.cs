@@ -58,6 +58,9 @@ internal sealed class OutputFolder : IDisposable
 
     public static bool IsStarted(string path) => File.Exists(Path.Combine(path, IdentityFile));
 
+    /// <summary>Gets the hash of the protocol with which a folder was started; null if it was not.</summary>
+    public static string? ReadProtocolHash(string path) => IsStarted(path) ? Read(Path.Combine(path, IdentityFile)).ProtocolSha256 : null;
+
     /// <summary>Gets the seeds with finished arms or unfinished runs in a folder; none if it does not exist.</summary>
     public static IEnumerable<ulong> SeedsIn(string path)
     {

@@ -11,8 +11,7 @@ internal sealed class SimulatedPassport(Study study, OutputFolder folder, IReadO
         var place = folder.PathOf(ResultsPassport.FolderName);
 
         // Another seed may have written a model with other files.
-        foreach (var name in Directory.Exists(place) ? PassportFolder.FileNames : [])
-            File.Delete(Path.Combine(place, name));
+        PassportFolder.Clear(place);
         File.Delete(folder.PathOf(ResultsPassport.ReasonName));
 
         var record = ArmRecord.Read(folder.PathOf(ArmRunner.RecordFile(key)))!;

@@ -77,7 +77,7 @@ public sealed class SiteAdministration(
         }
 
         log.Checked(study.Protocol.Study, code.Length == 0 ? "no problems" : code);
-        return new StudyCheck(found, against, code, reported);
+        return new StudyCheck(found, against, code, reported) { Warning = MissingMetrics.GetWarning(policies.Read(), study.Protocol, id) };
     }
 
     /// <summary>

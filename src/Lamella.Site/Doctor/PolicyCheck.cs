@@ -1,6 +1,6 @@
 namespace Lamella.Site;
 
-/// <summary>Checks that the hospital's policy exists, is valid, and has the limits of the starting policy.</summary>
+/// <summary>Checks that the hospital's policy exists, is valid, and has the limits and totals of the starting policy.</summary>
 /// <param name="coordinator">The coordinator's address, host:port; null before joining.</param>
 public sealed class PolicyCheck(string path, string? coordinator) : IDoctorCheck
 {
@@ -21,12 +21,8 @@ public sealed class PolicyCheck(string path, string? coordinator) : IDoctorCheck
         }
 
         var policy = PolicyReader.ReadOrThrow(path);
-        var (finding, missing) = (Judge(policy), MissingLimits.Of(policy));
-        return Task.FromResult(finding.Verdict != HealthVerdict.Pass || missing.Count == 0 ? finding : new HealthFinding(
-            Name, HealthVerdict.Warn,
-            $"The policy lacks privacy limits that new sites have: {string.Join(", ", missing.Select(m => m.Key))}.",
-            $"Add these lines below 'updates:' in {path}; they apply at once, also to approved studies:"
-                + string.Concat(missing.Select(m => $"\n  {m.Key}: {m.Value}"))));
+        var finding = Judge(policy);
+        return Task.FromResult(finding.Verdict == HealthVerdict.Pass ? FindMissing(policy) ?? finding : finding);
     }
 
     /// <summary>Judges a valid policy.</summary>
@@ -36,4 +32,26 @@ public sealed class PolicyCheck(string path, string? coordinator) : IDoctorCheck
             ? new HealthFinding(CheckName, HealthVerdict.Warn, "The policy forbids all studies, because one of its lists is empty.")
                 .With(new NextStep("Show the policy", "site policy"))
             : new(CheckName, HealthVerdict.Pass, "The policy is valid.");
+
+    private HealthFinding? FindMissing(SitePolicy policy)
+    {
+        List<string> found = [], remedies = [];
+        if (!policy.Metrics.Contains(SiteMetrics.Analyses))
+        {
+            found.Add($"The policy's metrics lack '{SiteMetrics.Analyses}', so the totals of drafted studies lack this hospital, and a "
+                + "study of three hospitals has none at all.");
+            remedies.Add($"If the data steward allows these totals, replace 'metrics' in {path} by:\n"
+                + MissingMetrics.FormatLine(policy, [SiteMetrics.Analyses]));
+        }
+
+        var limits = MissingLimits.Of(policy);
+        if (limits.Count > 0)
+        {
+            found.Add($"The policy lacks privacy limits that new sites have: {string.Join(", ", limits.Select(m => m.Key))}.");
+            remedies.Add($"Add these lines below 'updates:' in {path}; they apply at once, also to approved studies:"
+                + string.Concat(limits.Select(m => $"\n  {m.Key}: {m.Value}")));
+        }
+
+        return found.Count == 0 ? null : new HealthFinding(Name, HealthVerdict.Warn, string.Join(' ', found), string.Join('\n', remedies));
+    }
 }

@@ -64,6 +64,8 @@ internal static class SiteCheckVerb
         if (result.PolicyObjection is not null || !found.Splits.IsEmpty)
             output.WriteLine(result.PolicyObjection is { } against ? $"  policy: forbids this study: {EventDescriber.Plain(against)}"
                 : "  policy: allows this study");
+        if (result.Warning is { } warning)
+            output.WriteLine($"  WARNING  {warning}");
         foreach (var fault in found.Faults)
             output.WriteLine(EventDescriber.PlainLines($"  PROBLEM  {fault.Code}: {fault.Fault}\n  {fault.Remedy}"));
         if (found.Faults.IsEmpty)

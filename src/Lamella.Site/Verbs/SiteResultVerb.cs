@@ -55,6 +55,7 @@ internal static class SiteResultVerb
         {
             var place = Path.Combine(results, ResultsPassport.FolderName);
             await using var passport = await client.ReadPassportAsync(study, model, cancellation);
+            PassportFolder.Clear(place);
             await ZipFile.ExtractToDirectoryAsync(passport, place, overwriteFiles: true, cancellation);
             output.WriteLine($"Model: {place}");
         }

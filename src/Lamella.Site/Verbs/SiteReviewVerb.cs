@@ -42,6 +42,8 @@ internal static class SiteReviewVerb
         output.WriteLine($"Read {files.Page} (as data: {files.Document}).");
         foreach (var line in obstacles)
             output.WriteLine(EventDescriber.Plain(line));
+        if (dossier.GetWarning() is { } warning)
+            output.WriteLine($"WARNING: {warning}");
         if (obstacles.Count == 0)
             output.WriteLine($"To approve exactly this: ./lamella site approve {ShellWord.Quote(place)} {dossier.Study.Name} --cohort "
                 + $"{review.Cohort} --by NAME --role ROLE --yes --dossier {review.Hash}"

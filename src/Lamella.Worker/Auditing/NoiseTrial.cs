@@ -34,7 +34,7 @@ internal static class NoiseTrial
         List<Example> tested = [.. regression.Select(parts, part => part == heldOut).SelectMany(h => h)];
         var (scored, fits) = (regression.GradientOf(tested), method.Layout!.Fits!);
         var clipped = regression.GradientOf([.. regression.Select(parts, part => part != heldOut).SelectMany(h => h)])
-            .Clipped(fits, method.Guarantee);
+            .Clipped(fits, method);
         var reported = regression.Hospitals.Sum(h => PrivacySpec.RoundUp(h.Count))
             * (AuditedRegression.Parts - 1) / AuditedRegression.Parts;
         return [.. Enumerable.Range(0, 1 + Draws).Select(draw =>

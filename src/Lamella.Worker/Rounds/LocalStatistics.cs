@@ -52,7 +52,7 @@ internal sealed class LocalStatistics(TrainingMethod method, SiteData data)
         return method switch
         {
             PrivateGradient guaranteed => (method.IsRegression
-                    ? trainer.RegressionOf(patients).Clipped(fits, guaranteed.Guarantee)
+                    ? trainer.RegressionOf(patients).Clipped(fits, guaranteed)
                     : (state, round) => trainer.SumClipped(state.Weights, patients, data.Draws, order.Run.Seed, round, cancellation))
                 .WithNoise(guaranteed.GetNoise(sites), _ => draws.OpenNoise(order)),
             PerturbedGradient => (method.ChoosesRidge

@@ -72,7 +72,76 @@ public sealed class GuaranteeTests : FolderTests
         Assert.Equal((false, Standardisation.Declared, null), (study.NeedsSums, study.Inputs.Standardise, study.Inputs.Bags!.Standardise));
         var unscaled = ProtocolReader.Read(TrainingWays.TextOf("private").Replace("typical: 60, spread: 10, ", ""),
             ["inputs.standardise=federated", "privacy={epsilon: 5}"]);
-        Assert.Contains("no sums may scale 'age'", Assert.Single(unscaled.Faults).ToString());
+        Assert.False(unscaled.Protocol!.NeedsSums);
+    }
+
+    [Theory]
+    [InlineData(0, 0)]
+    [InlineData(-3e38f, 3e38f)]
+    [InlineData(float.NaN, float.NegativeInfinity)]
+    [InlineData(float.PositiveInfinity, float.NaN)]
+    public void A_patients_votes_on_the_scale_are_as_long_as_a_clipped_gradient(float value, float published)
+    {
+        foreach (var scalesNumbers in new[] { "true", "false" })
+        {
+            var study = TrainingWays.Of("private", "inputs.bags={dimension: 8, standardise: reusable, pool: [mean, spread]}",
+                "inputs.fusion=early", $"privacy.scaleNumbers={scalesNumbers}");
+            var scale = ((PrivateGradient)study.Plan.Methods[0]).Scale!;
+            var votes = new double[scale.Size];
+
+            scale.AddVotes([.. Enumerable.Repeat(value, 19)], [.. Enumerable.Repeat(published, scale.Size)], votes);
+
+            Assert.Equal(PrivacySpec.Clip, Math.Sqrt(votes.Sum(vote => vote * vote)), 1e-12);
+        }
+    }
+
+    [Fact]
+    public void Votes_on_the_scale_get_the_noise_of_a_step()
+    {
+        var study = TrainingWays.Of("private", "inputs={bags: {dimension: 400, standardise: reusable, pool: [mean, spread, quartiles]}}");
+
+        var votes = Send(study, Load(study, 6, features: 400), _ => { })[^4000..];
+
+        Assert.Equal(5.71, Math.Sqrt(2 * votes.Average(sum => sum * sum)), 0.2);
+    }
+
+    [Theory]
+    [InlineData(0.01)]
+    [InlineData(1)]
+    [InlineData(300)]
+    public void The_private_scale_finds_columns_in_any_unit(double unit)
+    {
+        const int Patients = 300, Columns = 9;
+        var study = TrainingWays.Of("private", "inputs.bags={dimension: 8, standardise: reusable, pool: [mean]}", "inputs.fusion=early",
+            "privacy.scaleNumbers=true");
+        var method = (PrivateGradient)study.Plan.Methods[0];
+        var scale = method.Scale!;
+        var random = new RandomStream(1, "north", "scale", 0);
+        float[] DrawRow() => [.. Enumerable.Range(1, Columns).Select(size => (float)(unit * size * (4 + random.NextGaussian())))];
+        var rows = Enumerable.Range(0, Patients).Select(_ => DrawRow()).ToList();
+        var fit = new float[scale.Size];
+
+        for (var step = 1; step <= PrivateScale.Steps; step++)
+        {
+            var votes = Array.ConvertAll(fit, _ => method.GetNoise(3) * Math.Sqrt(3) * random.NextGaussian());
+            rows.ForEach(row => scale.AddVotes(row, fit, votes));
+            scale.Update(fit, votes, step, Patients);
+        }
+
+        var found = scale.Read(fit);
+        for (var column = 0; column < Columns; column++)
+        {
+            var deviation = unit * (column + 1);
+            Assert.InRange(found.Mean[column] / deviation, 3, 5);
+            Assert.InRange(found.Deviation[column] / deviation, 0.5, 2);
+        }
+    }
+
+    [Fact]
+    public void Noise_on_the_counts_is_promised_only_if_every_site_that_reads_the_study_adds_it()
+    {
+        Assert.Contains("only if it trained with Lamella 0.3.0", Disclosure.DescribeCounts(TrainingWays.Of("private")));
+        Assert.Contains("have noise", Disclosure.DescribeCounts(TrainingWays.Of("private", "analyses={}")));
     }
 
     /// <summary>Google's dp_accounting gives 11.5 for a replaced record.</summary>

@@ -53,6 +53,7 @@ public static class StudyDownload
             DurableFile.Delete(folder);
         if (hasPassport)
         {
+            PassportFolder.Clear(folder);
             ZipFile.ExtractToDirectory(archive, folder, overwriteFiles: true);
             var passport = PassportFolder.Open(folder).Passport;
             if (view.Runs.First(r => r.Strategy == passport.Strategy && r.Seed == passport.Seed).Scaling is { } exact)

@@ -48,6 +48,8 @@ public static partial class StudyMonitor
                 return last!;
             if (stream.Current is null)
                 output.WriteLine(UnreachableMessage);
+            if (stream.Current?.Warning is { } warning && warning != last?.Warning)
+                output.WriteLine($"WARNING: {EventDescriber.Plain(warning)}");
             last = stream.Current ?? last;
             Write();
             next = stream.MoveNextAsync().AsTask();

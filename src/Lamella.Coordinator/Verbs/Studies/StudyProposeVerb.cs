@@ -25,7 +25,10 @@ internal static class StudyProposeVerb
         command.SetAction(async (parsed, cancellation) =>
         {
             var person = StudyVerbOptions.RequireName(parsed.GetValue(by), parsed.GetRequiredValue(at));
-            var protocol = ProtocolReader.ReadOrThrow(parsed.GetRequiredValue(file), parsed.GetValue(set) ?? []);
+            var reading = ProtocolReader.ReadFile(parsed.GetRequiredValue(file), parsed.GetValue(set) ?? []);
+            var protocol = ProtocolReader.Require(reading, parsed.GetRequiredValue(file));
+            foreach (var warning in reading.Warnings)
+                parsed.InvocationConfiguration.Error.WriteLine(warning);
             var start = StartFiles.Find(parsed.GetRequiredValue(file), protocol);
             using var client = StudyVerbOptions.CreateClient(parsed.GetRequiredValue(at));
             foreach (var path in start)

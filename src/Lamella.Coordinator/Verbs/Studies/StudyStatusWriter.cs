@@ -13,6 +13,8 @@ internal static class StudyStatusWriter
             output.WriteLine($"  {study.Disclosure}");
         if (study is { IsOver: false, Attempt: { } attempt })
             output.WriteLine($"  {EventDescriber.Plain(attempt)}");
+        if (study.Warning is { } warning)
+            output.WriteLine($"  WARNING: {EventDescriber.Plain(warning)}");
         var width = study.Sites.Max(s => s.Site.Length);
         foreach (var site in study.Sites)
             output.WriteLine(

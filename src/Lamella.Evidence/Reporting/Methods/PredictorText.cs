@@ -42,11 +42,12 @@ internal static class PredictorText
         var variables = Variables(p).ToList();
         if (variables.Count > 0)
         {
+            var missingNumber = p.Inputs.Standardise == Standardisation.None ? "0" : "the average";
             yield return "The protocol declares that all clinical predictors are known at diagnosis.";
             yield return view.Model.Patients.Length > 0 && view.Model.Patients.All(x => x.Values.All(v => !double.IsNaN(v)))
                 ? "None of their values is missing."
                 : p.IsEvaluation || p.Plan.Guarantee is not null
-                    ? "A missing number counted as the average, and a missing code as none of the codes."
+                    ? $"A missing number counted as {missingNumber}, and a missing code as none of the codes."
                 : "A missing number was replaced by the median, and a missing code by the most frequent code, of "
                     + $"{OwnPatients(p)}. If a hospital had no value of a variable at all, its number was set to 0"
                     + (p.Inputs.Standardise == Standardisation.None ? "" : " after scaling") + " and its codes to none.";
@@ -56,7 +57,9 @@ internal static class PredictorText
                 yield return $"In training, a code (or a 0 or 1) that fewer than {smallest} training patients of a hospital had was hidden "
                     + "there, since a model would describe these patients."
                     + (p.Baselines.Local ? " " + view.Basis.DescribeOwnModels(view) : "");
-            if (variables.Exists(v => v.Type == VariableType.Number))
+            if (p.Plan.Methods.Any(method => method is PrivateGradient { ScalesNumbers: true }))
+                yield return "The federated regression scaled numbers by a noisy histogram; its weights apply to the recorded values.";
+            else if (variables.Exists(v => v.Type == VariableType.Number))
                 yield return Scaling(p, p.Inputs.Standardise, "Numbers");
         }
 
@@ -72,6 +75,8 @@ internal static class PredictorText
                 + $"preprocessing: {made.Preprocessing}.";
         if (bags.Pool is { } pool)
             yield return $"All tiles of a patient were summarised by these values of each feature: {string.Join(", ", pool.Select(Name))}.";
+        if (p.Plan.Methods.Any(method => method is PrivateGradient { ScalesBags: true }))
+            yield return "The federated regression scaled these values by noisy estimates of their median and median absolute deviation.";
         if (bags.Standardise is { } scaled)
             yield return Scaling(p, scaled, bags.Pool is null ? "Tile features" : "These values")
                 + (bags.Pool?.Contains(TileStatistic.Share) is true ? " A share s was used as (s \u2212 0.5) / 0.25." : "");

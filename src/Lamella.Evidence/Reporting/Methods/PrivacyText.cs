@@ -33,8 +33,11 @@ internal static class PrivacyText
             + $"{(privacy.SharedBy > 1 ? $", shared by {privacy.SharedBy} models" : "")}): {PrivacySpec.Steps} steps of gradient "
             + $"descent with momentum on all patients\u2019 gradients, each clipped to norm {PrivacySpec.Clip}, with Gaussian noise whose "
             + $"multiplier was {((PrivateGradient)p.Plan.Methods[0]).RequiredNoise:0.#} in the sum over any half of the hospitals; "
-            + $"the last {PrivacySpec.Steps / 2} models were averaged. Each hospital\u2019s number of training patients carried noise too. "
+            + $"the last {PrivacySpec.Steps / 2} models were averaged. {Disclosure.DescribeCounts(p)} "
             + Disclosure.DescribeGuarantee(p).Replace('\'', '\u2019');
+        if (p.Plan.Methods.Any(method => method is PrivateGradient { Scale: not null }))
+            yield return $"In a regression, the first {PrivateScale.Steps} of these steps estimated the scale of the inputs instead, from "
+                + "contributions with the same norm and the same noise.";
         if (privacy.Cuts is { } cuts)
             yield return $"Survival was modelled as a discrete-time hazard with one baseline, with cuts at {string.Join(", ", cuts)}.";
     }

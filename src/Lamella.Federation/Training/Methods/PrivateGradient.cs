@@ -7,6 +7,13 @@ internal sealed class PrivateGradient(TrainingPlan plan, StrategySpec spec) : Tr
 
     public override Protection Protection => Protection.DifferentialPrivacy;
 
+    public bool ScalesBags => IsRegression && Guarantee.ScaleBags is true && Model.Inputs.Bags is not null;
+
+    public bool ScalesNumbers => IsRegression && Guarantee.ScaleNumbers is true && !CovariateLayout.Numbers(Model).IsEmpty;
+
+    /// <summary>Gets how the first steps estimate the scale of the inputs; null if all steps train.</summary>
+    public PrivateScale? Scale => ScalesBags || ScalesNumbers ? field ??= new PrivateScale(this) : null;
+
     /// <summary>Gets the standard deviation of the noise that the honest hospitals must add together.</summary>
     public double RequiredNoise => PrivacySpec.Clip / Math.Sqrt(Guarantee.GetStepCost() * (1 - TrainingPlan.CountShare));
 

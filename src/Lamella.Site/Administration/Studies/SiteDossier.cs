@@ -38,6 +38,9 @@ public sealed record SiteDossier(SiteId Site, SiteStudy Study, StudyReview Revie
     /// <summary>Lists the requested figures that the policy does not allow; an approval must leave them out.</summary>
     public IEnumerable<string> ListForbiddenMetrics() => Study.Metrics.Except(ReadPolicy().Metrics);
 
+    /// <inheritdoc cref="MissingMetrics.GetWarning"/>
+    internal string? GetWarning() => MissingMetrics.GetWarning(ReadPolicy(), ReadProtocol(), Site);
+
     private IEnumerable<PolicyObjection> ListOwnObjections() =>
         PolicyLimits.OfHospital(ReadPolicy(), ReadProtocol(), Site, Review.MinTrained ?? Review.MinPatients, Review.Leak?.Rebuilt)
             .Concat(PolicyLimits.OfAudit(ReadPolicy(), Review.Membership));

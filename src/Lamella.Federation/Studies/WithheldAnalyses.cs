@@ -1,0 +1,33 @@
+namespace Lamella.Federation;
+
+/// <summary>Describes what a study loses when hospitals do not approve <see cref="SiteMetrics.Analyses"/>.</summary>
+internal static class WithheldAnalyses
+{
+    /// <summary>Describes the loss if these hospitals withhold their totals.</summary>
+    public static string DescribeLoss(StudyProtocol protocol, IEnumerable<SiteId> withholding)
+    {
+        if (!protocol.Plan.HasTotals)
+            return "The report's curves and ratios then lack these patients.";
+        var needed = Math.Min(protocol.Plan.Sum.MinSites, SecureAggregationSpec.UsualMinSites);
+        var remaining = protocol.Sites.Where(site => site.Role == SiteRole.Train).Select(site => site.Id).Except(withholding).Count();
+        if (remaining < needed)
+            return "The report then has no totals of any hospital: no overall figure, curves, ratios or subgroups. Totals need "
+                + $"{Readable.Counted(needed, "training hospital")}.";
+        return $"The report's totals then lack these patients. With fewer than {needed} training hospitals in them, it has no totals.";
+    }
+
+    /// <summary>Warns of the hospitals that have approved a study without its totals; null if there are none.</summary>
+    /// <param name="time">Milliseconds since 1970 UTC.</param>
+    public static string? GetWarning(StudyState study, long time)
+    {
+        if (study.Protocol.Analyses is null)
+            return null;
+        var withholding = study.Protocol.Sites.Select(site => site.Id)
+            .Where(site => study.ApprovalOf(site, time)?.Metrics.Contains(SiteMetrics.Analyses) is false).ToList();
+        if (withholding.Count == 0)
+            return null;
+        return $"{string.Join(", ", withholding)} approved without '{SiteMetrics.Analyses}'. {DescribeLoss(study.Protocol, withholding)} "
+            + $"A hospital can add '{SiteMetrics.Analyses}' to the metrics of its policy, and approve again before training ends. "
+            + "After that, it takes a new study.";
+    }
+}

@@ -1,0 +1,22 @@
+namespace Lamella.Site;
+
+/// <summary>Tells a steward which figures the policy withholds, what that costs, and which line would allow them.</summary>
+internal static class MissingMetrics
+{
+    /// <summary>Warns of the figures that a study requests and can run without; null if the policy allows them all.</summary>
+    public static string? GetWarning(SitePolicy policy, StudyProtocol protocol, SiteId site)
+    {
+        var missing = SiteMetrics.AskedBy(protocol).Except(SiteMetrics.NeededBy(protocol)).Except(policy.Metrics).ToList();
+        if (missing.Count == 0)
+            return null;
+        var names = missing.Select(metric => $"'{metric}' ({SiteMetrics.Describe(metric)})");
+        var warning = $"The policy's metrics lack {string.Join(" and ", names)}, which an approval must therefore leave out.";
+        if (missing.Contains(SiteMetrics.Analyses))
+            warning += " " + WithheldAnalyses.DescribeLoss(protocol, [site]);
+        return $"{warning} To allow this, replace 'metrics' in {SiteFolder.PolicyName} before you approve: {FormatLine(policy, missing)}";
+    }
+
+    /// <summary>Gets the policy's line of metrics with some more.</summary>
+    public static string FormatLine(SitePolicy policy, IEnumerable<string> added) =>
+        $"metrics: [{string.Join(", ", policy.Metrics.Concat(added))}]";
+}
