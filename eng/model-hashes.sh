@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Trains the sample studies with this tree's program and with the last release, and fails unless every model has the same bytes.
 #   eng/model-hashes.sh FOLDER [COMMIT]
-# With COMMIT, it compares with that commit instead, and includes the models with noise, which 0.2.0 draws in another way.
+# With COMMIT, it compares with that commit instead.
 # Both train on this machine, because the bytes depend on the processor. Exit code 77 means that the data or the release's commit is absent.
 # FOLDER takes what is built and trained. The data lie in LAMELLA_DATA. LAMELLA names another program than this tree's.
 # LAMELLA_RELEASE names a built program of the release; otherwise the release is built once, under artifacts/.
@@ -9,7 +9,7 @@ set -euo pipefail
 root=$(cd -- "$(dirname -- "$(readlink -f -- "${BASH_SOURCE[0]}")")/.." && pwd)
 top=$(mkdir -p -- "$1" && cd -- "$1" && pwd)
 data=${LAMELLA_DATA:-$root/../shared/data}
-commit=${2:-bd54bbb8} with_noise=${2:+yes}
+commit=${2:-7c3b2f2e}
 checkout=$root/artifacts/release-$commit
 cd -- "$root"
 
@@ -62,10 +62,8 @@ train() {
 
   simulate_protected masked tcga-brca-regression 'secureAggregation={blur: off}' training.rounds=6 \
     'strategies=[{kind: lbfgs, ridge: 10}, {kind: fedavg}]'
-  if [[ -n $with_noise ]]; then
-    simulate_protected perturbed tcga-brca-regression 'secureAggregation={blur: on}'
-    simulate_protected private tcga-brca-regression 'privacy={epsilon: 5, cuts: [365, 730, 1460, 2920]}' inputs.standardise=none
-  fi
+  simulate_protected perturbed tcga-brca-regression 'secureAggregation={blur: on}'
+  simulate_protected private tcga-brca-regression 'privacy={epsilon: 5, cuts: [365, 730, 1460, 2920]}' inputs.standardise=none
 
   run bags import --table "$data/mil/musk1.csv" --divide-by 100 --out "$out/musk-bags"
   simulate musk1 musk1 "$out/musk-bags" --seed 0 1 --set training.rounds=2

@@ -7,11 +7,16 @@ namespace Lamella.EndToEnd.Tests;
 internal sealed class ReleaseFolders : IDisposable
 {
     /// <summary>The release whose upgrade is tested on real processes; the others run in the test's process.</summary>
-    public const string Latest = "bd54bbb8";
+    public const string Latest = "7c3b2f2e";
+
+    /// <summary>Release 0.2.0, whose passports have exact sums, and which draws other noise.</summary>
+    public const string Second = "bd54bbb8";
 
     public static readonly string[] Sites = ["north", "south"];
 
     private const string Extension = ".tar.gz";
+
+    private static readonly string[] First = ["dfc39075", "a509da34"];
 
     private static readonly string Archives = Path.Combine(AppContext.BaseDirectory, "Upgrades");
 
@@ -31,7 +36,10 @@ internal sealed class ReleaseFolders : IDisposable
     public static TheoryData<string> All => [.. ListReleases()];
 
     /// <summary>Gets the releases that have masks, a privacy budget and consoles: all but the two builds of 0.1.0.</summary>
-    public static TheoryData<string> WithMasks => [.. ListReleases().Except(["dfc39075", "a509da34"])];
+    public static TheoryData<string> WithMasks => [.. ListReleases().Except(First)];
+
+    /// <summary>Gets the releases whose drafts have a tally.</summary>
+    public static TheoryData<string> WithTallies => [.. ListReleases().Except([.. First, Second])];
 
     public string PathOf(params string[] parts) => folder.File(parts);
 
@@ -56,6 +64,9 @@ internal sealed class ReleaseFolders : IDisposable
 
     /// <summary>Prepares the federation of three sites, with its masked study, for its start.</summary>
     public ReleasedFederation InstallMasked() => new(PathOf("masked"), $"{writtenIn}/masked");
+
+    /// <summary>Prepares the federation of three sites, with its drafted studies, for its start.</summary>
+    public ReleasedFederation InstallDrafted() => new(PathOf("drafted"), $"{writtenIn}/drafted");
 
     public void Dispose() => folder.Dispose();
 

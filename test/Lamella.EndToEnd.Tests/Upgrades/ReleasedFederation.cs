@@ -63,7 +63,7 @@ internal sealed class ReleasedFederation : IAsyncDisposable
         static float[] ReadModel(string results)
         {
             using var file = File.OpenRead(Assert.Single(Directory.GetFiles(Path.Combine(results, "models"), "federated-*.safetensors")));
-            return Safetensors.Read(file, UpdateLayout.ShapeOf(ResultsProtocol.Read(results)).Manifest, "The model");
+            return Safetensors.Read(file, UpdateLayout.ShapeOf(ResultsProtocol.Read(results)).Finished, "The model");
         }
     }
 
@@ -106,6 +106,7 @@ internal sealed class ReleasedFederation : IAsyncDisposable
             using var kept = SiteIdentity.Save(identity, key, certificate, authority.Certificate, address,
                 File.ReadAllText(Path.Combine(identity, "ledger-key")));
             Replace(PathOf(site, "cohorts", "all.json"), writtenIn, folder);
+            Replace(PathOf(site, SiteFolder.PolicyName), "127.0.0.1:17443", address);
             foreach (var record in Directory.GetFiles(PathOf(site, "studies"), "*.masks"))
                 AdoptMaskRecord(record);
         }

@@ -26,8 +26,11 @@ public sealed class ReleasedPrivacyTests
         Assert.Equal(done + 1, added.OfType<RoundRecorded>().First().Round);
         Assert.DoesNotContain(added, e => e is AttemptOpened or MaskKeyOffered or WorkFailed or StatementRefused);
 
-        // Noise is drawn for each model, which 0.2.0 did not do. So the weights agree only within the noise on a gradient.
-        federation.AssertModelOfRelease("continued", tolerance: 0.05);
+        // 0.2.0 draws other noise, so its weights agree only within the noise on a gradient.
+        if (release == ReleaseFolders.Second)
+            federation.AssertModelOfRelease("continued", tolerance: 0.05);
+        else
+            federation.AssertModelOfRelease("continued");
         await AssertBudgetSpentAsync(federation);
     }
 

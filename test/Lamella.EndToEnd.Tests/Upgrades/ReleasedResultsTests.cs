@@ -58,11 +58,42 @@ public sealed class ReleasedResultsTests
     [Fact]
     public void The_exact_sums_of_fetched_results_are_found_in_their_passport()
     {
-        using var folders = new ReleaseFolders(ReleaseFolders.Latest);
+        using var folders = new ReleaseFolders(ReleaseFolders.Second);
         var (results, protocol) = (folders.PathOf("fetched"), ResultsProtocol.Read(folders.PathOf("fetched")));
 
         Assert.Equal(PassportFolder.Open(ResultsPassport.Find(results)).ReadTotals(protocol)!.Sum,
             ResultsModels.ReadTotals(results, protocol)!.Sum);
+    }
+
+    [Fact]
+    public async Task Fetching_again_replaces_a_passport_with_exact_sums()
+    {
+        using var folders = new ReleaseFolders(ReleaseFolders.Second);
+        await using var federation = folders.Install();
+        Assert.Contains("has exact sums", await DeployedConsortium.DoAsync("passport", "check", folders.PathOf("fetched")));
+
+        await federation.StartAsync();
+        await federation.FinishAsync("tables", "fetched");
+
+        Assert.DoesNotContain("exact sums", await DeployedConsortium.DoAsync("passport", "check", folders.PathOf("fetched")));
+    }
+
+    [Fact]
+    public async Task Simulating_again_replaces_a_passport_with_exact_sums()
+    {
+        using var folders = new ReleaseFolders(ReleaseFolders.Second);
+        foreach (var map in ReleaseFolders.Sites.Select(site => site + ".map.yaml"))
+            Copy(folders.PathOf(map), folders.PathOf("tables", map));
+        string[] simulate = ["simulate", folders.PathOf("tables.yaml"), "--data", folders.PathOf(), "--out", folders.PathOf("out"),
+            "--set", "training.rounds=1"];
+        await DeployedConsortium.DoAsync(simulate);
+        Directory.Delete(folders.PathOf("out", "passport"), recursive: true);
+        Directory.Move(folders.PathOf("fetched", "passport"), folders.PathOf("out", "passport"));
+
+        Assert.Contains("has exact sums", await DeployedConsortium.DoAsync(simulate));
+
+        Assert.NotNull(PassportFolder.Open(folders.PathOf("out", "passport")).Passport.TrainedSha256);
+        Assert.Contains("Nothing was changed", await DeployedConsortium.DoAsync(simulate));
     }
 
     [Fact]

@@ -100,7 +100,7 @@ join_site() {
   else
     "$program" site join "$1" --code "$(<code)"
   fi
-  cp -- "$here/inputs/policy.yaml" "$1"
+  [[ -n ${keeps_policy-} ]] || cp -- "$here/inputs/policy.yaml" "$1"
 }
 
 approve() {
@@ -204,10 +204,54 @@ write_masked_federation() (
   tar -rf ../folders.tar -C packed masked
 )
 
+# Drafts a study with all defaults, and proposes it: NAME
+propose_draft() {
+  "$program" study new --table {north,south,west}.csv --outcome label --out "$1.yaml"
+  sed -i 's/^title:.*/title: A default draft/; s/^question:.*/question: Do two numbers predict the label?/' "$1.yaml"
+  propose "$1" "$1.yaml"
+}
+
+# Three hospitals with the starting policy have finished one drafted study with its tally, and are in the middle of another.
+write_drafted_federation() (
+  local -A mask_keys
+  sites=(north south west)
+  keeps_policy=yes
+  mkdir drafted
+  cd drafted
+  for i in "${!sites[@]}"; do
+    write_table "$i"
+    sed -i -E 's/,[^,]*,[^,]*//; s/^alder/'"${sites[i]}/" "${sites[i]}.csv"
+    echo "tables: [{file: ${sites[i]}.csv, patient: patient}]" >"${sites[i]}.map.yaml"
+  done
+  start_federation
+
+  propose_draft finished
+  for site in "${sites[@]}"; do approve "$site" finished; done
+  "$program" study watch finished --at hub
+  "$program" study fetch finished --at hub --out reported
+  "$program" simulate finished.yaml --data . --out simulated
+
+  propose_draft midway
+  for site in "${sites[@]}"; do
+    await "$program" site check "$site" midway --cohort all
+    write_mask_key "$site" "$site/studies/$study.masks"
+  done
+  sent=$(count_updates)
+  for site in "${sites[@]}"; do approve "$site" midway; done
+  await has_sent $((sent + 3))
+  pack_and_finish midway
+
+  mkdir -p packed/drafted
+  tar -xf folders.tar -C packed/drafted
+  cp -r --parents -t packed/drafted fetched/{models,protocol.yaml,totals.csv} reported simulated finished ./*.csv ./*.yaml
+  tar -rf ../folders.tar -C packed drafted
+)
+
 write_data
 write_store
 "$program" simulate tiles.yaml --data . --out simulated
 write_federation
 if offers console site; then write_masked_federation; fi
+if offers rehearse study; then write_drafted_federation; fi
 tar -rf folders.tar slides store tiles simulated fetched contract.json ./*.csv ./*.yaml
 gzip -9n <folders.tar >"$here/$release.tar.gz"
