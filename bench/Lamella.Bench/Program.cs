@@ -3,6 +3,8 @@ using Lamella.Bench;
 
 if (args is [StudiesCommand.Name, .. var rest])
     return await StudiesCommand.RunAsync(rest);
+if (args is [ShapesCommand.Name or ShapesCommand.Alias, ..])
+    return await BenchCommand.RunAsync(stop => ShapesCommand.RunAsync(args[1..], stop));
 
 var known = Benchmarks.All.ToDictionary(b => b.Name);
 BenchmarkOptions options;
@@ -21,6 +23,7 @@ if (options.ListOnly)
     foreach (var benchmark in Benchmarks.All)
         Console.WriteLine($"{benchmark.Name,-12} {benchmark.Summary}");
     Console.WriteLine($"{StudiesCommand.Name,-12} {StudiesCommand.Summary}");
+    Console.WriteLine($"{ShapesCommand.Name,-12} {ShapesCommand.Summary}");
     return 0;
 }
 

@@ -10,16 +10,16 @@ internal sealed class AnswersBenchmark : IBenchmark
     public string Summary => "drafts from the answers to a question against drafts from tables";
 
     /// <summary>Replaces a draft by the one from its hospitals' answers. They keep their maps.</summary>
-    public static void Redraft(DraftedStudy draft)
+    public static void Redraft(DraftedStudy draft, DraftChoices choices, ulong seed)
     {
         var study = ProtocolReader.ReadOrThrow(draft.File);
         var question = StudyQuestion.Of(study) with { Dictionary = study.Dictionary };
-        File.WriteAllText(draft.File, AnswerDrafter.Draft(Answer(question, seed: 1, site =>
+        File.WriteAllText(draft.File, AnswerDrafter.Draft(Answer(question, seed, site =>
         {
             var (map, data) = SiteMapLocator.Find(draft.File, study.Study, site, draft.Data);
             return PatientCounter.Count(
                 new CountJob(question.Encode(), site, MapReader.WithFullPaths(MapReader.ReadOrThrow(map), data))).Counts;
-        }), new DraftChoices()).Protocol);
+        }), choices).Protocol);
     }
 
     public IReadOnlyList<BenchmarkRow> Run(string scratch)
@@ -29,10 +29,10 @@ internal sealed class AnswersBenchmark : IBenchmark
             .SelectMany(series => CompareAsync(series, scratch).GetAwaiter().GetResult())];
     }
 
-    private static QuestionState Answer(StudyQuestion question, int seed, Func<SiteId, QuestionCounts> count) =>
+    private static QuestionState Answer(StudyQuestion question, ulong seed, Func<SiteId, QuestionCounts> count) =>
         new("", question, "", "", 0,
         [.. question.Sites.Select(site => new QuestionAnswered(site.Id, 1, Head.Empty, "", "", "",
-            count(site.Id).AddNoise(new RandomStream((ulong)seed, site.Id, Purposes.AnswerNoise, 0))))]);
+            count(site.Id).AddNoise(new RandomStream(seed, site.Id, Purposes.AnswerNoise, 0))))]);
 
     private async Task<BenchmarkRow[]> CompareAsync(StudySeries series, string scratch)
     {
@@ -66,7 +66,7 @@ internal sealed class AnswersBenchmark : IBenchmark
         static QuestionCounts Count(long all, long lacking) =>
             new([0], [all / 3, all - (all / 3)], [[lacking], .. Enumerable.Repeat<ImmutableArray<long>>([0], Variables - 1)]);
         double GetShare(QuestionCounts exact, Func<QuestionState, bool> holds) =>
-            Enumerable.Range(1, Draws).Count(seed => holds(Answer(question, seed, site => site == own ? exact : Count(200, 0))))
+            Enumerable.Range(1, Draws).Count(seed => holds(Answer(question, (ulong)seed, site => site == own ? exact : Count(200, 0))))
                 / (double)Draws;
         bool Trains(QuestionState asked) => AnswerDrafter.Draft(asked, new DraftChoices()).Read().MainSites.Contains(own);
         bool IsNamed(QuestionState asked) => new Feasibility(asked).ListFindings(own).Any(finding => finding.Contains("v01"));

@@ -67,6 +67,18 @@ public sealed class StudiesCommandTests : FolderTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
+    public async Task A_study_on_real_bags_of_real_hospitals_agrees_with_its_predictions()
+    {
+        SharedData.Require("tcga", "kidney");
+        using var bench = LamellaProcess.StartAs([], ["studies", "tcga-survival"], "Lamella.Bench");
+
+        var run = await bench.WaitAsync();
+
+        Assert.True(run.Exit == 0, run.Output + run.Errors);
+    }
+
+    [Fact]
     public async Task A_study_without_its_data_is_skipped()
     {
         var series = OrdinaryStudies.All[0] with { Source = PathOf("absent") };

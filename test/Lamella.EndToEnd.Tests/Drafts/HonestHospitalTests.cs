@@ -2,21 +2,6 @@ namespace Lamella.EndToEnd.Tests;
 
 public sealed class HonestHospitalTests : DraftTests
 {
-    public static IEnumerable<TheoryDataRow<ulong>> Seeds => new ulong[] { 1001, 1002, 1003, 1004, 1005, 1006, 1007, 1008, 1010 }
-        .Select(seed => new TheoryDataRow<ulong>(seed) { Explicit = seed > 1004 });
-
-    [Theory]
-    [MemberData(nameof(Seeds))]
-    public async Task A_random_consortium_passes_the_check_and_every_hospital_counts_in_every_round(ulong seed)
-    {
-        var study = Draft(new RandomConsortium(seed, maxHospitals: 7, maxPatients: 200));
-
-        AssertPasses(study.Check());
-        var outcome = await SimulateAsync(study, "seeds=[42]");
-
-        Assert.Null(Assert.Single(outcome.Results.Runs, r => r.Arm == ArmNames.Federated).Status);
-    }
-
     /// <summary>These seeds' outcomes are numbers far from 0, in units of tens or hundreds.</summary>
     [Theory]
     [InlineData(7)]

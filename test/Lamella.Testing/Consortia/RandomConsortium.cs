@@ -18,10 +18,10 @@ public sealed class RandomConsortium
     private readonly double outcomeUnit;
     private RandomStream random;
 
-    public RandomConsortium(ulong seed, int maxHospitals = 30, int maxPatients = 500)
+    public RandomConsortium(ulong seed)
     {
         (task, random) = ((int)(seed % 4), new RandomStream(seed, "consortium", Purposes.Synthetic, 0));
-        Sizes = [.. Enumerable.Range(0, Between(2, maxHospitals)).Select(_ => Between(15, maxPatients))];
+        Sizes = [.. Enumerable.Range(0, Between(2, 30)).Select(_ => Between(15, 500))];
         effects = [.. Enumerable.Range(0, 1 + random.NextInt(6)).Select(_ => 0.6 * random.NextGaussian())];
         units = [.. effects.Select(_ => Math.Pow(10, random.NextInt(3)))];
         codes = [.. Enumerable.Range(0, random.NextInt(5)).Select(_ => 2 + random.NextInt(5))];

@@ -1,0 +1,30 @@
+namespace Lamella.Bench;
+
+/// <summary>All that the rules get of a study: its truth, the commands with their output, and the files that they left.</summary>
+internal sealed record StudyTrail(StudyShape Shape, string Folder, IReadOnlyList<KnownPatient> Patients,
+    IReadOnlyList<TypedCommand> Commands)
+{
+    public string Results => Path.Combine(Folder, "results");
+
+    /// <summary>Gets the simulation that repeats a study between processes, because sites store no predictions.</summary>
+    public string Replay => Path.Combine(Folder, "replay");
+
+    public string Validation => Path.Combine(Folder, "validated");
+
+    public string Predicted => Path.Combine(Folder, "predicted");
+
+    public string Explained => Path.Combine(Folder, "explained");
+
+    /// <summary>Gets the folder with the study's page of each console.</summary>
+    public string ConsolePages => Path.Combine(Folder, "consoles");
+
+    /// <summary>Gets the folder that has each hospital's dossier and egress log in a folder of their own.</summary>
+    public string Audits => Path.Combine(Folder, "audits");
+
+    /// <summary>Reads the study's results; null without a report.</summary>
+    public ResultFolder? ReadResults() => ResultFolder.Read(Results, Shape.Has(Trait.Processes) ? Replay : Results, Shape);
+
+    /// <summary>Reads the results of the study and of its later validation, as far as they have reports.</summary>
+    public IEnumerable<ResultFolder> ReadAllResults() =>
+        new[] { ReadResults(), ResultFolder.Read(Validation, Validation, Shape) }.OfType<ResultFolder>();
+}

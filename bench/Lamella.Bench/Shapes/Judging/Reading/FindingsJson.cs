@@ -1,0 +1,42 @@
+using System.Text.Json.Nodes;
+
+namespace Lamella.Bench;
+
+/// <summary>findings.json, as a script in R or Python reads it.</summary>
+internal sealed class FindingsJson(string file)
+{
+    private static readonly string[] Questions = ["accuracy", "together", "slides"];
+
+    private readonly JsonNode root = JsonNode.Parse(File.ReadAllText(file))!;
+
+    public IEnumerable<JsonNode> Figures => root["figures"]!.AsArray().OfType<JsonNode>();
+
+    public IEnumerable<string> Answers =>
+        Questions.Select(question => (string?)root[question]?["headline"]).OfType<string>().Select(ReportPage.Normalise);
+
+    /// <summary>Lists the figures about the federated model alone, without differences and ratios.</summary>
+    public IEnumerable<StatedFigure> ListFigures()
+    {
+        foreach (var figure in Figures)
+        {
+            var sites = figure["sites"]?.AsArray().Select(site => $"{site}").ToList();
+            var scope = $"{figure["kind"]}" switch
+            {
+                "overall" => StatedFigure.Overall,
+                "within-hospitals" => StatedFigure.Within,
+                "mean-of-hospitals" => StatedFigure.MeanOfHospitals,
+                "external" => StatedFigure.External,
+                "hospital" => StatedFigure.HospitalPrefix + sites?.FirstOrDefault(),
+                _ => null,
+            };
+            if (scope is null || (double?)figure["value"] is not { } value)
+                continue;
+            yield return new StatedFigure("findings.json", scope, value)
+            {
+                Patients = (double?)figure["patients"],
+                Hospitals = (double?)figure["hospitals"],
+                Sites = sites,
+            };
+        }
+    }
+}

@@ -1,0 +1,64 @@
+namespace Lamella.Bench;
+
+/// <summary>
+/// Computes AUC, C-index and R² by their definitions. Patients are compared only within their stratum, so one stratum gives the usual
+/// figure, and the hospitals as strata give the figure within hospitals. Each is null if there is nothing to compare.
+/// </summary>
+internal static class PlainMetrics
+{
+    /// <summary>Computes Harrell's C-index if patients have times, and otherwise the AUC.</summary>
+    public static double? Concordance(IReadOnlyList<IReadOnlyList<TestedPatient>> strata)
+    {
+        if (strata.SelectMany(stratum => stratum).FirstOrDefault() is not { } first)
+            return null;
+        if (first.Time is not null)
+            return GetOrderedShare(strata, 0, HasEarlierEvent);
+        if (first.Scores.Count == 1)
+            return GetOrderedShare(strata, 0, (a, b) => a.Outcome > b.Outcome);
+
+        // Several classes: the mean over the classes that occur, each against the rest.
+        return Enumerable.Range(0, first.Scores.Count).Average(c => GetOrderedShare(strata, c, (a, b) => a.Outcome == c && b.Outcome != c));
+    }
+
+    /// <summary>Computes R² = 1 - (sum of squared errors) / (sum of squared deviations of the outcome from its stratum's mean).</summary>
+    /// <param name="centresErrors">Whether each stratum's mean error is removed, so that knowing its level gains nothing.</param>
+    public static double? RSquared(IReadOnlyList<IReadOnlyList<TestedPatient>> strata, bool centresErrors)
+    {
+        var errors = 0.0;
+        var deviations = 0.0;
+        foreach (var stratum in strata)
+        {
+            var meanOutcome = stratum.Average(patient => patient.Outcome);
+            var meanError = centresErrors ? stratum.Average(patient => patient.Outcome - patient.Scores[0]) : 0;
+            errors += stratum.Sum(patient => Math.Pow(patient.Outcome - patient.Scores[0] - meanError, 2));
+            deviations += stratum.Sum(patient => Math.Pow(patient.Outcome - meanOutcome, 2));
+        }
+
+        return deviations > 0 ? 1 - (errors / deviations) : null;
+    }
+
+    /// <summary>At equal times, an event precedes censoring.</summary>
+    private static bool HasEarlierEvent(TestedPatient a, TestedPatient b) =>
+        a.Outcome == 1 && (a.Time < b.Time || (a.Time == b.Time && b.Outcome == 0));
+
+    /// <summary>
+    /// Gets the share of pairs in which the patient who should have the higher score has it. A tie counts half, and a pair's weight is
+    /// in inverse proportion to the size of its stratum (van Elteren 1960).
+    /// </summary>
+    private static double? GetOrderedShare(IReadOnlyList<IReadOnlyList<TestedPatient>> strata, int score,
+        Func<TestedPatient, TestedPatient, bool> shouldBeHigher)
+    {
+        var ordered = 0.0;
+        var comparable = 0.0;
+        foreach (var stratum in strata)
+        {
+            var signs = stratum.SelectMany(a => stratum.Where(b => shouldBeHigher(a, b)),
+                (a, b) => a.Scores[score].CompareTo(b.Scores[score])).ToList();
+            var weight = (double)strata[0].Count / stratum.Count;
+            ordered += weight * signs.Sum(sign => (sign + 1) / 2.0);
+            comparable += weight * signs.Count;
+        }
+
+        return comparable > 0 ? ordered / comparable : null;
+    }
+}

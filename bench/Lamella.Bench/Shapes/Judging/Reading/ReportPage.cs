@@ -1,0 +1,67 @@
+using System.Text.RegularExpressions;
+using System.Xml.Linq;
+
+namespace Lamella.Bench;
+
+/// <summary>A report as a reader sees it.</summary>
+internal sealed class ReportPage(string file)
+{
+    private readonly XDocument page = XDocument.Parse(File.ReadAllText(file));
+
+    public string Text => field ??= GetText(page.Descendants("body").Single());
+
+    /// <summary>Gets the first sentence of each box of the summary.</summary>
+    public List<string> Answers => [.. Boxes.Select(box => GetText(box.Elements("p").First()))];
+
+    /// <summary>Gets the figures that the summary's first box gives in sentences; the first is the headline.</summary>
+    public List<StatedFigure> Figures => [.. Boxes.Take(1).Elements("p").Select(GetText).Select(ReadFigure).OfType<StatedFigure>()];
+
+    private IEnumerable<XElement> Boxes =>
+        page.Descendants("div").Where(div => div.Attribute("class")?.Value.Split(' ')[0] is "overall" or "verdict");
+
+    /// <summary>Gives a page and a terminal the same spaces, minus signs and apostrophes.</summary>
+    public static string Normalise(string text) =>
+        Regex.Replace(text, @"\s+", " ").Replace('\u2212', '-').Replace('\u2019', '\'').Replace('\u00B2', '2').Trim();
+
+    /// <summary>Finds the number that stands at the # of a pattern.</summary>
+    public static double? FindNumber(string text, string pattern)
+    {
+        var match = Regex.Match(text, pattern.Replace("#", @"(?<number>[-+]?\d+(,\d{3})*(\.\d+)?)"));
+        return match.Success ? double.Parse(match.Groups["number"].Value) : null;
+    }
+
+    /// <summary>Finds the box below the heading that has some words.</summary>
+    public string? FindAnswer(string question) =>
+        Boxes.Where(box => box.ElementsBeforeSelf("h3").Last().Value.Contains(question)).Select(GetText).FirstOrDefault();
+
+    /// <summary>Lists the cells below a heading, in all tables.</summary>
+    public IEnumerable<string> ListColumn(string heading) =>
+        from table in page.Descendants("table")
+        let rows = table.Descendants("tr").ToList()
+        let column = rows[0].Elements().ToList().FindIndex(cell => cell.Value == heading)
+        where column >= 0
+        from cell in rows.Skip(1).SelectMany(row => row.Elements().Skip(column).Take(1))
+        select GetText(cell);
+
+    private static string GetText(XElement element) =>
+        Normalise(string.Join(' ', element.DescendantNodes().OfType<XText>().Select(text => text.Value)));
+
+    private static StatedFigure? ReadFigure(string sentence)
+    {
+        if (FindNumber(sentence, @"reached (AUC |C-index |R2 )?#") is not { } value)
+            return null;
+        var scope = StatedFigure.Overall;
+        if (sentence.StartsWith("Within hospitals", StringComparison.Ordinal))
+            scope = StatedFigure.Within;
+        else if (sentence.Contains("did not train"))
+            scope = StatedFigure.External;
+        else if (!sentence.StartsWith("Over ", StringComparison.Ordinal))
+            scope = StatedFigure.MeanOfHospitals;
+        return new StatedFigure("the first page", scope, value)
+        {
+            Low = FindNumber(sentence, "interval # to"),
+            Patients = FindNumber(sentence, @"# (test )?patients|patients \(about #"),
+            Hospitals = FindNumber(sentence, @"# (of (the )?\d+ )?hospital"),
+        };
+    }
+}

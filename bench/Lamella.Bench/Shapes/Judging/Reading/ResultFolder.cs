@@ -1,0 +1,91 @@
+using System.Text.RegularExpressions;
+
+namespace Lamella.Bench;
+
+/// <summary>The results of one model: its report, its tables and its predictions.</summary>
+/// <param name="simulated">The folder with the predictions.</param>
+internal sealed class ResultFolder(string folder, string simulated, StudyShape shape)
+{
+    public string FullName => folder;
+
+    public ReportPage Report => field ??= new ReportPage(Path.Combine(folder, "report.html"));
+
+    public List<TestedPatient> Tested => field ??= TestedPatient.ReadAll(simulated, "federated");
+
+    /// <summary>Gets the hospitals that the protocol names, each with whether it trains.</summary>
+    public Dictionary<string, bool> Trains => field ??= Regex.Matches(Protocol, @"\bid: ([\w-]+),.*?\brole: (\w+)")
+        .ToDictionary(site => site.Groups[1].Value, site => site.Groups[2].Value == "train");
+
+    /// <summary>Gets whether the figures over several hospitals come from totals with noise, which cover the lowest seed.</summary>
+    private bool HasTotals => File.Exists(Path.Combine(folder, "totals.csv")) && Protocol.Contains("secureAggregation:");
+
+    private string Protocol => File.ReadAllText(Path.Combine(folder, "protocol.yaml"));
+
+    /// <returns>Null if the folder has no report.</returns>
+    public static ResultFolder? Read(string folder, string simulated, StudyShape shape) =>
+        File.Exists(Path.Combine(folder, "report.html")) ? new ResultFolder(folder, simulated, shape) : null;
+
+    /// <summary>Lists these results, and those of each model of a study with several.</summary>
+    public IEnumerable<ResultFolder> ListModels()
+    {
+        yield return this;
+        var models = new DirectoryInfo(Path.Combine(folder, "by-model"));
+        foreach (var model in models.Exists ? models.GetDirectories() : [])
+            yield return new ResultFolder(model.FullName, Path.Combine(simulated, models.Name, model.Name), shape);
+    }
+
+    public IEnumerable<StatedFigure> ReadSummaryTable() =>
+        from row in PlainCsv.Read(Path.Combine(folder, "summary.csv"))
+        where row["arm"] == "federated" && row["metric"] is "auc" or "cindex" or "r2" && row["mean"].Length > 0
+        select new StatedFigure("summary.csv", row["scope"], double.Parse(row["mean"])) { Patients = double.Parse(row["patients"]) };
+
+    /// <summary>Reads findings.json; null for results without that file.</summary>
+    public FindingsJson? ReadFindings()
+    {
+        var file = Path.Combine(folder, "findings.json");
+        return File.Exists(file) ? new FindingsJson(file) : null;
+    }
+
+    /// <summary>Selects the predictions of the patients whom a figure names; empty if it does not say who they are.</summary>
+    public List<TestedPatient> SelectPatients(StatedFigure figure)
+    {
+        if (figure.Scope.StartsWith(StatedFigure.HospitalPrefix, StringComparison.Ordinal))
+            return Tested.FindAll(row => StatedFigure.HospitalPrefix + row.Hospital == figure.Scope);
+        var all = IsFromTotals(figure) ? SelectLowestSeed() : Tested;
+        if (figure.Sites is { } named)
+            return all.FindAll(row => named.Contains(row.Hospital));
+        var inside = all.FindAll(row => Trains[row.Hospital]);
+
+        // "All patients" are those of the training hospitals or those of all hospitals; the stated number tells which.
+        double GetDistance(List<TestedPatient> rows) => Math.Abs(rows.DistinctBy(row => row.Id).Count() - (figure.Patients ?? 0));
+        return figure.Scope switch
+        {
+            StatedFigure.Overall => inside.Count > 0 && (HasTotals || GetDistance(inside) <= GetDistance(all)) ? inside : all,
+            StatedFigure.Within => inside,
+            StatedFigure.External => all.FindAll(row => !Trains[row.Hospital]),
+            _ => [],
+        };
+    }
+
+    public bool IsFromTotals(StatedFigure figure) =>
+        HasTotals && figure.Scope is StatedFigure.Overall or StatedFigure.Within or StatedFigure.External;
+
+    public List<TestedPatient> SelectLowestSeed() => [.. Tested.GroupBy(row => row.Seed).MinBy(seed => seed.Key)?.ToList() ?? []];
+
+    /// <summary>Counts those who decide a figure's precision: the rarest class, the events, or half of those with a number.</summary>
+    public int CountInformative(List<TestedPatient> rows)
+    {
+        if (shape.Has(Trait.Number) || rows.Count == 0)
+            return rows.Count / 2;
+        if (shape.Has(Trait.Survival))
+            return rows.Count(row => row.Outcome == 1);
+        return Enumerable.Range(0, Math.Max(2, rows[0].Scores.Count)).Min(outcome => rows.Count(row => row.Outcome == outcome));
+    }
+
+    /// <summary>Computes the study's metric on some predictions.</summary>
+    public double? Measure(IEnumerable<TestedPatient> rows, bool isWithinHospitals)
+    {
+        var strata = rows.GroupBy(row => isWithinHospitals ? row.Hospital : "").Select(stratum => stratum.ToList()).ToList();
+        return shape.Has(Trait.Number) ? PlainMetrics.RSquared(strata, isWithinHospitals) : PlainMetrics.Concordance(strata);
+    }
+}

@@ -1,0 +1,25 @@
+namespace Lamella.Bench;
+
+/// <summary>An AUC, C-index or R² of the federated model, as a page or a file states it.</summary>
+/// <param name="Source">Where it stands.</param>
+/// <param name="Scope">Whom it is about, by the names of summary.csv.</param>
+internal sealed record StatedFigure(string Source, string Scope, double Value)
+{
+    public const string Overall = "pooled";
+    public const string Within = "within-sites";
+    public const string MeanOfHospitals = "mean-of-sites";
+    public const string External = "external";
+    public const string HospitalPrefix = "site:";
+
+    /// <summary>Gets the lower end of its interval.</summary>
+    public double? Low { get; init; }
+
+    public double? Patients { get; init; }
+
+    public double? Hospitals { get; init; }
+
+    /// <summary>Gets the hospitals, if it names them.</summary>
+    public IReadOnlyList<string>? Sites { get; init; }
+
+    public override string ToString() => $"{Source} ({Scope})";
+}

@@ -1,0 +1,35 @@
+namespace Lamella.Bench;
+
+/// <summary>The sections of a report count the same patients, and these are the eligible patients of the table.</summary>
+internal sealed class CountRule : IShapeRule
+{
+    public IEnumerable<string> Judge(StudyTrail trail) => trail.ReadAllResults().SelectMany(results => Judge(trail, results));
+
+    private static IEnumerable<string> Judge(StudyTrail trail, ResultFolder results)
+    {
+        double? Find(string pattern) => ReportPage.FindNumber(results.Report.Text, pattern);
+        var eligible = trail.Patients.Where(patient => patient.IsEligible && results.Trains.ContainsKey(patient.Hospital)).ToList();
+        var hospitals = Find("# hospitals? \u00B7");
+        if (hospitals != results.Trains.Count)
+            yield return $"The title counts {hospitals} hospitals, but the protocol has {results.Trains.Count}.";
+        foreach (var (section, pattern) in new[] { ("title", "\u00B7 # patients"), ("methods section", "study included # patients") })
+        {
+            if (Find(pattern) is { } stated && stated != eligible.Count)
+                yield return $"The {section} counts {stated} patients, but {eligible.Count} are eligible.";
+        }
+
+        var slack = AllowedError.OfNoisyCount(trail.Shape);
+        var isOfTraining = Find(@"in the tables? of # (of \d+ )?training") is not null;
+        var charted = eligible.Count(patient => !isOfTraining || results.Trains[patient.Hospital]);
+        if (Find("Analysed: (about )?#") is { } analysed && Math.Abs(analysed - charted) > slack)
+            yield return $"The flow chart counts {analysed} patients, but its hospitals have {charted}.";
+
+        if (Find("and # for testing") is not { } tested)
+            yield break;
+        var predicted = results.SelectLowestSeed().Count;
+        if (predicted > 0 && tested != predicted)
+            yield return $"The methods section counts {tested} test patients, but {predicted} have predictions.";
+        if (results.Report.Figures is [var headline, ..] && headline.Patients > tested + slack)
+            yield return $"The headline counts {headline.Patients} test patients, but the methods section {tested}.";
+    }
+}

@@ -1,0 +1,39 @@
+namespace Lamella.Bench;
+
+/// <summary>Each figure agrees with the predictions of exactly the patients that it names.</summary>
+internal sealed class FigureRule : IShapeRule
+{
+    public IEnumerable<string> Judge(StudyTrail trail) =>
+        from results in trail.ReadAllResults().SelectMany(study => study.ListModels())
+        from figure in results.Report.Figures.Concat(results.ReadSummaryTable()).Concat(results.ReadFindings()?.ListFigures() ?? [])
+        from difference in Compare(figure, results, trail.Shape)
+        select $"{figure} {difference}";
+
+    private static IEnumerable<string> Compare(StatedFigure figure, ResultFolder results, StudyShape shape)
+    {
+        var rows = results.SelectPatients(figure);
+        if (rows.Count == 0)
+            yield break;
+        var isWithin = figure.Scope == StatedFigure.Within;
+        var isNoisy = results.IsFromTotals(figure);
+        var parts = rows.GroupBy(row => figure.Scope == StatedFigure.MeanOfHospitals ? row.Hospital : "").ToList();
+
+        // A figure is a mean over seeds. It takes the folds of a seed together, or is a mean over them too.
+        var overSeeds = parts.Average(part => part.GroupBy(row => row.Seed).Average(seed => results.Measure(seed, isWithin)));
+        var overFolds = parts.Average(part => part.GroupBy(row => (row.Seed, row.Fold)).Average(fold => results.Measure(fold, isWithin)));
+        var allowed = isNoisy ? AllowedError.OfNoisyFigure(results.CountInformative(rows), figure.Scope) : AllowedError.Rounding;
+        bool Agrees(double? value) => value is not null && Math.Abs(value.Value - figure.Value) <= allowed;
+        if (!Agrees(overSeeds) && (isNoisy || !Agrees(overFolds)))
+            yield return $"is {figure.Value:0.000}, but the predictions give {overSeeds:0.000} (allowed: {allowed:0.000}).";
+
+        // Within hospitals, those without two patients to compare may be left out.
+        var comparable = rows.GroupBy(row => row.Hospital).Where(own => !isWithin || results.Measure(own, true) is not null).ToList();
+        var fewest = comparable.Sum(own => own.DistinctBy(row => row.Id).Count());
+        var most = rows.DistinctBy(row => row.Id).Count();
+        var slack = isNoisy ? AllowedError.OfNoisyCount(shape) : 0;
+        if (figure.Patients < fewest - slack || figure.Patients > most + slack)
+            yield return $"names {figure.Patients} patients, but {most} have predictions.";
+        if (!isWithin && (figure.Hospitals < comparable.Count || figure.Hospitals > results.Trains.Count))
+            yield return $"names {figure.Hospitals} hospitals, but {comparable.Count} have predictions.";
+    }
+}

@@ -1,0 +1,27 @@
+namespace Lamella.Bench;
+
+/// <summary><c>predict</c> gives each patient a score, the same as in the study, and <c>explain</c> shows cases.</summary>
+internal sealed class ModelUseRule : IShapeRule
+{
+    public IEnumerable<string> Judge(StudyTrail trail)
+    {
+        bool HasRun(string verb) => trail.Commands.Any(command => command.Is(verb) && command.Exit == 0);
+        if (HasRun("explain") && !File.Exists(Path.Combine(trail.Explained, "case-0.js")))
+            yield return "The page of cases has no case.";
+        if (!HasRun("predict") || trail.ReadResults() is not { } results)
+            yield break;
+        var scores = PlainCsv.Read(Path.Combine(trail.Predicted, "predictions.csv"))
+            .ToDictionary(row => row["patient"], row => double.Parse(row.GetAt(1).Value));
+        var hospital = trail.Patients.First(patient => scores.ContainsKey(patient.Id)).Hospital;
+        var patients = trail.Patients.Where(patient => patient.Hospital == hospital && patient.IsEligible).ToList();
+        if (patients.Exists(patient => !double.IsFinite(scores.GetValueOrDefault(patient.Id, double.NaN))))
+            yield return "An eligible patient gets no score.";
+
+        // The released model did not test the patients of a fold, and it fills gaps in another way than a hospital does.
+        var complete = patients.Where(patient => patient.IsComplete).Select(patient => patient.Id).ToHashSet();
+        var comparable = results.SelectLowestSeed()
+            .FindAll(row => complete.Contains(row.Id) && (row.Fold.Length == 0 || !results.Trains[hospital]));
+        if (comparable.Find(row => Math.Abs(scores[row.Id] - row.Scores[0]) > AllowedError.Rounding) is { } other)
+            yield return $"{other.Id} gets {scores[other.Id]:0.0000}, but had {other.Scores[0]:0.0000} in the study.";
+    }
+}

@@ -1,0 +1,24 @@
+namespace Lamella.Bench;
+
+/// <summary>A draft passes its check, or the refusal has a remedy that works when it is pasted.</summary>
+internal sealed class RemedyRule : IShapeRule
+{
+    /// <summary>The refusal for which no setting is a remedy.</summary>
+    public const string Hopeless = "No hospital would be left to train";
+
+    public IEnumerable<string> Judge(StudyTrail trail)
+    {
+        // Earlier policies demand ten training patients of each hospital, which thirty equal hospitals may all lack.
+        var mayBeHopeless = trail.Shape.Has(Trait.Thirty) && trail.Shape.Has(Trait.Even) && !trail.Shape.Has(Trait.StartingPolicy);
+        if (mayBeHopeless && trail.Commands[^1].Output.Contains(Hopeless))
+            yield break;
+        var refusals = trail.Commands.Where(command => command.Exit == 1 && (command.Is("study new") || command.Is("study check")));
+
+        // A remedy that drafts another model starts again, so the new draft may need a remedy of its own.
+        var ofLastDraft = refusals.SkipWhile(refusal => refusal.Output.Contains("--head")).ToList();
+        if (ofLastDraft.Count > 1)
+            yield return $"The pasted remedy is refused: {ofLastDraft[1].Error}";
+        else if (!trail.Commands.Any(command => command.Is("study check") && command.Exit == 0))
+            yield return $"The refusal has no remedy to paste: {trail.Commands[^1].Error}";
+    }
+}

@@ -1,0 +1,30 @@
+namespace Lamella.Bench;
+
+/// <summary>The rules for a single study. <see cref="FalseClaims"/> has the rule for a whole run.</summary>
+internal static class ShapeRules
+{
+    private static readonly IShapeRule[] All =
+    [
+        new NoCrashRule(), new RemedyRule(), new ReportRule(), new HeadlineRule(), new FigureRule(), new CountRule(), new SplitRule(),
+        new RangeRule(), new SameAnswerRule(), new FindingsRule(), new ModelUseRule(), new EgressRule(),
+    ];
+
+    public static List<RuleBreach> Judge(StudyTrail trail)
+    {
+        var breaches = new List<RuleBreach>();
+        foreach (var rule in All)
+        {
+            var name = rule.GetType().Name;
+            try
+            {
+                breaches.AddRange(rule.Judge(trail).Distinct().Select(message => new RuleBreach(name, message)));
+            }
+            catch (Exception fault)
+            {
+                breaches.Add(new RuleBreach(name, $"The output is unreadable: {fault.Message}"));
+            }
+        }
+
+        return breaches;
+    }
+}

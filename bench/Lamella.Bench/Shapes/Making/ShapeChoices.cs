@@ -1,0 +1,72 @@
+namespace Lamella.Bench;
+
+/// <summary>The choices that shape a study, and which of their traits go together.</summary>
+internal static class ShapeChoices
+{
+    /// <summary>Each trait with those that it excludes, because no user can ask for both.</summary>
+    private static readonly Dictionary<Trait, Trait[]> Conflicts = new()
+    {
+        [Trait.TableOnly] = [Trait.OneVector, Trait.DraftedNetwork, Trait.OtherNetwork],
+        [Trait.SlidesOnly] = [Trait.RareCode, Trait.MissingValues, Trait.Include, Trait.FewerPredictors, Trait.AdjustFor],
+        [Trait.Number] = [Trait.RareClass, Trait.AdjustFor, Trait.MergedClasses],
+        [Trait.Classes] = [Trait.AdjustFor, Trait.MergedClasses],
+        [Trait.Survival] = [Trait.MergedClasses],
+        [Trait.NoNetwork] = [Trait.NamedPrimary],
+        [Trait.OneVector] = [Trait.NamedPrimary],
+        [Trait.FromAnswers] = [Trait.OwnSplit, Trait.OwnSplitWithVal, Trait.SplitByHospital],
+        [Trait.FromTable] = [Trait.WithoutHospital],
+        [Trait.OnlySimulated] = [Trait.Processes, Trait.FirstPolicy, Trait.SecondPolicy, Trait.ThirdPolicy],
+    };
+
+    /// <summary>Gets each choice as its traits, with the weights by which they are drawn.</summary>
+    public static IReadOnlyList<(Trait Trait, int Weight)[]> All { get; } =
+    [
+        [(Trait.Binary, 3), (Trait.Classes, 2), (Trait.Survival, 2), (Trait.Number, 2)],
+        [(Trait.TableOnly, 6), (Trait.SlidesOnly, 1), (Trait.TableAndSlides, 4)],
+        [(Trait.NoNetwork, 20), (Trait.OneVector, 60), (Trait.DraftedNetwork, 10), (Trait.OtherNetwork, 1)],
+        [(Trait.NothingRare, 1), (Trait.RareClass, 1), (Trait.RareCode, 1)],
+        [(Trait.Complete, 2), (Trait.MissingValues, 1), (Trait.MissingOutcomes, 1)],
+        [(Trait.Two, 10), (Trait.Three, 39), (Trait.Thirty, 1)],
+        [(Trait.Even, 1), (Trait.Lopsided, 1)],
+        [(Trait.NoOddHospital, 3), (Trait.OnePatient, 1), (Trait.OneOutcome, 1)],
+        [
+            (Trait.DraftedSplit, 5), (Trait.OwnSplit, 1), (Trait.OwnSplitWithVal, 1), (Trait.SplitByHospital, 1), (Trait.External, 2),
+            (Trait.LaterValidation, 1),
+        ],
+        [(Trait.FromTable, 2), (Trait.FromAnswers, 1)],
+        [(Trait.NoPrivacy, 5), (Trait.Privacy, 1)],
+        [
+            (Trait.Unedited, 6), (Trait.Include, 1), (Trait.FewerPredictors, 1), (Trait.AdjustFor, 1), (Trait.WithoutHospital, 1),
+            (Trait.NamedPrimary, 1), (Trait.MergedClasses, 1), (Trait.OtherNumbers, 1), (Trait.OnlySimulated, 1),
+        ],
+        [(Trait.StartingPolicy, 21), (Trait.FirstPolicy, 1), (Trait.SecondPolicy, 1), (Trait.ThirdPolicy, 1)],
+        [(Trait.RealSignal, 1), (Trait.NoSignal, 1), (Trait.HospitalSignal, 1), (Trait.ClinicalSignal, 1)],
+        [(Trait.Simulated, 999), (Trait.Processes, 1)],
+    ];
+
+    /// <summary>Lists the pairs of traits that one study can have.</summary>
+    public static IEnumerable<Trait[]> ListPairs() =>
+        from first in Enum.GetValues<Trait>()
+        from second in Enum.GetValues<Trait>()
+        where first < second && IsFeasible([first, second])
+        select new[] { first, second };
+
+    /// <summary>Gets whether the traits go together, and leave a trait for every other choice.</summary>
+    public static bool IsFeasible(IReadOnlyCollection<Trait> traits)
+    {
+        if (HasConflict(traits))
+            return false;
+        foreach (var choice in All)
+        {
+            if (choice.Count(option => traits.Contains(option.Trait)) > 1)
+                return false;
+            if (choice.All(option => HasConflict([.. traits, option.Trait])))
+                return false;
+        }
+
+        return true;
+    }
+
+    private static bool HasConflict(IReadOnlyCollection<Trait> traits) =>
+        traits.Any(trait => Conflicts.GetValueOrDefault(trait, []).Any(traits.Contains));
+}

@@ -1,0 +1,48 @@
+namespace Lamella.Bench;
+
+/// <summary>A made-up hospital.</summary>
+/// <param name="Level">How its patients and its stain differ from the average, from -1 to 1.</param>
+internal sealed record ShapedHospital(string Name, int Patients, double Level)
+{
+    /// <summary>The hospital that a draft is told to leave out.</summary>
+    public const string Unwanted = "unwanted";
+
+    /// <summary>Gets the hospitals that are meant only to test: as external ones, by the split column, or in a later validation.</summary>
+    public static string[] Testing { get; } = ["x1", "x2"];
+
+    public bool HasOneOutcome { get; init; }
+
+    public static List<ShapedHospital> Draw(StudyShape shape)
+    {
+        var random = new RandomStream(shape.Seed, "hospitals", Purposes.Synthetic, 0);
+        var count = CountTraining(shape);
+        var patients = 180 + random.NextInt(160);
+
+        // Lopsided sizes follow Zipf's law: the k-th hospital has a share in proportion to 1 / k^1.3.
+        var shares = Enumerable.Range(1, count).Select(k => shape.Has(Trait.Lopsided) ? Math.Pow(k, -1.3) : 1).ToList();
+        double[] levels = [-1, 1, 0];
+        var hospitals = new List<ShapedHospital>();
+        for (var i = 0; i < count; i++)
+        {
+            // The odd ones are the last hospital, or the last four of thirty.
+            var isOdd = i >= count - 1 - (count / 10);
+            var size = Math.Max(2, (int)(patients * shares[i] / shares.Sum()));
+            if (isOdd && shape.Has(Trait.OnePatient))
+                size = 1;
+            hospitals.Add(new($"h{i + 1:00}", size, levels[i % levels.Length]) { HasOneOutcome = isOdd && shape.Has(Trait.OneOutcome) });
+        }
+
+        if (shape.HasAny(Trait.External, Trait.SplitByHospital, Trait.LaterValidation))
+            hospitals.AddRange(Testing.Select(name => new ShapedHospital(name, 40 + random.NextInt(50), random.NextDouble() - 0.5)));
+        if (shape.Has(Trait.WithoutHospital))
+            hospitals.Add(new(Unwanted, 30, 0));
+        return hospitals;
+    }
+
+    private static int CountTraining(StudyShape shape)
+    {
+        if (shape.Has(Trait.Thirty))
+            return 30;
+        return shape.Has(Trait.Three) ? 3 : 2;
+    }
+}

@@ -1,0 +1,139 @@
+namespace Lamella.Bench;
+
+/// <summary>
+/// Writes the table and the bags of a made-up study. The slides always show three things: a lesion, the clinical subtype and the
+/// hospital's stain. The shape's truth says on which of them the outcome depends.
+/// </summary>
+internal sealed class ShapedPatients(StudyShape shape, string folder)
+{
+    public const string Table = "patients.csv";
+    public const string LaterTable = "later.csv";
+    public const string Bags = "bags";
+    public const int MinIncludedAge = 48;
+
+    private const int Features = 4;
+    private const double TileNoise = 0.4;
+
+    private static readonly FeatureContract Contract =
+        new() { EncoderSha256 = "made-up", MicronsPerPixel = 1, TileSize = 100, Preprocessing = "none", Dimension = Features };
+
+    private readonly List<KnownPatient> patients = [];
+    private RandomStream random = new(shape.Seed, "patients", Purposes.Synthetic, 0);
+
+    public List<KnownPatient> Write()
+    {
+        Directory.CreateDirectory(Path.Combine(folder, Bags));
+        foreach (var table in ShapedHospital.Draw(shape).GroupBy(ChooseTable))
+        {
+            var rows = table.SelectMany(hospital => Enumerable.Repeat(hospital, hospital.Patients)).Select(AddPatient).ToList();
+            var lines = rows.Select(row => string.Join(',', row.Values)).Prepend(string.Join(',', rows[0].Keys));
+            File.WriteAllLines(Path.Combine(folder, table.Key), lines);
+        }
+
+        return patients;
+    }
+
+    private string ChooseTable(ShapedHospital hospital) =>
+        shape.Has(Trait.LaterValidation) && ShapedHospital.Testing.Contains(hospital.Name) ? LaterTable : Table;
+
+    /// <returns>The patient's cells, by column.</returns>
+    private OrderedDictionary<string, string> AddPatient(ShapedHospital hospital)
+    {
+        var id = $"P{patients.Count:0000}";
+        var row = new OrderedDictionary<string, string> { ["patient_id"] = id, ["hospital"] = hospital.Name };
+        var age = Math.Round(60 + (10 * random.NextGaussian()));
+        var subtype = Happens(0.5) ? 1 : -1;
+        var lesion = random.NextGaussian();
+        if (!shape.Has(Trait.SlidesOnly))
+            AddPredictors(row, age, subtype, hospital);
+        if (!shape.Has(Trait.TableOnly))
+            WriteBag(id, [lesion, subtype, hospital.Level, 0]);
+        var isComplete = !row.ContainsValue("");
+
+        // The risk is the logarithm of the odds, or of the hazard.
+        var risk = 0.0;
+        if (shape.Has(Trait.RealSignal))
+            risk = lesion + ((age - 60) / 10);
+        if (shape.Has(Trait.HospitalSignal))
+            risk = 1.3 * hospital.Level;
+        if (shape.Has(Trait.ClinicalSignal))
+            risk = 1.3 * subtype;
+        AddOutcome(row, risk, hospital);
+        if (shape.Has(Trait.MissingOutcomes) && Happens(0.1))
+            row["outcome"] = "";
+
+        if (shape.HasAny(Trait.OwnSplit, Trait.OwnSplitWithVal, Trait.SplitByHospital))
+            row["split"] = DrawMark(hospital);
+        var isIncluded = !shape.Has(Trait.Include) || age >= MinIncludedAge;
+        patients.Add(new(id, hospital.Name, row.GetValueOrDefault("split", ""), isIncluded && row["outcome"].Length > 0, isComplete));
+        return row;
+    }
+
+    private void AddPredictors(OrderedDictionary<string, string> row, double age, int subtype, ShapedHospital hospital)
+    {
+        row["age"] = $"{age}";
+        row["subtype"] = subtype > 0 ? "solid" : "papillary";
+        if (shape.Has(Trait.RareCode) && patients.Count % 90 == 7)
+            row["subtype"] = "mixed";
+
+        // Only variables without an effect have gaps; otherwise slides that mirror a variable would truly add to it.
+        row["marker"] = LoseSome($"{40 + (4 * hospital.Level) + (8 * random.NextGaussian()):0.0}");
+        row["side"] = LoseSome(Happens(0.5) ? "left" : "right");
+    }
+
+    private string LoseSome(string cell) => shape.Has(Trait.MissingValues) && Happens(0.12) ? "" : cell;
+
+    private void AddOutcome(OrderedDictionary<string, string> row, double risk, ShapedHospital hospital)
+    {
+        if (shape.Has(Trait.Survival))
+        {
+            // Exponential times, censored evenly between 20 and 100 months.
+            var meanMonths = shape.Has(Trait.RareClass) ? 600 : 60;
+            var death = -meanMonths * Math.Log(1 - random.NextDouble()) / Math.Exp(risk);
+            var lastContact = 20 + (80 * random.NextDouble());
+            row["months"] = $"{0.1 + Math.Min(death, lastContact):0.0}";
+            row["outcome"] = death < lastContact && !hospital.HasOneOutcome ? "1" : "0";
+            return;
+        }
+
+        // A threshold on the risk plus logistic noise gives a logistic model.
+        var uniform = random.NextDouble();
+        var latent = hospital.HasOneOutcome ? -1 : risk + Math.Log(uniform / (1 - uniform));
+        row["outcome"] = shape.Has(Trait.Number) ? $"{100 + (8 * latent):0.0}" : Classify(latent);
+    }
+
+    private string Classify(double latent)
+    {
+        var isRare = shape.Has(Trait.RareClass);
+        if (shape.Has(Trait.Classes))
+        {
+            if (latent > (isRare ? 4 : 0.8))
+                return "high";
+            return latent > -0.8 ? "middle" : "low";
+        }
+
+        if (latent < (isRare ? 2.3 : 0))
+            return "no";
+        return shape.Has(Trait.MergedClasses) && Happens(0.5) ? "partly" : "yes";
+    }
+
+    private string DrawMark(ShapedHospital hospital)
+    {
+        if (shape.Has(Trait.SplitByHospital))
+            return ShapedHospital.Testing.Contains(hospital.Name) ? "test" : "train";
+        if (Happens(0.35))
+            return "test";
+        return shape.Has(Trait.OwnSplitWithVal) && Happens(0.25) ? "val" : "train";
+    }
+
+    private void WriteBag(string patient, double[] means)
+    {
+        var tiles = shape.Has(Trait.OneVector) ? 1 : 4 + random.NextInt(4);
+        var noisy = Enumerable.Range(0, tiles * Features).Select(i => means[i % Features] + (TileNoise * random.NextGaussian()));
+        float[] features = [.. noisy.Select(feature => (float)feature)];
+        var corners = Enumerable.Range(0, tiles).SelectMany(tile => new[] { tile * Contract.TileSize, 0 });
+        BagFile.Write(Path.Combine(folder, Bags, patient + ".h5"), new FeatureBag(patient, tiles, features, Contract, [.. corners]));
+    }
+
+    private bool Happens(double chance) => random.NextDouble() < chance;
+}

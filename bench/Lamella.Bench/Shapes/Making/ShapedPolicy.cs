@@ -1,0 +1,52 @@
+namespace Lamella.Bench;
+
+/// <summary>The starting policies of this release and of earlier ones, which hospitals keep when they upgrade.</summary>
+internal static class ShapedPolicy
+{
+    private const string Loopback = "127.0.0.1:*";
+
+    private const string Shared = $$"""
+        coordinators: ["{{Loopback}}"]
+        studies: ["*"]
+        purposes: ["*"]
+        approval: {names: ["*"], accounts: ["*"], persons: 1}
+        metrics: [training-loss, holdout-loss, column-sums, test-metrics]
+        smallestCell: 5
+        tellCounts: false
+        updates:
+          minimumPatients: 10
+          maximumParameters: 10000000
+          roundBytes: 100000000
+          studyBytes: 10000000000
+          minimumSites: 1
+        """;
+
+    private const string First = $"""
+        {Shared}
+          minimumSamples: 50
+        """;
+
+    private const string Second = $"""
+        {Shared}
+          minBatch: 16
+          maxWidth: 0
+          maxDropout: 0.25
+          maxRebuilt: 0
+          maxSeeds: 20
+        confinement: required
+        """;
+
+    private const string Third = $$"""
+        {{Second}}
+        privacy: {budget: 10}
+        """;
+
+    public static string GetText(StudyShape shape)
+    {
+        if (shape.Has(Trait.FirstPolicy))
+            return First;
+        if (shape.Has(Trait.SecondPolicy))
+            return Second;
+        return shape.Has(Trait.ThirdPolicy) ? Third : DefaultPolicy.CreateText(Loopback);
+    }
+}

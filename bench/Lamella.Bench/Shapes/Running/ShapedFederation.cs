@@ -1,0 +1,88 @@
+using System.Text.RegularExpressions;
+
+namespace Lamella.Bench;
+
+/// <summary>Runs a made-up study between processes on loopback, and collects what only they have: egress logs and consoles.</summary>
+internal sealed class ShapedFederation(StudyTrail trail, ShapedDraft draft, UserTerminal terminal, DemoFederation hosts)
+{
+    private const string Person = "the benchmark";
+    private const string Cohort = "all";
+
+    public static async Task RunAsync(StudyTrail trail, ShapedDraft draft, UserTerminal terminal, CancellationToken cancellation)
+    {
+        var folder = DemoFolder.Open(Path.Combine(trail.Folder, "federation"), await File.ReadAllTextAsync(draft.Protocol, cancellation));
+        var protocol = folder.ReadProtocol();
+        var sites = protocol.Sites.Select(site => site.Id).ToList();
+        foreach (var site in sites)
+            Directory.CreateDirectory(Path.Combine(folder.Data, site.Value));
+        await using (var hosts = await DemoFederation.StartAsync(folder, protocol, new DemoTerminal(TextWriter.Null), cancellation))
+        {
+            if (!await new ShapedFederation(trail, draft, terminal, hosts).RunAsync(sites, cancellation))
+                return;
+        }
+
+        foreach (var site in sites)
+            File.Copy(Path.Combine(folder.Hosts, site.Value, "egress.log"), Path.Combine(trail.Audits, site.Value, "egress.log"));
+
+        // The noise of differential privacy cannot be drawn again, so such a study has no predictions to compare with.
+        if (!trail.Shape.Has(Trait.Privacy))
+            await terminal.TypeAsync(["simulate", .. draft.Edited, .. draft.Hospitals, "--draws-of", folder.Hosts, "--out", trail.Replay]);
+    }
+
+    private async Task<bool> RunAsync(List<SiteId> sites, CancellationToken cancellation)
+    {
+        // The check has told the researcher which figures the hospitals must leave out.
+        var without = Regex.Matches(terminal.LastOutput, @"--without [\w-]+").SelectMany(match => match.Value.Split(' ')).ToList();
+        string[] coordinator = ["--at", hosts.CoordinatorPlace];
+        if (!await terminal.TypeAsync(["study", "propose", .. draft.Edited, .. coordinator, "--purpose", "A check.", "--by", Person]))
+            return false;
+        foreach (var site in sites)
+        {
+            if (!await ApproveAsync(site, without, cancellation))
+                return false;
+        }
+
+        if (!await terminal.TypeAsync(["study", "watch", ShapedDraft.Name, .. coordinator]))
+            return false;
+        if (!await terminal.TypeAsync(["study", "fetch", ShapedDraft.Name, .. coordinator, "--out", trail.Results]))
+            return false;
+        await SavePageAsync("coordinator", hosts.CoordinatorPlace, "researcher", cancellation);
+        await SavePageAsync("site", hosts.PlaceOf(sites[0]), "steward", cancellation);
+        return true;
+    }
+
+    private async Task<bool> ApproveAsync(SiteId site, List<string> without, CancellationToken cancellation)
+    {
+        var place = hosts.PlaceOf(site);
+        if (!trail.Shape.Has(Trait.StartingPolicy))
+            DurableFile.ReplaceText(Path.Combine(place, "policy.yaml"), ShapedPolicy.GetText(trail.Shape));
+        while (!(await DemoTerminal.DoAsync(cancellation, "site", "status", place, "--json")).Contains($"\"{ShapedDraft.Name}\""))
+            await Task.Delay(TimeSpan.FromMilliseconds(100), cancellation);
+        string[] study = [place, ShapedDraft.Name, "--cohort", Cohort];
+        if (!await terminal.TypeAsync("site", "cohort", "add", place, Cohort, "--map", draft.GetMap(site.Value), "--data", trail.Folder))
+            return false;
+        if (!await terminal.TypeAsync(["site", "review", .. study, "--out", Path.Combine(trail.Audits, site.Value)]))
+            return false;
+        return await terminal.TypeAsync(["site", "approve", .. study, "--by", Person, "--role", "data steward", "--yes", .. without]);
+    }
+
+    private async Task SavePageAsync(string host, string place, string role, CancellationToken cancellation)
+    {
+        const int MaxReloads = 60;
+        var address = $"127.0.0.1:{DemoFederation.FreePort()}";
+        var link = Web.DemoAccounts.Create(new Web.ConsoleOptions(place, Web.WebAddress.Parse(address)), role, Person, role);
+        var file = Path.Combine(Directory.CreateDirectory(trail.ConsolePages).FullName, host);
+        await using var console = await HostProcess.StartAsync(file + ".log", [host, "console", place, "--listen", address], cancellation);
+        using var visitor = await ConsoleVisitor.EnterAsync(link);
+
+        // A console prepares the answers in the background.
+        var page = "";
+        for (var i = 0; i < MaxReloads && !page.Contains("class=\"headline\""); i++)
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(500), cancellation);
+            page = await visitor.ReadAsync($"/studies/{ShapedDraft.Name}");
+        }
+
+        await File.WriteAllTextAsync(file + ".html", page, cancellation);
+    }
+}

@@ -1,0 +1,84 @@
+namespace Lamella.Bench;
+
+/// <summary>Prints each study's result as it ends, and sums up the run.</summary>
+internal sealed class ShapesLog(TextWriter output)
+{
+    private readonly List<StudyShape> shapes = [];
+    private readonly List<double> seconds = [];
+    private readonly List<ulong> failed = [];
+    private readonly List<string> knownReasons = [];
+    private readonly List<NullAnswer> answers = [];
+
+    public static string DescribeCoverage(IReadOnlyList<StudyShape> shapes)
+    {
+        var pairs = ShapeChoices.ListPairs().ToList();
+        var covered = pairs.Count(pair => shapes.Any(shape => pair.All(shape.Has)));
+        return $"{shapes.Count} seeds cover {covered} of {pairs.Count} pairs of traits.";
+    }
+
+    /// <summary>Judges a study.</summary>
+    /// <returns>Whether its folder is worth keeping: it breaks a rule or makes a false claim.</returns>
+    public bool Add(StudyTrail trail, double processorSeconds)
+    {
+        var shape = trail.Shape;
+        shapes.Add(shape);
+        seconds.Add(processorSeconds);
+        var breaches = ShapeRules.Judge(trail);
+        var claims = new List<string>();
+        foreach (var answer in NullAnswer.Read(trail))
+        {
+            var breach = new RuleBreach(nameof(FalseClaims), answer.Claim);
+            if (KnownFailures.FindReason(shape, breach) is null)
+            {
+                answers.Add(answer);
+                if (answer.IsYes)
+                    claims.Add(answer.Claim);
+            }
+            else if (answer.IsYes)
+            {
+                breaches.Add(breach);
+            }
+        }
+
+        var byReason = breaches.ToLookup(breach => KnownFailures.FindReason(shape, breach));
+        var hasFailed = byReason.Contains(null);
+        output.WriteLine($"{shape.Seed} {(hasFailed ? "FAILED" : "ok")} {processorSeconds:0.0} s: {shape}");
+        foreach (var breach in byReason[null])
+            output.WriteLine($"  {breach}");
+        foreach (var known in byReason.Where(reason => reason.Key is not null))
+        {
+            output.WriteLine($"  known: {known.First()}");
+            knownReasons.Add(known.Key!);
+        }
+
+        foreach (var claim in claims)
+            output.WriteLine($"  false claim: {claim}");
+        if (hasFailed)
+            failed.Add(shape.Seed);
+        return hasFailed || claims.Count > 0;
+    }
+
+    public List<BenchmarkRow> Summarise()
+    {
+        output.WriteLine();
+        output.WriteLine(DescribeCoverage(shapes));
+        foreach (var (reason, count) in knownReasons.CountBy(reason => reason))
+            output.WriteLine($"Known, in {count} seeds: {reason}");
+        foreach (var claim in answers.GroupBy(answer => answer.Claim))
+            output.WriteLine($"False claims that {claim.Key}: {claim.Count(answer => answer.IsYes)} of {claim.Count()}");
+        var excesses = FalseClaims.Judge(answers).ToList();
+        foreach (var excess in excesses)
+            output.WriteLine($"FAILED {excess}");
+        if (failed.Count > 0)
+            output.WriteLine($"Replay the failures: ./lamella bench shapes {string.Join(' ', failed)}");
+        List<BenchmarkRow> rows =
+        [
+            BenchmarkRow.AtMost("shapes/failed", failed.Count, "studies", 0),
+            BenchmarkRow.AtMost("shapes/too many false claims", excesses.Count, "groups", 0),
+            BenchmarkRow.Plain("shapes/median processor time", seconds.Order().ElementAtOrDefault(seconds.Count / 2), "s"),
+            BenchmarkRow.Plain("shapes/total processor time", seconds.Sum(), "s"),
+        ];
+        output.Write(RowWriter.Table(rows));
+        return rows;
+    }
+}
