@@ -17,7 +17,8 @@ internal static class PolicyFindingsWriter
         foreach (var refusal in refusals)
             output.WriteLine($"  {refusal.Reason}\n    {refusal.Remedy}");
         if (found.LeavesNoTraining)
-            output.WriteLine("  No hospital would be left to train: lower split.testShare, train fewer models, or add patients.");
+            output.WriteLine("  No hospital would be left to train: lower split.testShare, train fewer models, or add patients."
+                + (protocol.Plan.PerturbsGradients ? " Under masks, a policy can admit small ones with updates.minimumOwnPatients." : ""));
         if (refusals.Count > 0)
             output.WriteLine(
                 "  Try a setting with --set, or write it into the protocol. To only simulate the study, write: runs: simulated");

@@ -23,6 +23,8 @@ internal static class StudyFindingsWriter
             output.WriteLine(warning);
         foreach (var doubt in AnalysesRequirements.FindDoubts(protocol))
             output.WriteLine($"Warning: {doubt}");
+        if (OverallFigureWarning.Describe(protocol, found.Sites) is { } withheld)
+            output.WriteLine($"Warning: {withheld}");
         if (found.Sites.Count > 0)
             WriteSites(protocol, found, isVerbose, output);
         PrivacyFindingsWriter.Write(protocol, found, output);
@@ -31,6 +33,8 @@ internal static class StudyFindingsWriter
         foreach (var line in SiteNotes.Describe(found.Faults.Select(f => (f.Site, $"{f.Fault.Code}: {f.Fault.Fault}\n  {f.Fault.Remedy}")),
             isVerbose))
             output.WriteLine(line);
+        if (new TestOnlyRemedy(protocol, found.Sites, found.Policy?.Refusals ?? []).Describe() is { } remedy)
+            output.WriteLine(remedy);
     }
 
     private static void Describe(StudyProtocol protocol, TextWriter output)

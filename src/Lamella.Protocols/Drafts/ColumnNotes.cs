@@ -28,6 +28,8 @@ internal static class ColumnNotes
                 yield return $"  {string.Join(", ", names)}: {names.Key}";
         }
 
+        foreach (var note in plan.Split is null ? [] : SplitMarks.Describe(plan.Split))
+            yield return note;
         if (plan.Site?.Cells.Count(cell => !plan.Sites.Any(s => s.Cell == cell)) is > 0 and var rows)
             yield return $"The study leaves out {Readable.Counted(rows, "row")} without a hospital in column "
                 + $"{YamlText.Of(plan.Site.Name)}.";

@@ -20,7 +20,8 @@ internal static class DraftMap
         if (plan.Site is not null)
             text.Append($"where: {{{YamlText.Of(plan.Site.Name)}: {YamlText.ListOf([cell])}}}\n");
         if (plan.Split is not null)
-            text.Append($"split: {{column: {YamlText.Of(CommonColumns.OwnName(table, plan.Split))}, train: train, test: test}}\n");
+            text.Append($"split: {{column: {YamlText.Of(CommonColumns.OwnName(table, plan.Split))}, "
+                + $"train: {YamlText.ListOf(SplitMarks.ListTraining(plan.Split))}, test: test}}\n");
         if (table.Slides.Length > 0)
             text.Append($"slides: {{file: {YamlText.Of(table.Slides)}, slide: slide, patient: patient}}\n");
         else if (SlidesOf(table, plan.PatientOf(table)) is { } slides && PartWith(table, slides.Name, plan) is var (part, patient))

@@ -50,7 +50,8 @@ internal sealed class DraftSizes
 
         var size = $"{Enumerable.Range(1, int.MaxValue).First(patients => IsAdmitted(required, patients))} training patients";
         if (counted[false].Any())
-            notes.Add($"Left out, because no {(study.Include is null ? "" : "included ")}patient has an outcome: {Names(counted[false])}.");
+            notes.Add($"Left out, because no {(study.Include is null ? "" : "included ")}patient has an outcome"
+                + $"{(basis.HasSplitColumn ? " and a mark for training or testing" : "")}: {Names(counted[false])}.");
         if (!CanDeploy)
             notes.Add($"No hospital has the {size} that the starting policy needs for this study, so it can only be simulated.");
         if (testing.Count > 0)

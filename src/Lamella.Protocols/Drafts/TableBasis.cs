@@ -44,8 +44,12 @@ internal static class TableBasis
             && (isInDoubt || plan.Criteria.Includes(table, row.Index))
             && outcomes.TrueForAll(o => o.Cells[row.Index] is { Length: > 0 } value && !o.Missing.Contains(value)))
             .DistinctBy(row => row.Item).ToList();
-        return new DraftHospital(new SiteId(id), cell, rows.Count, plan.Split is { } column && Own(column) is var split
-            ? rows.Count(row => CodeNormaliser.KeyOf(split.Cells[row.Index]) == "train") : 0);
+        if (plan.Split is null)
+            return new DraftHospital(new SiteId(id), cell, rows.Count);
+        var split = Own(plan.Split);
+        var marks = rows.ConvertAll(row => split.Cells[row.Index]);
+        var patients = marks.Exists(SplitMarks.IsUsed) ? rows.Count : 0;
+        return new DraftHospital(new SiteId(id), cell, patients, marks.Count(SplitMarks.IsTraining));
     }
 
     private static IEnumerable<string> ListDictionary(DraftPlan plan)

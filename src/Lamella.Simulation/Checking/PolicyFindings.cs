@@ -25,9 +25,10 @@ public sealed record PolicyFindings(IReadOnlyList<PolicyObjection> Refusals, boo
                        : PrivacyAudit.MeasureMembership(protocol, [(site.Site, source)])))
                select objection with { Reason = $"{site.Site.Id}: {objection.Reason}" },
         ];
-        var left = protocol.MainSites.Count(s => !refusals.Exists(r => r.Remedy.Contains($"sites.{s}.role")));
-        if (left > 0 && left < protocol.Quorum.Sites)
-            refusals.Add(new($"quorum.sites: only {left} hospitals would then train", $"Also set quorum.sites={left}"));
+        var testOnly = new TestOnlyRemedy(protocol, sites, refusals);
+        var left = testOnly.TrainingCount;
+        if (refusals.Count > 0 && testOnly.QuorumSetting is { } quorum)
+            refusals.Add(new($"quorum.sites: only {left} hospitals would then train", $"Also set {quorum}"));
         return new PolicyFindings(refusals, isBinding, !protocol.IsEvaluation && left == 0,
             [.. Capability.Skipped(protocol).Select(c => c.Key)],
             [.. SiteMetrics.AskedBy(protocol).Except(SiteMetrics.NeededBy(protocol)).Except(policy.Metrics)]);

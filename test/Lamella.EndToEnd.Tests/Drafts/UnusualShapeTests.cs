@@ -1,0 +1,75 @@
+using System.Text.RegularExpressions;
+
+namespace Lamella.EndToEnd.Tests;
+
+public sealed class UnusualShapeTests : TableDraftTests
+{
+    [Fact]
+    public void Validation_patients_train_and_rows_with_another_mark_are_counted()
+    {
+        string[] marks = ["train", "Val", "test", "train", "reserve"];
+
+        var said = DraftFrom(Write(("split", i => marks[i % 5]), ("outcome", Outcome)));
+
+        Assert.Contains("Patients marked Val in column split join the training set.", said);
+        Assert.Contains("leaves out 48 rows", said);
+        Assert.Equal(48, CohortOf("h0").Train.Length);
+        Assert.Equal(16, CohortOf("h0").Test.Length);
+    }
+
+    [Fact]
+    public void A_hospital_without_a_usable_mark_is_left_out_of_the_draft()
+    {
+        string[] marks = ["train", "test"];
+
+        DraftFrom(Write(("hospital", i => i < 2 ? "idle" : $"h{i % 3}"), ("split", i => i < 2 ? "" : marks[i % 2]), ("outcome", Outcome)));
+
+        Assert.Equal(3, Protocol.Sites.Length);
+        AssertPasses(Drafted.Check());
+    }
+
+    [Theory]
+    [InlineData("deployed")]
+    [InlineData("simulated")]
+    public void One_remedy_covers_all_hospitals_that_privacy_leaves_without_training_patients(string runs)
+    {
+        DraftFrom(Write(("hospital", i => i < 25 ? $"tiny{i}" : $"h{i % 3}"), ("outcome", Outcome)));
+        string[] settings = ["--set", "privacy.epsilon=5", $"runs={runs}"];
+
+        var advised = Regex.Match(Drafted.Check(settings).Output, @"add: --set (.* quorum\.sites=\d+)");
+
+        Assert.True(advised.Success);
+        AssertPasses(Drafted.Check([.. settings, .. advised.Groups[1].Value.Split(' ')]));
+    }
+
+    [Fact]
+    public void A_policy_that_leaves_two_training_hospitals_leads_to_a_new_draft()
+    {
+        var table = Write(("hospital", i => i < 3 ? "tiny" : $"h{i % 3}"), ("outcome", Outcome));
+        var policy = PathOf("policy.yaml");
+        File.WriteAllText(policy, Regex.Replace(DefaultPolicy.CreateText("*"), "minimumOwnPatients: 1", "minimumOwnPatients: 10"));
+        DraftFrom(table, "--external h2");
+
+        Assert.Contains("--external h2 tiny --force", Drafted.Check("--policy", policy).Output);
+        DraftFrom(table, "--external h2 tiny");
+        AssertPasses(Drafted.Check("--policy", policy));
+    }
+
+    [Theory]
+    [InlineData(6, true)]
+    [InlineData(60, false)]
+    public void The_check_warns_of_a_class_that_is_too_rare_for_the_overall_figure(int patients, bool warns)
+    {
+        DraftFrom(Write(("outcome", i => i < patients ? "rare" : $"usual{i % 2}")));
+
+        Assert.Equal(warns, Drafted.Check().Output.Contains("over all patients may be withheld"));
+    }
+
+    [Fact]
+    public void The_check_warns_of_a_split_by_hospital()
+    {
+        DraftFrom(Write(("hospital", i => $"h{i % 4}"), ("split", i => i % 4 == 0 ? "test" : "train"), ("outcome", Outcome)));
+
+        Assert.Contains("The training hospitals have no test patients", Drafted.Check().Output);
+    }
+}
