@@ -48,7 +48,7 @@ public sealed class ShapeJudgeTests
     public void A_failure_is_known_only_for_its_rule_and_its_kind_of_shape()
     {
         var byHospital = new StudyShape(1, [Trait.SplitByHospital]);
-        var breach = new RuleBreach(nameof(HeadlineRule), "The first page has no figure.");
+        var breach = new RuleBreach(nameof(HeadlineRule), "The first page has no figure for external patients.");
 
         Assert.NotNull(KnownFailures.FindReason(byHospital, breach));
         Assert.Null(KnownFailures.FindReason(new StudyShape(1, [Trait.DraftedSplit]), breach));

@@ -118,8 +118,8 @@ public sealed class ShapeRuleTests : FolderTests, IClassFixture<ShapeRuleTests.T
 
         public async ValueTask InitializeAsync()
         {
-            var shape = new StudyShape(1, [Trait.Binary, Trait.TableOnly, Trait.Three, Trait.External, Trait.FromTable, Trait.RealSignal]);
-            Trail = await ShapeRunner.RunAsync(shape, folder.FullName, CancellationToken.None);
+            Trait[] traits = [Trait.Binary, Trait.TableOnly, Trait.Three, Trait.External, Trait.FromTable, Trait.ClinicalSignal];
+            Trail = await ShapeRunner.RunAsync(new StudyShape(1, traits), folder.FullName, CancellationToken.None);
         }
 
         public ValueTask DisposeAsync()

@@ -44,7 +44,9 @@ internal static class ShapeDraw
         var rows = new List<List<Trait>>();
         foreach (var pair in ShapeChoices.ListPairs().OrderByDescending(pair => pair.Count(Slow.Contains)))
         {
+            // The few rows between processes take no other pairs, so that chance still varies them.
             var best = rows.Where(row => pair.Intersect(Slow).All(row.Contains))
+                .Where(row => pair.Contains(Trait.Processes) || !row.Contains(Trait.Processes))
                 .OrderByDescending(row => pair.Count(row.Contains))
                 .FirstOrDefault(row => ShapeChoices.IsFeasible([.. row, .. pair]));
             if (best is null)

@@ -107,7 +107,8 @@ internal sealed class ShapedPatients(StudyShape shape, string folder)
         var isRare = shape.Has(Trait.RareClass);
         if (shape.Has(Trait.Classes))
         {
-            if (latent > (isRare ? 4 : 0.8))
+            // The first three patients make sure that even the rare class occurs.
+            if (latent > (isRare ? 4 : 0.8) || patients.Count < 3)
                 return "high";
             return latent > -0.8 ? "middle" : "low";
         }

@@ -12,9 +12,12 @@ internal sealed class HeadlineRule : IShapeRule
         {
             if (results.Report.Figures is not [var headline, ..])
             {
-                var tested = results.SelectLowestSeed();
-                if (results.CountInformative(tested) >= EnoughPatients)
-                    yield return $"The first page has no figure, although {tested.Count} patients were tested: {results.Report.Answers[0]}";
+                foreach (var tested in results.SelectLowestSeed().GroupBy(row => results.Trains[row.Hospital] ? "internal" : "external"))
+                {
+                    if (results.CountInformative([.. tested]) >= EnoughPatients)
+                        yield return $"The first page has no figure for {tested.Key} patients, although {tested.Count()} were tested.";
+                }
+
                 continue;
             }
 
