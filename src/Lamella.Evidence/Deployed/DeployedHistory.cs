@@ -21,7 +21,9 @@ internal sealed class DeployedHistory
 
     private DeployedHistory(DeployedHistory whole, StudyProtocol model)
     {
-        (State, answered, proposed) = (whole.State, whole.answered, whole.proposed);
+        State = whole.State;
+        answered = whole.answered;
+        proposed = whole.proposed;
         Runs = [.. whole.Runs.Where(r => model.Strategies.Any(s => s.Name == r.Strategy))];
         var others = whole.Study.TileReviews.Where(t => Runs.All(r => r.State.Run != t.Value.Run)).Select(t => t.Key);
         Study = whole.Study with { Protocol = model, TileReviews = whole.Study.TileReviews.RemoveRange(others) };

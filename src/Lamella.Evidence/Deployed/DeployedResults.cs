@@ -16,7 +16,8 @@ internal sealed class DeployedResults
 
     public DeployedResults(DeployedHistory history)
     {
-        (this.history, protocol) = (history, history.Study.Protocol);
+        this.history = history;
+        protocol = history.Study.Protocol;
         metrics = [.. MetricSet.For(protocol.Task).Metrics.Select(m => m.Name)];
         strategies = [.. history.Ended.GroupBy(r => r.Strategy).Select(g => (g.Key, g.ToArray()))];
         runArms = [.. ArmNames.ScoredBySites(protocol, trains: true).Where(a => a != ArmNames.OwnModels)];
@@ -66,18 +67,26 @@ internal sealed class DeployedResults
     private IEnumerable<RunResult> FederatedRuns() =>
         from run in strategies.SelectMany(s => s.Runs)
         from arm in runArms
-        let isFederated = arm == ArmNames.Federated
-        select new RunResult
+        select ToRunResult(run, arm);
+
+    private RunResult ToRunResult(DeployedRun run, string arm)
+    {
+        var result = new RunResult
         {
             Arm = arm,
             Strategy = run.Strategy,
             Seed = run.Seed,
-            Rounds = isFederated ? run.State.Round : 0,
-            Seconds = isFederated ? (run.Ended - run.Opened ?? 0) / 1000.0 : 0,
-            ModelSha256 = isFederated ? run.State.Model : null,
+            Rounds = 0,
+            Seconds = 0,
             Status = run.State.Status == RunStatus.Completed ? null : StatusText.ToCode(run.State.Status),
             Metrics = [.. Means(site => run.FindScore(site, arm)), .. Sites.SelectMany(site => ToMetricResults(run.FindScore(site, arm)))],
         };
+        if (arm != ArmNames.Federated)
+            return result;
+
+        var milliseconds = (run.Ended - run.Opened) ?? 0;
+        return result with { Rounds = run.State.Round, Seconds = milliseconds / 1000.0, ModelSha256 = run.State.Model };
+    }
 
     private IEnumerable<RunResult> OwnMeans() =>
         from seed in Seeds
@@ -104,7 +113,8 @@ internal sealed class DeployedResults
     {
         if (score is null)
             return [];
-        var (scope, n) = (ScopeNames.Site(score.Site), (int)score.Patients);
+        var scope = ScopeNames.Site(score.Site);
+        var n = (int)score.Patients;
         return score.Withheld.Length > 0
             ? metrics.Select(m => new MetricResult(scope, m, null, null, null, n, score.Withheld))
             : score.Metrics.Select(m => new MetricResult(scope, m.Name, m.Value, m.Low, m.High, n));
@@ -143,7 +153,8 @@ internal sealed class DeployedResults
 
     private ArmSummary Summary(string arm, string? strategy, SiteId site, List<ModelScored> signed)
     {
-        var (scope, patients) = (ScopeNames.Site(site), Patients(signed));
+        var scope = ScopeNames.Site(site);
+        var patients = Patients(signed);
         if (signed.FirstOrDefault(s => s.Withheld.Length > 0) is { } withheld)
             return new ArmSummary(arm, strategy, scope, null, null, null, null, 0, patients, withheld.Withheld);
         var spread = Spread.Of(signed.Select(s => Value(s)));

@@ -35,13 +35,13 @@ public static class DeployedStudy
     {
         var history = DeployedHistory.Read(ledger, study);
         var found = DescribeModels(history, "", scheme.ProvesIdentity).FirstOrDefault(m => model is null ? m.IsPrimary : m.Name == model);
-        if (found is not var (report, runs) || ModelPassport.Of(report, runs) is not { } passport)
+        if (found is null || ModelPassport.Of(found.Report, found.Runs) is not { } passport)
             return null;
         var state = history.Runs.First(r => r.Strategy == passport.Strategy && r.Seed == passport.Seed).State;
         using var weights = open(state.Model!);
         using var totals = state.Aggregates is { } sums ? open(sums) : null;
         return PassportFolder.Write(folder, passport, history.Study.Protocol, weights, totals is null ? null
-            : ColumnSums.Read(totals, report.Protocol, "The totals"), signer, scheme.Name);
+            : ColumnSums.Read(totals, found.Report.Protocol, "The totals"), signer, scheme.Name);
     }
 
     /// <summary>Gets a name that changes whenever the study's report would.</summary>

@@ -6,7 +6,8 @@ public static class ModelWords
     /// <summary>Says what kind of model reads which inputs.</summary>
     public static string Describe(StudyProtocol model)
     {
-        var (head, inputs) = (model.Model, model.Inputs);
+        var head = model.Model;
+        var inputs = model.Inputs;
         var kind = head.Blocks.IsEmpty ? "regression"
             : head.Blocks.Any(b => b is GatedAttentionBlock) ? "attention network"
             : $"{head.Head} network";

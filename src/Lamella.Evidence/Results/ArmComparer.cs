@@ -16,7 +16,8 @@ public sealed class ArmComparer
     /// <param name="predictions">One table per arm and seed.</param>
     public ArmComparer(StudyProtocol protocol, IReadOnlyCollection<PredictionTable> predictions)
     {
-        (this.protocol, metric) = (protocol, MetricSet.For(protocol.Task).Primary);
+        this.protocol = protocol;
+        metric = MetricSet.For(protocol.Task).Primary;
         arms = [.. predictions.GroupBy(p => (p.Arm, p.Strategy)).Select(g => g.OrderBy(p => p.Seed).ToArray())];
         counted = RunScorer.CountedSites(protocol, predictions);
     }

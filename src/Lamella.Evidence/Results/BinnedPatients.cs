@@ -36,7 +36,8 @@ internal sealed class BinnedPatients(IEnumerable<SiteCalibration> hospitals, int
     public Interval NetBenefit(int from)
     {
         var odds = (double)from / (bins - from);
-        var (sure, open) = (ranges.Where(r => r.From >= from).ToList(), ranges.Where(r => r.From < from && r.To > from).ToList());
+        var sure = ranges.Where(r => r.From >= from).ToList();
+        var open = ranges.Where(r => r.From < from && r.To > from).ToList();
         var benefit = sure.Sum(r => r.Positives - (odds * r.Negatives));
         return new Interval((benefit - (odds * open.Sum(r => r.Negatives))) / Count, (benefit + open.Sum(r => r.Positives)) / Count);
     }

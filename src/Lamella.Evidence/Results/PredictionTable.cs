@@ -28,16 +28,24 @@ public sealed record PredictionTable(string Arm, string? Strategy, ulong Seed, I
         [.. Rows.Where(r => r.Split == Train && r.Site == site).OrderBy(r => r.Id, StringComparer.Ordinal)];
 
     /// <summary>Converts rows to the input of the metrics.</summary>
-    public static ScoredPatients Score(IReadOnlyList<PredictionRow> rows) => new(
-        [.. rows.Select(r => r.Outcome)],
-        [.. rows.SelectMany(r => r.Scores)],
-        rows.Count == 0 ? 1 : rows[0].Scores.Length,
-        rows.Count > 0 && rows[0].Time is not null ? [.. rows.Select(r => r.Time ?? float.NaN)] : null)
+    public static ScoredPatients Score(IReadOnlyList<PredictionRow> rows)
     {
-        Groups = rows.Count > 0 && rows[0].Group is not null ? [.. rows.Select(r => r.Group ?? 0)] : [],
-        Once = rows is [{ Group: not null }, ..] && rows.DistinctBy(r => (r.Site, r.Id)).ToList() is var once && once.Count < rows.Count
-            ? Score(once) : null,
-    };
+        if (rows.Count == 0)
+            return new ScoredPatients([], []);
+
+        float[] outcomes = [.. rows.Select(row => row.Outcome)];
+        float[] scores = [.. rows.SelectMany(row => row.Scores)];
+        float[]? times = rows[0].Time is null ? null : [.. rows.Select(row => row.Time ?? float.NaN)];
+        if (rows[0].Group is null)
+            return new ScoredPatients(outcomes, scores, rows[0].Scores.Length, times);
+
+        var once = rows.DistinctBy(row => (row.Site, row.Id)).ToList();
+        return new ScoredPatients(outcomes, scores, rows[0].Scores.Length, times)
+        {
+            Groups = [.. rows.Select(row => row.Group ?? 0)],
+            Once = once.Count < rows.Count ? Score(once) : null,
+        };
+    }
 
     /// <summary>Joins the runs that test one fold each to complete cross-validations; other splits stay as they are.</summary>
     public static ImmutableArray<PredictionTable> JoinFolds(SplitSpec split, IEnumerable<PredictionTable> runs) => split is not FoldSplit

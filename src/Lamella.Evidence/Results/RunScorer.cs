@@ -40,10 +40,14 @@ public static class RunScorer
     {
         var metric = MetricSet.For(protocol.Task).Primary;
         var seeds = predictions.GroupBy(p => p.Seed).ToList();
-        return [.. protocol.MainSites.Where(site => seeds.TrueForAll(seed =>
-            seed.Any(table => PredictionTable.Score(table.TestRows(ScopeNames.Site(site))) is var patients
-                && MinimumCell.GetSuppressionReason(protocol.Task, patients, Math.Max(2, protocol.Reporting.MinimumCell)) is null
-                && metric.Compute(patients) is not null)))];
+        bool HasResult(PredictionTable table, SiteId site)
+        {
+            var patients = PredictionTable.Score(table.TestRows(ScopeNames.Site(site)));
+            var withheld = MinimumCell.GetSuppressionReason(protocol.Task, patients, Math.Max(2, protocol.Reporting.MinimumCell));
+            return withheld is null && metric.Compute(patients) is not null;
+        }
+
+        return [.. protocol.MainSites.Where(site => seeds.TrueForAll(seed => seed.Any(table => HasResult(table, site))))];
     }
 
     /// <summary>Gets the scope on which arms are compared: the mean over hospitals, unless only one trains.</summary>

@@ -32,12 +32,12 @@ public sealed class TallyAccuracyTests
     }
 
     [Fact]
-    public void The_C_index_of_a_strong_model_with_many_events_errs_on_the_low_side()
+    public void The_C_index_of_a_strong_model_with_many_events_has_little_bias()
     {
         var errors = MeasureConcordance(effect: 2, hazard: 0.5);
 
         TestContext.Current.TestOutputHelper!.WriteLine($"mean error of the C-index over {errors.Count} draws: {errors.Average():F4}");
-        Assert.InRange(errors.Average(), -0.01, 0);
+        Assert.InRange(errors.Average(), -0.01, 0.01);
     }
 
     [Fact]

@@ -44,7 +44,8 @@ internal static class ModelText
 
     private static string Describe(Block block) => block switch
     {
-        LinearBlock b => b.Out == 0 ? "linear layer with one value per output" : $"linear layer ({b.Out})",
+        LinearBlock { Out: 0 } => "linear layer with one value per output",
+        LinearBlock b => $"linear layer ({b.Out})",
         ActivationBlock { Function: ActivationKind.Relu } => "ReLU",
         ActivationBlock { Function: ActivationKind.Gelu } => "GELU",
         ActivationBlock b => $"{b.Function}".ToLowerInvariant(),
@@ -52,7 +53,8 @@ internal static class ModelText
         LayerNormBlock => "layer normalisation",
         GatedAttentionBlock b => $"{(b.Gated ? "gated " : "")}attention pooling ({b.Hidden})",
         TopBottomBlock b => $"the {b.Top} highest and {b.Bottom} lowest values",
-        PoolBlock b => b.Function == PoolKind.Flatten ? "joined in one row" : $"{b.Function}".ToLowerInvariant() + " over rows",
+        PoolBlock { Function: PoolKind.Flatten } => "joined in one row",
+        PoolBlock b => $"{b.Function}".ToLowerInvariant() + " over rows",
         SelfAttentionBlock b => $"self-attention ({b.Heads} heads{Dropout(b.Dropout)})",
         FeedForwardBlock b => $"feed-forward layer ({b.Hidden}{Dropout(b.Dropout)})",
         ClassTokenBlock => "class token",
@@ -72,7 +74,10 @@ internal static class ModelText
         SurvivalTask { Loss: CoxLoss.Exponential } => "negative log likelihood of a constant hazard, with one baseline for all hospitals",
         SurvivalTask => "negative log partial likelihood (Cox, ties after Breslow)",
         RegressionTask => "mean squared error",
-        _ => (p.Task is BinaryTask ? "binary cross-entropy" : "cross-entropy") + (p.Training.ClassWeights.IsEmpty ? ", classes not weighted"
-            : $", classes weighted {string.Join(" : ", p.Training.ClassWeights)}{(p.Task is BinaryTask ? " (negative : positive)" : "")}"),
+        BinaryTask => $"binary cross-entropy, {DescribeClassWeights(p.Training, order: " (negative : positive)")}",
+        _ => $"cross-entropy, {DescribeClassWeights(p.Training, order: "")}",
     };
+
+    private static string DescribeClassWeights(TrainingSpec training, string order) =>
+        training.ClassWeights.IsEmpty ? "classes not weighted" : $"classes weighted {string.Join(" : ", training.ClassWeights)}{order}";
 }

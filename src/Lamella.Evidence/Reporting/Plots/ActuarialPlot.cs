@@ -20,8 +20,10 @@ internal static class ActuarialPlot
         double bottom)
     {
         var times = groups.MaxBy(g => g.Points.Count)!.Points.Select(p => p.Time).ToList();
-        var (x, y) = (new Axis(0, times[^1], left, width - 18), new Axis(0, 1, bottom, Top));
-        var (isBeside, line) = (left > width / 4, bottom + 62);
+        var x = new Axis(0, times[^1], left, width - 18);
+        var y = new Axis(0, 1, bottom, Top);
+        var isBeside = left > width / 4;
+        var line = bottom + 62;
         List<XElement> content =
         [
             .. y.Ticks.SelectMany(t => new[] { Svg.Line(left, y[t], x[x.High], y[t], t == 0 ? "axis" : "grid"),

@@ -11,11 +11,18 @@ public sealed class Axis
     public Axis(double low, double high, double from, double to, int ticks = 5)
     {
         if (!(high > low))
-            (low, high) = (low - 0.5, low + 0.5);
+        {
+            high = low + 0.5;
+            low -= 0.5;
+        }
+
         var rough = (high - low) / ticks;
         var power = Math.Pow(10, Math.Floor(Math.Log10(rough)));
         var step = new[] { 1, 2, 5, 10 }.First(m => m * power >= rough * 0.7) * power;
-        (Low, High, this.from, this.to) = (low, high, from, to);
+        Low = low;
+        High = high;
+        this.from = from;
+        this.to = to;
         var first = (long)Math.Ceiling((low - (step * 1e-6)) / step);
         var last = (long)Math.Floor((high + (step * 1e-6)) / step);
         Ticks = [.. Enumerable.Range(0, (int)(last - first + 1)).Select(i => (first + i) * step)];

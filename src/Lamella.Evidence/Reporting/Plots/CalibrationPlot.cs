@@ -20,7 +20,8 @@ internal static class CalibrationPlot
     /// <param name="words">Further sentences, after a space.</param>
     public static XElement Draw(string id, ImmutableArray<CalibrationGroup> groups, string subject, string words = "")
     {
-        var (x, y) = (new Axis(0, 1, Left, Right), new Axis(0, 1, Bottom, Top));
+        var x = new Axis(0, 1, Left, Right);
+        var y = new Axis(0, 1, Bottom, Top);
         var content = PredictionSection.UnitFrame(x, y, Left, Bottom, "Predicted probability", "Share that was positive").ToList();
         content.AddRange(groups.Select(g => Svg.Line(x[g.Predicted], y[g.Low], x[g.Predicted], y[g.High], "interval federated")));
         content.Add(Svg.Path(groups.Select(g => (x[g.Predicted], y[g.Observed])), "curve thin federated"));

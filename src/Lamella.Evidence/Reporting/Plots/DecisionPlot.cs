@@ -14,7 +14,8 @@ internal static class DecisionPlot
 
     public static XElement Build(ReportView view)
     {
-        var (curves, positives) = (new List<PlotCurve>(), 0.0);
+        var curves = new List<PlotCurve>();
+        var positives = 0.0;
         foreach (var arm in view.MainArms())
         {
             var seeds = view.Tables(arm).Select(t => PredictionTable.Score(t.TestRows(ScopeNames.Pooled)))
@@ -37,7 +38,8 @@ internal static class DecisionPlot
         List<PlotCurve> all = [new("all", "", [.. Thresholds.Select(t => (t, positives - ((1 - positives) * t / (1 - t))))]),
             .. Enumerable.Reverse(curves)];
         var greatest = Math.Max(0.01, all.SelectMany(c => c.Points).Max(p => p.Y));
-        var (x, y) = (new Axis(0, 1, Left, Right), new Axis(-greatest / 4, greatest * 1.05, Bottom, Top));
+        var x = new Axis(0, 1, Left, Right);
+        var y = new Axis(-greatest / 4, greatest * 1.05, Bottom, Top);
         var content = Svg.Grid(x, y);
         content.Add(Svg.Line(Left, y[0], Right, y[0], "zero"));
         foreach (var curve in all)
@@ -46,12 +48,17 @@ internal static class DecisionPlot
         content.Add(Svg.Text(Left, Top - 10, "Net benefit", "small"));
         return Figure(
             Svg.Plot("decision", Size, Bottom + 44, "Decision curves on all test patients", string.Join("; ",
-                all.Select(c => c.Points.MinBy(p => Math.Abs(p.X - 0.5)) is var (at, benefit)
-                    ? $"{c.Kind} {ReportFormat.Value(benefit)} at {at:0.##}" : "")),
+                all.Select(Describe)),
                 content),
             El("b", curves.Count > 1 ? "Decision curves" : "Decision curve"),
             $"{caption}: {Meaning}",
             PlotCurve.BuildLegend(curves));
+    }
+
+    private static string Describe(PlotCurve curve)
+    {
+        var middle = curve.Points.MinBy(point => Math.Abs(point.X - 0.5));
+        return $"{curve.Kind} {ReportFormat.Value(middle.Y)} at {middle.X:0.##}";
     }
 
     /// <summary>Gets the parts of a curve that are inside the plot.</summary>

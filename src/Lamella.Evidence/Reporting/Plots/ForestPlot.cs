@@ -34,31 +34,45 @@ internal sealed class ForestPlot(string id, string title, string unit, double re
         var ticks = !IsRatio ? axis.Ticks.Select(t => (At: axis[t], Label: axis.Label(t)))
             : (axis.Low > Math.Log(0.1) && axis.High < Math.Log(20) ? Near : Far).Where(t => Scale(t) >= axis.Low && Scale(t) <= axis.High)
                 .Select(t => (At: axis[Scale(t)], Label: $"{t}"));
-        var (content, y, line) = (new List<XElement>(), 14.0, axis[Scale(reference)]);
-        if (Heads is var (notes, numbers))
+        var content = new List<XElement>();
+        var y = 14.0;
+        var line = axis[Scale(reference)];
+        var isNarrow = above > 0;
+        if (Heads is { } heads)
         {
-            content.AddRange([above > 0 ? Svg.Text(0, y, $"In brackets: {notes.ToLowerInvariant()}", "small")
-                : Svg.Text(left - 16, y, notes, "small", "end"),
-                Svg.Text(width, y, above > 0 ? "" : numbers, "small", "end")]);
+            if (isNarrow)
+            {
+                content.Add(Svg.Text(0, y, $"In brackets: {heads.Notes.ToLowerInvariant()}", "small"));
+            }
+            else
+            {
+                content.Add(Svg.Text(left - 16, y, heads.Notes, "small", "end"));
+                content.Add(Svg.Text(width, y, heads.Numbers, "small", "end"));
+            }
+
             y += RowHeight;
         }
 
         foreach (var (head, rows) in groups)
         {
-            content.Add(Svg.Text(0, y, Svg.Shorten(head, above > 0 ? 42 : 84), "strong"));
+            content.Add(Svg.Text(0, y, Svg.Shorten(head, isNarrow ? 42 : 84), "strong"));
             foreach (var row in rows)
             {
                 y += RowHeight + above;
-                var label = Svg.Shorten(row.Name, (above > 0 ? 26 : MaxName) - row.Note.Length);
-                content.AddRange([Svg.Text(above > 0 ? 0 : 14, y - above, above > 0 && row.Note.Length > 0 ? $"{label} ({row.Note})"
-                    : label),
-                    Svg.Text(width, y - above, row.Shown, row.Estimate is null ? "small" : "number", "end"),
-                    Svg.Line(line, y - (above > 0 ? 9 : RowHeight - 4), line, y + 4, "chance"),
-                    Svg.Text(left - 16, y, above > 0 ? "" : row.Note, "number", "end")]);
-                if (row.Estimate is { } known)
-                    content.AddRange([Svg.Line(axis[Scale(known.Low!.Value)], y - 4, axis[Scale(known.High!.Value)], y - 4,
-                        $"interval {row.Kind}"),
-                        Svg.Mark(row.Kind, axis[Scale(known.Mean)], y - 4)]);
+                var label = Svg.Shorten(row.Name, (isNarrow ? 26 : MaxName) - row.Note.Length);
+                if (isNarrow && row.Note.Length > 0)
+                    label += $" ({row.Note})";
+
+                content.Add(Svg.Text(isNarrow ? 0 : 14, y - above, label));
+                content.Add(Svg.Text(width, y - above, row.Shown, row.Estimate is null ? "small" : "number", "end"));
+                content.Add(Svg.Line(line, y - (isNarrow ? 9 : RowHeight - 4), line, y + 4, "chance"));
+                if (!isNarrow)
+                    content.Add(Svg.Text(left - 16, y, row.Note, "number", "end"));
+                if (row.Estimate is not { } known)
+                    continue;
+
+                content.Add(Svg.Line(axis[Scale(known.Low!.Value)], y - 4, axis[Scale(known.High!.Value)], y - 4, $"interval {row.Kind}"));
+                content.Add(Svg.Mark(row.Kind, axis[Scale(known.Mean)], y - 4));
             }
 
             y += RowHeight + GroupGap;

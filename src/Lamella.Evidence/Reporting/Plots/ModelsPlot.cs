@@ -45,7 +45,8 @@ internal static class ModelsPlot
         var chance = ReportFormat.Chance(view.Metric);
         var axis = Axis.Around([chance, .. models.SelectMany(m => m.Figures).SelectMany(f => new[] { f.Low!.Value, f.High!.Value })],
             left, right, floor: view.MetricRange.Floor, ceiling: view.MetricRange.Ceiling);
-        var (rows, y) = (new List<XElement>(), 14.0);
+        var rows = new List<XElement>();
+        var y = 14.0;
         foreach (var (name, figures) in models)
         {
             rows.Add(Svg.Text(0, y, char.ToUpperInvariant(name[0]) + name[1..], "strong"));
@@ -53,8 +54,8 @@ internal static class ModelsPlot
             foreach (var figure in figures)
             {
                 y += RowHeight + above;
-                var (kind, line) =
-                    (figure.Scope switch { ScopeNames.Pooled => "federated", ScopeNames.WithinSites => "pooled", _ => "ensemble" }, y - 4);
+                var kind = figure.Scope switch { ScopeNames.Pooled => "federated", ScopeNames.WithinSites => "pooled", _ => "ensemble" };
+                var line = y - 4;
                 rows.AddRange([
                     Svg.Line(axis[chance], line - (above > 0 ? 6 : RowHeight / 2), axis[chance], line + (RowHeight / 2), "chance"),
                     Svg.Text(above > 0 ? 0 : 14, y - above, NameOf(figure)),

@@ -33,7 +33,8 @@ internal static class RocPlot
     /// <param name="caption">What follows the figure's name.</param>
     public static XElement Draw(List<PlotCurve> curves, string caption)
     {
-        var (x, y) = (new Axis(0, 1, Left, Right), new Axis(0, 1, Bottom, Top));
+        var x = new Axis(0, 1, Left, Right);
+        var y = new Axis(0, 1, Bottom, Top);
         return Figure(
             Svg.Plot("roc", Size, Bottom + 44, "ROC curves on all test patients", string.Join("; ", curves.Select(c => c.Name)),
                 PredictionSection.UnitFrame(x, y, Left, Bottom, "1 \u2212 specificity (false alarms)", "Sensitivity (found)"),
@@ -48,7 +49,8 @@ internal static class RocPlot
     {
         for (var i = curve.Length - 2; i >= 0; i--)
         {
-            var (a, b) = (curve[i], curve[i + 1]);
+            var a = curve[i];
+            var b = curve[i + 1];
             if (a.FalsePositiveRate <= rate && b.FalsePositiveRate > rate)
                 return a.TruePositiveRate + ((rate - a.FalsePositiveRate) / (b.FalsePositiveRate - a.FalsePositiveRate)
                     * (b.TruePositiveRate - a.TruePositiveRate));

@@ -27,7 +27,8 @@ internal static class ScatterPlot
     public static XElement Draw((double Predicted, double Measured)[] points, bool grouped, string subject)
     {
         var all = points.SelectMany(p => new[] { p.Predicted, p.Measured }).ToArray();
-        var (x, y) = (Axis.Around(all, Left, Right), Axis.Around(all, Bottom, Top));
+        var x = Axis.Around(all, Left, Right);
+        var y = Axis.Around(all, Bottom, Top);
         var content = Svg.Grid(x, y);
         content.Add(Svg.Line(x[x.Low], y[y.Low], x[x.High], y[y.High], "chance"));
         content.AddRange(

@@ -24,13 +24,21 @@ internal static class DeployedPredictions
             CalibrationTable.Build(view));
     }
 
-    private static string Auc(BinnedPatients patients) => patients.Auc() is not var (low, high) ? ""
-        : $"From this follows the AUC over all {patients.Count:#,0} patients: {ReportFormat.Value((low + high) / 2)}, with an error of at "
-            + $"most {ReportFormat.Value((high - low) / 2)} from counting. It also compares patients of different hospitals.";
+    private static string Auc(BinnedPatients patients)
+    {
+        if (patients.Auc() is not { } limits)
+            return "";
+
+        var middle = ReportFormat.Value((limits.Low + limits.High) / 2);
+        var maxError = ReportFormat.Value((limits.High - limits.Low) / 2);
+        return $"From this follows the AUC over all {patients.Count:#,0} patients: {middle}, with an error of at most {maxError} from "
+            + "counting. It also compares patients of different hospitals.";
+    }
 
     private static XElement CalibrationPlot(ReportView view, int bins)
     {
-        var (x, y) = (new Axis(0, 1, Left, Right), new Axis(0, 1, Bottom, Top));
+        var x = new Axis(0, 1, Left, Right);
+        var y = new Axis(0, 1, Bottom, Top);
         var content = PredictionSection.UnitFrame(x, y, Left, Bottom, "Predicted probability", "Share that was positive").ToList();
         var words = new List<string>();
         foreach (var (name, calibration) in view.Calibrations)
@@ -59,7 +67,8 @@ internal static class DeployedPredictions
         var points = Enumerable.Range(1, bins - 1)
             .Select(from => (Threshold: (double)from / bins, Benefit: patients.NetBenefit(from))).ToList();
         var positives = view.Calibrations.Sum(c => c.Calibration.Bins.Sum(b => b.Positives)) / patients.Count;
-        var (x, y) = (new Axis(0, 1, Left, Right), new Axis(-positives / 4, positives * 1.05, Bottom, Top));
+        var x = new Axis(0, 1, Left, Right);
+        var y = new Axis(-positives / 4, positives * 1.05, Bottom, Top);
         var content = Svg.Grid(x, y);
         content.Add(Svg.Line(Left, y[0], Right, y[0], "zero"));
         content.Add(Svg.Path(Enumerable.Range(0, 100).Select(i => i / 100.0)

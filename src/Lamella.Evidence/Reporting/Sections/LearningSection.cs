@@ -11,18 +11,29 @@ internal static class LearningSection
     {
         var validation = Panels(view, "learning-validation", "Validation loss", p => p.ValidationLoss);
         var loss = Panels(view, "learning-loss", "Training loss", p => p.Loss);
-        return Section(
-            "learning",
-            "How the models learned",
-            validation is not null || loss is not null ? null
-                : El("p", SiteMetrics.AskedInRounds(view.Protocol).Contains(SiteMetrics.TrainingLoss) || view.Protocol.IsEvaluation
-                    ? "No learning curves were recorded."
-                    : "There is no learning curve: hospitals send no training loss, which would tell more about their patients."),
-            TrainingAdvice.Describe(view) is { } kept ? El("p", kept) : null,
-            validation is null ? null : Figure(validation, El("b", "Loss on validation patients."), " Thin lines: single seeds; thick "
-                + "line: their mean. These patients decided when training stopped; test patients take no part in it."),
-            loss is null ? null : Figure(loss, El("b", "Training loss of each round."), " Thin lines: single seeds; thick line: their "
-                + "mean. " + view.Basis.Words.TrainingLoss));
+        var section = Section("learning", "How the models learned");
+        if (validation is null && loss is null)
+            section.Add(El("p", ExplainNoCurves(view.Protocol)));
+        if (TrainingAdvice.Describe(view) is { } kept)
+            section.Add(El("p", kept));
+
+        const string Lines = " Thin lines: single seeds; thick line: their mean. ";
+        if (validation is not null)
+        {
+            section.Add(Figure(validation, El("b", "Loss on validation patients."),
+                Lines + "These patients decided when training stopped; test patients take no part in it."));
+        }
+
+        if (loss is not null)
+            section.Add(Figure(loss, El("b", "Training loss of each round."), Lines + view.Basis.Words.TrainingLoss));
+        return section;
+    }
+
+    private static string ExplainNoCurves(StudyProtocol protocol)
+    {
+        if (SiteMetrics.AskedInRounds(protocol).Contains(SiteMetrics.TrainingLoss))
+            return "No learning curves were recorded.";
+        return "There is no learning curve: hospitals send no training loss, which would tell more about their patients.";
     }
 
     private static XElement? Panels(ReportView view, string id, string what, Func<LearningCurvePoint, double?> value)

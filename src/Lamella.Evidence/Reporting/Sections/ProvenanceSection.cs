@@ -6,24 +6,34 @@ internal static class ProvenanceSection
     public static XElement Build(ReportView view)
     {
         var model = view.Model;
-        var models = model.Results.Runs.Where(r => r.ModelSha256 is not null).ToArray();
+        List<EnvironmentFact> hashes = [new("Protocol", model.Results.ProtocolSha256)];
+        if (model.DataSha256 is not null)
+            hashes.Add(new("Tables, maps and bags", model.DataSha256));
+
         return Section(
             "provenance",
             view.Basis.Words.OriginTitle,
             El("p", view.Basis.Words.Rerun),
             El("pre", El("code", model.RerunCommand)),
             view.Basis.BuildOrigin(view),
-            Facts("Hashes (SHA-256)", [new("Protocol", model.Results.ProtocolSha256),
-                .. model.DataSha256 is { } data ? [new EnvironmentFact("Tables, maps and bags", data)] : Array.Empty<EnvironmentFact>()]),
-            models.Length == 0 ? null : El(
-                "details",
-                El("summary", $"Models ({models.Length})"),
-                Table("SHA-256 of each model file.", ["Trained", "Seed", "Rounds", "SHA-256"], models.Select(r => (object?[])[
-                    view.ArmName(r.Arm, r.Strategy), r.Seed.ToString(), r.Rounds.ToString(), El("td", Class("hash"), r.ModelSha256)]))),
+            Facts("Hashes (SHA-256)", hashes),
+            BuildModels(view),
             model.Environment.IsEmpty ? null : Facts("Environment", model.Environment),
             model.Written.Length > 0 ? El("p", Class("small"), $"Written {model.Written}.") : null);
     }
 
     public static XElement Facts(string caption, IEnumerable<EnvironmentFact> facts) =>
         Table(caption, ["", ""], facts.Select(f => (object?[])[f.Name, El("td", Class("hash"), f.Value)]));
+
+    private static XElement? BuildModels(ReportView view)
+    {
+        var rows = new List<object?[]>();
+        foreach (var run in view.Model.Results.Runs.Where(run => run.ModelSha256 is not null))
+            rows.Add([view.ArmName(run.Arm, run.Strategy), $"{run.Seed}", $"{run.Rounds}", El("td", Class("hash"), run.ModelSha256)]);
+        if (rows.Count == 0)
+            return null;
+
+        var table = Table("SHA-256 of each model file.", ["Trained", "Seed", "Rounds", "SHA-256"], rows);
+        return El("details", El("summary", $"Models ({rows.Count})"), table);
+    }
 }

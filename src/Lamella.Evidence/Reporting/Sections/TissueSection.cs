@@ -43,7 +43,8 @@ internal static class TissueSection
     {
         if (needs.Count == 0)
             yield break;
-        var (isRatio, odds) = (view.Protocol.Task is not RegressionTask, view.Protocol.Task is SurvivalTask ? "hazard" : "odds");
+        var isRatio = view.Protocol.Task is not RegressionTask;
+        var odds = view.Protocol.Task is SurvivalTask ? "hazard" : "odds";
         yield return El("p", "How do results change without a tissue? Each tile of a patient got the tissue of the named tile that it "
             + "looks most like. Then all tiles with one tissue were taken away, and, for comparison, as many at random.");
         if (isRatio)

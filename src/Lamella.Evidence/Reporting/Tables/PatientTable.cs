@@ -23,7 +23,9 @@ internal sealed class PatientTable
     /// <summary>Describes the patients of a report.</summary>
     public PatientTable(ReportModel model)
     {
-        (protocol, minimum, sites) = (model.Protocol, model.Protocol.Reporting.MinimumCell, [.. model.Sites.OrderBy(s => s.Site)]);
+        protocol = model.Protocol;
+        minimum = model.Protocol.Reporting.MinimumCell;
+        sites = [.. model.Sites.OrderBy(s => s.Site)];
         SiteSummary[] small = [.. sites.Where(s => IsCell(s.CountPatients(protocol)) || WithholdsOutcomes(s))];
         hospitals = small.Length < 2 || sites.Length <= MaxColumns ? [.. sites.Select(s => new[] { s })]
             : [.. sites.Except(small).Select(s => new[] { s }), small];

@@ -9,7 +9,8 @@ internal static class SubgroupTable
     /// <summary>Builds the table; null if no code has two groups that are large enough.</summary>
     public static XElement? Build(ReportView view)
     {
-        var (protocol, patients) = (view.Protocol, view.Model.Patients);
+        var protocol = view.Protocol;
+        var patients = view.Model.Patients;
         if (view.Main is null || patients.IsEmpty)
             return null;
         var tables = view.Tables((ArmNames.Federated, view.Main)).ToList();

@@ -61,23 +61,32 @@ public static class Calibration
             logits[i] = Math.Log(p / (1 - p));
         }
 
+        // Logistic regression of the outcome on the logit: p = 1 / (1 + exp(-(a + b logit))).
         double a = 0, b = 1;
         for (var iteration = 0; iteration < 50; iteration++)
         {
+            // The gradient g and the information h of the log-likelihood, by a and b.
             double ga = 0, gb = 0, haa = 0, hab = 0, hbb = 0;
             for (var i = 0; i < logits.Length; i++)
             {
                 var p = 1 / (1 + Math.Exp(-(a + (b * logits[i]))));
-                var (gap, w) = (outcome[i] - p, p * (1 - p));
-                (ga, gb) = (ga + gap, gb + (gap * logits[i]));
-                (haa, hab, hbb) = (haa + w, hab + (w * logits[i]), hbb + (w * logits[i] * logits[i]));
+                var gap = outcome[i] - p;
+                var w = p * (1 - p);
+                ga += gap;
+                gb += gap * logits[i];
+                haa += w;
+                hab += w * logits[i];
+                hbb += w * logits[i] * logits[i];
             }
 
             var determinant = (haa * hbb) - (hab * hab);
             if (!(determinant > 1e-12 * Math.Max(1, haa * hbb)))
                 return null;
-            var (da, db) = (((hbb * ga) - (hab * gb)) / determinant, ((haa * gb) - (hab * ga)) / determinant);
-            (a, b) = (a + da, b + db);
+            // Newton's step is inverse(h) g, and the slope's variance is the last cell of inverse(h).
+            var da = ((hbb * ga) - (hab * gb)) / determinant;
+            var db = ((haa * gb) - (hab * ga)) / determinant;
+            a += da;
+            b += db;
             if (!double.IsFinite(a) || !double.IsFinite(b) || Math.Abs(b) > 100)
                 return null;
             if (Math.Abs(da) + Math.Abs(db) < 1e-10)

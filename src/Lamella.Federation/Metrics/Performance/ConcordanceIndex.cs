@@ -63,19 +63,25 @@ public static class ConcordanceIndex
     /// </summary>
     internal static double[] Slopes(float[] times, float[] events, float[] scores)
     {
-        var (index, rank) = (Of(times, events, scores)!.Value, Ranks(scores, out var ranks));
+        var index = Of(times, events, scores)!.Value;
+        var rank = Ranks(scores, out var ranks);
         var byTime = TieGroups.Sort(times, out var starts);
 
         // In this order, a pair is comparable if the first has an event and they are in different steps.
         var steps = Enumerable.Range(0, starts.Length - 1).SelectMany(g => byTime[starts[g]..starts[g + 1]]
             .GroupBy(row => events[row] != 1).OrderBy(step => step.Key).Select(step => step.ToArray())).ToList();
-        var (surplus, tree) = (new double[times.Length], new long[ranks + 1]);
+        var residuals = new double[times.Length];
+        var tree = new long[ranks + 1];
         long earlier = 0, later = 0, pairs = 0;
         double Below(int row) => (SumTo(tree, rank[row] - 1) + SumTo(tree, rank[row])) / 2.0;
         foreach (var rows in steps)
         {
             foreach (var row in rows)
-                (surplus[row], pairs) = (earlier - Below(row) - (index * earlier), pairs + earlier);
+            {
+                residuals[row] = earlier - Below(row) - (index * earlier);
+                pairs += earlier;
+            }
+
             earlier += rows.Where(row => events[row] == 1).Sum(row => Add(tree, rank[row], 1));
         }
 
@@ -83,11 +89,11 @@ public static class ConcordanceIndex
         foreach (var rows in Enumerable.Reverse(steps))
         {
             foreach (var row in rows.Where(row => events[row] == 1))
-                surplus[row] += Below(row) - (index * later);
+                residuals[row] += Below(row) - (index * later);
             later += rows.Sum(row => Add(tree, rank[row], 1));
         }
 
-        return Array.ConvertAll(surplus, s => s / pairs);
+        return Array.ConvertAll(residuals, s => s / pairs);
     }
 
     private static int[] Ranks(float[] scores, out int distinct)

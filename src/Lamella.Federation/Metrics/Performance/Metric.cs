@@ -10,8 +10,10 @@ public sealed class Metric
     internal Metric(string name, bool higherIsBetter, Func<ScoredPatients, Statistic> prepare,
         Func<ScoredPatients, double[]>? slopes = null)
     {
-        (Name, HigherIsBetter) = (name, higherIsBetter);
-        (this.prepare, this.slopes) = (prepare, slopes);
+        Name = name;
+        HigherIsBetter = higherIsBetter;
+        this.prepare = prepare;
+        this.slopes = slopes;
     }
 
     /// <summary>Gets the name in results, e.g. <c>auc</c>; see <see cref="MetricNames"/>.</summary>
@@ -59,7 +61,8 @@ public sealed class Metric
         var values = new double?[groups.Length];
         return counts =>
         {
-            var (sum, defined) = (0.0, 0);
+            var sum = 0.0;
+            var defined = 0;
             for (var f = 0; f < groups.Length; f++)
             {
                 // Most calls change the counts of one patient, and so of one group.

@@ -15,7 +15,8 @@ internal static class RegressionScores
     /// <summary>Computes 1 - residual sum of squares / sum of squares about the mean; undefined if all values are equal.</summary>
     public static Statistic R2(ScoredPatients patients)
     {
-        var (outcome, scores) = (patients.Outcome, patients.Scores);
+        var outcome = patients.Outcome;
+        var scores = patients.Scores;
         return counts =>
         {
             long n = 0;
@@ -43,7 +44,8 @@ internal static class RegressionScores
         var mean = patients.Outcome.Average(y => (double)y);
         var squares = patients.Outcome.Zip(patients.Scores, (y, score) => (Residual: Square((double)y - score), Total: Square(y - mean)))
             .ToList();
-        var (residual, total) = (squares.Sum(s => s.Residual), squares.Sum(s => s.Total));
+        var residual = squares.Sum(s => s.Residual);
+        var total = squares.Sum(s => s.Total);
         return [.. squares.Select(s => ((s.Total * residual / total) - s.Residual) / total)];
     }
 

@@ -44,7 +44,8 @@ public static class RocAuc
     /// <summary>Gets the derivative by each patient's weight: how far their share of won pairs is from the AUC, which must exist.</summary>
     internal static double[] Slopes(float[] scores, float[] outcome)
     {
-        var (auc, order) = (Of(scores, outcome)!.Value, TieGroups.Sort(scores, out var starts));
+        var auc = Of(scores, outcome)!.Value;
+        var order = TieGroups.Sort(scores, out var starts);
         double positives = outcome.Count(o => o == 1), negatives = outcome.Length - positives, positivesBelow = 0, negativesBelow = 0;
         var slopes = new double[scores.Length];
         for (var group = 0; group + 1 < starts.Length; group++)
@@ -54,7 +55,8 @@ public static class RocAuc
             foreach (var row in rows)
                 slopes[row] = outcome[row] == 1 ? (((negativesBelow + (inNegative / 2)) / negatives) - auc) / positives
                     : (((positives - positivesBelow - (inPositive / 2)) / positives) - auc) / negatives;
-            (positivesBelow, negativesBelow) = (positivesBelow + inPositive, negativesBelow + inNegative);
+            positivesBelow += inPositive;
+            negativesBelow += inNegative;
         }
 
         return slopes;
@@ -97,7 +99,11 @@ public static class RocAuc
             var column = new float[patients.Count];
             var isClass = new float[patients.Count];
             for (var i = 0; i < column.Length; i++)
-                (column[i], isClass[i]) = (patients.Scores[(i * patients.Outputs) + c], patients.Outcome[i] == c ? 1 : 0);
+            {
+                column[i] = patients.Scores[(i * patients.Outputs) + c];
+                isClass[i] = patients.Outcome[i] == c ? 1 : 0;
+            }
+
             classes[c] = calculate(column, isClass);
         }
 

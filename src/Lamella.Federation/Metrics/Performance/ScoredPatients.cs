@@ -20,7 +20,10 @@ public sealed class ScoredPatients
                 + $"{scores.Length}.", nameof(scores));
         if (time is { Length: > 0 } && time.Length != outcome.Length)
             throw new ArgumentException($"{outcome.Length} patients need as many times, not {time.Length}.", nameof(time));
-        (Outcome, Scores, Outputs, Time) = (outcome, scores, outputs, time ?? []);
+        Outcome = outcome;
+        Scores = scores;
+        Outputs = outputs;
+        Time = time ?? [];
     }
 
     /// <summary>Gets the outcome per patient.</summary>

@@ -41,7 +41,8 @@ public static class MinimumCell
         var table = Classification.Confusion(patients.Distinct);
         return Enumerable.Range(0, table.GetLength(0)).Any(row =>
         {
-            var (right, all) = (table[row, row], Enumerable.Range(0, table.GetLength(1)).Sum(column => table[row, column]));
+            var right = table[row, row];
+            var all = Enumerable.Range(0, table.GetLength(1)).Sum(column => table[row, column]);
             return (right > 0 && right < minimum) || (all > right && all - right < minimum);
         });
     }

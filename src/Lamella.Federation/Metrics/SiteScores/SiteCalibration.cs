@@ -29,8 +29,9 @@ public sealed record SiteCalibration(double Expected, CalibrationLine? Line, Imm
             merged.Push(merged.Pop().Add(last));
         }
 
-        CalibrationLine? line = Calibration.Line(patients.Scores, patients.Outcome) is var (intercept, slope, error)
-            && Math.Round(error, 4) > 0 ? new(Math.Round(intercept, 4), Math.Round(slope, 4), Math.Round(error, 4)) : null;
+        CalibrationLine? line = null;
+        if (Calibration.Line(patients.Scores, patients.Outcome) is { } exact && Math.Round(exact.SlopeError, 4) > 0)
+            line = new(Math.Round(exact.Intercept, 4), Math.Round(exact.Slope, 4), Math.Round(exact.SlopeError, 4));
         return new SiteCalibration(Math.Round(patients.Scores.Sum(s => (double)s), 1), line, [.. merged.Reverse()]);
     }
 
@@ -46,9 +47,10 @@ public sealed record SiteCalibration(double Expected, CalibrationLine? Line, Imm
     {
         if (!IsAsked(protocol, seed) || Bins.IsDefaultOrEmpty || Bins[0].From != 0 || Bins[^1].From >= protocol.Reporting.ProbabilityBins)
             return false;
+        var patients = Bins.Sum(b => (double)b.Positives + b.Negatives);
         return Bins.Zip(Bins.Skip(1)).All(pair => pair.First.From < pair.Second.From)
             && Bins.All(b => b is { Positives: >= 0, Negatives: >= 0 } && b.IsReleasable(protocol.Reporting.MinimumCell))
-            && Bins.Sum(b => (double)b.Positives + b.Negatives) is var patients && patients <= FederationState.MaxPatients
+            && patients <= FederationState.MaxPatients
             && Expected >= 0 && Expected <= patients + 0.1
             && Line is null or { SlopeError: > 0 };
     }

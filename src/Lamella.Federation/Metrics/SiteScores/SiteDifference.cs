@@ -87,10 +87,10 @@ public sealed record SiteDifference(ImmutableArray<double> PerSeed, double Patie
         var groups = new Dictionary<string, int>();
         foreach (var (_, scores) in tests.OrderBy(t => t.Key))
         {
-            if (Compare(protocol.Task, scores) is not var (difference, influence))
+            if (Compare(protocol.Task, scores) is not { } compared)
                 return null;
-            differences.Add(difference);
-            influences.Add(scores.Patients.Zip(influence).ToDictionary(p => p.First, p => p.Second));
+            differences.Add(compared.Difference);
+            influences.Add(scores.Patients.Zip(compared.Influence).ToDictionary(p => p.First, p => p.Second));
             foreach (var (patient, group) in scores.Patients.Zip(Bootstrap.Strata(protocol.Task, scores.First)))
                 groups[patient] = group;
         }

@@ -15,7 +15,8 @@ public sealed class BootstrapDraws
     public BootstrapDraws(ulong seed, string scope, IReadOnlyList<int> strata, int replicates)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(replicates, 1);
-        (Replicates, Patients) = (replicates, strata.Count);
+        Replicates = replicates;
+        Patients = strata.Count;
         counts = new int[(long)replicates * strata.Count];
         var members = strata.Select((stratum, row) => (stratum, row)).GroupBy(p => p.stratum).OrderBy(g => g.Key)
             .Select(g => g.Select(p => p.row).ToArray()).ToArray();

@@ -26,13 +26,17 @@ public readonly record struct OddsRatio(double Value, Interval Interval)
         double r = 0, s = 0, pr = 0, mixed = 0, qs = 0;
         foreach (var t in used)
         {
-            var (ad, bc) = (t.With * t.OthersWithout / t.Total, t.Without * t.OthersWith / t.Total);
-            var (p, q) = ((t.With + t.OthersWithout) / t.Total, (t.Without + t.OthersWith) / t.Total);
-            (r, s) = (r + ad, s + bc);
+            var ad = t.With * t.OthersWithout / t.Total;
+            var bc = t.Without * t.OthersWith / t.Total;
+            var p = (t.With + t.OthersWithout) / t.Total;
+            var q = (t.Without + t.OthersWith) / t.Total;
+            r += ad;
+            s += bc;
 
             // The variance is a sum over tables.
-            (pr, mixed, qs) = (pr + (t.DesignEffect * p * ad), mixed + (t.DesignEffect * ((p * bc) + (q * ad))),
-                qs + (t.DesignEffect * q * bc));
+            pr += t.DesignEffect * p * ad;
+            mixed += t.DesignEffect * ((p * bc) + (q * ad));
+            qs += t.DesignEffect * q * bc;
         }
 
         var error = Math.Sqrt((pr / (2 * r * r)) + (mixed / (2 * r * s)) + (qs / (2 * s * s)));

@@ -23,12 +23,15 @@ public sealed record TwoByTwo(double With, double Without, double OthersWith, do
     {
         get
         {
-            var (row, column) = (With + Without, With + OthersWith);
-            var (least, most) = (Math.Max(0, row + column - Total), Math.Min(row, column));
+            var row = With + Without;
+            var column = With + OthersWith;
+            var least = Math.Max(0, row + column - Total);
+            var most = Math.Min(row, column);
 
             // Probabilities are relative to that of the likeliest table, so that none overflows.
             var top = Math.Clamp(Math.Floor((row + 1) * (column + 1) / (Total + 2)), least, most);
-            var (own, rest) = (With == top ? 1.0 : 0, Total - row - column);
+            var own = With == top ? 1.0 : 0;
+            var rest = Total - row - column;
             var likely = new List<double> { 1 };
             for (var (x, p) = (top, 1.0); x < most; x++)
                 Add(x + 1, p *= (row - x) * (column - x) / ((x + 1) * (rest + x + 1)));

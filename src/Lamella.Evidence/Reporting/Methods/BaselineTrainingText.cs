@@ -1,0 +1,82 @@
+namespace Lamella.Evidence;
+
+/// <summary>Describes how the models were trained that the federated one is compared with.</summary>
+/// <param name="baselines">The baselines that were trained.</param>
+internal sealed class BaselineTrainingText(StudyProtocol protocol, BaselineSpec baselines)
+{
+    public IEnumerable<string> Describe()
+    {
+        if (protocol.IsEvaluation)
+            yield break;
+
+        var models = new List<string>();
+        if (baselines.Local || baselines.Ensemble)
+            models.Add("each hospital\u2019s own model");
+        if (baselines.Pooled)
+            models.Add("a model of all hospitals\u2019 pooled patients");
+        if (models.Count > 0)
+        {
+            var verb = models.Count > 1 ? "were" : "was";
+            var training = protocol.Plan.HasRegression ? DescribeFit() : DescribeSteps();
+            yield return $"For comparison, {ReportFormat.List(models)} {verb} {training}.";
+        }
+
+        if (baselines.Ensemble)
+        {
+            var scaling = protocol.Task is SurvivalTask ? ", each standardised on the patients on whom it was trained" : "";
+            yield return $"The ensemble is the mean of the predictions of the hospitals\u2019 own models{scaling}.";
+        }
+
+        if (baselines.FineTuned is true)
+        {
+            yield return "Each hospital also adapted the federated model to its own training patients, and tested it on its own test "
+                + "patients.";
+            yield return protocol.Plan.HasRegression
+                ? "A regression was fitted to them, with the same penalty on the distance from the federated weights."
+                : $"It took {BaselineSpec.FineTuningPasses} passes at {BaselineSpec.FineTuningRate} times the learning rate.";
+        }
+
+        if (baselines.LeftOut is true)
+            yield return "For each hospital, a federated model was also trained without it, and tested on its test patients.";
+        yield return DescribeChance();
+    }
+
+    private string DescribeFit()
+    {
+        var choosesRidge = protocol.Plan.Methods[0].ChoosesRidge;
+        var penalty = choosesRidge ? "choice of penalties" : "penalty";
+        var text = protocol.Plan.Guarantee is null ? $"the same regression with the same {penalty}" : "a ridge regression";
+        if (protocol.Plan.PerturbsGradients)
+            text += ", on all columns and without secret weights or noise";
+        if (!choosesRidge)
+            text += ", until no weight changed by more than 1e-7";
+        return $"fitted as {text}";
+    }
+
+    private string DescribeSteps()
+    {
+        var training = protocol.Training;
+        var length = baselines.Epochs > 0
+            ? TrainingText.DescribePasses(baselines.Epochs)
+            : $"{ReportFormat.Count(training.Rounds, "time")} {TrainingText.DescribeRound(training)}";
+        var batch = ReportFormat.Count(baselines.Batch > 0 ? baselines.Batch : training.Batch, "patient");
+        var optimiser = TrainingText.DescribeOptimiser(baselines.Optimiser ?? training.Optimiser);
+        var text = $"trained from the same initial weights with the same loss: {length}, with batches of {batch}; optimiser: {optimiser}";
+        return training.EarlyStopping is null ? text : $"{text}; stopped by the same rule";
+    }
+
+    private string DescribeChance()
+    {
+        if (protocol.Plan.Guarantee is not null)
+            return "Only the federated model was trained with noise.";
+        if (protocol.Plan.HasNetwork)
+        {
+            var split = protocol.Split is SeededSplit { Seed: null } or FoldSplit or CrossValidation ? ", and who is in the test set" : "";
+            return $"A seed decides the initial weights, the order of the patients and dropout{split}.";
+        }
+
+        if (protocol.Plan.PerturbsGradients)
+            return "A seed decides who is in the test set, unless the tables do; secret weights are the same under all seeds.";
+        return "Such a fit has no chance in it; seeds differ only where the split does.";
+    }
+}

@@ -1,0 +1,81 @@
+namespace Lamella.EndToEnd.Tests;
+
+/// <summary>A drafted study that cannot give a figure ends in a report that says so, and prints no figure made of noise.</summary>
+public sealed class WithheldFigureTests : DraftTests
+{
+    [Fact]
+    public async Task A_rare_class_leaves_the_figure_within_hospitals()
+    {
+        var findings = await SimulateAsync([70, 60, 50], "stage", (hospital, i, age) => (i, age) switch
+        {
+            ( < 2, _) when hospital < 2 => "rare",
+            (_, > 60) => "late",
+            _ => "early",
+        });
+
+        Assert.Equal("This study has no AUC over all patients.", Text(findings.GetProperty("accuracy"), "headline"));
+        Assert.Contains("too few patients of one of the classes", Text(Figure(findings, "overall"), "absence"));
+        Assert.InRange(Figure(findings, "within-hospitals").GetProperty("low").GetDouble(), 0.6, 1);
+        Assert.DoesNotContain("may not tell", Text(findings.GetProperty("together"), "headline"));
+    }
+
+    [Fact]
+    public async Task External_hospitals_are_not_compared_with_an_empty_table()
+    {
+        var findings = await SimulateAsync([40, 40, 40, 50, 50], "response,split",
+            (hospital, i, age) => $"{Respond(age)},{(hospital >= 3 || i == 0 ? "test" : "train")}");
+
+        Assert.Contains("needs that of the training hospitals", Text(Figure(findings, "external"), "absence"));
+        Assert.NotNull(Text(Figure(findings, "within-hospitals"), "absence"));
+    }
+
+    [Fact]
+    public async Task A_single_external_hospital_has_one_figure()
+    {
+        var findings = await SimulateAsync([40, 40, 40, 50], "response", (_, _, age) => Respond(age), "--external", "h3");
+
+        var own = Figure(findings, "hospital");
+        Assert.Equal("h3", own.GetProperty("sites")[0].GetString());
+        Assert.Equal(own.GetProperty("value").GetDouble(), Figure(findings, "external").GetProperty("value").GetDouble());
+    }
+
+    [Fact]
+    public async Task A_hospital_that_signs_only_noise_is_named_and_not_counted()
+    {
+        var findings = await SimulateAsync([130, 48], "response", (_, _, age) => Respond(age));
+
+        var flow = findings.GetProperty("flow");
+        Assert.Equal(1, flow.GetProperty("hospitals").GetInt32());
+        Assert.InRange(flow.GetProperty("analysed").GetDouble(), 125, 135);
+        Assert.Contains(findings.GetProperty("warnings").EnumerateArray(), w => Text(w, "text")!.Contains("lack the patients of h1"));
+    }
+
+    private static string Respond(double age) => age > 60 ? "yes" : "no";
+
+    private static string? Text(JsonElement parent, string key) => parent.GetProperty(key).GetString();
+
+    private static JsonElement Figure(JsonElement findings, string kind) =>
+        findings.GetProperty("figures").EnumerateArray().Last(figure => Text(figure, "kind") == kind);
+
+    /// <param name="getCells">Gets the last cells of a row from the hospital, the patient's number and her age with noise.</param>
+    private async Task<JsonElement> SimulateAsync(int[] sizes, string heads, Func<int, int, double, string> getCells,
+        params string[] options)
+    {
+        var random = new RandomStream(3, "withheld", "table", 0);
+        List<string> rows = [$"patient,hospital,age,{heads}"];
+        foreach (var (hospital, size) in sizes.Index())
+        {
+            for (var i = 0; i < size; i++)
+            {
+                var age = 60 + (10 * random.NextGaussian());
+                rows.Add($"p{hospital}-{i},h{hospital},{age:0},{getCells(hospital, i, age + (10 * random.NextGaussian()))}");
+            }
+        }
+
+        await File.WriteAllLinesAsync(PathOf("patients.csv"), rows);
+        var study = Create();
+        study.Draft(["--table", PathOf("patients.csv"), "--site", "hospital", "--outcome", heads.Split(',')[0], .. options]);
+        var outcome = await SimulateAsync(study);
+        return JsonElement.Parse(await File.ReadAllTextAsync(Path.Combine(outcome.Folder, "findings.json")));
+    }
+}
