@@ -8,7 +8,7 @@ internal static class WithheldAnalyses
     {
         if (!protocol.Plan.HasTotals)
             return "The report's curves and ratios then lack these patients.";
-        var needed = Math.Min(protocol.Plan.Sum.MinSites, SecureAggregationSpec.UsualMinSites);
+        var needed = TallyRules.GetMinContributors(protocol);
         var remaining = protocol.Sites.Where(site => site.Role == SiteRole.Train).Select(site => site.Id).Except(withholding).Count();
         if (remaining < needed)
             return "The report then has no totals of any hospital: no overall figure, curves, ratios or subgroups. Totals need "

@@ -28,68 +28,125 @@ internal static class PredictorText
     }
 
     /// <summary>Lists the clinical predictors; those with a common meaning share a line.</summary>
-    public static XElement? List(StudyProtocol p) => p.Inputs.Clinical.IsEmpty ? null : El("ul", Variables(p)
-        .GroupBy(v => (Name: v.Meaning.Length > 0 ? "" : v.Name, v.Meaning, v.Unit, v.Type, Codes: string.Join(", ", v.Codes)))
-        .Select(g => El("li", $"{(g.Count() > 1 ? $"{g.Count()} variables" : g.First().Name)}"
-            + (g.Key.Meaning.Length > 0 ? $": {g.Key.Meaning}" : "") + (g.Key.Unit.Length > 0 ? $", in {g.Key.Unit}" : "")
-            + (g.Key.Codes.Length > 0 ? $" ({g.Key.Codes})" : "")
-            + (g.Count() > 1 ? $". These are {string.Join("; ", g.Select(v => v.Name))}." : ""))));
+    public static XElement? List(StudyProtocol p)
+    {
+        if (p.Inputs.Clinical.IsEmpty)
+            return null;
+
+        var lines = Variables(p).GroupBy(v => (v.Meaning.Length > 0 ? "" : v.Name, v.Meaning, v.Unit, v.Type, string.Join(", ", v.Codes)));
+        return El("ul", lines.Select(alike => El("li", DescribeAlike([.. alike]))));
+    }
 
     /// <summary>Describes how gaps were filled, numbers scaled and tiles represented.</summary>
-    public static IEnumerable<string> Preparation(ReportView view)
+    public static List<string> Preparation(ReportView view)
     {
-        var p = view.Protocol;
-        var variables = Variables(p).ToList();
-        if (variables.Count > 0)
+        var sentences = new List<string>();
+        if (!view.Protocol.Inputs.Clinical.IsEmpty)
+            sentences.AddRange(DescribeClinical(view));
+        if (view.Protocol.Inputs.Bags is not null)
         {
-            var missingNumber = p.Inputs.Standardise == Standardisation.None ? "0" : "the average";
-            yield return "The protocol declares that all clinical predictors are known at diagnosis.";
-            yield return view.Model.Patients.Length > 0 && view.Model.Patients.All(x => x.Values.All(v => !double.IsNaN(v)))
-                ? "None of their values is missing."
-                : p.IsEvaluation || p.Plan.Guarantee is not null
-                    ? $"A missing number counted as {missingNumber}, and a missing code as none of the codes."
-                : "A missing number was replaced by the median, and a missing code by the most frequent code, of "
-                    + $"{OwnPatients(p)}. If a hospital had no value of a variable at all, its number was set to 0"
-                    + (p.Inputs.Standardise == Standardisation.None ? "" : " after scaling") + " and its codes to none.";
-            if (variables.Exists(v => v.Type == VariableType.Code))
-                yield return "Codes were one-hot encoded.";
-            if (p.Inputs.SmallestGroup is > 1 and var smallest)
-                yield return $"In training, a code (or a 0 or 1) that fewer than {smallest} training patients of a hospital had was hidden "
-                    + "there, since a model would describe these patients."
-                    + (p.Baselines.Local ? " " + view.Basis.DescribeOwnModels(view) : "");
-            if (p.Plan.Methods.Any(method => method is PrivateGradient { ScalesNumbers: true }))
-                yield return "The federated regression scaled numbers by a noisy histogram; its weights apply to the recorded values.";
-            else if (variables.Exists(v => v.Type == VariableType.Number))
-                yield return Scaling(p, p.Inputs.Standardise, "Numbers");
+            sentences.AddRange(DescribeBags(view));
+            sentences.AddRange(DescribeFusion(view.Protocol));
+            if (view.Protocol.Model.OutcomeScale is { } outcome)
+                sentences.Add($"The outcome was learned as (value \u2212 {outcome.Typical}) / {outcome.Spread}.");
         }
 
-        if (p.Inputs.Bags is not { } bags)
-            yield break;
-        yield return bags.Kind == BagKind.Slide ? $"Each slide was represented by an embedding of {bags.Dimension:#,0} features."
-            : $"Slides were represented by tiles with {bags.Dimension:#,0} features each"
-                + (bags.MaxTiles > 0 ? $", at most {bags.MaxTiles:#,0} tiles of a patient, drawn at random." : ".");
-        if (view.Model.Features is { } made)
-            yield return $"Feature encoder{(made.Declared ? ", as the hospitals declare it" : "")}: {made.EncoderSha256}; tiles of "
-                + $"{(made.TileSize > 0 ? $"{made.TileSize} pixels" : "unknown size")} at "
-                + $"{(made.MicronsPerPixel > 0 ? $"{made.MicronsPerPixel:0.###} \u00B5m per pixel" : "unknown resolution")}; "
-                + $"preprocessing: {made.Preprocessing}.";
+        return sentences;
+    }
+
+    private static string DescribeAlike(List<Variable> variables)
+    {
+        var first = variables[0];
+        var text = variables.Count > 1 ? $"{variables.Count} variables" : first.Name;
+        if (first.Meaning.Length > 0)
+            text += $": {first.Meaning}";
+        if (first.Unit.Length > 0)
+            text += $", in {first.Unit}";
+        if (!first.Codes.IsEmpty)
+            text += $" ({string.Join(", ", first.Codes)})";
+        if (variables.Count > 1)
+            text += $". These are {string.Join("; ", variables.Select(v => v.Name))}.";
+        return text;
+    }
+
+    private static IEnumerable<string> DescribeClinical(ReportView view)
+    {
+        var p = view.Protocol;
+        yield return "The protocol declares that all clinical predictors are known at diagnosis.";
+        yield return DescribeMissingValues(p, view.Model.Patients);
+        if (Variables(p).Any(v => v.Type == VariableType.Code))
+            yield return "Codes were one-hot encoded.";
+        if (p.Inputs.SmallestGroup > 1)
+        {
+            yield return $"In training, a code (or a 0 or 1) that fewer than {p.Inputs.SmallestGroup} training patients of a hospital had "
+                + "was hidden there, since a model would describe these patients.";
+            if (p.Baselines.Local)
+                yield return view.Basis.DescribeOwnModels(view);
+        }
+
+        if (p.Plan.Methods.Any(method => method is PrivateGradient { ScalesNumbers: true }))
+            yield return "The federated regression scaled numbers by a noisy histogram; its weights apply to the recorded values.";
+        else if (Variables(p).Any(v => v.Type == VariableType.Number))
+            yield return Scaling(p, p.Inputs.Standardise, "Numbers");
+    }
+
+    private static string DescribeMissingValues(StudyProtocol p, ImmutableArray<StudyPatient> patients)
+    {
+        if (!patients.IsEmpty && !patients.Any(patient => patient.Values.Any(double.IsNaN)))
+            return "None of their values is missing.";
+
+        var isScaled = p.Inputs.Standardise != Standardisation.None;
+        if (p.IsEvaluation || p.Plan.Guarantee is not null)
+            return $"A missing number counted as {(isScaled ? "the average" : "0")}, and a missing code as none of the codes.";
+        return $"A missing number was replaced by the median, and a missing code by the most frequent code, of {OwnPatients(p)}. If a "
+            + $"hospital had no value of a variable at all, its number was set to {(isScaled ? "0 after scaling" : "0")} and its codes to "
+            + "none.";
+    }
+
+    private static IEnumerable<string> DescribeBags(ReportView view)
+    {
+        var p = view.Protocol;
+        var bags = p.Inputs.Bags!;
+        var limit = bags.MaxTiles > 0 ? $", at most {bags.MaxTiles:#,0} tiles of a patient, drawn at random" : "";
+        if (bags.Kind == BagKind.Slide)
+            yield return $"Each slide was represented by an embedding of {bags.Dimension:#,0} features.";
+        else
+            yield return $"Slides were represented by tiles with {bags.Dimension:#,0} features each{limit}.";
+        if (view.Model.Features is { } features)
+            yield return DescribeEncoder(features);
         if (bags.Pool is { } pool)
             yield return $"All tiles of a patient were summarised by these values of each feature: {string.Join(", ", pool.Select(Name))}.";
         if (p.Plan.Methods.Any(method => method is PrivateGradient { ScalesBags: true }))
             yield return "The federated regression scaled these values by noisy estimates of their median and median absolute deviation.";
-        if (bags.Standardise is { } scaled)
-            yield return Scaling(p, scaled, bags.Pool is null ? "Tile features" : "These values")
-                + (bags.Pool?.Contains(TileStatistic.Share) is true ? " A share s was used as (s \u2212 0.5) / 0.25." : "");
+        if (bags.Standardise is not { } rule)
+            yield break;
+
+        yield return Scaling(p, rule, bags.Pool is null ? "Tile features" : "These values");
+        if (bags.HasShares)
+            yield return "A share s was used as (s \u2212 0.5) / 0.25.";
+    }
+
+    private static string DescribeEncoder(FeatureContract features)
+    {
+        var source = features.Declared ? ", as the hospitals declare it" : "";
+        var size = features.TileSize > 0 ? $"{features.TileSize} pixels" : "unknown size";
+        var resolution = features.MicronsPerPixel > 0 ? $"{features.MicronsPerPixel:0.###} \u00B5m per pixel" : "unknown resolution";
+        return $"Feature encoder{source}: {features.EncoderSha256}; tiles of {size} at {resolution}; preprocessing: "
+            + $"{features.Preprocessing}.";
+    }
+
+    private static IEnumerable<string> DescribeFusion(StudyProtocol p)
+    {
         if (p.Inputs.Fusion == Fusion.Early)
             yield return "Clinical predictors were appended to the slide\u2019s vector.";
-        if (p.Inputs.Fusion == Fusion.Late)
-            yield return "A linear model of the clinical predictors was added to the output of the slide model; both were trained "
-                + "together." + (p.Model.ClinicalSpeed is { } speed ? $" Its weights started at 0; they and the last bias took steps "
-                    + $"{speed} times as long as the others." : "")
-                + (p.Model.ClinicalSteps is { } steps ? $" In the first {steps} steps only these learned, and they had no weight decay."
-                : "");
-        if (p.Model.OutcomeScale is { } outcome)
-            yield return $"The outcome was learned as (value \u2212 {outcome.Typical}) / {outcome.Spread}.";
+        if (p.Inputs.Fusion != Fusion.Late)
+            yield break;
+
+        yield return "A linear model of the clinical predictors was added to the output of the slide model; both were trained together.";
+        if (p.Model.ClinicalSpeed is { } speed)
+            yield return $"Its weights started at 0; they and the last bias took steps {speed} times as long as the others.";
+        if (p.Model.ClinicalSteps is { } steps)
+            yield return $"In the first {steps} steps only these learned, and they had no weight decay.";
     }
 
     private static IEnumerable<Variable> Variables(StudyProtocol p) =>

@@ -23,8 +23,10 @@ public sealed record SiteScore(string Arm, string Model, int Patients, string Wi
     /// Gets the scores as they may leave the site: withheld ones without metrics, and without a count of patients below the smallest cell.
     /// </summary>
     /// <param name="minimumCell">The protocol's smallest cell.</param>
-    public SiteScore ToReleasable(int minimumCell) =>
-        Withheld.Length > 0 ? new SiteScore(Arm, Model, Patients < minimumCell ? 0 : Patients, Withheld, []) { Tally = Tally }
-        : Patients == 0 ? new SiteScore(Arm, Model, 0, "no test patients", [])
-        : this;
+    public SiteScore ToReleasable(int minimumCell)
+    {
+        if (Withheld.Length > 0)
+            return new SiteScore(Arm, Model, Patients < minimumCell ? 0 : Patients, Withheld, []) { Tally = Tally };
+        return Patients == 0 ? new SiteScore(Arm, Model, 0, "no test patients", []) : this;
+    }
 }

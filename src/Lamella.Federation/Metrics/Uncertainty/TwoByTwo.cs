@@ -33,10 +33,20 @@ public sealed record TwoByTwo(double With, double Without, double OthersWith, do
             var own = With == top ? 1.0 : 0;
             var rest = Total - row - column;
             var likely = new List<double> { 1 };
-            for (var (x, p) = (top, 1.0); x < most; x++)
-                Add(x + 1, p *= (row - x) * (column - x) / ((x + 1) * (rest + x + 1)));
-            for (var (x, p) = (top, 1.0); x > least; x--)
-                Add(x - 1, p *= x * (rest + x) / ((row - x + 1) * (column - x + 1)));
+            // The first cell x is hypergeometric, so each probability follows from its neighbour's.
+            var probability = 1.0;
+            for (var x = top; x < most; x++)
+            {
+                probability *= (row - x) * (column - x) / ((x + 1) * (rest + x + 1));
+                Add(x + 1, probability);
+            }
+
+            probability = 1;
+            for (var x = top; x > least; x--)
+            {
+                probability *= x * (rest + x) / ((row - x + 1) * (column - x + 1));
+                Add(x - 1, probability);
+            }
 
             // Tables that are as likely in theory differ by rounding.
             var limit = own * (1 + 1e-7);
