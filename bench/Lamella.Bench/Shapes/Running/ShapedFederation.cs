@@ -63,7 +63,8 @@ internal sealed class ShapedFederation(StudyTrail trail, ShapedDraft draft, User
             return false;
         if (!await terminal.TypeAsync(["site", "review", .. study, "--out", Path.Combine(trail.Audits, site.Value)]))
             return false;
-        return await terminal.TypeAsync(["site", "approve", .. study, "--by", Person, "--role", "data steward", "--yes", .. without]);
+        string[] signature = ["--by", Person, "--role", "data steward", "--yes", "--dossier", terminal.LastOutput.Split('\n')[0]];
+        return await terminal.TypeAsync(["site", "approve", .. study, .. signature, .. without]);
     }
 
     private async Task SavePageAsync(string host, string place, string role, CancellationToken cancellation)

@@ -19,10 +19,16 @@ internal sealed class CountRule : IShapeRule
         }
 
         var slack = AllowedError.OfNoisyCount(trail.Shape);
-        var isOfTraining = Find(@"in the tables? of # (of \d+ )?training") is not null;
-        var charted = eligible.Count(patient => !isOfTraining || results.Trains[patient.Hospital]);
-        if (Find("Analysed: (about )?#") is { } analysed && Math.Abs(analysed - charted) > slack)
-            yield return $"The flow chart counts {analysed} patients, but its hospitals have {charted}.";
+
+        // A flow chart from totals says how many training hospitals it covers, but not which.
+        var covered = (int?)Find(@"in the tables? of # (of \d+ )?training");
+        var sizes = eligible.Where(patient => covered is null || results.Trains[patient.Hospital])
+            .GroupBy(patient => patient.Hospital).Select(hospital => hospital.Count()).Order().ToList();
+        var fewest = sizes.Take(covered ?? sizes.Count).Sum();
+        var most = sizes.TakeLast(covered ?? sizes.Count).Sum();
+        var analysed = Find("Analysed: (about )?#");
+        if (analysed < fewest - slack || analysed > most + slack)
+            yield return $"The flow chart counts {analysed} patients, but its hospitals have {fewest} to {most}.";
 
         if (Find("and # for testing") is not { } tested)
             yield break;
