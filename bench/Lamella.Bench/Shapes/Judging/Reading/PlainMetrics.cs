@@ -26,7 +26,9 @@ internal static class PlainMetrics
     {
         var errors = 0.0;
         var deviations = 0.0;
-        foreach (var stratum in strata)
+
+        // As for pairs, a stratum with a single outcome has nothing to compare.
+        foreach (var stratum in strata.Where(stratum => stratum.Any(patient => patient.Outcome != stratum[0].Outcome)))
         {
             var meanOutcome = stratum.Average(patient => patient.Outcome);
             var meanError = centresErrors ? stratum.Average(patient => patient.Outcome - patient.Scores[0]) : 0;
