@@ -9,12 +9,15 @@ internal sealed class SheetSurvey
     private const int MaxStrays = 20, MinGap = 1000;
 
     private readonly SortedDictionary<int, int> rows = [], columns = [];
-    private readonly CellPlace[] farthest = new CellPlace[2];
     private readonly CellPlace extent;
+
+    /// <summary>The places of the last value, and of the one that is farthest to the right.</summary>
+    private CellPlace lowest, rightmost;
 
     public SheetSurvey(XmlReader xml)
     {
-        var (place, cell) = (new CellPlace(), (HasValue: false, IsFormula: false, IsText: false));
+        var place = new CellPlace();
+        var cell = (HasValue: false, IsFormula: false, IsText: false);
         var isInFormula = false;
         while (xml.Read())
         {
@@ -25,15 +28,22 @@ internal sealed class SheetSurvey
             }
 
             if (xml.NodeType == XmlNodeType.Text && !isInFormula)
-                (cell.HasValue, HasResults) = (true, HasResults || (cell.IsFormula && xml.Value != "0"));
+            {
+                cell.HasValue = true;
+                HasResults |= cell.IsFormula && xml.Value != "0";
+            }
+
             if (xml.NodeType != XmlNodeType.Element)
                 continue;
             place = place.After(xml);
             isInFormula = xml.LocalName == "f";
-            cell = xml.LocalName == "c" ? (false, false, xml.GetAttribute("t") == "str")
-                : cell with { IsFormula = cell.IsFormula || isInFormula };
+            cell.IsFormula |= isInFormula;
             HasWordFlags |= xml.LocalName == "row" && xml.GetAttribute("hidden") == "true";
-            extent = xml.LocalName == "c" ? new(Math.Max(extent.Row, place.Row), Math.Max(extent.Column, place.Column)) : extent;
+            if (xml.LocalName == "c")
+            {
+                cell = (HasValue: false, IsFormula: false, IsText: xml.GetAttribute("t") == "str");
+                extent = new CellPlace(Math.Max(extent.Row, place.Row), Math.Max(extent.Column, place.Column));
+            }
         }
 
         End = new CellPlace(EndOf(rows), EndOf(columns));
@@ -46,7 +56,15 @@ internal sealed class SheetSurvey
     public bool HasFarCells => extent.Row > End.Row + MinGap || extent.Column > End.Column + MinGap;
 
     /// <summary>Gets the last place with a value, if that is a stray; else null.</summary>
-    public CellPlace? Stray => farthest.Where(place => !place.IsWithin(End)).Select(place => (CellPlace?)place).FirstOrDefault();
+    public CellPlace? Stray
+    {
+        get
+        {
+            if (!lowest.IsWithin(End))
+                return lowest;
+            return rightmost.IsWithin(End) ? null : rightmost;
+        }
+    }
 
     /// <summary>Gets the cells with a formula, and whether each has a value.</summary>
     public List<(CellPlace Place, bool HasValue)> Formulas { get; } = [];
@@ -57,11 +75,21 @@ internal sealed class SheetSurvey
     /// <summary>Gets whether it writes <c>true</c> for 1, as LibreOffice does.</summary>
     public bool HasWordFlags { get; }
 
-    private static int EndOf(SortedDictionary<int, int> lines)
+    /// <summary>Walks back from the last row or column. The table ends before the earliest wide gap with only strays behind it.</summary>
+    private static int EndOf(SortedDictionary<int, int> cellsByLine)
     {
-        var (end, behind, all) = (lines.Keys.LastOrDefault(), 0, lines.Reverse().ToList());
-        for (var i = 0; i + 1 < all.Count && (behind += all[i].Value) <= MaxStrays; i++)
-            end = all[i].Key - all[i + 1].Key > MinGap ? all[i + 1].Key : end;
+        var lines = cellsByLine.Keys.ToList();
+        var end = lines.LastOrDefault();
+        var cellsBehind = 0;
+        for (var i = lines.Count - 1; i > 0; i--)
+        {
+            cellsBehind += cellsByLine[lines[i]];
+            if (cellsBehind > MaxStrays)
+                break;
+            if (lines[i] - lines[i - 1] > MinGap)
+                end = lines[i - 1];
+        }
+
         return end;
     }
 
@@ -71,7 +99,10 @@ internal sealed class SheetSurvey
             Formulas.Add((place, hasValue));
         if (!hasValue)
             return;
-        (rows[place.Row], columns[place.Column]) = (rows.GetValueOrDefault(place.Row) + 1, columns.GetValueOrDefault(place.Column) + 1);
-        (farthest[0], farthest[1]) = (place, place.Column >= farthest[1].Column ? place : farthest[1]);
+        rows[place.Row] = rows.GetValueOrDefault(place.Row) + 1;
+        columns[place.Column] = columns.GetValueOrDefault(place.Column) + 1;
+        lowest = place;
+        if (place.Column >= rightmost.Column)
+            rightmost = place;
     }
 }

@@ -13,24 +13,44 @@ internal static class DraftAnalyses
     /// <param name="tested">The share of the patients who are tested.</param>
     public static AnalysesSpec? Build(DraftBasis basis, double tested, bool isMasked, bool hasBags)
     {
-        var time = basis.Dictionary
-            .FirstOrDefault(v => v.Name == (basis.Task as SurvivalTask)?.Time && v is { Typical: > 0, Spread: > 0 });
-        if (basis.Task is not BinaryTask && time is null)
+        var time = FindScaledTime(basis);
+        var hasRatios = basis.Task is BinaryTask || time is not null;
+        if (!hasRatios)
             return isMasked ? new AnalysesSpec() : null;
         if (!isMasked && basis.Hospitals.Count(hospital => hospital.All > 0) < 2)
             return null;
+
         var terms = basis.ChooseTerms(tested, isMasked, hasBags);
-        ImmutableArray<SubgroupSpec> groups = [.. terms.Where(v => v.Type == VariableType.Number).Take(1)
-            .Concat(terms.Where(v => v is { Type: VariableType.Code, Codes.Length: <= AnalysesSpec.MaxLevels }))
-            .Take(AnalysesSpec.MaxSubgroups)
-            .Select(v => new SubgroupSpec { Variable = v.Name, Cuts = v.Type == VariableType.Number ? [v.Typical!.Value] : null })];
-        return new AnalysesSpec
-        {
-            Thresholds = basis.Task is BinaryTask ? [0.2, 0.5] : null,
-            AdjustFor = hasBags || terms.Count > 0 ? [.. terms.Select(v => v.Name)] : null,
-            Subgroups = groups.IsEmpty ? null : groups,
-            RiskGroups = time is null ? null : RiskGroups.Usual,
-            Times = time is null ? null : RiskGroups.GetUsualTimes(time),
-        };
+        var analyses = new AnalysesSpec { Subgroups = ChooseSubgroups(terms) };
+
+        // With slides, even an empty list asks for the ratio of their score.
+        if (hasBags || terms.Count > 0)
+            analyses = analyses with { AdjustFor = [.. terms.Select(variable => variable.Name)] };
+
+        if (time is null)
+            return analyses with { Thresholds = [0.2, 0.5] };
+        return analyses with { RiskGroups = RiskGroups.Usual, Times = RiskGroups.GetUsualTimes(time) };
+    }
+
+    /// <summary>Finds the time of a survival study; null for other tasks, or if it has no scale from which to choose intervals.</summary>
+    private static Variable? FindScaledTime(DraftBasis basis)
+    {
+        if (basis.Task is not SurvivalTask survival)
+            return null;
+        return basis.Dictionary.FirstOrDefault(variable => variable.Name == survival.Time && variable is { Typical: > 0, Spread: > 0 });
+    }
+
+    /// <summary>Divides the patients at the typical value of the first number, and by each variable with few codes.</summary>
+    private static ImmutableArray<SubgroupSpec>? ChooseSubgroups(List<Variable> terms)
+    {
+        var subgroups = new List<SubgroupSpec>();
+        if (terms.Find(variable => variable.Type == VariableType.Number) is { } number)
+            subgroups.Add(new SubgroupSpec { Variable = number.Name, Cuts = [number.Typical!.Value] });
+        foreach (var coded in terms.Where(variable => variable is { Type: VariableType.Code, Codes.Length: <= AnalysesSpec.MaxLevels }))
+            subgroups.Add(new SubgroupSpec { Variable = coded.Name });
+
+        if (subgroups.Count == 0)
+            return null;
+        return [.. subgroups.Take(AnalysesSpec.MaxSubgroups)];
     }
 }

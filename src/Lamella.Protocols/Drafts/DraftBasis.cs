@@ -38,6 +38,8 @@ internal sealed record DraftBasis
     public required IReadOnlyList<DraftHospital> Hospitals { get; init; }
 
     public required TermChooser ChooseTerms { get; init; }
+
+    public Variable GetVariable(string name) => Dictionary.First(variable => variable.Name == name);
 }
 
 /// <param name="All">Its included patients with an outcome.</param>

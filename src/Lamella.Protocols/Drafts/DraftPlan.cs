@@ -1,5 +1,3 @@
-using AnyAscii;
-
 namespace Lamella.Protocols;
 
 /// <summary>Which column is what, after the author's options and the guesses.</summary>
@@ -7,65 +5,44 @@ internal sealed class DraftPlan
 {
     private readonly Dictionary<DraftTable, DraftColumn> patients;
     private readonly Dictionary<DraftColumn, DraftScale> scales = [];
+    private readonly OutcomeColumns outcomes;
 
     /// <summary>Decides; a column that is named but not there, or a patient's id or an outcome that no name tells, is refused.</summary>
     /// <exception cref="LamellaException"><see cref="ErrorCodes.ColumnUnknown"/>, <see cref="ErrorCodes.UsageWrong"/>.</exception>
     public DraftPlan(IReadOnlyList<DraftTable> tables, DraftOptions options)
     {
-        patients = tables.Zip(FindPatients(tables, options)).ToDictionary(p => p.First, p => p.Second);
         Tables = tables;
+        File = string.Join(", ", tables.Select(table => table.File));
 
-        // What every hospital has becomes a variable.
+        // 1. The patients, their hospitals, and who is included.
+        patients = tables.Zip(FindPatients(tables, options)).ToDictionary();
         var common = new CommonColumns(tables);
-        Partial = [.. common.Others.Where(c => !patients.Values.Any(p => p.Name == c.Name))];
-        File = string.Join(", ", tables.Select(t => t.File));
         Site = common.Named(options.Site);
         Criteria = new DraftCriteria(options.Include, tables, common);
-        Rows = [.. tables.SelectMany(t =>
-            patients[t].Cells.Select((id, row) => (id, Site?.Cells[row] ?? t.File, Criteria.Includes(t, row))))];
-        var rest = common.All.Where(c => c != Site && !patients.Values.Any(p => p.Name == c.Name)).ToList();
-        Split = rest.Find(
-            c => c.Name.ToUpperInvariant() is "SPLIT" or "FOLD" or "SET" && DraftGuess.Spellings(c) is var sets
-                && sets.ContainsKey("train") && sets.ContainsKey("test"));
-        (Time, Event) = (common.Named(options.Time), common.Named(options.Event));
-        Outcome = common.Named(options.Outcome);
-        if (Outcome is null && Time is null && Event is null)
-        {
-            (Time, Event) = DraftGuess.Survival(rest);
-            Outcome = Time is null || Event is null ? DraftGuess.Outcomes(rest).FirstOrDefault() : null;
-            OtherOutcomes = [.. DraftGuess.Outcomes(rest).Where(c => c != Outcome)];
-        }
+        Rows = [.. tables.SelectMany(ListRows)];
 
-        if (Outcome is null && Time is not null)
-            Event ??= DraftGuess.Survival(rest).Event;
-        if (Outcome is not null)
-            (Time, Event) = (null, null);
-        else if (Time is not null && Event is null && DraftGuess.Censoring(rest) is { } censoring)
-            throw SurvivalColumns.Undecided(censoring, "is named like censoring");
-        else if (Time is null || Event is null)
-            throw new LamellaException(ErrorCodes.UsageWrong, $"No column of '{File}' looks like the outcome.",
-                $"Name it with --outcome COLUMN, or with --time COLUMN and --event COLUMN for survival. "
-                    + string.Join(" ", tables.Select(CommonColumns.Describe)));
+        // 2. The split and the outcome. Only what every hospital has can be used.
+        Partial = [.. common.Others.Where(column => !IsPatientId(column.Name))];
+        var candidates = common.All.Where(column => column != Site && !IsPatientId(column.Name)).ToList();
+        Split = candidates.Find(IsSplit);
+        outcomes = OutcomeColumns.Find(common, candidates, options) ?? throw NoOutcome();
         if (Time is not null)
             SurvivalColumns.RequireMeaning(this, Event!, options);
-        if (Outcome is not null && DraftGuess.TypeOf(Outcome).Type == "text")
-            throw new LamellaException(ErrorCodes.UsageWrong, $"Column '{Outcome.Name}' is neither a number nor a short list of codes, so "
-                + "it cannot be an outcome.", "Choose another --outcome, or recode the column.");
         Task = new DraftTask(this, options.Positive);
-        Identifiers = [.. rest.Where(c => c != Split && !IsOutcome(c) && !Criteria.Reads(c) && common.IsIdentifier(c))];
-        Uses = new ColumnClassifier(this).Judge(
-            [.. rest.Except(Identifiers).Where(c => c != Split && !DraftGuess.IsOfBags(c.Name) && c.Cells.Any(x => x.Length > 0))
-                .Union(common.All.Where(Criteria.Reads))],
-            options.BagDimension > 0);
-        Variables = [.. Uses.Keys.Where(c => Uses[c].Role != ColumnRole.LeftOut)];
-        if (options.BagDimension == 0 && !Variables.Any(IsPredictor))
-            throw new LamellaException(ErrorCodes.UsageWrong, $"'{File}' has no column to predict from. A predictor must be a number or a "
-                + "short list of codes, be known at diagnosis, and differ between a hospital's patients.",
-                "Name a folder of bags with --bags, or add columns.");
-        OfBags = [.. rest.Where(c => DraftGuess.IsOfBags(c.Name) && !Uses.ContainsKey(c))];
-        Empty = [.. rest.Where(c => c.Cells.All(x => x.Length == 0))];
-        Sites = Site is not null ? SitesOf(Site, tables[0]) : tables.Count > 1 ? WithIds(tables.Select(t => (t.Site, "", t)))
-            : [("site-1", "", tables[0])];
+
+        // 3. The variables. A column that a criterion reads is always judged.
+        var hasBags = options.BagDimension > 0;
+        Identifiers = candidates.FindAll(column => !HasPurpose(column) && common.IsIdentifier(column));
+        var judged = candidates.Except(Identifiers).Where(DescribesPatients).Union(common.All.Where(Criteria.Reads));
+        Uses = new ColumnClassifier(this).Judge([.. judged], hasBags);
+        Variables = [.. Uses.Keys.Where(column => Uses[column].Role != ColumnRole.LeftOut)];
+        if (!hasBags && !Variables.Any(IsPredictor))
+            throw NoPredictor();
+
+        // 4. What the draft says it has left out, and the hospitals' ids.
+        OfBags = candidates.FindAll(column => DraftGuess.IsOfBags(column.Name) && !Uses.ContainsKey(column));
+        Empty = candidates.FindAll(IsEmpty);
+        Sites = DraftSites.List(tables, Site);
     }
 
     public IReadOnlyList<DraftTable> Tables { get; }
@@ -82,16 +59,16 @@ internal sealed class DraftPlan
 
     public DraftColumn? Split { get; }
 
-    public DraftColumn? Outcome { get; }
+    public DraftColumn? Outcome => outcomes.Outcome;
 
-    public DraftColumn? Time { get; }
+    public DraftColumn? Time => outcomes.Time;
 
-    public DraftColumn? Event { get; }
+    public DraftColumn? Event => outcomes.Event;
 
     public DraftTask Task { get; }
 
-    /// <summary>Gets further columns that are named like an outcome, if the outcome was guessed.</summary>
-    public IReadOnlyList<DraftColumn> OtherOutcomes { get; } = [];
+    /// <inheritdoc cref="OutcomeColumns.Others"/>
+    public IReadOnlyList<DraftColumn> OtherOutcomes => outcomes.Others;
 
     /// <summary>Gets the role of each column that has a line in the dictionary, in the order of the table.</summary>
     public IReadOnlyDictionary<DraftColumn, ColumnUse> Uses { get; }
@@ -124,8 +101,15 @@ internal sealed class DraftPlan
         if (options.Site.Length > 0 && tables.Count > 1)
             throw new LamellaException(ErrorCodes.UsageWrong, "--site works only with one table. If you give several, each table is one "
                 + "hospital.", "Leave --site out, or give one table.");
-        return [.. tables.Select((table, i) => CommonColumns.Named(table, options.Patients.Count > 1 ? options.Patients[i]
-            : options.Patients.FirstOrDefault("")) ?? DraftGuess.Patient(table) ?? throw NoPatient(table))];
+        var columns = new List<DraftColumn>();
+        foreach (var (i, table) in tables.Index())
+        {
+            var name = options.Patients.Count > 1 ? options.Patients[i] : options.Patients.FirstOrDefault("");
+            var column = CommonColumns.Named(table, name) ?? DraftGuess.Patient(table);
+            columns.Add(column ?? throw NoPatient(table));
+        }
+
+        return columns;
     }
 
     /// <summary>The column with the patient's id.</summary>
@@ -138,9 +122,15 @@ internal sealed class DraftPlan
             return known;
         var values = DraftGuess.ValuesOf(column, []);
         var isRead = Tables.SelectMany(t => patients[t].Cells.Select((_, row) => Criteria.Reaches(column, t, row))).ToList();
-        return scales[column] = DraftScale.Of(column, Rows.Index().Where(row => double.IsFinite(values[row.Index])
-                && (isRead[row.Index] || (!Criteria.Reads(column) && HasDoubtfulCriterion(row.Item.Hospital))))
-            .DistinctBy(row => row.Item).ToLookup(row => row.Item.Hospital, row => values[row.Index]), isTime: column == Time);
+        var byHospital = Enumerable.Range(0, Rows.Count)
+            .Where(row => double.IsFinite(values[row]) && IsCounted(row))
+            .DistinctBy(row => Rows[row])
+            .ToLookup(row => Rows[row].Hospital, row => values[row]);
+        scales[column] = DraftScale.Of(column, byHospital, isTime: column == Time);
+        return scales[column];
+
+        // Where a criterion selects the wrong patients, all of the hospital's patients give the scale of the other columns.
+        bool IsCounted(int row) => isRead[row] || (!Criteria.Reads(column) && HasDoubtfulCriterion(Rows[row].Hospital));
     }
 
     /// <summary>Gets whether a criterion selects the wrong patients of a hospital, until its map converts the unit.</summary>
@@ -154,17 +144,21 @@ internal sealed class DraftPlan
     public IEnumerable<DataDoubt> DoubtsOf(DraftTable table, string cell)
     {
         var hospital = HospitalOf(table, cell);
-        var ofUnits = Variables.Where(c => c != Event && (IsPredictor(c) || IsOutcome(c) || Criteria.Reads(c))
-            && (c == Time || DraftGuess.TypeOf(c).Type == "number")).Select(c => ScaleOf(c).Doubts.GetValueOrDefault(hospital));
-        var ofEvents = Event is null || table.Decisions.Codes.ContainsKey(CommonColumns.OwnName(table, Event)) ? null
-            : EventMeaning.FindDoubt(Event.Name, Event.Name, [.. Survival[hospital]]);
-        return ofUnits.Append(ofEvents).OfType<DataDoubt>();
+        foreach (var column in Variables.Where(IsUsedNumber))
+        {
+            if (ScaleOf(column).Doubts.GetValueOrDefault(hospital) is { } ofUnit)
+                yield return ofUnit;
+        }
+
+        // The meaning of an event's codes may be decided already.
+        if (Event is null || table.Decisions.Codes.ContainsKey(CommonColumns.OwnName(table, Event)))
+            yield break;
+        if (EventMeaning.FindDoubt(Event.Name, Event.Name, [.. Survival[hospital]]) is { } ofEvents)
+            yield return ofEvents;
     }
 
     /// <summary>Gets the known events and times of each hospital in a survival study.</summary>
-    public ILookup<string, (double Event, double Time)> Survival =>
-        field ??= DraftGuess.ValuesOf(Event!, []).Zip(DraftGuess.ValuesOf(Time!, []), Rows)
-        .Where(p => !double.IsNaN(p.First + p.Second)).ToLookup(p => p.Third.Hospital, p => (p.First, p.Second));
+    public ILookup<string, (double Event, double Time)> Survival => field ??= ReadSurvival();
 
     /// <summary>True for the columns that carry the outcome.</summary>
     public bool IsOutcome(DraftColumn column) => column == Outcome || column == Time || column == Event;
@@ -177,34 +171,50 @@ internal sealed class DraftPlan
         $"Name it with --id COLUMN, or add such a column. If the tables name it differently, give one name for each table, in their "
             + $"order. {CommonColumns.Describe(table)}");
 
-    private static List<(string Id, string Cell, DraftTable Table)> SitesOf(DraftColumn column, DraftTable table)
+    private static bool IsEmpty(DraftColumn column) => column.Cells.All(cell => cell.Length == 0);
+
+    private static bool IsSplit(DraftColumn column)
     {
-        var cells = column.Cells.Where(c => c.Length > 0).Except(DraftGuess.Missing(column)).Order(StringComparer.Ordinal).ToList();
-        return cells.Count <= 200
-            ? WithIds(cells.Select(cell => (cell, cell, table)))
-            : throw new LamellaException(ErrorCodes.UsageWrong, $"Column '{column.Name}' has {cells.Count} different values: too many to "
-                + "be hospitals.", "Name the column of the hospital with --site.");
+        if (column.Name.ToUpperInvariant() is not ("SPLIT" or "FOLD" or "SET"))
+            return false;
+        var marks = DraftGuess.Spellings(column);
+        return marks.ContainsKey("train") && marks.ContainsKey("test");
     }
 
-    /// <summary>Makes the names of hospitals into short names, each another.</summary>
-    private static List<(string Id, string Cell, DraftTable Table)> WithIds(IEnumerable<(string Name, string Cell, DraftTable Table)> named)
-    {
-        var sites = new List<(string Id, string Cell, DraftTable Table)>();
-        foreach (var (name, cell, table) in named)
-        {
-            var id = IdOf(name);
-            sites.Add((sites.Exists(s => s.Id == id) ? $"{id}-{sites.Count + 1}" : id, cell, table));
-        }
+    private bool IsPatientId(string name) => patients.Values.Any(column => column.Name == name);
 
-        return sites;
+    private bool HasPurpose(DraftColumn column) => column == Split || IsOutcome(column) || Criteria.Reads(column);
+
+    private bool DescribesPatients(DraftColumn column) => column != Split && !DraftGuess.IsOfBags(column.Name) && !IsEmpty(column);
+
+    private bool IsUsedNumber(DraftColumn column)
+    {
+        var isUsed = IsPredictor(column) || IsOutcome(column) || Criteria.Reads(column);
+        if (!isUsed || column == Event)
+            return false;
+        return column == Time || DraftGuess.TypeOf(column).Type == "number";
     }
 
-    private static string IdOf(string name)
+    private IEnumerable<(string Patient, string Hospital, bool IsIncluded)> ListRows(DraftTable table)
     {
-        var id = new StringBuilder();
-        foreach (var c in name.Transliterate().ToLowerInvariant().Where(c => c is not ('\'' or '`')))
-            id.Append(char.IsAsciiLetterOrDigit(c) || c == '_' ? c.ToString() : id.Length > 0 && id[^1] == '-' ? "" : "-");
-        var text = id.ToString().Trim('-', '_');
-        return text.Length == 0 ? "site" : text[..Math.Min(text.Length, 36)];
+        foreach (var (row, patient) in patients[table].Cells.Index())
+            yield return (patient, Site?.Cells[row] ?? table.File, Criteria.Includes(table, row));
     }
+
+    private ILookup<string, (double Event, double Time)> ReadSurvival()
+    {
+        var events = DraftGuess.ValuesOf(Event!, []);
+        var times = DraftGuess.ValuesOf(Time!, []);
+        var known = Enumerable.Range(0, Rows.Count).Where(row => !double.IsNaN(events[row] + times[row]));
+        return known.ToLookup(row => Rows[row].Hospital, row => (events[row], times[row]));
+    }
+
+    private LamellaException NoOutcome() => new(ErrorCodes.UsageWrong, $"No column of '{File}' looks like the outcome.",
+        "Name it with --outcome COLUMN, or with --time COLUMN and --event COLUMN for survival. "
+            + string.Join(" ", Tables.Select(CommonColumns.Describe)));
+
+    private LamellaException NoPredictor() => new(ErrorCodes.UsageWrong,
+        $"'{File}' has no column to predict from. A predictor must be a number or a short list of codes, be known at diagnosis, and "
+            + "differ between a hospital's patients.",
+        "Name a folder of bags with --bags, or add columns.");
 }

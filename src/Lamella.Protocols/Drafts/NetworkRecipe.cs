@@ -35,52 +35,71 @@ internal static class NetworkRecipe
     public static ImmutableArray<string> Heads { get; } = [.. Recipes.Select(r => r.Head)];
 
     /// <summary>Gets the options of a head as a protocol has them, after a comma; empty for none.</summary>
-    public static string OptionsOf(string head) => string.Concat(Recipes.Where(r => r.Head == head)
-        .SelectMany(r => JsonSerializer.SerializeToElement(r.Options, JsonSerializerOptions.Web).EnumerateObject())
-        .Where(key => key.Value.ValueKind != JsonValueKind.Null).Select(key => $", {key.Name}: {key.Value}"));
-
-    /// <param name="outcome">A numeric outcome; null for other tasks.</param>
-    /// <param name="hasValidation">Whether the split has validation patients.</param>
-    /// <param name="isFolded">Whether it is a cross-validation.</param>
-    /// <param name="isFused">Whether the network also reads clinical variables.</param>
-    public static StudyModel Build(DraftOptions draft, Variable? outcome, int batch, bool hasValidation, bool isFolded, bool isFused)
+    public static string OptionsOf(string head)
     {
-        var (head, options, usualRate) = Recipes.First(r => draft.Head.Length == 0 || r.Head == draft.Head);
-        var factor = Math.Clamp(Math.Round(Math.Sqrt(UsualDimension / draft.BagDimension)), 1, MaxFactor);
+        if (!Heads.Contains(head))
+            return "";
 
-        var (speed, decay) = !isFolded ? (factor, Decay / factor) : factor < MaxFactor ? (1, Decay) : (FewSpeed, FewDecay);
-        var rate = Math.Round(usualRate * speed, 4);
-        var startsClinical = isFolded && isFused;
-        return new StudyModel
-        {
-            Name = "network",
-            Fusion = isFused ? Fusion.Late : Fusion.None,
-            Model = HeadPresets.Create(head, options) with
-            {
-                ClinicalSpeed = Math.Round((startsClinical ? FoldedClinicalRate : ClinicalRate) / rate, 1),
-                ClinicalSteps = startsClinical ? ClinicalSteps : null,
-                OutcomeScale = outcome is null ? null : new OutcomeScale(outcome.Typical!.Value, outcome.Spread!.Value),
-            },
-            Training = new TrainingSpec
-            {
-                Rounds = 24,
-                RoundSteps = 8,
-                Batch = batch,
-                TilesPerStep = 256,
-                Optimiser = new OptimiserSpec
-                {
-                    Kind = OptimiserKind.AdamW,
-                    LearningRate = rate,
-                    WeightDecay = Math.Round(decay, 1),
-                    Schedule = Schedule.Cosine,
-                    KeepState = true,
-                },
-                EarlyStopping = new EarlyStopping(StoppingData.SiteHoldout, hasValidation ? 0 : isFolded ? 0.15 : 0.2, Patience: 5)
-                {
-                    MinRounds = 14,
-                    MinPatients = hasValidation || isFolded ? null : StartingPolicy.Value.MinCellSize,
-                },
-            },
-        };
+        var options = JsonSerializer.SerializeToElement(Recipes[Heads.IndexOf(head)].Options, JsonSerializerOptions.Web);
+        var stated = options.EnumerateObject().Where(key => key.Value.ValueKind != JsonValueKind.Null);
+        return string.Concat(stated.Select(key => $", {key.Name}: {key.Value}"));
     }
+
+    /// <param name="outcome">The scale of a numeric outcome; null for other tasks.</param>
+    /// <param name="isFused">Whether the network also reads clinical variables.</param>
+    public static StudyModel Build(DraftOptions draft, OutcomeScale? outcome, SplitSpec split, bool isFused)
+    {
+        var recipe = Recipes.First(r => draft.Head.Length == 0 || r.Head == draft.Head);
+        var optimiser = ChooseOptimiser(recipe.Rate, draft.BagDimension, split);
+        var startsClinical = isFused && split is CrossValidation;
+        var clinicalRate = startsClinical ? FoldedClinicalRate : ClinicalRate;
+        var model = HeadPresets.Create(recipe.Head, recipe.Options) with
+        {
+            ClinicalSpeed = Math.Round(clinicalRate / optimiser.LearningRate, 1),
+            ClinicalSteps = startsClinical ? ClinicalSteps : null,
+            OutcomeScale = outcome,
+        };
+        var training = new TrainingSpec
+        {
+            Rounds = 24,
+            RoundSteps = 8,
+            Batch = DraftModels.Batch,
+            TilesPerStep = 256,
+            Optimiser = optimiser,
+            EarlyStopping = ChooseStopping(split),
+        };
+        return new StudyModel { Name = "network", Fusion = isFused ? Fusion.Late : Fusion.None, Model = model, Training = training };
+    }
+
+    private static OptimiserSpec ChooseOptimiser(double usualRate, int features, SplitSpec split)
+    {
+        // A weighted sum of d features grows with √d, so the same sum from fewer features needs weights that are so much larger.
+        var factor = Math.Clamp(Math.Round(Math.Sqrt(UsualDimension / features)), 1, MaxFactor);
+        if (split is not CrossValidation)
+            return BuildOptimiser(usualRate * factor, Decay / factor);
+        if (factor < MaxFactor)
+            return BuildOptimiser(usualRate, Decay);
+        return BuildOptimiser(usualRate * FewSpeed, FewDecay);
+    }
+
+    private static OptimiserSpec BuildOptimiser(double rate, double decay) => new()
+    {
+        Kind = OptimiserKind.AdamW,
+        LearningRate = Math.Round(rate, 4),
+        WeightDecay = Math.Round(decay, 1),
+        Schedule = Schedule.Cosine,
+        KeepState = true,
+    };
+
+    /// <summary>Stops by the split's validation patients. If it has none, a share of the training patients is set aside.</summary>
+    private static EarlyStopping ChooseStopping(SplitSpec split)
+    {
+        if (split.ValidationShare is not null)
+            return BuildStopping(share: 0);
+        if (split is CrossValidation)
+            return BuildStopping(share: 0.15);
+        return BuildStopping(share: 0.2) with { MinPatients = StartingPolicy.Value.MinCellSize };
+    }
+
+    private static EarlyStopping BuildStopping(double share) => new(StoppingData.SiteHoldout, share, Patience: 5) { MinRounds = 14 };
 }

@@ -40,14 +40,17 @@ internal static class TableBasis
         var outcomes = new[] { plan.Outcome, plan.Time, plan.Event }.OfType<DraftColumn>()
             .Select(c => (Own(c).Cells, Missing: DraftGuess.Missing(c))).ToList();
         var isInDoubt = plan.HasDoubtfulCriterion(plan.HospitalOf(table, cell));
-        var rows = plan.PatientOf(table).Cells.Index().Where(row => (plan.Site is null || plan.Site.Cells[row.Index] == cell)
-            && (isInDoubt || plan.Criteria.Includes(table, row.Index))
-            && outcomes.TrueForAll(o => o.Cells[row.Index] is { Length: > 0 } value && !o.Missing.Contains(value)))
-            .DistinctBy(row => row.Item).ToList();
+        bool IsAtHospital(int row) => plan.Site is null || plan.Site.Cells[row] == cell;
+        bool MayBeIncluded(int row) => isInDoubt || plan.Criteria.Includes(table, row);
+        bool HasOutcome(int row) => outcomes.TrueForAll(o => o.Cells[row].Length > 0 && !o.Missing.Contains(o.Cells[row]));
+
+        var ids = plan.PatientOf(table).Cells;
+        var eligible = Enumerable.Range(0, ids.Length).Where(IsAtHospital).Where(MayBeIncluded).Where(HasOutcome);
+        var rows = eligible.DistinctBy(row => ids[row]).ToList();
         if (plan.Split is null)
             return new DraftHospital(new SiteId(id), cell, rows.Count);
         var split = Own(plan.Split);
-        var marks = rows.ConvertAll(row => split.Cells[row.Index]);
+        var marks = rows.ConvertAll(row => split.Cells[row]);
         var patients = marks.Exists(SplitMarks.IsUsed) ? rows.Count : 0;
         return new DraftHospital(new SiteId(id), cell, patients, marks.Count(SplitMarks.IsTraining));
     }

@@ -1,91 +1,135 @@
 namespace Lamella.Protocols;
 
 /// <summary>Chooses variables to adjust for that nearly all patients have, in groups that are large enough for a ratio.</summary>
-internal sealed class TableTerms
+/// <param name="tested">The share of the patients who are tested.</param>
+internal sealed class TableTerms(DraftPlan plan, ImmutableArray<Variable> dictionary, double tested, bool isMasked)
 {
-    private readonly DraftPlan plan;
-    private readonly ImmutableArray<Variable> dictionary;
-    private readonly string?[] outcomes;
-    private readonly double tested;
-    private readonly bool isMasked;
+    /// <summary>The Fisher information that a fit needs in every direction: twice what stands out from the noise of a total.</summary>
+    private const double MinInformation = 2 * Tally.MinSignal * Tally.SumNoise;
 
-    /// <summary>A row of each included patient with an outcome.</summary>
-    private readonly List<int> rows;
+    private readonly string?[] outcomes = Read(plan.Outcome ?? plan.Event!);
 
-    /// <param name="tested">The share of the patients who are tested.</param>
-    public TableTerms(DraftPlan plan, ImmutableArray<Variable> dictionary, double tested, bool isMasked)
+    /// <summary>Tries age first, then the other predictors in the table's order, and keeps each that the patients can still bear.</summary>
+    /// <param name="hasScore">Whether the score of the slides is a further term.</param>
+    public List<Variable> Choose(bool hasScore)
     {
-        (this.tested, this.isMasked) = (tested, isMasked);
-        (this.plan, this.dictionary, outcomes) = (plan, dictionary, Read(plan.Outcome ?? plan.Event!));
-        rows = [.. plan.Rows.Index().Where(row => row.Item.IsIncluded && outcomes[row.Index] is not null).DistinctBy(row => row.Item)
-            .Select(row => row.Index)];
+        var patients = ListPatients();
+        var completeCases = patients;
+        var chosen = new List<Candidate>();
+        foreach (var column in plan.Variables.Where(plan.IsPredictor).OrderByDescending(c => DraftAnalyses.IsAge(c.Name)))
+        {
+            if (chosen.Count == AnalysesSpec.MaxTerms)
+                break;
+
+            var candidate = new Candidate(dictionary.First(v => v.Name == column.Name), Read(column));
+            var remaining = completeCases.FindAll(row => candidate.Cells[row] is not null);
+            if (remaining.Count < DraftAnalyses.MinComplete * patients.Count)
+                continue;
+
+            List<Candidate> extended = [.. chosen, candidate];
+            if (CountTerms(extended) > CountAllowedTerms(remaining, hasScore))
+                continue;
+            if (!CanHaveRatio(candidate, remaining) || !AreDistinct(extended, remaining))
+                continue;
+
+            chosen = extended;
+            completeCases = remaining;
+        }
+
+        return chosen.ConvertAll(candidate => candidate.Variable);
     }
 
-    private static string?[] Read(DraftColumn column) => DraftGuess.Missing(column).ToHashSet() is var missing
-        ? [.. column.Cells.Select(cell => cell.Length == 0 || missing.Contains(cell) ? null : CodeNormaliser.Of(cell))] : [];
+    private static string?[] Read(DraftColumn column)
+    {
+        var missing = DraftGuess.Missing(column).ToHashSet();
+        return [.. column.Cells.Select(cell => cell.Length == 0 || missing.Contains(cell) ? null : CodeNormaliser.Of(cell))];
+    }
+
+    private static int CountTerms(List<Candidate> candidates) => candidates.Sum(c => ClinicalTerms.List(c.Variable).Count());
+
+    /// <summary>Lists one row of each included patient with an outcome.</summary>
+    private List<int> ListPatients()
+    {
+        var rows = Enumerable.Range(0, plan.Rows.Count).Where(row => plan.Rows[row].IsIncluded && outcomes[row] is not null);
+        return [.. rows.DistinctBy(row => plan.Rows[row])];
+    }
+
+    private IEnumerable<List<int>> ByHospital(List<int> patients) =>
+        patients.GroupBy(row => plan.Rows[row].Hospital).Select(own => own.ToList());
 
     /// <summary>Counts the patients who lack the most frequent outcome.</summary>
-    private int CountRarer(List<int> patients) =>
-        patients.Count - patients.CountBy(row => outcomes[row]!).Select(outcome => outcome.Value).DefaultIfEmpty().Max();
+    private int CountEvents(List<int> patients)
+    {
+        var mostFrequent = patients.CountBy(row => outcomes[row]!).Select(outcome => outcome.Value).DefaultIfEmpty().Max();
+        return patients.Count - mostFrequent;
+    }
 
-    /// <summary>Counts the terms that some patients can bear; without masks, at the second largest hospital.</summary>
-    private int CountTerms(List<int> patients) => (int)(tested / StratifiedFit.EventsPerTerm * (isMasked ? CountRarer(patients)
-        : patients.GroupBy(row => plan.Rows[row].Hospital).Select(own => CountRarer([.. own])).OrderDescending().ElementAtOrDefault(1)));
+    /// <summary>The rule of events per variable: terms = tested share × events / events per term.</summary>
+    private int CountAllowedTerms(List<int> patients, bool hasScore)
+    {
+        // Without masks each hospital fits alone, and two must be able to. So the one with the second most events decides.
+        var events = isMasked ? CountEvents(patients) : ByHospital(patients).Select(CountEvents).OrderDescending().ElementAtOrDefault(1);
+        var terms = (int)(tested / StratifiedFit.EventsPerTerm * events);
+        if (hasScore)
+            terms--;
+        return Math.Min(AnalysesSpec.MaxTerms, terms);
+    }
+
+    /// <summary>A number needs a scale. Each code needs enough tested patients, and half of a term's events.</summary>
+    private bool CanHaveRatio(Candidate candidate, List<int> patients)
+    {
+        if (candidate.Variable.Type == VariableType.Number)
+            return candidate.Variable is { Typical: not null, Spread: > 0 };
+
+        var largeLevels = patients.GroupBy(row => candidate.Cells[row])
+            .Where(level => tested * level.Count() >= Tally.MinGroup)
+            .Count(level => tested * CountEvents([.. level]) >= StratifiedFit.EventsPerTerm / 2.0);
+        return largeLevels >= Math.Max(2, candidate.Variable.Codes.Length);
+    }
 
     /// <summary>
-    /// Gets whether no term follows from the others or from the hospital, so that a regression stands out from the noise.
+    /// Gets whether no term follows from the others or from the hospital. It tries a logistic regression that is stratified by hospital.
     /// </summary>
-    private bool AreDistinct(List<(Variable Variable, string?[] Cells)> variables, List<int> patients)
+    private bool AreDistinct(List<Candidate> candidates, List<int> patients)
     {
-        const double MinInformation = 2 * Tally.MinSignal * Tally.SumNoise;
-        static double ValueOf(Variable variable, string cell) => variable.Type == VariableType.Code
-            ? variable.Codes.Select(CodeNormaliser.Of).ToList().IndexOf(cell)
-            : double.TryParse(cell.Replace(',', '.'), CultureInfo.InvariantCulture, out var number) && double.IsFinite(number) ? number
-            : variable.Typical!.Value;
-        var (width, usual) = (variables.Sum(v => ClinicalTerms.List(v.Variable).Count()),
-            patients.CountBy(row => outcomes[row]!).MaxBy(o => o.Value).Key);
-        var hospitals = patients.GroupBy(row => plan.Rows[row].Hospital, row => new FitRow(
-            [.. variables.SelectMany(v => ClinicalTerms.Encode(v.Variable, ValueOf(v.Variable, v.Cells[row]!))!)],
-            outcomes[row] != usual, 0)).Select(own => own.ToList()).ToList();
+        var usualOutcome = patients.CountBy(row => outcomes[row]!).MaxBy(outcome => outcome.Value).Key;
+        var hospitals = ByHospital(patients).Select(own => own.ConvertAll(ToFitRow)).ToList();
 
         // A code without events loses its information only as the fit proceeds.
-        var coefficients = new double[width];
+        var coefficients = new double[CountTerms(candidates)];
         for (var i = 0; i < StratifiedFit.Steps; i++)
         {
-            var parts = hospitals.ConvertAll(own => new Stratum(own, coefficients).DeriveLogistic());
-            var step = new NewtonStep([.. parts[0].Select((_, cell) => tested * parts.Sum(part => part[cell]))], width);
+            var derivatives = hospitals.ConvertAll(own => new Stratum(own, coefficients).DeriveLogistic());
+            var expectedTotals = derivatives[0].Select((_, cell) => tested * derivatives.Sum(own => own[cell]));
+            var step = new NewtonStep([.. expectedTotals], coefficients.Length);
+
+            // The information less this diagonal is positive definite only if all its eigenvalues are above the minimum.
             if (step.Invert(-MinInformation) is null)
                 return false;
             coefficients = StratifiedFit.TakeStep(coefficients, step);
         }
 
         return true;
+
+        FitRow ToFitRow(int row)
+        {
+            var terms = candidates.SelectMany(candidate => ClinicalTerms.Encode(candidate.Variable, candidate.GetValue(row))!);
+            return new FitRow([.. terms], outcomes[row] != usualOutcome, 0);
+        }
     }
 
-    public List<Variable> Choose(bool hasScore)
+    /// <param name="Cells">The variable's cell in each row; null where it is missing.</param>
+    private sealed record Candidate(Variable Variable, string?[] Cells)
     {
-        var (chosen, complete) = (new List<(Variable Variable, string?[] Cells)>(), rows);
-        foreach (var column in plan.Variables.Where(plan.IsPredictor).OrderByDescending(c => DraftAnalyses.IsAge(c.Name)))
+        /// <summary>Gets the index of a code, or a number. An unreadable number counts as the typical one.</summary>
+        public double GetValue(int row)
         {
-            if (chosen.Count == AnalysesSpec.MaxTerms)
-                break;
-            var (variable, cells) = (dictionary.First(v => v.Name == column.Name), Read(column));
-            var known = complete.FindAll(row => cells[row] is not null);
-            var terms = chosen.Select(c => c.Variable).Append(variable).SelectMany(ClinicalTerms.List).Count();
-            if (known.Count < DraftAnalyses.MinComplete * rows.Count
-                || terms > Math.Min(AnalysesSpec.MaxTerms, CountTerms(known) - (hasScore ? 1 : 0)))
-                continue;
-            if (variable.Type == VariableType.Number ? variable is not { Typical: not null, Spread: > 0 }
-                : known.GroupBy(row => cells[row]).Count(level => tested * level.Count() >= Tally.MinGroup
-                && tested * CountRarer([.. level]) >= StratifiedFit.EventsPerTerm / 2.0)
-                    < Math.Max(2, variable.Codes.Length))
-                continue;
-            if (!AreDistinct([.. chosen, (variable, cells)], known))
-                continue;
-            chosen.Add((variable, cells));
-            complete = known;
+            var cell = Cells[row]!;
+            if (Variable.Type == VariableType.Code)
+                return Variable.Codes.Select(CodeNormaliser.Of).ToList().IndexOf(cell);
+            if (double.TryParse(cell.Replace(',', '.'), CultureInfo.InvariantCulture, out var number) && double.IsFinite(number))
+                return number;
+            return Variable.Typical!.Value;
         }
-
-        return chosen.ConvertAll(c => c.Variable);
     }
 }

@@ -1,0 +1,139 @@
+namespace Lamella.Protocols;
+
+/// <summary>
+/// Chooses the models of a draft. There are at most three: a regression on the clinical variables alone, a regression on all inputs, and
+/// a network on tiles.
+/// </summary>
+internal sealed class DraftModels
+{
+    private const string MainRegression = "regression";
+
+    /// <summary>Rounds in which a regression converges: on pooled tiles, and on a table for no column and at most.</summary>
+    private const int PooledRounds = 20, BaseRounds = 12, MaxTableRounds = 36;
+
+    private readonly DraftBasis basis;
+    private readonly DraftOptions options;
+
+    /// <exception cref="LamellaException">The options name a head that does not suit the data.</exception>
+    public DraftModels(DraftBasis basis, DraftOptions options)
+    {
+        this.basis = basis;
+        this.options = options;
+        RequireSuitableHead();
+    }
+
+    /// <summary>Gets the smallest batch that the starting policy allows.</summary>
+    public static int Batch => StartingPolicy.Value.MinBatchSize!.Value;
+
+    public bool HasBags => options.BagDimension > 0;
+
+    /// <summary>Gets whether a network competes with the regression on slides.</summary>
+    public bool HasNetwork => HasBags && options.HasTiles && !IsRegressionOnly;
+
+    public bool IsSingle => !HasNetwork && !HasClinicalModel;
+
+    private bool IsRegressionOnly => options.Head is "linear" or "logistic" or "cox";
+
+    /// <summary>Gets whether there are both slides and clinical variables.</summary>
+    private bool IsFused => HasBags && !basis.Clinical.IsEmpty;
+
+    /// <summary>Gets whether a model without the slides shows what they add.</summary>
+    private bool HasClinicalModel => IsFused && !IsRegressionOnly;
+
+    /// <summary>Lists the rounds in which each regression is sure to converge.</summary>
+    public ImmutableArray<int> ListWantedRounds()
+    {
+        if (!HasBags)
+            return [CountTableRounds()];
+        if (HasClinicalModel)
+            return [CountTableRounds(), PooledRounds];
+        return [PooledRounds];
+    }
+
+    /// <param name="rounds">The rounds of each regression.</param>
+    public ImmutableArray<StudyModel> Build(SplitSpec split, ImmutableArray<int> rounds)
+    {
+        var models = new List<StudyModel>();
+        if (HasClinicalModel)
+            models.Add(BuildRegression("clinical", rounds[0]) with { Reads = ModelInputs.Clinical });
+
+        models.Add(BuildRegression(MainRegression, rounds[^1]) with
+        {
+            Pool = options.HasTiles ? [TileStatistic.Mean, TileStatistic.Spread, TileStatistic.Quartiles] : [TileStatistic.Mean],
+            Fusion = IsFused ? Fusion.Early : Fusion.None,
+        });
+
+        if (HasNetwork)
+            models.Add(NetworkRecipe.Build(options, GetOutcomeScale(), split, IsFused));
+        return [.. models];
+    }
+
+    public StrategySpec ChooseStrategy(StudyModel model, SplitSpec split)
+    {
+        var isNetwork = model.Training.RoundSteps > 0;
+        if (isNetwork)
+            return new FedAvgSpec { Name = model.Name };
+
+        // Slides give many columns, so the penalty matters. Folds can choose it without the tested patients.
+        var readsSlides = HasBags && model.Reads != ModelInputs.Clinical;
+        return new LbfgsSpec
+        {
+            Name = IsSingle ? StrategySchemas.PublishedNames["lbfgs"] : model.Name,
+            ChooseRidge = readsSlides && split is CrossValidation ? true : null,
+        };
+    }
+
+    /// <summary>Names the one of several models that answers the study's question, or the rule that will choose it.</summary>
+    public string ChoosePrimary(SplitSpec split)
+    {
+        if (split.ValidationShare is not null)
+            return StudyModels.ByValidation;
+        if (split is CrossValidation && HasNetwork)
+            return StudyModels.ByResult;
+        return MainRegression;
+    }
+
+    private void RequireSuitableHead()
+    {
+        if (options.Head.Length == 0 || IsRegressionOnly)
+            return;
+        if (HasNetwork && NetworkRecipe.Heads.Contains(options.Head))
+            return;
+
+        var remedy = HasNetwork
+            ? $"Choose one of {string.Join(", ", NetworkRecipe.Heads)}; or --head linear for the regression alone."
+            : "Remove --head, or name bags with several tiles a patient with --bags.";
+        throw new LamellaException(ErrorCodes.UsageWrong, $"The head '{options.Head}' cannot be drafted for these data.", remedy);
+    }
+
+    private int CountTableRounds()
+    {
+        // A number is one column, and so is each code.
+        var predictors = basis.Dictionary.IntersectBy(basis.Clinical, variable => variable.Name);
+        var columns = predictors.Sum(variable => Math.Max(1, variable.Codes.Length));
+        var roundsPerColumn = basis.OutcomeCodes == 2 ? 1 : 2;
+        return Math.Min(MaxTableRounds, BaseRounds + (columns * roundsPerColumn));
+    }
+
+    private StudyModel BuildRegression(string name, int rounds)
+    {
+        var head = basis.Task switch
+        {
+            SurvivalTask => "cox",
+            RegressionTask => "linear",
+            _ => "logistic",
+        };
+
+        // L-BFGS reads only the rounds, but a protocol needs the other settings too.
+        var training = new TrainingSpec { Rounds = rounds, RoundEpochs = 1, Batch = Batch, Optimiser = new() { LearningRate = 0.001 } };
+        return new StudyModel { Name = name, Model = HeadPresets.Create(head), Training = training };
+    }
+
+    private OutcomeScale? GetOutcomeScale()
+    {
+        if (basis.Task is not RegressionTask)
+            return null;
+        var outcome = basis.GetVariable(basis.Task.OutcomeVariables[0]);
+        return new OutcomeScale(outcome.Typical!.Value, outcome.Spread!.Value);
+    }
+}

@@ -1,0 +1,51 @@
+namespace Lamella.Protocols;
+
+/// <summary>The columns that carry what a study predicts: either an outcome, or a time and an event.</summary>
+internal sealed record OutcomeColumns(DraftColumn? Outcome, DraftColumn? Time, DraftColumn? Event)
+{
+    /// <summary>Gets further columns that are named like an outcome, if the outcome was guessed.</summary>
+    public IReadOnlyList<DraftColumn> Others { get; private init; } = [];
+
+    /// <summary>Takes the columns that the author has named, and guesses the rest; null if none looks like the outcome.</summary>
+    /// <exception cref="LamellaException">A named column is missing or unfit, or the event's meaning is open.</exception>
+    public static OutcomeColumns? Find(CommonColumns common, List<DraftColumn> candidates, DraftOptions options)
+    {
+        var found = new OutcomeColumns(
+            Time: common.Named(options.Time), Event: common.Named(options.Event), Outcome: common.Named(options.Outcome));
+        if (found is { Outcome: null, Time: null, Event: null })
+            found = Guess(candidates);
+
+        if (found.Outcome is not null)
+        {
+            RequireNumberOrCodes(found.Outcome);
+            return found with { Time = null, Event = null };
+        }
+
+        if (found.Time is null)
+            return null;
+
+        var eventColumn = found.Event ?? DraftGuess.Survival(candidates).Event;
+        if (eventColumn is not null)
+            return found with { Event = eventColumn };
+        if (DraftGuess.Censoring(candidates) is { } censoring)
+            throw SurvivalColumns.Undecided(censoring, "is named like censoring");
+        return null;
+    }
+
+    /// <summary>A time with an event goes before any other outcome.</summary>
+    private static OutcomeColumns Guess(List<DraftColumn> candidates)
+    {
+        var (time, eventColumn) = DraftGuess.Survival(candidates);
+        var outcomes = DraftGuess.Outcomes(candidates).ToList();
+        var isSurvival = time is not null && eventColumn is not null;
+        var outcome = isSurvival ? null : outcomes.FirstOrDefault();
+        return new OutcomeColumns(outcome, time, eventColumn) { Others = outcomes.FindAll(column => column != outcome) };
+    }
+
+    private static void RequireNumberOrCodes(DraftColumn outcome)
+    {
+        if (DraftGuess.TypeOf(outcome).Type == "text")
+            throw new LamellaException(ErrorCodes.UsageWrong, $"Column '{outcome.Name}' is neither a number nor a short list of codes, so "
+                + "it cannot be an outcome.", "Choose another --outcome, or recode the column.");
+    }
+}
