@@ -34,7 +34,8 @@ internal static class MessageTexts
             {
                 Protection.Perturbation => "perturbed, without a guarantee",
                 Protection.DifferentialPrivacy => "differential privacy",
-                _ => "no noise",
+                Protection.None => "no noise",
+                _ => throw new NotSupportedException($"A dossier cannot describe the protection {release.Protection}."),
             });
 
     /// <summary>Gets how long the coordinator keeps an update.</summary>

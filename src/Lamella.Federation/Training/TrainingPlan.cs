@@ -15,16 +15,11 @@ internal sealed class TrainingPlan
 
     private TrainingPlan(StudyProtocol study)
     {
-        (Study, Guarantee, Sum) = (study, study.Privacy, Summation.Of(study));
-        Protection = Guarantee is not null ? Protection.DifferentialPrivacy
-            : study.SecureAggregation is { Blur: true } ? Protection.Perturbation : Protection.None;
-        Methods = [.. study.Strategies.Select(TrainingMethod (spec) => (Protection, spec) switch
-        {
-            (Protection.DifferentialPrivacy, _) => new PrivateGradient(this, spec),
-            (Protection.Perturbation, LbfgsSpec) => new PerturbedGradient(this, spec),
-            (_, LbfgsSpec) => new ExactGradient(this, spec),
-            _ => new LocalSteps(this, spec),
-        })];
+        Study = study;
+        Guarantee = study.Privacy;
+        Sum = Summation.Of(study);
+        Protection = ChooseProtection(study);
+        Methods = [.. study.Strategies.Select(ChooseMethod)];
     }
 
     public StudyProtocol Study { get; }
@@ -70,9 +65,19 @@ internal sealed class TrainingPlan
     /// Gets the number of exact gradients that all regressions send over one training set. Other seeds have other training sets, which
     /// nobody else knows; on the same one they repeat the fit, but for its first gradient.
     /// </summary>
-    public long ExactGradients => Methods.OfType<ExactGradient>().ToList() is var exact && exact.Count == 0 ? 0
-        : exact.Sum(m => m.RoundsOfSite)
-            + (Study.Split.IsSameForAllSeeds ? (Study.Seeds.Length - 1) * (Study.Models is null ? 1 : exact.Count) : 0);
+    public long ExactGradients
+    {
+        get
+        {
+            var exact = Methods.OfType<ExactGradient>().ToList();
+            var ofOneSeed = exact.Sum(method => method.RoundsOfSite);
+            if (exact.Count == 0 || !Study.Split.IsSameForAllSeeds)
+                return ofOneSeed;
+
+            var firstGradients = Study.Models is null ? 1 : exact.Count;
+            return ofOneSeed + ((Study.Seeds.Length - 1) * firstGradients);
+        }
+    }
 
     public TrainingMethod this[string strategy] => Methods.First(m => m.Name == strategy);
 
@@ -98,5 +103,21 @@ internal sealed class TrainingPlan
         Quorum = new QuorumSpec(),
         Analyses = null,
         SecureAggregation = Study.MainSites.Length < SecureAggregationSpec.UsualMinSites ? null : Study.SecureAggregation,
+    };
+
+    private static Protection ChooseProtection(StudyProtocol study)
+    {
+        if (study.Privacy is not null)
+            return Protection.DifferentialPrivacy;
+        return study.SecureAggregation is { Blur: true } ? Protection.Perturbation : Protection.None;
+    }
+
+    private TrainingMethod ChooseMethod(StrategySpec spec) => (Protection, spec) switch
+    {
+        (Protection.DifferentialPrivacy, _) => new PrivateGradient(this, spec),
+        (Protection.Perturbation, LbfgsSpec) => new PerturbedGradient(this, spec),
+        (Protection.None, LbfgsSpec) => new ExactGradient(this, spec),
+        (Protection.None or Protection.Perturbation, _) => new LocalSteps(this, spec),
+        _ => throw new NotSupportedException($"No training method gives the protection {Protection}."),
     };
 }

@@ -7,28 +7,39 @@ internal static class GradientSources
         (state, _) => Array.ConvertAll(patients.At(state.Weights, 0).Gradient, mean => mean * count / fits.Unit);
 
     /// <param name="weightsOf">Gets the weight of each patient in a fit. A fit that has ended gets no gradient.</param>
-    public static GradientSource Weighted(this RegressionGradient patients, FitPlan fits, Func<int, double[]> weightsOf) =>
-        (state, _) => [.. Enumerable.Range(0, fits.Count).SelectMany(fit => state.Stopped[fit] != 0 ? new double[fits.Size]
-            : patients.SumWeighted(state.Weights.AsSpan(fit * fits.Size, fits.Size), weightsOf(fit))).Select(sum => sum / fits.Unit)];
+    public static GradientSource Weighted(this RegressionGradient patients, FitPlan fits, Func<int, double[]> weightsOf) => (state, _) =>
+    {
+        var sums = new double[fits.Count * fits.Size];
+        foreach (var fit in ListRunning(fits, state))
+        {
+            var coefficients = state.Weights.AsSpan(fit * fits.Size, fits.Size);
+            patients.SumWeighted(coefficients, weightsOf(fit)).CopyTo(sums, fit * fits.Size);
+        }
+
+        return Array.ConvertAll(sums, sum => sum / fits.Unit);
+    };
 
     /// <summary>Sums the fits of a <see cref="RidgeChoice"/>: each one's gradient, then its losses on the folds that it lacks.</summary>
     public static GradientSource InRing(this RegressionGradient gradient, FitPlan fits, int folds, IReadOnlyList<Example> patients,
         Func<Example, double> weightOf) => (state, _) =>
     {
         var sums = new double[fits.Count * fits.Size];
-        double[] Select(Func<int?, bool> isIn) => [.. patients.Select(p => isIn(p.Fold) ? weightOf(p) : 0)];
-        foreach (var fit in Enumerable.Range(0, fits.Count).Where(fit => state.Stopped[fit] == 0))
+        foreach (var fit in ListRunning(fits, state))
         {
             var (first, second) = RidgeChoice.GetLeftOut(fit, folds);
             var scores = gradient.Score(state.Weights.AsSpan(fit * fits.Size, fits.Size));
-            double[] own = [.. gradient.SumWeightedAt(scores, Select(fold => fold != first && fold != second)),
-                gradient.SumLosses(scores, Select(fold => fold == first)) / fits.Unit,
-                gradient.SumLosses(scores, Select(fold => fold == second)) / fits.Unit];
-            for (var i = 0; i < own.Length; i++)
-                sums[(fit * fits.Size) + i] = own[i] / fits.Unit;
+            var trainingGradient = gradient.SumWeightedAt(scores, ListWeights(fold => fold != first && fold != second));
+
+            // A squared error has the square of the outcome's unit, so a loss is divided by the unit here and again below.
+            var firstLoss = gradient.SumLosses(scores, ListWeights(fold => fold == first)) / fits.Unit;
+            var secondLoss = gradient.SumLosses(scores, ListWeights(fold => fold == second)) / fits.Unit;
+            double[] ofFit = [.. trainingGradient, firstLoss, secondLoss];
+            ofFit.CopyTo(sums, fit * fits.Size);
         }
 
-        return sums;
+        return Array.ConvertAll(sums, sum => sum / fits.Unit);
+
+        double[] ListWeights(Func<int?, bool> isIncluded) => [.. patients.Select(p => isIncluded(p.Fold) ? weightOf(p) : 0)];
     };
 
     /// <summary>Sums the patients' clipped gradients, or their votes in the steps that estimate the scale; never both.</summary>
@@ -58,4 +69,7 @@ internal static class GradientSources
             var noise = open(round);
             return Array.ConvertAll(source(state, round), sum => sum + (deviation * noise.NextGaussian()));
         };
+
+    private static IEnumerable<int> ListRunning(FitPlan fits, FitState state) =>
+        Enumerable.Range(0, fits.Count).Where(fit => state.Stopped[fit] == 0);
 }

@@ -1,29 +1,33 @@
 namespace Lamella.Worker;
 
 /// <summary>
-/// Computes a site's part of the sums of a masked run: counts of codes, and gradients. The same order on the same patients gives the same
-/// bytes. The site masks them.
+/// Computes a site's part of the counts of codes and of the tally, and keeps an attempt's secret draws. The same order on the same
+/// patients gives the same bytes. The site masks them.
 /// </summary>
 internal sealed class LocalStatistics(TrainingMethod method, SiteData data)
 {
     private readonly StudyProtocol protocol = method.Model;
     private (int Attempt, Blur Draws)? secret;
     private (SiteExamples Patients, ImmutableArray<string> Dropped, SiteExamples Shown)? hidden;
-    private List<IReadOnlyDictionary<string, int>>? folds;
 
     public MaskedLayout Layout => method.Layout!;
 
     public TrainingMethod Method => method;
+
+    public SiteData Data => data;
 
     /// <summary>Counts and describes everybody who may be trained on, so that all seeds and models get the same answer.</summary>
     public float[] Count(AttemptOrder attempt)
     {
         var cohort = data.Cohort! with { Train = [.. data.Cohort.Summed.DistinctBy(p => p.Id)], Validation = [] };
         var encoder = CovariateEncoder.Fit(protocol, cohort);
-        var (unscaled, draws) = (Standardiser.Identity(encoder.Numbers), DrawsOf(attempt));
-        double[] weights = [.. cohort.Train.Select(p => draws.WeightOf(p.Id))];
-        var counts = Layout.Codes!.Count([.. cohort.Train.Select(p => Array.ConvertAll(encoder.Encode(p, unscaled), x => (double)x))],
-            weights);
+        var unscaled = Standardiser.Identity(encoder.Numbers);
+        var draws = DrawsOf(attempt);
+        double[] weights = [.. cohort.Train.Select(patient => draws.WeightOf(patient.Id))];
+        var rows = cohort.Train.Select(patient => Array.ConvertAll(encoder.Encode(patient, unscaled), x => (double)x));
+        var counts = Layout.Codes!.Count([.. rows], weights);
+
+        // With analyses, the tally gives the table of patients instead.
         var table = protocol.Analyses is not null ? [] : Layout.Codes.Table.Sum([.. cohort.Train.Select(RowOf)], weights);
         return draws.AddToCounts([.. counts, .. table], attempt.Sites);
     }
@@ -34,41 +38,31 @@ internal sealed class LocalStatistics(TrainingMethod method, SiteData data)
         if (hidden is { } known && ReferenceEquals(known.Patients, patients) && known.Dropped.SequenceEqual(dropped))
             return known.Shown;
         var isDropped = CovariateLayout.Columns(protocol).Select(dropped.Contains).ToArray();
-        var shown = patients with
-        {
-            Train = [.. patients.Train.Select(p =>
-                p with { Covariates = p.Covariates.ToArray().Select((x, c) => isDropped[c] ? 0 : x).ToArray() })],
-        };
+        var shown = patients with { Train = [.. patients.Train.Select(patient => WithZeros(patient, isDropped))] };
         hidden = (patients, dropped, shown);
         return shown;
     }
 
-    /// <summary>Gets the gradients that the method lets leave: the one place where a method meets its protection.</summary>
-    public GradientSource OpenGradients(RoundOrder order, IReadOnlyList<Example> patients, LocalTrainer trainer,
-        CancellationToken cancellation)
+    /// <summary>Gets the secret weights and noise of an attempt. All its rounds share them.</summary>
+    public Blur DrawsOf(AttemptOrder attempt)
     {
-        var (fits, draws, sites) = (Layout.Fits!, DrawsOf(order.Attempt!), order.Attempt!.Sites);
-        double[] WeightsOf(int fit) => [.. patients.Select(p => IsLeftOut(p, fit) ? 0 : draws.WeightOf(p.PatientId))];
-        return method switch
-        {
-            PrivateGradient guaranteed => (method.IsRegression
-                    ? trainer.RegressionOf(patients).Clipped(fits, guaranteed)
-                    : (state, round) => trainer.SumClipped(state.Weights, patients, data.Draws, order.Run.Seed, round, cancellation))
-                .WithNoise(guaranteed.GetNoise(sites), _ => draws.OpenNoise(order)),
-            PerturbedGradient => (method.ChoosesRidge
-                    ? trainer.RegressionOf(patients).InRing(fits, FoldFits.FoldsOf(protocol), patients, p => draws.WeightOf(p.PatientId))
-                    : trainer.RegressionOf(patients).Weighted(fits, WeightsOf))
-                .WithNoise(PerturbedGradient.Noise / Math.Sqrt(sites), _ => draws.OpenNoise(order)),
-            _ => trainer.RegressionOf(patients).Exact(fits, patients.Count),
-        };
+        if (secret is { } known && known.Attempt == attempt.Number)
+            return known.Draws;
+
+        var draws = new Blur(data.Draws, data.Site.Id, attempt.Number, data.Cohort!.Patients.Select(patient => patient.Id));
+        secret = (attempt.Number, draws);
+        return draws;
     }
 
     /// <summary>Gets the site's file for a round of the tally.</summary>
     /// <param name="patients">The scored patients; null if the site adds only noise.</param>
-    public float[] Tally(RoundOrder order, TalliedPatients? patients) => Layout.Tally!.Sum(Layout.TallyRoundOf(order.Round),
-        patients,
-        order.Attempt!, DrawsOf(order.Attempt!),
-            $"{order.Run.Strategy}:{order.ModelSha256}:{order.ControlSha256}:{order.AggregatesSha256}");
+    public float[] Tally(RoundOrder order, TalliedPatients? patients)
+    {
+        // The noise depends on the round's files, so that the sums of another model get other noise.
+        var subject = $"{order.Run.Strategy}:{order.ModelSha256}:{order.ControlSha256}:{order.AggregatesSha256}";
+        var attempt = order.Attempt!;
+        return Layout.Tally!.Sum(Layout.TallyRoundOf(order.Round), patients, attempt, DrawsOf(attempt), subject);
+    }
 
     /// <summary>Adds to some scored patients what the tallies read of the hospital's table.</summary>
     public TalliedPatients Describe(SeedScores tested)
@@ -84,15 +78,9 @@ internal sealed class LocalStatistics(TrainingMethod method, SiteData data)
 
     private static double[] RowOf(CohortPatient patient) => [.. patient.Values, patient.OutcomeValue];
 
-    private bool IsLeftOut(Example patient, int fit)
+    private static Example WithZeros(Example patient, bool[] isDropped)
     {
-        if (fit == 0)
-            return false;
-        folds ??= [.. protocol.Seeds.Select(data.Cohort!.DealFolds!)];
-        var seed = (fit - 1) / FoldFits.FoldsOf(protocol);
-        return FoldFits.IndexOf(protocol, protocol.Seeds[seed], folds[seed][patient.PatientId]) == fit;
+        var covariates = patient.Covariates.ToArray().Select((value, column) => isDropped[column] ? 0 : value);
+        return patient with { Covariates = covariates.ToArray() };
     }
-
-    private Blur DrawsOf(AttemptOrder attempt) => (secret = secret?.Attempt == attempt.Number ? secret
-        : (attempt.Number, new Blur(data.Draws, data.Site.Id, attempt.Number, data.Cohort!.Patients.Select(p => p.Id)))).Value.Draws;
 }

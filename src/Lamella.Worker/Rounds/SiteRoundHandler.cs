@@ -31,7 +31,7 @@ public sealed class SiteRoundHandler(SiteRunPlan plan, LocalTrainer trainer, Sit
         }
 
         // R4 train at site
-        var work = works.GetValueOrDefault(order.Kind) ?? (works[order.Kind] = plan.CreateWork(order.Kind));
+        var work = GetWork(order.Kind);
         var round = new SiteRound(plan, trainer, store, order, inputs) { Progress = progress, Cancellation = cancellation };
         var isCommitted = order.Attempt is not { KeepsState: false };
         if (isCommitted && store.FindAnswer(order) is { } answered && answered.Update.Samples == work.CountPatients(round))
@@ -40,8 +40,9 @@ public sealed class SiteRoundHandler(SiteRunPlan plan, LocalTrainer trainer, Sit
 
         // R5 receive and validate updates
         var report = made.Report with { BytesReceived = inputs.Bytes };
-        return WithReportedCounts(isCommitted ? store.Commit(order, made.State ?? round.Before, made.Write, report)
-            : store.Put(order, made.Write, report));
+        if (!isCommitted)
+            return WithReportedCounts(store.Put(order, made.Write, report));
+        return WithReportedCounts(store.Commit(order, made.State ?? round.Before, made.Write, report));
     }
 
     /// <summary>Combines the federated model's shared parameters with the site's own ones from its last committed round.</summary>
@@ -55,17 +56,32 @@ public sealed class SiteRoundHandler(SiteRunPlan plan, LocalTrainer trainer, Sit
     }
 
     /// <summary>Removes losses that were approved when the update was made, and no longer are.</summary>
-    private static UpdateMade Approved(UpdateMade update, RoundOrder order) => update with
+    private static UpdateMade Approved(UpdateMade update, RoundOrder order)
     {
-        Loss = order.Metrics.Contains(SiteMetrics.TrainingLoss) ? update.Loss : null,
-        HoldoutLoss = order.Metrics.Contains(SiteMetrics.HoldoutLoss) ? update.HoldoutLoss : null,
-        HoldoutSamples = order.Metrics.Contains(SiteMetrics.HoldoutLoss) ? update.HoldoutSamples : 0,
-    };
+        if (!order.Metrics.Contains(SiteMetrics.TrainingLoss))
+            update = update with { Loss = null };
+        if (!order.Metrics.Contains(SiteMetrics.HoldoutLoss))
+            update = update with { HoldoutLoss = null, HoldoutSamples = 0 };
+        return update;
+    }
+
+    /// <summary>Gets the work of a kind of round. It is kept, since it may remember what all its rounds need.</summary>
+    private IRoundWork GetWork(RoundKind kind)
+    {
+        if (works.TryGetValue(kind, out var known))
+            return known;
+        works[kind] = plan.CreateWork(kind);
+        return works[kind];
+    }
 
     /// <summary>Replaces the actual number of patients with the number that the site reports.</summary>
-    private (UpdateMade Update, string Path) WithReportedCounts((UpdateMade Update, string Path) made) =>
-        plan.ReportedCounts is not { } counts ? made
-        : (made.Update with { Samples = counts.Train, HoldoutSamples = CountValidated(made.Update, counts) }, made.Path);
+    private (UpdateMade Update, string Path) WithReportedCounts((UpdateMade Update, string Path) made)
+    {
+        if (plan.ReportedCounts is not { } counts)
+            return made;
+        var reported = made.Update with { Samples = counts.Train, HoldoutSamples = CountValidated(made.Update, counts) };
+        return (reported, made.Path);
+    }
 
     /// <summary>The folds of a cross-validation validate on training patients, whose number only the masked sum has.</summary>
     private static long CountValidated(UpdateMade update, PatientCounts counts) =>

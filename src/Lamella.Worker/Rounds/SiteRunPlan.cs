@@ -45,7 +45,7 @@ public sealed record SiteRunPlan
     /// </summary>
     public IBatchSchedule? Schedule { get; init; }
 
-    /// <summary>Gets what the site adds to the sums of a masked run; null without masks.</summary>
+    /// <summary>Gets the training method with the site's data; null for settings that a program has made without a protocol.</summary>
     internal LocalStatistics? Statistics { get; init; }
 
     /// <summary>Gets whether the tally compares with a model of the site's own.</summary>
@@ -58,6 +58,7 @@ public sealed record SiteRunPlan
     public static SiteRunPlan Create(StudyProtocol protocol, RunId run, SiteData data, ModelShape shape)
     {
         var method = protocol.Plan[run.Strategy];
+        var trainingSites = protocol.Sites.Count(site => site.Role == SiteRole.Train);
         return new SiteRunPlan
         {
             Site = data.Site.Id,
@@ -70,26 +71,21 @@ public sealed record SiteRunPlan
             Draws = data.Draws,
             ReportedCounts = data.ReportedCounts,
             Sums = data.Sums,
-            Statistics = protocol.Plan.Sum.IsMasked ? new LocalStatistics(method, data) : null,
+            Statistics = new LocalStatistics(method, data),
             MinimumCell = protocol.Reporting.MinimumCell,
             HasOwnModel = protocol.Baselines.Local && data.HasOwnModel,
-            Ridge = method.Regression?.RidgeFor(shape) / protocol.Sites.Count(s => s.Role == SiteRole.Train) ?? 0,
+            Ridge = method.Regression is { } regression ? regression.RidgeFor(shape) / trainingSites : 0,
         };
     }
 
     /// <summary>Creates the work for a kind of round.</summary>
-    internal IRoundWork CreateWork(RoundKind kind)
+    internal IRoundWork CreateWork(RoundKind kind) => kind switch
     {
-        var shared = Manifest.Shared();
-        var format = new VectorFormat(shared, UpdateLayout.Parts(Strategy), Training.UpdatePrecision);
-        return kind switch
-        {
-            RoundKind.Preparation => new ColumnSumsWork(),
-            RoundKind.Counting => new CodeCountWork(Statistics!),
-            RoundKind.Tally => new TallyWork(Statistics!),
-            _ when Statistics is { Layout.Fits: FoldNetworks folds } => new FoldStepsWork(folds),
-            _ when Statistics is { Layout.Fits: not null } => new SummedGradientWork(Statistics),
-            _ => Strategy.SendsGradient ? new MeanGradientWork(shared, format) : new LocalStepsWork(shared, format),
-        };
-    }
+        RoundKind.Preparation => new ColumnSumsWork(),
+        RoundKind.Counting => new CodeCountWork(Statistics!),
+        RoundKind.Training when Statistics is null => TrainingWork.ChooseWithoutNoise(Strategy),
+        RoundKind.Training => TrainingWork.Choose(Statistics!, Strategy),
+        RoundKind.Tally => new TallyWork(Statistics!),
+        _ => throw new NotSupportedException($"The worker has no work for a round of the kind {kind}."),
+    };
 }

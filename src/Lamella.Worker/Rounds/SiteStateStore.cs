@@ -19,7 +19,8 @@ public sealed class SiteStateStore(string folder)
         if (!Directory.Exists(committed))
             return null;
         var report = JsonSerializer.Deserialize<UpdateMade>(File.ReadAllBytes(Path.Combine(committed, ReportFile)))!;
-        return Path.Combine(committed, JobFolder.Update) is var path && JobFolder.HasHash(path, report.Update) ? (report, path) : null;
+        var path = Path.Combine(committed, JobFolder.Update);
+        return JobFolder.HasHash(path, report.Update) ? (report, path) : null;
     }
 
     /// <summary>Gets the state after the last committed round before <paramref name="round"/>, or null.</summary>
@@ -53,23 +54,7 @@ public sealed class SiteStateStore(string folder)
 
         // The update is not flushed: the site makes its own copy durable before it sends it, and a lost one is made again.
         report = WriteUpdate(Path.Combine(temporary, JobFolder.Update), write, report);
-        DurableFile.Write(Path.Combine(temporary, StateFile), stream =>
-        {
-            using var writer = new BinaryWriter(stream, System.Text.Encoding.UTF8, leaveOpen: true);
-            writer.Write(state.Step);
-            WriteArray(writer, state.LocalWeights);
-            WriteArray(writer, state.Control);
-            writer.Write(state.Optimiser is not null);
-            if (state.Optimiser is { } optimiser)
-            {
-                writer.Write(optimiser.Steps);
-                WriteArray(writer, optimiser.First);
-                WriteArray(writer, optimiser.Second);
-            }
-
-            if (state.Lost.Length > 0)
-                WriteArray(writer, state.Lost);
-        });
+        DurableFile.Write(Path.Combine(temporary, StateFile), stream => WriteState(stream, state));
         DurableFile.Write(Path.Combine(temporary, ReportFile), stream => JsonSerializer.Serialize(stream, report));
         var committed = FolderOf(order);
 
@@ -93,6 +78,24 @@ public sealed class SiteStateStore(string folder)
             report = report with { Update = hashed.Sha256, Bytes = hashed.Length };
         });
         return report;
+    }
+
+    private static void WriteState(Stream stream, SiteTrainingState state)
+    {
+        using var writer = new BinaryWriter(stream, Encoding.UTF8, leaveOpen: true);
+        writer.Write(state.Step);
+        WriteArray(writer, state.LocalWeights);
+        WriteArray(writer, state.Control);
+        writer.Write(state.Optimiser is not null);
+        if (state.Optimiser is { } optimiser)
+        {
+            writer.Write(optimiser.Steps);
+            WriteArray(writer, optimiser.First);
+            WriteArray(writer, optimiser.Second);
+        }
+
+        if (state.Lost.Length > 0)
+            WriteArray(writer, state.Lost);
     }
 
     private static void WriteArray(BinaryWriter writer, float[] values)

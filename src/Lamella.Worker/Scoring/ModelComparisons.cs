@@ -17,28 +17,49 @@ internal sealed class ModelComparisons(JobFolder folder, StudyProtocol study, Ru
         if (study.Reporting.Verdict is null || study.Plan.HasTotals)
             return score;
         Save(tested);
-        if (Read(run.Strategy) is not { } seeds)
+        if (ReadAllSeeds() is not { } seeds)
             return score;
-        var own = study.Baselines.Local ? Compare(seeds, SiteDifference.Of) : null;
-        return score with
-        {
-            Difference = own is not null && seeds.Values.Any(s => s.OwnIsUnfinished) ? own with { OwnIsUnfinished = true } : own,
-            OverClinical = study.ClinicalBaselineOf(run.Strategy) is { } name && Read(name) is { } clinical
-                && seeds.All(s => !s.Value.Patients.Except(clinical[s.Key].Patients).Any())
-                ? Compare(seeds.ToDictionary(s => s.Key, s => s.Value with { Own = ScoresOf(s.Value.Patients, clinical[s.Key]) }),
-                    SiteDifference.OfDifferentInputs)
-                : null,
-        };
+        return score with { Difference = CompareWithOwn(seeds), OverClinical = CompareWithClinical(seeds) };
     }
 
     public void Save(TestedPatients tested) => DurableFile.Replace(FileOf(run), stream => JsonSerializer.Serialize(stream, tested, Json));
 
-    /// <summary>Reads the scores of the model on clinical variables under the run's seed; null if they lack any of some patients.</summary>
-    public float[]? ReadClinical(ImmutableArray<string> patients) =>
-        study.ClinicalBaselineOf(run.Strategy) is { } name && FileOf(run with { Strategy = name }) is var file && File.Exists(file)
-        && JsonSerializer.Deserialize<TestedPatients>(File.ReadAllBytes(file), Json) is { } clinical && !patients.Except(clinical.Patients)
-        .Any()
-            ? ScoresOf(patients, clinical) : null;
+    /// <summary>Reads the scores of the model on clinical variables under a seed; null if they lack any of some patients.</summary>
+    public float[]? ReadClinical(ImmutableArray<string> patients, ulong seed)
+    {
+        if (study.ClinicalBaselineOf(run.Strategy) is not { } name)
+            return null;
+        var clinical = Read(run with { Strategy = name, Seed = seed });
+        if (clinical is null || patients.Except(clinical.Patients).Any())
+            return null;
+        return ScoresOf(patients, clinical);
+    }
+
+    private SiteDifference? CompareWithOwn(Dictionary<ulong, TestedPatients> seeds)
+    {
+        if (!study.Baselines.Local)
+            return null;
+        var difference = Compare(seeds, SiteDifference.Of);
+        if (difference is not null && seeds.Values.Any(tested => tested.OwnIsUnfinished))
+            return difference with { OwnIsUnfinished = true };
+        return difference;
+    }
+
+    private SiteDifference? CompareWithClinical(Dictionary<ulong, TestedPatients> seeds)
+    {
+        var paired = new Dictionary<ulong, TestedPatients>();
+        foreach (var (seed, tested) in seeds)
+        {
+            var clinical = ReadClinical(tested.Patients, seed);
+            if (clinical is null)
+                return null;
+
+            // The clinical model takes the place of the site's own as the second of each pair.
+            paired[seed] = tested with { Own = clinical };
+        }
+
+        return Compare(paired, SiteDifference.OfDifferentInputs);
+    }
 
     /// <summary>Gets a model's scores of some patients; others may have withdrawn consent since it was tested.</summary>
     private float[] ScoresOf(ImmutableArray<string> patients, TestedPatients model)
@@ -50,16 +71,23 @@ internal sealed class ModelComparisons(JobFolder folder, StudyProtocol study, Ru
     private SiteDifference? Compare(Dictionary<ulong, TestedPatients> seeds, SiteDifference.Comparison compare)
     {
         var tests = PairedScores.JoinFolds(study.Split, seeds.ToDictionary(s => s.Key, s => s.Value.ToPairs(study.Task.Outputs)));
-        return tests.Values.Any(t => MinimumCell.GetSuppressionReason(study.Task, t.First, study.Reporting.MinimumCell) is not null) ? null
-            : compare(study, tests, testShare);
+        var minimum = study.Reporting.MinimumCell;
+        var hasTooFew = tests.Values.Any(test => MinimumCell.GetSuppressionReason(study.Task, test.First, minimum) is not null);
+        return hasTooFew ? null : compare(study, tests, testShare);
     }
 
-    /// <summary>Reads a strategy's scores under every seed; null while one is missing.</summary>
-    private Dictionary<ulong, TestedPatients>? Read(string strategy)
+    /// <summary>Reads the model's scores under every seed; null while one is missing.</summary>
+    private Dictionary<ulong, TestedPatients>? ReadAllSeeds()
     {
-        var files = study.Seeds.ToDictionary(seed => seed, seed => FileOf(run with { Strategy = strategy, Seed = seed }));
-        return files.Values.All(File.Exists)
-            ? files.ToDictionary(f => f.Key, f => JsonSerializer.Deserialize<TestedPatients>(File.ReadAllBytes(f.Value), Json)!) : null;
+        if (!study.Seeds.All(seed => File.Exists(FileOf(run with { Seed = seed }))))
+            return null;
+        return study.Seeds.ToDictionary(seed => seed, seed => Read(run with { Seed = seed })!);
+    }
+
+    private TestedPatients? Read(RunId scored)
+    {
+        var file = FileOf(scored);
+        return File.Exists(file) ? JsonSerializer.Deserialize<TestedPatients>(File.ReadAllBytes(file), Json) : null;
     }
 
     private string FileOf(RunId scored) => Path.Combine(folder.StateOf(scored), JobFolder.Tested);

@@ -18,24 +18,36 @@ internal sealed class ModelScoring(JobFolder folder, StudyProtocol study, RunId 
         var ofSlides = totals is null ? null : TestScores.PredictSlides(protocol, trainer, weights, patients.Test, cancellation);
         var tested = new Dictionary<string, TestedModel>();
         var scoring = new SiteScoring(folder, study, run, data) { Totals = totals, OfSlides = ofSlides };
-        var scores = scoring.Score(arm => tested[arm] = arm switch
-        {
-            ArmNames.OwnModels => TestOwn(patients.AtHome(), progress, cancellation),
-            ArmNames.FineTuned => TestFineTuned(weights, patients, cancellation),
-            _ => new TestedModel(sha256, Predict(weights, patients, cancellation)),
-        });
+        var scores = scoring.Score(Test);
         new OwnFigures(patients.Test.Count, Measure(ArmNames.Federated), Measure(ArmNames.OwnModels)).Write(folder, run);
         return scores;
 
-        ScoredMetric? Measure(string arm) => tested.GetValueOrDefault(arm)?.Patients.Scored is not { Count: > 0 } scored ? null
-            : ScopeScores.MeasureUnsuppressed(protocol, scored, data.Draws.GetBootstrapSeed(run.Seed), ScopeNames.Site(data.Site.Id));
+        TestedModel Test(string arm)
+        {
+            tested[arm] = arm switch
+            {
+                ArmNames.Federated => new TestedModel(sha256, Predict(weights, patients, cancellation)),
+                ArmNames.OwnModels => TestOwn(patients.AtHome(), progress, cancellation),
+                ArmNames.FineTuned => TestFineTuned(weights, patients, cancellation),
+                _ => throw new NotSupportedException($"A site cannot test the arm '{arm}'."),
+            };
+            return tested[arm];
+        }
+
+        ScoredMetric? Measure(string arm)
+        {
+            if (!tested.TryGetValue(arm, out var model) || model.Patients.Scored.Count == 0)
+                return null;
+            var seed = data.Draws.GetBootstrapSeed(run.Seed);
+            return ScopeScores.MeasureUnsuppressed(protocol, model.Patients.Scored, seed, ScopeNames.Site(data.Site.Id));
+        }
     }
 
     public float[] ScoreOwn(SiteExamples patients, Action<StepProgress> progress, CancellationToken cancellation) =>
         TestOwn(patients.AtHome(), progress, cancellation).Patients.Scored.Scores;
 
     public float[]? ReadClinical(IReadOnlyList<Example> patients) =>
-        new ModelComparisons(folder, study, run, data.TestShare).ReadClinical([.. patients.Select(p => p.PatientId)]);
+        new ModelComparisons(folder, study, run, data.TestShare).ReadClinical([.. patients.Select(p => p.PatientId)], run.Seed);
 
     public void Keep(SeedScores scores) => new ModelComparisons(folder, study, run, data.TestShare)
         .Save(new TestedPatients(scores.Patients, scores.Scored.Outcome, scores.Scored.Time, scores.Scored.Scores, []));

@@ -12,6 +12,8 @@ public sealed class SiteScoring(JobFolder folder, StudyProtocol study, RunId run
     /// <inheritdoc cref="TalliedPatients.OfSlides"/>
     internal float[]? OfSlides { get; init; }
 
+    private bool Trains => data.Site.Role == SiteRole.Train;
+
     /// <summary>Gets what stands for the own model of a hospital that is too small to train one.</summary>
     private TestedModel NoModel => new("", new SeedScores([], new ScoredPatients([], [], protocol.Task.Outputs)));
 
@@ -19,29 +21,21 @@ public sealed class SiteScoring(JobFolder folder, StudyProtocol study, RunId run
     /// <param name="test">Tests the model of an arm; see <see cref="ArmNames.ScoredBySites"/>.</param>
     public ImmutableArray<SiteScore> Score(Func<string, TestedModel> test)
     {
-        var trains = data.Site.Role == SiteRole.Train;
-        var models = ArmNames.ScoredBySites(protocol, trains)
-            .Select(arm => (Arm: arm, Model: arm == ArmNames.OwnModels && !data.HasOwnModel ? NoModel : test(arm))).ToList();
-        var scores = models.ConvertAll(m => ScoreOf(m.Arm, m.Model));
-        if (trains)
+        var models = new Dictionary<string, TestedModel>();
+        var scores = new List<SiteScore>();
+        foreach (var arm in ArmNames.ScoredBySites(protocol, Trains))
         {
-            var (federated, own) = (models[0].Model.Patients, models.Find(m => m.Arm == ArmNames.OwnModels).Model);
-            scores[0] = new ModelComparisons(folder, study, run, data.TestShare).AddTo(scores[0], new TestedPatients(federated.Patients,
-                federated.Scored.Outcome, federated.Scored.Time, federated.Scored.Scores, own?.Patients.Scored.Scores ?? [],
-                own?.IsUnfinished is true)
-            {
-                Folds = federated.Scored.Groups,
-            });
+            var isMissing = arm == ArmNames.OwnModels && !data.HasOwnModel;
+            models[arm] = isMissing ? NoModel : test(arm);
+            scores.Add(ScoreOf(arm, models[arm]));
         }
 
-        if (Totals is { } known && models[0].Model is var (sha256, tested, _))
-            scores[0] = scores[0] with
-            {
-                Tally = study.Plan[run.Strategy].Tally!.SumAlone(new LocalStatistics(study.Plan[run.Strategy], data).Describe(tested)
-                    with
-                { OfSlides = OfSlides }, trains, known,
-                    new Blur(data.Draws, data.Site.Id, 0, tested.Patients), $"{run.Strategy}:{sha256}"),
-            };
+        // The federated model comes first. Its score also carries the comparisons, and the hospital's own totals.
+        var federated = models[ArmNames.Federated];
+        if (Trains)
+            scores[0] = AddComparisons(scores[0], federated.Patients, models.GetValueOrDefault(ArmNames.OwnModels));
+        if (Totals is { } summed)
+            scores[0] = scores[0] with { Tally = SumAlone(federated, summed) };
         return [.. scores];
     }
 
@@ -52,18 +46,48 @@ public sealed class SiteScoring(JobFolder folder, StudyProtocol study, RunId run
         return new ScoredMetric(metric.Name, Short(metric.Value), Short(metric.Low), Short(metric.High));
     }
 
+    private SiteScore AddComparisons(SiteScore score, SeedScores federated, TestedModel? own)
+    {
+        var scored = federated.Scored;
+        var ownScores = own?.Patients.Scored.Scores ?? [];
+        var tested = new TestedPatients(federated.Patients, scored.Outcome, scored.Time, scored.Scores, ownScores)
+        {
+            OwnIsUnfinished = own?.IsUnfinished is true,
+            Folds = scored.Groups,
+        };
+        return new ModelComparisons(folder, study, run, data.TestShare).AddTo(score, tested);
+    }
+
+    /// <summary>Takes the tally at a hospital that is in no masked sum, and so in no attempt.</summary>
+    private ImmutableArray<TallyTotal>? SumAlone(TestedModel federated, ImmutableArray<TallyTotal> summed)
+    {
+        var method = study.Plan[run.Strategy];
+        var tested = federated.Patients;
+        var patients = new LocalStatistics(method, data).Describe(tested) with { OfSlides = OfSlides };
+        var draws = new Blur(data.Draws, data.Site.Id, attempt: 0, tested.Patients);
+        return method.Tally!.SumAlone(patients, Trains, summed, draws, subject: $"{run.Strategy}:{federated.Sha256}");
+    }
+
     private SiteScore ScoreOf(string arm, TestedModel model)
     {
-        var (patients, asked) = (model.Patients.Scored, protocol.Reporting);
-        if (protocol.Plan.CoversTests && data.Site.Role == SiteRole.Train)
-            return new SiteScore(arm, model.Sha256, 0, PrivateCounts.Withheld,
-                [.. MetricSet.For(protocol.Task).Metrics.Select(m => new ScoredMetric(m.Name, null, null, null))]);
+        // An exact figure would break a guarantee that covers the test patients.
+        if (protocol.Plan.CoversTests && Trains)
+        {
+            var withheld = MetricSet.For(protocol.Task).Metrics.Select(metric => new ScoredMetric(metric.Name, null, null, null));
+            return new SiteScore(arm, model.Sha256, 0, PrivateCounts.Withheld, [.. withheld]);
+        }
+
+        var patients = model.Patients.Scored;
         var scores = ScopeScores.Of(protocol, patients, data.Draws.GetBootstrapSeed(run.Seed), ScopeNames.Site(data.Site.Id));
-        var calibration = arm == ArmNames.Federated && scores.Withheld is null && patients.AllFinite
-            && SiteCalibration.IsAsked(protocol, run.Seed)
-            ? SiteCalibration.Of(patients, asked.ProbabilityBins!.Value, asked.MinimumCell) : null;
-        return new SiteScore(arm, arm == ArmNames.Federated ? model.Sha256 : AddSalt(model.Sha256), data.ReportedCounts.Test,
-            scores.Withheld ?? "", [.. scores.Metrics.Select(Round)], Calibration: calibration);
+        var isFederated = arm == ArmNames.Federated;
+        var hash = isFederated ? model.Sha256 : AddSalt(model.Sha256);
+        var score = new SiteScore(arm, hash, data.ReportedCounts.Test, scores.Withheld ?? "", [.. scores.Metrics.Select(Round)]);
+
+        var canCalibrate = isFederated && scores.Withheld is null && patients.AllFinite;
+        if (!canCalibrate || !SiteCalibration.IsAsked(protocol, run.Seed))
+            return score;
+        var asked = protocol.Reporting;
+        return score with { Calibration = SiteCalibration.Of(patients, asked.ProbabilityBins!.Value, asked.MinimumCell) };
     }
 
     /// <summary>A model that stays at the hospital follows from its table alone, so its plain hash would confirm a guessed table.</summary>

@@ -5,9 +5,13 @@ internal static class TestScores
 {
     /// <summary>Gets the part of their scores that the slides give, with all clinical values at 0; null if no analysis needs it.</summary>
     public static float[]? PredictSlides(StudyProtocol protocol, LocalTrainer trainer, float[] weights, IReadOnlyList<Example> patients,
-        CancellationToken cancellation) => protocol.Plan.Methods[0].Tally is not { Effects.NeedsSlideScores: true } ? null
-        : Predict(protocol, trainer, weights, [.. patients.Select(p => p with { Covariates = new float[p.Covariates.Length] })],
-        cancellation).Scored.Scores;
+        CancellationToken cancellation)
+    {
+        if (protocol.Plan.Methods[0].Tally is not { Effects.NeedsSlideScores: true })
+            return null;
+        var slidesOnly = patients.Select(patient => patient with { Covariates = new float[patient.Covariates.Length] });
+        return Predict(protocol, trainer, weights, [.. slidesOnly], cancellation).Scored.Scores;
+    }
 
     /// <summary>Gets their scores in the order of their ids; in a cross-validation each by the model that never saw them.</summary>
     public static SeedScores Predict(StudyProtocol protocol, LocalTrainer trainer, float[] weights, IReadOnlyList<Example> patients,
@@ -16,15 +20,16 @@ internal static class TestScores
         // Predict in reading order: the last bits of a product depend on its neighbours in the batch.
         var width = protocol.Task.Outputs;
         var all = FoldModels.Score(protocol, trainer, weights, patients, cancellation);
-        var rows = patients.Select((e, i) => (Patient: e, Scores: all[(i * width)..((i + 1) * width)]))
-            .OrderBy(r => r.Patient.PatientId, StringComparer.Ordinal).ToList();
-        return new SeedScores([.. rows.Select(r => r.Patient.PatientId)], new ScoredPatients(
-            [.. rows.Select(r => r.Patient.Outcome.Value)],
-            [.. rows.SelectMany(r => r.Scores)],
-            width,
-            protocol.Task is SurvivalTask ? [.. rows.Select(r => r.Patient.Outcome.Time)] : null)
+        var rowsById = Enumerable.Range(0, patients.Count).OrderBy(row => patients[row].PatientId, StringComparer.Ordinal).ToList();
+
+        var sorted = rowsById.ConvertAll(row => patients[row]);
+        var scores = rowsById.SelectMany(row => all[(row * width)..((row + 1) * width)]);
+        var outcomes = sorted.Select(patient => patient.Outcome.Value);
+        var times = sorted.Select(patient => patient.Outcome.Time);
+        var scored = new ScoredPatients([.. outcomes], [.. scores], width, protocol.Task is SurvivalTask ? [.. times] : null)
         {
-            Groups = [.. rows.Select(r => r.Patient.Fold).OfType<int>()],
-        });
+            Groups = [.. sorted.Select(patient => patient.Fold).OfType<int>()],
+        };
+        return new SeedScores([.. sorted.Select(patient => patient.PatientId)], scored);
     }
 }

@@ -18,6 +18,11 @@ public sealed class PlainStatementTests
         "Lamella.Federation/Tallies/", "Lamella.Federation/Metrics/Performance/", "Lamella.Federation/Metrics/Uncertainty/",
         "Lamella.Federation/Metrics/SiteScores/", "Lamella.Evidence/Findings/", "Lamella.Evidence/Verdicts/", "Lamella.Evidence/Results/",
         "Lamella.Evidence/Deployed/", "Lamella.Evidence/Reporting/",
+        "Lamella.Protocols/Drafts/DraftAnalyses.cs", "Lamella.Protocols/Drafts/DraftBasis.cs", "Lamella.Protocols/Drafts/DraftBuilder.cs",
+        "Lamella.Protocols/Drafts/DraftModels.cs", "Lamella.Protocols/Drafts/DraftPlan.cs", "Lamella.Protocols/Drafts/DraftSites.cs",
+        "Lamella.Protocols/Drafts/DraftSizes.cs", "Lamella.Protocols/Drafts/NetworkRecipe.cs", "Lamella.Protocols/Drafts/OutcomeColumns.cs",
+        "Lamella.Protocols/Drafts/TableBasis.cs", "Lamella.Protocols/Drafts/TableTerms.cs", "Lamella.Pathology/Tables/SheetSurvey.cs",
+        "Lamella.Federation/Training/TrainingPlan.cs", "Lamella.Worker/Rounds/", "Lamella.Worker/Scoring/",
     ];
 
     [Fact]

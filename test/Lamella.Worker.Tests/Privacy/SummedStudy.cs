@@ -101,6 +101,7 @@ internal sealed class SummedStudy : IDisposable
     {
         var shown = attempt.Dropped.IsEmpty ? patients : summands.Hide(sites[site].Data.WithTotals(totals), attempt.Dropped).Train;
         var order = new RoundOrder(run, round, RoundKind.Training, "", null, null, 1, []) { Attempt = attempt };
-        return Array.ConvertAll(summands.OpenGradients(order, shown, sites[site].Trainer, default)(state, round), sum => (float)sum);
+        var work = (SummedGradientWork)TrainingWork.Choose(summands, summands.Method.Strategy);
+        return Array.ConvertAll(work.OpenGradients(order, shown, sites[site].Trainer, default)(state, round), sum => (float)sum);
     }
 }

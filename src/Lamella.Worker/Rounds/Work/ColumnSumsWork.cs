@@ -12,7 +12,9 @@ internal sealed class ColumnSumsWork : IRoundWork
         var sums = round.Plan.Sums ?? throw new LamellaException(ErrorCodes.NotApproved,
             $"Round {round.Order.Round} requests sums, but the study's protocol has no preparation round.",
             "Report this to the coordinator.");
-        return !sums.Count.Any(n => n > 0 && n < round.Plan.MinimumCell) ? sums : throw new LamellaException(ErrorCodes.NotApproved,
-            $"A sum would include fewer than {round.Plan.MinimumCell} patients.", "This site has too few patients for the study.");
+        if (sums.Count.Any(patients => patients > 0 && patients < round.Plan.MinimumCell))
+            throw new LamellaException(ErrorCodes.NotApproved,
+                $"A sum would include fewer than {round.Plan.MinimumCell} patients.", "This site has too few patients for the study.");
+        return sums;
     }
 }

@@ -5,48 +5,89 @@ internal sealed class FoldStepsWork(FoldNetworks folds) : IRoundWork
 {
     public CreatedUpdate Run(SiteRound round)
     {
-        var (plan, before, size) = (round.Plan, round.Before, round.Plan.Manifest.TotalCount);
-        var (fits, sums) = (folds.Read(round.Inputs.ServerControl!), new float[folds.Count * folds.Size]);
-        var isJudged = plan.Training.EarlyStopping?.Judges(round.Order.Round) is true;
-        var (results, losses) = (new TrainingResult?[folds.Count], new List<(double Mean, int Patients)>());
+        var fits = folds.Read(round.Inputs.ServerControl!);
 
         // Which folds have patients is secret, so the signed steps are those of any fold.
         var steps = LocalStepsWork.CountSteps(round, round.Patients.Train.Count);
+        var sums = new float[folds.Count * folds.Size];
+        var results = new List<TrainingResult?>();
+        var losses = new List<ValidationLoss>();
         for (var fold = 0; fold < folds.Count; fold++)
         {
-            var (weights, patients) = (fits.Weights.AsSpan(fold * folds.Size, size).ToArray(),
-                FoldModels.Divide(round.Patients.Train, fold));
-            losses.Add(isJudged && patients.Validation.Count > 0
-                ? (round.Trainer.Loss(weights, patients.Validation, round.Cancellation), patients.Validation.Count) : (0, 0));
+            var weights = fits.Weights.AsSpan(fold * folds.Size, round.Plan.Manifest.TotalCount).ToArray();
+            var patients = FoldModels.Divide(round.Patients.Train, fold);
+            var loss = Validate(round, weights, patients.Validation);
+            var result = Train(round, fits, fold, weights, patients.Train, steps);
 
-            // The round after the last one only judges.
-            if (fits.Stopped[fold] == 0 && patients.Train.Count > 0 && round.Order.Round <= round.Order.VisitsPerSite)
-                results[fold] = LocalStepsWork.Train(round, patients.Train, weights,
-                    Select(before.Optimiser, fold, size, folds.GetMoments(fits, fold)),
-                    plan.Strategy.Correct(weights, [], []), fold,
-                    step => round.Progress?.Invoke(step with { Done = (fold * steps) + step.Done, Steps = folds.Count * steps }));
-            folds.Encode(weights, results[fold]?.Weights ?? weights, results[fold]?.State.Second, results[fold] is null ? 0
-                : patients.Train.Count,
-                losses[fold].Mean, losses[fold].Patients).CopyTo(sums, fold * folds.Size);
+            // A fold that has not trained sends no change, and counts no patients.
+            var trained = result is null ? 0 : patients.Train.Count;
+            var ofFold = folds.Encode(weights, result?.Weights ?? weights, result?.State.Second, trained, loss.Mean, loss.Patients);
+            ofFold.CopyTo(sums, fold * folds.Size);
+            results.Add(result);
+            losses.Add(loss);
         }
 
-        var validated = losses.Sum(loss => loss.Patients);
-        var report = round.Report(before.Step, steps, () => results.Average(r => r?.MeanLoss), validated: null);
-        if (validated > 0 && round.Order.Metrics.Contains(SiteMetrics.HoldoutLoss))
-            report = report with { HoldoutLoss = losses.Sum(loss => loss.Mean * loss.Patients) / validated, HoldoutSamples = validated };
-        return new CreatedUpdate(stream => folds.Format.Write(stream, sums), report,
-            before with { Step = before.Step + steps, Optimiser = plan.Optimiser.KeepState ? Join(results) : null });
+        var optimiser = round.Plan.Optimiser.KeepState ? JoinOptimisers(results) : null;
+        var state = round.Before with { Step = round.Before.Step + steps, Optimiser = optimiser };
+        return new CreatedUpdate(stream => folds.Format.Write(stream, sums), Report(round, steps, results, losses), state);
     }
 
-    private static OptimiserState? Select(OptimiserState? all, int fold, int size, float[]? moments)
+    private static ValidationLoss Validate(SiteRound round, float[] weights, IReadOnlyList<Example> patients)
     {
-        float[] Part(float[] values) => values.Length == 0 ? [] : values[(fold * size)..((fold + 1) * size)];
-        return all is null ? null : new OptimiserState(all.Steps, Part(all.First), moments ?? Part(all.Second));
+        var isJudged = round.Plan.Training.EarlyStopping?.Judges(round.Order.Round) is true;
+        if (!isJudged || patients.Count == 0)
+            return new ValidationLoss(Mean: 0, Patients: 0);
+        return new ValidationLoss(round.Trainer.Loss(weights, patients, round.Cancellation), patients.Count);
     }
 
-    /// <summary>Joins the optimisers of the folds. One that has taken no step never takes another.</summary>
-    private static OptimiserState? Join(TrainingResult?[] results) => results.FirstOrDefault(r => r is not null)?.State is not { } any
-        ? null
-        : new OptimiserState(any.Steps, [.. results.SelectMany(r => r?.State.First ?? new float[any.First.Length])],
-            [.. results.SelectMany(r => r?.State.Second ?? new float[any.Second.Length])]);
+    private static UpdateMade Report(SiteRound round, int steps, List<TrainingResult?> results, List<ValidationLoss> losses)
+    {
+        var report = round.Report(round.Before.Step, steps, () => results.Average(result => result?.MeanLoss), validated: null);
+        var validated = losses.Sum(loss => loss.Patients);
+        if (validated == 0 || !round.Order.Metrics.Contains(SiteMetrics.HoldoutLoss))
+            return report;
+
+        var meanLoss = losses.Sum(loss => loss.Mean * loss.Patients) / validated;
+        return report with { HoldoutLoss = meanLoss, HoldoutSamples = validated };
+    }
+
+    /// <param name="sharedMoments">The second moments of all hospitals, which replace the site's own; null for none.</param>
+    private static OptimiserState? SelectOptimiser(OptimiserState? all, int fold, int size, float[]? sharedMoments)
+    {
+        if (all is null)
+            return null;
+        return new OptimiserState(all.Steps, PartOf(all.First), sharedMoments ?? PartOf(all.Second));
+
+        float[] PartOf(float[] values) => values.Length == 0 ? [] : values[(fold * size)..((fold + 1) * size)];
+    }
+
+    /// <summary>Joins the optimisers of the folds. One that has taken no step never takes another, so zeros hold its place.</summary>
+    private static OptimiserState? JoinOptimisers(List<TrainingResult?> results)
+    {
+        var any = results.Find(result => result is not null)?.State;
+        if (any is null)
+            return null;
+
+        var firstMoments = results.SelectMany(result => result?.State.First ?? new float[any.First.Length]);
+        var secondMoments = results.SelectMany(result => result?.State.Second ?? new float[any.Second.Length]);
+        return new OptimiserState(any.Steps, [.. firstMoments], [.. secondMoments]);
+    }
+
+    /// <summary>Trains the network of one fold; null if it takes no step in this round.</summary>
+    private TrainingResult? Train(SiteRound round, FitState fits, int fold, float[] weights, IReadOnlyList<Example> patients, int steps)
+    {
+        // The round after the last one only judges.
+        var hasEnded = fits.Stopped[fold] != 0 || round.Order.Round > round.Order.VisitsPerSite;
+        if (hasEnded || patients.Count == 0)
+            return null;
+
+        var optimiser = SelectOptimiser(round.Before.Optimiser, fold, weights.Length, folds.GetMoments(fits, fold));
+        var correction = round.Plan.Strategy.Correct(weights, [], []);
+        return LocalStepsWork.Train(round, patients, weights, optimiser, correction, fold, ReportOverAllFolds);
+
+        void ReportOverAllFolds(StepProgress step) =>
+            round.Progress?.Invoke(step with { Done = (fold * steps) + step.Done, Steps = folds.Count * steps });
+    }
+
+    private readonly record struct ValidationLoss(double Mean, int Patients);
 }

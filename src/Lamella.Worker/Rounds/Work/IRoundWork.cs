@@ -13,5 +13,6 @@ internal interface IRoundWork
 internal sealed record CreatedUpdate(Action<Stream> Write, UpdateMade Report, SiteTrainingState? State = null)
 {
     /// <summary>Gets the report of sums that rest on no training step.</summary>
-    public static UpdateMade OfSums(long patients) => new("", 0, patients, 0, 0, null, null, 0, 0);
+    public static UpdateMade OfSums(long patients) => new(Update: "", Bytes: 0, Samples: patients, FirstStep: 0, Steps: 0,
+        Loss: null, HoldoutLoss: null, HoldoutSamples: 0, BytesReceived: 0);
 }

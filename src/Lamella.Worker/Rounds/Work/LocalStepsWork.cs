@@ -1,37 +1,45 @@
 namespace Lamella.Worker;
 
 /// <summary>Trains a fixed number of steps from the site's committed state, and sends the change of the shared weights.</summary>
-internal sealed class LocalStepsWork(ParameterManifest shared, VectorFormat format) : IRoundWork
+internal sealed class LocalStepsWork : IRoundWork
 {
     public CreatedUpdate Run(SiteRound round)
     {
-        var (plan, order, before) = (round.Plan, round.Order, round.Before);
-        var published = Safetensors.Read(round.Inputs.Model, shared, "The published model");
-        var serverControl = round.Inputs.ServerControl is { } file ? Safetensors.Read(file, shared, "The server's control") : [];
+        var plan = round.Plan;
+        var before = round.Before;
+
+        // 1. Train from the published weights, and those that the site keeps to itself.
+        var published = round.ReadModel();
+        var serverControl = round.ReadServerControl();
         float[] weights = [.. published, .. before.LocalWeights];
-        var result = Train(round, round.Patients.Train, weights, before.Optimiser,
-            plan.Strategy.Correct(published, serverControl, before.Control));
+        var correction = plan.Strategy.Correct(published, serverControl, before.Control);
+        var result = Train(round, round.Patients.Train, weights, before.Optimiser, correction);
 
-        var delta = new float[published.Length];
-        for (var i = 0; i < delta.Length; i++)
-            delta[i] = result.Weights[i] - published[i];
-        var (control, change) = ((float[])before.Control.Clone(), new float[before.Control.Length]);
+        // 2. The update is the change of the shared weights, followed by that of Scaffold's control variate.
+        var update = new float[published.Length];
+        for (var i = 0; i < update.Length; i++)
+            update[i] = result.Weights[i] - published[i];
+        var control = (float[])before.Control.Clone();
         if (plan.Strategy.HasControl)
-            plan.Strategy.UpdateControl(delta, serverControl, control, change, result.Steps, plan.Optimiser.LearningRate);
+        {
+            var controlChange = new float[control.Length];
+            plan.Strategy.UpdateControl(update, serverControl, control, controlChange, result.Steps, plan.Optimiser.LearningRate);
+            update = [.. update, .. controlChange];
+        }
 
-        var state = new SiteTrainingState(before.Step + result.Steps, result.Weights[published.Length..], control,
-            plan.Optimiser.KeepState ? result.State : null);
-        float[] update = plan.Strategy.HasControl ? [.. delta, .. change] : delta;
+        // 3. Keep what the next round needs, including what rounding takes from this update.
+        var optimiser = plan.Optimiser.KeepState ? result.State : null;
+        var state = new SiteTrainingState(before.Step + result.Steps, result.Weights[published.Length..], control, optimiser);
         if (plan.Training.UpdatePrecision == UpdatePrecision.Bfloat16)
         {
             state = state with { Lost = before.Lost.Length > 0 ? before.Lost : new float[update.Length] };
             Bfloat16.RoundWithFeedback(update, state.Lost);
         }
 
-        // Early stopping needs the validation loss of each round; a choice between models needs only the last.
-        var isValidated = plan.Training.EarlyStopping?.Judges(order.Round) ?? order.Round == order.VisitsPerSite;
-        return new CreatedUpdate(stream => format.Write(stream, update),
-            round.Report(before.Step, result.Steps, () => result.MeanLoss, isValidated ? weights : null), state);
+        // 4. Report. Early stopping needs the validation loss of each round; a choice between models needs only the last.
+        var isValidated = plan.Training.EarlyStopping?.Judges(round.Order.Round) ?? round.IsLast;
+        var report = round.Report(before.Step, result.Steps, () => result.MeanLoss, isValidated ? weights : null);
+        return new CreatedUpdate(stream => round.WriteUpdate(stream, update), report, state);
     }
 
     /// <summary>Takes the steps of a round on some of the site's patients.</summary>
@@ -66,9 +74,16 @@ internal sealed class LocalStepsWork(ParameterManifest shared, VectorFormat form
     }
 
     /// <summary>Counts the steps of a round. Their number is also reported, so withdrawals must not change it.</summary>
-    public static int CountSteps(SiteRound round, int patients) => round.Plan is var plan && plan.Training.RoundSteps > 0
-        ? plan.Training.RoundSteps
-        : plan.Training.StepsOf(plan.Training.RoundEpochs, plan.Schedule is { } given
-        && (plan.ReportedCounts?.Train ?? patients) == patients
-            ? given : new BatchSchedule(plan.Run.Seed, plan.Site, plan.ReportedCounts?.Train ?? patients, plan.Training.Batch));
+    public static int CountSteps(SiteRound round, int patients)
+    {
+        var plan = round.Plan;
+        if (plan.Training.RoundSteps > 0)
+            return plan.Training.RoundSteps;
+
+        var reported = plan.ReportedCounts?.Train ?? patients;
+        var schedule = plan.Schedule;
+        if (schedule is null || reported != patients)
+            schedule = new BatchSchedule(plan.Run.Seed, plan.Site, reported, plan.Training.Batch);
+        return plan.Training.StepsOf(plan.Training.RoundEpochs, schedule);
+    }
 }

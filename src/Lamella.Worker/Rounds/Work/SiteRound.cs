@@ -16,26 +16,55 @@ internal sealed class SiteRound(SiteRunPlan plan, LocalTrainer trainer, SiteStat
     public CancellationToken Cancellation { get; init; }
 
     /// <summary>Gets the patients, scaled by the totals, and without the columns that the attempt has dropped.</summary>
-    public SiteExamples Patients => field ??= order.Attempt?.Dropped is [_, ..] dropped ? plan.Statistics!.Hide(Unhidden, dropped)
-        : Unhidden;
+    public SiteExamples Patients => field ??= HideDroppedColumns();
 
     /// <summary>Gets the patients with all columns, for a model that stays at the hospital.</summary>
     public SiteExamples Unhidden => field ??= plan.Patients(ReadTotals());
 
     /// <summary>Gets the site's state after its last committed round before this one.</summary>
-    public SiteTrainingState Before => field ??= store.StateBefore(order.Round) ?? new SiteTrainingState(0,
-        plan.Manifest.InitialWeights(plan.Run.Seed)[plan.Manifest.SharedCount..],
-        plan.Strategy.HasControl ? new float[plan.Manifest.SharedCount] : [], null);
+    public SiteTrainingState Before => field ??= store.StateBefore(order.Round) ?? CreateFirstState();
+
+    /// <summary>Gets whether this is the last planned round of training.</summary>
+    public bool IsLast => order.Round == order.VisitsPerSite;
+
+    private ParameterManifest Shared => field ??= plan.Manifest.Shared();
+
+    /// <summary>Reads the shared weights that the coordinator has published.</summary>
+    public float[] ReadModel() => Safetensors.Read(inputs.Model, Shared, "The published model");
+
+    /// <summary>Reads the coordinator's control variate; empty if the strategy has none.</summary>
+    public float[] ReadServerControl() => inputs.ServerControl is { } file ? Safetensors.Read(file, Shared, "The server's control") : [];
+
+    /// <summary>Writes an update of the shared weights in the strategy's format.</summary>
+    public void WriteUpdate(Stream stream, float[] update) =>
+        new VectorFormat(Shared, UpdateLayout.Parts(plan.Strategy), plan.Training.UpdatePrecision).Write(stream, update);
 
     /// <summary>Describes a training update with the losses that the order asks for; its file is not known yet.</summary>
     /// <param name="validated">The weights whose loss on validation patients is reported; null for none.</param>
     public UpdateMade Report(long firstStep, long steps, Func<double?> getLoss, float[]? validated)
     {
-        var isValidated = validated is not null && Patients.Validation.Count > 0 && order.Metrics.Contains(SiteMetrics.HoldoutLoss);
-        return new UpdateMade("", 0, Patients.Train.Count, firstStep, steps,
-            order.Metrics.Contains(SiteMetrics.TrainingLoss) ? getLoss() : null,
-            isValidated ? trainer.Loss(validated, Patients.Validation, Cancellation) : null,
-            isValidated ? Patients.Validation.Count : 0, 0);
+        var report = CreatedUpdate.OfSums(Patients.Train.Count) with { FirstStep = firstStep, Steps = steps };
+        if (order.Metrics.Contains(SiteMetrics.TrainingLoss))
+            report = report with { Loss = getLoss() };
+
+        var validation = Patients.Validation;
+        if (validated is null || validation.Count == 0 || !order.Metrics.Contains(SiteMetrics.HoldoutLoss))
+            return report;
+        return report with { HoldoutLoss = trainer.Loss(validated, validation, Cancellation), HoldoutSamples = validation.Count };
+    }
+
+    private SiteExamples HideDroppedColumns()
+    {
+        if (order.Attempt is null || order.Attempt.Dropped.IsEmpty)
+            return Unhidden;
+        return plan.Statistics!.Hide(Unhidden, order.Attempt.Dropped);
+    }
+
+    private SiteTrainingState CreateFirstState()
+    {
+        var localWeights = plan.Manifest.InitialWeights(plan.Run.Seed)[plan.Manifest.SharedCount..];
+        var control = plan.Strategy.HasControl ? new float[plan.Manifest.SharedCount] : [];
+        return new SiteTrainingState(Step: 0, localWeights, control, Optimiser: null);
     }
 
     private ColumnSums? ReadTotals() =>

@@ -7,26 +7,47 @@ internal sealed class TallyWork(LocalStatistics statistics) : IRoundWork
 
     public CreatedUpdate Run(SiteRound round)
     {
-        var cells = statistics.Tally(round.Order, round.Order.Metrics.Contains(SiteMetrics.Analyses) ? GetPatients(round) : null);
+        var isApproved = round.Order.Metrics.Contains(SiteMetrics.Analyses);
+        var cells = statistics.Tally(round.Order, isApproved ? GetPatients(round) : null);
         return new(stream => statistics.Layout.Tally!.Format.Write(stream, cells), CreatedUpdate.OfSums(0));
     }
 
+    private static bool HaveSameFiles(RoundOrder one, RoundOrder other) =>
+        one.ModelSha256 == other.ModelSha256 && one.ControlSha256 == other.ControlSha256 && one.AggregatesSha256 == other.AggregatesSha256;
+
+    /// <summary>All rounds of a tally are about the same model, so its patients are scored once.</summary>
     private TalliedPatients GetPatients(SiteRound round)
     {
-        var (order, method, others) = (round.Order, statistics.Method, round.Plan.Compared!);
-        if (scored is var (last, known) && (last.ModelSha256, last.ControlSha256, last.AggregatesSha256)
-            == (order.ModelSha256, order.ControlSha256, order.AggregatesSha256))
-            return known;
-        var weights = round.Inputs.ServerControl is { } fits ? FoldModels.Read(method.Model, order.Run, fits)
-            : Safetensors.Read(round.Inputs.Model, method.Shape.Finished, "The published model");
-        var tested = TestScores.Predict(method.Model, round.Trainer, weights, round.Patients.Test, round.Cancellation);
-        others.Keep(tested);
-        scored = (order, statistics.Describe(tested) with
+        if (scored is { } known && HaveSameFiles(known.Order, round.Order))
+            return known.Patients;
+
+        var patients = Score(round);
+        scored = (round.Order, patients);
+        return patients;
+    }
+
+    private TalliedPatients Score(SiteRound round)
+    {
+        var model = statistics.Method.Model;
+        var weights = ReadWeights(round);
+        var tested = TestScores.Predict(model, round.Trainer, weights, round.Patients.Test, round.Cancellation);
+
+        var compared = round.Plan.Compared!;
+        compared.Keep(tested);
+        var progress = round.Progress ?? (_ => { });
+        return statistics.Describe(tested) with
         {
-            Own = round.Plan.HasOwnModel ? others.ScoreOwn(round.Unhidden, round.Progress ?? (_ => { }), round.Cancellation) : null,
-            Clinical = others.ReadClinical(round.Patients.Test),
-            OfSlides = TestScores.PredictSlides(method.Model, round.Trainer, weights, round.Patients.Test, round.Cancellation),
-        });
-        return scored.Value.Patients;
+            Own = round.Plan.HasOwnModel ? compared.ScoreOwn(round.Unhidden, progress, round.Cancellation) : null,
+            Clinical = compared.ReadClinical(round.Patients.Test),
+            OfSlides = TestScores.PredictSlides(model, round.Trainer, weights, round.Patients.Test, round.Cancellation),
+        };
+    }
+
+    /// <summary>Reads the models of all folds if the round brings them, and otherwise the one published model.</summary>
+    private float[] ReadWeights(SiteRound round)
+    {
+        if (round.Inputs.ServerControl is { } fits)
+            return FoldModels.Read(statistics.Method.Model, round.Order.Run, fits);
+        return Safetensors.Read(round.Inputs.Model, statistics.Method.Shape.Finished, "The published model");
     }
 }
