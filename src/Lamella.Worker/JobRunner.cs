@@ -10,7 +10,8 @@ public sealed class JobRunner : IDisposable
     /// <returns>The job's name, SHA-256 of its <c>job.json</c>.</returns>
     public string Run(JobFolder folder, Action<JobProgress> progress, CancellationToken cancellation)
     {
-        var (job, spec) = (folder.GetJobId(), folder.ReadJob());
+        var job = folder.GetJobId();
+        var spec = folder.ReadJob();
         JobResult result;
         try
         {
@@ -19,17 +20,22 @@ public sealed class JobRunner : IDisposable
                 RunJob run => SessionFor(folder, run).Run(job, run, progress, cancellation),
                 DescribeJob describe => new JobResult(job) { Cohort = CohortDescriber.Describe(describe) },
                 CheckJob check => new JobResult(job) { Check = StudyTrial.Run(check) },
-                CountJob count => Answer(job, PatientCounter.Count(count)),
-                SlidesJob slides => new JobResult(job) { Slides = SlidesHandler.Run(slides, progress, cancellation) },
-                InspectJob slide => Answer(job, SlideInspection.Of(slide.Slide, slide.MicronsPerPixel, cancellation)),
-                BagsJob bags => Answer(job, BagsHandler.Run(bags, progress, cancellation)),
-                EncoderJob encoder => Answer(job, Import(encoder)),
+                CountJob count => JobAnswers.Count.Write(job, PatientCounter.Count(count)),
+                SlidesJob slides => SlidesHandler.Run(job, slides, progress, cancellation),
+                InspectJob slide =>
+                    WorkerAnswers.Inspection.Write(job, SlideInspection.Of(slide.Slide, slide.MicronsPerPixel, cancellation)),
+                BagsJob bags => WorkerAnswers.Bags.Write(job, BagsHandler.Run(bags, progress, cancellation)),
+                EncoderJob encoder => WorkerAnswers.Encoder.Write(job, Import(encoder)),
                 CasesJob cases => new JobResult(job)
                 {
                     Applied = ExplainHandler.Run(cases as ExplainJob ?? ExplainJobBuilder.From(cases).Build(), progress, cancellation),
                 },
                 TilesJob tiles => new JobResult(job) { Tiles = TilesHandler.Run(tiles, progress, cancellation) },
-                TableJob table => Answer(job, TableOutliner.Outline(table)),
+                TableJob table => JobAnswers.Table.Write(job, TableOutliner.Outline(table)),
+                ViewerJob { Question: SaveLists save } asked =>
+                    PredictionCounts.Answer.Write(job, ViewerFor(asked).Save(save.Folder, progress, cancellation)),
+
+                // No program reads these answers: the viewer passes them on to the browser.
                 ViewerJob asked => new JobResult(job) { Slides = ViewerFor(asked).Answer(asked.Question, progress, cancellation) },
                 SelfTestJob test => new JobResult(job) { SelfTest = Test(test) },
                 _ => throw new ArgumentException($"Unknown job: {spec.GetType().Name}.", nameof(folder)),
@@ -49,8 +55,6 @@ public sealed class JobRunner : IDisposable
         session?.Dispose();
         viewer?.Dispose();
     }
-
-    private static JobResult Answer<T>(string job, T result) => new(job) { Slides = JsonSerializer.SerializeToElement(result) };
 
     private static RegisteredEncoder Import(EncoderJob job) => EncoderImport.Run(job.Source, job.Output,
         new EncoderChoices(job.Scaling is null ? null : Enum.Parse<InputScaling>(job.Scaling), job.Like is null ? null

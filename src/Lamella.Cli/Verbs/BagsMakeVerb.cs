@@ -86,7 +86,7 @@ internal static class BagsMakeVerb
                 CudaRuntime = parsed.GetValue(device) == EncoderDevice.WebGpu ? null : runtime,
                 WebGpuRuntime = parsed.GetValue(device) == EncoderDevice.WebGpu ? runtime : null,
             };
-            var (result, made) = await ConfinedWorker.AskAsync<BagsReport>(job, "tiles", parsed.GetValue(unconfined), cancellation);
+            var (result, made) = await ConfinedWorker.AskAsync(job, WorkerAnswers.Bags, "tiles", parsed.GetValue(unconfined), cancellation);
             Console.WriteLine($"{read.Patients.Count} patients, {read.Patients.Sum(patient => patient.Tiles.Count)} tiles of "
                 + $"{made.TileSize} px; {made.Dimension} features per tile ({Encoder(parsed.GetValue(encoder))}).");
             if (read.RowsLeftOut > 0)

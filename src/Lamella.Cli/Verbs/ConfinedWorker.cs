@@ -21,13 +21,13 @@ internal static class ConfinedWorker
     /// <summary>Runs a job of a verb that also works where this machine has no sandbox, and then says so.</summary>
     /// <param name="what">What is counted, for the progress.</param>
     /// <exception cref="LamellaException">The job failed.</exception>
-    public static Task<T> AskAsync<T>(JobSpec job, string what, bool isUnconfined, CancellationToken cancellation)
+    public static Task<T> AskAsync<T>(JobSpec job, JobAnswer<T> answer, string what, bool isUnconfined, CancellationToken cancellation)
         where T : class
     {
         var lack = isUnconfined ? null : DescribeLack($"Lamella continues without it; {Unconfined}");
         if (lack is not null)
             Console.Error.WriteLine(lack);
-        return RunAsync(job, result => result.Slides?.Deserialize<T>(), what, isUnconfined || lack is not null, cancellation);
+        return RunAsync(job, answer.Read, what, isUnconfined || lack is not null, cancellation);
     }
 
     /// <summary>Applies models to patients. The worker sees slides only if it shows some.</summary>

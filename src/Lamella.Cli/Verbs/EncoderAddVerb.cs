@@ -55,7 +55,7 @@ internal static class EncoderAddVerb
     }
 
     public static EncoderAddition Add(EncoderRegistry registry, Request request, CancellationToken cancellation) =>
-        registry.Add(request.Source, request.Licence, request.Name, output => ConfinedWorker.AskAsync<RegisteredEncoder>(
+        registry.Add(request.Source, request.Licence, request.Name, output => ConfinedWorker.AskAsync(
             new EncoderJob
             {
                 Source = Path.GetFullPath(request.Source),
@@ -66,7 +66,7 @@ internal static class EncoderAddVerb
                 InputSide = request.Choices.InputSide,
                 IsLegacy = request.Choices.IsLegacy,
             },
-            "encoder", request.IsUnconfined, cancellation).GetAwaiter().GetResult());
+            WorkerAnswers.Encoder, "encoder", request.IsUnconfined, cancellation).GetAwaiter().GetResult());
 
     public static void Print(TextWriter output, EncoderAddition addition, bool asJson)
     {

@@ -20,8 +20,8 @@ internal static class SlidesInspectVerb
             if (SlideArguments.IsDicomDir(path))
                 throw new LamellaException(ErrorCodes.UsageWrong, $"'{path}' is a list of slides, not a slide.",
                     $"To check all slides in it: ./lamella slides scan {ShellWord.Quote(path)}");
-            var inspection = await ConfinedWorker.AskAsync<SlideInspection>(new InspectJob(Path.GetFullPath(path), parsed.GetValue(mpp)),
-                "slides", parsed.GetValue(unconfined), cancellation);
+            var inspection = await ConfinedWorker.AskAsync(new InspectJob(Path.GetFullPath(path), parsed.GetValue(mpp)),
+                WorkerAnswers.Inspection, "slides", parsed.GetValue(unconfined), cancellation);
             if (parsed.GetValue(json))
                 VerbJson.Write(inspection);
             else

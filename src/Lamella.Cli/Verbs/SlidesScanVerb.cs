@@ -12,7 +12,7 @@ internal static class SlidesScanVerb
         command.Add(json);
         command.SetAction(async (parsed, cancellation) =>
         {
-            var scan = await ConfinedWorker.RunAsync(arguments.Job(parsed), result => result.Slides?.Deserialize<SlideScan>(), "slides",
+            var scan = await ConfinedWorker.RunAsync(arguments.Job(parsed), WorkerAnswers.Scan.Read, "slides",
                 parsed.GetValue(arguments.Unconfined), cancellation);
             if (parsed.GetValue(json))
                 VerbJson.Write(scan);

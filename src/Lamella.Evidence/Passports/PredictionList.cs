@@ -28,6 +28,9 @@ internal sealed record PredictedPatient(string Name, ImmutableArray<float> Score
 /// <summary>Counts the patients with a result, those of them with a warning, and those who have none for lack of slides.</summary>
 internal sealed record PredictionCounts(int Predicted, int Warned, int WithoutSlides)
 {
+    /// <summary>Gets the answer to <see cref="SaveLists"/>.</summary>
+    public static JobAnswer<PredictionCounts> Answer { get; } = new(JsonSerializerOptions.Web);
+
     public string Describe() => $"Predicted {Readable.Counted(Predicted, "patient")}, {Warned:N0} with a warning."
         + (WithoutSlides > 0 ? $" No slides, and so no result, for {Readable.Counted(WithoutSlides, "other patient")}." : "");
 }

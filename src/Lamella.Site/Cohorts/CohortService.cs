@@ -160,7 +160,7 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
     /// <exception cref="LamellaException">The data are invalid, or the worker cannot run.</exception>
     internal Task<CountResult> CountAsync(StudyQuestion question, SiteId site, SiteCohort cohort, CancellationToken cancellation) =>
         Questions.AskAsync(new CountJob(question.Encode(), site, cohort.ToMap()),
-            result => result.Slides?.Deserialize<CountResult>() is { Counts: not null, Doubts.IsDefault: false } found
+            result => JobAnswers.Count.Read(result) is { Counts: not null, Doubts.IsDefault: false } found
                 && found.Counts.Fits(question) ? found : null, null, cancellation);
 
     /// <summary>Applies a trained model to a cohort.</summary>

@@ -21,6 +21,7 @@ public sealed record JobResult(string Job)
     public CohortCheck? Check { get; init; }
 
     /// <summary>Gets the result of a job on slides, tiles, a table or an encoder, as JSON.</summary>
+    /// <remarks>Lamella writes and reads it through a typed <see cref="JobAnswer{T}"/>, unless it only passes it to a browser.</remarks>
     public JsonElement? Slides { get; init; }
 
     /// <summary>Gets the result of a <see cref="CasesJob"/>.</summary>

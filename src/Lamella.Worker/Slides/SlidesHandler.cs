@@ -3,12 +3,10 @@ namespace Lamella.Worker;
 /// <summary>Examines a folder of slides, or extracts feature bags from them.</summary>
 internal static class SlidesHandler
 {
-    private static readonly JsonElement Nothing = JsonSerializer.SerializeToElement(new { });
-
-    /// <summary>Runs the job. Returns a <see cref="SlideScan"/>, or an <see cref="ExtractionReport"/> if the job has a store;
-    /// nothing from workers that share an extraction.</summary>
+    /// <summary>Runs the job: a scan without a store, a share of an extraction with a queue, and otherwise a whole one.</summary>
+    /// <param name="id">The job's id.</param>
     /// <exception cref="LamellaException">A file is missing or invalid, or the store is unusable.</exception>
-    public static JsonElement Run(SlidesJob asked, Action<JobProgress> progress, CancellationToken cancellation)
+    public static JobResult Run(string id, SlidesJob asked, Action<JobProgress> progress, CancellationToken cancellation)
     {
         var contract = ContractOf(asked);
         using var encoder = ContractEncoder.Open(contract, asked.Threads, asked.CardRuntime, asked.Encoders);
@@ -33,11 +31,11 @@ internal static class SlidesHandler
         else if (asked.Worker is null)
             job.RequirePatients(SlideSearch.List(asked.Slides, asked.Store, job.Retry, cancellation).Slides);
         if (asked.Store is null)
-            return JsonSerializer.SerializeToElement(SlideScanner.Run(job, cancellation));
+            return WorkerAnswers.Scan.Write(id, SlideScanner.Run(job, cancellation));
         if (asked is { Queue: { } shared, Worker: { } worker })
         {
             SharedExtraction.Work(job, asked.Store, shared, worker, cancellation);
-            return Nothing;
+            return JobAnswers.Queue.Write(id, new QueueWorkDone());
         }
 
         using var store = SlideStore.OpenForWriting(asked.Store, contract, asked.WaitsForStore
@@ -45,12 +43,12 @@ internal static class SlidesHandler
         if (asked.Queue is { } queue)
         {
             SharedExtraction.Plan(job, store, queue, cancellation);
-            return Nothing;
+            return JobAnswers.Queue.Write(id, new QueueWorkDone());
         }
 
         var summary = job.Archive is null ? Extractor.Run(job, store, cancellation) : ArchiveExtraction.Run(job, store, cancellation);
-        return JsonSerializer.SerializeToElement(new ExtractionReport(
-            summary, contract.ToFeatureContract(encoder.Dimension).Hash(), SlideOwners.Of(job.Patients)));
+        var report = new ExtractionReport(summary, contract.ToFeatureContract(encoder.Dimension).Hash(), SlideOwners.Of(job.Patients));
+        return JobAnswers.Extraction.Write(id, report.ToAnswer());
     }
 
     private static SlidePatients? ReadTable(SlidesJob asked) => (asked.Table, asked.Archive) switch

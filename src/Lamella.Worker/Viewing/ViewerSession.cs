@@ -26,7 +26,6 @@ internal sealed class ViewerSession : IDisposable
         {
             ListCases => cases.Value.List(progress, cancellation),
             ListPredictions => others.Value.Predict(cancellation),
-            SaveLists save => Save(save.Folder, progress, cancellation),
             ShowCase shown => cases.Value.Show(shown.Patient, cancellation),
             ScoreRegion region => cases.Value.Score(region),
             RenderSlide image => slides.Render(image, image.Slide, slide => slide.Render(image.Level, image.Column, image.Row)),
@@ -41,7 +40,8 @@ internal sealed class ViewerSession : IDisposable
             cases.Value.Dispose();
     }
 
-    private PredictionCounts Save(string folder, Action<JobProgress> progress, CancellationToken cancellation)
+    /// <summary>Answers <see cref="SaveLists"/>.</summary>
+    public PredictionCounts Save(string folder, Action<JobProgress> progress, CancellationToken cancellation)
     {
         var predictions = others.Value.Predict(cancellation);
         DurableFile.ReplaceText(Path.Combine(folder, ModelJob.Predictions), predictions.ToCsv());

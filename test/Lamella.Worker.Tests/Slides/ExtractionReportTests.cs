@@ -7,8 +7,10 @@ public sealed class ExtractionReportTests
     public void The_site_reads_every_value_under_the_same_name()
     {
         var summary = new ExtractionSummary(1, 2, 3, 4, 5, TimeSpan.FromSeconds(6), 7, ["locked"], ["A1.svs"], ["A2.geojson"], 8);
-        var written = JsonSerializer.Serialize(new ExtractionReport(summary, "0a1b", new SlideOwners(9, "case", "file")));
+        var report = new ExtractionReport(summary, "0a1b", new SlideOwners(9, "case", "file"));
+        var written = JsonSerializer.Serialize(report.ToAnswer());
 
+        Assert.Equal(JsonSerializer.Serialize(report), written);
         Assert.Equal(written, JsonSerializer.Serialize(JsonSerializer.Deserialize<SlidesExtracted>(written)));
     }
 }

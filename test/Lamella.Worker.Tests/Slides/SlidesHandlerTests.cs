@@ -18,7 +18,7 @@ public sealed class SlidesHandlerTests : FolderTests
             Table = PathOf("clinical.csv"),
         };
 
-        var fault = Assert.ThrowsCode(ErrorCodes.SlideTableInvalid, () => SlidesHandler.Run(job, _ => { }, CancellationToken.None));
+        var fault = Assert.ThrowsCode(ErrorCodes.SlideTableInvalid, () => SlidesHandler.Run("id", job, _ => { }, CancellationToken.None));
 
         Assert.Contains("--id \"case\"", fault.Remedy);
         Assert.False(Directory.Exists(PathOf("store")));

@@ -72,7 +72,7 @@ public sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetting
     }
 
     private Task<SlidesExtracted> RunAsync(JobSpec job, CancellationToken cancellation) =>
-        jobs.AskAsync(job, result => result.Slides?.Deserialize<SlidesExtracted>(), OnProgress, cancellation);
+        jobs.AskAsync(job, JobAnswers.Extraction.Read, OnProgress, cancellation);
 
     /// <summary>Gets the queue of a command. However many threads a worker has, the same slides are the same queue.</summary>
     private static string NameQueue(SlidesJob job) => Convert.ToHexStringLower(
@@ -87,7 +87,7 @@ public sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetting
 
     private async Task WorkAsync(SlidesJob job, CancellationToken cancellation)
     {
-        _ = await jobs.AskAsync(job, IsDone, OnProgress, cancellation);
+        _ = await jobs.AskAsync(job, JobAnswers.Queue.Read, OnProgress, cancellation);
         var queue = new SlideQueueFolder(job.Store!, job.Queue!);
         if (queue.CountSlides() is not (> 0 and var total))
             return;
@@ -124,7 +124,8 @@ public sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetting
             var name = RandomNumberGenerator.GetHexString(12, lowercase: true);
             try
             {
-                _ = await workers.AskAsync(job with { Worker = name }, IsDone, step => progress.Report(name, step), cancellation);
+                _ = await workers.AskAsync(job with { Worker = name }, JobAnswers.Queue.Read, step => progress.Report(name, step),
+                    cancellation);
             }
             catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
             {
@@ -151,8 +152,6 @@ public sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetting
     private static LamellaException WithSlides(LamellaException fault, IReadOnlyList<string> slides) =>
         new(fault.Code, $"{fault.Fault} It was reading {string.Join(", ", slides)}.",
             "One of these slides may end every worker. Exclude it with --overrides, then try again.", fault);
-
-    private static JobResult? IsDone(JobResult result) => result.Slides is null ? null : result;
 
     /// <summary>Adds up the progress of all workers.</summary>
     private sealed class SharedProgress(int total, Action<JobProgress> report)

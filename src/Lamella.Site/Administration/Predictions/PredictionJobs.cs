@@ -109,7 +109,7 @@ internal sealed class PredictionJobs(SiteJobs jobs, ExtractionService extraction
         var made = Path.Combine(work.Job.Output, "made");
         DurableFile.Delete(made);
         var counts = await extractions.CreateWorkers().AskAsync(work.Job with { Question = new SaveLists(made) },
-            result => result.Slides?.Deserialize<PredictionCounts>(LocalJson.Options), progress, cancellation);
+            PredictionCounts.Answer.Read, progress, cancellation);
         work.DeleteOutdatedLists();
         foreach (var name in ViewerWork.Lists)
         {

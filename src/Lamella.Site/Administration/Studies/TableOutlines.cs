@@ -46,7 +46,7 @@ internal sealed class TableOutlines(DataFolder data, SiteFolder folder, IExecuto
             started.RemoveAll(one => one.Work.IsCompleted);
             var stop = closing.Token;
             started.Add(new Outlining(table, Task.Run(() => new WorkerQuestions(executor, folder.RequirePrivateJobs())
-                .AskAsync(new TableJob(table.Path), result => result.Slides?.Deserialize<TableOutline>(), null, stop))));
+                .AskAsync(new TableJob(table.Path), JobAnswers.Table.Read, null, stop))));
             return started[^1].Work;
         }
     }
