@@ -36,10 +36,17 @@ public sealed class RecordedTextTests
 
     [Fact]
     public void Methods_say_what_is_recorded() => TrainingWays.CompareWithRecord("test/Lamella.Evidence.Tests/methods.txt", protocol =>
-        protocol.EachModel().Select(model => new ReportView(ExampleReports.Model(
-            model with { Reporting = model.Reporting with { Bootstrap = 10 } }, testPerSite: 10)))
+        protocol.EachModel().Select(ViewReport)
             .SelectMany(view => MethodsSection.Build(view).Elements("p").Concat(SupplementSection.Build(view).Elements("p")))
             .Select(paragraph => paragraph.Value).Where(text => !text.StartsWith("Software:", StringComparison.Ordinal)));
+
+    private static ReportView ViewReport(StudyProtocol model)
+    {
+        // Totals of too few patients would give no figures, and so no methods.
+        var tested = model.Analyses is null ? 10 : 120;
+        var report = ExampleReports.Model(model with { Reporting = model.Reporting with { Bootstrap = 10 } }, testPerSite: tested);
+        return new ReportView(ExampleTallies.AddTo(report));
+    }
 
     /// <summary>Gets a line for each value, and for each record of values.</summary>
     private static IEnumerable<string> Flatten(string path, JsonElement node) => node.ValueKind switch

@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace Lamella.EndToEnd.Tests;
 
 /// <summary>What a steward reads before the approval is what the site's egress log shows afterwards, for each way of training.</summary>
@@ -11,6 +13,7 @@ public sealed class DeclaredReleaseTests : FolderTests
     [InlineData("steps-masked", Traits = ["Tier", "long"])]
     [InlineData("exact-masked", Traits = ["Tier", "long"])]
     [InlineData("perturbed-folds", Traits = ["Tier", "long"])]
+    [InlineData("drafted", Traits = ["Tier", "long"])]
     [InlineData("private-steps", Traits = ["Tier", "long"])]
     public async Task The_egress_log_has_exactly_the_files_that_the_dossier_declares(string way)
     {
@@ -21,14 +24,16 @@ public sealed class DeclaredReleaseTests : FolderTests
         await consortium.EndSitesAsync();
 
         var dossier = JsonElement.Parse(File.ReadAllText(consortium.PathOf("dossiers", "north", DossierWriter.DocumentName)));
-        var declared = dossier.GetProperty("releases").EnumerateArray().ToDictionary(r => r.GetProperty("round").GetString()!);
+        var declared = dossier.GetProperty("releases").EnumerateArray()
+            .ToDictionary(r => (Model: r.GetProperty("model").GetString()!, Round: r.GetProperty("round").GetString()!));
         using var ledger = LedgerSource.Open(consortium.PathOf("fetched", StudyDownload.Ledger));
         var events = ledger.Select(entry => EventEncoding.Decode(entry.Body.AsSpan())).ToList();
-        var kinds = events.OfType<RoundOpened>().ToDictionary(e => $"{e.Run.ToText()} round {e.Round}", e => e.Kind.ToString());
+        var kinds = events.OfType<RoundOpened>().ToDictionary(e => $"{e.Run.ToText()} round {e.Round}",
+            e => (e.Run.Strategy, e.Kind.ToString().ToLowerInvariant()));
         using var log = EgressLog.OpenText(new SiteFolder(consortium.PlaceOf("north")).EgressLog);
         var records = EgressLog.Read(log).ToList();
         var sent = records.Where(r => r.Kind == EgressKinds.Update.Name).DistinctBy(r => (r.About, r.Sha256))
-            .ToLookup(r => kinds[r.About].ToLowerInvariant(), r => r.Offset + r.Bytes);
+            .ToLookup(r => kinds[r.About], r => r.Offset + r.Bytes);
 
         Assert.Equal(declared.Keys.Order(), sent.Select(files => files.Key).Order());
         foreach (var (kind, release) in declared)
@@ -37,7 +42,7 @@ public sealed class DeclaredReleaseTests : FolderTests
             Assert.Equal(release.GetProperty("files").GetInt32(), sent[kind].Count());
 
             // Only sums in JSON have no fixed length.
-            var isJson = kind == "preparation" && !release.GetProperty("masked").GetBoolean();
+            var isJson = kind.Round == "preparation" && !release.GetProperty("masked").GetBoolean();
             Assert.All(sent[kind], length => Assert.InRange(length, isJson ? 1 : bytes, bytes));
         }
 
@@ -82,13 +87,14 @@ public sealed class DeclaredReleaseTests : FolderTests
     {
         foreach (var site in DeployedConsortium.Sites)
             TrainingWays.WriteHospital(PathOf("data"), site, 40);
-        await File.WriteAllTextAsync(PathOf("study.yaml"), TrainingWays.TextOf(way));
+
+        // Two rounds end before a fit converges, so that the number of files is the declared one.
+        var text = Regex.Replace(TrainingWays.TextOf(way), @"\b(rounds|minRounds): \d+", "$1: 2");
+        await File.WriteAllTextAsync(PathOf("study.yaml"), text);
         var consortium = new DeployedConsortium(PathOf("study.yaml"), PathOf("data"))
         {
             Processes = [],
-
-            // Two rounds end before a fit converges, so that the number of files is the declared one.
-            Set = [.. TrainingWays.Settings[way], "training.rounds=2", "reporting.bootstrap=20", .. settings],
+            Set = [.. TrainingWays.Settings[way], "reporting.bootstrap=20", .. settings],
         };
         await consortium.ProposeAsync();
         return consortium;

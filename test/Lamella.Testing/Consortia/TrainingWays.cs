@@ -49,9 +49,15 @@ public static class TrainingWays
         Perturbed = "secureAggregation={}", Private = "privacy={epsilon: 5}", Two = "sites=[{id: north}, {id: south}]",
         Sums = "inputs.standardise=federated", Bags = "inputs.bags={dimension: 8, standardise: reusable}";
 
-    /// <summary>Gets the settings of each way; those that start with "several" have two models.</summary>
+    /// <summary>What an author must write into a draft.</summary>
+    private static readonly string[] Written = ["title=Ways of training", "question=Who has a relapse?"];
+
+    /// <summary>Gets the settings of each way. Those named "several" have two models, and those named "drafted" are drafts.</summary>
     public static ImmutableSortedDictionary<string, string[]> Settings { get; } = new Dictionary<string, string[]>
     {
+        ["drafted"] = Written,
+        ["drafted-private"] = [.. Written, Private],
+        ["drafted-two"] = Written,
         ["steps"] = [],
         ["steps-kinds"] = ["strategies=[{kind: fedprox, mu: 0.9}, {kind: scaffold}, {kind: fedadam, serverLearningRate: 0.1}, "
             + "{kind: fedadagrad, serverLearningRate: 0.1}, {kind: fedavgm, rounds: 2}, {kind: cyclic}]"],
@@ -74,7 +80,12 @@ public static class TrainingWays
     }.ToImmutableSortedDictionary(StringComparer.Ordinal);
 
     /// <summary>Gets the protocol's text, to which a way's settings are applied.</summary>
-    public static string TextOf(string way) => Text + (way.StartsWith("several", StringComparison.Ordinal) ? Several : One);
+    public static string TextOf(string way) => way switch
+    {
+        "drafted" or "drafted-private" => DraftedWays.WithSlides,
+        "drafted-two" => DraftedWays.OfTwo,
+        _ => Text + (way.StartsWith("several", StringComparison.Ordinal) ? Several : One),
+    };
 
     public static StudyProtocol Of(string way, params string[] more)
     {
