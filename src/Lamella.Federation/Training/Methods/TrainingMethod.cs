@@ -81,20 +81,20 @@ internal abstract class TrainingMethod(TrainingPlan plan, StrategySpec spec)
     public int PreparationRounds => (Model.NeedsSums ? 1 : 0) + (CountsCodes ? 1 : 0);
 
     /// <summary>Gets all files that a training hospital sends in a run, in the order of their rounds.</summary>
-    public IReadOnlyList<Release> Releases => field ??=
-    [
-        .. Model.NeedsSums ? [Describe(RoundKind.Preparation, 1, RunLength.SumsBytes(Model), Protection.None)] : (Release[])[],
-        .. CountsCodes ? [Describe(RoundKind.Counting, 1, 0, Protection.Perturbation)] : (Release[])[],
-        Describe(RoundKind.Training, RoundsOfSite, Format.Length, Protection),
-        .. !plan.HasTotals ? [] : (Release[])[Describe(RoundKind.Tally, Tally!.Rounds, 0, Protection.Perturbation)],
-    ];
+    public IReadOnlyList<Release> Releases => field ??= [.. ListReleases()];
 
     /// <summary>Gets the size of a training update, in bytes.</summary>
     public long UpdateBytes => Releases.Single(r => r.Kind == RoundKind.Training).Bytes;
 
     /// <summary>Gets the work of a round. Sums for scaling come first, then counts of codes; tallies follow the planned rounds.</summary>
-    public RoundKind KindOf(int round) => round > 0 ? plan.HasTotals && round > RoundsOfSite ? RoundKind.Tally : RoundKind.Training
-        : round == 0 && CountsCodes ? RoundKind.Counting : RoundKind.Preparation;
+    public RoundKind KindOf(int round)
+    {
+        if (round == 0 && CountsCodes)
+            return RoundKind.Counting;
+        if (round <= 0)
+            return RoundKind.Preparation;
+        return plan.HasTotals && round > RoundsOfSite ? RoundKind.Tally : RoundKind.Training;
+    }
 
     /// <summary>Gets whether a run ends with the rounds of the tally.</summary>
     public bool IsTallied(RunId run) => plan.HasTotals && IsAnalysed(run);
@@ -104,6 +104,23 @@ internal abstract class TrainingMethod(TrainingPlan plan, StrategySpec spec)
 
     /// <summary>Creates the optimiser that steps by masked sums of gradients; null if hospitals train the model themselves.</summary>
     public abstract FitPlan? CreateFits();
+
+    private List<Release> ListReleases()
+    {
+        var releases = new List<Release>();
+        if (Model.NeedsSums)
+            releases.Add(Describe(RoundKind.Preparation, count: 1, RunLength.SumsBytes(Model), Protection.None));
+        if (CountsCodes)
+            releases.Add(Describe(RoundKind.Counting, count: 1, plainBytes: 0, Protection.Perturbation));
+        releases.Add(Describe(RoundKind.Training, RoundsOfSite, Format.Length, Protection));
+        if (plan.HasTotals)
+        {
+            var protection = plan.CoversTests ? Protection.DifferentialPrivacy : Protection.Perturbation;
+            releases.Add(Describe(RoundKind.Tally, Tally!.Rounds, plainBytes: 0, protection));
+        }
+
+        return releases;
+    }
 
     private Release Describe(RoundKind kind, long count, long plainBytes, Protection protection) =>
         new(kind, count, Layout?.LengthOf(kind) ?? plainBytes, protection);
