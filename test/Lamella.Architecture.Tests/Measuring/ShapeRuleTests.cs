@@ -64,6 +64,7 @@ public sealed class ShapeRuleTests : FolderTests, IClassFixture<ShapeRuleTests.T
     [InlineData(nameof(SameAnswerRule), "consoles/site.html", "<p>Yes.</p>")]
     [InlineData(nameof(FindingsRule), "results/findings.json", """{"figures": []}""")]
     [InlineData(nameof(FigureRule), "results/findings.json", """{"figures": [{"kind": "hospital", "sites": ["h02"], "value": 0.4}]}""")]
+    [InlineData(nameof(DifferenceRule), "results/findings.json", """{"figures": [{"kind": "minus-own-models", "value": 0.3}]}""")]
     public void A_page_with_other_answers_breaks_its_rule(string rule, string file, string text)
     {
         Write(file, text);

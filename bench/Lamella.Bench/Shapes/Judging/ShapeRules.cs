@@ -6,7 +6,7 @@ internal static class ShapeRules
     private static readonly IShapeRule[] All =
     [
         new NoCrashRule(), new RemedyRule(), new ReportRule(), new HeadlineRule(), new FigureRule(), new CountRule(), new SplitRule(),
-        new RangeRule(), new SameAnswerRule(), new FindingsRule(), new ModelUseRule(), new EgressRule(),
+        new DifferenceRule(), new RangeRule(), new SameAnswerRule(), new FindingsRule(), new ModelUseRule(), new EgressRule(),
     ];
 
     public static List<RuleBreach> Judge(StudyTrail trail)

@@ -7,6 +7,6 @@ internal static class PairMetric
     public static double? Compute(IReadOnlyList<PredictionRow> rows)
     {
         var patients = rows.Select(row => new TestedPatient(row.Outcome, row.Time, [.. row.Scores.Select(score => (double)score)]));
-        return PlainMetrics.Concordance([patients.ToList()]);
+        return PlainMetrics.Concordance([patients.ToList()], isStratified: false);
     }
 }

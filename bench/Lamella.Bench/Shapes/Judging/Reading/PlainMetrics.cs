@@ -7,17 +7,21 @@ namespace Lamella.Bench;
 internal static class PlainMetrics
 {
     /// <summary>Computes Harrell's C-index if patients have times, and otherwise the AUC.</summary>
-    public static double? Concordance(IReadOnlyList<IReadOnlyList<TestedPatient>> strata)
+    public static double? Concordance(IReadOnlyList<IReadOnlyList<TestedPatient>> strata, bool isStratified)
     {
         if (strata.SelectMany(stratum => stratum).FirstOrDefault() is not { } first)
             return null;
         if (first.Time is not null)
-            return GetOrderedShare(strata, 0, HasEarlierEvent);
+            return GetOrderedShare(strata, [0], (a, b, _) => HasEarlierEvent(a, b));
         if (first.Scores.Count == 1)
-            return GetOrderedShare(strata, 0, (a, b) => a.Outcome > b.Outcome);
+            return GetOrderedShare(strata, [0], (a, b, _) => a.Outcome > b.Outcome);
 
-        // Several classes: the mean over the classes that occur, each against the rest.
-        return Enumerable.Range(0, first.Scores.Count).Average(c => GetOrderedShare(strata, c, (a, b) => a.Outcome == c && b.Outcome != c));
+        // Several classes: each against the rest. The usual figure is their mean, and a stratified one adds their pairs.
+        int[] classes = [.. Enumerable.Range(0, first.Scores.Count)];
+        static bool IsOnlyFirstIn(TestedPatient a, TestedPatient b, int outcome) => a.Outcome == outcome && b.Outcome != outcome;
+        if (isStratified)
+            return GetOrderedShare(strata, classes, IsOnlyFirstIn);
+        return classes.Average(outcome => GetOrderedShare(strata, [outcome], IsOnlyFirstIn));
     }
 
     /// <summary>Computes R² = 1 - (sum of squared errors) / (sum of squared deviations of the outcome from its stratum's mean).</summary>
@@ -47,15 +51,18 @@ internal static class PlainMetrics
     /// Gets the share of pairs in which the patient who should have the higher score has it. A tie counts half, and a pair's weight is
     /// in inverse proportion to the size of its stratum (van Elteren 1960).
     /// </summary>
-    private static double? GetOrderedShare(IReadOnlyList<IReadOnlyList<TestedPatient>> strata, int score,
-        Func<TestedPatient, TestedPatient, bool> shouldBeHigher)
+    private static double? GetOrderedShare(IReadOnlyList<IReadOnlyList<TestedPatient>> strata, int[] scores,
+        Func<TestedPatient, TestedPatient, int, bool> shouldBeHigher)
     {
         var ordered = 0.0;
         var comparable = 0.0;
         foreach (var stratum in strata)
         {
-            var signs = stratum.SelectMany(a => stratum.Where(b => shouldBeHigher(a, b)),
-                (a, b) => a.Scores[score].CompareTo(b.Scores[score])).ToList();
+            var signs = (from score in scores
+                         from a in stratum
+                         from b in stratum
+                         where shouldBeHigher(a, b, score)
+                         select a.Scores[score].CompareTo(b.Scores[score])).ToList();
             var weight = (double)strata[0].Count / stratum.Count;
             ordered += weight * signs.Sum(sign => (sign + 1) / 2.0);
             comparable += weight * signs.Count;

@@ -48,6 +48,9 @@ internal sealed class ReportPage(string file)
 
     private static StatedFigure? ReadFigure(string sentence)
     {
+        // A remark on one hospital is no headline, and summary.csv has its figure.
+        if (sentence.StartsWith("At ", StringComparison.Ordinal))
+            return null;
         if (FindNumber(sentence, @"reached (AUC |C-index |R2 )?#") is not { } value)
             return null;
         var scope = StatedFigure.Overall;

@@ -17,7 +17,7 @@ internal sealed class ResultFolder(string folder, string simulated, StudyShape s
         .ToDictionary(site => site.Groups[1].Value, site => site.Groups[2].Value == "train");
 
     /// <summary>Gets whether the figures over several hospitals come from totals with noise, which cover the lowest seed.</summary>
-    private bool HasTotals => File.Exists(Path.Combine(folder, "totals.csv")) && Protocol.Contains("secureAggregation:");
+    public bool HasTotals => File.Exists(Path.Combine(folder, "totals.csv")) && Protocol.Contains("secureAggregation:");
 
     private string Protocol => File.ReadAllText(Path.Combine(folder, "protocol.yaml"));
 
@@ -33,6 +33,10 @@ internal sealed class ResultFolder(string folder, string simulated, StudyShape s
         foreach (var model in models.Exists ? models.GetDirectories() : [])
             yield return new ResultFolder(model.FullName, Path.Combine(simulated, models.Name, model.Name), shape);
     }
+
+    /// <summary>Reads what each hospital's own model predicts for that hospital's patients.</summary>
+    public List<TestedPatient> ReadOwnPredictions() =>
+        [.. Trains.Keys.SelectMany(own => TestedPatient.ReadAll(simulated, $"local-{own}").Where(row => row.Hospital == own))];
 
     public IEnumerable<StatedFigure> ReadSummaryTable() =>
         from row in PlainCsv.Read(Path.Combine(folder, "summary.csv"))
@@ -86,6 +90,8 @@ internal sealed class ResultFolder(string folder, string simulated, StudyShape s
     public double? Measure(IEnumerable<TestedPatient> rows, bool isWithinHospitals)
     {
         var strata = rows.GroupBy(row => isWithinHospitals ? row.Hospital : "").Select(stratum => stratum.ToList()).ToList();
-        return shape.Has(Trait.Number) ? PlainMetrics.RSquared(strata, isWithinHospitals) : PlainMetrics.Concordance(strata);
+        if (shape.Has(Trait.Number))
+            return PlainMetrics.RSquared(strata, isWithinHospitals);
+        return PlainMetrics.Concordance(strata, isWithinHospitals);
     }
 }

@@ -28,7 +28,9 @@ internal sealed class FigureRule : IShapeRule
 
         // Within hospitals, those without two patients to compare may be left out.
         var comparable = rows.GroupBy(row => row.Hospital).Where(own => !isWithin || results.Measure(own, true) is not null).ToList();
-        var fewest = comparable.Sum(own => own.DistinctBy(row => row.Id).Count());
+
+        // Where seeds test different patients, a count is that of one seed, or that of all together.
+        var fewest = comparable.Sum(own => own.CountBy(row => row.Seed).Min(seed => seed.Value));
         var most = rows.DistinctBy(row => row.Id).Count();
         var slack = isNoisy ? AllowedError.OfNoisyCount(shape) : 0;
         if (figure.Patients < fewest - slack || figure.Patients > most + slack)
