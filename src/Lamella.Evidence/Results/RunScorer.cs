@@ -72,9 +72,15 @@ public static class RunScorer
     /// those of the training hospitals, and are compared across folds.
     /// </summary>
     internal static ImmutableArray<PredictionRow> Rows(StudyProtocol protocol, PredictionTable table, string scope,
-        ImmutableArray<SiteId> counted) =>
-        scope == ScopeNames.MeanOfSites ? table.TestRowsBySite(counted)
-        : scope == ScopeNames.Pooled && protocol is { Plan.HasTotals: true, MainSites: var training }
-            ? [.. table.TestRows(scope).Where(row => training.Contains(row.Site)).Select(row => row with { Group = null })]
-        : table.TestRows(scope);
+        ImmutableArray<SiteId> counted)
+    {
+        if (ScopeScores.JoinsFolds(protocol))
+            table = table with { Rows = [.. table.Rows.Select(row => row with { Group = null })] };
+        if (scope == ScopeNames.MeanOfSites)
+            return table.TestRowsBySite(counted);
+        if (scope != ScopeNames.Pooled || !protocol.Plan.HasTotals)
+            return table.TestRows(scope);
+        var training = protocol.MainSites;
+        return [.. table.TestRows(scope).Where(row => training.Contains(row.Site)).Select(row => row with { Group = null })];
+    }
 }

@@ -78,6 +78,8 @@ public sealed class SiteScoring(JobFolder folder, StudyProtocol study, RunId run
         }
 
         var patients = model.Patients.Scored;
+        if (ScopeScores.JoinsFolds(protocol))
+            patients = new ScoredPatients(patients.Outcome, patients.Scores);
         var scores = ScopeScores.Of(protocol, patients, data.Draws.GetBootstrapSeed(run.Seed), ScopeNames.Site(data.Site.Id));
         var isFederated = arm == ArmNames.Federated;
         var hash = isFederated ? model.Sha256 : AddSalt(model.Sha256);

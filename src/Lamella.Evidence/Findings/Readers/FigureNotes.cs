@@ -45,6 +45,8 @@ internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
             FigureKind.External => $"{Metric} of the patients of the hospitals that did not train, {pooling}.",
             FigureKind.WithinHospitals => $"Mean {Metric} over hospitals, {mean}.{centring}",
             FigureKind.MeanOfHospitals => $"Mean {Metric} over hospitals, {mean}.",
+            FigureKind.Hospital when ScopeScores.JoinsFolds(protocol) =>
+                $"{Metric} of the hospital's tested patients of all folds together, averaged over seeds.",
             FigureKind.Hospital => $"{Metric} of the hospital's tested patients, averaged over folds and seeds.",
             FigureKind.MinusClinicalModel => $"Paired difference in {Metric}: mean over hospitals, {mean}.{centring}",
             FigureKind.MinusOwnModels => $"Paired difference in {Metric}: mean over hospitals, {mean}.",

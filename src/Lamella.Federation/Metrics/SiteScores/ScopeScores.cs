@@ -7,6 +7,13 @@ namespace Lamella.Federation;
 public sealed record ScopeScores(int Patients, string? Withheld, ImmutableArray<ScoredMetric> Metrics)
 {
     /// <summary>
+    /// Gets whether a hospital's figures take its folds together, as the totals do. R² divides by the variance of the outcomes, which can
+    /// be near 0 in a fold of a few patients, so a mean over folds would be far too low.
+    /// </summary>
+    internal static bool JoinsFolds(StudyProtocol protocol) =>
+        protocol is { Task: RegressionTask, Split: CrossValidation, Plan.HasTotals: true };
+
+    /// <summary>
     /// Scores patients, with intervals, unless a cell is too small (<see cref="MinimumCell"/>). Draws depend only on seed and scope, so
     /// that all arms of a seed are resampled alike, in simulations and at real sites.
     /// </summary>

@@ -18,12 +18,12 @@ internal sealed class FigureRule : IShapeRule
         var isNoisy = results.IsFromTotals(figure);
         var parts = rows.GroupBy(row => figure.Scope == StatedFigure.MeanOfHospitals ? row.Hospital : "").ToList();
 
-        // A figure is a mean over seeds. It takes the folds of a seed together, or is a mean over them too.
+        // A figure is a mean over seeds. It takes the folds of a seed together; a hospital's AUC or C-index may be their mean.
         var overSeeds = parts.Average(part => part.GroupBy(row => row.Seed).Average(seed => results.Measure(seed, isWithin)));
         var overFolds = parts.Average(part => part.GroupBy(row => (row.Seed, row.Fold)).Average(fold => results.Measure(fold, isWithin)));
         var allowed = isNoisy ? AllowedError.OfNoisyFigure(results.CountInformative(rows), figure.Scope) : AllowedError.Rounding;
         bool Agrees(double? value) => value is not null && Math.Abs(value.Value - figure.Value) <= allowed;
-        if (!Agrees(overSeeds) && (isNoisy || !Agrees(overFolds)))
+        if (!Agrees(overSeeds) && (isNoisy || shape.Has(Trait.Number) || !Agrees(overFolds)))
             yield return $"is {figure.Value:0.000}, but the predictions give {overSeeds:0.000} (allowed: {allowed:0.000}).";
 
         // Within hospitals, those without two patients to compare may be left out.
