@@ -85,6 +85,7 @@ internal static class StatementTexts
         ("model-scored", "tally") => subject.Protocol.Plan.HasTotals && subject.Protocol.MainSites.Length == subject.Protocol.Sites.Length
             ? FieldUse.NotAsked
             : Figure(subject, SiteMetrics.Analyses),
+        ("model-scored", "difference" or "overClinical") when subject.Protocol.Plan.HasTotals => FieldUse.NotAsked,
         ("model-scored", "overClinical") when subject.Protocol.Strategies.All(s => subject.Protocol.ClinicalBaselineOf(s.Name) is null) =>
             FieldUse.NotAsked,
         ("model-scored", _) => Figure(subject, SiteMetrics.TestMetrics),

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Evidence;
 
 /// <summary>A figure about the federated model, with the patients behind it, or the reason why it is absent.</summary>
@@ -14,7 +16,8 @@ internal sealed record ReportedFigure(FigureKind Kind, string Method)
     /// <summary>Gets the level of the interval, such as 0.95; null without an interval.</summary>
     public double? Level { get; init; }
 
-    /// <summary>Gets the tested patients. A number from totals can have noise.</summary>
+    /// <summary>Gets the tested patients; 0 (and not written) if unknown. A number from totals can have noise.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Patients { get; init; }
 
     public int Hospitals { get; init; }

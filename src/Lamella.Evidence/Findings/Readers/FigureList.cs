@@ -51,7 +51,7 @@ internal sealed class FigureList(StudyProtocol protocol, StudyComparisons compar
 
         var model = comparisons.Model is null ? protocol : protocol.ForModel(comparisons.Model);
         if (model is { Inputs.Bags: not null, Analyses.AdjustFor.Length: > 0 })
-            yield return ReadSlideRatio();
+            yield return ReadSlideRatio(model);
     }
 
     private ReportedFigure ReadMetric(FigureKind kind, string scope, List<SiteId> sites)
@@ -70,12 +70,22 @@ internal sealed class FigureList(StudyProtocol protocol, StudyComparisons compar
         return Fill(figure, difference?.Mean, difference?.Low, difference?.High, difference?.Level);
     }
 
-    private ReportedFigure ReadSlideRatio()
+    private ReportedFigure ReadSlideRatio(StudyProtocol model)
     {
         var effect = comparisons.SlideEffect;
-        var figure = Create(FigureKind.SlideRatio, hospitals: null, TalliedSites);
+        var figure = Create(FigureKind.SlideRatio, hospitals: null, ListSitesInFit(model));
         figure = figure with { Patients = effect?.Patients ?? 0, Verdict = effect?.Verdict };
         return Fill(figure, effect?.Ratio, effect?.Low, effect?.High, effect?.Level);
+    }
+
+    /// <summary>Without masks, the adjusted fit leaves out a hospital that has too few events.</summary>
+    private List<SiteId> ListSitesInFit(StudyProtocol model)
+    {
+        if (tally is null || source == FigureSource.Totals)
+            return TalliedSites;
+
+        var fit = model.Plan.Methods[0].Tally!.Effects.Adjusted!;
+        return [.. tally.Hospitals.Where(hospital => !fit.IsSmall(new TallyTotals(hospital.Totals))).Select(hospital => hospital.Site)];
     }
 
     /// <param name="hospitals">How many of the candidates stand behind the figure; null for all.</param>

@@ -20,8 +20,12 @@ internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
     };
 
     /// <summary>Says what weighs a hospital in a figure within hospitals.</summary>
-    public static string DescribeWeight(TaskSpec task) =>
-        task is RegressionTask ? "the variation of its outcomes" : "its comparable pairs over its patients (van Elteren 1960)";
+    public static string DescribeWeight(TaskSpec task) => task switch
+    {
+        RegressionTask => "the variation of its outcomes",
+        MulticlassTask => "its comparable pairs over its patients (van Elteren 1960), which also weigh the classes",
+        _ => "its comparable pairs over its patients (van Elteren 1960)",
+    };
 
     /// <summary>Says how the figures about a number are freed of the hospitals' levels, after a space; empty for other tasks.</summary>
     public static string DescribeCentring(TaskSpec task)
