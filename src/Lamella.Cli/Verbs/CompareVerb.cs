@@ -37,9 +37,9 @@ internal static class CompareVerb
         for (var i = 0; i < folders.Length; i++)
             output.WriteLine($"[{i + 1}] {folders[i]}");
         output.WriteLine();
-        ResultText.Write(output, [.. studies.Select((s, i) => ($"[{i + 1}]", s))]);
-        var differences = Differences("",
-            [.. folders.Select(f => (JsonNode?)JsonNode.Parse(ProtocolEncoding.Encode(ResultsProtocol.Read(f))))]).ToList();
+        var protocols = Array.ConvertAll(folders, folder => ResultsProtocol.Read(folder));
+        ResultText.Write(output, folders.Zip(protocols, ReportFindings.Read).ToList());
+        var differences = Differences("", [.. protocols.Select(protocol => JsonNode.Parse(ProtocolEncoding.Encode(protocol)))]).ToList();
         var seeds = Array.ConvertAll(finished, f => string.Join(", ", f.Results.Runs.Select(r => r.Seed).Distinct().Order()));
         if (seeds.Distinct().Count() > 1)
             output.WriteLine($"The studies ran with other seeds, and may have tested other patients: {string.Join(" | ", seeds)}");

@@ -9,7 +9,18 @@ public static class ResultText
 
     /// <summary>Writes studies side by side, three at a time.</summary>
     /// <param name="studies">Names, as short as possible, and results.</param>
-    public static void Write(TextWriter output, IReadOnlyList<(string Name, StudyComparisons Study)> studies)
+    public static void Write(TextWriter output, IReadOnlyList<(string Name, StudyComparisons Study)> studies) =>
+        Write(output, studies, study => VerdictText.GetKind(study.FindOverOwn()));
+
+    /// <summary>Writes studies side by side, each with the answer of its report.</summary>
+    internal static void Write(TextWriter output, IReadOnlyList<ReportFindings> studies)
+    {
+        var columns = studies.Select((findings, i) => ($"[{i + 1}]", findings.Comparisons));
+        Write(output, [.. columns], study => studies.First(findings => findings.Comparisons == study).Together.Verdict);
+    }
+
+    private static void Write(TextWriter output, IReadOnlyList<(string Name, StudyComparisons Study)> studies,
+        Func<StudyComparisons, VerdictKind?> getVerdict)
     {
         var terminal = new TerminalTable(output);
         foreach (var columns in studies.Chunk(TerminalTable.MaxCells))
@@ -17,7 +28,7 @@ public static class ResultText
             new ResultTables(terminal).WriteArms(columns);
             foreach (var (name, study) in columns.Where(column => column.Study.Warning is not null))
                 terminal.WriteParagraph(columns.Length > 1 ? $"{name} {study.Warning}" : study.Warning!);
-            terminal.WriteRow("verdict", columns.Select(column => NameVerdict(column.Study)));
+            terminal.WriteRow("verdict", columns.Select(column => NameVerdict(getVerdict(column.Study))));
             terminal.WriteLine();
         }
     }
@@ -84,9 +95,5 @@ public static class ResultText
         return $" Difference: {difference}, within {hospitals.WithPatients(figure.Patients, protocol)}.";
     }
 
-    private static string NameVerdict(StudyComparisons study)
-    {
-        var verdict = VerdictText.GetKind(study.FindOverOwn());
-        return JsonNamingPolicy.KebabCaseLower.ConvertName($"{verdict}").Replace('-', ' ');
-    }
+    private static string NameVerdict(VerdictKind? verdict) => JsonNamingPolicy.KebabCaseLower.ConvertName($"{verdict}").Replace('-', ' ');
 }

@@ -16,7 +16,14 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
 
     private double Z => isChosen ? Interval.Z975 : Interval.Z95;
 
-    private bool IsAtChance => ReachesChance(figures.Overall ?? figures.Within?.Figure);
+    private string Metric => model.Report.Comparisons.Metric;
+
+    /// <summary>Gets whether a model's interval over all patients reaches chance; without that figure, the one within hospitals.</summary>
+    public static bool IsAtChance(IEnumerable<ArmSummary> summaries, string metric)
+    {
+        var first = summaries.FirstOrDefault(summary => summary.Scope is ScopeNames.Pooled or ScopeNames.WithinSites);
+        return first?.Low <= ReportFormat.Chance(metric);
+    }
 
     /// <summary>Lists the figures over all patients, within hospitals and at external hospitals, as far as the totals have them.</summary>
     public IEnumerable<ArmSummary> Summarise()
@@ -37,7 +44,7 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
             return null;
 
         var difference = Compare(figures.OverOwn, StudyComparisons.OwnModel, ArmNames.OwnModels, protocol.Reporting.Verdict?.Margin);
-        return VerdictRule.ApplyExceptions(difference, IsUnfinished(model), IsAtChance);
+        return VerdictRule.ApplyExceptions(difference, IsUnfinished(model), IsAtChance(Summarise(), Metric));
     }
 
     public ArmComparison? CompareWithClinical(ModelReport clinical)
@@ -49,7 +56,8 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
         var difference = Compare(figures.OverClinical, StudyComparisons.ClinicalModel, ArmNames.Federated, margin: null);
         var behind = difference.Verdict == VerdictKind.Better ? clinical : model;
         // A model that only recognises the hospital can still lead a clinical model that is worse than chance.
-        var isAtChance = IsAtChance || ReachesChance(figures.Within?.Figure);
+        var beatsChanceWithin = figures.Within?.Figure.GetInterval(Z).Low > ReportFormat.Chance(Metric);
+        var isAtChance = IsAtChance(Summarise(), Metric) || !beatsChanceWithin;
         return VerdictRule.ApplyExceptions(difference, IsUnfinished(behind), isAtChance);
     }
 
@@ -70,9 +78,6 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
 
     /// <summary>Networks stop by a rule or after their planned rounds; only a fit can lack its end.</summary>
     private static bool IsUnfinished(ModelReport trained) => trained.Report.Protocol.Plan.HasRegression && !trained.HasConverged;
-
-    private bool ReachesChance(Estimate? figure) =>
-        figure is null || figure.GetInterval(Z).Low <= ReportFormat.Chance(model.Report.Comparisons.Metric);
 
     /// <summary>The figure that a single external hospital signs is about the same patients as its totals, and has no noise.</summary>
     private ArmSummary? FindOnlyExternalHospital()

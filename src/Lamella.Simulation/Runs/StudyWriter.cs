@@ -10,9 +10,14 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
     {
         try
         {
-            return StudyFiles.Read(folder.FullName) is { } finished && StudyFiles.HasLaterFiles(folder.FullName)
-                && finished.Results.Runs.Select(r => new ArmKey(r.Arm, r.Strategy, r.Seed)).ToHashSet()
-                    .SetEquals(data.Keys.SelectMany(seed => Keys(study.Protocol, seed)).Select(InResults)) ? finished : null;
+            if (StudyFiles.Read(folder.FullName) is not { } finished || !StudyFiles.HasLaterFiles(folder.FullName))
+                return null;
+
+            // This throws if the findings are damaged.
+            _ = ReportFindings.Read(folder.FullName, study.Protocol);
+            var written = finished.Results.Runs.Select(run => new ArmKey(run.Arm, run.Strategy, run.Seed)).ToHashSet();
+            var planned = data.Keys.SelectMany(seed => Keys(study.Protocol, seed)).Select(InResults);
+            return written.SetEquals(planned) ? finished : null;
         }
         catch (LamellaException fault) when (fault.Code == ErrorCodes.ResultsUnreadable)
         {

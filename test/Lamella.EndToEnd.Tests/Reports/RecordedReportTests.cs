@@ -50,6 +50,21 @@ public sealed class RecordedReportTests : FolderTests
         CompareWithRecord("deployed.txt");
     }
 
+    [Fact]
+    public async Task Damaged_findings_are_written_again()
+    {
+        var results = PathOf("number", "simulated");
+        string[] simulate = ["simulate", PathOf("number", "number.yaml"), "--data", PathOf("number"), "--out", results];
+        await DeployedConsortium.DoAsync(simulate);
+        var file = Path.Combine(results, "findings.json");
+        var whole = await File.ReadAllTextAsync(file);
+        await File.WriteAllTextAsync(file, whole[..100]);
+
+        await DeployedConsortium.DoAsync(simulate);
+
+        Assert.Equal(whole, await File.ReadAllTextAsync(file));
+    }
+
     /// <summary>Lists the paragraphs, rows and descriptions of plots, without those that name the machine or the release.</summary>
     private static IEnumerable<string> ListTexts(XElement page)
     {

@@ -55,7 +55,8 @@ internal sealed record MadeUpAnalyses(int Features)
         }
 
         var (calls, all) = (figures.Totals[ConfusionCounts.Name], truth[ConfusionCounts.Name]);
-        var (share, sensitivity) = (new TalliedRates(figures).GetProportion(calls[3], calls[2], 1)!, all[3] / (all[2] + all[3]));
+        var share = new TalliedRates(figures).GetProportion(new NoisyCount(calls[3]), new NoisyCount(calls[2]))!;
+        var sensitivity = all[3] / (all[2] + all[3]);
         return (Has(0), Has(1), share.Low <= sensitivity && sensitivity <= share.High);
     }
 

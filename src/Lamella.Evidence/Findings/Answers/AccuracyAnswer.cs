@@ -79,11 +79,11 @@ internal sealed class AccuracyAnswer(StudyProtocol protocol, ImmutableArray<Repo
         var meaning = Explain(metric, overall.Value!.Value);
         if (isCrossValidated)
             meaning = meaning.Prepend("Each patient was tested by a model that had not seen them.");
-        string[] sentences = [string.Join(' ', meaning), .. DescribeWithin(), .. DescribeExternal()];
+        string[] sentences = [string.Join(' ', meaning), .. DescribeWithin(overall), .. DescribeExternal()];
         return new ReportAnswer(Question, headline, [.. sentences.Where(sentence => sentence.Length > 0)], Verdict: null);
     }
 
-    private IEnumerable<string> DescribeWithin()
+    private IEnumerable<string> DescribeWithin(ReportedFigure overall)
     {
         if (figures.Find(FigureKind.WithinHospitals) is not { } within)
             yield break;
@@ -91,10 +91,11 @@ internal sealed class AccuracyAnswer(StudyProtocol protocol, ImmutableArray<Repo
         var text = "Within hospitals, where a model gains nothing by recognising the hospital, it reached "
             + $"{ReportFormat.ValueWithInterval(within)}.";
         var hospitals = new HospitalShare(within.Hospitals, protocol);
-        if (hospitals.IsPart)
+        if (within.Hospitals < overall.Hospitals)
         {
-            text += $" That is {hospitals.WithPatients(within.Patients, protocol)}; in the other hospitals, no two patients have "
-                + "different outcomes to compare.";
+            var others = overall.Hospitals < hospitals.All ? "the other hospitals that sent totals" : "the other hospitals";
+            text += $" That is {hospitals.WithPatients(within.Patients, protocol)}; in {others}, no two patients have different outcomes "
+                + "to compare.";
         }
 
         yield return text;

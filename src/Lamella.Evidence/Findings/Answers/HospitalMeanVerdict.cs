@@ -29,6 +29,11 @@ internal sealed class HospitalMeanVerdict(ResultIndex results, ImmutableArray<Re
     private ReportAnswer AnswerUnknown(string absence)
     {
         var hasRun = results.Model.Results.Runs.Any(run => run.Arm == ArmNames.Federated);
+        var endings = results.Model.Endings;
+        string[] stopped = [StatusText.ToCode(RunStatus.Failed), StatusText.ToCode(RunStatus.Cancelled)];
+        if (!hasRun && !endings.IsEmpty && endings.All(run => stopped.Contains(run.Status)))
+            return VerdictText.Answer(protocol, difference: null, ["Every run failed or was cancelled, so there is no model to test."]);
+
         var reason = hasRun ? absence : results.Basis.Words.NoRun;
         var answer = VerdictText.Answer(protocol, difference: null, [reason, .. ListRemarks()]);
         if (results.Basis.IsComplete(results))

@@ -69,6 +69,7 @@ internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
         FigureKind.External when IsTallied => DescribeAbsentExternal(hasOverall),
         FigureKind.WithinHospitals or FigureKind.MinusClinicalModel when protocol.Plan.CoversTests =>
             "With differential privacy, hospitals send no sums that compare patients or models within a hospital.",
+        FigureKind.WithinHospitals when !hasOverall => DescribeSmallGroup(),
         FigureKind.WithinHospitals => "Too few tested patients of the same hospital differ in outcome.",
         FigureKind.MeanOfHospitals => "No hospital has a result of its own.",
         FigureKind.Overall or FigureKind.External or FigureKind.Hospital => Undefined,

@@ -112,7 +112,8 @@ internal sealed class TalliedCurves(TalliedFigures figures)
     {
         foreach (var group in JoinBins(ReadTable(output)))
         {
-            var observed = rates.GetProportion(group.Positives, group.Negatives, cells: group.End - group.Start);
+            var cells = group.End - group.Start;
+            var observed = rates.GetProportion(new NoisyCount(group.Positives, cells), new NoisyCount(group.Negatives, cells));
             if (observed is null)
                 continue;
 

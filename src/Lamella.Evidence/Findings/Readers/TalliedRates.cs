@@ -10,24 +10,23 @@ internal sealed class TalliedRates(TalliedFigures figures)
         (truePositives - (falsePositives * threshold / (1 - threshold))) / patients;
 
     /// <summary>Gets <c>some / (some + others)</c> with Wilson's 95 % interval (1927), widened for noise; null for few patients.</summary>
-    /// <param name="cells">The noisy cells that were added in each of the two counts.</param>
-    public MeanInterval? GetProportion(double some, double others, int cells)
+    public MeanInterval? GetProportion(NoisyCount some, NoisyCount others)
     {
         const double Z = Interval.Z95;
-        var patients = some + others;
+        var patients = some.Patients + others.Patients;
         if (patients < Tally.MinGroup)
             return null;
 
         // A larger variance is that of fewer patients, so n is the effective sample size.
-        var p = Math.Clamp(some / patients, 0, 1);
+        var p = Math.Clamp(some.Patients / patients, 0, 1);
         var n = patients / figures.VarianceFactor;
         var denominator = 1 + (Z * Z / n);
         var centre = (p + (Z * Z / (2 * n))) / denominator;
         var halfWidth = Z / denominator * Math.Sqrt((p * (1 - p) / n) + (Z * Z / (4 * n * n)));
 
         // Delta method: the derivatives of p by the two counts are (1 - p) / patients and -p / patients.
-        var countVariance = cells * Math.Pow(figures.Totals.CountNoise, 2);
-        var noiseVariance = countVariance * ((p * p) + ((1 - p) * (1 - p))) / (patients * patients);
+        var cellVariance = Math.Pow(figures.Totals.CountNoise, 2);
+        var noiseVariance = cellVariance * ((some.Cells * (1 - p) * (1 - p)) + (others.Cells * p * p)) / (patients * patients);
         var interval = Estimate.WidenShare(p, new Interval(centre - halfWidth, centre + halfWidth), Z * Z * noiseVariance);
         return new MeanInterval(p, interval.Low, interval.High);
     }
@@ -39,7 +38,7 @@ internal sealed class TalliedRates(TalliedFigures figures)
             var cells = Counts.Slice(4 * i, 4);
             var calls = new Calls(TrueNegatives: cells[0], FalsePositives: cells[1], FalseNegatives: cells[2], TruePositives: cells[3]);
             var benefit = GetNetBenefit(calls.TruePositives, calls.FalsePositives, cells.Sum(), threshold);
-            yield return GetRates($"{threshold}", calls, cells: 1) with { NetBenefit = benefit };
+            yield return GetRates($"{threshold}", calls, otherClasses: 1) with { NetBenefit = benefit };
         }
     }
 
@@ -63,13 +62,23 @@ internal sealed class TalliedRates(TalliedFigures figures)
         return [.. whole.Chunk(classes).Select(row => row.ToImmutableArray())];
     }
 
-    private DiagnosticRates GetRates(string name, Calls calls, int cells) => new(name)
+    private DiagnosticRates GetRates(string name, Calls calls, int otherClasses)
     {
-        Sensitivity = GetProportion(calls.TruePositives, calls.FalseNegatives, cells),
-        Specificity = GetProportion(calls.TrueNegatives, calls.FalsePositives, cells),
-        PositivePredictiveValue = GetProportion(calls.TruePositives, calls.FalsePositives, cells),
-        NegativePredictiveValue = GetProportion(calls.TrueNegatives, calls.FalseNegatives, cells),
-    };
+        var truePositives = new NoisyCount(calls.TruePositives);
+        var falseNegatives = new NoisyCount(calls.FalseNegatives, Cells: otherClasses);
+        var falsePositives = new NoisyCount(calls.FalsePositives, Cells: otherClasses);
+        var trueNegatives = new NoisyCount(calls.TrueNegatives, Cells: otherClasses * otherClasses);
+        return new DiagnosticRates(name)
+        {
+            Sensitivity = GetProportion(truePositives, falseNegatives),
+            Specificity = GetProportion(trueNegatives, falsePositives),
+            PositivePredictiveValue = GetProportion(truePositives, falsePositives),
+            NegativePredictiveValue = GetProportion(trueNegatives, falseNegatives),
+        };
+    }
 
     private readonly record struct Calls(double TrueNegatives, double FalsePositives, double FalseNegatives, double TruePositives);
 }
+
+/// <summary>A sum of cells of a tally, each of which has noise of its own.</summary>
+internal readonly record struct NoisyCount(double Patients, int Cells = 1);

@@ -4,7 +4,7 @@ namespace Lamella.Evidence;
 internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) : FindingsReader(results)
 {
     protected override bool IsAtChance =>
-        Results.Summary(ArmNames.Federated, Results.Main, ScopeNames.Pooled)?.Low <= ReportFormat.Chance(Results.Metric);
+        TalliedComparer.IsAtChance(Results.Model.Comparisons.Summaries.Where(summary => summary.Strategy == Results.Main), Results.Metric);
 
     protected override ReportAnswer AnswerTogether(ImmutableArray<ReportedFigure> figures)
     {
@@ -15,8 +15,12 @@ internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) :
         var hospitals = new HospitalShare(difference.Sites, Protocol);
         var evidence = $"The {Results.MetricName} of the federated model minus that of a hospital\u2019s own model is "
             + $"{ReportFormat.DifferenceWithInterval(difference)}, within {hospitals.WithPatients(difference.N, Protocol)}.";
-        if (hospitals.IsPart)
-            evidence += " The other hospitals are too small to train and test a model of their own.";
+        var tallied = totals.Tally.Hospitals.Length;
+        if (hospitals.InMean < tallied)
+        {
+            var others = tallied < hospitals.All ? "The other hospitals that sent totals" : "The other hospitals";
+            evidence += $" {others} are too small to train and test a model of their own.";
+        }
 
         var reason = VerdictText.Explain(Results.Model.DeclaredProtocol ?? Protocol, difference);
         return VerdictText.Answer(Protocol, difference, [evidence, reason, .. BaselineText.DescribeLeftOut(Results)]);

@@ -40,8 +40,9 @@ public static class AucInterval
         Of(auc, variance, [.. classes.Select(c => ((double)groups.Count(g => g == c), (double)groups.Count(g => g != c)))], Interval.Z95);
 
     /// <summary>
-    /// Gets all true values from which the AUC is no more than z standard errors away, as Newcombe 2006 (method 5) does with the
-    /// variance of Hanley and McNeil 1982. Where the variance over patients (DeLong et al. 1988) is larger, all grow in proportion.
+    /// Gets the score interval (Newcombe 2006): all true values from which the AUC is no more than z standard errors away. The variance is
+    /// that of Hanley and McNeil (1982), with each class's own size. Where the variance over patients (DeLong et al. 1988) is larger, all
+    /// variances grow in proportion.
     /// </summary>
     /// <param name="sizes">The patients with and without each class.</param>
     internal static Interval Of(double auc, double variance, (double M, double N)[] sizes, double z)

@@ -2,8 +2,8 @@ namespace Lamella.Federation;
 
 /// <summary>
 /// Calculates the gradient U and the information I of one hospital's log-likelihood, as the cells of a <see cref="NewtonStep"/>. A patient
-/// with the terms x has the relative risk <c>exp(x' coefficients)</c>. Only the hospital's own patients are compared with each other, so
-/// its baseline risk neither matters nor leaves.
+/// with the terms x has the relative risk <c>exp(x' coefficients)</c>, with the exponent clipped. Only the hospital's own patients are
+/// compared with each other, so its baseline risk neither matters nor leaves.
 /// </summary>
 internal sealed class Stratum(IReadOnlyList<FitRow> rows, double[] coefficients)
 {
@@ -66,7 +66,8 @@ internal sealed class Stratum(IReadOnlyList<FitRow> rows, double[] coefficients)
         for (var size = 1; size <= events; size++)
             setsOfSize[size] = new WeightedMoments(width);
 
-        // The recursion of Gail et al. (1981): a set either lacks patient i, or is a smaller set with her added.
+        // The recursion of Gail et al. (1981): a set either lacks patient i, or is a smaller set with her added. Sizes count
+        // down, so that the smaller sets do not have her yet.
         for (var i = 0; i < rows.Count; i++)
         {
             for (var size = Math.Min(i + 1, events); size > 0; size--)
