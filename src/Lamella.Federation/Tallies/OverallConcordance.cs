@@ -13,6 +13,9 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
     private const string ResidualsName = "surplus";
     private const string SquaresName = "surplus-squares";
 
+    /// <summary>The figure is withheld if its noise has a larger standard deviation: one in a hundred would be wrong by 0.1.</summary>
+    private const double MaxNoise = 0.04;
+
     public IEnumerable<Tally> Declare()
     {
         yield return Tally.OfSums(ResidualsName, round: 2, cells: bins.Tables,
@@ -52,8 +55,14 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
                 fromCounts += Math.Pow(derivative * totals.CountNoise / pairs / classes, 2);
             }
 
-            noiseVariance += Math.Pow(weight * totals.SumNoise, 2) + fromCounts;
+            // The step from c is divided by a noisy number of pairs. That matters where events are few, so that c is far off.
+            var step = (secondTerm / classes) + (weight * totals[ResidualsName][output]);
+            var fromPairs = Math.Pow(step * table.GetNoiseOfPairs(totals.CountNoise) / pairs, 2);
+            noiseVariance += Math.Pow(weight * totals.SumNoise, 2) + fromCounts + fromPairs;
         }
+
+        if (noiseVariance > MaxNoise * MaxNoise)
+            return null;
 
         // DeLong et al. (1988): the variance is the sum of the patients' squared influences.
         var samplingVariance = summedWeights * summedWeights * Math.Max(0, totals[SquaresName][0]);

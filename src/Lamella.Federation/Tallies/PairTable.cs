@@ -89,6 +89,13 @@ internal sealed class PairTable(double[] counts, int times, int bins)
         return new PairCounts(concordant, comparable);
     }
 
+    /// <summary>Gets the standard deviation that noise on the counts gives the number of comparable pairs (delta method).</summary>
+    public double GetNoiseOfPairs(double countNoise)
+    {
+        var squaredDerivatives = Cells.Sum(cell => Math.Pow(CountPairsWith(cell.Middle).Comparable, 2));
+        return countNoise * Math.Sqrt(squaredDerivatives);
+    }
+
     /// <summary>Gets the chance that a value lies above one that is uniform in a cell of width 1.</summary>
     /// <param name="distance">The value minus the middle of that cell.</param>
     private static double GetChanceAbove(double distance) => Math.Clamp(distance + 0.5, 0, 1);

@@ -27,6 +27,7 @@ public sealed class TallyAccuracyTests
     {
         var errors = MeasureConcordance(effect, hazard);
 
+        Assert.Equal(20, errors.Count);
         Assert.InRange(errors.Average(), -0.003, 0.003);
         Assert.InRange(Math.Sqrt(errors.Average(error => error * error)), 1e-4, maxNoise);
     }
@@ -37,6 +38,7 @@ public sealed class TallyAccuracyTests
         var errors = MeasureConcordance(effect: 2, hazard: 0.5);
 
         TestContext.Current.TestOutputHelper!.WriteLine($"mean error of the C-index over {errors.Count} draws: {errors.Average():F4}");
+        Assert.Equal(20, errors.Count);
         Assert.InRange(errors.Average(), -0.01, 0.01);
     }
 
@@ -50,6 +52,18 @@ public sealed class TallyAccuracyTests
         Assert.InRange(studies.Average(s => s.Error), -0.015, 0.015);
     }
 
+    [Theory]
+    [InlineData(0.012, 0)]
+    [InlineData(0.02, 100)]
+    [InlineData(0.05, 190)]
+    public void A_C_index_from_very_few_events_is_withheld_or_near_the_truth(double hazard, int minShown)
+    {
+        var errors = MeasureConcordance(effect: 0, hazard, size: 230, draws: 200);
+
+        Assert.InRange(errors.Count, minShown, 200);
+        Assert.InRange(errors.Count(error => Math.Abs(error) > 0.1), 0, 4);
+    }
+
     [Fact]
     public void It_finds_a_true_gain()
     {
@@ -58,11 +72,11 @@ public sealed class TallyAccuracyTests
         Assert.InRange(studies.Count(s => s.Verdict == VerdictKind.Better), 10, 20);
     }
 
-    /// <summary>Gets the errors of the C-index of 1,000 patients, for several draws of the noise.</summary>
-    private static List<double> MeasureConcordance(double effect, double hazard)
+    /// <summary>Gets the errors of the C-index, for those draws of the noise that do not withhold it.</summary>
+    private static List<double> MeasureConcordance(double effect, double hazard, int size = 1000, int draws = 20)
     {
         var random = new RandomStream(1, "", Purposes.Synthetic, 0);
-        var patients = Enumerable.Range(0, 1000).Select(i =>
+        var patients = Enumerable.Range(0, size).Select(i =>
         {
             var (risk, followed) = (random.NextGaussian(), 8 * random.NextDouble());
             var time = -Math.Log(1 - random.NextDouble()) / (hazard * Math.Exp(effect * risk));
@@ -72,6 +86,6 @@ public sealed class TallyAccuracyTests
         var exact = PairMetric.Compute([.. study.Hospitals.SelectMany(h => h.Scored.Scores.Select((score, i) =>
             new PredictionRow("", default, PredictionTable.Test, h.Scored.Outcome[i], h.Scored.Time[i], [score])))])!.Value;
         var model = study.Protocol with { Analyses = new AnalysesSpec() };
-        return TallyTrial.Repeat(20, draw => TallyTrial.Run(model, study.Hospitals, draw).Overall!.Value - exact);
+        return [.. TallyTrial.Repeat(draws, draw => TallyTrial.Run(model, study.Hospitals, draw).Overall?.Value - exact).OfType<double>()];
     }
 }
