@@ -5,9 +5,9 @@ internal static class OverallFigureWarning
 {
     /// <summary>
     /// A figure needs the minimum cell plus one standard deviation of a count's noise, and that noise can also lower the count. These
-    /// margins are rough: about two deviations, in patients, without and with differential privacy.
+    /// margins are rough, in patients. Differential privacy has more noise, and so do events, which are counted in five intervals of time.
     /// </summary>
-    private const int UsualMargin = 8, PrivateMargin = 25;
+    private const int UsualMargin = 8, NoisyMargin = 25;
 
     /// <returns>Null if there are enough patients, or if the study has no totals, so that each hospital has a note of its own.</returns>
     public static string? Describe(StudyProtocol protocol, IReadOnlyList<SiteCheckResult> sites)
@@ -21,10 +21,20 @@ internal static class OverallFigureWarning
 
         var task = protocol.Task;
         var outcomes = new ScoredPatients([.. tested.Select(p => p.OutcomeValue)], new float[tested.Count * task.Outputs], task.Outputs);
-        var needed = protocol.Reporting.MinimumCell + (protocol.Plan.CoversTests ? PrivateMargin : UsualMargin);
-        if (MinimumCell.GetSuppressionReason(task, outcomes, needed) is not { } shortage)
+        var needed = protocol.Reporting.MinimumCell + (protocol.Plan.CoversTests || task is SurvivalTask ? NoisyMargin : UsualMargin);
+        if (DescribeShortage(task, outcomes, needed) is not { } shortage)
             return null;
         var remedy = task is MulticlassTask ? "Add patients, or merge classes with 'study new --positive'." : "Add patients.";
         return $"The figure over all patients may be withheld, because the training hospitals test {shortage}. {remedy}";
+    }
+
+    private static string? DescribeShortage(TaskSpec task, ScoredPatients patients, int needed)
+    {
+        if (task is not SurvivalTask)
+            return MinimumCell.GetSuppressionReason(task, patients, needed);
+
+        // A C-index needs no censored patients.
+        var events = patients.Outcome.Count(outcome => outcome == 1);
+        return events < needed ? $"fewer than {needed} patients with the event" : null;
     }
 }

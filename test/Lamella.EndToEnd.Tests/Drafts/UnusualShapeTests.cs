@@ -56,6 +56,16 @@ public sealed class UnusualShapeTests : TableDraftTests
     }
 
     [Theory]
+    [InlineData(20, true)]
+    [InlineData(60, false)]
+    public void The_check_warns_of_events_that_the_noise_may_hide(int events, bool warns)
+    {
+        DraftFrom(Write(("days", i => $"{100 + (i * 37 % 900)}"), ("death", i => i < events ? "1" : "0")), "--time days --event death");
+
+        Assert.Equal(warns, Drafted.Check().Output.Contains("fewer than 30 patients with the event"));
+    }
+
+    [Theory]
     [InlineData(6, true)]
     [InlineData(60, false)]
     public void The_check_warns_of_a_class_that_is_too_rare_for_the_overall_figure(int patients, bool warns)

@@ -32,7 +32,9 @@ internal sealed class CountRule : IShapeRule
 
         if (Find("and # for testing") is not { } tested)
             yield break;
-        var predicted = results.SelectLowestSeed().Count;
+        // A hospital below the smallest cell signs no number, and the methods say how many did so.
+        var silent = (int?)Find("# of them reported none") ?? 0;
+        var predicted = results.SelectLowestSeed().CountBy(row => row.Hospital).Select(site => site.Value).Order().Skip(silent).Sum();
         if (predicted > 0 && tested != predicted)
             yield return $"The methods section counts {tested} test patients, but {predicted} have predictions.";
         if (results.Report.Figures is [var headline, ..] && headline.Patients > tested + slack)
