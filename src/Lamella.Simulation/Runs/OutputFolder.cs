@@ -20,7 +20,14 @@ internal sealed class OutputFolder : IDisposable
     /// <summary>Identifies a study's folder.</summary>
     /// <param name="ProtocolSha256">Hash of the protocol.</param>
     /// <param name="DataSha256">Fingerprint of tables, maps and bags.</param>
-    public sealed record Identity(string Study, string ProtocolSha256, string DataSha256);
+    public sealed record Identity(string Study, string ProtocolSha256, string DataSha256)
+    {
+        /// <summary>Gets the release that started the folder; null for 0.3.0 or earlier.</summary>
+        public string? Release { get; init; }
+    }
+
+    /// <inheritdoc cref="Identity.Release"/>
+    public string? StartedBy { get; private init; }
 
     /// <summary>Opens and locks the folder, or rejects it.</summary>
     public static OutputFolder Open(string path, Identity identity)
@@ -50,9 +57,10 @@ internal sealed class OutputFolder : IDisposable
                 "Wait for it to finish, or choose another folder with --out.", e);
         }
 
-        var folder = new OutputFolder(path, held);
+        var release = File.Exists(begun) ? Read(begun).Release : typeof(OutputFolder).Assembly.GetName().Version!.ToString(3);
+        var folder = new OutputFolder(path, held) { StartedBy = release };
         if (!File.Exists(begun))
-            folder.Write(IdentityFile, stream => JsonSerializer.Serialize(stream, identity));
+            folder.Write(IdentityFile, stream => JsonSerializer.Serialize(stream, identity with { Release = release }));
         return folder;
     }
 
@@ -72,7 +80,7 @@ internal sealed class OutputFolder : IDisposable
     }
 
     /// <summary>Gets a folder inside, for a part of the study; this folder's lock holds for it.</summary>
-    public OutputFolder Enter(params string[] parts) => new(Path.Combine([FullName, .. parts]), null);
+    public OutputFolder Enter(params string[] parts) => new(Path.Combine([FullName, .. parts]), null) { StartedBy = StartedBy };
 
     /// <summary>Gets a path inside the folder, and creates its parent folder.</summary>
     public string PathOf(params string[] parts)

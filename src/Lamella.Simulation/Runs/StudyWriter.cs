@@ -81,6 +81,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
             DroppedColumns = [.. records.SelectMany(r => r.Outcomes.LastOrDefault()?.Dropped ?? []).Distinct()],
             SyntheticData = options.SyntheticData,
             Tally = tally,
+            HasUncentredTotals = protocol.Task is RegressionTask && tally is not null && folder.StartedBy is null,
             Written = options.Time.GetUtcNow().ToString("d MMMM yyyy"),
         };
         return new ModelReport(model,

@@ -13,7 +13,8 @@ internal static class MissingMetrics
         var warning = $"The policy's metrics lack {string.Join(" and ", names)}, which an approval must therefore leave out.";
         if (missing.Contains(SiteMetrics.Analyses))
             warning += " " + WithheldAnalyses.DescribeLoss(protocol, [site]);
-        return $"{warning} To allow this, replace 'metrics' in {SiteFolder.PolicyName} before you approve: {FormatLine(policy, missing)}";
+        return $"{warning} To allow these figures, change the policy ({SiteFolder.PolicyName}) before you approve. The new line is "
+            + FormatLine(policy, missing);
     }
 
     /// <summary>Gets the policy's line of metrics with some more.</summary>

@@ -79,6 +79,8 @@ internal sealed class AccuracyAnswer(StudyProtocol protocol, ImmutableArray<Repo
         var meaning = Explain(metric, overall.Value!.Value);
         if (isCrossValidated)
             meaning = meaning.Prepend("Each patient was tested by a model that had not seen them.");
+        if (protocol.Plan.CoversTests)
+            meaning = meaning.Prepend("Differential privacy adds noise to this figure, so rely on its interval, which includes the noise.");
         string[] sentences = [string.Join(' ', meaning), .. DescribeWithin(overall), .. DescribeExternal()];
         return new ReportAnswer(Question, headline, [.. sentences.Where(sentence => sentence.Length > 0)], Verdict: null);
     }

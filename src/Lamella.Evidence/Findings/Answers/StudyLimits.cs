@@ -53,6 +53,13 @@ public static class StudyLimits
                 + "patients can test it.");
         }
 
+        var comparesWithinHospitals = protocol.Plan.HasTotals || results.Model.Comparisons.FindShownModel()?.OverClinical is not null;
+        if (protocol.Task is RegressionTask && comparesWithinHospitals && results.Model.Deployment is not null)
+        {
+            limits.Add("If a hospital ran Lamella 0.3.0 or earlier, R\u00B2 within hospitals and any answer about the slides reward a "
+                + "model for recognising the hospital. The ledger does not record the hospitals\u2019 versions.");
+        }
+
         limits.AddRange(MeasuredLimits.OfRuns(results));
         return limits;
     }

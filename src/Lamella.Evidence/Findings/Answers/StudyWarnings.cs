@@ -42,6 +42,12 @@ internal static class StudyWarnings
 
     private static IEnumerable<ReportWarning> ListModel(ResultIndex results)
     {
+        if (results.Model.HasUncentredTotals)
+        {
+            yield return new(WarningKind.Model, "Lamella 0.3.0 started this study. Its R\u00B2 within hospitals, and any answer about the "
+                + "slides, reward a model for recognising the hospital. Run the study again in an empty folder before you cite them.");
+        }
+
         if (ShortcutWarning.Of(results.Model.Comparisons, results.Protocol.Inputs) is { } shortcut)
             yield return new(WarningKind.Model, shortcut);
 

@@ -111,6 +111,8 @@ internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
     {
         if (OwnModelComparer.GetBlockingReason(protocol) is { } reason)
             return reason;
+        if (protocol.Plan.CoversTests)
+            return "With differential privacy, hospitals send no comparison with their own models.";
         if (!protocol.Baselines.Local)
             return "The protocol does not include hospitals\u2019 own models, so the federated model has nothing to be compared with.";
         if (IsTallied && !hasOverall)

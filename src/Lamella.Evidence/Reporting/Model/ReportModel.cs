@@ -81,6 +81,9 @@ public sealed record ReportModel
     /// <summary>Gets the totals of the first strategy; null if the study has none, or its run has not finished.</summary>
     internal StudyTally? Tally { get; init; }
 
+    /// <summary>Gets whether a simulation has totals of 0.3.0 about a number, which include each hospital's mean error.</summary>
+    internal bool HasUncentredTotals { get; init; }
+
     /// <summary>Gets whether a training hospital's patients are in the totals, with masks or without.</summary>
     internal bool HasTalliedPatients => Tally?.WithoutSilentHospitals() is { Hospitals.IsEmpty: false };
 
