@@ -7,7 +7,9 @@ internal static class KnownFailures
     [
         new(nameof(HeadlineRule), "blends", LacksTotals, "A study without totals has one figure for its own and for external patients."),
         new(nameof(CountRule), "The headline counts", LacksMasks,
-            "A study without masks splits anew for each seed, and its headline counts the test patients of all seeds."),
+            "A study without masks splits again for each seed, and its headline counts the test patients of all seeds."),
+        new(nameof(RemedyRule), "updates.maxRebuilt", LacksMasks,
+            "A new draft for two hospitals sends exact gradients, so the trial attack may refuse it and need a second remedy."),
         new(nameof(HeadlineRule), "has no figure for external", shape => shape.HasAny(Trait.SplitByHospital, Trait.External),
             "External patients never lead the first page, even where the training hospitals test too few patients or none."),
         new(nameof(SplitRule), "who is marked", HasSmallHospital,
