@@ -7,6 +7,15 @@ public sealed record AnalysesSpec
 {
     internal const int MaxThresholds = 2, MaxTerms = 8, MaxSubgroups = 3, MaxLevels = 6, MaxRiskGroups = 4, MaxTimes = 8;
 
+    /// <summary>The version that drafts get.</summary>
+    internal const int NewestVersion = 2;
+
+    /// <summary>
+    /// Gets which totals the hospitals send; null: those of Lamella 0.3.0. In version 2, held-out patients get the same masked totals as
+    /// those who train, and the score of the slides is adjusted for all clinical data.
+    /// </summary>
+    public int? Version { get; init; }
+
     /// <summary>Gets the probabilities from which a patient of a binary task is called positive; null: none.</summary>
     public ImmutableArray<double>? Thresholds { get; init; }
 

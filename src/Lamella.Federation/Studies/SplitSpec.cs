@@ -30,6 +30,9 @@ public abstract record SplitSpec
     [JsonIgnore]
     public bool IsSameForAllSeeds => this is ColumnSplit or SeededSplit { Seed: not null };
 
+    /// <summary>Gets whether the hospitals' maps say who is tested.</summary>
+    internal bool ReadsMarks => this is ColumnSplit or CrossValidation { TestSet: true };
+
     /// <summary>Gets the seed to which a run's results belong: in a cross-validation, all folds of a complete one together.</summary>
     public virtual ulong RepetitionOf(ulong seed) => seed;
 }
@@ -63,7 +66,16 @@ public sealed record FoldSplit(int Folds, ulong? Seed = null, OuterSplit? Within
 /// The study's model is their mean; that of a regression with a fixed penalty is a final fit on all patients.
 /// </summary>
 /// <param name="Folds">Number of folds, at least 2.</param>
-public sealed record CrossValidation(int Folds = 5) : SplitSpec;
+public sealed record CrossValidation(int Folds = 5) : SplitSpec
+{
+    /// <summary>
+    /// Gets whether each hospital's map marks a test set. Its patients are in no fold, and test the released model. Null: no.
+    /// </summary>
+    public bool? TestSet { get; init; }
+
+    /// <summary>Gets the external hospitals that are reported apart from the test set, with all their patients; null: none.</summary>
+    public ImmutableArray<SiteId>? OutsideTestSet { get; init; }
+}
 
 /// <summary>A split under a seed. Its test patients take no part in what is chosen within it.</summary>
 public sealed record OuterSplit(SplitSpec Split, ulong Seed);
