@@ -31,7 +31,7 @@ internal sealed class MapForm(StudyProtocol protocol, TableOutline table, IFormC
     public IReadOnlyList<string> Columns { get; } = [.. table.Columns.Select(column => column.Name)];
 
     public IReadOnlyList<Variable> Variables { get; } =
-        [.. protocol.Dictionary, .. protocol.Split is ColumnSplit ? [Split] : Array.Empty<Variable>()];
+        [.. protocol.Dictionary, .. protocol.Split.ReadsMarks ? [Split] : Array.Empty<Variable>()];
 
     /// <summary>Gets the column with the patients' ids; null without an answer or suggestion.</summary>
     public string? Patient => Read("patient") ?? Columns.FirstOrDefault(PatientColumnName.IsUsual)

@@ -30,7 +30,7 @@ internal sealed class MadeUpPatients(StudyProtocol protocol, SiteId site)
             Tables = [new TableMap("patients.csv", Patient)],
             Columns = columns.ToImmutableDictionary(),
             Confirmed = [.. columns.Select(column => column.Key)],
-            Split = protocol.Split is ColumnSplit ? new SplitColumn(Set, ["train"], ["test"]) : null,
+            Split = protocol.Split.ReadsMarks ? new SplitColumn(Set, ["train"], ["test"]) : null,
         }) + (protocol.Inputs.Bags is null ? "" : "bags: bags\n"));
     }
 

@@ -19,12 +19,16 @@ public sealed class RareCodes
     /// <summary>The smallest <see cref="SecureAggregationSpec.CommonCode"/>, which drafts have too.</summary>
     internal const int MinCommon = 30;
 
+    /// <summary>A count that noise does not bring below the minimum.</summary>
+    private const double SureCount = MinCount + (5 * Noise);
+
     /// <summary>Maximum number of columns that are compared in pairs.</summary>
     private const int MaxPaired = 512;
 
     private readonly (string Name, Variable Variable)[] columns;
     private readonly (int First, int Second)[] pairs;
     private readonly int? common;
+    private readonly double cap;
     private readonly bool hasTable;
 
     public RareCodes(StudyProtocol model)
@@ -38,6 +42,8 @@ public sealed class RareCodes
                     where first < second && columns[first].Variable.Name != columns[second].Variable.Name
                     select (first, second)];
         (Table, common, hasTable) = (new FirstTable(model), model.Plan.CommonCode, model.Analyses is null);
+        // The cap leaves some patients in a count when a hospital subtracts its own. A single hospital must reach the minimum alone.
+        cap = model.MainSites.Length == 1 && NoiseShares.EachAddsAll(model) ? SureCount : Cap;
         ParameterSpec counts = new("counts", [columns.Length + pairs.Length, 2], InitLaw.Zeros, 0);
         Format = new VectorFormat(new ParameterManifest(hasTable ? [counts, new("table", [Table.Length], InitLaw.Zeros, 0)] : [counts]),
             [""]);
@@ -76,11 +82,10 @@ public sealed class RareCodes
         double Sum(Func<double[], bool> isCounted)
         {
             var sum = 0.0;
-            for (var patient = 0; patient < rows.Count && sum < (common ?? Cap); patient++)
+            for (var patient = 0; patient < rows.Count && sum < (common ?? cap); patient++)
                 sum += isCounted(rows[patient]) ? weights[patient] : 0;
 
-            // Enough that noise does not bring the total below the minimum.
-            return sum >= common ? MinCount + (5 * Noise) : Math.Min(Cap, sum);
+            return sum >= common ? SureCount : Math.Min(cap, sum);
         }
     }
 

@@ -12,13 +12,48 @@ public static class MaskRequirements
 
     private const int MaxChoosingFolds = 10;
 
-    private const string WithoutMasks = "or remove secureAggregation", WithoutAnalyses = "or set 'analyses=~'";
+    private const string WithoutAnalyses = "or set 'analyses=~'";
 
     /// <summary>Gets the settings of a study that contradict each other.</summary>
     public static IEnumerable<MaskConflict> FindConflicts(StudyProtocol study) => study.EachModel()
-        .SelectMany(model => OfMasks(model).Concat(OfFolds(model)).Concat(OfAnalyses(model))
-        .Concat(OfNoise(model, study.Strategies.Length)))
+        .SelectMany(model => OfModel(model, study.Strategies.Length))
         .Where(row => row.Applies).Select(row => row.Conflict).Distinct();
+
+    private static List<(bool Applies, MaskConflict Conflict)> OfModel(StudyProtocol p, int models)
+    {
+        var rows = OfMasks(p).ToList();
+
+        // The masks of a validation cover only its totals, so it does not matter how the model was trained.
+        var onlyTallies = p.IsEvaluation && HasVersion(p);
+        if (!onlyTallies)
+            rows.AddRange([.. OfMaskedTraining(p), .. OfFolds(p)]);
+        return [.. rows, .. OfVersion(p), .. OfTestSet(p), .. OfAnalyses(p), .. OfNoise(p, models)];
+    }
+
+    private static (bool Applies, MaskConflict Conflict)[] OfVersion(StudyProtocol p) => p.Analyses?.Version is not { } version ? [] :
+    [
+        (version != AnalysesSpec.NewestVersion,
+            new("analyses.version", $"Version {version} is unknown.", $"{AnalysesSpec.NewestVersion}, or no version")),
+        (p.SecureAggregation is null,
+            new("analyses.version", "The totals of this version need masks.", "with secureAggregation; or set 'analyses.version=~'")),
+    ];
+
+    private static IEnumerable<(bool Applies, MaskConflict Conflict)> OfTestSet(StudyProtocol p)
+    {
+        if (p.Split is not CrossValidation split)
+            yield break;
+        yield return (split.ReadsMarks && !HasVersion(p), new("split.testSet", "A test set beside folds needs totals of its own.",
+            $"with analyses.version={AnalysesSpec.NewestVersion}; or {SingleSplit(p)}"));
+        if (split.OutsideTestSet is not { } outside)
+            yield break;
+
+        const string Key = "split.outsideTestSet", WithoutKey = $"or set '{Key}=~'";
+        yield return (!split.ReadsMarks, new(Key, "The study has no test set.", $"with testSet: true; {WithoutKey}"));
+        yield return (outside.Distinct().Count() < outside.Length, new(Key, "A site is given twice.", "each site once"));
+        var external = p.Sites.Where(site => site.Role == SiteRole.External).Select(site => site.Id);
+        foreach (var site in outside.Except(external))
+            yield return (true, new(Key, $"'{site}' is not an external site of this study.", $"sites with role: external; {WithoutKey}"));
+    }
 
     private static (bool Applies, MaskConflict Conflict)[] OfMasks(StudyProtocol p) => p.SecureAggregation is not { } masks ? [] :
     [
@@ -26,20 +61,25 @@ public static class MaskRequirements
             new("secureAggregation", "Its limits are invalid.", "positive limits")),
         (masks.CommonCode < RareCodes.MinCommon, new("secureAggregation.commonCode",
             "The sums over so few patients of one hospital reveal too much.", $"{RareCodes.MinCommon} or more")),
-        (p.IsEvaluation, new("secureAggregation", "The study trains nothing.", "without secureAggregation")),
-        (p.MainSites.Length > FixedPoint.MaxSites || (p.MainSites.Length < 2 && p.Privacy is null),
-            new("secureAggregation", "Masks hide a hospital among others.", $"2 to {FixedPoint.MaxSites} training sites; {WithoutMasks}")),
+        (p.IsEvaluation && !HasVersion(p), new("secureAggregation", "The study trains nothing.", "without secureAggregation")),
+        (p.MainSites.Length > FixedPoint.MaxSites || (p.MainSites.Length < 2 && p.Privacy is null && !HasVersion(p)),
+            new("secureAggregation", "Masks hide a hospital among others.",
+                $"2 to {FixedPoint.MaxSites} training sites; {WithoutMasks(p)}")),
+    ];
+
+    private static (bool Applies, MaskConflict Conflict)[] OfMaskedTraining(StudyProtocol p) => p.SecureAggregation is null ? [] :
+    [
         (p.Aggregation is not null || p.NormFactor is not null, new(p.Aggregation is null ? "normFactor" : "aggregation",
-            "It needs each hospital's update, which masks hide.", $"the weighted mean; {WithoutMasks}")),
-        (p.Late is not null, new("late", "The masks of a round cancel only in that round.", $"without late; {WithoutMasks}")),
+            "It needs each hospital's update, which masks hide.", $"the weighted mean; {WithoutMasks(p)}")),
+        (p.Late is not null, new("late", "The masks of a round cancel only in that round.", $"without late; {WithoutMasks(p)}")),
         (p.Plan.Methods.Any(m => m.TrainsInTurn),
-            new("strategies", "A round of cyclic has one update.", $"another strategy; {WithoutMasks}")),
+            new("strategies", "A round of cyclic has one update.", $"another strategy; {WithoutMasks(p)}")),
         (p.Plan.Methods.Any(m => m.Custom is not null),
-            new("strategies", "Masks need to know how a strategy weighs hospitals.", $"no custom strategy; {WithoutMasks} and privacy")),
+            new("strategies", "Masks need to know how a strategy weighs hospitals.", $"no custom strategy; {WithoutMasks(p)} and privacy")),
         (p.Training.UpdatePrecision == UpdatePrecision.Bfloat16,
-            new("training.updatePrecision", "Masked updates are exact integers.", $"float32; {WithoutMasks}")),
+            new("training.updatePrecision", "Masked updates are exact integers.", $"float32; {WithoutMasks(p)}")),
         (p.Start is not null && !p.IsEvaluation && (p.Privacy is not null || p.Plan.HasRegression),
-            new("start", "Masked regressions and models with noise begin at fixed weights.", $"without start; {WithoutMasks}")),
+            new("start", "Masked regressions and models with noise begin at fixed weights.", $"without start; {WithoutMasks(p)}")),
         (p.Plan.PerturbsGradients && p.Task is SurvivalTask { Loss: CoxLoss.BatchMean },
             new("task.loss", "Secret weights need another loss.", "breslow or exponential; or secureAggregation: {perturbation: off}")),
         (p.Plan.PerturbsGradients && p.Inputs.Standardise == Standardisation.None && HasNumbers(p),
@@ -52,13 +92,13 @@ public static class MaskRequirements
             new("split", "The penalties are chosen in folds.", "split: {kind: cross-validation}; or strategies without chooseRidge"))]
         : [
         (p.SecureAggregation is not { Blur: true }, new("split", "The exact gradients of all folds together reveal patients.",
-            "cross-validation with secureAggregation and its perturbation; or split: {kind: seeded, testShare: 0.3}")),
+            $"cross-validation with secureAggregation and its perturbation; or {SingleSplit(p)}")),
         (folds.ValidationShare is not null || (p.Plan.HasRegression && p.Training.EarlyStopping is not null), new("split",
             "A cross-validation sets no patients aside.", "without validationShare, and regressions without earlyStopping")),
         (p.Plan.Methods.Any(m => m.Spec is not (LbfgsSpec or FedAvgSpec or FedProxSpec)) || !p.Training.KeepLocal.IsEmpty
             || p.Start is not null || p.Plan.Methods.DistinctBy(m => (m.IsRegression, m.ChoosesRidge)).Count() > 1, new("split",
             "This kind of split needs a model that trains with lbfgs alone, or with fedavg or fedprox, and without start or keepLocal.",
-            "split: {kind: seeded, testShare: 0.3}, without chooseRidge")),
+            $"{SingleSplit(p)}, without chooseRidge")),
         (p.Plan.Methods.Any(m => m.ChoosesRidge) && folds.Folds is < RidgeChoice.MinFolds or > MaxChoosingFolds, new("split.folds",
             "Each fold chooses its penalties on the others, with several fits.", $"{RidgeChoice.MinFolds} to {MaxChoosingFolds} folds")),
         (p.Tune is not null || p.Inputs.IsHarmonised, new("split", "Settings and scales would be chosen on tested patients.",
@@ -77,7 +117,7 @@ public static class MaskRequirements
             "The exponential loss needs the size of the times.", "a time with a typical value above 0 in the dictionary; or breslow")),
         .. p.Analyses is not { } analyses ? [] : ((bool, MaskConflict)[])
         [
-            (p.IsEvaluation, new("analyses", "The study trains nothing.", "without analyses")),
+            (p.IsEvaluation && !HasVersion(p), new("analyses", "The study trains nothing.", "without analyses")),
             (p.Privacy is not null && (p.Task is not BinaryTask || analyses != new AnalysesSpec { Thresholds = analyses.Thresholds }),
                 new("analyses", "Differential privacy allows only the counts of two classes.", "thresholds; " + WithoutAnalyses)),
             (p.SecureAggregation is null && p.Task is not (BinaryTask or SurvivalTask), new("analyses",
@@ -116,6 +156,15 @@ public static class MaskRequirements
             new("privacy", "Survival with noise needs rising times that divide the follow-up; other tasks have none.",
                 "privacy: {epsilon: 5, cuts: [365, 730, 1095, 1825, 2920]}, in the unit of the time")),
     ];
+
+    private static bool HasVersion(StudyProtocol p) => p.Analyses?.Version is not null;
+
+    private static string WithoutMasks(StudyProtocol p) =>
+        HasVersion(p) ? "or remove analyses.version and secureAggregation" : "or remove secureAggregation";
+
+    /// <summary>Names the split that can replace folds. It keeps a table's own test set.</summary>
+    private static string SingleSplit(StudyProtocol p) =>
+        p.Split.ReadsMarks ? "split: {kind: column}" : "split: {kind: seeded, testShare: 0.3}";
 
     private static bool HasNumbers(StudyProtocol p) => !CovariateLayout.Numbers(p).IsEmpty;
 }

@@ -9,19 +9,16 @@ internal static class DraftAnalyses
     /// <summary>Gets whether a variable is adjusted for before any other.</summary>
     public static bool IsAge(string name) => name.StartsWith("age", StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>Gets the analyses; null if there are neither masks nor several hospitals with a task that needs none.</summary>
-    /// <param name="tested">The share of the patients who are tested.</param>
-    public static AnalysesSpec? Build(DraftBasis basis, double tested, bool isMasked, bool hasBags)
+    public static AnalysesSpec Build(DraftBasis basis, IReadOnlySet<SiteId> training, bool hasBags)
     {
+        var analyses = new AnalysesSpec { Version = AnalysesSpec.NewestVersion };
         var time = FindScaledTime(basis);
         var hasRatios = basis.Task is BinaryTask || time is not null;
         if (!hasRatios)
-            return isMasked ? new AnalysesSpec() : null;
-        if (!isMasked && basis.Hospitals.Count(hospital => hospital.All > 0) < 2)
-            return null;
+            return analyses;
 
-        var terms = basis.ChooseTerms(tested, isMasked, hasBags);
-        var analyses = new AnalysesSpec { Subgroups = ChooseSubgroups(terms) };
+        var terms = basis.ChooseTerms(training, hasBags);
+        analyses = analyses with { Subgroups = ChooseSubgroups(terms) };
 
         // With slides, even an empty list asks for the ratio of their score.
         if (hasBags || terms.Count > 0)

@@ -43,11 +43,18 @@ internal sealed record DraftBasis
 }
 
 /// <param name="All">Its included patients with an outcome.</param>
-/// <param name="MarkedTrain">Those of them whom a column of the table marks for training.</param>
+
 /// <param name="MayBeEmpty">Whether noise leaves open that it has any patient, so that the study must not depend on it.</param>
-internal sealed record DraftHospital(SiteId Id, string Name, int All, int MarkedTrain = 0, bool MayBeEmpty = false);
+internal sealed record DraftHospital(SiteId Id, string Name, int All, bool MayBeEmpty = false)
+{
+    /// <summary>Gets the number of patients who may train: all, unless a column of the table marks them.</summary>
+    public int ForTraining { get; init; } = All;
+
+    /// <summary>Gets the number of patients who are tested if the hospital cannot train: all, unless a column marks them.</summary>
+    public int ForTesting { get; init; } = All;
+}
 
 /// <summary>Chooses the variables to adjust for.</summary>
-/// <param name="tested">The share of the patients who are tested.</param>
+/// <param name="training">The hospitals that train.</param>
 /// <param name="hasScore">Whether the score of the slides is a further term.</param>
-internal delegate List<Variable> TermChooser(double tested, bool isMasked, bool hasScore);
+internal delegate List<Variable> TermChooser(IReadOnlySet<SiteId> training, bool hasScore);

@@ -3,74 +3,50 @@ namespace Lamella.Protocols;
 /// <summary>Builds the protocol of a draft: a regression for a table, and with slides the models that a paper compares.</summary>
 internal sealed class DraftBuilder(DraftBasis basis, DraftOptions options)
 {
-    public const double TestShare = 0.3, ValidationShare = 0.15;
-
     /// <summary>What a draft has until its author has written title and question.</summary>
     public const string Title = "Title of the study, in one line", Question = "Question of the study, in plain language";
 
-    private const int FirstSeed = 42, SeedsWithoutTotals = 5;
+    private const ulong Seed = 42;
 
     /// <summary>A difference in the study's metric that does not matter.</summary>
     private const double Margin = 0.05;
 
-    public DraftModels Models { get; } = new(basis, options);
+    private readonly DraftModels choice = new(basis, options);
 
-    /// <summary>Builds the protocol, without its hospitals.</summary>
-    /// <param name="canValidate">Whether there are enough patients to choose the primary model on a validation set.</param>
-    /// <param name="rounds">The rounds of each regression.</param>
-    public StudyProtocol Build(bool isMasked, bool canValidate, ImmutableArray<int> rounds)
+    public StudyProtocol Build(ImmutableArray<SiteSpec> sites)
     {
-        var split = ChooseSplit(isMasked, canValidate);
-        var testedShare = split is CrossValidation ? 1 : TestShare;
-        var models = Models.Build(split, rounds);
+        var training = sites.Where(site => site.Role == SiteRole.Train).Select(site => site.Id).ToHashSet();
+        var models = choice.Build();
         var study = new StudyProtocol
         {
             Study = options.Study,
             Title = basis.Title,
             Question = basis.Question,
-            Seeds = ListSeeds(isMasked),
-            Sites = [],
+            Seeds = [Seed],
+            Sites = sites,
             Dictionary = basis.Dictionary,
             Include = basis.Include,
             RequireSlides = basis.RequiresSlides ? true : null,
-            Task = ChooseTask(isMasked),
-            Inputs = BuildInputs(isMasked),
-            Split = split,
+            Task = ChooseTask(),
+            Inputs = BuildInputs(),
+            Split = new CrossValidation { TestSet = basis.HasSplitColumn ? true : null },
             Model = models[0].Model,
             Training = models[0].Training,
-            Strategies = [.. models.Select(model => Models.ChooseStrategy(model, split))],
+            Strategies = [.. models.Select(choice.ChooseStrategy)],
             Baselines = new BaselineSpec(),
-            Analyses = DraftAnalyses.Build(basis, testedShare, isMasked, Models.HasBags),
-            SecureAggregation = isMasked ? BuildMasks() : null,
+            Analyses = DraftAnalyses.Build(basis, training, choice.HasBags),
+            SecureAggregation = BuildMasks(),
             Reporting = new ReportingSpec { MinimumCell = StartingPolicy.Value.MinCellSize, Verdict = new VerdictSpec { Margin = Margin } },
         };
 
-        if (Models.IsSingle)
+        if (choice.IsSingle)
             return study with { Inputs = models[0].Select(study.Inputs) };
-        return study with { Models = models, Primary = Models.ChoosePrimary(split) };
+        return study with { Models = models, Primary = choice.Primary };
     }
 
-    /// <summary>A verdict from the figures of single hospitals needs several seeds; one from masked totals needs one.</summary>
-    private static ImmutableArray<ulong> ListSeeds(bool isMasked)
+    private TaskSpec ChooseTask()
     {
-        var count = isMasked ? 1 : SeedsWithoutTotals;
-        return [.. Enumerable.Range(FirstSeed, count).Select(seed => (ulong)seed)];
-    }
-
-    /// <summary>The table's own split comes first. A cross-validation tests every patient, but needs masks.</summary>
-    private SplitSpec ChooseSplit(bool isMasked, bool canValidate)
-    {
-        double? validationShare = canValidate ? ValidationShare : null;
-        if (basis.HasSplitColumn)
-            return new ColumnSplit { ValidationShare = validationShare };
-        if (isMasked)
-            return new CrossValidation();
-        return new SeededSplit(TestShare) { ValidationShare = validationShare };
-    }
-
-    private TaskSpec ChooseTask(bool isMasked)
-    {
-        if (!isMasked || basis.Task is not SurvivalTask survival)
+        if (basis.Task is not SurvivalTask survival)
             return basis.Task;
 
         var typicalTime = basis.GetVariable(survival.Time).Typical;
@@ -81,19 +57,16 @@ internal sealed class DraftBuilder(DraftBasis basis, DraftOptions options)
         return survival with { Loss = CoxLoss.Exponential, TypicalTime = typicalTime };
     }
 
-    private InputSpec BuildInputs(bool isMasked)
+    private InputSpec BuildInputs() => new()
     {
-        var inputs = new InputSpec { Clinical = basis.Clinical, Standardise = Standardisation.None, Bags = BuildBags() };
-        if (basis.Clinical.IsEmpty)
-            return inputs;
-
-        // With masks, the hospitals count rare codes together. Without them, each hides its own small groups.
-        return inputs with { Standardise = Standardisation.Declared, SmallestGroup = isMasked ? null : InputSpec.UsualSmallestGroup };
-    }
+        Clinical = basis.Clinical,
+        Standardise = basis.Clinical.IsEmpty ? Standardisation.None : Standardisation.Declared,
+        Bags = BuildBags(),
+    };
 
     private BagInput? BuildBags()
     {
-        if (!Models.HasBags)
+        if (!choice.HasBags)
             return null;
         return new BagInput
         {

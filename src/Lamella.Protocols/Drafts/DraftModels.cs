@@ -8,9 +8,6 @@ internal sealed class DraftModels
 {
     private const string MainRegression = "regression";
 
-    /// <summary>Rounds in which a regression converges: on pooled tiles, and on a table for no column and at most.</summary>
-    private const int PooledRounds = 20, BaseRounds = 12, MaxTableRounds = 36;
-
     private readonly DraftBasis basis;
     private readonly DraftOptions options;
 
@@ -32,6 +29,9 @@ internal sealed class DraftModels
 
     public bool IsSingle => !HasNetwork && !HasClinicalModel;
 
+    /// <summary>Gets the one of several models that answers the study's question, or the rule that will choose it.</summary>
+    public string Primary => HasNetwork ? StudyModels.ByResult : MainRegression;
+
     private bool IsRegressionOnly => options.Head is "linear" or "logistic" or "cox";
 
     /// <summary>Gets whether there are both slides and clinical variables.</summary>
@@ -40,35 +40,24 @@ internal sealed class DraftModels
     /// <summary>Gets whether a model without the slides shows what they add.</summary>
     private bool HasClinicalModel => IsFused && !IsRegressionOnly;
 
-    /// <summary>Lists the rounds in which each regression is sure to converge.</summary>
-    public ImmutableArray<int> ListWantedRounds()
-    {
-        if (!HasBags)
-            return [CountTableRounds()];
-        if (HasClinicalModel)
-            return [CountTableRounds(), PooledRounds];
-        return [PooledRounds];
-    }
-
-    /// <param name="rounds">The rounds of each regression.</param>
-    public ImmutableArray<StudyModel> Build(SplitSpec split, ImmutableArray<int> rounds)
+    public ImmutableArray<StudyModel> Build()
     {
         var models = new List<StudyModel>();
         if (HasClinicalModel)
-            models.Add(BuildRegression("clinical", rounds[0]) with { Reads = ModelInputs.Clinical });
+            models.Add(BuildRegression("clinical") with { Reads = ModelInputs.Clinical });
 
-        models.Add(BuildRegression(MainRegression, rounds[^1]) with
+        models.Add(BuildRegression(MainRegression) with
         {
             Pool = options.HasTiles ? [TileStatistic.Mean, TileStatistic.Spread, TileStatistic.Quartiles] : [TileStatistic.Mean],
             Fusion = IsFused ? Fusion.Early : Fusion.None,
         });
 
         if (HasNetwork)
-            models.Add(NetworkRecipe.Build(options, GetOutcomeScale(), split, IsFused));
+            models.Add(NetworkRecipe.Build(options, GetOutcomeScale(), IsFused));
         return [.. models];
     }
 
-    public StrategySpec ChooseStrategy(StudyModel model, SplitSpec split)
+    public StrategySpec ChooseStrategy(StudyModel model)
     {
         var isNetwork = model.Training.RoundSteps > 0;
         if (isNetwork)
@@ -79,18 +68,8 @@ internal sealed class DraftModels
         return new LbfgsSpec
         {
             Name = IsSingle ? StrategySchemas.PublishedNames["lbfgs"] : model.Name,
-            ChooseRidge = readsSlides && split is CrossValidation ? true : null,
+            ChooseRidge = readsSlides ? true : null,
         };
-    }
-
-    /// <summary>Names the one of several models that answers the study's question, or the rule that will choose it.</summary>
-    public string ChoosePrimary(SplitSpec split)
-    {
-        if (split.ValidationShare is not null)
-            return StudyModels.ByValidation;
-        if (split is CrossValidation && HasNetwork)
-            return StudyModels.ByResult;
-        return MainRegression;
     }
 
     private void RequireSuitableHead()
@@ -106,16 +85,7 @@ internal sealed class DraftModels
         throw new LamellaException(ErrorCodes.UsageWrong, $"The head '{options.Head}' cannot be drafted for these data.", remedy);
     }
 
-    private int CountTableRounds()
-    {
-        // A number is one column, and so is each code.
-        var predictors = basis.Dictionary.IntersectBy(basis.Clinical, variable => variable.Name);
-        var columns = predictors.Sum(variable => Math.Max(1, variable.Codes.Length));
-        var roundsPerColumn = basis.OutcomeCodes == 2 ? 1 : 2;
-        return Math.Min(MaxTableRounds, BaseRounds + (columns * roundsPerColumn));
-    }
-
-    private StudyModel BuildRegression(string name, int rounds)
+    private StudyModel BuildRegression(string name)
     {
         var head = basis.Task switch
         {
@@ -125,7 +95,9 @@ internal sealed class DraftModels
         };
 
         // L-BFGS reads only the rounds, but a protocol needs the other settings too.
-        var training = new TrainingSpec { Rounds = rounds, RoundEpochs = 1, Batch = Batch, Optimiser = new() { LearningRate = 0.001 } };
+        // A fit ends when it has converged, so it gets all the rounds that there are.
+        var optimiser = new OptimiserSpec { LearningRate = 0.001 };
+        var training = new TrainingSpec { Rounds = LbfgsSpec.MaxRounds, RoundEpochs = 1, Batch = Batch, Optimiser = optimiser };
         return new StudyModel { Name = name, Model = HeadPresets.Create(head), Training = training };
     }
 

@@ -5,10 +5,9 @@ namespace Lamella.Protocols;
 /// <summary>Prints a drafted protocol for its author: without the defaults, and with remarks on what to check.</summary>
 internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
 {
-    private readonly StudyProtocol study = sizes.Protocol;
+    private const string RoundsRemark = "# lbfgs reads only the rounds; a fit ends earlier when it has converged";
 
-    private string RoundsRemark => "# lbfgs reads only the rounds; " + (study.Plan.PerturbsGradients
-        ? "a fit ends earlier when it has converged" : "a hospital needs more training patients than all regressions have rounds");
+    private readonly StudyProtocol study = sizes.Protocol;
 
     public string Write() => string.Concat(Head().Concat(Patients()).Append(Inputs()).Append(Split()).Concat(Models())
         .Concat(Protection()).Select(line => line + "\n"));
@@ -35,9 +34,7 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
                 optimiser.Schedule == Schedule.Constant ? "" : $"schedule: {Of(optimiser.Schedule)}",
                 optimiser.KeepState ? "keepState: true" : ""])];
         return t.EarlyStopping is not { } stop ? [$"training: {MapOf(keys)}"] : ["training:", .. keys.Select(key => "  " + key),
-            "  earlyStopping: "
-                + MapOf([stop.Share > 0 ? $"share: {stop.Share}" : "", stop.MinPatients is null ? "" : $"minPatients: {stop.MinPatients}",
-                $"minRounds: {stop.MinRounds}, patience: {stop.Patience}"])];
+            $"  earlyStopping: {{share: {stop.Share}, minRounds: {stop.MinRounds}, patience: {stop.Patience}}}"];
     }
 
     private IEnumerable<string> Head() =>
@@ -48,7 +45,7 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
         $"question: {Of(study.Question)}" + (study.Question == DraftBuilder.Question ? "   # WRITE: the report opens with it" : ""),
         $"runs: {(sizes.CanDeploy ? "deployed" : "simulated")}   # deployed: 'study check' fails where hospitals would refuse the study; "
             + "simulated: it does not",
-        $"seeds: [{string.Join(", ", study.Seeds)}]" + (!study.Plan.HasTotals ? "   # an answer needs at least five" : ""),
+        $"seeds: [{string.Join(", ", study.Seeds)}]",
         "sites:   # role: external is for a hospital that is only tested on",
         .. study.Sites.Select(PatientLines.Site),
         .. sizes.Notes.Select(note => $"  # {note}"),
@@ -69,16 +66,22 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
         return "inputs: " + MapOf([
             inputs.Clinical.IsEmpty ? "" : $"clinical: {(isAll ? "all" : ListOf(inputs.Clinical))}",
             inputs.Standardise == Standardisation.None ? "" : $"standardise: {Of(inputs.Standardise)}",
-            inputs.SmallestGroup is { } smallest ? $"smallestGroup: {smallest}" : "",
             inputs.Bags is not { } bags ? "" : "bags: " + MapOf([$"dimension: {bags.Dimension}, standardise: {Of(bags.Standardise!.Value)}",
                 Pool(bags.Pool), bags.ContractSha256.Length > 0 ? $"contractSha256: \"{bags.ContractSha256}\"" : ""]),
             Fuse(inputs.Fusion)]) + (inputs.Clinical.IsEmpty ? "" : "   # clinical: all, or a list of names");
     }
 
-    private string Split() => study.Split is CrossValidation folds
-        ? $"split: {{kind: cross-validation, folds: {folds.Folds}}}   # every patient trains and is tested"
-        : "split: " + MapOf([study.Split is SeededSplit seeded ? $"kind: seeded, testShare: {seeded.TestShare}" : "kind: column",
-            study.Split.ValidationShare is { } share ? $"validationShare: {share}" : ""]);
+    private string Split()
+    {
+        var split = (CrossValidation)study.Split;
+        var folds = $"kind: cross-validation, folds: {split.Folds}";
+        if (!split.ReadsMarks)
+            return $"split: {MapOf(folds)}   # every patient trains and is tested";
+
+        var outside = split.OutsideTestSet is { } sites ? $"outsideTestSet: {ListOf(sites.Select(site => site.Value))}" : "";
+        return $"split: {MapOf(folds, "testSet: true", outside)}   # patients marked train or val are cross-validated; those marked test "
+            + "only test the released model";
+    }
 
     private IEnumerable<string> Models() => study.Models is not { } models
         ? [Model(study.Model), .. Training(study.Training), "strategies:", $"  - {Strategy(study.Plan.Methods[0])}   {RoundsRemark}"]
@@ -87,10 +90,8 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
             .. models.SelectMany(m => ((string[])[m.Reads == ModelInputs.All ? "" : $"reads: {Of(m.Reads)}", Pool(m.Pool), Fuse(m.Fusion),
                 Model(m.Model), .. Training(m.Training), $"strategy: {Strategy(study.Plan[m.Name])}"])
                 .Where(key => key.Length > 0).Select(key => "    " + key).Prepend($"  - name: {m.Name}")),
-            $"primary: {study.Primary}   # " + (study.Primary == StudyModels.ByValidation
-                ? "validation patients choose the model that answers the study; or name one"
-                : study.Primary == StudyModels.ByResult ? "the model on slides with the best figure answers the study; or name one"
-                : "answers the study" + (study.Plan.HasNetwork ? "; there are too few patients to choose on a validation set" : "")),
+            $"primary: {study.Primary}   # " + (study.Primary == StudyModels.ByResult
+                ? "the model on slides with the best figure answers the study; or name one" : "answers the study"),
         ];
 
     private static IEnumerable<string> Analyses(AnalysesSpec analyses)
@@ -98,6 +99,7 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
         static string List<T>(IEnumerable<T> items) => $"[{string.Join(", ", items)}]";
         string?[] lines =
         [
+            $"  version: {analyses.Version}",
             analyses.Thresholds is not { } cuts ? null : $"  thresholds: {List(cuts)}   # the probabilities from which a doctor would act",
             analyses.AdjustFor is not { } terms ? null
                 : $"  adjustFor: {ListOf(terms)}   # CHECK: the established factors, for the table of odds or hazard ratios",
@@ -106,21 +108,17 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
             analyses.RiskGroups is not { } count ? null : $"  riskGroups: {count}",
             analyses.Times is not { } times ? null : $"  times: {List(times)}   # at which survival is estimated",
         ];
-        return [$"analyses:{(Array.TrueForAll(lines, line => line is null) ? " {}" : "")}   # figures and curves over all hospitals, from "
-            + "totals with noise",
-            .. lines.OfType<string>()];
+        return ["analyses:   # figures and curves over all hospitals, from totals with noise", .. lines.OfType<string>()];
     }
 
     private IEnumerable<string> Protection()
     {
-        if (study.SecureAggregation is { } masks)
-            yield return "secureAggregation: " + MapOf([$"deadlineHours: {masks.DeadlineHours}, attempts: {masks.Attempts}",
-                    masks.CommonCode is { } common ? $"commonCode: {common}" : ""])
-                + "   # only sums over hospitals can be read; regressions also get perturbation: secret weights and a little noise";
-        else if (study.MainSites.Length == 2)
-            yield return "# No masks, which need three training hospitals: the coordinator sees each hospital's updates, and each hospital "
-                + "can compute the other's from the model. Rare codes are hidden instead.";
-        foreach (var line in study.Analyses is { } analyses ? Analyses(analyses) : [])
+        var masks = study.SecureAggregation!;
+        var commonCode = masks.CommonCode is { } common ? $"commonCode: {common}" : "";
+        yield return $"# {DraftWords.DescribeMasks(study)}";
+        yield return "secureAggregation: " + MapOf($"deadlineHours: {masks.DeadlineHours}, attempts: {masks.Attempts}", commonCode)
+            + "   # regressions also get perturbation: secret weights and a little noise";
+        foreach (var line in Analyses(study.Analyses!))
             yield return line;
         if (study.Quorum.Sites > 0)
             yield return $"quorum: {{sites: {study.Quorum.Sites}}}   # after the deadline, the study runs if so many hospitals remain";

@@ -4,7 +4,7 @@ namespace Lamella.Protocols;
 internal static class NetworkRecipe
 {
     /// <summary>Learning rate of the clinical weights and the last bias.</summary>
-    private const double ClinicalRate = 0.03, FoldedClinicalRate = 0.1;
+    private const double ClinicalRate = 0.03, FusedClinicalRate = 0.1;
 
     /// <summary>The steps in which the clinical part of a late fusion learns alone: two rounds.</summary>
     private const int ClinicalSteps = 16;
@@ -15,7 +15,7 @@ internal static class NetworkRecipe
     private const double Decay = 2, UsualDimension = 768;
 
     /// <summary>
-    /// The factor on the rate, and the decay, for few features in a cross-validation. With more, it keeps the usual ones: unequal
+    /// The factor on the rate, and the decay, for few features. With more, it keeps the usual ones: unequal
     /// hospitals drift apart at a higher rate, and at a lower one attention misses a rare pattern.
     /// </summary>
     private const double FewSpeed = 5, FewDecay = 1, MaxFactor = 3;
@@ -47,16 +47,15 @@ internal static class NetworkRecipe
 
     /// <param name="outcome">The scale of a numeric outcome; null for other tasks.</param>
     /// <param name="isFused">Whether the network also reads clinical variables.</param>
-    public static StudyModel Build(DraftOptions draft, OutcomeScale? outcome, SplitSpec split, bool isFused)
+    public static StudyModel Build(DraftOptions draft, OutcomeScale? outcome, bool isFused)
     {
         var recipe = Recipes.First(r => draft.Head.Length == 0 || r.Head == draft.Head);
-        var optimiser = ChooseOptimiser(recipe.Rate, draft.BagDimension, split);
-        var startsClinical = isFused && split is CrossValidation;
-        var clinicalRate = startsClinical ? FoldedClinicalRate : ClinicalRate;
+        var optimiser = ChooseOptimiser(recipe.Rate, draft.BagDimension);
+        var clinicalRate = isFused ? FusedClinicalRate : ClinicalRate;
         var model = HeadPresets.Create(recipe.Head, recipe.Options) with
         {
             ClinicalSpeed = Math.Round(clinicalRate / optimiser.LearningRate, 1),
-            ClinicalSteps = startsClinical ? ClinicalSteps : null,
+            ClinicalSteps = isFused ? ClinicalSteps : null,
             OutcomeScale = outcome,
         };
         var training = new TrainingSpec
@@ -66,17 +65,15 @@ internal static class NetworkRecipe
             Batch = DraftModels.Batch,
             TilesPerStep = 256,
             Optimiser = optimiser,
-            EarlyStopping = ChooseStopping(split),
+            EarlyStopping = new EarlyStopping(StoppingData.SiteHoldout, Share: 0.15, Patience: 5) { MinRounds = 14 },
         };
         return new StudyModel { Name = "network", Fusion = isFused ? Fusion.Late : Fusion.None, Model = model, Training = training };
     }
 
-    private static OptimiserSpec ChooseOptimiser(double usualRate, int features, SplitSpec split)
+    private static OptimiserSpec ChooseOptimiser(double usualRate, int features)
     {
         // A weighted sum of d features grows with √d, so the same sum from fewer features needs weights that are so much larger.
         var factor = Math.Clamp(Math.Round(Math.Sqrt(UsualDimension / features)), 1, MaxFactor);
-        if (split is not CrossValidation)
-            return BuildOptimiser(usualRate * factor, Decay / factor);
         if (factor < MaxFactor)
             return BuildOptimiser(usualRate, Decay);
         return BuildOptimiser(usualRate * FewSpeed, FewDecay);
@@ -90,16 +87,4 @@ internal static class NetworkRecipe
         Schedule = Schedule.Cosine,
         KeepState = true,
     };
-
-    /// <summary>Stops by the split's validation patients. If it has none, a share of the training patients is set aside.</summary>
-    private static EarlyStopping ChooseStopping(SplitSpec split)
-    {
-        if (split.ValidationShare is not null)
-            return BuildStopping(share: 0);
-        if (split is CrossValidation)
-            return BuildStopping(share: 0.15);
-        return BuildStopping(share: 0.2) with { MinPatients = StartingPolicy.Value.MinCellSize };
-    }
-
-    private static EarlyStopping BuildStopping(double share) => new(StoppingData.SiteHoldout, share, Patience: 5) { MinRounds = 14 };
 }

@@ -1,8 +1,8 @@
 namespace Lamella.Protocols;
 
 /// <summary>
-/// Says what the marks in a table's split column mean. Validation patients join the training set, because a study draws from that set
-/// whatever validation patients it needs.
+/// Says what the marks in a table's split column mean. Validation patients join the training set, because the folds of that set
+/// are the validation.
 /// </summary>
 internal static class SplitMarks
 {
@@ -10,7 +10,7 @@ internal static class SplitMarks
 
     public static bool IsTraining(string cell) => CodeNormaliser.KeyOf(cell) == "train" || IsValidation(cell);
 
-    public static bool IsUsed(string cell) => IsTraining(cell) || CodeNormaliser.KeyOf(cell) == "test";
+    public static bool IsTest(string cell) => CodeNormaliser.KeyOf(cell) == "test";
 
     /// <summary>Lists the marks of the training set, for a map.</summary>
     public static List<string> ListTraining(DraftColumn split) => ["train", .. DraftGuess.Spellings(split).Values.Where(IsValidation)];
@@ -20,8 +20,9 @@ internal static class SplitMarks
     {
         var column = YamlText.Of(split.Name);
         foreach (var mark in DraftGuess.Spellings(split).Values.Where(IsValidation))
-            yield return $"Patients marked {mark} in column {column} join the training set. The maps can change this.";
-        var unused = split.Cells.Count(cell => !IsUsed(cell));
+            yield return $"Patients marked {mark} in column {column} join the training set, whose folds are the validation. "
+                + "The maps can change this.";
+        var unused = split.Cells.Count(cell => !IsTraining(cell) && !IsTest(cell));
         if (unused > 0)
             yield return $"The study leaves out {Readable.Counted(unused, "row")} with another mark than train, val or test in column "
                 + $"{column}. To use such rows, add their marks to 'split' in the maps.";

@@ -21,7 +21,7 @@ internal static class TableBasis
             TaskRemark = RemarkOn(plan.Task),
             HasSplitColumn = plan.Split is not null,
             Hospitals = [.. plan.Sites.Select(s => Count(plan, s.Id, s.Table, s.Cell))],
-            ChooseTerms = (tested, isMasked, hasScore) => new TableTerms(plan, dictionary, tested, isMasked).Choose(hasScore),
+            ChooseTerms = (training, hasScore) => new TableTerms(plan, dictionary, training).Choose(hasScore),
         };
     }
 
@@ -51,8 +51,11 @@ internal static class TableBasis
             return new DraftHospital(new SiteId(id), cell, rows.Count);
         var split = Own(plan.Split);
         var marks = rows.ConvertAll(row => split.Cells[row]);
-        var patients = marks.Exists(SplitMarks.IsUsed) ? rows.Count : 0;
-        return new DraftHospital(new SiteId(id), cell, patients, marks.Count(SplitMarks.IsTraining));
+        return new DraftHospital(new SiteId(id), cell, rows.Count)
+        {
+            ForTraining = marks.Count(SplitMarks.IsTraining),
+            ForTesting = marks.Count(SplitMarks.IsTest),
+        };
     }
 
     private static IEnumerable<string> ListDictionary(DraftPlan plan)

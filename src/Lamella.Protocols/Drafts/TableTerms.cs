@@ -1,8 +1,8 @@
 namespace Lamella.Protocols;
 
 /// <summary>Chooses variables to adjust for that nearly all patients have, in groups that are large enough for a ratio.</summary>
-/// <param name="tested">The share of the patients who are tested.</param>
-internal sealed class TableTerms(DraftPlan plan, ImmutableArray<Variable> dictionary, double tested, bool isMasked)
+/// <param name="training">The hospitals that train.</param>
+internal sealed class TableTerms(DraftPlan plan, ImmutableArray<Variable> dictionary, IReadOnlySet<SiteId> training)
 {
     /// <summary>The Fisher information that a fit needs in every direction: twice what stands out from the noise of a total.</summary>
     private const double MinInformation = 2 * Tally.MinSignal * Tally.SumNoise;
@@ -47,10 +47,15 @@ internal sealed class TableTerms(DraftPlan plan, ImmutableArray<Variable> dictio
 
     private static int CountTerms(List<Candidate> candidates) => candidates.Sum(c => ClinicalTerms.List(c.Variable).Count());
 
-    /// <summary>Lists one row of each included patient with an outcome.</summary>
+    /// <summary>Lists one row of each included patient with an outcome who is cross-validated.</summary>
     private List<int> ListPatients()
     {
-        var rows = Enumerable.Range(0, plan.Rows.Count).Where(row => plan.Rows[row].IsIncluded && outcomes[row] is not null);
+        var sites = plan.Sites.Where(site => training.Contains(new SiteId(site.Id)));
+        var hospitals = sites.Select(site => plan.HospitalOf(site.Table, site.Cell)).ToHashSet();
+        var rows = Enumerable.Range(0, plan.Rows.Count)
+            .Where(row => plan.Rows[row].IsIncluded && outcomes[row] is not null)
+            .Where(row => hospitals.Contains(plan.Rows[row].Hospital))
+            .Where(row => plan.Split is null || SplitMarks.IsTraining(plan.Split.Cells[row]));
         return [.. rows.DistinctBy(row => plan.Rows[row])];
     }
 
@@ -64,26 +69,24 @@ internal sealed class TableTerms(DraftPlan plan, ImmutableArray<Variable> dictio
         return patients.Count - mostFrequent;
     }
 
-    /// <summary>The rule of events per variable: terms = tested share × events / events per term.</summary>
+    /// <summary>The rule of events per variable: terms = events / events per term.</summary>
     private int CountAllowedTerms(List<int> patients, bool hasScore)
     {
-        // Without masks each hospital fits alone, and two must be able to. So the one with the second most events decides.
-        var events = isMasked ? CountEvents(patients) : ByHospital(patients).Select(CountEvents).OrderDescending().ElementAtOrDefault(1);
-        var terms = (int)(tested / StratifiedFit.EventsPerTerm * events);
+        var terms = CountEvents(patients) / StratifiedFit.EventsPerTerm;
         if (hasScore)
             terms--;
         return Math.Min(AnalysesSpec.MaxTerms, terms);
     }
 
-    /// <summary>A number needs a scale. Each code needs enough tested patients, and half of a term's events.</summary>
+    /// <summary>A number needs a scale. Each code needs enough patients, and half of a term's events.</summary>
     private bool CanHaveRatio(Candidate candidate, List<int> patients)
     {
         if (candidate.Variable.Type == VariableType.Number)
             return candidate.Variable is { Typical: not null, Spread: > 0 };
 
         var largeLevels = patients.GroupBy(row => candidate.Cells[row])
-            .Where(level => tested * level.Count() >= Tally.MinGroup)
-            .Count(level => tested * CountEvents([.. level]) >= StratifiedFit.EventsPerTerm / 2.0);
+            .Where(level => level.Count() >= Tally.MinGroup)
+            .Count(level => CountEvents([.. level]) >= StratifiedFit.EventsPerTerm / 2.0);
         return largeLevels >= Math.Max(2, candidate.Variable.Codes.Length);
     }
 
@@ -100,8 +103,8 @@ internal sealed class TableTerms(DraftPlan plan, ImmutableArray<Variable> dictio
         for (var i = 0; i < StratifiedFit.Steps; i++)
         {
             var derivatives = hospitals.ConvertAll(own => new Stratum(own, coefficients).DeriveLogistic());
-            var expectedTotals = derivatives[0].Select((_, cell) => tested * derivatives.Sum(own => own[cell]));
-            var step = new NewtonStep([.. expectedTotals], coefficients.Length);
+            var totals = derivatives[0].Select((_, cell) => derivatives.Sum(own => own[cell]));
+            var step = new NewtonStep([.. totals], coefficients.Length);
 
             // The information less this diagonal is positive definite only if all its eigenvalues are above the minimum.
             if (step.Invert(-MinInformation) is null)

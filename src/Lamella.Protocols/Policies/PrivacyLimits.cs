@@ -15,7 +15,7 @@ internal static class PrivacyLimits
                 : CheckMin("updates.minimumSites", "a sum may include", sites, policy.MinSites, "sites"),
                 protocol.MainSites.Length < policy.MinSites ? "Add training hospitals, or remove this one from 'sites'."
                 : $"Set {(isMasked ? "" : "'secureAggregation={}' ")}quorum.sites={policy.MinSites}");
-        else if (sites == 2 && policy.MinSites != 2 && plan.Protection == Protection.Perturbation)
+        else if (sites == 2 && policy.MinSites != 2 && plan.Protection == Protection.Perturbation && !NoiseShares.EachAddsAll(protocol))
             yield return new("updates.minimumSites: the other hospital can read this one's perturbed updates, which needs minimumSites: 2",
                 "Add a third training hospital or differential privacy, or work without masks: set 'secureAggregation=~'"
                 + (protocol is { Analyses: null } or { Task: BinaryTask or SurvivalTask } ? "" : " 'analyses=~'")

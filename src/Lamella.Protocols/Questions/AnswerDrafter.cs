@@ -3,7 +3,7 @@ namespace Lamella.Protocols;
 /// <summary>Drafts a protocol from the answers to a question, by the recipe for tables.</summary>
 internal static class AnswerDrafter
 {
-    /// <summary>A hospital that answers fewer patients trains only under masks, where its size does not matter.</summary>
+    /// <summary>A hospital that answers fewer patients trains only among three or more, where its size does not matter.</summary>
     public const int MinAnswered = 20;
 
     /// <exception cref="LamellaException">The answers allow no study yet, or a choice is invalid.</exception>
@@ -51,9 +51,15 @@ internal static class AnswerDrafter
             Epsilon = choices.Epsilon,
             Hospitals = found.Usable.ConvertAll(h =>
                 new DraftHospital(h.Site.Id, h.Site.Name, CountAtLeast(h.Counts), MayBeEmpty: Feasibility.MayBeEmpty(h.Counts))),
-            ChooseTerms = (tested, isMasked, hasScore) => choices.AdjustFor?.Distinct().Select(question.Find).ToList()
-                ?? AnswerTerms.Choose(found, tested, isMasked, hasScore),
+            ChooseTerms = (training, hasScore) => choices.AdjustFor?.Distinct().Select(question.Find).ToList()
+                ?? AnswerTerms.Choose(SelectAnswers(asked, training), hasScore),
         };
+    }
+
+    private static Feasibility SelectAnswers(QuestionState asked, IReadOnlySet<SiteId> hospitals)
+    {
+        var others = asked.Question.Sites.Select(site => site.Id).Except(hospitals);
+        return new Feasibility(asked, [.. others.Select(id => id.Value)]);
     }
 
     /// <summary>A policy judges the true number, so a draft takes one that noise has hardly raised.</summary>

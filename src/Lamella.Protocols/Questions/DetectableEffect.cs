@@ -10,10 +10,10 @@ internal static class DetectableEffect
 
     public static string Describe(Feasibility found)
     {
-        // A cross-validation tests everybody with twice the variance; without masks, a share is tested.
-        var share = found.Usable.Count >= SecureAggregationSpec.UsualMinSites ? 0.5 : DraftBuilder.TestShare;
-        var (task, all) = (found.Question.Task, share * found.Eligible);
-        var rarer = share * (task is SurvivalTask ? found.Outcomes[1] : found.Outcomes.Min());
+        // A cross-validation tests everybody with twice the variance.
+        const double Share = 0.5;
+        var (task, all) = (found.Question.Task, Share * found.Eligible);
+        var rarer = Share * (task is SurvivalTask ? found.Outcomes[1] : found.Outcomes.Min());
         if (rarer < StratifiedFit.EventsPerTerm)
             return "These patients are too few to show any but a very large effect.";
         return "With 80 % power at the 5 % level, a study of this size can detect " + task switch

@@ -16,15 +16,21 @@ internal static class DraftWords
                 : $" The {study.Primary} on slides answers the study.")),
         ("Testing", study.Split is CrossValidation folds
             ? $"Cross-validation in {folds.Folds} folds: at the training hospitals, every patient trains and is tested."
-            : $"Each hospital sets {100 * DraftBuilder.TestShare} % of its patients aside for testing."),
+            : $"Each hospital sets {100 * NoiseSettings.TestShare} % of its patients aside for testing."),
         ("Analyses", string.Join(' ', ListAnalyses(study))),
-        ("Protection", (study.Plan.Sum.IsMasked ? "Masks hide each hospital's updates, so that only their sum can be read."
-                : "The coordinator sees each hospital's updates, because masks need three training hospitals.")
+        ("Protection", DescribeMasks(study)
             + (study.Privacy is { } privacy ? $" It uses differential privacy with epsilon {privacy.Epsilon}."
                 : study.Inputs.Bags is not null ? " Without differential privacy, whoever holds a patient's slide can usually read the "
                     + "outcome from the regression's sums. Hospitals see this risk when they decide."
                 : " There is no guarantee of differential privacy.")),
     ];
+
+    public static string DescribeMasks(StudyProtocol study) => study.MainSites.Length switch
+    {
+        1 => "Only one hospital trains, so masks cannot hide its updates from the coordinator.",
+        2 => "Two hospitals train. Masks hide each one's updates from the coordinator, but not from the other hospital.",
+        _ => "Masks hide each hospital's updates, so that only their sum can be read.",
+    };
 
     private static string DescribeModel(StudyProtocol model) =>
         (model.Plan.HasNetwork ? $"A network ({model.Model.Head}) on " : "A regression on ") + model.Inputs switch

@@ -3,6 +3,9 @@ namespace Lamella.Protocols;
 /// <summary>Writes out what <c>privacy</c> implies, so that one line turns any draft into a study with a guarantee.</summary>
 internal static class NoiseSettings
 {
+    /// <summary>The share of the patients who are tested, where noise replaces folds by one split.</summary>
+    public const double TestShare = 0.3;
+
     /// <summary>The cuts of a survival study, as multiples of the typical time.</summary>
     private static readonly double[] UsualCuts = [0.3, 0.6, 0.9, 1.5, 2.4];
 
@@ -18,8 +21,7 @@ internal static class NoiseSettings
         },
         SecureAggregation = (study.SecureAggregation ?? new()) with { Blur = false },
         Seeds = [study.Seeds[0]],
-        Split = study.Split is ColumnSplit or SeededSplit ? study.Split with { ValidationShare = null }
-            : new SeededSplit(DraftBuilder.TestShare),
+        Split = ChooseSplit(study.Split),
         Inputs = study.Inputs with { SmallestGroup = null },
         Training = WithSteps(study.Training),
         Strategies = [.. study.Strategies.Select(s => (s is LbfgsSpec fit ? fit with { ChooseRidge = null } : s) with { Rounds = null })],
@@ -30,6 +32,15 @@ internal static class NoiseSettings
         Baselines = study.Baselines with { Local = false, Ensemble = false, FineTuned = null },
         Reporting = study.Reporting with { Verdict = null },
     };
+
+    private static SplitSpec ChooseSplit(SplitSpec asked)
+    {
+        if (asked.ReadsMarks)
+            return new ColumnSplit();
+        if (asked is SeededSplit)
+            return asked with { ValidationShare = null };
+        return new SeededSplit(TestShare);
+    }
 
     private static ImmutableArray<double>? GetUsualCuts(StudyProtocol study) =>
         study.Task is SurvivalTask task && study.Dictionary.First(v => v.Name == task.Time).Typical is { } typical

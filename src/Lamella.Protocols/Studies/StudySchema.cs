@@ -47,6 +47,9 @@ internal static class StudySchema
         new("reporting", ReportingSchema(), "What is reported and what is withheld."));
 
     private static GroupSchema AnalysesSchema() => new(
+        new("version", new IntegerSchema(AnalysesSpec.NewestVersion, AnalysesSpec.NewestVersion),
+            "With 2, held-out patients get the same masked totals as those who train, and the slides are compared with all clinical "
+                + "data. It needs masks, and allows them for any number of hospitals. Default: the totals of Lamella 0.3.0."),
         new("thresholds", new ListSchema(new NumberSchema(0, 1, isMinExclusive: true, isMaxExclusive: true), 1, AnalysesSpec.MaxThresholds),
             "Binary tasks: probabilities from which a patient is called positive. Default: none."),
         new("adjustFor", Texts, "The variables for which the slide score's odds or hazard ratio is adjusted, in binary and survival "
@@ -170,7 +173,13 @@ internal static class StudySchema
             ValidationField(),
         ]),
         ("cross-validation", "With masks: every patient trains and is tested, and one run trains the models of all folds.",
-            [new("folds", new IntegerSchema(2, MaskRequirements.MaxFits - 1), "Number of folds. Default: 5.")]),
+        [
+            new("folds", new IntegerSchema(2, MaskRequirements.MaxFits - 1), "Number of folds. Default: 5."),
+            new("testSet", Flag, "Whether each hospital's map marks a test set. Its patients are in no fold, and test the released "
+                + "model. It needs analyses.version 2. Default: false."),
+            new("outsideTestSet", new ListSchema(Id, 1, 1000), "With testSet: the external hospitals that are reported apart, with all "
+                + "their patients. By default, an external hospital adds its test patients to the test set."),
+        ]),
         ("folds", "Cross-validation with one run for each fold. Each seed assigns the patients to the folds again.",
         [
             new("folds", new IntegerSchema(2, 1000), "Number of folds.", true),

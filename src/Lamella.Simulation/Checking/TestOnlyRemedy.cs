@@ -25,16 +25,13 @@ internal sealed class TestOnlyRemedy
     {
         if (tooSmall.Count == 0 || TrainingCount == 0)
             return null;
-        if (protocol.Plan.PerturbsGradients && TrainingCount < SecureAggregationSpec.UsualMinSites)
-        {
-            var testing = protocol.Sites.Select(site => site.Id).Except(protocol.MainSites).Concat(tooSmall);
-            return "Too few hospitals would be left to train under masks, so a change of roles is not enough. Repeat 'study new' with: "
-                + $"--external {string.Join(' ', testing)} --force";
-        }
 
         var settings = tooSmall.ConvertAll(GetSetting);
         if (QuorumSetting is not null)
             settings.Add(QuorumSetting);
+        // Only this version lets fewer than three hospitals train with perturbation.
+        if (protocol.Plan.PerturbsGradients && TrainingCount < SecureAggregationSpec.UsualMinSites && protocol.Analyses?.Version is null)
+            settings.Add($"analyses.version={AnalysesSpec.NewestVersion}");
         return settings.Count == 1 ? null : $"To let the hospitals that are too small only test, add: --set {string.Join(' ', settings)}";
     }
 

@@ -29,7 +29,7 @@ internal sealed class LocalStatistics(TrainingMethod method, SiteData data)
 
         // With analyses, the tally gives the table of patients instead.
         var table = protocol.Analyses is not null ? [] : Layout.Codes.Table.Sum([.. cohort.Train.Select(RowOf)], weights);
-        return draws.AddToCounts([.. counts, .. table], attempt.Sites);
+        return draws.AddToCounts([.. counts, .. table], NoiseShares.Count(protocol, attempt.Sites));
     }
 
     /// <summary>Gets the patients with 0 in the columns that the attempt has dropped.</summary>

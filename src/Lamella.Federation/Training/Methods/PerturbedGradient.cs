@@ -6,7 +6,7 @@ namespace Lamella.Federation;
 /// </summary>
 internal sealed class PerturbedGradient(TrainingPlan plan, StrategySpec spec) : TrainingMethod(plan, spec)
 {
-    /// <summary>Standard deviation of the noise on each gradient sum, over all hospitals.</summary>
+    /// <summary>Standard deviation of the noise on each gradient sum, which <see cref="NoiseShares"/> divides.</summary>
     public const double Noise = 0.1;
 
     /// <summary>The lowest weight of a patient; the highest is 1 more.</summary>
@@ -20,5 +20,9 @@ internal sealed class PerturbedGradient(TrainingPlan plan, StrategySpec spec) : 
 
     public override bool SharesFits => !AveragesFolds && (Model.Split is CrossValidation || Model.Split.IsSameForAllSeeds);
 
-    public override FitPlan CreateFits() => ChoosesRidge ? new ChosenRegression(this, Noise) : new MaskedRegression(this, Noise);
+    public override FitPlan CreateFits()
+    {
+        var noise = Noise * NoiseShares.GetTotalFactor(Model);
+        return ChoosesRidge ? new ChosenRegression(this, noise) : new MaskedRegression(this, noise);
+    }
 }

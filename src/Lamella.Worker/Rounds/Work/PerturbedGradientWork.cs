@@ -18,8 +18,7 @@ internal sealed class PerturbedGradientWork(LocalStatistics statistics) : Summed
             ? regression.InRing(Fits, FoldFits.FoldsOf(Model), patients, WeightOf)
             : regression.Weighted(Fits, ListWeights);
 
-        // Variances add up, so the sum over all hospitals has the declared noise.
-        var deviation = PerturbedGradient.Noise / Math.Sqrt(attempt.Sites);
+        var deviation = PerturbedGradient.Noise / Math.Sqrt(NoiseShares.Count(Model, attempt.Sites));
         return weighted.WithNoise(deviation, _ => draws.OpenNoise(order));
 
         double WeightOf(Example patient) => draws.WeightOf(patient.PatientId);
