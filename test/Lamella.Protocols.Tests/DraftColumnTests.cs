@@ -115,11 +115,8 @@ public sealed class DraftColumnTests
     }
 
     [Fact]
-    public void Rounds_fit_the_included_patients()
-    {
-        // 24 patients have the code, 16 of whom train.
-        Assert.Equal(15, Read(DraftIncluding("subtype=her2")).Training.Rounds);
-    }
+    public void Only_included_patients_count_towards_a_hospitals_size() =>
+        Assert.Contains("only be simulated", Assert.Single(DraftIncluding("age=50..51").SiteNotes));
 
     [Theory]
     [InlineData("age>=18", ErrorCodes.UsageWrong, "age>=18")]

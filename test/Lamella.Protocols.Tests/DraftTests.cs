@@ -39,7 +39,7 @@ public sealed class DraftTests
         var draft = DraftWriter.Write([Table], new DraftOptions { Site = "hospital" });
 
         var protocol = Valid(draft);
-        Assert.Equal(new SurvivalTask("months", "death"), protocol.Task);
+        Assert.Equal(new SurvivalTask("months", "death", CoxLoss.Exponential) { TypicalTime = 58 }, protocol.Task);
         Assert.Equal(["north-co", "sud"], protocol.Sites.Select(s => s.Id.Value));
         var map = MapReader.Read(draft.Maps["sud"]).Map!;
         Assert.Equal(["Süd"], map.Where["hospital"]);
@@ -126,7 +126,7 @@ public sealed class DraftTests
 
         Assert.ThrowsCode(ErrorCodes.UsageWrong, () => DraftWriter.Write([With("side")], new DraftOptions()), "'censor'");
         var protocol = Valid(DraftWriter.Write([With("death")], new DraftOptions()));
-        Assert.Equal(new SurvivalTask("months", "death"), protocol.Task);
+        Assert.Equal(new SurvivalTask("months", "death", CoxLoss.Exponential) { TypicalTime = 58 }, protocol.Task);
         Assert.Equal(["age"], protocol.Inputs.Clinical);
     }
 

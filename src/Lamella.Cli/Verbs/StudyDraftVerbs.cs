@@ -48,6 +48,7 @@ internal static class StudyDraftVerbs
             Description = "The codes of the outcome that count as positive; all others are negative. Default: guessed.",
             AllowMultipleArgumentsPerToken = true
         };
+        var asNumber = new Option<bool>("--as-number") { Description = "Predict the ordered codes of --outcome as a number." };
         var patient = new Option<string[]>("--id", "--patient", "--patient-column")
         {
             Description = "Column with the patient's id: one for all tables, or one for each table in the same order. Default: detected by "
@@ -77,8 +78,8 @@ internal static class StudyDraftVerbs
         var force = new Option<bool>("--force") { Description = "Replace an existing protocol and its maps." };
         var command = new Command("new", "Draft a commented protocol from a table, or from the hospitals' answers to a question.")
         {
-            table, sheet, join, header, bags, output, outcome, positive, time, start, seen, censored, patient, site, external, include,
-            head, encoder, force,
+            table, sheet, join, header, bags, output, outcome, positive, asNumber, time, start, seen, censored, patient, site, external,
+            include, head, encoder, force,
         };
         var answers = new AnswerOptions(command, table, output, external, head, force);
 
@@ -88,7 +89,7 @@ internal static class StudyDraftVerbs
             if (answers.AreGiven(parsed))
                 answers.DraftAsync(parsed, CancellationToken.None).GetAwaiter().GetResult();
             else
-                Draft(Read(parsed), parsed.InvocationConfiguration.Output, parsed.InvocationConfiguration.Error);
+                Draft(Read(parsed), parsed);
         });
 
         StudyDraftRequest Read(ParseResult parsed) => new(
@@ -101,6 +102,7 @@ internal static class StudyDraftVerbs
             External = parsed.GetValue(external) ?? [],
             Censored = parsed.GetValue(censored) ?? "",
             Positive = parsed.GetValue(positive) ?? [],
+            IsOutcomeNumber = parsed.GetValue(asNumber),
             Join = parsed.GetValue(join) ?? [],
             Start = parsed.GetValue(start) ?? "",
             Sheet = parsed.GetValue(sheet) ?? "",
@@ -109,12 +111,14 @@ internal static class StudyDraftVerbs
         return command;
     }
 
-    private static void Draft(StudyDraftRequest request, TextWriter output, TextWriter notes)
+    private static void Draft(StudyDraftRequest request, ParseResult parsed)
     {
+        var output = parsed.InvocationConfiguration.Output;
+        var notes = parsed.InvocationConfiguration.Error;
         var drafted = StudyDrafter.Draft(request, (request.Output.Length > 0 ? output : notes).WriteLine);
         if (drafted.MapFolder is not null)
         {
-            WriteNextSteps(drafted, request.Output, output);
+            WriteNextSteps(drafted, request.Output, parsed, output);
             return;
         }
 
@@ -122,12 +126,13 @@ internal static class StudyDraftVerbs
         notes.WriteLine("A study also needs a map for each hospital. To write the protocol and the maps, add: --out study.yaml");
     }
 
-    private static void WriteNextSteps(StudyDraftResult drafted, string protocol, TextWriter output)
+    private static void WriteNextSteps(StudyDraftResult drafted, string protocol, ParseResult parsed, TextWriter output)
     {
         var (draft, data, maps, isEncoderUnnamed) = drafted;
         output.WriteLine($"Drafted {protocol}, with {draft.Maps.Count} site map{(draft.Maps.Count == 1 ? "" : "s")} in {maps}.");
         foreach (var note in draft.ColumnNotes.Concat(draft.SiteNotes))
             output.WriteLine(note);
+        OrderedOutcomeAdvice.Write(draft, parsed, output);
         if (isEncoderUnnamed)
             output.WriteLine("The bags do not name their encoder, so Lamella cannot check that all hospitals used the same one. If they "
                 + "did, name it in every map: add --encoder NAME --force");

@@ -82,6 +82,9 @@ public sealed record SurvivalTask(string Time, string Event, CoxLoss Loss = CoxL
     /// <summary>Gets the unit of time of <see cref="CoxLoss.Exponential"/>: the typical time of the dictionary. Otherwise null.</summary>
     public double? TypicalTime { get; init; }
 
+    /// <summary>Gets whether some censored patients had a competing event, so that results are cause-specific; null: not stated.</summary>
+    public bool? CompetingEvents { get; init; }
+
     public override int Outputs => 1;
 
     public override ImmutableArray<string> OutcomeVariables => [Time, Event];

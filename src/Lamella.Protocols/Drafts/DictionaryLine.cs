@@ -13,10 +13,8 @@ internal static class DictionaryLine
         {
             Name = column.Name,
             Type = Enum.Parse<VariableType>(type, ignoreCase: true),
-            Unit = column == plan.Time && plan.Tables[0].Decisions.Times.GetValueOrDefault(column.Name) is { From.Length: > 0 } ? "days"
-                : type == "number" ? column.Unit : "",
-            // The map turns such a column round, so the name alone would mislead a reader of the methods.
-            Meaning = column == plan.Event && DraftGuess.Censoring([column]) is not null ? "1 for an event, 0 if censored" : "",
+            Unit = type == "number" && column != plan.Event ? FindUnit(column, plan) : "",
+            Meaning = FindMeaning(column, plan),
             Codes = type == "code" ? [.. codes] : [],
             Typical = scale?.Typical,
             Spread = scale?.Spread,
@@ -36,5 +34,23 @@ internal static class DictionaryLine
             remarks.Add("scale from the table");
         return $"  {(use.Role == ColumnRole.LeftOut ? "# " : "")}- {PatientLines.Variable(v)}"
             + (remarks.Count == 0 ? "" : $"   # {string.Join("; ", remarks)}");
+    }
+
+    /// <summary>Gets the unit that a number's dates, cells or name show; empty for none.</summary>
+    private static string FindUnit(DraftColumn column, DraftPlan plan)
+    {
+        var isTime = column == plan.Time;
+        if (isTime && plan.Tables[0].Decisions.Times.GetValueOrDefault(column.Name) is { From.Length: > 0 })
+            return "days";
+        return column.Unit.Length > 0 ? column.Unit : VariableNames.FindUnit(column.Name, isTime);
+    }
+
+    private static string FindMeaning(DraftColumn column, DraftPlan plan)
+    {
+        if (column == plan.Time)
+            return VariableNames.FindEndpoint(column.Name) ?? "";
+
+        // The map turns such a column round, so the name alone would mislead a reader of the methods.
+        return column == plan.Event && DraftGuess.Censoring([column]) is not null ? "1 for an event, 0 if censored" : "";
     }
 }

@@ -108,6 +108,8 @@ internal static partial class DraftGuess
 
     private static (string, string[]) Judge(DraftColumn column)
     {
+        if (column.IsNumber)
+            return ("number", []);
         if (column.Codes is { } decided)
             return ("code", decided);
         var spellings = Spellings(column).OrderBy(s => s.Key, StringComparer.Ordinal).Select(s => CodeNormaliser.Of(s.Value)).ToList();

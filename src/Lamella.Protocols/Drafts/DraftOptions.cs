@@ -35,6 +35,9 @@ public sealed record DraftOptions
     /// <summary>Gets the codes of the outcome that are the positive class; empty: guessed.</summary>
     public IReadOnlyList<string> Positive { get; init; } = [];
 
+    /// <summary>Gets whether the ordered codes of <see cref="Outcome"/> are predicted as a number.</summary>
+    public bool IsOutcomeNumber { get; init; }
+
     /// <summary>Column that names the hospital, for a table of several; empty: one site.</summary>
     public string Site { get; init; } = "";
 

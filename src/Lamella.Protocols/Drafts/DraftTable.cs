@@ -45,6 +45,9 @@ public sealed record DraftColumn(string Name, ImmutableArray<string> Cells)
 
     /// <summary>Gets its codes where an option has decided them; null if its cells do.</summary>
     internal string[]? Codes { get; init; }
+
+    /// <summary>Gets whether an option has made it a number, however few values it has.</summary>
+    internal bool IsNumber { get; init; }
 }
 
 /// <summary>A table that adds columns to another.</summary>

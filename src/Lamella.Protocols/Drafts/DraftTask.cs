@@ -15,7 +15,7 @@ internal sealed class DraftTask
         {
             Spec = positive.Count > 0 ? throw new LamellaException(ErrorCodes.UsageWrong, "--positive needs an outcome with codes.",
                     "Leave it out, or name such a column with --outcome.")
-                : plan.Outcome is null ? new SurvivalTask(plan.Time!.Name, plan.Event!.Name) : new RegressionTask(plan.Outcome.Name);
+                : plan.Outcome is null ? BuildSurvival(plan) : new RegressionTask(plan.Outcome.Name);
             return;
         }
 
@@ -50,6 +50,12 @@ internal sealed class DraftTask
 
     /// <summary>Gets the codes of the positive class; empty for other tasks, and if it is unknown.</summary>
     public string[] Positives => Spec is BinaryTask task && !LacksPositive ? [task.Positive, .. task.AlsoPositive ?? []] : [];
+
+    private static SurvivalTask BuildSurvival(DraftPlan plan)
+    {
+        var competes = plan.Tables.Any(table => SurvivalColumns.CensorsFurtherStatus(table, plan.Event!));
+        return new SurvivalTask(plan.Time!.Name, plan.Event!.Name) { CompetingEvents = competes ? true : null };
+    }
 
     /// <summary>A code may contain a comma, which otherwise separates codes.</summary>
     private string[] Find(IReadOnlyList<string> written, string outcome)

@@ -26,6 +26,7 @@ public static class DraftWriter
         {
             ColumnNotes = [.. ColumnNotes.Of(plan), .. tables.SelectMany(t => ColumnNotes.OfCells(t, plan))],
             SiteNotes = [.. sizes.Notes],
+            CodesAboveCut = OrderedCodes.ListAboveCut(plan),
             Checked = sizes.Protocol,
         };
     }

@@ -22,7 +22,7 @@ internal static class PatientLines
     public static string Task(TaskSpec spec) => "task: " + spec switch
     {
         SurvivalTask task => MapOf($"kind: survival, time: {Of(task.Time)}, event: {Of(task.Event)}",
-            task.Loss == CoxLoss.Breslow ? "" : $"loss: {Of(task.Loss)}"),
+            task.Loss == CoxLoss.Breslow ? "" : $"loss: {Of(task.Loss)}", task.CompetingEvents is true ? "competingEvents: true" : ""),
         BinaryTask task => MapOf($"kind: binary, outcome: {Of(task.Outcome)}",
             $"positive: {(task.AlsoPositive is { } others ? ListOf(others.Prepend(task.Positive)) : Of(task.Positive))}"),
         MulticlassTask task => MapOf($"kind: multiclass, outcome: {Of(task.Outcome)}, classes: {ListOf(task.Classes)}"),

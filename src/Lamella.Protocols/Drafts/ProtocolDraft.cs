@@ -11,6 +11,9 @@ public sealed record ProtocolDraft(string Protocol, ImmutableSortedDictionary<st
     /// <summary>Gets sentences that name the hospitals which only test, or are left out.</summary>
     public ImmutableArray<string> SiteNotes { get; init; } = [];
 
+    /// <inheritdoc cref="OrderedCodes.ListAboveCut"/>
+    internal ImmutableArray<string> CodesAboveCut { get; init; } = [];
+
     /// <summary>Gets the protocol that was checked against the starting policy, and then printed.</summary>
     internal StudyProtocol? Checked { get; init; }
 }

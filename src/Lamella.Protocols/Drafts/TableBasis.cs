@@ -13,7 +13,7 @@ internal static class TableBasis
             Heading = $"Drafted from {OneLine(plan.File)} ({plan.Tables.Sum(t => t.Columns.Max(c => c.Cells.Length))} rows). Write the "
                 + "lines marked WRITE, confirm those marked CHECK, which hold a guess, then run 'study check'.",
             Dictionary = dictionary,
-            DictionaryLines = ListDictionary(plan),
+            DictionaryLines = ListDictionary(plan).Concat(AskForWords(plan, dictionary)),
             Clinical = [.. plan.Variables.Where(plan.IsPredictor).Select(c => c.Name)],
             Include = plan.Criteria.All is { IsEmpty: false } criteria ? criteria : null,
             Task = plan.Task.Spec,
@@ -27,6 +27,7 @@ internal static class TableBasis
 
     private static string RemarkOn(DraftTask task) => task.Spec switch
     {
+        SurvivalTask { CompetingEvents: true } => "CHECK: a further status is censored; remove competingEvents if it is no event",
         SurvivalTask => "CHECK: the event is 1 where it happened",
         MulticlassTask several =>
             $"CHECK; for two classes: {{kind: binary, outcome: {Of(several.Outcome)}, positive: [the codes that mean yes]}}",
@@ -56,6 +57,23 @@ internal static class TableBasis
             ForTraining = marks.Count(SplitMarks.IsTraining),
             ForTesting = marks.Count(SplitMarks.IsTest),
         };
+    }
+
+    /// <summary>A draft never guesses a unit from the values, so it asks the author.</summary>
+    private static IEnumerable<string> AskForWords(DraftPlan plan, ImmutableArray<Variable> dictionary)
+    {
+        const int MaxNamed = 8;
+        yield return "# To name the outcome or a variable in the report, add a few words to its line, such as meaning: Tumour size";
+
+        var used = plan.Variables.Where(column => plan.IsPredictor(column) || column == plan.Outcome || column == plan.Time);
+        var withoutUnit = dictionary.IntersectBy(used.Select(column => column.Name), variable => variable.Name)
+            .Where(variable => variable is { Type: VariableType.Number, Unit: "" })
+            .Select(variable => Of(variable.Name))
+            .ToList();
+        if (withoutUnit.Count == 0)
+            yield break;
+        var names = string.Join(", ", withoutUnit.Take(MaxNamed)) + (withoutUnit.Count > MaxNamed ? " and others" : "");
+        yield return $"# CHECK: the table states no unit for {names}. Where there is one, add it for the figures, such as unit: years";
     }
 
     private static IEnumerable<string> ListDictionary(DraftPlan plan)

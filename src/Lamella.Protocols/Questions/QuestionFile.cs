@@ -70,6 +70,8 @@ internal static class QuestionFile
             yield return ("dictionary", $"'{number.Name}' needs a typical value and a spread.", "rough values from general knowledge");
         if (question.Task is SurvivalTask && outcome.Typical <= 0)
             yield return ("dictionary", $"The typical value of '{outcome.Name}' is no time.", "a number above 0");
+        if (question.Task is SurvivalTask { CompetingEvents: not null })
+            yield return ("task", "A question counts only events and censored patients.", "competingEvents in the drafted protocol");
         if (question.Dictionary.Length > StudyQuestion.MaxVariables
             || question.Dictionary.Any(v => v.Codes.Length > StudyQuestion.MaxCodes))
             yield return ("dictionary", "The question is too long.",

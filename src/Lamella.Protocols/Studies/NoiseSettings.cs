@@ -25,7 +25,8 @@ internal static class NoiseSettings
         Inputs = study.Inputs with { SmallestGroup = null },
         Training = WithSteps(study.Training),
         Strategies = [.. study.Strategies.Select(s => (s is LbfgsSpec fit ? fit with { ChooseRidge = null } : s) with { Rounds = null })],
-        Task = study.Task is SurvivalTask { Loss: CoxLoss.Exponential } task ? new SurvivalTask(task.Time, task.Event) : study.Task,
+        Task = study.Task is SurvivalTask { Loss: CoxLoss.Exponential } task
+            ? task with { Loss = CoxLoss.Breslow, TypicalTime = null } : study.Task,
         Analyses = study is { Analyses: { } analyses, Task: BinaryTask } ? new AnalysesSpec { Thresholds = analyses.Thresholds } : null,
         Models = study.Models?.Select(m => m with { Training = WithSteps(m.Training) }).ToImmutableArray(),
         Primary = study.ChoosesPrimary() ? study.ChoosePrimary(_ => null) : study.Primary,

@@ -89,7 +89,7 @@ internal static class StudySchema
     private static GroupSchema VariableSchema() => new(
         new("name", Text, "Name of the variable; give either name or names."),
         new("names", new ListSchema(Text, 1), "Several variables alike in everything but the name."),
-        new("meaning", Text, "What it means, for the data steward who maps it."),
+        new("meaning", Text, "What it means, for the data steward who maps it. A few words also label it in reports."),
         new("type", ChoiceSchema.Of<VariableType>(), "A code is one value of a list. A text is never a predictor.", true),
         new("unit", Text, "Unit of a number."),
         new("typical", new NumberSchema(-1e12, 1e12),
@@ -126,6 +126,8 @@ internal static class StudySchema
             new("loss", ChoiceSchema.Of<CoxLoss>(), "breslow (the default) is Cox's loss within each hospital. exponential has one "
                 + "constant baseline hazard, so that very small hospitals count too. batchMean is the loss of the published TCGA-BRCA "
                 + "benchmark."),
+            new("competingEvents", Flag, "Whether patients with a competing event, such as death from another cause, are among the "
+                + "censored. The report then says that its results are cause-specific. Default: false."),
         ]),
         ("regression", "A number; mean squared error.", [new("outcome", Text, "A number variable.", true)]));
 

@@ -14,6 +14,9 @@ public sealed record StudyDraftRequest(
 
     public IReadOnlyList<string> Positive { get; init; } = [];
 
+    /// <summary>Gets whether the ordered codes of <see cref="Outcome"/> are predicted as a number.</summary>
+    public bool IsOutcomeNumber { get; init; }
+
     /// <summary>Gets further files or sheets with columns of the same patients.</summary>
     public IReadOnlyList<string> Join { get; init; } = [];
 

@@ -41,6 +41,7 @@ public static class StudyDrafter
                 EventValues = seen is [_, var values] ? values.Split(',', StringSplitOptions.TrimEntries) : [],
                 IsEventCensoring = request.Censored.Length > 0,
                 Positive = request.Positive,
+                IsOutcomeNumber = request.IsOutcomeNumber,
                 Site = request.Site,
                 External = request.External,
                 Include = request.Include,

@@ -37,7 +37,11 @@ internal static class FormatNames
             "analyses", "model.clinicalSteps", "model.members", "secureAggregation.commonCode", "start.origin", "strategies.chooseRidge",
             "strategies.kind: custom", "task.loss: exponential", "task.typicalTime", "requireSlides",
         ]),
-        (5, ["privacy.scaleBags", "privacy.scaleNumbers", "analyses.version", "split.testSet", "split.outsideTestSet"]),
+        (5,
+        [
+            "privacy.scaleBags", "privacy.scaleNumbers", "analyses.version", "split.testSet", "split.outsideTestSet",
+            "task.competingEvents",
+        ]),
     ];
 
     private static readonly FrozenDictionary<string, int> Formats =

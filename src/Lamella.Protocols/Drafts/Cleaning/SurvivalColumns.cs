@@ -95,6 +95,20 @@ internal static partial class SurvivalColumns
             throw Undecided(seen, sign);
     }
 
+    /// <summary>Gets whether a table's censored patients have a status besides the one that means "no event so far".</summary>
+    public static bool CensorsFurtherStatus(DraftTable table, DraftColumn events)
+    {
+        if (!table.Decisions.Codes.TryGetValue(CommonColumns.OwnName(table, events), out var translated))
+            return false;
+
+        var statuses = translated.Where(cell => cell.Value == "0").Select(cell => CodeNormaliser.KeyOf(cell.Key)).Distinct().ToList();
+        if (statuses.Exists(Happened().IsMatch))
+            return true;
+        return statuses.Count > 1 && !statuses.TrueForAll(IsPlain);
+
+        bool IsPlain(string status) => status.StartsWith('0') || Censored().IsMatch(status) || YesNo.Of(status, [.. statuses]) is not null;
+    }
+
     /// <param name="sign">Why the column is in doubt, as a clause.</param>
     public static LamellaException Undecided(DraftColumn column, string sign) => new(ErrorCodes.UsageWrong,
         $"Column '{column.Name}' {sign}, so it is unclear whether 1 means the event. A wrong guess would swap events and censored "

@@ -42,6 +42,12 @@ internal static class TableCleaner
                 Change(column, (table, own) => Replace(table, own, odd));
         }
 
+        if (options.IsOutcomeNumber)
+        {
+            var outcome = new CommonColumns(plain).Named(options.Outcome) ?? throw new LamellaException(ErrorCodes.UsageWrong,
+                "--as-number needs the column of the outcome.", "Name it with --outcome COLUMN.");
+            Change(outcome, (table, own) => OrderedCodes.ToNumber(table, own, outcome));
+        }
         return [.. plain.Select((table, i) => VisitRows.Merge(table, patients[i], CommonColumns.Named(table, options.Site)?.Name))
             .Select(table => SurvivalColumns.DropImpossibleTimes(SurvivalColumns.CalculateTimes(table, options), options))];
     }
