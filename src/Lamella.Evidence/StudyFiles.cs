@@ -45,7 +45,8 @@ public static class StudyFiles
         }
         else if (!model.SummedPatients.IsEmpty)
         {
-            StudyTables.Write(Path.Combine(folder, PatientTable.FileName), SummedPatientTable.Heads, SummedPatientTable.Rows(model));
+            var summed = new SummedPatientTable(view);
+            StudyTables.Write(Path.Combine(folder, PatientTable.FileName), summed.Heads, summed.ListRows());
         }
 
         CoefficientTable.Write(folder, model);

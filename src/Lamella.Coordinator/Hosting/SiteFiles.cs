@@ -20,7 +20,9 @@ internal sealed class SiteFiles(Func<FederationState> state, FileBlobStore blobs
 
     public Task<Stream> OpenAsync(SiteId site, string sha256)
     {
-        var mayRead = RunsOf(site).SelectMany(Published).Concat(ScoredBy(site).SelectMany(ToScore)).Contains(sha256);
+        var mayRead = RunsOf(site).SelectMany(run => PublishedFor(site, run))
+            .Concat(ScoredBy(site).SelectMany(ToScore))
+            .Contains(sha256);
         // The site checks the file's hash; the coordinator need not hash it for each site.
         return mayRead ? Task.Run(() => blobs.OpenUnchecked(sha256)) : OpenPassport(site, sha256) ?? throw NotForSite(site);
     }
@@ -61,6 +63,17 @@ internal sealed class SiteFiles(Func<FederationState> state, FileBlobStore blobs
 
     private long Now => time.GetUtcNow().ToUnixTimeMilliseconds();
 
+    /// <summary>A site that only tests gets the finished model and the files of the tally, but nothing of the training.</summary>
+    private IEnumerable<string?> PublishedFor(SiteId site, RunState run)
+    {
+        if (!state().StudyOf(run.Run).IsTester(site))
+            return Published(run);
+        if (run.CurrentRound is not { Kind: RoundKind.Tally } round)
+            return [];
+        var fits = state().StudyOf(run.Run).Plan[run.Run.Strategy].HasFinalFit ? round.ServerState[0] : null;
+        return [round.Base, run.Aggregates, fits, .. run.Masks!.ForTester().GetPreviousFiles()];
+    }
+
     /// <summary>Exports the passport with a name; null unless the site may read its model.</summary>
     private Task<Stream>? OpenPassport(SiteId site, string name) =>
         (from run in RunsOf(site).Where(run => run.IsScorable).Concat(ScoredBy(site))
@@ -68,11 +81,11 @@ internal sealed class SiteFiles(Func<FederationState> state, FileBlobStore blobs
          where PassportArchive.NameOf(run.Run.ProtocolSha256, model) == name
          select ExportPassport?.Invoke(run.Run.ProtocolSha256, model)).FirstOrDefault();
 
-    /// <summary>Lists the runs in which the site trains.</summary>
+    /// <summary>Lists the runs in whose rounds the site takes part.</summary>
     private IEnumerable<RunState> RunsOf(SiteId site)
     {
         var federation = state();
-        return federation.Runs.Values.Where(run => federation.StudyOf(run.Run).TrainingSites.Contains(site)
+        return federation.Runs.Values.Where(run => federation.StudyOf(run.Run).SummingSites.Contains(site)
             && federation.StudyOf(run.Run).GetBlockingReason(federation.Sites.GetValueOrDefault(site), Now) is null);
     }
 

@@ -5,7 +5,7 @@ internal static class TallyTexts
 {
     /// <summary>Lists what a patient adds, and the noise.</summary>
     public static string Describe(StudyProtocol protocol) =>
-        (protocol.Plan.HasTotals ? $"After each model's training, up to {protocol.Plan.Methods.Max(m => m.Tally!.Rounds)} masked sums give "
+        (protocol.Plan.HasTotals ? $"For each model, up to {protocol.Plan.Methods.Max(m => m.Tally!.Rounds)} masked sums give "
             + "the report's figures. Half of the hospitals together add "
             : "With its accuracy figures, each hospital signs totals for the report under its own name and without masks. It adds ")
         + (protocol.Plan.CoversTests ? "the noise that the study's epsilon requires. "
@@ -24,6 +24,8 @@ internal static class TallyTexts
         if (analyses.AdjustFor is { } terms && (terms.Length > 0 || protocol.Inputs.Bags is not null))
             yield return $"{(protocol.Task is SurvivalTask ? "hazard" : "odds")} ratios of "
                 + ReportFormat.List([.. protocol.Inputs.Bags is null ? [] : (string[])["the slide score"], .. terms]);
+        if (protocol.Plan.Methods.Any(method => method.Tally!.SlideGain is not null))
+            yield return "what the slide score adds to all clinical data";
         if (analyses.Subgroups is { } groups)
             yield return $"subgroups by {ReportFormat.List([.. groups.Select(group => group.Variable)])}";
         if (protocol.Plan.Methods[0].Tally!.Effects.RiskGroups is { } risks)
@@ -36,6 +38,21 @@ internal static class TallyTexts
         + "away." + (!ListAnalyses(protocol).Any() ? ""
         : " The regressions behind ratios tell most: from them, whoever knows all other patients can probably "
             + "read a patient's outcome and values.")
-        + (protocol.Sites.All(s => s.Role == SiteRole.Train) ? "" : " A hospital that only tests sends its totals under its own name, with "
-            + "the full noise and without masks, unless it has fewer patients than the smallest cell.");
+        + DescribeHeldOut(protocol);
+
+    private static string DescribeHeldOut(StudyProtocol protocol)
+    {
+        if (!protocol.Plan.Groups.HeldOut.IsEmpty)
+        {
+            return " A test set and the hospitals that only test have masked totals of their own, which count their patients exactly. "
+                + $"A group of fewer than {Tally.MinGroup} patients sends nothing else. If only one hospital has such patients, masks do "
+                + "not hide its totals; if two have, each can read the other's, with the noise. A hospital with fewer patients than the "
+                + "smallest cell then adds only their number.";
+        }
+
+        if (protocol.Sites.All(s => s.Role == SiteRole.Train))
+            return "";
+        return " A hospital that only tests sends its totals under its own name, with the full noise and without masks, unless it has "
+            + "fewer patients than the smallest cell.";
+    }
 }

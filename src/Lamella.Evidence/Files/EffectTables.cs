@@ -16,7 +16,7 @@ internal static class EffectTables
             foreach (var effects in findings.Effects)
             {
                 foreach (var row in listRows(effects))
-                    rows.Add([effects.IsExternal ? "external" : "training", .. row]);
+                    rows.Add([GroupWords.Of(effects.Group).Key, .. row]);
             }
 
             if (rows.Count > 0)

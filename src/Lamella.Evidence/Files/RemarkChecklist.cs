@@ -29,7 +29,7 @@ internal static class RemarkChecklist
             ("5", "assay, its quality control, blinding", hasSlides ? $"{Supplement} (features of the slides)" : "",
                 hasSlides ? "staining, scanners and quality control" : "how each predictor was measured, and whether blind to the outcome"),
             ("6", "selection of cases, period, follow-up", $"{Methods} (patients)",
-                "retrospective or prospective, dates, and median follow-up"),
+                "retrospective or prospective, dates, and the median follow-up unless the summary has it"),
             ("7", "endpoints", $"{Methods} (outcome)", "their exact definition"),
             ("8", "candidate variables", $"{Supplement} (predictors); protocol.yaml (dictionary)",
                 "variables that were considered and dropped"),

@@ -112,7 +112,7 @@ internal static class TripodChecklist
     private static IEnumerable<(string Item, string Asks, string Place, string Authors)> Results(ReportModel model) =>
     [
         ("12e", "measures of performance", $"{Methods} (statistical analysis): "
-            + string.Join(", ", MetricSet.For(model.Protocol.Task).Metrics.Select(m => ReportFormat.Metric(m.Name))),
+            + ListMeasures(model),
             model.Protocol.Task is SurvivalTask ? "calibration, which was not measured" : ""),
         ("13", "class imbalance", model.Protocol.Training.ClassWeights.IsEmpty ? "No weights or resampling were used"
             : $"{Methods} (class weights); the model was not recalibrated", ""),
@@ -127,6 +127,21 @@ internal static class TripodChecklist
         ("18f", "code sharing",
             $"Lamella (Apache-2.0); the command is in the report, \"{ReportBasis.Of(model).Words.OriginTitle}\"", ""),
     ];
+
+    /// <summary>A report from totals shows other measures than those that each hospital signs.</summary>
+    private static string ListMeasures(ReportModel model)
+    {
+        var signed = MetricSet.For(model.Protocol.Task).Metrics.Select(metric => ReportFormat.Metric(metric.Name));
+        if (model.Source != FigureSource.Totals)
+            return string.Join(", ", signed);
+        var plan = model.Protocol.Plan.Methods[0].Tally!;
+        List<string> measures = [signed.First()];
+        if (plan.HasBrierScore)
+            measures.Add("Brier score");
+        if (plan.Slope is not null)
+            measures.Add("calibration slope");
+        return string.Join(", ", measures);
+    }
 
     /// <summary>Keeps a text within its cell of the table.</summary>
     private static string Plain(string text) => text.ReplaceLineEndings(" ").Replace("|", "\\|").Replace("<", "&lt;").Trim();

@@ -2,10 +2,10 @@ using MathNet.Numerics.Distributions;
 
 namespace Lamella.Evidence;
 
-/// <summary>The ratios, subgroups and survival curves of the training hospitals, or of those that only test.</summary>
+/// <summary>The ratios, subgroups and survival curves of a group of patients.</summary>
 internal sealed record EffectFindings
 {
-    public required bool IsExternal { get; init; }
+    public required PatientGroup Group { get; init; }
 
     public required int Hospitals { get; init; }
 

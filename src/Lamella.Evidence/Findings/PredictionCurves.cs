@@ -11,6 +11,18 @@ internal sealed record PredictionCurves(double CountNoise, bool IsWithinHospital
     /// <summary>Gets why there are tables, but no curves.</summary>
     public string? CurvesAbsence { get; init; }
 
+    /// <summary>Gets the area under the ROC curve, as the study reports it.</summary>
+    public double? Auc { get; init; }
+
+    /// <summary>Gets the calibration slope of two classes, with its 95 % interval.</summary>
+    public MeanInterval? CalibrationSlope { get; init; }
+
+    /// <summary>Gets the Brier score, with its 95 % interval.</summary>
+    public MeanInterval? BrierScore { get; init; }
+
+    /// <summary>Gets the mean predicted probability of the positive class, to be compared with <see cref="Prevalence"/>.</summary>
+    public double? MeanProbability { get; init; }
+
     /// <summary>Gets the curves of the positive class, or of each class against the others.</summary>
     public ImmutableArray<ClassCurves> Classes { get; init; } = [];
 

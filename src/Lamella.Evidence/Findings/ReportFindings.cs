@@ -45,13 +45,10 @@ internal sealed record ReportFindings
     /// <summary>Gets the patients of all hospitals, if the totals count each of them exactly.</summary>
     public int? Patients { get; init; }
 
-    /// <summary>Gets the flow of patients from the totals; null if they have none.</summary>
-    public FlowCounts? Flow { get; init; }
+    /// <summary>Gets the main group of patients, and then each held-out one; empty without totals.</summary>
+    public ImmutableArray<GroupFindings> Groups { get; init; } = [];
 
-    /// <summary>Gets the curves from the totals; null without totals.</summary>
-    public PredictionCurves? Curves { get; init; }
-
-    /// <summary>Gets the ratios of the training hospitals, and then those of the external ones; empty without totals.</summary>
+    /// <summary>Gets the ratios of the main group, and then those of each held-out one; empty without totals.</summary>
     public ImmutableArray<EffectFindings> Effects { get; init; } = [];
 
     /// <summary>Gets every arm and model, as in <c>comparisons.json</c>.</summary>
@@ -65,6 +62,8 @@ internal sealed record ReportFindings
             return ResultsFile.Read<ReportFindings>(path);
         return FindingsReader.ReadMain(protocol, ResultsFile.ReadComparisons(Path.Combine(folder, ResultsFile.ComparisonsName)));
     }
+
+    public EffectFindings EffectsOf(PatientGroup group) => Effects.First(effects => effects.Group == group);
 
     /// <summary>Finds the report's first figure that is about training hospitals alone; null if it has none.</summary>
     public ReportedFigure? FindFigureOfTrainingHospitals(StudyProtocol protocol)
@@ -89,7 +88,7 @@ internal enum FigureSource
     Predictions,
 }
 
-/// <summary>The patients of the training hospitals, counted with noise.</summary>
+/// <summary>The patients of a group, counted with noise.</summary>
 /// <param name="Tested">Those of the analysed patients who were tested.</param>
 /// <param name="IsExact">Whether the analysed patients are counted without noise, as in a cross-validation.</param>
 /// <param name="CountNoise">The standard deviation of the noise on each other count.</param>

@@ -37,10 +37,13 @@ internal enum FigureKind
     WithinHospitals,
     MeanOfHospitals,
     External,
+    TestSet,
     Hospital,
     MinusOwnModels,
     MinusClinicalModel,
     SlideRatio,
+    SlideSlope,
+    TileCount,
 }
 
 internal static class ReportedFigures

@@ -9,8 +9,20 @@ internal static class EvaluationProtocol
             ? $"The model was trained at {names}: results on its training patients are too high. Sites leave out those whom "
                 + "their records name; a simulation cannot." : "";
 
+    /// <summary>Creates the protocol. It has the analyses of the model's study, unless the model allows no masked totals.</summary>
+    public static StudyProtocol Create(StudyProtocol trained, string strategy, string name, IEnumerable<string> sites, StartSpec start)
+    {
+        var plain = Strip(trained, strategy, name, sites, start);
+        var tallied = plain with
+        {
+            SecureAggregation = new SecureAggregationSpec(),
+            Analyses = (trained.Analyses ?? new AnalysesSpec()) with { Version = AnalysesSpec.NewestVersion },
+        };
+        return MaskRequirements.FindConflicts(tallied).Any() ? plain : tallied;
+    }
+
     /// <summary>Keeps what describes the model and its patients, and leaves out what trained it.</summary>
-    public static StudyProtocol Create(StudyProtocol trained, string strategy, string name, IEnumerable<string> sites,
+    private static StudyProtocol Strip(StudyProtocol trained, string strategy, string name, IEnumerable<string> sites,
         StartSpec start) => trained with
         {
             Study = name,

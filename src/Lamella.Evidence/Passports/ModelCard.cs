@@ -6,6 +6,9 @@ internal static class ModelCard
     public static XElement Of(ModelPassport passport, StudyProtocol protocol)
     {
         var names = passport.Hospitals.ToDictionary(h => ScopeNames.Site(new SiteId(h.Site)), h => h.Name.Length > 0 ? h.Name : h.Site);
+        names[ScopeNames.Pooled] = protocol.Plan.Groups.Further.IsEmpty ? "all hospitals" : "the cross-validation";
+        foreach (var group in GroupWords.HeldOut)
+            names[group.Key] = $"the {group.Name} (released model)";
         return El(
             "html",
             At("lang", "en"),
@@ -31,7 +34,7 @@ internal static class ModelCard
                             ? "of the folds' models, each on the patients that it was not trained on."
                             : "on patients that it was not trained on."),
                             ["Patients of", "Result", "95 % interval", "Patients"], passport.MainResults.Select(r => (object?[])[
-                                names.GetValueOrDefault(r.Scope, r.Scope == ScopeNames.Pooled ? "all hospitals" : "mean of the hospitals"),
+                                names.GetValueOrDefault(r.Scope, "mean of the hospitals"),
                                 r.Withheld is { } why ? "withheld: " + why : ReportFormat.Value(r.Value),
                                 ReportFormat.Range(r.Low, r.High), r.N.ToString("N0")]))),
                     Section("limits", "What cannot be concluded", El("ul", passport.Limits.Select(l => El("li", l)))),

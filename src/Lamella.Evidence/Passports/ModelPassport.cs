@@ -143,13 +143,16 @@ public sealed record ModelPassport
     }
 
     /// <summary>A study with totals has one figure over all hospitals, also where a simulation knows the exact one.</summary>
-    private static MetricResult[] ListOverall(ReportFindings findings)
+    private static IEnumerable<MetricResult> ListOverall(ReportFindings findings)
     {
-        if (findings.Figures.Find(FigureKind.Overall) is not { } overall)
-            return [];
-
         var interval = findings.OverallInterval95;
-        return [new MetricResult(ScopeNames.Pooled, findings.Metric, overall.Value, interval?.Low, interval?.High, overall.Patients)];
+        if (findings.Figures.Find(FigureKind.Overall) is { } overall)
+            yield return new(ScopeNames.Pooled, findings.Metric, overall.Value, interval?.Low, interval?.High, overall.Patients);
+        foreach (var group in GroupWords.HeldOut)
+        {
+            if (findings.Figures.Find(group.Kind) is { Level: ReportFormat.UsualLevel } heldOut)
+                yield return new(group.Key, findings.Metric, heldOut.Value, heldOut.Low, heldOut.High, heldOut.Patients);
+        }
     }
 
     /// <summary>Gets the study's answer with its figure.</summary>

@@ -49,6 +49,16 @@ internal static class ReportFormat
         return $"{Difference(difference.Mean)} ({Level(difference.Level)} interval {Range(difference.Low, difference.High, signed: true)})";
     }
 
+    /// <summary>Formats an interval for a table that has several levels.</summary>
+    public static string RangeWithLevel(double? low, double? high, double? level, bool signed = false) =>
+        low is null ? Dash : $"{Range(low, high, signed)} ({Level(level)})";
+
+    /// <summary>Formats a value and the one that it is compared with, so that they differ by the printed difference.</summary>
+    public static string Contrast(double value, double difference) =>
+        $"{Value(value)} against {Value(Math.Round(value, 3) - Math.Round(difference, 3))}";
+
+    public static string Quote(string name) => $"\u201C{name}\u201D";
+
     public static string RatioName(TaskSpec task) => task is SurvivalTask ? "hazard ratio" : "odds ratio";
 
     /// <summary>Formats a p-value as journals print it.</summary>

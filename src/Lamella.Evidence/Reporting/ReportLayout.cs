@@ -10,8 +10,8 @@ internal sealed record ReportLayout
         BuildShortcuts = ShortcutSection.BuildBesideTotals,
         ListArmsByHospital = view => [(ArmNames.Federated, view.Main), (ArmNames.OwnModels, null)],
         PlotsSmallHospitals = false,
-        SitesLegend = " Line: interval over patients. \u201CIts own model\u201D was trained on that hospital alone. Hospitals differ in "
-            + "their patients, so compare models within a hospital.",
+        SitesLegend = " Line: 95 % interval over patients. \u201CIts own model\u201D was trained on that hospital alone. Hospitals "
+            + "differ in their patients, so compare models within a hospital.",
         Terms =
         [
             ("Totals", "Sums over the patients of all hospitals. Each hospital adds a little noise to its part and masks it, so that only "

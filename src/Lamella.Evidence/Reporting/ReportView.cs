@@ -10,6 +10,9 @@ internal sealed class ReportView(ReportModel model) : ResultIndex(model)
     /// <summary>Gets the range of the primary metric.</summary>
     public (double Floor, double Ceiling) MetricRange => Metric == MetricNames.R2 ? (-1, 1) : (0, 1);
 
+    /// <summary>Gets what the ids of a group's figures, and so the names of their files, begin with.</summary>
+    public string GetIdPrefix(PatientGroup group) => group == Protocol.Plan.Groups.Main ? "" : $"{GroupWords.Of(group).Key}-";
+
     /// <summary>Gets the style class of an arm.</summary>
     public static string Kind(string arm) => arm switch
     {
@@ -33,7 +36,9 @@ internal sealed class ReportView(ReportModel model) : ResultIndex(model)
     /// <summary>Gets the report's scopes with their names: the main scope, then the sites.</summary>
     public IEnumerable<(string Scope, string Name)> Scopes()
     {
-        yield return (MainScope, MainScope == ScopeNames.Pooled ? "All test patients" : "Mean of the hospitals");
+        // The figure from the totals can have another level than those of the hospitals, and is on the first page.
+        if (Findings.Source != FigureSource.Totals)
+            yield return (MainScope, MainScope == ScopeNames.Pooled ? "All test patients" : "Mean of the hospitals");
         foreach (var site in Protocol.Sites.OrderBy(site => site.Id))
             yield return (ScopeNames.Site(site.Id), NameWithRole(site));
     }

@@ -34,7 +34,9 @@ public static class ReportWriter
         yield return ("Summary", SummarySection.Build(view));
         yield return ("Who took part", ParticipationSection.Build(view));
         yield return ("Results", view.Layout.BuildResults(view));
-        foreach (var training in findings.Effects.Where(effects => !effects.IsExternal))
+        foreach (var heldOut in findings.Groups.Skip(1))
+            yield return (ReportFormat.Capital(GroupWords.Of(heldOut.Group).Name), HeldOutSection.Build(view, heldOut));
+        foreach (var training in findings.Effects.Take(1))
         {
             var section = new EffectsSection(view, training);
             yield return ($"{ReportFormat.Capital(training.RatioName)}s", section.BuildRatios());
@@ -49,9 +51,9 @@ public static class ReportWriter
             yield return ("Learning", LearningSection.Build(view));
         }
 
-        var predictions = findings.Curves is null ? view.Basis.BuildPredictions(view) : new CurvesSection(view, findings.Curves).Build();
+        var predictions = findings.Groups is [var main, ..] ? new CurvesSection(view, main).Build() : view.Basis.BuildPredictions(view);
         yield return ("Predictions", predictions);
-        foreach (var external in findings.Effects.Where(effects => effects.IsExternal))
+        foreach (var external in findings.Effects.ExceptBy(findings.Groups.Select(group => group.Group), effects => effects.Group))
             yield return ("External hospitals", new EffectsSection(view, external).BuildExternal());
 
         yield return ("Network", TrafficSection.Build(view));

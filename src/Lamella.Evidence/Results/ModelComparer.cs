@@ -9,7 +9,7 @@ public static class ModelComparer
     /// <summary>Adds to each model's results what follows from its totals and rounds, and the overview of all models.</summary>
     public static IReadOnlyList<ModelReport> Compare(StudyProtocol study, IReadOnlyList<ModelReport> models)
     {
-        var completed = models.Select(model => Complete(study, model)).ToList();
+        var completed = ClinicalBaseline.Share(study, models).Select(model => Complete(study, model)).ToList();
         if (study.Models is null)
             return completed;
 
@@ -43,8 +43,9 @@ public static class ModelComparer
                 Summaries = [.. summaries, .. report.Comparisons.Summaries],
                 Comparisons = differences,
                 SlideEffect = comparer.ReadSlideEffect(),
+                SlideSlope = comparer.ReadSlideSlope(),
             },
-            SummedPatients = report.Protocol.Plan.CoversTests ? [] : totals.Plan.Cohort.ReadTable(totals.Totals),
+            SummedPatients = totals.ReadCharacteristics(),
         };
     }
 
@@ -76,6 +77,7 @@ public static class ModelComparer
     {
         var results = new ResultIndex(model.Report);
         var clinical = study.ClinicalBaselineOf(model.Name);
+        var heldOut = GroupWords.HeldOut.Select(group => results.Summary(ArmNames.Federated, model.Name, group.Key)).OfType<ArmSummary>();
         return new ModelResult(
             model.Name,
             ModelWords.Describe(results.Protocol),
@@ -87,6 +89,7 @@ public static class ModelComparer
         {
             Overall = results.Summary(ArmNames.Federated, model.Name, ScopeNames.Pooled),
             Within = results.Summary(ArmNames.Federated, model.Name, ScopeNames.WithinSites),
+            HeldOut = heldOut.Any() ? [.. heldOut] : null,
         };
     }
 

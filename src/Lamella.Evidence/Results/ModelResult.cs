@@ -20,4 +20,14 @@ public sealed record ModelResult(string Name, string Description, bool IsPrimary
     /// <summary>Gets the first metric within hospitals; null (and not written) in a study without totals.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ArmSummary? Within { get; init; }
+
+    /// <summary>Gets the first metric at the external hospitals and on the test set; null (and not written) without either.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<ArmSummary>? HeldOut { get; init; }
+
+    internal ArmSummary? FindSummary(string scope)
+    {
+        ArmSummary?[] summaries = [Overall, Within, .. HeldOut ?? []];
+        return Array.Find(summaries, summary => summary?.Scope == scope);
+    }
 }

@@ -10,6 +10,9 @@ public sealed record PredictionRow(string Id, SiteId Site, string Split, float O
     /// <summary>Gets the fold or left-out hospital whose model made the prediction; null if one model made all.</summary>
     public int? Group { get; init; }
 
+    /// <summary>Gets the scores with all clinical values at 0; empty unless the model reads both slides and clinical data.</summary>
+    internal ImmutableArray<float> SlideScores { get; init; } = [];
+
     /// <summary>Gets the patient's key within the study; two sites may use the same id.</summary>
     public string Key => $"{Site}/{Id}";
 }

@@ -12,11 +12,20 @@ public sealed record PredictionTable(string Arm, string? Strategy, ulong Seed, I
     /// <summary>Split of test patients.</summary>
     public const string Test = "test";
 
-    /// <summary>Gets the test rows of a scope, ordered by site and id.</summary>
-    public ImmutableArray<PredictionRow> TestRows(string scope) =>
-        [.. Rows
-            .Where(r => r.Split == Test && (ScopeNames.SiteOf(scope) is not { } site || r.Site.Value == site))
-            .OrderBy(r => r.Site).ThenBy(r => r.Id, StringComparer.Ordinal)];
+    /// <summary>Split of cross-validated patients in a study that also has a test set.</summary>
+    internal const string OutOfFold = "out-of-fold";
+
+    /// <summary>
+    /// Gets the test rows of a scope, ordered by site and id. A hospital that has both folds and a test set is judged by its folds.
+    /// </summary>
+    public ImmutableArray<PredictionRow> TestRows(string scope)
+    {
+        var site = ScopeNames.SiteOf(scope);
+        var inScope = Rows.Where(row => site is null || row.Site.Value == site).ToList();
+        var crossValidated = inScope.Where(row => row.Split == OutOfFold).Select(row => row.Site).ToHashSet();
+        var tested = inScope.Where(row => row.Split == (crossValidated.Contains(row.Site) ? OutOfFold : Test));
+        return [.. tested.OrderBy(row => row.Site).ThenBy(row => row.Id, StringComparer.Ordinal)];
+    }
 
     /// <summary>Gets the test rows of some sites, each a group of its own, so that a metric is the mean over sites.</summary>
     public ImmutableArray<PredictionRow> TestRowsBySite(ImmutableArray<SiteId> sites) =>

@@ -3,14 +3,14 @@ namespace Lamella.Evidence;
 /// <summary>
 /// Reads and writes predictions as CSV (UTF-8, RFC 4180, numbers in shortest round-trip form). Columns: id, site, split, arm, seed,
 /// outcome, time (survival only), fold (where each has a model of its own), then score, or score_{class} for each class of a multiclass
-/// task. The file name contains the strategy.
+/// task. The slide score follows in the same form. The file name contains the strategy.
 /// </summary>
 public static class PredictionsCsv
 {
     /// <summary>Folder of the predictions in the output folder.</summary>
     public const string FolderName = "predictions";
 
-    private const string ScoreColumn = "score", FoldColumn = "fold";
+    private const string ScoreColumn = "score", FoldColumn = "fold", SlidePrefix = "slide_";
     private static readonly ImmutableArray<string> Leading = ["id", "site", "split", "arm", "seed", "outcome"];
 
     /// <summary>
@@ -26,6 +26,8 @@ public static class PredictionsCsv
         var path = Path.Combine(folder, FileName(table.Arm, table.Strategy, table.Seed));
         var survival = task is SurvivalTask;
         IEnumerable<string> scores = task is MulticlassTask several ? several.Classes.Select(c => $"{ScoreColumn}_{c}") : [ScoreColumn];
+        if (table.Rows.Any(row => !row.SlideScores.IsEmpty))
+            scores = [.. scores, .. scores.Select(column => SlidePrefix + column)];
         DurableFile.Replace(path, stream =>
         {
             using var writer = new StreamWriter(stream, new UTF8Encoding(false), leaveOpen: true) { NewLine = "\n" };
@@ -37,7 +39,7 @@ public static class PredictionsCsv
                 IEnumerable<string> time = survival ? [Number(row.Time ?? float.NaN)] : [];
                 string[] leading = [row.Id, row.Site.Value, row.Split, table.Arm, table.Seed.ToString(), Number(row.Outcome)];
                 IEnumerable<string> fold = hasFolds ? [$"{row.Group}"] : [];
-                writer.WriteLine(Line([.. leading, .. time, .. fold, .. row.Scores.Select(Number)]));
+                writer.WriteLine(Line([.. leading, .. time, .. fold, .. row.Scores.Concat(row.SlideScores).Select(Number)]));
             }
         });
         return path;
@@ -59,6 +61,7 @@ public static class PredictionsCsv
         var hasTime = header.Contains("time");
         var hasFolds = header.Contains(FoldColumn);
         var firstScore = Leading.Length + (hasTime ? 1 : 0) + (hasFolds ? 1 : 0);
+        var endOfScores = header.Count(column => !column.StartsWith(SlidePrefix, StringComparison.Ordinal));
         var rows = ImmutableArray.CreateBuilder<PredictionRow>(records.Count - 1);
         for (var i = 1; i < records.Count; i++)
         {
@@ -68,8 +71,8 @@ public static class PredictionsCsv
             float Field(int column) => float.TryParse(r[column], NumberStyles.Float, CultureInfo.InvariantCulture, out var value)
                 ? value
                 : throw Unreadable(path, i + 1, $"'{r[column]}' in column {header[column]} is not a number");
-            var scores = ImmutableArray.CreateBuilder<float>(header.Length - firstScore);
-            for (var column = firstScore; column < header.Length; column++)
+            var scores = ImmutableArray.CreateBuilder<float>(endOfScores - firstScore);
+            for (var column = firstScore; column < endOfScores; column++)
                 scores.Add(Field(column));
             rows.Add(new PredictionRow(r[0], new SiteId(r[1]), r[2], Field(5), hasTime ? Field(6) : null, scores.ToImmutable())
             {

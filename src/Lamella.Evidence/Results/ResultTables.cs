@@ -7,21 +7,19 @@ internal sealed class ResultTables(TerminalTable terminal)
     private const int MaxListed = 6;
 
     /// <summary>Writes each model's figures from the totals.</summary>
-    public void WriteTotals(ReportFindings findings)
+    public void WriteTotals(StudyProtocol protocol, ReportFindings findings)
     {
         var study = findings.Comparisons;
         ArmSummary? Find(string scope) => study.FindSummary(ArmNames.Federated, findings.Model, scope);
+        bool IsShown(string scope) => scope == ScopeNames.Pooled || Find(scope) is not null;
 
-        var external = Find(ScopeNames.External);
-        var externalCell = external is null ? "" : Show(external);
-        terminal.WriteRow(NameMetric(study), ["all patients", "within hospitals", external is null ? "" : "external hospitals"]);
+        var columns = GroupWords.ListScopes(protocol).Where(column => IsShown(column.Scope)).Take(TerminalTable.MaxCells).ToList();
+        terminal.WriteRow(NameMetric(study), columns.Select(column => column.Name));
         if (study.Models is null)
-            terminal.WriteRow("federated", [Show(Find(ScopeNames.Pooled)), Show(Find(ScopeNames.WithinSites)), externalCell]);
+            terminal.WriteRow(protocol.IsEvaluation ? "finished model" : "federated", columns.Select(column => Show(Find(column.Scope))));
         foreach (var model in study.Models ?? [])
-        {
-            var last = model.Name == findings.Model ? externalCell : "";
-            terminal.WriteRow(NameModel(model), [Show(model.Overall), Show(model.Within), last]);
-        }
+            terminal.WriteRow(NameModel(model), columns.Select(column => Show(model.FindSummary(column.Scope))));
+        terminal.WriteRow("level of the intervals", columns.Select(column => ReportFormat.Level(Find(column.Scope)?.Level)));
     }
 
     /// <summary>Writes the models of a study without totals, and then the arms of the primary one.</summary>

@@ -44,7 +44,7 @@ public static class ResultText
         }
 
         if (findings.Source == FigureSource.Totals)
-            new ResultTables(terminal).WriteTotals(findings);
+            new ResultTables(terminal).WriteTotals(protocol, findings);
         else
             new ResultTables(terminal).WriteModels(protocol, findings.Comparisons);
 
@@ -77,8 +77,8 @@ public static class ResultText
         if (findings.Slides is null)
             return;
 
-        if (findings.Figures.Find(FigureKind.SlideRatio) is { } ratio)
-            terminal.WriteParagraph($"{findings.Slides.Headline} {SlidesAnswer.DescribeRatio(ratio, protocol.Task)}");
+        if (new SlidesAnswer(protocol, findings.Comparisons, findings.Figures).DescribeEffect() is { } effect)
+            terminal.WriteParagraph($"{findings.Slides.Headline} {effect}");
         else
             terminal.WriteParagraph(findings.Slides.Headline + DescribeDifference(protocol, findings, FigureKind.MinusClinicalModel));
     }
@@ -90,7 +90,7 @@ public static class ResultText
             return "";
 
         var range = ReportFormat.Range(figure.Low, figure.High, signed: true);
-        var difference = TerminalTable.Format((ReportFormat.Difference(figure.Value), range));
+        var difference = $"{ReportFormat.Difference(figure.Value)} ({ReportFormat.Level(figure.Level)} interval {range})";
         var hospitals = new HospitalShare(figure.Hospitals, protocol);
         return $" Difference: {difference}, within {hospitals.WithPatients(figure.Patients, protocol)}.";
     }

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Evidence;
 
 /// <summary>
@@ -8,4 +10,9 @@ namespace Lamella.Evidence;
 /// <param name="Patients">The test patients who have all these variables, with noise.</param>
 /// <param name="Verdict"><see cref="VerdictKind.Better"/> if the interval lies above 1, else <see cref="VerdictKind.NotShown"/>.</param>
 public sealed record SlideEffect(ImmutableArray<string> AdjustedFor, double Ratio, double Low, double High, double Level, int Patients,
-    VerdictKind Verdict);
+    VerdictKind Verdict)
+{
+    /// <summary>Gets which of several classes the odds are about; null (and not written) in other tasks.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Class { get; init; }
+}

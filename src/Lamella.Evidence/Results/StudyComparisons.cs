@@ -33,6 +33,12 @@ public sealed record StudyComparisons(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public SlideEffect? SlideEffect { get; init; }
 
+    /// <summary>
+    /// Gets the adjusted change of a numeric outcome for one standard deviation of the slide score; null (and not written) if unknown.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ArmComparison? SlideSlope { get; init; }
+
     /// <summary>Compares with the federated model on clinical variables alone.</summary>
     public const string ClinicalModel = "clinical-model";
 

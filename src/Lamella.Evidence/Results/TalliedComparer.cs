@@ -18,6 +18,8 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
 
     private string Metric => model.Report.Comparisons.Metric;
 
+    private SlideGainReader? GainReader => figures.Plan.SlideGain is null ? null : new(protocol, figures, Level ?? ReportFormat.UsualLevel);
+
     /// <summary>Gets whether a model's interval over all patients reaches chance; without that figure, the one within hospitals.</summary>
     public static bool IsAtChance(IEnumerable<ArmSummary> summaries, string metric)
     {
@@ -25,17 +27,24 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
         return first?.Low <= ReportFormat.Chance(metric);
     }
 
-    /// <summary>Lists the figures over all patients, within hospitals and at external hospitals, as far as the totals have them.</summary>
+    /// <summary>Lists the figures over all patients, within hospitals and of held-out groups, as far as the totals have them.</summary>
     public IEnumerable<ArmSummary> Summarise()
     {
-        if (figures.Overall is not null)
-            yield return Summarise(ScopeNames.Pooled, new PartEstimate(figures.Overall, figures.Tally.Hospitals.Length, figures.Patients));
-        if (figures.Within is not null)
-            yield return Summarise(ScopeNames.WithinSites, figures.Within);
-        if (FindOnlyExternalHospital() is { } exact)
-            yield return exact with { Scope = ScopeNames.External, Sites = 1 };
+        if (SummariseGroup(ScopeNames.Pooled, figures) is { } overall)
+            yield return overall;
+        if (figures.Within is not null && figures.Hospitals > 1)
+            yield return Summarise(ScopeNames.WithinSites, figures.Within, Level);
+        foreach (var group in figures.Tally.ListFurtherFigures(protocol))
+        {
+            if (SummariseGroup(ScopeNames.Of(group.Group), group) is { } heldOut)
+                yield return heldOut;
+        }
+
+        // In the first version of the tally, each external hospital has signed its totals alone.
+        if (FindExactFigure(ScopeNames.External, figures.Tally.External) is { } exact)
+            yield return exact;
         else if (figures.External is not null)
-            yield return Summarise(ScopeNames.External, figures.External);
+            yield return Summarise(ScopeNames.External, figures.External, Level);
     }
 
     public ArmComparison? CompareWithOwnModels()
@@ -64,7 +73,9 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
     /// <summary>Reads the adjusted ratio of the slide score; null if there is none.</summary>
     public SlideEffect? ReadSlideEffect()
     {
-        if (!figures.Plan.Effects.HasSlideScore)
+        if (GainReader is { } reader)
+            return reader.ReadRatio();
+        if (!figures.Plan.Effects.HasSlideScore || figures.IsHeldOut)
             return null;
 
         var slides = new TalliedEffects(protocol, figures.Totals, figures.VarianceFactor, figures.Patients).ReadAdjusted().FirstOrDefault();
@@ -76,25 +87,38 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
             Level ?? ReportFormat.UsualLevel, slides.Size.Patients, verdict);
     }
 
+    public ArmComparison? ReadSlideSlope() => GainReader?.ReadSlope();
+
     /// <summary>Networks stop by a rule or after their planned rounds; only a fit can lack its end.</summary>
     private static bool IsUnfinished(ModelReport trained) => trained.Report.Protocol.Plan.HasRegression && !trained.HasConverged;
 
     /// <summary>The figure that a single external hospital signs is about the same patients as its totals, and has no noise.</summary>
-    private ArmSummary? FindOnlyExternalHospital()
+    private ArmSummary? FindExactFigure(string scope, ImmutableArray<TalliedHospital> hospitals)
     {
-        if (!figures.IsMasked || figures.Tally.External is not [var only])
+        if (!figures.IsMasked || hospitals is not [var only] || protocol.Sites.Any(s => s.Id == only.Site && s.Role == SiteRole.Train))
             return null;
-
         var signed = model.Report.Comparisons.FindSummary(ArmNames.Federated, model.Name, ScopeNames.Site(only.Site));
-        return signed is { Seeds: 1, Low: not null } ? signed : null;
+        return signed is { Seeds: 1, Low: not null } ? signed with { Scope = scope, Sites = 1 } : null;
     }
 
-    private ArmSummary Summarise(string scope, PartEstimate part)
+    private ArmSummary? SummariseGroup(string scope, TalliedFigures group)
     {
-        var interval = part.Figure.GetMetricInterval(Z);
+        if (FindExactFigure(scope, group.Tally.Hospitals) is { } exact)
+            return exact;
+        if (group.Overall is null)
+            return null;
+
+        // Held-out patients have no part in the choice of the primary model.
+        return Summarise(scope, new PartEstimate(group.Overall, group.Hospitals, group.Patients), group.IsHeldOut ? null : Level);
+    }
+
+    /// <param name="level">The widened level; null for the usual one.</param>
+    private ArmSummary Summarise(string scope, PartEstimate part, double? level)
+    {
+        var interval = part.Figure.GetMetricInterval(level is null ? Interval.Z95 : Z);
         var summary = new ArmSummary(ArmNames.Federated, model.Name, scope, part.Figure.Value, Sd: null,
             interval.Low, interval.High, Seeds: 1, part.Patients);
-        return summary with { Sites = part.Hospitals, Level = Level };
+        return summary with { Sites = part.Hospitals, Level = level };
     }
 
     private ArmComparison Compare(PartEstimate difference, string against, string arm, double? margin)

@@ -13,7 +13,7 @@ internal static class ShortcutWarning
     private const double MinGain = 0.02;
 
     /// <summary>Gets the warning; null if there is no reason for one.</summary>
-    public static string? Of(StudyComparisons comparisons, InputSpec inputs)
+    public static string? Of(StudyComparisons comparisons, InputSpec inputs, bool judgesTiles = true)
     {
         var signature = Find(comparisons, ShortcutNames.Signature);
         var hospital = Find(comparisons, ShortcutNames.Hospital);
@@ -21,7 +21,7 @@ internal static class ShortcutWarning
         var tiles = Find(comparisons, ShortcutNames.TileCount);
         var metric = ReportFormat.Metric(comparisons.Metric);
         var hospitalPredicts = hospital?.Low > chance;
-        if (tiles?.Low > chance && !hospitalPredicts)
+        if (judgesTiles && tiles?.Low > chance && !hospitalPredicts)
         {
             return $"The number of tiles alone predicts the outcome ({metric} {ReportFormat.Value(tiles.Mean)}). The model may see how "
                 + "large the tissue is, and not what is in it.";

@@ -37,7 +37,7 @@ public static class UpdateLayout
     public static long GetMaxModelBytes(StudyProtocol protocol) =>
         HeaderBytes + Math.Max(RunLength.SumsBytes(protocol),
             protocol.EachModel().Sum(m => (long)ShapeOf(m).Finished.SharedCount) * sizeof(float))
-        + protocol.Plan.Methods.Max(m => m.Layout?.Fits is not { } fits ? 0
+        + protocol.Plan.Methods.Max(m => m.Layout?.Fits is not { } fits ? m.Layout?.Tally?.Format.Count * sizeof(long) ?? 0
             : (fits.MaxStateValues * sizeof(float)) + GetMaxUpdateBytes(protocol, m.Name));
 
     /// <summary>Gets the model that a study trains.</summary>

@@ -15,6 +15,8 @@ public sealed class FirstTable(StudyProtocol model)
     /// <summary>Gets the number of sums: all patients, then those of each variable and of the outcome.</summary>
     public int Length => 1 + variables.Sum(LengthOf);
 
+    private int Minimum => Math.Max(1, model.Reporting.MinimumCell);
+
     /// <summary>Sums a hospital's patients.</summary>
     /// <param name="rows">Each patient's clinical values, then the outcome: a number or the index of a code; NaN if missing.</param>
     /// <param name="weights">The secret weight of each patient.</param>
@@ -29,34 +31,50 @@ public sealed class FirstTable(StudyProtocol model)
     /// <summary>Gets the rows from the sums of all hospitals. A group below the smallest cell has no figure.</summary>
     public ImmutableArray<TableRowSummary> Describe(ReadOnlySpan<double> totals)
     {
-        var (rows, all, minimum) = (ImmutableArray.CreateBuilder<TableRowSummary>(), totals[0], Math.Max(1, model.Reporting.MinimumCell));
-        double Percent(double count) => Math.Clamp(Math.Round(100 * count / all), 0, 100);
-        totals = totals[1..];
+        var patients = (int)Math.Max(1, Math.Round(totals[0]));
+        var rows = new List<TableRowSummary>();
+        var start = 1;
         foreach (var variable in variables.Where(v => LengthOf(v) > 0))
         {
-            var sums = totals[..LengthOf(variable)].ToArray();
-            totals = totals[sums.Length..];
+            var sums = totals.Slice(start, LengthOf(variable)).ToArray();
+            start += sums.Length;
             var known = variable.Type == VariableType.Code ? sums.Sum() : sums[0];
-            if (variable.Type == VariableType.Code)
-            {
-                // One withheld group would follow from the others, so the next smallest is withheld too.
-                var cut = sums.Count(n => n < minimum) == 1 && sums.Length > 1 ? Math.BitIncrement(sums.Order().ElementAt(1)) : minimum;
-                rows.AddRange(variable.Codes.Zip(sums, (code, n) =>
-                    new TableRowSummary($"{variable.Name}: {code}", n < cut ? null : Percent(n))));
-            }
-            else
-            {
-                var (mean, spread) = (sums[1] / known, variable.Spread!.Value);
-                rows.Add(known < minimum ? new(variable.Name) : new(variable.Name, null, Short(variable.Typical!.Value + (spread * mean)),
-                    Short(spread * Math.Sqrt(Math.Max(0, (sums[2] / known) - (mean * mean))))));
-            }
 
-            // Noise alone must not pass for missing values.
-            if (all - known >= minimum + (2 * RareCodes.Noise * Math.Sqrt(sums.Length + 1)))
-                rows.Add(new TableRowSummary($"{variable.Name}, missing", Percent(all - known)));
+            // Noise alone must not pass for missing values, and no outcome is missing.
+            var hasGaps = start < Length && patients - known >= Minimum + (2 * RareCodes.Noise * Math.Sqrt(sums.Length + 1));
+            var missing = hasGaps ? (int)Math.Min(patients, Math.Round(patients - known)) : 0;
+            var missingPercent = (int)Math.Round(100.0 * missing / patients);
+            if (variable.Type == VariableType.Code)
+                rows.AddRange(DescribeCodes(variable, WholeCounts.Fit(sums, patients - missing), patients, 100 - missingPercent));
+            else
+                rows.Add(DescribeNumber(variable, sums));
+            if (hasGaps)
+                rows.Add(new TableRowSummary($"{variable.Name}, missing", missingPercent));
         }
 
-        return rows.ToImmutable();
+        return [.. rows];
+    }
+
+    /// <param name="knownPercent">What the percentages of the codes add up to.</param>
+    private IEnumerable<TableRowSummary> DescribeCodes(Variable variable, int[] counts, int patients, int knownPercent)
+    {
+        // One withheld group would follow from the others, so the next smallest is withheld too.
+        var hasOneSmallGroup = counts.Count(count => count < Minimum) == 1 && counts.Length > 1;
+        var minShown = hasOneSmallGroup ? counts.Order().ElementAt(1) + 1 : Minimum;
+        var percents = WholeCounts.Fit(Array.ConvertAll(counts, count => 100.0 * count / patients), knownPercent);
+        foreach (var (i, code) in variable.Codes.Index())
+            yield return new TableRowSummary($"{variable.Name}: {code}", counts[i] < minShown ? null : percents[i]);
+    }
+
+    private TableRowSummary DescribeNumber(Variable variable, double[] sums)
+    {
+        var known = sums[0];
+        if (known < Minimum)
+            return new TableRowSummary(variable.Name);
+        var mean = sums[1] / known;
+        var deviation = Math.Sqrt(Math.Max(0, (sums[2] / known) - (mean * mean)));
+        var spread = variable.Spread!.Value;
+        return new TableRowSummary(variable.Name, null, Short(variable.Typical!.Value + (spread * mean)), Short(spread * deviation));
     }
 
     /// <summary>A number without a declared scale is left out, since the noise would have no measure.</summary>
@@ -69,7 +87,7 @@ public sealed class FirstTable(StudyProtocol model)
             new() { Name = name, Type = VariableType.Code, Codes = codes, KnownAt = KnownAt.Later };
         return model.Task switch
         {
-            BinaryTask task => Coded(task.Outcome, ["other", task.PositiveName]),
+            BinaryTask task => Coded(task.Outcome, [new StudyWords(model).NegativeClass, task.PositiveName]),
             MulticlassTask task => Coded(task.Outcome, task.Classes),
             SurvivalTask task => Coded(task.Event, ["censored", "event"]),
             var task => model.Dictionary.First(v => v.Name == task.OutcomeVariables[0]),

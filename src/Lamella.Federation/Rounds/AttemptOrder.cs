@@ -4,13 +4,20 @@ namespace Lamella.Federation;
 
 /// <summary>What an order has only under masks.</summary>
 /// <param name="Number">The attempt.</param>
-/// <param name="Sites">The number of its sites.</param>
+/// <param name="Sites">The number of its training sites.</param>
 /// <param name="Dropped">The clinical columns that the attempt has dropped.</param>
 /// <param name="KeepsState">Whether the site trains from a state of its own, and does not merely sum over its patients.</param>
 public sealed record AttemptOrder(int Number, int Sites, ImmutableArray<string> Dropped, bool KeepsState)
 {
     /// <summary>Gets the totals of the earlier rounds of the tally; null in other kinds of round.</summary>
     public ImmutableArray<TallyTotal>? Tally { get; init; }
+
+    /// <summary>Gets the sites of a round of the tally; null in other rounds, and in a study without held-out groups.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<SiteId>? Members { get; init; }
+
+    /// <summary>Gets whether the site has taken no part in the training.</summary>
+    internal bool IsForTester { get; init; }
 
     /// <summary>Gets the ledger entry that published the round, under which the site masks; the worker does not get it.</summary>
     [JsonIgnore]

@@ -102,25 +102,28 @@ public static class AttemptRules
                 : $"on {Date(deadline)} a new attempt begins without {Names(absent)}");
     }
 
-    /// <summary>Gets the training sites that may take part.</summary>
+    /// <summary>Gets the sites that may take part.</summary>
     internal static ImmutableArray<SiteId> GetAbleSites(FederationState state, StudyState study, long time) =>
-        [.. study.TrainingSites.Where(s => study.GetBlockingReason(state.Sites.GetValueOrDefault(s), time) is null)];
+        [.. study.SummingSites.Where(s => study.GetBlockingReason(state.Sites.GetValueOrDefault(s), time) is null)];
 
     /// <summary>Gets what an attempt with these sites lacks; null if nothing.</summary>
     internal static string? GetShortfall(StudyState study, ImmutableArray<SiteId> sites, long time)
     {
         var needed = study.Plan.Sum.MinSites;
-        var approved = study.TrainingSites.ToDictionary(s => s, s => study.ApprovalOf(s, time)?.MostSamples ?? 0);
+        // Hospitals that only test hide no update, so they do not count.
+        var main = study.Protocol.MainSites;
+        sites = [.. sites.Where(main.Contains)];
+        var approved = main.ToDictionary(s => s, s => study.ApprovalOf(s, time)?.MostSamples ?? 0);
         return sites.Length < needed ? $"{sites.Length} of at least {needed} sites"
-            : Quorum.GetShortfall(study.Protocol, study.TrainingSites, sites.ToDictionary(s => s, s => approved[s]), approved.Values.Sum());
+            : Quorum.GetShortfall(study.Protocol, main, sites.ToDictionary(s => s, s => approved[s]), approved.Values.Sum());
     }
 
     /// <summary>Gets whether a site has left the attempt, and not the study.</summary>
     private static bool IsLeaving(SiteInRound site) => site.Reason.StartsWith(ErrorCodes.AttemptEnded, StringComparison.Ordinal);
 
-    /// <summary>Finds the training sites that have not answered and still can.</summary>
+    /// <summary>Finds the sites that have not answered and still can.</summary>
     private static List<SiteId> FindSilent(FederationState state, StudyState study) =>
-        [.. study.TrainingSites.Where(s => !study.Answers.ContainsKey(s) && state.Sites.GetValueOrDefault(s) is not { IsRemoved: true })];
+        [.. study.SummingSites.Where(s => !study.Answers.ContainsKey(s) && state.Sites.GetValueOrDefault(s) is not { IsRemoved: true })];
 
     private static (List<SiteId> Sites, long Deadline) FindKeyless(StudyState study) =>
         ([.. study.Attempt!.Sites.Keys.Except(study.Attempt.Keys.Keys)], DeadlineOf(study, study.Attempt.OpenedAt));

@@ -19,6 +19,9 @@ public sealed record MaskedRun(int Attempt)
     /// <summary>Gets the number of these rounds.</summary>
     internal int TallyRounds { get; init; }
 
+    /// <summary>Gets the sites whose files these rounds have summed.</summary>
+    internal ImmutableArray<SiteId> Summed { get; init; } = [];
+
     /// <summary>Gets the sites whose patients are in the totals; the others added only noise.</summary>
     internal ImmutableArray<SiteId> Tallied { get; init; } = [];
 
@@ -36,6 +39,9 @@ public sealed record MaskedRun(int Attempt)
 
     /// <summary>Gets the highest round of earlier attempts, about which a site may still make a late statement.</summary>
     internal int HighestRound { get; init; } = int.MinValue;
+
+    /// <summary>Gets the state as a site that only tests may know it: without the masked updates of the training.</summary>
+    internal MaskedRun ForTester() => Previous?.Kind == RoundKind.Tally ? this : this with { Previous = null };
 
     /// <summary>Gets the files of <see cref="Previous"/>.</summary>
     public IEnumerable<string> GetPreviousFiles() =>

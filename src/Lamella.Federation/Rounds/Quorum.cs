@@ -22,10 +22,14 @@ public static class Quorum
         GetShortfall(protocol, invited, new RoundTotals([.. contributing.Keys], contributing.Values.Sum()), populationSamples);
 
     /// <summary>Gets what is missing to close a run's round; null if nothing is.</summary>
-    internal static string? GetShortfall(StudyState study, RunState run, RoundState round) => study.Attempt is not { } attempt
-        ? GetShortfall(study.Protocol, [.. round.Sites.Keys], round.GetTotals(), CountInvitedSamples(study, run, round))
-        : round.Accepted.Count() is var masked && masked < attempt.Sites.Count
-            ? $"{masked} of the {attempt.Sites.Count} sites whose masks must cancel" : null;
+    internal static string? GetShortfall(StudyState study, RunState run, RoundState round)
+    {
+        if (study.Attempt is null)
+            return GetShortfall(study.Protocol, [.. round.Sites.Keys], round.GetTotals(), CountInvitedSamples(study, run, round));
+        var masked = round.Accepted.Count();
+        var needed = study.ListMasking(round.Kind).Length;
+        return masked < needed ? $"{masked} of the {needed} sites whose masks must cancel" : null;
+    }
 
     private static string? GetShortfall(StudyProtocol protocol, IReadOnlyCollection<SiteId> invited, RoundTotals totals,
         long populationSamples)

@@ -55,7 +55,7 @@ internal static class Reapprovals
 
         bool IsAsked(SiteId site) => study.Attempt?.Sites.ContainsKey(site)
             ?? run.CurrentRound?.Sites.GetValueOrDefault(site)?.Stage != SiteStage.Excluded;
-        var awaited = study.TrainingSites.Where(s => IsDue(state, study, s) && IsAsked(s)).ToList();
+        var awaited = study.SummingSites.Where(s => IsDue(state, study, s) && IsAsked(s)).ToList();
         ImmutableArray<SiteId> ready = [.. AttemptRules.GetAbleSites(state, study, time).Except(awaited).Where(IsAsked)];
         if (awaited.Count == 0 || AttemptRules.GetShortfall(study, [.. ready, .. awaited], time) is not null)
             return null;

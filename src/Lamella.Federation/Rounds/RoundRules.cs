@@ -19,7 +19,7 @@ public sealed class RoundRules : IRoundRules
     public SitesSelected SelectSites(FederationState state, RunState run, IFederatedStrategy strategy, long time)
     {
         var study = state.StudyOf(run.Run);
-        var asked = run.CurrentRound!.Kind != RoundKind.Training ? study.TrainingSites
+        var asked = run.CurrentRound!.Kind != RoundKind.Training ? study.ListAsked(run.CurrentRound.Kind)
             : strategy.Select(run.CurrentRound.Round, study.TrainingSites);
         var reasons = asked.Order()
             .Select(s => (Site: s, Reason: study.GetExclusionReason(state.Sites.GetValueOrDefault(s), time))).ToList();
@@ -36,7 +36,7 @@ public sealed class RoundRules : IRoundRules
             return "it starts from another model";
         if (round.Kind == RoundKind.Training && update.Steps < 1)
             return "it reports no steps";
-        if (study.ApprovalOf(update.Site, time) is not { } approval)
+        if (study.LimitsOf(update.Site, time) is not { } approval)
             return "the site's approval is not valid";
         if (!approval.Covers(update.Samples))
             return $"it reports {update.Samples} samples where {approval.LeastSamples} to {approval.MostSamples} were approved";

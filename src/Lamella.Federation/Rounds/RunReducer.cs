@@ -72,7 +72,7 @@ internal static class RunReducer
         foreach (var excluded in e.Excluded)
             Require(study.GetExclusionReason(state.Sites.GetValueOrDefault(excluded.Site), time) is not null,
                 $"{excluded.Site} was excluded without a reason.");
-        var asked = round.Kind != RoundKind.Training ? study.TrainingSites
+        var asked = round.Kind != RoundKind.Training ? study.ListAsked(round.Kind)
             : study.Plan[e.Run.Strategy].Strategy.Select(e.Round, study.TrainingSites);
         Require(asked.Order().SequenceEqual(e.Invited.Concat(e.Excluded.Select(x => x.Site)).Order()),
             "The selected sites are not those of the strategy.");
@@ -106,7 +106,7 @@ internal static class RunReducer
         var site = SiteOf(run, e.Round, e.Site);
         Require(site.Update?.Update == e.Update, $"{e.Site} did not submit {e.Update}.");
         Require(
-            study.ApprovalOf(e.Site, time) is { } approval && approval.Covers(site.Update!.Samples),
+            study.LimitsOf(e.Site, time) is { } approval && approval.Covers(site.Update!.Samples),
             $"{e.Site} reports more samples than it approved.");
         return With(run, site with { Stage = SiteStages.Next(site.Stage, RunStep.AcceptUpdate), Norm = e.Norm });
     }
@@ -161,7 +161,9 @@ internal static class RunReducer
         Require(Quorum.GetShortfall(study, run, round) is null, "The round closes below its quorum.");
         return run with
         {
-            Masks = round.Kind == RoundKind.Tally ? run.Masks! with { Tallied = TallyRules.GetContributors(study, time) } : run.Masks,
+            Masks = round.Kind == RoundKind.Tally
+                ? run.Masks! with { Summed = study.ListMasking(round.Kind), Tallied = TallyRules.GetContributors(study, time) }
+                : run.Masks,
             CurrentRound =
                 round with { Result = e.Result, Contributions = e.Contributions, Population = PopulationOf(run, round, state, time) },
             LateUpdatesToCount = run.LateUpdatesToCount.RemoveAll(

@@ -107,10 +107,13 @@ public static class SiteRules
             RunLength.Visits(study.Protocol, method.Spec), [.. metrics])
         {
             Attempt = run.Masks is not { } masks ? null
-                : new AttemptOrder(masks.Attempt, study.Attempt!.Sites.Count, masks.Dropped, KeepsState: isTraining && method is LocalSteps)
+                : new AttemptOrder(masks.Attempt, study.ListMasking(RoundKind.Training).Length, masks.Dropped,
+                    KeepsState: isTraining && method is LocalSteps)
                 {
                     Context = run.CurrentRound.Context!,
-                    Run = run,
+                    Run = study.IsTester(me) ? run with { Masks = masks.ForTester() } : run,
+                    IsForTester = study.IsTester(me),
+                    Members = isTally && !study.Plan.Groups.HeldOut.IsEmpty ? study.ListMasking(RoundKind.Tally) : null,
                     Tally = isTally ? masks.Tally : null,
                 },
         };

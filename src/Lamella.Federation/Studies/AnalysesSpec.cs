@@ -31,6 +31,9 @@ public sealed record AnalysesSpec
     /// <summary>Gets the rising times at which survival is estimated; null: round times that fit the dictionary.</summary>
     public ImmutableArray<double>? Times { get; init; }
 
+    /// <summary>Gets whether the tally is that of version 2 or later.</summary>
+    internal bool IsFull => Version >= 2;
+
     /// <summary>Gets the variables that the analyses read besides the outcome.</summary>
     internal ImmutableArray<string> ListVariables() => [.. (AdjustFor ?? []).Union((Subgroups ?? []).Select(group => group.Variable))];
 }

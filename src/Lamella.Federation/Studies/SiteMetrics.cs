@@ -49,7 +49,7 @@ public static class SiteMetrics
     public static ImmutableArray<string> AskedInRounds(StudyProtocol protocol)
     {
         if (protocol.IsEvaluation)
-            return [];
+            return protocol.Analyses is null ? [] : [Analyses];
         var asked = ImmutableArray.CreateBuilder<string>();
         if (protocol.Analyses is not null)
             asked.Add(Analyses);

@@ -75,6 +75,9 @@ public sealed record CrossValidation(int Folds = 5) : SplitSpec
 
     /// <summary>Gets the external hospitals that are reported apart from the test set, with all their patients; null: none.</summary>
     public ImmutableArray<SiteId>? OutsideTestSet { get; init; }
+
+    /// <summary>Gets whether a hospital's marks decide which of its patients are in the test set.</summary>
+    internal bool HasTestSetAt(SiteId site) => TestSet is true && OutsideTestSet?.Contains(site) is not true;
 }
 
 /// <summary>A split under a seed. Its test patients take no part in what is chosen within it.</summary>

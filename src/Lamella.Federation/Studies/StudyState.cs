@@ -46,7 +46,27 @@ public sealed record StudyState(string Study, StudyProtocol Protocol, StudyPropo
     public ImmutableArray<SiteId> TrainingSites { get; } =
         [.. Protocol.Sites.Where(s => s.Role == SiteRole.Train).Select(s => s.Id).Order()];
 
+    /// <summary>Gets the sites that take part in rounds, in site-id order: those that train, and the testers.</summary>
+    internal ImmutableArray<SiteId> SummingSites { get; } =
+        [.. Protocol.Sites.Where(s => s.Role == SiteRole.Train || Protocol.Analyses is { IsFull: true }).Select(s => s.Id).Order()];
+
     internal TrainingPlan Plan => Protocol.Plan;
+
+    /// <summary>Gets whether a site takes part only in the rounds of the tally.</summary>
+    internal bool IsTester(SiteId site) => Protocol.Analyses is { IsFull: true } && !TrainingSites.Contains(site);
+
+    /// <summary>Gets the sites that a kind of round asks, unless a strategy selects fewer.</summary>
+    internal ImmutableArray<SiteId> ListAsked(RoundKind kind) => kind == RoundKind.Tally ? SummingSites : TrainingSites;
+
+    /// <summary>Gets the sites of the current attempt whose masks cancel in a kind of round.</summary>
+    internal ImmutableArray<SiteId> ListMasking(RoundKind kind) => [.. ListAsked(kind).Where(Attempt!.Sites.ContainsKey)];
+
+    /// <summary>Gets the limits of a site's updates. No approval can name 0 training patients, which is what a tester has.</summary>
+    internal StudyApproved? LimitsOf(SiteId site, long time)
+    {
+        var approval = ApprovalOf(site, time);
+        return approval is not null && IsTester(site) ? approval with { LeastSamples = 0, MostSamples = 0 } : approval;
+    }
 
     /// <summary>Gets what a site has done in a masked study.</summary>
     public AttemptUse UseOf(SiteId site) => Uses.GetValueOrDefault(site, AttemptUse.None);
@@ -56,10 +76,16 @@ public sealed record StudyState(string Study, StudyProtocol Protocol, StudyPropo
         ?? (Attempt?.Sites.ContainsKey(site!.Site) is false ? $"is not in attempt {Attempt.Number}" : null);
 
     /// <summary>Explains that a site has approved, and the masked training goes on without it; null otherwise.</summary>
-    internal string? DescribeLeftOut(SiteState? site, long time) =>
-        GetBlockingReason(site, time) is null && TrainingSites.Contains(site!.Site) && Attempt?.Sites.ContainsKey(site.Site) is false
-            ? $"has approved, but does not train, because attempt {Attempt.Number} began without it. To include it, the researcher must "
-                + "propose the study again under another name" : null;
+    internal string? DescribeLeftOut(SiteState? site, long time)
+    {
+        if (GetBlockingReason(site, time) is not null || !SummingSites.Contains(site!.Site))
+            return null;
+        if (Attempt is null || Attempt.Sites.ContainsKey(site.Site))
+            return null;
+        var loss = IsTester(site.Site) ? "is not in the totals" : "does not train";
+        return $"has approved, but {loss}, because attempt {Attempt.Number} began without it. To include it, the researcher must "
+            + "propose the study again under another name";
+    }
 
     /// <summary>Gets a site's approval that is valid at a time; null if there is none.</summary>
     public StudyApproved? ApprovalOf(SiteId site, long time) =>
@@ -72,7 +98,7 @@ public sealed record StudyState(string Study, StudyProtocol Protocol, StudyPropo
     /// <param name="site">Its state in the federation; null if it never joined.</param>
     /// <param name="time">Milliseconds since 1970 UTC.</param>
     public string? GetBlockingReason(SiteState? site, long time) => Cancellation is not null
-        ? "is not asked any more: the study was cancelled" : GetApprovalBlockingReason(site, SiteMetrics.NeededBy(Protocol), time);
+        ? "is not asked any more: the study was cancelled" : GetApprovalBlockingReason(site, ListNeededMetrics(site), time);
 
     /// <summary>
     /// Gets the reason why a site may not score models at a time; null if it may. A site that is only used for testing needs no other
@@ -92,6 +118,9 @@ public sealed record StudyState(string Study, StudyProtocol Protocol, StudyPropo
         Cancellation is not null ? "is not asked any more: the study was cancelled"
         : Proposal.Metrics.Contains(SiteMetrics.TileCounts) ? GetApprovalBlockingReason(site, [SiteMetrics.TileCounts], time)
         : $"is not asked: the study does not ask for {SiteMetrics.TileCounts}";
+
+    private ImmutableArray<string> ListNeededMetrics(SiteState? site) =>
+        site is not null && IsTester(site.Site) ? [SiteMetrics.TestMetrics] : SiteMetrics.NeededBy(Protocol);
 
     private string Found(SiteId site) => Checks.GetValueOrDefault(site) switch
     {

@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// Divides values into bins that would be about equally full if the values were normal. The place of a value x is
 /// <c>Bins / (1 + exp(-1.702 (x - Mean) / Deviation))</c>.
 /// </summary>
-internal readonly record struct BinScale(double Mean, double Deviation, int Bins)
+internal readonly record struct BinScale(double Mean, double Deviation, int Bins) : IScale
 {
     /// <summary>The slope with which the logistic function is closest to the normal distribution.</summary>
     private const double Slope = 1.702;
@@ -31,7 +31,6 @@ internal readonly record struct BinScale(double Mean, double Deviation, int Bins
         return new BinScale(unit * mean, unit * deviation, bins);
     }
 
-    /// <summary>Gets where a value lies: its bin, from 0, and as a fraction its place in the bin.</summary>
     public double PlaceOf(double value)
     {
         var place = Bins / (1 + Math.Exp(-Slope * (value - Mean) / Deviation));
@@ -40,6 +39,5 @@ internal readonly record struct BinScale(double Mean, double Deviation, int Bins
         return Math.Min(place, Math.BitDecrement(Bins));
     }
 
-    /// <summary>Gets the value at a place; a bin begins at its number.</summary>
     public double ValueAt(double place) => Mean + (Deviation * Math.Log(place / (Bins - place)) / Slope);
 }

@@ -26,7 +26,16 @@ internal sealed class CohortCounts(StudyProtocol model)
         return (counts[0], [.. reasons.Zip(counts.Skip(1))]);
     }
 
-    public ImmutableArray<TableRowSummary> ReadTable(TallyTotals totals) => table.Describe(totals[TableName].AsSpan());
+    /// <param name="patients">Their exact number; null if only the table has counted them.</param>
+    public ImmutableArray<TableRowSummary> ReadTable(TallyTotals totals, int? patients)
+    {
+        var sums = totals[TableName];
+        return table.Describe(sums.SetItem(0, patients ?? sums[0]).AsSpan());
+    }
+
+    /// <summary>Reads the patients of each outcome, with which the table ends.</summary>
+    public int[] CountOutcomes(TallyTotals totals, int patients) =>
+        WholeCounts.Fit(totals[TableName][^Math.Max(2, model.Task.Outputs)..], patients);
 
     private double[] CountFlow(TalliedPatients patients, TallyTotals earlier)
     {

@@ -67,7 +67,7 @@ internal sealed record HospitalPart(double Numerator, double Weight, double[] In
         return sum;
     }
 
-    private static HospitalPart OfAuc(ScoredPatients patients, int output, int positiveClass)
+    public static HospitalPart OfAuc(ScoredPatients patients, int output, int positiveClass)
     {
         var scores = patients.GetScores(output);
         var isPositive = Array.ConvertAll(patients.Outcome, outcome => outcome == positiveClass ? 1f : 0f);
@@ -80,7 +80,7 @@ internal sealed record HospitalPart(double Numerator, double Weight, double[] In
         return OfPairs(auc.Value, positives * negatives, RocAuc.Slopes(scores, isPositive));
     }
 
-    private static HospitalPart OfConcordanceIndex(ScoredPatients patients)
+    public static HospitalPart OfConcordanceIndex(ScoredPatients patients)
     {
         var index = ConcordanceIndex.Of(patients.Time, patients.Outcome, patients.Scores);
         if (index is null)

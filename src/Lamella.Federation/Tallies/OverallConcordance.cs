@@ -18,9 +18,10 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
 
     public IEnumerable<Tally> Declare()
     {
-        yield return Tally.OfSums(ResidualsName, round: 2, cells: bins.Tables,
+        var round = bins.TableRound + 1;
+        yield return Tally.OfSums(ResidualsName, round, cells: bins.Tables,
             "the share of pairs with all patients that the score orders rightly, less their mean", SumResiduals).WithExternalHospitals();
-        yield return Tally.OfSums(SquaresName, round: 2, cells: 1, "the square of that share", SumSquaredResiduals).WithExternalHospitals();
+        yield return Tally.OfSums(SquaresName, round, cells: 1, "the square of that share", SumSquaredResiduals).WithExternalHospitals();
     }
 
     public Estimate? Read(TallyTotals totals, TallyTotals reference, int minimumCell)

@@ -52,6 +52,14 @@ internal sealed class PairTable(double[] counts, int times, int bins)
         return Math.Min(sizes.With, sizes.Without) < Math.Max(2, minimumCell) + sizeNoise;
     }
 
+    /// <summary>Shifts the cells of each outcome equally, so that they add up to a total with less noise.</summary>
+    public PairTable ShiftTo(double events, double others)
+    {
+        var eventShift = (events - Count(isEvent: true)) / (times * bins);
+        var otherShift = (others - Count(isEvent: false)) / (times * bins);
+        return new([.. Cells.Select(cell => cell.Count + (cell.Middle.IsEvent ? eventShift : otherShift))], times, bins);
+    }
+
     /// <summary>Subtracts a multiple of another table, cell by cell.</summary>
     public PairTable Subtract(PairTable other, double factor) =>
         new([.. counts.Zip(other.Cells, (count, cell) => count - (factor * cell.Count))], times, bins);

@@ -1,8 +1,8 @@
 namespace Lamella.Federation;
 
 /// <summary>
-/// Tallies the test patients by outcome and bin of their score, for curves: one table for each output of the model. The first round
-/// fixes the borders of the bins, and the second fills them.
+/// Tallies the test patients by outcome and bin of their score, for curves: one table for each output of the model. The first rounds
+/// fix the borders of the bins, and the next fills them.
 /// </summary>
 internal sealed class ScoreBins(StudyProtocol model)
 {
@@ -16,10 +16,18 @@ internal sealed class ScoreBins(StudyProtocol model)
 
     private const double MinProbability = 1e-9;
 
+    private const string Ranks = "ranks";
+
     private readonly TaskSpec task = model.Task;
     private readonly Variable declared = TallyPlan.ScaleOf(model);
 
     public int Tables => task.Outputs;
+
+    /// <summary>Gets the round that fills the tables.</summary>
+    public int TableRound => HasRanks ? 2 : 1;
+
+    /// <summary>Gets whether the bins follow the scores' own distribution, and not a normal one.</summary>
+    private bool HasRanks => model.Plan.HasFullTally;
 
     private bool IsSurvival => task is SurvivalTask;
 
@@ -44,12 +52,19 @@ internal sealed class ScoreBins(StudyProtocol model)
     public static double ToLogit(float probability) =>
         Math.Log(Math.Max(probability, MinProbability) / Math.Max(1.0 - probability, MinProbability));
 
-    public BinScale GetScale(TallyTotals totals, int output)
+    public IScale GetScale(TallyTotals totals, int output)
     {
         if (IsPrivate)
             return PrivateCounts.ReadScale(totals, CountBins(totals));
-        return BinScale.Read(totals[Scores].AsSpan(2 * output, 2), CountPatients(totals), ScoreUnit, CountBins(totals));
+        if (!HasRanks)
+            return GetNormalScale(totals, output);
+        var histogram = totals[Ranks].AsSpan(output * RankScale.Ranges, RankScale.Ranges);
+        return new RankScale(GetFineScale(totals, output), histogram, CountBins(totals));
     }
+
+    /// <summary>Gets the mean and the deviation of the transformed scores.</summary>
+    public BinScale GetNormalScale(TallyTotals totals, int output) =>
+        BinScale.Read(totals[Scores].AsSpan(2 * output, 2), CountPatients(totals), ScoreUnit, CountBins(totals));
 
     /// <summary>Reads the counts of an output.</summary>
     /// <param name="scales">The totals that have fixed the bins.</param>
@@ -102,12 +117,14 @@ internal sealed class ScoreBins(StudyProtocol model)
             yield return Tally.OfSums(Scores, round: 0, cells: 2 * Tables, "the score and its square, clipped", SumScores);
         if (IsSurvival)
             yield return Tally.OfSums(Times, round: 0, cells: 2, "the root of the follow-up time and its square, clipped", SumTimes);
+        if (HasRanks)
+            yield return Tally.OfCounts(Ranks, round: 1, cells: Tables * RankScale.Ranges, "1 at a narrow range of the score", CountRanks);
     }
 
     private IEnumerable<Tally> DeclareTables()
     {
         var rows = IsSurvival ? "interval of time, the outcome" : "outcome";
-        var counts = Tally.OfCounts(Counts, round: 1, cells: Tables * TableCells,
+        var counts = Tally.OfCounts(Counts, TableRound, Tables * TableCells,
             $"1 at the {rows} and the range of the score", CountCells);
         yield return task is RegressionTask ? counts : counts.WithExternalHospitals();
         if (IsSurvival || IsPrivate)
@@ -115,27 +132,32 @@ internal sealed class ScoreBins(StudyProtocol model)
 
         if (task is RegressionTask)
         {
-            yield return Tally.OfSums(Predicted, round: 1, cells: 2 * MaxBins,
+            yield return Tally.OfSums(Predicted, TableRound, cells: 2 * MaxBins,
                 "the prediction and the outcome, scaled, at the range of the score", SumPredictionsAndOutcomes);
         }
         else
         {
-            yield return Tally.OfSums(Predicted, round: 1, cells: Tables * MaxBins,
+            yield return Tally.OfSums(Predicted, TableRound, cells: Tables * MaxBins,
                 "the predicted probability, at the range of the score", SumProbabilities);
         }
     }
 
-    private BinScale GetTimeScale(TallyTotals totals) => BinScale.Read(totals[Times].AsSpan(), CountPatients(totals), 1, TimeIntervals);
+    private BinScale GetFineScale(TallyTotals totals, int output) => GetNormalScale(totals, output) with { Bins = RankScale.Ranges };
+
+    public BinScale GetTimeScale(TallyTotals totals) => BinScale.Read(totals[Times].AsSpan(), CountPatients(totals), 1, TimeIntervals);
 
     private int CountBins(TallyTotals totals) => model.Plan.HasTotals && CountPatients(totals) >= MinForAllBins ? MaxBins : MinBins;
 
     /// <summary>Follow-up times are skewed, and their roots are closer to normal.</summary>
-    private double TransformTime(float time) => Math.Sqrt(Math.Max(0, time) / declared.Typical!.Value);
+    public double TransformTime(float time) => Math.Sqrt(Math.Max(0, time) / declared.Typical!.Value);
+
+    /// <summary>Inverts <see cref="TransformTime"/>.</summary>
+    public double RestoreTime(double root) => Math.Pow(Math.Max(0, root), 2) * declared.Typical!.Value;
 
     private IEnumerable<double> TransformScores(ScoredPatients patients, int output) => patients.GetScores(output).Select(TransformScore);
 
     /// <summary>Puts a score on a scale on which scores are about normal.</summary>
-    private double TransformScore(float score) => task switch
+    public double TransformScore(float score) => task switch
     {
         SurvivalTask => score,
         RegressionTask => Scale(score),
@@ -146,6 +168,19 @@ internal sealed class ScoreBins(StudyProtocol model)
         [.. Enumerable.Range(0, Tables).SelectMany(output => BinScale.Sum(TransformScores(patients.Scored, output), ScoreUnit))];
 
     private double[] SumTimes(TalliedPatients patients, TallyTotals earlier) => BinScale.Sum(patients.Scored.Time.Select(TransformTime), 1);
+
+    private double[] CountRanks(TalliedPatients patients, TallyTotals earlier)
+    {
+        var counts = new double[Tables * RankScale.Ranges];
+        for (var output = 0; output < Tables; output++)
+        {
+            var scale = GetFineScale(earlier, output);
+            foreach (var score in TransformScores(patients.Scored, output))
+                counts[(output * RankScale.Ranges) + (int)scale.PlaceOf(score)]++;
+        }
+
+        return counts;
+    }
 
     private double[] CountCells(TalliedPatients patients, TallyTotals earlier)
     {

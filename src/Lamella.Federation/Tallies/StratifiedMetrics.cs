@@ -12,7 +12,9 @@ internal sealed class StratifiedMetrics
         this.bins = bins;
         Within = new WithinFigure("within", "the hospital's figure", patients => [GetPart(patients.Scored)]);
         OverOwn = new WithinFigure("over-own", "the hospital's difference from its own model", CompareWithOwn);
-        if (model.Inputs.Bags is not null)
+        if (model.Plan.HasFullTally)
+            BesideOwn = new WithinFigure("beside-own", "the hospital's figure", MeasureBesideOwn) { HasSizes = false };
+        if (model.Inputs.Bags is not null && !model.IsEvaluation)
             OverClinical = new WithinFigure("over-clinical", "the hospital's difference from the clinical model", CompareWithClinical);
     }
 
@@ -20,15 +22,27 @@ internal sealed class StratifiedMetrics
 
     public WithinFigure OverOwn { get; }
 
+    /// <summary>Gets the model's metric on the pairs of patients behind <see cref="OverOwn"/>; null in the first version.</summary>
+    public WithinFigure? BesideOwn { get; }
+
     /// <summary>Gets the difference from the study's model on clinical variables alone; null unless the model reads slides.</summary>
     public WithinFigure? OverClinical { get; }
 
-    public IEnumerable<Tally> Declare() => [.. Within.Declare(), .. OverOwn.Declare(), .. OverClinical?.Declare() ?? []];
+    /// <summary>Lists the tallies of a group. Held-out patients test no hospital's own model.</summary>
+    public IEnumerable<Tally> Declare(PatientGroup group)
+    {
+        WithinFigure?[] figures = group == PatientGroup.Development ? [Within, OverOwn, BesideOwn, OverClinical] : [Within, OverClinical];
+        return figures.OfType<WithinFigure>().SelectMany(figure => figure.Declare());
+    }
 
     /// <summary>Gets what some patients of one hospital add to the model's metric.</summary>
     public HospitalPart GetPart(ScoredPatients patients) => HospitalPart.Of(model.Task, patients, bins.Scale);
 
-    private List<HospitalPart> CompareWithOwn(TalliedPatients patients)
+    private List<HospitalPart> CompareWithOwn(TalliedPatients patients) => PairWithOwn(patients).ConvertAll(pair => pair.Difference);
+
+    private List<HospitalPart> MeasureBesideOwn(TalliedPatients patients) => PairWithOwn(patients).ConvertAll(pair => pair.Federated);
+
+    private List<Pair> PairWithOwn(TalliedPatients patients)
     {
         // Knowing its hospital's mean outcome is a real merit of an own model, so this comparison keeps the whole error.
         if (model.Task is RegressionTask)
@@ -39,9 +53,9 @@ internal sealed class StratifiedMetrics
     }
 
     private List<HospitalPart> CompareWithClinical(TalliedPatients patients) =>
-        Compare(patients, patients.Clinical, GetPart, isByFold: false);
+        Compare(patients, patients.Clinical, GetPart, isByFold: false).ConvertAll(pair => pair.Difference);
 
-    private static List<HospitalPart> Compare(TalliedPatients patients, float[]? otherScores, Func<ScoredPatients, HospitalPart> getPart,
+    private static List<Pair> Compare(TalliedPatients patients, float[]? otherScores, Func<ScoredPatients, HospitalPart> getPart,
         bool isByFold)
     {
         if (otherScores is null || !Array.TrueForAll(otherScores, float.IsFinite))
@@ -49,14 +63,16 @@ internal sealed class StratifiedMetrics
 
         var federated = patients.Scored;
         var other = new ScoredPatients(federated.Outcome, otherScores, federated.Outputs, federated.Time);
-        var differences = new List<HospitalPart>();
+        var pairs = new List<Pair>();
         foreach (var rows in Enumerable.Range(0, federated.Count).GroupBy(row => isByFold ? patients.FoldOf(row) : 0))
         {
             var ofFederated = getPart(federated.Take([.. rows]));
             var ofOther = getPart(other.Take([.. rows]));
-            differences.Add(ofFederated.Subtract(ofOther));
+            pairs.Add(new Pair(ofFederated, ofFederated.Subtract(ofOther)));
         }
 
-        return differences;
+        return pairs;
     }
+
+    private sealed record Pair(HospitalPart Federated, HospitalPart Difference);
 }

@@ -1,31 +1,49 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Federation;
 
 /// <summary>All that a ledger has about the tally of a model. Reports read nothing else for their figures over all hospitals.</summary>
-/// <param name="Summed">The number of hospitals that added noise to masked totals; 0 without masks.</param>
+/// <param name="Summed">The number of main hospitals that added noise to masked totals; 0 without masks.</param>
 /// <param name="Hospitals">Those whose patients are in the totals, each with the training patients that it signed; without masks, with its
 /// test patients and its own totals.</param>
-/// <param name="External">The totals of each hospital that only tests, with its test patients.</param>
+/// <param name="External">The totals that each hospital which only tests has signed alone, with its test patients.</param>
 internal sealed record StudyTally(
     ImmutableArray<TallyTotal> Totals, int Summed, ImmutableArray<TalliedHospital> Hospitals, ImmutableArray<TalliedHospital> External)
 {
+    /// <summary>Gets the held-out groups beside the main one, whose sums are among the <see cref="Totals"/>.</summary>
+    public ImmutableArray<GroupMembers> Further { get; init; } = [];
+
+    /// <summary>Gets the clinical model's figure within hospitals on which the study's models agree; see ClinicalBaseline.</summary>
+    [JsonIgnore]
+    public ImmutableDictionary<PatientGroup, double> ClinicalWithin { get; init; } = [];
+
     /// <summary>Reads the tally of a run; null if it has none, or has not finished.</summary>
     public static StudyTally? Read(StudyState study, RunState run)
     {
         if (!run.IsScorable || !study.Plan[run.Run.Strategy].IsAnalysed(run.Run))
             return null;
-
         var external = ReadSignedTotals(study, run, SiteRole.External);
         if (!study.Plan.HasTotals)
             return new StudyTally(Totals: [], Summed: 0, ReadSignedTotals(study, run, SiteRole.Train), external);
         if (!TallyRules.HasEnded(study, run))
             return null;
 
-        var summed = run.LastOutcome!.Sites.Count(site => site.Kind == ParticipationKind.Contributed);
-        var hospitals = run.Masks!.Tallied.Select(site => new TalliedHospital(site, run.Samples.GetValueOrDefault(site), Totals: []));
-        return new StudyTally(run.Masks.Tally, summed, [.. hospitals], external);
+        var main = ReadMembers(study, run, study.Plan.Groups.Main);
+        return new StudyTally(run.Masks!.Tally, main.Summed, main.Hospitals, external)
+        {
+            Further = [.. study.Plan.Groups.Further.Select(group => ReadMembers(study, run, group))],
+        };
     }
 
-    public TalliedFigures GetFigures(StudyProtocol model) => new(model, this);
+    /// <summary>Gets the figures of the main group.</summary>
+    public TalliedFigures GetFigures(StudyProtocol model) => new(model, this, model.Plan.Groups.Main);
+
+    /// <summary>Gets the figures of each further group.</summary>
+    public IEnumerable<TalliedFigures> ListFurtherFigures(StudyProtocol model)
+    {
+        foreach (var (group, summed, hospitals) in Further)
+            yield return new TalliedFigures(model, this with { Summed = summed, Hospitals = hospitals, Further = [] }, group);
+    }
 
     /// <summary>Leaves out the training hospitals that have signed only noise.</summary>
     public StudyTally WithoutSilentHospitals()
@@ -33,6 +51,14 @@ internal sealed record StudyTally(
         if (Summed > 0)
             return this;
         return this with { Hospitals = Hospitals.RemoveAll(hospital => TallyRules.IsSilentAlone(hospital.Patients)) };
+    }
+
+    private static GroupMembers ReadMembers(StudyState study, RunState run, PatientGroup group)
+    {
+        var sites = study.Plan.Groups.ListSites(group);
+        var tallied = run.Masks!.Tallied.Where(sites.Contains);
+        var hospitals = tallied.Select(site => new TalliedHospital(site, run.Samples.GetValueOrDefault(site), Totals: []));
+        return new GroupMembers(group, run.Masks.Summed.Count(sites.Contains), [.. hospitals]);
     }
 
     private static ImmutableArray<TalliedHospital> ReadSignedTotals(StudyState study, RunState run, SiteRole role)
@@ -51,3 +77,7 @@ internal sealed record StudyTally(
 
 /// <param name="Totals">Its own totals; empty if they were masked.</param>
 internal sealed record TalliedHospital(SiteId Site, long Patients, ImmutableArray<TallyTotal> Totals);
+
+/// <param name="Summed">The number of hospitals that added noise to the group's totals.</param>
+/// <param name="Hospitals">Those that also allowed their patients in them.</param>
+internal sealed record GroupMembers(PatientGroup Group, int Summed, ImmutableArray<TalliedHospital> Hospitals);

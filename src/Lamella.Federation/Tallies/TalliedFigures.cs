@@ -5,16 +5,18 @@ internal sealed class TalliedFigures
 {
     private readonly StudyProtocol model;
 
-    public TalliedFigures(StudyProtocol model, StudyTally tally)
+    public TalliedFigures(StudyProtocol model, StudyTally tally, PatientGroup group)
     {
         this.model = model;
+        Group = group;
         Tally = tally.WithoutSilentHospitals();
         Totals = ReadTotals();
         if (Tally.Hospitals.IsEmpty)
             return;
 
         Patients = CountPatients();
-        if (!IsMasked)
+        Hospitals = IsHeldOut ? HeldOutTallies.ReadSize(Totals).Hospitals : Tally.Hospitals.Length;
+        if (!IsMasked || HasOnlySize)
             return;
 
         Overall = ReadOverall();
@@ -26,12 +28,19 @@ internal sealed class TalliedFigures
             return;
 
         Within = ReadWithin();
-        OverOwn = ReadPart(Plan.Stratified.OverOwn);
+        OverOwn = IsHeldOut ? null : ReadPart(Plan.Stratified.OverOwn);
         OverClinical = ReadPart(Plan.Stratified.OverClinical);
         External = ReadExternal();
     }
 
     public TallyPlan Plan => model.Plan.Methods[0].Tally!;
+
+    public PatientGroup Group { get; }
+
+    public bool IsHeldOut => Group != PatientGroup.Development;
+
+    /// <summary>Gets whether the group is too small for any other totals.</summary>
+    public bool HasOnlySize => IsHeldOut && Patients < Federation.Tally.MinGroup;
 
     public StudyTally Tally { get; }
 
@@ -41,13 +50,21 @@ internal sealed class TalliedFigures
     public bool IsMasked => Tally.Summed > 0;
 
     /// <inheritdoc cref="Estimate.VarianceFactor"/>
-    public double VarianceFactor => model.Split is CrossValidation ? 2 : 1;
+    public double VarianceFactor => model.Split is CrossValidation && !IsHeldOut ? 2 : 1;
 
-    /// <summary>Gets the tested patients of the training hospitals.</summary>
+    /// <summary>Gets the tested patients.</summary>
     public int Patients { get; }
 
-    /// <summary>Gets whether these are the training patients, whose number the hospitals have signed.</summary>
-    public bool IsCountExact => model.Split is CrossValidation;
+    public int Hospitals { get; }
+
+    /// <summary>Gets the further patients of a held-out group whom too few hospitals would hide.</summary>
+    public int UnhiddenPatients => IsHeldOut ? HeldOutTallies.CountAll(Totals) - Patients : 0;
+
+    /// <summary>Gets whether their number has no noise. In a cross-validation, the hospitals have signed it.</summary>
+    public bool IsCountExact => IsHeldOut || model.Split is CrossValidation;
+
+    /// <summary>Gets the patients of each class, or without and with the event. They add up; null where that is unknown.</summary>
+    public int[]? Outcomes => IsCountExact && model.Task is not RegressionTask ? Plan.Cohort.CountOutcomes(Totals, Patients) : null;
 
     public Estimate? Overall { get; }
 
@@ -62,6 +79,14 @@ internal sealed class TalliedFigures
 
     public int ExternalPatients => (int)Tally.External.Sum(hospital => hospital.Patients);
 
+    /// <summary>Reads the table of the patients; empty if the totals have none.</summary>
+    public ImmutableArray<TableRowSummary> ReadCharacteristics()
+    {
+        if (model.Plan.CoversTests || HasOnlySize)
+            return [];
+        return Plan.Cohort.ReadTable(Totals, IsCountExact ? Patients : null);
+    }
+
     private TallyTotals ReadTotals()
     {
         if (!IsMasked && !Tally.Hospitals.IsEmpty)
@@ -69,11 +94,14 @@ internal sealed class TalliedFigures
 
         // The variances of the hospitals' noise add up.
         var noiseFactor = Math.Sqrt(Tally.Summed) * Plan.GetNoiseFactor(Tally.Summed);
-        return new TallyTotals(Tally.Totals, noiseFactor);
+        var totals = new TallyTotals(Tally.Totals, noiseFactor);
+        return IsHeldOut ? new HeldOutTallies(model, Group).Select(totals) : totals;
     }
 
     private int CountPatients()
     {
+        if (IsHeldOut)
+            return HeldOutTallies.ReadSize(Totals).Patients;
         if (IsCountExact || !IsMasked)
             return (int)Tally.Hospitals.Sum(hospital => hospital.Patients);
         return (int)Math.Round(ScoreBins.CountPatients(Totals));
@@ -98,7 +126,15 @@ internal sealed class TalliedFigures
     private PartEstimate? ReadWithin()
     {
         var within = ReadPart(Plan.Stratified.Within);
-        if (within is null || model.Task is RegressionTask)
+        if (within is null)
+            return null;
+        if (Tally.ClinicalWithin.TryGetValue(Group, out var clinical))
+        {
+            var gain = Plan.Stratified.OverClinical?.Read(Totals, VarianceFactor)?.Value ?? 0;
+            within = within with { Figure = within.Figure with { Value = Math.Min(1, clinical + gain) } };
+        }
+
+        if (model.Task is RegressionTask)
             return within;
 
         // An AUC or a C-index gets the score interval, with the classes' sizes over all hospitals.
@@ -125,7 +161,7 @@ internal sealed class TalliedFigures
     /// <summary>The same hospitals get the same number in every figure, although each has counted them with its own noise.</summary>
     private int CountPatients(PartEstimate part)
     {
-        if (part.Hospitals == Tally.Hospitals.Length)
+        if (part.Hospitals == Hospitals)
             return Patients;
         if (part.Hospitals == Within?.Hospitals)
             return Within.Patients;

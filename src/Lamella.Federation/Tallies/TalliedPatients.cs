@@ -16,6 +16,15 @@ internal sealed record TalliedPatients(ScoredPatients Scored)
     /// <summary>Gets their values of the variables that the analyses read.</summary>
     public IReadOnlyList<ImmutableArray<double>> Analysed { get; init; } = [];
 
+    /// <summary>Gets their clinical columns, as the model reads them.</summary>
+    public IReadOnlyList<float[]> Covariates { get; init; } = [];
+
+    /// <summary>Gets their numbers of tiles; null unless the model reads slides.</summary>
+    public float[]? Tiles { get; init; }
+
+    /// <summary>Gets the number of held-out patients that the hospital reports. A withdrawal of consent must not change it.</summary>
+    public int ReportedCount { get; init; } = Scored.Count;
+
     /// <summary>Gets the clinical values and then the outcome of every included patient.</summary>
     public IReadOnlyList<double[]> Rows { get; init; } = [];
 
@@ -26,6 +35,12 @@ internal sealed record TalliedPatients(ScoredPatients Scored)
     public bool IsAlone { get; init; }
 
     public bool AllFinite => Scored.AllFinite && (OfSlides ?? []).All(float.IsFinite);
+
+    /// <summary>Gets whether a patient has the event, or the class that an output is about.</summary>
+    public bool HasEvent(int row, int output) => Scored.Outcome[row] == (Scored.Outputs > 1 ? output : 1);
+
+    /// <summary>Selects one output from some scores of these patients, [patients, outputs].</summary>
+    public float[] SelectOutput(float[] scores, int output) => [.. scores.Chunk(Scored.Outputs).Select(patient => patient[output])];
 
     /// <summary>Gets the fold of a test patient; 0 without a cross-validation.</summary>
     public int FoldOf(int row) => Scored.Groups.ElementAtOrDefault(row);

@@ -18,6 +18,8 @@ internal sealed record Tally(string Name, int Round, int Cells, double Noise, st
     /// <summary>With fewer patients, the figures of a group would be mostly noise.</summary>
     public const int MinGroup = 20;
 
+    public PatientGroup Group { get; init; }
+
     /// <summary>Gets whether it depends on the model. Other tallies are the same for all models of a study.</summary>
     public bool IsAboutModel { get; init; } = true;
 

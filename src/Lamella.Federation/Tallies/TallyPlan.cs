@@ -18,7 +18,15 @@ internal sealed class TallyPlan
         Overall = ChooseOverallFigure();
         Stratified = new StratifiedMetrics(model, Bins);
         Effects = new EffectPlan(model, Stratified);
-        All = [.. Declare().OrderBy(tally => tally.Round)];
+        if (model.Plan.HasFullTally)
+        {
+            Slope = model.Task is BinaryTask ? new CalibrationSlope(Bins) : null;
+            FollowUp = model.Task is SurvivalTask ? new MedianFollowUp(Bins) : null;
+            TileCount = model.Inputs.Bags is { Kind: BagKind.Tiles } ? new TileCountCheck(model.Task) : null;
+            SlideGain = SlideGain.AppliesTo(model) && !model.IsEvaluation ? new SlideGain(model, Bins) : null;
+        }
+
+        All = [.. DeclareAllGroups().OrderBy(tally => tally.Round)];
 
         var cells = All.Sum(tally => tally.Cells);
         Format = new VectorFormat(new ParameterManifest([new("cells", [cells], InitLaw.Zeros, 0)]), [""]);
@@ -40,6 +48,19 @@ internal sealed class TallyPlan
     public StratifiedMetrics Stratified { get; }
 
     public EffectPlan Effects { get; }
+
+    public CalibrationSlope? Slope { get; }
+
+    public MedianFollowUp? FollowUp { get; }
+
+    public TileCountCheck? TileCount { get; }
+
+    public SlideGain? SlideGain { get; }
+
+    public bool HasBrierScore => model.Plan.HasFullTally && model.Task is BinaryTask or MulticlassTask;
+
+    /// <summary>Gets whether patients are scored again without their clinical values.</summary>
+    public bool NeedsSlideScores => Effects.NeedsSlideScores || SlideGain is not null;
 
     /// <summary>Gets the variable whose declared scale bounds what a patient adds: the time, or a numeric outcome.</summary>
     public static Variable ScaleOf(StudyProtocol model) => model.Dictionary.First(v => v.Name == model.Task.OutcomeVariables[0]);
@@ -88,10 +109,11 @@ internal sealed class TallyPlan
 
     public IEnumerable<Tally> OfRound(int round) => All.Where(tally => tally.Round == round);
 
-    /// <summary>Gets a hospital's file of a round.</summary>
+    /// <summary>Gets a hospital's file of a round for one group; the cells of other groups are 0.</summary>
     /// <param name="patients">Null if the hospital adds only noise.</param>
     /// <param name="subject">Names the model; the noise depends on it.</param>
-    public float[] Sum(int round, TalliedPatients? patients, AttemptOrder attempt, Blur draws, string subject)
+    public float[] Sum(int round, TalliedPatients? patients, AttemptOrder attempt, Blur draws, string subject,
+        PatientGroup group = PatientGroup.Development)
     {
         // Under a guarantee, one patient's score must not decide whether the others count.
         if (Overall is PrivateCounts && patients is not null)
@@ -100,11 +122,16 @@ internal sealed class TallyPlan
         // The noise depends on all that the sums depend on, so that other sums get other noise.
         var earlier = attempt.Tally!.Value;
         var earlierHash = Convert.ToHexString(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(earlier)));
-        var noise = new NoiseSource(draws, GetNoiseFactor(attempt.Sites), $"{subject}:{earlierHash}");
+        var hospitals = attempt.Members?.Count(model.Plan.Groups.ListSites(group).Contains) ?? attempt.Sites;
+        var noise = new NoiseSource(draws, GetNoiseFactor(hospitals), $"{subject}:{earlierHash}");
 
         var file = new List<float>();
         foreach (var tally in All)
-            file.AddRange(tally.Round == round ? SumWithNoise(tally, patients, earlier, noise) : new float[tally.Cells]);
+        {
+            var isDue = tally.Round == round && tally.Group == group;
+            file.AddRange(isDue ? SumWithNoise(tally, patients, earlier, noise) : new float[tally.Cells]);
+        }
+
         return [.. file];
     }
 
@@ -176,7 +203,15 @@ internal sealed class TallyPlan
         return new OverallConcordance(Bins);
     }
 
-    private List<Tally> Declare()
+    private List<Tally> DeclareAllGroups()
+    {
+        var tallies = model.IsEvaluation ? [] : Declare(PatientGroup.Development);
+        foreach (var group in model.Plan.Groups.HeldOut)
+            tallies.AddRange(new HeldOutTallies(model, group).Declare(Declare(group)));
+        return tallies;
+    }
+
+    private List<Tally> Declare(PatientGroup group)
     {
         if (Overall is PrivateCounts)
             return [.. Bins.Declare()];
@@ -187,11 +222,23 @@ internal sealed class TallyPlan
         if (model.Plan.HasTotals)
         {
             tallies.AddRange(Overall.Declare());
-            tallies.AddRange(Stratified.Declare());
+            tallies.AddRange(Stratified.Declare(group));
         }
 
         tallies.AddRange(Effects.Declare());
-        return tallies;
+        tallies.AddRange(Slope?.Declare() ?? []);
+        if (HasBrierScore)
+            tallies.Add(BrierScore.Declare());
+        if (FollowUp is not null)
+            tallies.Add(FollowUp.Declare());
+        if (group == model.Plan.Groups.Main)
+        {
+            tallies.AddRange(TileCount?.Declare() ?? []);
+            tallies.AddRange(SlideGain?.Declare() ?? []);
+        }
+
+        // The ratios and the gain share the scale of the slide score.
+        return [.. tallies.DistinctBy(tally => tally.Name)];
     }
 
     /// <param name="Factor">The factor on the declared noise.</param>

@@ -11,7 +11,7 @@ internal static class TallyRules
     public static ImmutableArray<SiteId> GetContributors(StudyState study, long time)
     {
         ImmutableArray<SiteId> approving = [.. study.Attempt!.Sites.Keys.Where(site => HasApproved(study, site, time))];
-        return approving.Length >= GetMinContributors(study.Protocol) ? approving : [];
+        return approving.Count(study.Protocol.MainSites.Contains) >= GetMinContributors(study.Protocol) ? approving : [];
     }
 
     /// <summary>Gets the fewest hospitals whose patients can hide each other in masked totals.</summary>
@@ -34,7 +34,7 @@ internal static class TallyRules
             return false;
         if (!study.Plan.HasTotals)
             return study.Plan[run.Run.Strategy].IsAnalysed(run.Run);
-        if (study.Plan.CoversTests || study.TrainingSites.Contains(site))
+        if (study.Plan.CoversTests || study.SummingSites.Contains(site))
             return false;
 
         // An external hospital compares its patients with the totals of the training hospitals.

@@ -33,6 +33,13 @@ internal sealed class TallyTotals(ImmutableArray<TallyTotal> totals, double nois
         };
     }
 
+    /// <summary>Gets the totals whose names have a prefix, without it.</summary>
+    public TallyTotals Below(string prefix)
+    {
+        var selected = totals.Where(total => total.Name.StartsWith(prefix, StringComparison.Ordinal));
+        return new TallyTotals([.. selected.Select(total => total with { Name = total.Name[prefix.Length..] })], noiseFactor);
+    }
+
     /// <summary>Gets a sum of squares, which noise must not bring near 0.</summary>
     public double GetSquares(string name) => Math.Max(this[name][0], SumNoise);
 }

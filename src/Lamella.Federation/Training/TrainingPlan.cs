@@ -29,6 +29,11 @@ internal sealed class TrainingPlan
 
     public Summation Sum { get; }
 
+    public PatientGroups Groups => field ??= new PatientGroups(Study);
+
+    /// <inheritdoc cref="AnalysesSpec.IsFull"/>
+    public bool HasFullTally => Study.Analyses is { IsFull: true };
+
     /// <summary>Gets what the study asks for; each <see cref="Release"/> says what it gets.</summary>
     public Protection Protection { get; }
 
@@ -101,7 +106,12 @@ internal sealed class TrainingPlan
     {
         Sites = [.. Study.Sites.Select(s => s.Id == hospital ? s with { Role = SiteRole.External } : s)],
         Quorum = new QuorumSpec(),
-        Analyses = null,
+        Split = Study.Split is CrossValidation { TestSet: true } folds
+            ? folds with { OutsideTestSet = [.. folds.OutsideTestSet ?? [], hospital] }
+            : Study.Split,
+
+        // A test set cannot do without the tally.
+        Analyses = Study.Split is CrossValidation { TestSet: true } ? Study.Analyses : null,
         SecureAggregation = Study.MainSites.Length < SecureAggregationSpec.UsualMinSites ? null : Study.SecureAggregation,
     };
 
@@ -109,11 +119,12 @@ internal sealed class TrainingPlan
     {
         if (study.Privacy is not null)
             return Protection.DifferentialPrivacy;
-        return study.SecureAggregation is { Blur: true } ? Protection.Perturbation : Protection.None;
+        return study is { SecureAggregation.Blur: true, IsEvaluation: false } ? Protection.Perturbation : Protection.None;
     }
 
     private TrainingMethod ChooseMethod(StrategySpec spec) => (Protection, spec) switch
     {
+        _ when Study.IsEvaluation && Sum.IsMasked => new FinishedModel(this, spec),
         (Protection.DifferentialPrivacy, _) => new PrivateGradient(this, spec),
         (Protection.Perturbation, LbfgsSpec) => new PerturbedGradient(this, spec),
         (Protection.None, LbfgsSpec) => new ExactGradient(this, spec),

@@ -30,8 +30,14 @@ public sealed record Cohort(SiteId Site, ImmutableArray<CohortPatient> Train, Im
     /// </summary>
     public Func<ulong, IReadOnlyDictionary<string, int>>? DealFolds { get; init; }
 
+    /// <summary>Gets the test set of a hospital that cross-validates its other patients. They are in no fold.</summary>
+    internal ImmutableArray<CohortPatient> HeldOut { get; init; } = [];
+
+    /// <summary>Gets the ids of all original patients of <see cref="HeldOut"/>, including those excluded since.</summary>
+    internal ImmutableArray<string> DrawnHeldOut { get; init; } = [];
+
     /// <summary>Gets every patient once: the training set, then the others.</summary>
-    public IEnumerable<CohortPatient> Patients => Train.UnionBy(Test, p => p.Id);
+    public IEnumerable<CohortPatient> Patients => Train.UnionBy(Test, p => p.Id).Concat(HeldOut);
 
     /// <summary>Gets the share of patients that are tested at a time. Seeds may draw training patients from more than they use.</summary>
     public double TestShare { get; init; }

@@ -25,12 +25,23 @@ public static class CohortReader
         var patients = ReadPatients(protocol, map, joined, eligible.Ids, problems, notes, gaps);       // (2)
         var external = protocol.Sites.First(s => s.Id == site).Role == SiteRole.External;
         var outer = (protocol.Split as FoldSplit)?.Within ?? new OuterSplit(protocol.Split, seed);
+        var withOutcome = patients.Count;
+        var doubts = FindDoubts(protocol, map, eligible, patients);
+        ImmutableArray<CohortPatient> heldOut = [];
+        if (protocol.Split is CrossValidation crossValidation && crossValidation.HasTestSetAt(site))
+        {
+            // A hospital that cannot train still keeps its training patients out of the test set.
+            var marked = SplitByMarks(map, patients, joined, problems, notes);
+            patients = [.. external ? marked.Test : marked.Train];
+            heldOut = external ? [] : marked.Test;
+        }
+
         var (train, test) = Split(outer, protocol, draws, map, external, patients, joined, problems, notes); // (3)
         var validation = PatientSplit.DrawValidation(protocol, site, draws, patients, train);
         if (!validation.IsEmpty && outer.Split is not ColumnSplit)
             (train, test) = Divide(patients, PatientSplit.DrawBeside(validation, patients, outer, protocol.Task, draws));
         problems.ThrowIfAny();
-        if (patients.Count == 0 && eligible.Doubts.Count > 0)
+        if (withOutcome == 0 && eligible.Doubts.Count > 0)
             throw DataDoubt.ToException(eligible.Doubts);
         if (isTrained is not null && test.RemoveAll(p => isTrained(p.Id)) is var others && others.Length < test.Length)
         {
@@ -43,7 +54,8 @@ public static class CohortReader
         ImmutableArray<CohortPatient> summed = outer.Split.IsSameForAllSeeds && !protocol.Plan.CoversTests ? train : [.. patients];
         train = Limit(train, map.Limit, site, draws, outer.Seed, notes);                                            // (4)
         (string Reason, int Patients)[] excluded = [
-            .. eligible.Excluded, (ExclusionReasons.NoOutcome, found - patients.Count), (ExclusionReasons.NoSet, patients.Count - split),
+            .. eligible.Excluded, (ExclusionReasons.NoOutcome, found - withOutcome),
+            (ExclusionReasons.NoSet, withOutcome - split - heldOut.Length),
             (ExclusionReasons.Limit, split - train.Union(test).Count())];
         if (protocol.Reporting.PermuteOutcome)
             train = Permute(train, draws, outer.Seed);
@@ -52,7 +64,10 @@ public static class CohortReader
         var (drawn, drawnTests) = (train.Select(p => p.Id).ToImmutableArray(), test.Select(p => p.Id).ToImmutableArray());
         if (!map.Without.IsEmpty)                                                                      // (5)
             (train, test, summed) = (Without(train, map), Without(test, map), WithStandIns(Without(summed, map), summed.Length, draws));
-        RequirePatients(site, external, train, test, notes);
+        // A hospital that is too small to train may have nobody who is marked for the test set.
+        var mayBeEmpty = external && withOutcome > 0 && protocol.Split is CrossValidation { TestSet: true };
+        if (!mayBeEmpty)
+            RequirePatients(site, external, train, [.. test, .. heldOut], notes);
 
         // Where the report rests on totals, a small hospital counts like any other.
         if (!protocol.Plan.HasTotals)
@@ -72,8 +87,10 @@ public static class CohortReader
             TestShare = folds > 0 ? 1.0 / folds : (double)drawnTests.Length / split,
             DealFolds = folds > 0 ? deal => PatientSplit.Deal(patients, folds, protocol.Task, draws, deal,
                 first: !protocol.Plan.HasTotals ? 0 : draws.Open(deal, Purposes.FirstFold).NextInt(folds)) : null,
+            HeldOut = Without(heldOut, map),
+            DrawnHeldOut = [.. heldOut.Select(p => p.Id)],
             Gaps = [.. gaps],
-            Doubts = FindDoubts(protocol, map, eligible, patients),
+            Doubts = doubts,
             Excluded = [.. excluded.Where(e => e.Patients > 0)],
         };
     }
@@ -186,22 +203,27 @@ public static class CohortReader
             return ([], [.. patients]);
         if (split.Split is ColumnSplit)
         {
-            if (map.Split is not { } column)
-            {
-                problems.Add(ErrorCodes.MapInvalid, "The protocol reads the split from a column, but the site's "
-                    + "map has no 'split' entry.", "Add split: {column: ..., train: ..., test: ...} to the map.");
-                return ([], []);
-            }
-
-            var (train, test) = PatientSplit.ByColumn(patients, column, joined, problems, notes);
-            if (external)
-                test.UnionWith(train);
-            return ([.. patients.Where(p => !external && train.Contains(p.Id))], [.. patients.Where(p => test.Contains(p.Id))]);
+            var marked = SplitByMarks(map, patients, joined, problems, notes);
+            return external ? ([], [.. patients.Intersect(marked.Train.Concat(marked.Test))]) : marked;
         }
 
         return split.Split is CrossValidation ? ([.. patients], [.. patients])
             : Divide(patients, protocol.Plan.Guarantee is null ? PatientSplit.DrawBeside([], patients, split, protocol.Task, draws)
                 : PatientSplit.DrawEach(patients, (SeededSplit)split.Split, draws, split.Seed));
+    }
+
+    private static (ImmutableArray<CohortPatient> Train, ImmutableArray<CohortPatient> Test) SplitByMarks(
+        SiteMap map, List<CohortPatient> patients, JoinedTables joined, CohortProblems problems, List<string> notes)
+    {
+        if (map.Split is not { } column)
+        {
+            problems.Add(ErrorCodes.MapInvalid, "The protocol reads the split from a column, but the site's map has no 'split' entry.",
+                "Add split: {column: ..., train: ..., test: ...} to the map.");
+            return ([], []);
+        }
+
+        var (train, test) = PatientSplit.ByColumn(patients, column, joined, problems, notes);
+        return ([.. patients.Where(p => train.Contains(p.Id))], [.. patients.Where(p => test.Contains(p.Id))]);
     }
 
     private static (ImmutableArray<CohortPatient> Train, ImmutableArray<CohortPatient> Test) Divide(

@@ -31,7 +31,9 @@ internal sealed record ArmContext(
         {
             if (withTraining)
                 Add(site.Site.Id, PredictionTable.Train, site.PatientsOf(arm).Train);
-            Add(site.Site.Id, PredictionTable.Test, site.PatientsOf(arm).Test);
+            var hasBoth = site.Site.Role == SiteRole.Train && Study.Protocol.Split is CrossValidation { TestSet: true };
+            Add(site.Site.Id, hasBoth ? PredictionTable.OutOfFold : PredictionTable.Test, site.PatientsOf(arm).Test);
+            Add(site.Site.Id, PredictionTable.Test, site.PatientsOf(arm).HeldOut);
         }
 
         return rows.ToImmutable();
@@ -41,9 +43,16 @@ internal sealed record ArmContext(
             if (examples.Count == 0)
                 return;
             var all = scores(site, examples);
+            var hasSlideScores = arm.Arm == ArmNames.Federated && Study.Protocol.Plan.Methods[0].Tally?.NeedsSlideScores is true
+                && Study.Protocol.Plan.HasFullTally;
+            var ofSlides = hasSlideScores ? scores(site, TestScores.WithoutClinicalValues(examples)) : null;
             var width = Study.Protocol.Task.Outputs;
             for (var i = 0; i < examples.Count; i++)
-                rows.Add(Row(Study.Protocol, site, split, examples[i], all[(i * width)..((i + 1) * width)]));
+            {
+                var outputs = (i * width)..((i + 1) * width);
+                var row = Row(Study.Protocol, site, split, examples[i], all[outputs]);
+                rows.Add(row with { SlideScores = [.. ofSlides?[outputs] ?? []] });
+            }
         }
     }
 

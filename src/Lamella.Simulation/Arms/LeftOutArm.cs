@@ -53,6 +53,14 @@ internal sealed class LeftOutArm(Study study, OutputFolder folder, ArmTrainer tr
     private StudyProtocol Without(SiteId hospital, TuneSetting setting, ArmKey key) => setting.ApplyTo(protocol).Plan.Without(hospital) with
     {
         Seeds = [key.Seed],
-        Baselines = setting.Baselines with { Pooled = true, FineTuned = null, LeftOut = null },
+        Baselines = setting.Baselines with
+            {
+                Pooled = true,
+                FineTuned = null,
+                LeftOut = null,
+
+                // The tally of a test set would look for the hospitals' own models, which this part does not train.
+                Local = setting.Baselines.Local && protocol.Split is not CrossValidation { TestSet: true },
+            },
     };
 }

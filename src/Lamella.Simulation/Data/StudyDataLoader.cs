@@ -49,7 +49,7 @@ internal sealed class StudyDataLoader(Study study, ISimulationProgress? progress
     /// <summary>Validates, pools and averages every bag on all cores, so that training and the report need not wait for it.</summary>
     public void PrepareBags(IEnumerable<StudyData> seeds, CancellationToken cancellation)
     {
-        var patients = seeds.SelectMany(d => d.Sites).SelectMany(s => s.Train.Concat(s.Validation).Concat(s.Test));
+        var patients = seeds.SelectMany(d => d.Sites).SelectMany(s => s.Train.Concat(s.Validation).Concat(s.Patients.Predicted));
         LoadEach("Reading bags", [.. patients.Select(p => p.Bag).OfType<PatientBag>().GroupBy(bag => bag.Tiles)], scalings =>
         {
             cancellation.ThrowIfCancellationRequested();

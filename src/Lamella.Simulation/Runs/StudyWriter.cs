@@ -47,7 +47,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
         });
 
         var results = new StudyResults(protocol.Study, study.ProtocolSha256, [.. runs]);
-        ImmutableArray<SiteSummary> sites = [.. data.Values.First().Sites.Select(s => Summary(protocol.Task, s))];
+        ImmutableArray<SiteSummary> sites = [.. data.Values.First().Sites.Select(s => Summary(protocol, s))];
         var unfinished = records.Where(r => !IsFinished(r) && !(protocol.Plan.HasTotals && protocol.Plan.HasNetwork))
             .Select(r => (r.Key.Arm, r.Key.Strategy)).ToHashSet();
         var tally = JsonFile.Read<StudyTally>(folder.PathOf(ArmTrainer.TallyFile));
@@ -144,11 +144,11 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
         };
     }
 
-    private static SiteSummary Summary(TaskSpec task, StudySite site)
+    private static SiteSummary Summary(StudyProtocol protocol, StudySite site)
     {
-        IEnumerable<(string Label, float Value)> labels = task switch
+        IEnumerable<(string Label, float Value)> labels = protocol.Task switch
         {
-            BinaryTask binary => [(binary.PositiveName, 1), ("other", 0)],
+            BinaryTask binary => [(binary.PositiveName, 1), (new StudyWords(protocol).NegativeClass, 0)],
             MulticlassTask several => several.Classes.Select((c, i) => (c, (float)i)),
             SurvivalTask => [("event", 1), ("censored", 0)],
             _ => [],
@@ -160,6 +160,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
         {
             Notes = [.. site.Notes.Except(site.Cohort.Gaps)],
             TestShare = site.Cohort.TestShare,
+            HeldOutPatients = site.Patients.HeldOut.Count,
             ValidationPatients = site.Validation.Count,
             Excluded = site.Cohort.Excluded,
         };

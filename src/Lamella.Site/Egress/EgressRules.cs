@@ -38,7 +38,7 @@ internal sealed class EgressRules(IWorkPolicy? policy, TimeProvider time)
             _ => null,
         };
         return reason is not null ? $"this site {reason}"
-            : statement is UpdateSubmitted update ? study.ApprovalOf(statement.Site, now)!.GetBlockingReason(update)
+            : statement is UpdateSubmitted update ? study.LimitsOf(statement.Site, now)!.GetBlockingReason(update)
             : statement is ModelScored { Calibration: not null }
                 && !study.ApprovalOf(statement.Site, now)!.Metrics.Contains(SiteMetrics.TestCalibration)
                 ? $"the approval does not allow {SiteMetrics.TestCalibration}" : null;

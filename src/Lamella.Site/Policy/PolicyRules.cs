@@ -82,7 +82,7 @@ public static class PolicyRules
 
     /// <summary>Gets the reason why the hospitals of an attempt have too few patients together; null if the policy is met.</summary>
     internal static string? OfSum(SitePolicy policy, StudyState study) => study.Attempt is null || !CountsSum(policy, study.Protocol) ? null
-        : CheckSum(policy, study.Attempt.Sites.Keys.Select(site => study.Answers.GetValueOrDefault(site)).OfType<StudyApproved>()
+        : CheckSum(policy, study.ListMasking(RoundKind.Training).Select(study.Answers.GetValueOrDefault).OfType<StudyApproved>()
             .Sum(approval => Math.Max(approval.LeastSamples, PrivacySpec.GetLeastBehind(approval.MostSamples))));
 
     /// <summary>Gets the reason why too few of an attempt's hospitals are confirmed; null if the policy is met.</summary>
@@ -98,8 +98,11 @@ public static class PolicyRules
 
     /// <summary>Gets the reason why an update may not leave, whoever approved its study; null when it may.</summary>
     public static string? OfUpdate(SitePolicy policy, StudyState study, int round, UpdateMade update) =>
-        CheckUpdate(policy, study.Protocol, round > 0 ? update.Steps : 0, update.Samples) ?? (update.Bytes > policy.MaxUpdateBytes
-            ? CheckMax("updates.roundBytes", "the update has", update.Bytes, policy.MaxUpdateBytes, "bytes") : null);
+        CheckUpdate(policy, study.Protocol, round > 0 ? update.Steps : 0, update.Samples) ?? OfSize(policy, update.Bytes);
+
+    /// <summary>Gets the reason why a file is too large to leave; null when it may.</summary>
+    internal static string? OfSize(SitePolicy policy, long bytes) =>
+        bytes > policy.MaxUpdateBytes ? CheckMax("updates.roundBytes", "the update has", bytes, policy.MaxUpdateBytes, "bytes") : null;
 
     /// <summary>Gets whether work may start at a local time of day.</summary>
     public static bool IsWorkingTime(SitePolicy policy, TimeOnly now) =>

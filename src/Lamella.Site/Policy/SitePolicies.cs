@@ -71,7 +71,7 @@ public sealed class SitePolicies : IWorkPolicy
             var reading = file.Read();
             var against = reading.ObjectionsByStudy.GetOrAdd(study.Study, _ => PolicyRules.OfStudy(reading.Policy, Coordinator, study));
             return against.Count > 0 ? string.Join("; ", against) : PolicyRules.OfSum(reading.Policy, study)
-                ?? (confirmed is null ? null : PolicyRules.OfAttempt(reading.Policy, study.Attempt, confirmed));
+                ?? (confirmed is null ? null : PolicyRules.OfAttempt(reading.Policy, FindTrainingAttempt(study), confirmed));
         }
         catch (LamellaException fault)
         {
@@ -120,9 +120,7 @@ public sealed class SitePolicies : IWorkPolicy
     {
         UpdateSubmitted or ModelScored or TilesReviewed or DataChecked when HasEnded(study) => "the study's data were purged here",
         UpdateSubmitted u => PolicyRules.OfRun(study, u.Run) ?? GetBlockingReason(study)
-            ?? (HasTotals(study, u) ? GetBlockingReason(SiteMetrics.Analyses) : null) ?? PolicyRules.OfUpdate(Read(),
-            study with { Protocol = study.Protocol.ForModel(u.Run.Strategy) }, u.Round,
-            new UpdateMade(u.Update, u.Bytes, u.Samples, u.FirstStep, u.Steps, u.Loss, u.HoldoutLoss, u.HoldoutSamples, u.BytesReceived)),
+            ?? (HasTotals(study, u) ? GetBlockingReason(SiteMetrics.Analyses) : null) ?? CheckLimits(study, u),
         ModelScored m => PolicyRules.OfRun(study, m.Run) ?? GetBlockingReason(study)
             ?? GetBlockingReason(SiteMetrics.TestMetrics)
             ?? (m.Calibration is null ? null : GetBlockingReason(SiteMetrics.TestCalibration))
@@ -134,6 +132,24 @@ public sealed class SitePolicies : IWorkPolicy
             ?? (Read().SharesPatientCounts ? null : "tellCounts: the number of patients must not be sent to the coordinator"),
         _ => null,
     };
+
+    /// <summary>Gets the attempt without the hospitals that only test, which hide no update; null if nobody trains under masks.</summary>
+    private static AttemptState? FindTrainingAttempt(StudyState study)
+    {
+        if (study.Attempt is not { } attempt || study.Protocol.IsEvaluation)
+            return null;
+        return attempt with { Sites = attempt.Sites.RemoveRange(attempt.Sites.Keys.Where(study.IsTester)) };
+    }
+
+    private string? CheckLimits(StudyState study, UpdateSubmitted u)
+    {
+        // The minimum of patients is about training. The tally has limits of its own for held-out patients.
+        if (study.IsTester(u.Site) && study.Plan[u.Run.Strategy].KindOf(u.Round) == RoundKind.Tally)
+            return PolicyRules.OfSize(Read(), u.Bytes);
+        var made = new UpdateMade(
+            u.Update, u.Bytes, u.Samples, u.FirstStep, u.Steps, u.Loss, u.HoldoutLoss, u.HoldoutSamples, u.BytesReceived);
+        return PolicyRules.OfUpdate(Read(), study with { Protocol = study.Protocol.ForModel(u.Run.Strategy) }, u.Round, made);
+    }
 
     private static bool HasTotals(StudyState study, UpdateSubmitted update) =>
         study.Plan[update.Run.Strategy].KindOf(update.Round) == RoundKind.Tally

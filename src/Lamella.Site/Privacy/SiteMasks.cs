@@ -7,7 +7,7 @@ namespace Lamella.Site;
 public sealed class SiteMasks(SiteId site, IMaskStore store)
 {
     private readonly Lock gate = new();
-    private readonly Dictionary<string, (int Attempt, PairMasks Masks)> agreed = [];
+    private readonly Dictionary<(string Study, int Sites), (int Attempt, PairMasks Masks)> agreed = [];
 
     /// <summary>Gets the public key of an attempt; it is stored before it can be offered.</summary>
     internal string CreateKey(string study, int attempt)
@@ -28,26 +28,29 @@ public sealed class SiteMasks(SiteId site, IMaskStore store)
         lock (gate)
         {
             store.KeepOnly(studies);
-            foreach (var ended in agreed.Keys.Except(studies).ToList())
+            foreach (var ended in agreed.Keys.Where(key => !studies.Contains(key.Study)).ToList())
                 agreed.Remove(ended);
         }
     }
 
-    /// <summary>Gets the masks of a study's attempt.</summary>
+    /// <summary>Gets the masks of a study's attempt with the sites of a kind of round.</summary>
     /// <param name="data">A hash of the site's data, withdrawals included.</param>
     /// <exception cref="LamellaException">The site cannot continue the attempt (<see cref="ErrorCodes.AttemptEnded"/>).</exception>
-    internal PairMasks Open(StudyState study, string data)
+    internal PairMasks Open(StudyState study, RoundKind kind, string data)
     {
         lock (gate)
         {
             var attempt = study.Attempt!;
             var record = Require(study, data);
-            if (agreed.TryGetValue(study.Study, out var known) && known.Attempt == attempt.Number)
+            var sites = study.ListMasking(kind);
+            if (agreed.TryGetValue((study.Study, sites.Length), out var known) && known.Attempt == attempt.Number)
                 return known.Masks;
             using var key = new MaskKey(record.Secret);
             if (key.PublicKey != attempt.Keys.GetValueOrDefault(site))
                 throw Ended(study, "the ledger has another mask key of this site");
-            return (agreed[study.Study] = (attempt.Number, key.Agree(site, attempt.Keys))).Masks;
+            var masks = key.Agree(site, attempt.Keys.Where(partner => sites.Contains(partner.Key)).ToDictionary());
+            agreed[(study.Study, sites.Length)] = (attempt.Number, masks);
+            return masks;
         }
     }
 

@@ -11,7 +11,7 @@ internal sealed class UpdateMasker(SiteMasks masks, Func<Action<Stream>, string>
 {
     private const int BufferValues = 1 << 15;
 
-    private readonly PairMasks pairs = masks.Open(study, data);
+    private readonly PairMasks pairs = masks.Open(study, order.Kind, data);
     private readonly MaskedLayout layout = MaskedLayout.Of(study.Protocol, order.Run.Strategy)!;
 
     /// <summary>Masks the sums of a preparation round.</summary>

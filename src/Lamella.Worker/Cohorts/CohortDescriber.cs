@@ -23,14 +23,15 @@ internal static class CohortDescriber
             {
                 var cohort = loader.ReadCohort(seed);
                 if (!job.Map.Without.IsEmpty)
-                    remaining ??= cohort.Train.UnionBy(cohort.Test, patient => patient.Id).Count();
+                    remaining ??= cohort.Patients.Count();
 
                 // Only the review before an approval refuses: a study that is approved keeps running.
                 if (use.TriesLeak)
                     cohort.RequireNoDoubts();
+                var tested = cohort.DrawnTests.AddRange(cohort.DrawnHeldOut);
                 splits.Add(new SplitDescription(
-                    seed, cohort.Drawn.Length, cohort.DrawnTests.Length, loader.GetReportedCounts(cohort).Train, PlacesOf(cohort.Drawn),
-                    PlacesOf(cohort.DrawnTests), PlacesOf(cohort.Summed.Select(p => p.Id).Distinct())));
+                    seed, cohort.Drawn.Length, tested.Length, loader.GetReportedCounts(cohort).Train, PlacesOf(cohort.Drawn),
+                    PlacesOf(tested), PlacesOf(cohort.Summed.Select(p => p.Id).Distinct())));
             }
 
             if (use.TriesLeak)

@@ -83,7 +83,7 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
             Example ToExample(CohortPatient p, bool isTested) =>
                 new(p.Id, encoder.Encode(p, scale, isTested), bags?.Of(p.Id, tileScale), new Outcome(p.OutcomeValue, p.OutcomeTime))
                 {
-                    Fold = folds?[p.Id],
+                    Fold = folds is not null && folds.TryGetValue(p.Id, out var fold) ? fold : null,
                     ValidatedFold = validated.GetValueOrDefault(p.Id),
                 };
 
@@ -92,6 +92,7 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
                 [.. cohort.Train.Where(p => validation.Contains(p.Id)).Select(p => ToExample(p, showsOthers))])
             {
                 Test = [.. cohort.Test.Select(p => ToExample(p, showsOthers))],
+                HeldOut = [.. cohort.HeldOut.Select(p => ToExample(p, showsOthers))],
             };
 
             // The weight of a column that is hidden in training stays as it starts; one that was drawn must not see the column later.

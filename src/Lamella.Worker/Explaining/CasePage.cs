@@ -51,8 +51,8 @@ internal static class CasePage
 
     /// <summary>Lists the test patients by name.</summary>
     /// <exception cref="LamellaException">The hospital has no test patients.</exception>
-    public static Example[] ListTestPatients(SiteExamples patients) => patients.Test.Count > 0
-        ? [.. patients.Test.OrderBy(p => p.PatientId, StringComparer.Ordinal)]
+    public static Example[] ListTestPatients(SiteExamples patients) => patients.Predicted.Count > 0
+        ? [.. patients.Predicted.OrderBy(p => p.PatientId, StringComparer.Ordinal)]
         : throw new LamellaException(ErrorCodes.CohortEmpty, "This hospital has no test patients.", "Choose a hospital that has some.");
 
     /// <summary>Opens a model of another study. It gets the same tiles as the main one, and prepares them in its own way.</summary>

@@ -29,7 +29,7 @@ internal static class ExplainHandler
 
         // Until everything is replaced, the folder may also contain files of other studies.
         files.MarkFor(files.ReadStudies().Union(job.PurgedWith));
-        var unlike = PredictionsFile.Write(job.Output, model, patients.Test, cancellation);
+        var unlike = PredictionsFile.Write(job.Output, model, patients.Predicted, cancellation);
         var hasPage = job.Cases > 0 && protocol.Inputs.Bags is { Kind: BagKind.Tiles };
         if (hasPage)
         {
@@ -43,7 +43,7 @@ internal static class ExplainHandler
 
         if (hasPage || !files.HasPage)
             files.MarkFor(job.PurgedWith);
-        return new ModelApplied(patients.Test.Count, unlike, hasPage)
+        return new ModelApplied(patients.Predicted.Count, unlike, hasPage)
         {
             WithoutSlides = without.Count,
             ExampleWithoutSlides = without.FirstOrDefault(),
@@ -76,6 +76,6 @@ internal static class ExplainHandler
         var totals = source.Totals ?? SimulatedTotals.Compute(protocol, seed, study.Site, source.ScaledBy);
         var patients = StudyPatients.Read(job, study, protocol, seed, totals);
         var cautions = CasePage.Write(job, protocol, models, patients, study.Site, progress, cancellation);
-        return new ModelApplied(patients.Test.Count, Unlike: null, HasPage: true) { Cautions = [.. cautions] };
+        return new ModelApplied(patients.Predicted.Count, Unlike: null, HasPage: true) { Cautions = [.. cautions] };
     }
 }

@@ -10,7 +10,7 @@ internal interface IComparedModels
     float[]? ReadClinical(IReadOnlyList<Example> patients);
 
     /// <summary>Keeps the federated model's scores, for the tallies of the study's other models.</summary>
-    void Keep(SeedScores scores)
+    void Keep(IReadOnlyList<SeedScores> groups)
     {
     }
 }

@@ -56,23 +56,27 @@ internal sealed class LocalStatistics(TrainingMethod method, SiteData data)
 
     /// <summary>Gets the site's file for a round of the tally.</summary>
     /// <param name="patients">The scored patients; null if the site adds only noise.</param>
-    public float[] Tally(RoundOrder order, TalliedPatients? patients)
+    public float[] Tally(RoundOrder order, PatientGroup group, TalliedPatients? patients)
     {
         // The noise depends on the round's files, so that the sums of another model get other noise.
         var subject = $"{order.Run.Strategy}:{order.ModelSha256}:{order.ControlSha256}:{order.AggregatesSha256}";
         var attempt = order.Attempt!;
-        return Layout.Tally!.Sum(Layout.TallyRoundOf(order.Round), patients, attempt, DrawsOf(attempt), subject);
+        return Layout.Tally!.Sum(Layout.TallyRoundOf(order.Round), patients, attempt, DrawsOf(attempt), subject, group);
     }
 
     /// <summary>Adds to some scored patients what the tallies read of the hospital's table.</summary>
-    public TalliedPatients Describe(SeedScores tested)
+    public TalliedPatients Describe(SeedScores tested, bool isTestSet = false)
     {
-        var values = data.Cohort!.Test.ToDictionary(p => p.Id, p => p.Analysed);
+        // A hospital with two groups counts its exclusions only with those who train.
+        var cohort = data.Cohort!;
+        var included = isTestSet ? cohort.HeldOut : cohort.Train.UnionBy(cohort.Test, p => p.Id);
+        var values = cohort.Test.Concat(cohort.HeldOut).ToDictionary(p => p.Id, p => p.Analysed);
         return new(tested.Scored)
         {
             Analysed = [.. tested.Patients.Select(id => values[id])],
-            Rows = [.. data.Cohort.Patients.Select(RowOf)],
-            Excluded = data.Cohort.Excluded,
+            Rows = [.. included.Select(RowOf)],
+            Excluded = isTestSet ? [] : cohort.Excluded,
+            ReportedCount = isTestSet ? cohort.DrawnHeldOut.Length : cohort.DrawnTests.Length,
         };
     }
 

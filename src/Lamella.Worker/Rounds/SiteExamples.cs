@@ -7,6 +7,12 @@ public sealed record SiteExamples(IReadOnlyList<Example> Train, IReadOnlyList<Ex
     /// <summary>Gets the test patients; empty if no model is tested.</summary>
     public IReadOnlyList<Example> Test { get; init; } = [];
 
+    /// <summary>Gets the test set of a hospital whose <see cref="Test"/> are its cross-validated patients.</summary>
+    internal IReadOnlyList<Example> HeldOut { get; init; } = [];
+
+    /// <summary>Gets everybody who has a prediction by a model that has not seen them.</summary>
+    internal IReadOnlyList<Example> Predicted => [.. Test, .. HeldOut];
+
     /// <summary>Gets the patients for a model that never leaves the hospital: no value is hidden from it.</summary>
     public SiteExamples AtHome() => Unhidden ?? this;
 
@@ -14,5 +20,5 @@ public sealed record SiteExamples(IReadOnlyList<Example> Train, IReadOnlyList<Ex
     internal SiteExamples? Unhidden { get; init; }
 
     /// <summary>Gets everybody.</summary>
-    public IReadOnlyList<Example> All => [.. Train.Concat(Validation).UnionBy(Test, p => p.PatientId)];
+    public IReadOnlyList<Example> All => [.. Train.Concat(Validation).UnionBy(Predicted, p => p.PatientId)];
 }

@@ -49,8 +49,16 @@ internal sealed class ModelScoring(JobFolder folder, StudyProtocol study, RunId 
     public float[]? ReadClinical(IReadOnlyList<Example> patients) =>
         new ModelComparisons(folder, study, run, data.TestShare).ReadClinical([.. patients.Select(p => p.PatientId)], run.Seed);
 
-    public void Keep(SeedScores scores) => new ModelComparisons(folder, study, run, data.TestShare)
-        .Save(new TestedPatients(scores.Patients, scores.Scored.Outcome, scores.Scored.Time, scores.Scored.Scores, []));
+    public void Keep(IReadOnlyList<SeedScores> groups)
+    {
+        var tested = new TestedPatients(
+            Patients: [.. groups.SelectMany(group => group.Patients)],
+            Outcome: [.. groups.SelectMany(group => group.Scored.Outcome)],
+            Time: [.. groups.SelectMany(group => group.Scored.Time)],
+            Federated: [.. groups.SelectMany(group => group.Scored.Scores)],
+            Own: []);
+        new ModelComparisons(folder, study, run, data.TestShare).Save(tested);
+    }
 
     private TestedModel TestOwn(SiteExamples patients, Action<StepProgress> progress, CancellationToken cancellation)
     {

@@ -7,11 +7,13 @@ internal static class TestScores
     public static float[]? PredictSlides(StudyProtocol protocol, LocalTrainer trainer, float[] weights, IReadOnlyList<Example> patients,
         CancellationToken cancellation)
     {
-        if (protocol.Plan.Methods[0].Tally is not { Effects.NeedsSlideScores: true })
+        if (protocol.Plan.Methods[0].Tally is not { NeedsSlideScores: true })
             return null;
-        var slidesOnly = patients.Select(patient => patient with { Covariates = new float[patient.Covariates.Length] });
-        return Predict(protocol, trainer, weights, [.. slidesOnly], cancellation).Scored.Scores;
+        return Predict(protocol, trainer, weights, WithoutClinicalValues(patients), cancellation).Scored.Scores;
     }
+
+    public static List<Example> WithoutClinicalValues(IReadOnlyList<Example> patients) =>
+        [.. patients.Select(patient => patient with { Covariates = new float[patient.Covariates.Length] })];
 
     /// <summary>Gets their scores in the order of their ids; in a cross-validation each by the model that never saw them.</summary>
     public static SeedScores Predict(StudyProtocol protocol, LocalTrainer trainer, float[] weights, IReadOnlyList<Example> patients,

@@ -10,7 +10,7 @@ internal static class BaselineText
             yield break;
 
         yield return $"At hospitals that were left out of training, each in turn, the federated model reached {results.MetricName} "
-            + $"{ReportFormat.Value(leftOut.Mean)} ({ReportFormat.Range(leftOut.Low, leftOut.High)}), averaged over "
+            + $"{ReportFormat.Value(leftOut.Mean)} (95 % interval {ReportFormat.Range(leftOut.Low, leftOut.High)}), averaged over "
             + $"{new HospitalShare(leftOut.Sites, results.Protocol)}.";
     }
 

@@ -129,7 +129,7 @@ internal sealed class HospitalMeanVerdict(ResultIndex results, ImmutableArray<Re
             return [];
 
         var share = new HospitalShare(mean.Sites, protocol);
-        return AccuracyAnswer.Explain(results.Metric, value, share.IsPart ? $" at {share}" : "");
+        return AccuracyAnswer.Explain(protocol, value, share.IsPart ? $" at {share}" : "");
     }
 
     private IEnumerable<string> DescribeExternal()

@@ -27,7 +27,7 @@ internal readonly record struct HospitalShare(int InMean, int All)
     /// <summary>Names the hospitals and their patients in the totals. Only a whole cross-validation has an exact count.</summary>
     public string WithPatients(int patients, StudyProtocol protocol)
     {
-        var isExact = !IsPart && protocol.Split is CrossValidation;
+        var isExact = !IsPart && (protocol.Split is CrossValidation || protocol.IsEvaluation);
         return $"{this} with {(isExact ? "" : "about ")}{ReportFormat.Count(patients, "patient")}";
     }
 

@@ -10,23 +10,50 @@ internal sealed class SlidesAnswer(StudyProtocol study, StudyComparisons compari
     /// <summary>The model with slides minus the one on clinical variables alone; null if unknown.</summary>
     private readonly ArmComparison? difference = comparisons.FindShownModel()?.OverClinical;
 
+    private readonly StudyProtocol model = comparisons.Model is null ? study : study.ForModel(comparisons.Model);
+
+    /// <summary>Gets the groups of the totals; empty if unknown.</summary>
+    public ImmutableArray<GroupFindings> Groups { get; init; } = [];
+
+    /// <summary>Gets the clinical columns that the models have dropped.</summary>
+    public ImmutableArray<string> Dropped { get; init; } = [];
+
+    private ReportedFigure? Effect => figures.Find(FigureKind.SlideRatio) ?? figures.Find(FigureKind.SlideSlope);
+
     private HospitalShare Hospitals => new(difference?.Sites, study);
 
-    /// <summary>Gets the adjusted ratio as a sentence.</summary>
-    public static string DescribeRatio(ReportedFigure ratio, TaskSpec task)
+    /// <summary>Gets the adjusted effect of the slide score as a sentence; null without one.</summary>
+    public string? DescribeEffect()
     {
-        var range = $"{ReportFormat.Ratio(ratio.Low!.Value)} to {ReportFormat.Ratio(ratio.High!.Value)}";
-        return $"Its adjusted {ReportFormat.RatioName(task)} is {ReportFormat.Ratio(ratio.Value!.Value)} per standard deviation "
-            + $"({ReportFormat.Level(ratio.Level)} interval {range}), among about {ratio.Patients:#,0} patients.";
+        if (Effect is not { } effect)
+            return null;
+        var isExact = model.Plan.Methods[0].Tally!.SlideGain is not null && study.Split is CrossValidation;
+        var noun = study.Plan.Groups.Further.IsEmpty ? "patient" : "training patient";
+        var patients = (isExact ? "" : "about ") + ReportFormat.Count(effect.Patients, noun);
+        var level = ReportFormat.Level(effect.Level);
+        if (effect.Kind == FigureKind.SlideSlope)
+        {
+            var change = $"{ReportFormat.Difference(effect.Value)} {new StudyWords(model).UnitOf(model.Task.OutcomeVariables[0])}".Trim();
+            return $"Its adjusted effect on the outcome is {change} per standard deviation ({level} interval "
+                + $"{ReportFormat.Range(effect.Low, effect.High, signed: true)}), among {patients}.";
+        }
+
+        var range = $"{ReportFormat.Ratio(effect.Low!.Value)} to {ReportFormat.Ratio(effect.High!.Value)}";
+        var text = $"Its adjusted {ReportFormat.RatioName(study.Task)} is {ReportFormat.Ratio(effect.Value!.Value)} per standard "
+            + $"deviation ({level} interval {range}), among {patients}.";
+        if (comparisons.SlideEffect!.Class is { } clearest)
+            text += $" That is for {ReportFormat.Quote(clearest)}, the clearest class; the interval allows for this choice.";
+        return text;
     }
 
     /// <summary>Gets the answer; null if the study asks for neither figure.</summary>
     public ReportAnswer? Read()
     {
-        if (figures.Find(FigureKind.SlideRatio) is { } ratio)
-            return AnswerFromRatio(ratio);
+        if (Effect is { } effect)
+            return AnswerFromEffect(effect);
 
-        string?[] evidence = [figures.FindAbsence(FigureKind.SlideRatio), DescribeDifference()];
+        string?[] evidence =
+            [figures.FindAbsence(FigureKind.SlideRatio), figures.FindAbsence(FigureKind.SlideSlope), DescribeDifference()];
         var sentences = evidence.OfType<string>().Distinct().ToList();
         if (sentences.Count == 0)
             return null;
@@ -38,17 +65,44 @@ internal sealed class SlidesAnswer(StudyProtocol study, StudyComparisons compari
             null => "This study cannot say whether the slides add to the clinical data.",
             _ => Hospitals.Answer("This study does not show that the slides add to the clinical data."),
         };
-        return new ReportAnswer(Question, headline, sentences, Hospitals.Generalise(difference?.Verdict));
+        return new ReportAnswer(Question, headline, [.. sentences, .. DescribeHeldOut()], Hospitals.Generalise(difference?.Verdict));
     }
 
-    private ReportAnswer AnswerFromRatio(ReportedFigure ratio)
+    /// <summary>Gives the two figures behind a group's difference, after a space; empty unless they add up.</summary>
+    private static string DescribeBothSides(GroupFindings? group)
     {
-        var claim = $"the slide score is associated with the outcome beyond {ReportFormat.List(comparisons.SlideEffect!.AdjustedFor)}.";
-        var headline = ratio.Verdict == VerdictKind.Better ? $"Yes: {claim}" : $"This study does not show that {claim}";
-        List<string> sentences = [$"{DescribeRatio(ratio, study.Task)} Slides can mirror a variable that is not in this list."];
+        if (group?.ClinicalWithin is not { } clinical || group.Figures.Find(FigureKind.MinusClinicalModel)?.Value is not { } gain)
+            return "";
+        return $" That is {ReportFormat.Value(clinical + gain)} against {ReportFormat.Value(clinical)}.";
+    }
+
+    private ReportAnswer AnswerFromEffect(ReportedFigure effect)
+    {
+        var adjustment = new AdjustmentText(model, Dropped);
+        var claim = $"the slide score is associated with the outcome beyond {adjustment.Subject}.";
+        var headline = effect.Verdict == VerdictKind.Better ? $"Yes: {claim}" : $"This study does not show that {claim}";
+        List<string> sentences = [string.Join(' ', [DescribeEffect(), .. adjustment.Describe()])];
         if (DescribeDifference() is { } text)
             sentences.Add($"The difference in {metric} is a less sensitive test. {text}");
-        return new ReportAnswer(Question, headline, sentences, ratio.Verdict);
+        return new ReportAnswer(Question, headline, [.. sentences, .. DescribeHeldOut()], effect.Verdict);
+    }
+
+    private IEnumerable<string> DescribeHeldOut()
+    {
+        foreach (var group in Groups.Skip(1))
+        {
+            if (group.Figures.Find(FigureKind.MinusClinicalModel) is not { } gain)
+                continue;
+            var interval = $"{ReportFormat.Level(gain.Level)} interval {ReportFormat.Range(gain.Low, gain.High, signed: true)}";
+            var conclusion = gain switch
+            {
+                { Low: > 0 } => "The slides improve the prediction there.",
+                { High: < 0 } => "The model with slides predicts worse there.",
+                _ => "These patients alone do not show a difference.",
+            };
+            yield return $"For the {GroupWords.Of(group.Group).Name}, this difference is {ReportFormat.Difference(gain.Value)} "
+                + $"({interval}).{DescribeBothSides(group)} {conclusion}";
+        }
     }
 
     private string? DescribeDifference()
@@ -60,7 +114,7 @@ internal sealed class SlidesAnswer(StudyProtocol study, StudyComparisons compari
             + ReportFormat.DifferenceWithInterval(difference);
         var seeds = ReportFormat.Count(difference.PerSeed.Length, "seed");
         var text = study.Plan.HasTotals
-            ? $"The {finding}, within {Hospitals.WithPatients(difference.N, study)}."
+            ? $"The {finding}, within {Hospitals.WithPatients(difference.N, study)}.{DescribeBothSides(Groups.FirstOrDefault())}"
             : $"On the same test patients, the {finding}, averaged over {Hospitals} and {seeds}.";
         return difference.Verdict == VerdictKind.NotShown ? $"{text} {ExplainNotShown(difference)}" : text;
     }

@@ -36,17 +36,21 @@ public static class StudyLimits
                 + "about a patient.");
         }
 
+        if (new StudyWords(protocol).CompetingEvents is { } competing)
+            limits.Add(competing);
         limits.AddRange(MeasuredLimits.OfHospitals(results));
         if (protocol.IsEvaluation)
         {
-            limits.Add("If patients of these hospitals were used to train the model, its results there are too high. A site leaves out "
-                + "those whom its own records name, which it has only for studies of its federation.");
+            limits.Add(results.Model.Deployment is null
+                ? "A simulation cannot tell whether the model was trained on some of these patients. If so, its results are too high."
+                : "Each hospital left out the patients on whom it had trained the model in this federation. It cannot recognise those "
+                    + "who were used elsewhere, or under another id.");
             return limits;
         }
 
         if (DescribeOmittedAnalyses(protocol) is { } omitted)
             limits.Add(omitted);
-        if (protocol.Split is CrossValidation)
+        if (protocol.Split is CrossValidation && protocol.Plan.Groups.HeldOut.IsEmpty)
         {
             var released = FoldFits.AveragesFolds(protocol) ? "is the mean of these models" : "was fitted to all patients";
             limits.Add($"Each patient was tested by a model trained on the other patients. The released model {released}, so only new "
@@ -54,7 +58,8 @@ public static class StudyLimits
         }
 
         var comparesWithinHospitals = protocol.Plan.HasTotals || results.Model.Comparisons.FindShownModel()?.OverClinical is not null;
-        if (protocol.Task is RegressionTask && comparesWithinHospitals && results.Model.Deployment is not null)
+        if (protocol.Task is RegressionTask && comparesWithinHospitals && results.Model.Deployment is not null
+            && !protocol.Plan.HasFullTally)
         {
             limits.Add("If a hospital ran Lamella 0.3.0 or earlier, R\u00B2 within hospitals and any answer about the slides reward a "
                 + "model for recognising the hospital. The ledger does not record the hospitals\u2019 versions.");
@@ -73,7 +78,7 @@ public static class StudyLimits
                 + "patients, because such sums tie patients to each other or would drown in the noise.";
         }
 
-        if (protocol.Analyses is null)
+        if (protocol.Analyses is null or { IsFull: true })
             return null;
         if (!protocol.Plan.HasTotals)
         {

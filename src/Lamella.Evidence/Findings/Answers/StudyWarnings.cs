@@ -3,8 +3,8 @@ namespace Lamella.Evidence;
 /// <summary>Lists what a reader must know beside the answers, in the order of the report.</summary>
 internal static class StudyWarnings
 {
-    public static IEnumerable<ReportWarning> List(ResultIndex results) =>
-        [.. ListOrigin(results.Model), .. ListData(results), .. ListModel(results)];
+    public static IEnumerable<ReportWarning> List(ResultIndex results, ImmutableArray<ReportedFigure> figures) =>
+        [.. ListOrigin(results.Model), .. ListData(results), .. ListModel(results, figures)];
 
     /// <summary>Lists the warnings that a study's comparisons record.</summary>
     public static IEnumerable<ReportWarning> ListStored(StudyProtocol study, StudyComparisons comparisons)
@@ -38,9 +38,14 @@ internal static class StudyWarnings
             yield return new(WarningKind.Data, doubt);
         if (DescribeMissingHospitals(results) is { } missing)
             yield return new(WarningKind.MissingHospitals, missing);
+        foreach (var group in results.Model.ListGroups().Where(group => group.UnhiddenPatients > 0 && !group.HasOnlySize))
+        {
+            yield return new(WarningKind.MissingHospitals, $"The figures of the {GroupWords.Of(group.Group).Name} lack a hospital with "
+                + $"fewer than {results.Protocol.Reporting.MinimumCell} patients, because a sum over two hospitals cannot hide it.");
+        }
     }
 
-    private static IEnumerable<ReportWarning> ListModel(ResultIndex results)
+    private static IEnumerable<ReportWarning> ListModel(ResultIndex results, ImmutableArray<ReportedFigure> figures)
     {
         if (results.Model.HasUncentredTotals)
         {
@@ -48,7 +53,11 @@ internal static class StudyWarnings
                 + "slides, reward a model for recognising the hospital. Run the study again in an empty folder before you cite them.");
         }
 
-        if (ShortcutWarning.Of(results.Model.Comparisons, results.Protocol.Inputs) is { } shortcut)
+        // The totals judge the number of tiles in the same way in a simulation and between hospitals.
+        var tiles = figures.Find(FigureKind.TileCount);
+        if (TileCountWarning.Of(tiles) is { } byTiles)
+            yield return new(WarningKind.Model, byTiles);
+        if (ShortcutWarning.Of(results.Model.Comparisons, results.Protocol.Inputs, judgesTiles: tiles is null) is { } shortcut)
             yield return new(WarningKind.Model, shortcut);
 
         // The answer about an unfinished training already gives overfitting as its reason.
@@ -57,7 +66,7 @@ internal static class StudyWarnings
             yield return new(WarningKind.Model, TrainingAdvice.ForOverfitted(results.Protocol));
     }
 
-    /// <summary>Names the training hospitals whose patients are not in the totals; null if there are none.</summary>
+    /// <summary>Names the hospitals whose patients are not in the totals; null if there are none.</summary>
     private static string? DescribeMissingHospitals(ResultIndex results)
     {
         const string Remedy =
@@ -66,7 +75,9 @@ internal static class StudyWarnings
             return null;
 
         var protocol = results.Protocol;
-        var missing = results.JoinNames(protocol.MainSites.Except(tally.Hospitals.Select(hospital => hospital.Site)));
+        var expected = protocol.Plan.HasFullTally ? protocol.Sites.Select(site => site.Id) : protocol.MainSites;
+        var tallied = tally.Hospitals.Concat(tally.Further.SelectMany(group => group.Hospitals));
+        var missing = results.JoinNames(expected.Except(tallied.Select(hospital => hospital.Site)));
         if (missing.Length == 0)
             return null;
         if (!protocol.Plan.HasTotals)
@@ -81,7 +92,7 @@ internal static class StudyWarnings
             return $"This report has no totals over all hospitals, because fewer than {needed} hospitals allowed their totals. {Remedy}";
         }
 
-        return $"The figures and tables of this report lack the patients of {missing}, which had left the study or did not allow their "
-            + $"totals. {Remedy}";
+        return $"The figures and tables of this report lack the patients of {missing}, which came too late, had left the study or did "
+            + $"not allow their totals. {Remedy}";
     }
 }

@@ -8,9 +8,13 @@ internal sealed class FigureList(StudyProtocol protocol, StudyComparisons compar
 
     public string? Model { get; } = comparisons.FindMainStrategy(protocol, source);
 
-    private List<SiteId> ExternalSites => [.. protocol.Sites.Select(site => site.Id).Except(protocol.MainSites)];
+    private List<SiteId> ExternalSites => ListExternalSites(protocol);
 
     private List<SiteId> TalliedSites => [.. tally?.Hospitals.Select(hospital => hospital.Site) ?? protocol.MainSites];
+
+    /// <summary>Lists the hospitals that only test, apart from a test set.</summary>
+    public static List<SiteId> ListExternalSites(StudyProtocol protocol) =>
+        [.. protocol.Sites.Select(site => site.Id).Except(protocol.MainSites).Except(protocol.Plan.Groups.ListSites(PatientGroup.TestSet))];
 
     public ImmutableArray<ReportedFigure> Read()
     {
@@ -22,8 +26,15 @@ internal sealed class FigureList(StudyProtocol protocol, StudyComparisons compar
     private IEnumerable<ReportedFigure> ReadFromTotals()
     {
         yield return ReadMetric(FigureKind.Overall, ScopeNames.Pooled, TalliedSites);
-        yield return ReadMetric(FigureKind.WithinHospitals, ScopeNames.WithinSites, TalliedSites);
-        if (ExternalSites.Count == 0)
+        if (protocol.MainSites.Length > 1)
+            yield return ReadMetric(FigureKind.WithinHospitals, ScopeNames.WithinSites, TalliedSites);
+        foreach (var group in protocol.Plan.Groups.Further)
+        {
+            var members = tally?.Further.First(further => further.Group == group).Hospitals.Select(hospital => hospital.Site);
+            yield return ReadMetric(GroupWords.Of(group).Kind, ScopeNames.Of(group), [.. members ?? protocol.Plan.Groups.ListSites(group)]);
+        }
+
+        if (ExternalSites.Count == 0 || protocol.Plan.HasFullTally)
             yield break;
 
         var external = tally?.External.Select(hospital => hospital.Site) ?? ExternalSites;
@@ -50,7 +61,10 @@ internal sealed class FigureList(StudyProtocol protocol, StudyComparisons compar
             yield return ReadDifference(FigureKind.MinusClinicalModel, comparisons.FindShownModel()!.OverClinical);
 
         var model = comparisons.Model is null ? protocol : protocol.ForModel(comparisons.Model);
-        if (model is { Inputs.Bags: not null, Analyses.AdjustFor.Length: > 0 })
+        var hasGain = model.Plan.Methods[0].Tally?.SlideGain is not null;
+        if (hasGain && model.Task is RegressionTask)
+            yield return ReadDifference(FigureKind.SlideSlope, comparisons.SlideSlope);
+        else if (hasGain || model is { Inputs.Bags: not null, Analyses.AdjustFor.Length: > 0 })
             yield return ReadSlideRatio(model);
     }
 

@@ -47,6 +47,7 @@ internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
             FigureKind.External when IsTallied && hospitals == 1 =>
                 $"{Metric} at the hospital that did not train: its own figure if it has one, and else {pooling}.",
             FigureKind.External => $"{Metric} of the patients of the hospitals that did not train, {pooling}.",
+            FigureKind.TestSet => $"{Metric} of the patients whom the tables mark for testing, {pooling}.",
             FigureKind.WithinHospitals => $"Mean {Metric} over hospitals, {mean}.{centring}",
             FigureKind.MeanOfHospitals => $"Mean {Metric} over hospitals, {mean}.",
             FigureKind.Hospital when ScopeScores.JoinsFolds(protocol) =>
@@ -56,6 +57,8 @@ internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
             FigureKind.MinusOwnModels => $"Paired difference in {Metric}: mean over hospitals, {mean}.",
             FigureKind.SlideRatio => $"Adjusted {ReportFormat.RatioName(protocol.Task)} per standard deviation of the slide score, "
                 + "stratified by hospital, with Wald's interval.",
+            FigureKind.SlideSlope => "Adjusted change of the outcome per standard deviation of the slide score, within hospitals, by "
+                + "least squares.",
             _ => throw new ArgumentOutOfRangeException(nameof(kind)),
         };
     }
@@ -66,6 +69,9 @@ internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
         FigureKind.Overall or FigureKind.External when source == FigureSource.SignedScores =>
             "Predictions stay at the hospitals, and the study has no totals for this figure.",
         FigureKind.Overall when IsTallied => DescribeSmallGroup(),
+        FigureKind.TestSet => $"The test set has no figure: it has {DescribeShortage(isHeldOut: true)}",
+        FigureKind.External when IsTallied && protocol.Plan.HasFullTally =>
+            $"The hospitals that did not train have no figure together: their totals have {DescribeShortage(isHeldOut: true)}",
         FigureKind.External when IsTallied => DescribeAbsentExternal(hasOverall),
         FigureKind.WithinHospitals or FigureKind.MinusClinicalModel when protocol.Plan.CoversTests =>
             "With differential privacy, hospitals send no sums that compare patients or models within a hospital.",
@@ -75,13 +81,20 @@ internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
         FigureKind.Overall or FigureKind.External or FigureKind.Hospital => Undefined,
         FigureKind.MinusOwnModels => DescribeAbsentOwnModels(hasOverall),
         FigureKind.MinusClinicalModel => DescribeAbsentClinicalModel(),
-        FigureKind.SlideRatio when protocol.Plan.HasTotals && !IsTallied => NoTotals,
+        FigureKind.SlideRatio or FigureKind.SlideSlope when protocol.Plan.HasTotals && !IsTallied => NoTotals,
         FigureKind.SlideRatio =>
             "The protocol\u2019s adjusted ratio of the slide score is withheld: there are too few patients or events for its terms.",
+        FigureKind.SlideSlope => "The adjusted effect of the slide score is withheld: there are too few patients.",
         _ => throw new ArgumentOutOfRangeException(nameof(kind)),
     };
 
     private string DescribeSmallGroup()
+    {
+        var hospitals = protocol.IsEvaluation ? "The hospitals" : "The hospitals that trained";
+        return $"{hospitals} have tested {DescribeShortage(protocol.IsEvaluation)}";
+    }
+
+    private string DescribeShortage(bool isHeldOut)
     {
         var group = protocol.Task switch
         {
@@ -90,8 +103,9 @@ internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
             _ => "patients of one of the classes",
         };
         var noise = protocol.Plan.CoversTests ? "the noise of differential privacy" : "the noise that protects patients";
-        return $"The hospitals that trained have tested too few {group}. The figure needs at least "
-            + $"{Math.Max(2, protocol.Reporting.MinimumCell)} of them, and enough to stand out from {noise}.";
+        var inAll = isHeldOut ? $" {Tally.MinGroup} patients in all," : "";
+        return $"too few {group}. The figure needs at least {Math.Max(2, protocol.Reporting.MinimumCell)} of them,{inAll} and enough to "
+            + $"stand out from {noise}.";
     }
 
     private string DescribeAbsentExternal(bool hasOverall)

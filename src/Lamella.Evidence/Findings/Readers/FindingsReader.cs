@@ -40,7 +40,7 @@ internal abstract class FindingsReader(ResultIndex results)
             Model = list.Model,
             Source = source,
             Figures = figures,
-            Accuracy = new AccuracyAnswer(study, figures).Read(source),
+            Accuracy = new AccuracyAnswer(study, figures).Read(source, groups: []),
             Together = VerdictText.Answer(study, comparisons.FindOverOwn(), sentences: []),
             Slides = new SlidesAnswer(study, comparisons, figures).Read(),
             Warnings = [.. StudyWarnings.ListStored(study, comparisons)],
@@ -58,18 +58,6 @@ internal abstract class FindingsReader(ResultIndex results)
     /// <summary>Describes the main comparison, and then the figures.</summary>
     protected abstract IEnumerable<string> DescribeMethods();
 
-    private static FlowCounts ReadFlow(TalliedFigures totals)
-    {
-        var flow = totals.Plan.Cohort.ReadFlow(totals.Totals);
-        return new FlowCounts(
-            Hospitals: totals.Tally.Hospitals.Length,
-            Analysed: totals.IsCountExact ? totals.Patients : Math.Round(flow.Included),
-            Tested: totals.Patients,
-            IsExact: totals.IsCountExact,
-            Excluded: [.. flow.Excluded.Select(group => new ExcludedCount(group.Reason, group.Patients))],
-            CountNoise: totals.Totals.CountNoise);
-    }
-
     /// <param name="totals">The totals, which two hospitals also have, but without masks; null if there are none.</param>
     private ReportFindings Read(TalliedFigures? totals)
     {
@@ -77,37 +65,38 @@ internal abstract class FindingsReader(ResultIndex results)
         var study = model.DeclaredProtocol ?? Protocol;
         var list = new FigureList(study, model.Comparisons, model.Source, totals?.Tally);
         var figures = list.Read();
+        if (totals is not null && TileCountWarning.Read(totals) is { } tiles)
+            figures = figures.Add(tiles);
         var together = AnswerTogether(figures);
-        var flow = totals is null || Protocol.Plan.CoversTests ? null : ReadFlow(totals);
-        var curves = totals is null ? null : new TalliedCurves(totals).Read(Protocol);
-        var effects = totals is null ? [] : TalliedEffects.List(Protocol, totals);
+        var tallied = model.ListGroups();
+        ImmutableArray<GroupFindings> groups = [.. tallied.Select(group => new GroupReader(model, group).Read(figures))];
         return new ReportFindings
         {
             Model = list.Model,
             Source = model.Source,
             Figures = figures,
             OverallInterval95 = totals?.Overall?.GetMetricInterval(),
-            Accuracy = new AccuracyAnswer(Protocol, figures).Read(model.Source),
+            Accuracy = new AccuracyAnswer(Protocol, figures).Read(model.Source, groups),
             Together = together with { Sentences = [.. together.Sentences.Take(AnswerSentences)] },
-            Slides = new SlidesAnswer(study, model.Comparisons, figures).Read(),
+            Slides = new SlidesAnswer(study, model.Comparisons, figures) { Groups = groups, Dropped = model.DroppedColumns }.Read(),
             Remarks = [.. together.Sentences.Skip(AnswerSentences)],
-            Warnings = [.. StudyWarnings.List(results)],
+            Warnings = [.. StudyWarnings.List(results, figures)],
             Limits = [.. StudyLimits.OfEveryStudy(results, IsAtChance), .. ListLimits(), StudyLimits.Research],
             Methods = [.. DescribeMethods()],
-            Patients = CountAllPatients(totals),
-            Flow = flow,
-            Curves = curves,
-            Effects = [.. effects],
+            Patients = CountAllPatients(tallied),
+            Groups = groups,
+            Effects = [.. tallied.SelectMany(group => TalliedEffects.List(Protocol, group))],
             Comparisons = model.Comparisons,
         };
     }
 
-    private int? CountAllPatients(TalliedFigures? totals)
+    private int? CountAllPatients(List<TalliedFigures> groups)
     {
-        if (totals is not { IsMasked: true, IsCountExact: true })
+        if (groups is not [{ IsMasked: true, IsCountExact: true } main, ..])
             return null;
-
-        var counted = totals.Tally.Hospitals.Length + totals.Tally.External.Length;
-        return counted == Protocol.Sites.Length ? totals.Patients + totals.ExternalPatients : null;
+        var counted = groups.SelectMany(group => group.Tally.Hospitals).Concat(main.Tally.External).DistinctBy(hospital => hospital.Site);
+        if (counted.Count() < Protocol.Sites.Length)
+            return null;
+        return groups.Sum(group => group.Patients + group.UnhiddenPatients) + main.ExternalPatients;
     }
 }

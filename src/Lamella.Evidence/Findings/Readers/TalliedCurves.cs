@@ -16,6 +16,12 @@ internal sealed class TalliedCurves(TalliedFigures figures)
         if (figures.Patients < Tally.MinGroup || (figures.IsMasked && figures.Overall is null))
             return empty with { Absence = "Withheld: too few patients of an outcome were tested." };
 
+        if (figures.Plan.HasBrierScore)
+        {
+            var brier = WithInterval(BrierScore.Read(totals, figures.Patients))!;
+            empty = empty with { BrierScore = brier with { Low = Math.Max(0, brier.Low!.Value) } };
+        }
+
         return model.Task switch
         {
             BinaryTask task => ReadTwoClasses(model, task, empty),
@@ -85,7 +91,22 @@ internal sealed class TalliedCurves(TalliedFigures figures)
 
         var table = ReadTable(0);
         var all = new BinRange(table, 0, table.Bins);
-        return curves with { Prevalence = all.Positives / all.Patients, NetBenefit = [.. ReadDecisionCurve(all)] };
+        var predicted = all.Sum(bin => bins.ReadPredictionSum(totals, output: 0, bin));
+        return curves with
+        {
+            Prevalence = all.Positives / all.Patients,
+            MeanProbability = Math.Clamp(predicted / figures.Patients, 0, 1),
+            CalibrationSlope = WithInterval(figures.Plan.Slope?.Read(totals)),
+            NetBenefit = [.. ReadDecisionCurve(all)],
+        };
+    }
+
+    private MeanInterval? WithInterval(Estimate? estimate)
+    {
+        if (estimate is null)
+            return null;
+        var interval = (estimate with { VarianceFactor = figures.VarianceFactor }).GetInterval();
+        return new MeanInterval(estimate.Value, interval.Low, interval.High);
     }
 
     private PredictionCurves ReadNumber(Variable outcome, PredictionCurves empty)
@@ -139,7 +160,15 @@ internal sealed class TalliedCurves(TalliedFigures figures)
         }
     }
 
-    private PairTable ReadTable(int output) => bins.ReadTable(totals, totals, output);
+    /// <summary>Reads a table whose rows add up to the patients with and without the class, where these are known.</summary>
+    private PairTable ReadTable(int output)
+    {
+        var table = bins.ReadTable(totals, totals, output);
+        if (figures.Outcomes is not { } outcomes)
+            return table;
+        var events = outcomes[bins.Tables > 1 ? output : 1];
+        return table.ShiftTo(events, others: figures.Patients - events);
+    }
 
     private double GetProbability(int output, int border)
     {

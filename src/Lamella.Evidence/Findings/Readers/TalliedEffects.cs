@@ -2,7 +2,7 @@ using MathNet.Numerics;
 
 namespace Lamella.Evidence;
 
-/// <summary>Reads ratios, subgroups and survival from the totals of the training hospitals, or of those that only test.</summary>
+/// <summary>Reads ratios, subgroups and survival from the totals of a group of patients.</summary>
 /// <param name="varianceFactor">The factor on the variance of what depends on the score.</param>
 /// <param name="tested">The patients in the totals.</param>
 internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, double varianceFactor, int tested)
@@ -12,13 +12,19 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
 
     private readonly EffectPlan plan = model.Plan.Methods[0].Tally!.Effects;
 
+    /// <summary>Gets the events among all tested patients, as the report gives them elsewhere; null if unknown.</summary>
+    private int? Events { get; init; }
+
     private string ScoreName => plan.HasSlideScore ? "slide score" : "model\u2019s score";
 
-    /// <summary>Reads those of the training hospitals, and then those of the hospitals that only test.</summary>
+    /// <summary>Reads those of a group, and then those of the external hospitals that have signed their totals alone.</summary>
     public static IEnumerable<EffectFindings> List(StudyProtocol model, TalliedFigures figures)
     {
-        var training = new TalliedEffects(model, figures.Totals, figures.VarianceFactor, figures.Patients);
-        yield return training.Read(figures.Tally.Hospitals.Length, isExternal: false);
+        if (figures.HasOnlySize)
+            yield break;
+        var group = new TalliedEffects(model, figures.Totals, figures.VarianceFactor, figures.Patients) { Events = figures.Outcomes?[1] };
+        var isAlone = !figures.IsMasked || (figures.IsHeldOut && figures.Hospitals == 1);
+        yield return group.Read(figures.Group, figures.Hospitals, isAlone);
         var hospitals = figures.Tally.External.RemoveAll(hospital => TallyRules.IsSilentAlone(hospital.Patients));
         if (hospitals.IsEmpty)
             yield break;
@@ -26,7 +32,7 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
         // External patients have not shaped each other's scores.
         var patients = (int)hospitals.Sum(hospital => hospital.Patients);
         var external = new TalliedEffects(model, TallyTotals.Add(hospitals), varianceFactor: 1, patients);
-        yield return external.Read(hospitals.Length, isExternal: true);
+        yield return external.Read(PatientGroup.External, hospitals.Length, isAlone: true);
     }
 
     public ImmutableArray<Effect> ReadAdjusted() => ReadTerms(plan.Adjusted);
@@ -63,22 +69,22 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
     private static string DescribeWithholding(bool isMasked)
     {
         var reason = $"fewer than {Tally.MinGroup} patients, or too few events or patients with a code to stand out from the noise";
-        return isMasked ? reason : $"{reason}; without masks a hospital needs {StratifiedFit.EventsPerTerm} events for each term";
+        return isMasked ? reason : $"{reason}; a hospital alone needs {StratifiedFit.EventsPerTerm} events for each term";
     }
 
-    private EffectFindings Read(int hospitals, bool isExternal) => new()
+    private EffectFindings Read(PatientGroup group, int hospitals, bool isAlone) => new()
     {
-        IsExternal = isExternal,
+        Group = group,
         Hospitals = hospitals,
         RatioName = ReportFormat.RatioName(model.Task),
         ScoreName = ScoreName,
         HasSlideScore = plan.HasSlideScore,
         VarianceFactor = varianceFactor,
-        WhyWithheld = DescribeWithholding(isMasked: model.Plan.HasTotals && !isExternal),
+        WhyWithheld = DescribeWithholding(isMasked: !isAlone),
         Alone = [.. plan.Alone.SelectMany(fit => ReadTerms(fit))],
         Adjusted = ReadAdjusted(),
         RiskGroups = ReadTerms(plan.RiskGroups?.Fit),
-        Subgroups = [.. plan.Subgroups.Select(ReadSubgroup)],
+        Subgroups = [.. plan.Subgroups.Select(ReadSubgroup).GroupBy(level => level.Variable).SelectMany(AddUp)],
         Curves = [.. ReadCurves()],
         LogRank = ReadLogRank(),
     };
@@ -113,15 +119,39 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
         return new SubgroupEffect(group.Variable.Name, group.Label, score, new MeanInterval(share.Value, interval.Low, interval.High));
     }
 
+    /// <summary>Makes the subgroups of a variable add up to all patients, unless some lack its value.</summary>
+    private IEnumerable<SubgroupEffect> AddUp(IEnumerable<SubgroupEffect> levels)
+    {
+        var sizes = levels.Select(level => level.Score.Size).OfType<GroupSize>().ToList();
+        var noiseOfSum = totals.CountNoise * Math.Sqrt(2 * sizes.Count);
+        if (sizes.Count < levels.Count() || sizes.Sum(size => size.Patients) < tested - (3 * noiseOfSum))
+            return levels;
+        return levels.Zip(FitToAll(sizes), (level, size) => level with { Score = level.Score with { Size = size } });
+    }
+
+    /// <summary>Fits the sizes of groups that divide the patients to all patients and events, where these are known.</summary>
+    private List<GroupSize> FitToAll(List<GroupSize> sizes)
+    {
+        if (Events is not { } allEvents)
+            return sizes;
+        var events = WholeCounts.Fit([.. sizes.Select(size => size.Events)], allEvents);
+        var others = WholeCounts.Fit([.. sizes.Select(size => size.Patients - size.Events)], tested - allEvents);
+        return [.. events.Zip(others, (with, without) => new GroupSize(with + without, with))];
+    }
+
     private IEnumerable<RiskCurve> ReadCurves()
     {
         if (plan.RiskGroups is not { } groups)
             yield break;
-
-        for (var group = 0; group < groups.Count; group++)
+        var sizes = FitToAll([.. Enumerable.Range(0, groups.Count).Select(group => Round(groups.CountGroup(totals, group)))]);
+        foreach (var (group, size) in sizes.Index())
         {
-            var size = Round(groups.CountGroup(totals, group));
-            yield return new RiskCurve(NameGroup(group, groups.Count), size, groups.ReadSurvival(totals, group, varianceFactor));
+            // The number at risk starts with the whole group, and noise must not make it rise.
+            var points = groups.ReadSurvival(totals, group, varianceFactor);
+            points[0] = points[0] with { AtRisk = size.Patients };
+            for (var i = 1; i < points.Count; i++)
+                points[i] = points[i] with { AtRisk = Math.Min(points[i].AtRisk, points[i - 1].AtRisk) };
+            yield return new RiskCurve(NameGroup(group, groups.Count), size, points);
         }
     }
 
@@ -133,7 +163,7 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
 
         StratifiedFit?[] candidates = [plan.RiskGroups?.Fit, .. plan.Alone, fit];
         var first = candidates.OfType<StratifiedFit>().First(MayHaveAllPatients);
-        return Round((tested, first.Count(totals).Events));
+        return Round((tested, Events ?? first.Count(totals).Events));
     }
 
     private bool MayHaveAllPatients(StratifiedFit fit) => fit.Count(totals).Patients > tested - (NoiseReach * totals.CountNoise);
@@ -147,7 +177,7 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
         if (variable.Type != VariableType.Number)
             return (variable.Name, $"{variable.Codes[term.Level]} against {variable.Codes[0]}");
 
-        var unit = variable.Unit.Length > 0 ? variable.Unit : "units";
-        return (variable.Name, $"per {variable.Spread} {unit}");
+        var unit = new StudyWords(model).UnitOf(variable.Name);
+        return (variable.Name, unit.Length > 0 ? $"per {variable.Spread} {unit}" : $"per increase of {variable.Spread}");
     }
 }

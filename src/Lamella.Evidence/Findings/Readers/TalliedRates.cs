@@ -3,7 +3,18 @@ namespace Lamella.Evidence;
 /// <summary>Derives proportions from the noisy counts of a tally.</summary>
 internal sealed class TalliedRates(TalliedFigures figures)
 {
-    private ImmutableArray<double> Counts => figures.Totals[ConfusionCounts.Name];
+    /// <summary>Gets the confusion matrices. Each row adds up to the patients of its class, where these are known.</summary>
+    private ImmutableArray<double> Counts
+    {
+        get
+        {
+            var noisy = figures.Totals[ConfusionCounts.Name];
+            if (figures.Outcomes is not { } outcomes)
+                return noisy;
+            var rows = noisy.Chunk(outcomes.Length).Select((row, i) => WholeCounts.Fit(row, outcomes[i % outcomes.Length]));
+            return [.. rows.SelectMany(row => row)];
+        }
+    }
 
     /// <summary>Gets the net benefit of treating from a threshold t: <c>(TP - FP t / (1 - t)) / n</c> (Vickers and Elkin 2006).</summary>
     public static double GetNetBenefit(double truePositives, double falsePositives, double patients, double threshold) =>

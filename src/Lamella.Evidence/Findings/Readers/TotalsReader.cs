@@ -8,6 +8,8 @@ internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) :
 
     protected override ReportAnswer AnswerTogether(ImmutableArray<ReportedFigure> figures)
     {
+        if (Protocol.IsEvaluation)
+            return AnswerByHospital(figures);
         if (figures.FindAbsence(FigureKind.MinusOwnModels) is { } absence)
             return VerdictText.Answer(Protocol, difference: null, [absence]);
 
@@ -15,6 +17,8 @@ internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) :
         var hospitals = new HospitalShare(difference.Sites, Protocol);
         var evidence = $"The {Results.MetricName} of the federated model minus that of a hospital\u2019s own model is "
             + $"{ReportFormat.DifferenceWithInterval(difference)}, within {hospitals.WithPatients(difference.N, Protocol)}.";
+        if (totals.Plan.Stratified.BesideOwn?.Read(totals.Totals, totals.VarianceFactor) is { } federated)
+            evidence += DescribeBothSides(federated.Value, difference.Mean!.Value);
         var tallied = totals.Tally.Hospitals.Length;
         if (hospitals.InMean < tallied)
         {
@@ -31,11 +35,14 @@ internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) :
         if (Protocol.Task is SurvivalTask)
             yield return StudyLimits.Ranks;
 
-        var rarest = totals.Overall?.ClassSizes.Min(size => (double?)Math.Min(size.With, size.Without));
-        if (rarest < StudyLimits.EnoughEvents)
+        foreach (var group in Results.Model.ListGroups())
         {
-            yield return $"The smallest outcome group has about {rarest:0} patients; at least {StudyLimits.EnoughEvents} are recommended. "
-                + "Small differences may be due to chance.";
+            var rarest = CountRarest(group);
+            if (rarest is not < StudyLimits.EnoughEvents)
+                continue;
+            var where = Protocol.Plan.Groups.Further.IsEmpty ? "" : $" of the {GroupWords.Of(group.Group).Name}";
+            yield return $"The smallest outcome group{where} has about {rarest:0} patients; at least {StudyLimits.EnoughEvents} are "
+                + "recommended. Small differences may be due to chance.";
         }
 
         if (Results.Model.Deployment is null)
@@ -48,4 +55,38 @@ internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) :
 
     protected override IEnumerable<string> DescribeMethods() =>
         [TallyText.DescribeComparisons(Protocol, Results.MetricName), TallyText.DescribeFigures(Protocol, totals)];
+
+    private double? CountRarest(TalliedFigures group)
+    {
+        if (group.Overall is null)
+            return null;
+        if (group.Outcomes is not { } outcomes)
+            return group.Overall.ClassSizes.Min(size => (double?)Math.Min(size.With, size.Without));
+        return Protocol.Task is SurvivalTask ? outcomes[1] : outcomes.Min();
+    }
+
+    /// <summary>Gives the two figures behind the difference from the own models, after a space. Noise must lift neither above 1.</summary>
+    private string DescribeBothSides(double federated, double difference)
+    {
+        var own = Math.Min(1, federated - difference);
+        var basis = Protocol.Task is RegressionTask ? "with each model\u2019s whole error" : "among patients of the same hospital and fold";
+        return $" That is {ReportFormat.Contrast(own + difference, difference)}, {basis}; larger hospitals weigh more.";
+    }
+
+    /// <summary>Says how a finished model does at the single hospitals.</summary>
+    private ReportAnswer AnswerByHospital(ImmutableArray<ReportedFigure> figures)
+    {
+        const string Question = "How well does it work at each hospital?";
+        var known = Protocol.MainSites.Select(site => figures.Find(site)).OfType<ReportedFigure>().ToList();
+        if (known.Count == 0)
+            return new ReportAnswer(Question, "No hospital has a result of its own.", Sentences: [], VerdictKind.Unknown);
+
+        var range = ReportFormat.Range(known.Min(figure => figure.Value), known.Max(figure => figure.Value));
+        var headline = known is [var only]
+            ? $"The {Results.MetricName} is {ReportFormat.Value(only.Value)} at {Results.SiteName(only.Sites!.Value[0])}."
+            : $"The {Results.MetricName} ranges from {range} over {new HospitalShare(known.Count, Protocol)}.";
+        var each = known.Select(figure => $"{Results.SiteName(figure.Sites!.Value[0])}: {ReportFormat.ValueWithInterval(figure)}, "
+            + $"{ReportFormat.Count(figure.Patients, "patient")}.");
+        return new ReportAnswer(Question, headline, [string.Join(' ', each)], VerdictKind.Unknown);
+    }
 }

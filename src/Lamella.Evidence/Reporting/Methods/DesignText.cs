@@ -44,6 +44,13 @@ internal static class DesignText
         var released = FoldFits.AveragesFolds(protocol)
             ? $"is the mean of these {folds} models, on the scale of their raw outputs"
             : "was fitted to all patients";
+        if (protocol.Split.ReadsMarks)
+        {
+            return "The hospitals\u2019 tables say who is in the test set, which took no part in training or in any choice. The other "
+                + $"patients, including any marked for validation, were divided at random into {folds} folds{DescribeStrata(protocol)}, "
+                + "and each fold was tested with a model of the others. The released model was trained on these patients alone.";
+        }
+
         return $"{DescribeFolds(protocol, folds)}, {repeated}and tested each fold with a model of the others{result}. The released model "
             + $"{released}, and was not tested itself at these hospitals.";
     }

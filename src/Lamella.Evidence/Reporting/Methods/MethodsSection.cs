@@ -14,7 +14,7 @@ internal static class MethodsSection
             El("h3", "Patients"),
             El("p", string.Join(' ', DescribePatients(view))),
             El("h3", "Outcome and predictors"),
-            El("p", PredictorText.Outcome(view.Protocol), " ", PredictorText.Summarise(view.Protocol)),
+            El("p", PredictorText.Outcome(view.Protocol), " ", PredictorText.Summarise(view.Protocol), DescribeDropped(view)),
             El("h3", "Models and training"),
             El("p", string.Join(' ', DescribeTraining(view))),
             El("h3", "Statistical analysis"),
@@ -52,6 +52,14 @@ internal static class MethodsSection
         }
     }
 
+    private static string? DescribeDropped(ReportView view)
+    {
+        if (view.Model.DroppedColumns.IsEmpty)
+            return null;
+        return " To protect patients, the federated models ignored rare or redundant values, and so treated such codes of a variable as "
+            + $"one: {string.Join("; ", view.Model.DroppedColumns)}.";
+    }
+
     private static string DescribeSize(ReportView view)
     {
         var protocol = view.Protocol;
@@ -61,7 +69,7 @@ internal static class MethodsSection
         var silent = protocol.Sites.Length - sites.Count(site => site.CountPatients(protocol) > 0);
         if (silent > 0)
             text += $" ({silent} of them reported none)";
-        if (protocol.Split is FoldSplit or CrossValidation || protocol.Plan.RoundsCounts)
+        if (protocol.IsEvaluation || protocol.Split is FoldSplit or CrossValidation || protocol.Plan.RoundsCounts)
             return $"{text}.";
 
         var training = sites.Sum(site => site.TrainPatients);

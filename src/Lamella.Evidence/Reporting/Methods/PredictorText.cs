@@ -9,7 +9,7 @@ internal static class PredictorText
         string Of(string name) => Describe(p.Dictionary.FirstOrDefault(v => v.Name == name), name);
         return p.Task switch
         {
-            BinaryTask t => $"The outcome is {Of(t.Outcome)}; positive: {t.PositiveName}.",
+            BinaryTask t => $"The outcome is {Of(t.Outcome)}; positive: {t.PositiveName}; negative: {new StudyWords(p).NegativeClass}.",
             MulticlassTask t => $"The outcome is {Of(t.Outcome)}, with {t.Classes.Length} classes: {string.Join(", ", t.Classes)}.",
             SurvivalTask t => $"The outcome is the time to an event. Time: {Of(t.Time)}. Event: {Of(t.Event)}.",
             _ => $"The outcome is a number: {Of(p.Task.OutcomeVariables[0])}.",

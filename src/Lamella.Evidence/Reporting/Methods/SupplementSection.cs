@@ -30,7 +30,7 @@ internal static class SupplementSection
 
     private static XElement? BuildFits(ReportView view)
     {
-        if (view.Findings.Effects.IsEmpty || !TallyText.DescribeEffects(view.Protocol).Any())
+        if (view.Findings.Effects.IsEmpty || view.Protocol.Task is RegressionTask || !TallyText.DescribeEffects(view.Protocol).Any())
             return null;
         return El("p", TallyText.DescribeFits(view.Protocol));
     }

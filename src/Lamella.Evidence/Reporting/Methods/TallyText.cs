@@ -28,7 +28,15 @@ internal static class TallyText
 
     public static string DescribeComparisons(StudyProtocol protocol, string metric)
     {
-        var main = $"The main result is the {metric} over the test patients of all training hospitals";
+        if (protocol.IsEvaluation)
+        {
+            return $"The main result is the {metric} over all patients. The figure within hospitals is a mean over hospitals, each "
+                + $"weighted by {FigureNotes.DescribeWeight(protocol.Task)}.";
+        }
+
+        var main = protocol.Plan.Groups.Further.IsEmpty
+            ? $"The main result is the {metric} over the test patients of all training hospitals"
+            : $"The main result is the {metric} of the released model over the held-out patients. Verdicts rest on the training patients";
         if (protocol.Plan.CoversTests)
             return $"{main}.";
 
@@ -54,6 +62,8 @@ internal static class TallyText
         var plan = protocol.Plan.Methods[0].Tally!.Effects;
         if (!plan.Alone.IsEmpty)
             yield return DescribeRatios(protocol, plan.HasSlideScore);
+        if (protocol.Plan.Methods[0].Tally!.SlideGain is not null)
+            yield return DescribeGain(protocol.Task);
         if (plan.RiskGroups is { } groups)
         {
             yield return $"Patients were divided into {groups.Count} groups by their standardised predicted risk, at quantiles of the "
@@ -79,9 +89,23 @@ internal static class TallyText
         var text = $"Scores were standardised {DescribeStandardisation(protocol)}. In regressions they were clipped at {FoldScale.Bound} "
             + $"standard deviations, and numbers at {FoldScale.Bound} declared spreads from their typical value. {strata} Coefficients "
             + $"follow from {StratifiedFit.Steps} Newton steps on summed gradients and information matrices, and have Wald intervals.";
-        if (!protocol.Plan.HasTotals || protocol.MainSites.Length < protocol.Sites.Length)
+        if (!protocol.Plan.HasTotals || (protocol.MainSites.Length < protocol.Sites.Length && !protocol.Plan.HasFullTally))
             text += " A hospital outside a masked sum took these steps alone, and such estimates were combined by their information.";
         return text;
+    }
+
+    private static string DescribeGain(TaskSpec task)
+    {
+        var regression = task switch
+        {
+            SurvivalTask => "Cox regression",
+            RegressionTask => "linear regression",
+            MulticlassTask => "logistic regression for each class against the others (with Bonferroni\u2019s correction)",
+            _ => "logistic regression",
+        };
+        return $"Whether the slides add was tested by a {regression}, stratified by hospital, on the standardised output of the model "
+            + "without its clinical part. It was adjusted for the out-of-fold score of the clinical data, and for the part of the slide "
+            + "score that all clinical variables predict in a ridge regression.";
     }
 
     private static string DescribeOverall(TaskSpec task)

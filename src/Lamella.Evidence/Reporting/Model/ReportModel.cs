@@ -81,6 +81,9 @@ public sealed record ReportModel
     /// <summary>Gets the totals of the first strategy; null if the study has none, or its run has not finished.</summary>
     internal StudyTally? Tally { get; init; }
 
+    /// <summary>Gets the model on clinical data alone, if this one reads slides and both have totals about the same patients.</summary>
+    internal ReportModel? Clinical { get; init; }
+
     /// <summary>Gets whether a simulation has totals of 0.3.0 about a number, which include each hospital's mean error.</summary>
     internal bool HasUncentredTotals { get; init; }
 
@@ -106,4 +109,7 @@ public sealed record ReportModel
 
     /// <summary>Reads what follows from the totals; null unless <see cref="HasTalliedPatients"/>.</summary>
     internal TalliedFigures? ReadTotals() => HasTalliedPatients ? Tally!.GetFigures(Protocol) : null;
+
+    /// <summary>Reads the totals of the main group, and then those of each further one.</summary>
+    internal List<TalliedFigures> ListGroups() => ReadTotals() is { } main ? [main, .. Tally!.ListFurtherFigures(Protocol)] : [];
 }

@@ -13,7 +13,10 @@ public sealed record SiteSummary(SiteId Site, int TrainPatients, int TestPatient
 
     /// <summary>Counts the site's patients; in a <see cref="CrossValidation"/> each is in both sets.</summary>
     internal int CountPatients(StudyProtocol protocol) =>
-        protocol.Split is CrossValidation ? Math.Max(TrainPatients, TestPatients) : TrainPatients + TestPatients;
+        protocol.Split is CrossValidation ? Math.Max(TrainPatients, TestPatients) + HeldOutPatients : TrainPatients + TestPatients;
+
+    /// <summary>Gets the test set of a hospital that cross-validates its other patients; 0 unless a simulation knows it.</summary>
+    internal int HeldOutPatients { get; init; }
 
     /// <summary>Gets the training patients of the validation set, which decides about early stopping.</summary>
     public int ValidationPatients { get; init; }

@@ -27,7 +27,7 @@ internal static class CalibrationPlot
         content.Add(Svg.Path(groups.Select(g => (x[g.Predicted], y[g.Observed])), "curve thin federated"));
         content.AddRange(groups.Select(g => Svg.Mark("federated", x[g.Predicted], y[g.Observed])));
         return Figure(
-            Svg.Plot(id, Size, Bottom + 44, "Calibration on all test patients",
+            Svg.Plot(id, Size, Bottom + 44, "Calibration",
                 string.Join("; ", groups.Select(g => $"predicted {g.Predicted:0.00}, observed {g.Observed:0.00}")), content),
             El("b", "Calibration"),
             $" of {subject}: {ReportFormat.Count(groups.Length, "group")} of patients by predicted "

@@ -33,7 +33,7 @@ internal static class DecisionPlot
     /// <param name="curves">The curves; the first lies on top.</param>
     /// <param name="positives">The share of positive patients.</param>
     /// <param name="caption">What follows the figure's name.</param>
-    public static XElement Draw(List<PlotCurve> curves, double positives, string caption)
+    public static XElement Draw(List<PlotCurve> curves, double positives, string caption, string idPrefix = "")
     {
         List<PlotCurve> all = [new("all", "", [.. Thresholds.Select(t => (t, positives - ((1 - positives) * t / (1 - t))))]),
             .. Enumerable.Reverse(curves)];
@@ -47,7 +47,7 @@ internal static class DecisionPlot
         content.Add(Svg.Text((Left + Right) / 2, Bottom + 34, "Probability from which a patient is treated", "small", "middle"));
         content.Add(Svg.Text(Left, Top - 10, "Net benefit", "small"));
         return Figure(
-            Svg.Plot("decision", Size, Bottom + 44, "Decision curves on all test patients", string.Join("; ",
+            Svg.Plot($"{idPrefix}decision", Size, Bottom + 44, "Decision curves", string.Join("; ",
                 all.Select(Describe)),
                 content),
             El("b", curves.Count > 1 ? "Decision curves" : "Decision curve"),

@@ -5,21 +5,19 @@ internal static class ModelsPlot
 {
     private const double RowHeight = 22, Gap = 12;
 
-    private static readonly (string Scope, string Name)[] Scopes =
-        [(ScopeNames.Pooled, "All patients"), (ScopeNames.WithinSites, "Within hospitals"), (ScopeNames.External, "External hospitals")];
-
     public static XElement? Build(ReportView view)
     {
         var models = ListModels(view).Where(model => model.Figures.Length > 0).ToList();
         if (models.Count == 0)
             return null;
 
-        var wide = Draw(view, "models", models, width: 720, left: 160, right: 545, above: 0);
+        var wide = Draw(view, "models", models, width: 720, left: 190, right: 545, above: 0);
         var narrow = Draw(view, "models-narrow", models, width: 350, left: 16, right: 334, above: 15);
         var title = $"{view.MetricName} of {(models.Count > 1 ? "each" : "the")} federated model.";
-        var legend = $" Lines: {ReportFormat.Level(models[0].Figures[0].Level)} intervals.";
-        if (models.SelectMany(model => model.Figures).DistinctBy(figure => figure.Level).Count() > 1)
-            legend += " That of the external hospital is a 95 % interval.";
+        var levels = models.SelectMany(model => model.Figures).Select(figure => ReportFormat.Level(figure.Level)).Distinct().ToList();
+        var legend = levels is [var level]
+            ? $" Lines: {level} intervals."
+            : $" Lines: {levels.Min()} intervals for held-out patients, and {levels.Max()} for the others.";
         if (models.Count > 1)
             legend += " All models were tested on the same patients, so their differences are more certain than the lines suggest.";
         return Figure(Svg.FitScreen(wide, narrow), El("b", title), legend);
@@ -27,14 +25,15 @@ internal static class ModelsPlot
 
     private static IEnumerable<Model> ListModels(ReportView view)
     {
-        ArmSummary?[] shown = [.. Scopes.Select(scope => view.Summary(ArmNames.Federated, view.Main, scope.Scope))];
+        var scopes = GroupWords.ListScopes(view.Protocol);
+        ArmSummary?[] shown = [.. scopes.Select(scope => view.Summary(ArmNames.Federated, view.Main, scope.Scope))];
         var models = view.Findings.Comparisons.Models;
         if (models is null)
             yield return new Model(ModelWords.Describe(view.Protocol), [.. shown.OfType<ArmSummary>()]);
         foreach (var model in models ?? [])
         {
             var name = model.IsPrimary ? $"{model.Description} (primary)" : model.Description;
-            var figures = model.Name == view.Main ? shown : [model.Overall, model.Within];
+            var figures = scopes.Select(scope => model.FindSummary(scope.Scope));
             yield return new Model(name, [.. figures.OfType<ArmSummary>()]);
         }
     }
@@ -58,7 +57,7 @@ internal static class ModelsPlot
                 var line = y - 4;
                 rows.AddRange([
                     Svg.Line(axis[chance], line - (above > 0 ? 6 : RowHeight / 2), axis[chance], line + (RowHeight / 2), "chance"),
-                    Svg.Text(above > 0 ? 0 : 14, y - above, NameOf(figure)),
+                    Svg.Text(above > 0 ? 0 : 14, y - above, NameOf(view, figure)),
                     Svg.Line(axis[figure.Low!.Value], line, axis[figure.High!.Value], line, "interval " + kind),
                     Svg.Mark(kind, axis[figure.Mean!.Value], line),
                     Svg.Text(width, y - above, Show(figure), "number", "end")]);
@@ -69,14 +68,16 @@ internal static class ModelsPlot
 
         y -= RowHeight;
         return Svg.Plot(id, width, y + 42, $"{view.MetricName} of the federated models",
-            string.Join(" ", models.Select(m => $"{m.Name}: {string.Join("; ", m.Figures.Select(f => $"{NameOf(f)} {Show(f)}"))}.")),
+            string.Join(" ", models.Select(m =>
+                $"{m.Name}: {string.Join("; ", m.Figures.Select(f => $"{NameOf(view, f)} {Show(f)}"))}.")),
             rows, Svg.Line(left, y, right, y, "axis"),
             axis.Ticks.SelectMany(t =>
                 new[] { Svg.Line(axis[t], y, axis[t], y + 5, "axis"), Svg.Text(axis[t], y + 19, axis.Label(t), "small", "middle") }),
             Svg.Text((left + right) / 2, y + 37, $"{view.MetricName} (dotted: chance)", "small", "middle"));
     }
 
-    private static string NameOf(ArmSummary figure) => Scopes.First(s => s.Scope == figure.Scope).Name;
+    private static string NameOf(ReportView view, ArmSummary figure) =>
+        ReportFormat.Capital(GroupWords.ListScopes(view.Protocol).First(scope => scope.Scope == figure.Scope).Name);
 
     private static string Show(ArmSummary figure) => $"{ReportFormat.Value(figure.Mean)} ({ReportFormat.Range(figure.Low, figure.High)})";
 

@@ -31,12 +31,12 @@ internal static class RocPlot
 
     /// <param name="curves">The curves; the first lies on top.</param>
     /// <param name="caption">What follows the figure's name.</param>
-    public static XElement Draw(List<PlotCurve> curves, string caption)
+    public static XElement Draw(List<PlotCurve> curves, string caption, string idPrefix = "")
     {
         var x = new Axis(0, 1, Left, Right);
         var y = new Axis(0, 1, Bottom, Top);
         return Figure(
-            Svg.Plot("roc", Size, Bottom + 44, "ROC curves on all test patients", string.Join("; ", curves.Select(c => c.Name)),
+            Svg.Plot($"{idPrefix}roc", Size, Bottom + 44, "ROC curves", string.Join("; ", curves.Select(c => c.Name)),
                 PredictionSection.UnitFrame(x, y, Left, Bottom, "1 \u2212 specificity (false alarms)", "Sensitivity (found)"),
                 Enumerable.Reverse(curves).Select(c => Svg.Path(c.Points.Select(p => (x[p.X], y[p.Y])), "curve " + c.Kind))),
             El("b", curves.Count > 1 ? "ROC curves" : "ROC curve"),

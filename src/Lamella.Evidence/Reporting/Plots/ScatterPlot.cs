@@ -20,12 +20,16 @@ internal static class ScatterPlot
                 .Select(c => (c.Average(p => p.Predicted), c.Average(p => p.Measured)))];
         }
 
-        return Draw(points, grouped, PredictionSection.DescribeRun(view));
+        return Draw(view.Protocol, points, grouped, PredictionSection.DescribeRun(view));
     }
 
     /// <param name="subject">What has predicted.</param>
-    public static XElement Draw((double Predicted, double Measured)[] points, bool grouped, string subject)
+    public static XElement Draw(StudyProtocol protocol, (double Predicted, double Measured)[] points, bool grouped, string subject,
+        string idPrefix = "")
     {
+        var words = new StudyWords(protocol);
+        var unit = words.UnitOf(protocol.Task.OutcomeVariables[0]);
+        var outcome = unit.Length > 0 ? $"{words.Outcome} ({unit})" : words.Outcome;
         var all = points.SelectMany(p => new[] { p.Predicted, p.Measured }).ToArray();
         var x = Axis.Around(all, Left, Right);
         var y = Axis.Around(all, Bottom, Top);
@@ -33,10 +37,10 @@ internal static class ScatterPlot
         content.Add(Svg.Line(x[x.Low], y[y.Low], x[x.High], y[y.High], "chance"));
         content.AddRange(
             points.Select(p => Svg.Mark(grouped ? "federated" : "federated faint", x[p.Predicted], y[p.Measured], grouped ? 4.5 : 3)));
-        content.Add(Svg.Text((Left + Right) / 2, Bottom + 34, "Predicted", "small", "middle"));
-        content.Add(Svg.Text(Left, Top - 12, "Measured", "small"));
+        content.Add(Svg.Text((Left + Right) / 2, Bottom + 34, $"Predicted {outcome}", "small", "middle"));
+        content.Add(Svg.Text(Left, Top - 12, $"Measured {outcome}", "small"));
         return Figure(
-            Svg.Plot("scatter", Size, Bottom + 44, "Predicted against measured values",
+            Svg.Plot($"{idPrefix}scatter", Size, Bottom + 44, "Predicted against measured values",
                 $"{points.Length} {(grouped ? "groups of patients" : "test patients")}.", content),
             El("b", "Predicted against measured"),
             $" ({subject}); one dot per {(grouped ? "group of test patients" : "test patient")}. On the dotted "

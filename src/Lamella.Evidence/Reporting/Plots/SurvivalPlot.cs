@@ -64,8 +64,9 @@ internal static class SurvivalPlot
     public static string TimeTitle(ReportView view)
     {
         var time = ((SurvivalTask)view.Protocol.Task).Time;
-        var unit = view.Protocol.Dictionary.FirstOrDefault(v => v.Name == time)?.Unit ?? "";
-        return unit.Length > 0 ? $"Time ({unit})" : $"Time ({time})";
+        var words = new StudyWords(view.Protocol);
+        var unit = words.UnitOf(time);
+        return unit.Length > 0 ? $"Time ({unit})" : $"Time ({words.LabelOf(time)})";
     }
 
     private static float[] Times(IEnumerable<PredictionRow> rows) => [.. rows.Select(r => r.Time!.Value)];

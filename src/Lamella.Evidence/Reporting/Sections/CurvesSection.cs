@@ -1,35 +1,53 @@
 namespace Lamella.Evidence;
 
 /// <summary>Draws the curves and tables that the findings have for a task.</summary>
-internal sealed class CurvesSection(ReportView view, PredictionCurves curves)
+internal sealed class CurvesSection(ReportView view, GroupFindings group)
 {
-    private const string Id = "predictions";
-    private const string Subject = "the federated model";
+    private const string ClinicalName = "Clinical data alone";
 
     private static readonly string[] Styles = ["federated", "local", "ensemble", "pooled"];
     private static readonly string[] RateHeads = ["Sensitivity", "Specificity", "Positive predictive value", "Negative predictive value"];
 
-    public XElement Build()
+    private readonly PredictionCurves curves = group.Curves;
+    private readonly string idPrefix = view.GetIdPrefix(group.Group);
+
+    public string Heading => view.Protocol.Task switch
+    {
+        _ when curves.Absence is not null => "The predictions",
+        BinaryTask => "Discrimination, calibration and net benefit",
+        MulticlassTask => "Predicted and true classes",
+        SurvivalTask => "Survival by predicted risk",
+        _ => "Predicted against measured",
+    };
+
+    private string Subject => group.Group == PatientGroup.Development ? "the federated model" : "the released model";
+
+    /// <summary>Gets the name of the model in a legend, which also says whom a figure is about if it stands alone.</summary>
+    private string ModelName => idPrefix.Length == 0 ? "Federated" : $"Federated, {GroupWords.Of(group.Group).Name}";
+
+    public XElement Build() => Section("predictions", Heading, ListContent());
+
+    public IEnumerable<XElement?> ListContent()
     {
         if (curves.Absence is not null)
-            return Section(Id, "The predictions", El("p", Class("withheld"), curves.Absence));
+            return [El("p", Class("withheld"), curves.Absence)];
 
         var introduction = El("p", "No prediction for a single patient is needed for these figures. They follow from counts over all "
             + $"hospitals by range of score, each with noise of about {curves.CountNoise:0.0}. Groups of fewer than {Tally.MinGroup} "
             + "patients are left out.");
         return view.Protocol.Task switch
         {
-            BinaryTask => Section(Id, "Discrimination, calibration and net benefit", introduction, DrawTwoClasses(), BuildThresholds()),
-            MulticlassTask task => Section(Id, "Predicted and true classes", introduction, BuildClasses(task)),
-            SurvivalTask => Section(Id, "Survival by predicted risk", new SurvivalSection(view, view.Findings.Effects[0]).Build()),
-            _ => Section(Id, "Predicted against measured", introduction, ScatterPlot.Draw(ToPairs(curves.Means), grouped: true, Subject)),
+            BinaryTask => [introduction, DrawTwoClasses(), BuildCalibration(), BuildThresholds()],
+            MulticlassTask task => [introduction, .. BuildClasses(task), BuildCalibration()],
+            SurvivalTask => [DescribeFollowUp(), .. new SurvivalSection(view, view.Findings.EffectsOf(group.Group)).Build()],
+            _ => [introduction, ScatterPlot.Draw(view.Protocol, ToPairs(curves.Means), grouped: true, Subject, idPrefix)],
         };
     }
 
     private static (double X, double Y)[] ToPairs(ImmutableArray<PlotPoint> points) => [.. points.Select(point => (point.X, point.Y))];
 
-    private static XElement? DrawCalibration(string id, ClassCurves ofClass, string subject) =>
-        ofClass.Calibration.IsEmpty ? null : CalibrationPlot.Draw(id, ofClass.Calibration, subject);
+    private XElement? DrawCalibration(string id, ClassCurves ofClass, string subject) =>
+        ofClass.Calibration.IsEmpty ? null : CalibrationPlot.Draw(idPrefix + id, ofClass.Calibration, subject);
 
     private static object?[] BuildRow(DiagnosticRates rates)
     {
@@ -38,6 +56,16 @@ internal sealed class CurvesSection(ReportView view, PredictionCurves curves)
         if (rates.NetBenefit is not null)
             cells.Add(ReportFormat.Value(rates.NetBenefit));
         return [.. cells];
+    }
+
+    private static object?[] BuildCalibrationRow(string name, PredictionCurves model) =>
+        [name, BuildFigure(model.BrierScore), BuildFigure(model.CalibrationSlope), $"{model.MeanProbability:0.00}"];
+
+    private static XElement BuildFigure(MeanInterval? figure)
+    {
+        if (figure is null)
+            return El("td", Class("withheld"), "too uncertain");
+        return El("td", El("b", ReportFormat.Value(figure.Mean)), El("span", Class("sub"), ReportFormat.Range(figure.Low, figure.High)));
     }
 
     private static XElement BuildShare(MeanInterval? share)
@@ -64,16 +92,37 @@ internal sealed class CurvesSection(ReportView view, PredictionCurves curves)
             return RocPlot.Draw([within], ", with each hospital\u2019s patients in five ranges of its own scores.");
         }
 
-        var auc = view.Findings.Figures.Find(FigureKind.Overall)?.Value;
-        var overall = new PlotCurve("federated", $"Federated: AUC {ReportFormat.Value(auc)}", ToPairs(positive.Roc));
-        return RocPlot.Draw([overall], ", with a point between each two ranges of score.");
+        List<PlotCurve> lines = [new("federated", $"{ModelName}: AUC {ReportFormat.Value(curves.Auc)}", ToPairs(positive.Roc))];
+        if (group.ClinicalCurves is { Classes: [var ofClinical] } clinical)
+            lines.Add(new PlotCurve("local", $"{ClinicalName}: AUC {ReportFormat.Value(clinical.Auc)}", ToPairs(ofClinical.Roc)));
+        return RocPlot.Draw(lines, ", with a point between each two ranges of score.", idPrefix);
     }
 
     private XElement? DrawDecisionCurve()
     {
         if (curves.Prevalence is not { } prevalence)
             return null;
-        return DecisionPlot.Draw([new PlotCurve("federated", "Federated", ToPairs(curves.NetBenefit))], prevalence, caption: "");
+        List<PlotCurve> lines = [new("federated", ModelName, ToPairs(curves.NetBenefit))];
+        if (group.ClinicalCurves is { NetBenefit.IsEmpty: false } clinical)
+            lines.Add(new PlotCurve("local", ClinicalName, ToPairs(clinical.NetBenefit)));
+        return DecisionPlot.Draw(lines, prevalence, caption: "", idPrefix);
+    }
+
+    private XElement? DescribeFollowUp() => OutcomeText.DescribeFollowUp(view.Protocol, group) is { } text ? El("p", text) : null;
+
+    private XElement? BuildCalibration()
+    {
+        if (curves.BrierScore is null)
+            return null;
+        List<object?[]> rows = [BuildCalibrationRow(ModelName, curves)];
+        if (group.ClinicalCurves is { BrierScore: not null } clinical)
+            rows.Add(BuildCalibrationRow(ClinicalName, clinical));
+
+        const string Caption = "How well the probabilities match the outcomes, with 95 % intervals. A lower Brier score is better.";
+        if (curves.Prevalence is null)
+            return Table(Caption, ["Model", "Brier score"], rows.Select(row => row[..2]));
+        var ideals = $" A slope of 1 is ideal, and so is a mean probability of {curves.Prevalence:0.00}, the observed share.";
+        return Table(Caption + ideals, ["Model", "Brier score", "Calibration slope", "Mean probability"], rows);
     }
 
     private XElement? BuildThresholds()
@@ -93,6 +142,6 @@ internal sealed class CurvesSection(ReportView view, PredictionCurves curves)
         var rocs = curves.Classes.Select((one, i) => new PlotCurve(Styles[i % Styles.Length], one.Name, ToPairs(one.Roc)));
         var calibrations = curves.Classes.Select((one, i) =>
             DrawCalibration($"calibration-{i + 1}", one, $"the probability of {one.Name}"));
-        yield return El("div", Class("pair"), RocPlot.Draw([.. rocs], " of each class against the others."), calibrations);
+        yield return El("div", Class("pair"), RocPlot.Draw([.. rocs], " of each class against the others.", idPrefix), calibrations);
     }
 }

@@ -18,7 +18,7 @@ internal static class DeployedPredictions
             "predictions",
             "Calibration and net benefit",
             El("p", "Predictions for single patients stay at the hospitals. "
-                + $"{ReportFormat.Count(view.Calibrations.Count, "hospital")} signed how many patients with and without the finding have "
+                + $"{ReportFormat.Count(view.Calibrations.Count, "hospital")} signed how many patients of each class have "
                 + $"which predicted probability. {Auc(patients)}"),
             El("div", Class("pair"), CalibrationPlot(view, bins), DecisionPlot(view, patients, bins)),
             CalibrationTable.Build(view));

@@ -3,10 +3,10 @@ namespace Lamella.Evidence;
 /// <summary>Shows the odds or hazard ratios that the protocol's analyses declare, and its subgroups. An empty section is null.</summary>
 internal sealed class EffectsSection(ReportView view, EffectFindings effects)
 {
-    private const int MaxLabelLength = 24;
     private const string CountHead = "Events / patients";
 
-    private readonly string idPrefix = effects.IsExternal ? "external-" : "";
+    private readonly string idPrefix = view.GetIdPrefix(effects.Group);
+    private readonly StudyWords words = new(view.Protocol);
     private readonly string ratio = ReportFormat.Capital(effects.RatioName);
     private readonly string withheldNote = $" Withheld: {effects.WhyWithheld}.";
 
@@ -28,7 +28,10 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
             return null;
 
         var heading = effects.HasSlideScore ? "What the slides add" : $"{ratio}s of the clinical variables";
-        return Section("effects", heading, El("p", view.Basis.DescribeFixing()), ListRatios());
+        var introduction = view.Basis.DescribeFixing();
+        if (view.Protocol.Plan.Methods[0].Tally!.SlideGain is not null)
+            introduction += " These ratios are adjusted only for each other. That in the summary accounts for all clinical data.";
+        return Section("effects", heading, El("p", introduction), ListRatios());
     }
 
     public XElement? BuildSubgroups()
@@ -40,7 +43,7 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
         return Section("subgroups", "Subgroups", El("p", Note), ListSubgroups());
     }
 
-    /// <summary>Builds one section with all analyses of the hospitals that only test.</summary>
+    /// <summary>Builds one section with all analyses of the external hospitals that have signed their totals alone.</summary>
     public XElement? BuildExternal()
     {
         var survival = effects.Curves.IsEmpty ? [] : new SurvivalSection(view, effects).Build();
@@ -66,7 +69,7 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
         return new ForestRow(group.Label, group.Figure, shown) { Note = DescribeSize(group.Score.Size) };
     }
 
-    private IEnumerable<XElement> ListRatios()
+    public IEnumerable<XElement> ListRatios()
     {
         if (effects.Alone.Any(effect => effect.Ratio is not null))
             yield return DrawRatios();
@@ -82,7 +85,7 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
             List<ForestRow> rows = [CreateRatioRow("Alone", alone) with { Kind = ArmNames.Pooled }];
             if (!effects.Adjusted.IsEmpty)
                 rows.Add(CreateRatioRow("Adjusted", effects.Adjusted[i]));
-            terms.Add(new ForestGroup($"{GetLabel(alone.Name)}, {alone.Unit}", rows));
+            terms.Add(new ForestGroup($"{words.LabelOf(alone.Name)}, {alone.Unit}", rows));
         }
 
         var title = effects.Adjusted.IsEmpty ? $"{ratio}s." : $"{ratio}s, alone and adjusted for each other.";
@@ -107,13 +110,13 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
 
     private object?[] BuildRatioRow(Effect alone, int term)
     {
-        object[] name = [GetLabel(alone.Name), El("span", Class("sub"), alone.Unit)];
+        object[] name = [words.LabelOf(alone.Name), El("span", Class("sub"), alone.Unit)];
         if (effects.Adjusted.IsEmpty)
             return [name, BuildCell(alone)];
         return [name, BuildCell(alone), BuildCell(effects.Adjusted[term])];
     }
 
-    private IEnumerable<XElement> ListSubgroups()
+    public IEnumerable<XElement> ListSubgroups()
     {
         var hasMetric = effects.Subgroups.Any(group => group.Figure is not null);
         var hasRatio = effects.Subgroups.Any(group => group.Score.Ratio is not null);
@@ -157,20 +160,11 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
         var variables = new List<ForestGroup>();
         foreach (var groups in effects.Subgroups.GroupBy(group => group.Variable))
         {
-            var unit = FindVariable(groups.Key)!.Unit;
-            var head = unit.Length == 0 ? GetLabel(groups.Key) : $"{GetLabel(groups.Key)} ({unit})";
+            var unit = words.UnitOf(groups.Key);
+            var head = unit.Length == 0 ? words.LabelOf(groups.Key) : $"{words.LabelOf(groups.Key)} ({unit})";
             variables.Add(new ForestGroup(head, [.. groups.Select(createRow)]));
         }
 
         return variables;
-    }
-
-    private Variable? FindVariable(string name) => view.Protocol.Dictionary.FirstOrDefault(variable => variable.Name == name);
-
-    /// <summary>Gets what a variable means if the dictionary says so in a few words, and else its name.</summary>
-    private string GetLabel(string name)
-    {
-        var meaning = FindVariable(name)?.Meaning ?? "";
-        return meaning.Length is > 0 and <= MaxLabelLength ? meaning : name;
     }
 }

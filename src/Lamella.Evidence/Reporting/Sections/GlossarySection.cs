@@ -58,10 +58,10 @@ internal static class GlossarySection
             ("Balanced accuracy", "The share of patients classified correctly, averaged over classes."),
             ("Brier score, log loss", "How far the predicted probabilities are from the true outcomes. Lower is better.")],
         _ => [
-            ("AUC", "The chance that a patient with the finding gets a higher score than a patient without it. 0.5 is no better "
+            ("AUC", "The chance that a positive patient gets a higher score than a negative one. 0.5 is no better "
                 + "than chance, 1 is perfect."),
-            ("Sensitivity, specificity", "The share of patients with the finding whom the model calls positive, and of patients without "
-                + "it whom it calls negative, at a threshold of 0.5 unless another is named. Not shown where they would tell a count of "
+            ("Sensitivity, specificity", "The share of positive patients whom the model calls positive, and of negative ones "
+                + "whom it calls negative, at a threshold of 0.5 unless another is named. Not shown where they would tell a count of "
                 + "few patients."),
             ("Calibration error, Brier score, log loss", "How far the predicted probabilities are from the true "
                 + "outcomes. Lower is better.")],

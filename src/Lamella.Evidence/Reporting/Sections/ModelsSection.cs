@@ -69,8 +69,14 @@ internal static class ModelsSection
     private static object?[] BuildRow(ReportView view, ModelResult model, List<ModelColumn> columns)
     {
         object?[] name = [BuildLink(view, model), model.IsPrimary ? " (primary)" : null, BuildSecondLine(model.Description)];
-        var figures = columns.Select(column => column.Of(model));
-        return [name, .. figures.Select(figure => El("td", figure.Value, BuildSecondLine(figure.Range)))];
+        return [name, .. columns.Select(column => BuildCell(model, column))];
+    }
+
+    private static XElement BuildCell(ModelResult model, ModelColumn column)
+    {
+        var (value, range) = column.Of(model);
+        var level = range is null ? null : El("span", Class("sub"), $"{ReportFormat.Level(column.GetLevel(model))} interval");
+        return El("td", value, BuildSecondLine(range), level);
     }
 
     private static XElement[] BuildSecondLine(string? text) => text is null ? [] : [El("br"), El("span", Class("small"), text)];
@@ -84,8 +90,10 @@ internal static class ModelsSection
         {
             if (ListModels(view).Any(model => model.Overall is null))
                 return "This choice is provisional: not every model has a figure over all patients.";
-            return $"By the protocol\u2019s rule, it is the model on slides with the best {view.MetricName}; intervals are widened for "
-                + "this choice.";
+            var rule = $"By the protocol\u2019s rule, it is the model on slides with the best {view.MetricName}";
+            return study.Plan.Groups.Further.IsEmpty
+                ? $"{rule}; intervals are widened for this choice."
+                : $"{rule} in the cross-validation, whose intervals are widened for this choice. Held-out patients had no part in it.";
         }
 
         if (ListModels(view).Any(model => model.ValidationLoss is null))

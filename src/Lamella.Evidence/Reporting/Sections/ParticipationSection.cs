@@ -15,7 +15,7 @@ internal static partial class ParticipationSection
             "participation",
             "Who took part",
             Collapse("Patients at each hospital", hospitals, view.Basis.BuildSites(view)),
-            view.Findings.Flow is { } flow ? PatientFlow.Build(flow) : PatientFlow.Build(view),
+            view.Findings.Groups is [{ Flow: not null }, ..] ? PatientFlow.BuildFromTotals(view) : PatientFlow.Build(view),
             BuildNotes(view),
             BuildCharacteristics(view),
             BuildEndings(view.Model.Endings),
@@ -33,7 +33,11 @@ internal static partial class ParticipationSection
 
         var protocol = view.Protocol;
         if (!view.Model.SummedPatients.IsEmpty)
-            return BuildTable(SummedPatientTable.Caption(protocol), SummedPatientTable.Heads, [.. SummedPatientTable.Rows(view.Model)]);
+        {
+            var summed = new SummedPatientTable(view);
+            return BuildTable(summed.Caption, summed.Heads, [.. summed.ListRows()]);
+        }
+
         if (view.Model.Patients.IsEmpty)
         {
             return El("p",

@@ -5,7 +5,7 @@ internal static class ShortcutSection
 {
     public static XElement Build(ReportView view)
     {
-        var table = BuildTable(view, ScopeNames.MeanOfSites, "within hospitals (mean over hospitals)", "95 % interval");
+        var table = BuildTable(view, ScopeNames.MeanOfSites, "within hospitals (mean over hospitals)");
         return Build(view, introduction: null, table);
     }
 
@@ -13,33 +13,44 @@ internal static class ShortcutSection
     {
         var introduction = El("p", "Where hospitals differ in outcome, a model can score by recognising the hospital. It is then clearly "
             + "better over all patients than within hospitals.");
-        return Build(view, introduction, BuildTable(view, ScopeNames.WithinSites, "within hospitals", "Interval"));
+        return Build(view, introduction, BuildTable(view, ScopeNames.WithinSites, "within hospitals"));
     }
 
     private static XElement Build(ReportView view, XElement? introduction, XElement table) =>
-        Section("shortcuts", "Disease or hospital?", introduction, table, DescribeSignature(view));
+        Section("shortcuts", "Disease or hospital?", introduction, table, DescribeTiles(view), DescribeSignature(view));
+
+    private static XElement? DescribeTiles(ReportView view)
+    {
+        if (view.Findings.Figures.Find(FigureKind.TileCount) is not { } tiles)
+            return null;
+        return El("p", "Within hospitals, the concordance of the number of tiles with the outcome is "
+            + $"{ReportFormat.ValueWithInterval(tiles)}; 0.5 is chance.");
+    }
 
     /// <summary>Only a simulation has the models that do not read the tissue.</summary>
-    private static XElement BuildTable(ReportView view, string withinScope, string withinName, string intervalHead)
+    private static XElement BuildTable(ReportView view, string withinScope, string withinName)
     {
         var rows = new List<object?[]>();
         void Add(string name, ArmSummary? summary)
         {
             if (summary is not null)
-                rows.Add([name, ReportFormat.Value(summary.Mean), ReportFormat.Range(summary.Low, summary.High)]);
+                rows.Add([name, ReportFormat.Value(summary.Mean), ReportFormat.RangeWithLevel(summary.Low, summary.High, summary.Level)]);
         }
 
-        Add("Federated model, all test patients", view.Summary(ArmNames.Federated, view.Main, ScopeNames.Pooled));
+        Add($"Federated model, {GroupWords.NameMain(view.Protocol)}", view.Summary(ArmNames.Federated, view.Main, ScopeNames.Pooled));
         Add($"Federated model {withinName}", view.Summary(ArmNames.Federated, view.Main, withinScope));
         Add("Federated model at a hospital that was left out (mean over hospitals)",
             view.Summary(ArmNames.LeftOut, view.Main, ScopeNames.MeanOfSites));
 
         var shortcuts = view.Findings.Comparisons.Shortcuts ?? [];
+        // A second regression on clinical data would contradict the study's own clinical model.
+        if (view.Model.Clinical is not null)
+            shortcuts = shortcuts.RemoveAll(shortcut => shortcut.Arm == ShortcutNames.Clinical);
         foreach (var shortcut in shortcuts.Where(shortcut => shortcut.Arm != ShortcutNames.Signature))
             Add(NameOf(shortcut.Arm), shortcut);
 
         var others = shortcuts.IsEmpty ? "" : " beside models that do not read the tissue";
-        return Table($"{view.MetricName} of the federated model{others}.", ["Prediction from", view.MetricName, intervalHead], rows);
+        return Table($"{view.MetricName} of the federated model{others}.", ["Prediction from", view.MetricName, "Interval (level)"], rows);
     }
 
     private static XElement? DescribeSignature(ReportView view)
@@ -48,7 +59,7 @@ internal static class ShortcutSection
         if (signature?.Mean is null)
             return null;
         return El("p", $"How well the model\u2019s inputs alone reveal the hospital: AUC {ReportFormat.Value(signature.Mean)} "
-            + $"({ReportFormat.Range(signature.Low, signature.High)}); 0.5 is chance.");
+            + $"(95 % interval {ReportFormat.Range(signature.Low, signature.High)}); 0.5 is chance.");
     }
 
     private static string NameOf(string shortcut) => shortcut switch

@@ -38,7 +38,9 @@ internal static class SitesSection
         if (groups.Count == 0)
             return El("p", "No results by hospital can be shown.");
 
-        var legend = view.Layout.SitesLegend;
+        var legend = view.Protocol is { IsEvaluation: true, Plan.HasTotals: true } ? " Line: 95 % interval." : view.Layout.SitesLegend;
+        if (view.Protocol.Split is CrossValidation { TestSet: true })
+            legend += " Hospitals that trained are shown with their cross-validated patients.";
         if (groups.SelectMany(group => group.Rows).Any(row => row.Summary.Withheld is not null))
             legend += $" Withheld: an outcome group has fewer than {view.Protocol.Reporting.MinimumCell} test patients.";
         return Figure(new HospitalsPlot(view, groups).Draw(), El("b", $"{view.MetricName} by hospital."), legend);
@@ -91,7 +93,8 @@ internal static class SitesSection
     private static XElement? BuildFineTuned(ReportView view)
     {
         var rows = new List<object?[]>();
-        foreach (var (scope, name) in view.Scopes().Skip(1).Prepend((ScopeNames.MeanOfSites, "Mean of the hospitals")))
+        var hospitals = view.Scopes().Where(scope => ScopeNames.SiteOf(scope.Scope) is not null);
+        foreach (var (scope, name) in hospitals.Prepend((ScopeNames.MeanOfSites, "Mean of the hospitals")))
         {
             var federated = view.Summary(ArmNames.Federated, view.Main, scope)?.Mean;
             var tuned = view.Summary(ArmNames.FineTuned, view.Main, scope)?.Mean;

@@ -14,7 +14,7 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
 
     private XElement DrawCurves()
     {
-        var id = effects.IsExternal ? "external-survival" : "survival";
+        var id = $"{view.GetIdPrefix(effects.Group)}survival";
         var test = effects.LogRank is null ? "" : $"Log-rank {ReportFormat.P(effects.LogRank.P)}, stratified by hospital";
         var legend = " Kaplan-Meier curves by the actuarial method, with 95 % intervals. They are estimated at the marks, and end when "
             + $"fewer than {Tally.MinGroup} patients are at risk. Counts are approximate.";
@@ -27,6 +27,8 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
         if (effects.LogRank is not null && effects.VarianceFactor > 1)
             legend += " The test\u2019s variance is doubled for the cross-validation.";
 
+        if (new StudyWords(view.Protocol).CompetingEvents is { } competing)
+            legend += $" {competing}";
         var plot = ActuarialPlot.Draw(id, effects.Curves, SurvivalPlot.TimeTitle(view), test);
         return Figure(plot, El("b", "Survival by predicted risk."), legend);
     }

@@ -5,9 +5,7 @@ internal static class TalliedArms
 {
     private static readonly (FigureKind Kind, string Name)[] Rows =
     [
-        (FigureKind.Overall, "All patients"),
         (FigureKind.WithinHospitals, "Within hospitals"),
-        (FigureKind.External, "External hospitals"),
         (FigureKind.MinusOwnModels, "Minus own models"),
         (FigureKind.MinusClinicalModel, "Minus clinical data alone"),
     ];
@@ -17,33 +15,55 @@ internal static class TalliedArms
         var baselines = BaselineText.DescribeEnsembleAndPooled(view, "Averaging the predictions of the hospitals\u2019 own models");
         return Section(
             "arms",
-            "Results of each way of training",
+            ArmsSection.GetHeading(view),
             BuildFigures(view),
             ModelsSection.BuildTable(view),
             baselines.Select(sentence => El("p", sentence)));
     }
 
+    /// <summary>Shows the figures of a held-out group.</summary>
+    public static XElement BuildFigures(ReportView view, GroupFindings group)
+    {
+        var words = GroupWords.Of(group.Group);
+        return BuildTable(view, [(words.Kind, words.Name)], group.Figures);
+    }
+
     private static XElement BuildFigures(ReportView view)
     {
+        var heldOut = GroupWords.HeldOut.Select(words => (words.Kind, words.Name));
+        return BuildTable(view, [.. heldOut, (FigureKind.Overall, GroupWords.NameMain(view.Protocol))], view.Findings.Figures);
+    }
+
+    /// <param name="details">The figures within hospitals of the last group.</param>
+    private static XElement BuildTable(ReportView view, (FigureKind Kind, string Name)[] groups, ImmutableArray<ReportedFigure> details)
+    {
         var rows = new List<object?[]>();
-        foreach (var (kind, name) in Rows)
+        foreach (var (kind, name) in groups)
         {
             if (view.Findings.Figures.Find(kind) is { } figure)
+                rows.Add(BuildRow(ReportFormat.Capital(name), figure));
+        }
+
+        foreach (var (kind, name) in Rows)
+        {
+            if (details.Find(kind) is { } figure)
                 rows.Add(BuildRow(name, figure));
         }
 
         if (rows.Count == 0)
-            return El("p", Class("withheld"), view.Findings.Figures.FindAbsence(FigureKind.Overall));
+            return El("p", Class("withheld"), view.Findings.Figures.FindAbsence(groups[^1].Kind));
 
-        var caption = $"{view.MetricName} of the federated model, and its differences from other models within hospitals.";
-        return Table(caption, ["Figure", view.MetricName, "Interval", "Hospitals", "Patients"], rows);
+        var caption = $"{view.MetricName} of the model. Differences from other models are taken within hospitals.";
+        if (groups.Count(group => view.Findings.Figures.Find(group.Kind) is not null) > 1)
+            caption += $" The rows below {ReportFormat.Quote(ReportFormat.Capital(groups[^1].Name))} are about its patients.";
+        return Table(caption, ["Figure", view.MetricName, "Interval (level)", "Hospitals", "Patients"], rows);
     }
 
     private static object?[] BuildRow(string name, ReportedFigure figure)
     {
         var isDifference = figure.Kind is FigureKind.MinusOwnModels or FigureKind.MinusClinicalModel;
         var value = isDifference ? ReportFormat.Difference(figure.Value) : ReportFormat.Value(figure.Value);
-        var interval = ReportFormat.Range(figure.Low, figure.High, signed: isDifference);
+        var interval = ReportFormat.RangeWithLevel(figure.Low, figure.High, figure.Level, signed: isDifference);
         return [name, El("b", value), interval, figure.Hospitals, $"{figure.Patients:#,0}"];
     }
 }

@@ -18,7 +18,7 @@ internal sealed class HospitalTable(ReportView view)
     public XElement Build()
     {
         List<Column> columns = [new("Role", site => DescribeRole(protocol, site.Site)), .. ListExclusions()];
-        columns.AddRange(protocol.Split is CrossValidation ? ListCrossValidated() : ListTrainingAndTest());
+        columns.AddRange(protocol.Split is CrossValidation || protocol.IsEvaluation ? ListCrossValidated() : ListTrainingAndTest());
 
         var rows = new List<object?[]>();
         foreach (var site in sites)
@@ -36,7 +36,7 @@ internal sealed class HospitalTable(ReportView view)
     private string GetCaption()
     {
         var caption = "Hospitals and their patients.";
-        if (protocol.Split is CrossValidation)
+        if (protocol.Split is CrossValidation { TestSet: not true })
             caption += " In a cross-validation every patient of a training hospital trains and is tested.";
         if (!HasOneSplit(protocol))
             caption += $" Splits differ by seed; counts are those of seed {protocol.Seeds[0]}.";
@@ -61,6 +61,15 @@ internal sealed class HospitalTable(ReportView view)
 
     private IEnumerable<Column> ListCrossValidated()
     {
+        if (protocol.Split is CrossValidation { TestSet: true } split)
+        {
+            int CountTestSet(SiteSummary site) => site.TrainPatients > 0 ? site.HeldOutPatients : site.TestPatients;
+            yield return CreateCount("Patients", site => site.CountPatients(protocol));
+            yield return CreateCount("of them training", site => site.TrainPatients);
+            yield return CreateCount("of them test set", site => split.HasTestSetAt(site.Site) ? CountTestSet(site) : 0);
+            yield break;
+        }
+
         yield return CreateCount("Patients", site => site.TestPatients);
         foreach (var label in Outcomes)
             yield return new(label, site => ShowOutcome(site, label, isTest: true));

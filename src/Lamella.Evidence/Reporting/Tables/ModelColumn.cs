@@ -4,20 +4,27 @@ namespace Lamella.Evidence;
 /// <param name="Of">Gets a model's figure, and its interval if it has one.</param>
 internal sealed record ModelColumn(string Head, Func<ModelResult, (string Value, string? Range)> Of)
 {
+    /// <summary>Gets the level of a model's interval; null for the usual one.</summary>
+    public required Func<ModelResult, double?> GetLevel { get; init; }
+
     public static List<ModelColumn> List(ImmutableArray<ModelResult> models, StudyProtocol protocol)
     {
         var columns = new List<ModelColumn>();
-        var hasWithin = models.Any(model => model.Within is not null);
-        if (hasWithin || models.Any(model => model.Overall is not null && model.Overall != model.Federated))
-            columns.Add(new("all patients", model => Show(model.Overall)));
-        if (hasWithin)
-            columns.Add(new("within hospitals", model => Show(model.Within)));
+        if (models.Any(model => model.Within is not null || model.Overall?.Sites is not null))
+        {
+            var scopes = GroupWords.ListScopes(protocol).Where(scope => models.Any(model => model.FindSummary(scope.Scope) is not null));
+            columns.AddRange(scopes.Select(scope => OfFigure(scope.Name, model => model.FindSummary(scope.Scope))));
+        }
         else
-            columns.Add(new(NameMainFigure(models, protocol), model => Show(model.Federated)));
+        {
+            if (models.Any(model => model.Overall is not null && model.Overall != model.Federated))
+                columns.Add(OfFigure("all patients", model => model.Overall));
+            columns.Add(OfFigure(NameMainFigure(models, protocol), model => model.Federated));
+        }
 
-        columns.Add(new("minus own models", model => Show(model.OverOwn)));
+        columns.Add(OfDifference("minus own models", model => model.OverOwn));
         if (models.Any(model => model.OverClinical is not null))
-            columns.Add(new("minus clinical", model => Show(model.OverClinical)));
+            columns.Add(OfDifference("minus clinical", model => model.OverClinical));
         return columns;
     }
 
@@ -34,11 +41,14 @@ internal sealed record ModelColumn(string Head, Func<ModelResult, (string Value,
         return (ReportFormat.Difference(difference?.Mean), range);
     }
 
+    private static ModelColumn OfFigure(string head, Func<ModelResult, ArmSummary?> find) =>
+        new(head, model => Show(find(model))) { GetLevel = model => find(model)?.Level };
+
+    private static ModelColumn OfDifference(string head, Func<ModelResult, ArmComparison?> find) =>
+        new(head, model => Show(find(model))) { GetLevel = model => find(model)?.Level };
+
     private static string NameMainFigure(ImmutableArray<ModelResult> models, StudyProtocol protocol)
     {
-        if (models.Any(model => model.Federated is { Scope: ScopeNames.Pooled, Sites: not null }))
-            return "all patients";
-
         var inMean = models.Max(model => model.Federated?.Sites);
         return inMean is null ? "federated" : $"mean of {new HospitalShare(inMean, protocol)}";
     }

@@ -40,12 +40,16 @@ internal static class PatientFlow
     }
 
     /// <summary>Builds the figure from a study's totals.</summary>
-    public static XElement Build(FlowCounts flow)
+    public static XElement BuildFromTotals(ReportView view)
     {
+        var groups = view.Findings.Groups.RemoveAll(group => group.Flow is null);
+        var flow = groups.Select(group => group.Flow!).Aggregate(Add);
+
         // Noise alone could give a count within three standard deviations of 0. Only the protocol's own criteria keep their box then.
         var minShown = Math.Ceiling(3 * flow.CountNoise);
         var found = flow.Analysed + flow.Excluded.Where(group => group.Patients >= minShown).Sum(group => Math.Round(group.Patients));
-        var hospitals = ReportFormat.Count(flow.Hospitals, "training hospital");
+        var isOnlyTraining = groups is [{ Group: PatientGroup.Development }];
+        var hospitals = isOnlyTraining ? ReportFormat.Count(flow.Hospitals, "training hospital") : "the hospitals";
         List<Box> boxes = [new(0, $"Patients found: about {found:#,0}", $"in the tables of {hospitals}")];
         foreach (var (reason, patients) in flow.Excluded)
         {
@@ -55,13 +59,25 @@ internal static class PatientFlow
                 boxes.Add(new Box(Indent, "Excluded: none or a few", reason));
         }
 
-        if (flow.IsExact)
+        if (!isOnlyTraining)
+            boxes.Add(new Box(0, $"Analysed: {flow.Analysed:#,0}", string.Join("; ", groups.Select(DescribeGroup))));
+        else if (flow.IsExact)
             boxes.Add(new Box(0, $"Analysed: {flow.Analysed:#,0}", "each trained and was tested in cross-validation"));
         else
             boxes.Add(new Box(0, $"Analysed: about {flow.Analysed:#,0}", $"about {flow.Tested:#,0} of them for testing"));
         return Draw(boxes,
             $" The counts carry noise of about {flow.CountNoise:0.0}, so a reason that excludes fewer than {minShown} may be missing.");
     }
+
+    /// <summary>Adds the counts of two groups, and so the variances of their noise.</summary>
+    private static FlowCounts Add(FlowCounts first, FlowCounts second) => first with
+    {
+        Analysed = first.Analysed + second.Analysed,
+        Excluded = [.. first.Excluded.Zip(second.Excluded, (one, other) => one with { Patients = one.Patients + other.Patients })],
+        CountNoise = double.Hypot(first.CountNoise, second.CountNoise),
+    };
+
+    private static string DescribeGroup(GroupFindings group) => $"{GroupWords.Of(group.Group).Name}: {group.Flow!.Analysed:#,0}";
 
     private static XElement Draw(List<Box> boxes, string remark)
     {

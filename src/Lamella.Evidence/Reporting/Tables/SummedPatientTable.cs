@@ -1,25 +1,72 @@
 namespace Lamella.Evidence;
 
-/// <summary>Shows the first table of a study from sums with noise over all hospitals.</summary>
-internal static class SummedPatientTable
+/// <summary>Shows the first table of a study from sums with noise, with a column for each group of patients.</summary>
+internal sealed class SummedPatientTable(ReportView view)
 {
-    public static readonly string[] Heads = ["", "All hospitals"];
+    private readonly List<GroupFindings> heldOut = [.. view.Findings.Groups.Skip(1).Where(group => !group.Characteristics.IsEmpty)];
 
-    public static IEnumerable<string[]> Rows(ReportModel model) => model.SummedPatients.Select(row => row switch
+    public string[] Heads
     {
-        { Mean: { } mean } => [$"{row.Label}, mean (SD)", $"{mean} ({row.Deviation})"],
-        { Percent: null } => [row.Label, "withheld"],
-        { Percent: 0 } => [row.Label, "under 1 %"],
-        _ => new[] { row.Label, $"{row.Percent} %" },
-    });
-
-    public static string Caption(StudyProtocol protocol)
-    {
-        var patients = protocol is { Split.IsSameForAllSeeds: true, Analyses: null } ? "Training patients" : "Patients";
-        var sums = protocol.Plan.Sum.IsMasked ? "one masked sum" : "the sums that each sent without masks";
-        var weights = protocol.Analyses is null ? "each patient has a secret weight, and " : "";
-        return $"{patients} of the training hospitals, from {sums}. The figures are approximate: {weights}each sum carries noise. "
-            + $"Withheld: a group has fewer than {Math.Max(1, protocol.Reporting.MinimumCell)} patients, or the others would reveal one. "
-            + "patients.csv has the same table.";
+        get
+        {
+            if (heldOut.Count == 0)
+                return ["", "All hospitals"];
+            var groups = heldOut.Select(group => GroupWords.Of(group.Group)).Prepend(GroupWords.Development);
+            return ["", .. groups.Select(words => ReportFormat.Capital(words.Name))];
+        }
     }
+
+    public string Caption
+    {
+        get
+        {
+            var protocol = view.Protocol;
+            var patients = protocol is { Split.IsSameForAllSeeds: true, Analyses: null } ? "Training patients" : "Patients";
+            if (heldOut.Count == 0 && !protocol.IsEvaluation)
+                patients += " of the training hospitals";
+            var sums = protocol.Plan.Sum.IsMasked ? "one masked sum" : "the sums that each sent without masks";
+            var weights = protocol.Analyses is null ? "each patient has a secret weight, and " : "";
+            return $"{patients}, from {sums}. The figures are approximate: {weights}each sum carries noise. Withheld: a group has fewer "
+                + $"than {Math.Max(1, protocol.Reporting.MinimumCell)} patients, or the others would reveal one. patients.csv has the same "
+                + "table.";
+        }
+    }
+
+    public IEnumerable<string[]> ListRows()
+    {
+        List<ImmutableArray<TableRowSummary>> columns = [view.Model.SummedPatients, .. heldOut.Select(group => group.Characteristics)];
+        foreach (var label in MergeLabels(columns))
+        {
+            var cells = columns.ConvertAll(column => column.FirstOrDefault(row => row.Label == label));
+            var head = cells.Exists(cell => cell?.Mean is not null) ? $"{label}, mean (SD)" : label;
+            yield return [head, .. cells.Select(Show)];
+        }
+    }
+
+    /// <summary>Only a group with missing values has a row for them, which keeps its place after the variable.</summary>
+    private static List<string> MergeLabels(List<ImmutableArray<TableRowSummary>> columns)
+    {
+        var labels = new List<string>();
+        foreach (var column in columns)
+        {
+            var next = 0;
+            foreach (var row in column)
+            {
+                if (!labels.Contains(row.Label))
+                    labels.Insert(next, row.Label);
+                next = labels.IndexOf(row.Label) + 1;
+            }
+        }
+
+        return labels;
+    }
+
+    private static string Show(TableRowSummary? row) => row switch
+    {
+        null => "none or a few",
+        { Mean: { } mean } => $"{mean} ({row.Deviation})",
+        { Percent: null } => "withheld",
+        { Percent: 0 } => "under 1 %",
+        _ => $"{row.Percent} %",
+    };
 }

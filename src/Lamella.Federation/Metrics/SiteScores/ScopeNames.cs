@@ -15,7 +15,19 @@ public static class ScopeNames
     /// <summary>The pairs of patients of the same hospital, over all training sites.</summary>
     public const string WithinSites = "within-sites";
 
+    /// <summary>The patients whom the tables mark for testing, beside a cross-validation of the others.</summary>
+    internal const string TestSet = "test-set";
+
     private const string SitePrefix = "site:";
+
+    /// <summary>Gets the scope of all patients of a group.</summary>
+    internal static string Of(PatientGroup group) => group switch
+    {
+        PatientGroup.Development => Pooled,
+        PatientGroup.TestSet => TestSet,
+        PatientGroup.External => External,
+        _ => throw new ArgumentOutOfRangeException(nameof(group)),
+    };
 
     /// <summary>Gets the scope of one site's test patients.</summary>
     public static string Site(SiteId site) => SitePrefix + site;

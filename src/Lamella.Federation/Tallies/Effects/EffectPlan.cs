@@ -18,7 +18,7 @@ internal sealed class EffectPlan
         var analyses = model.Analyses!;
         analysedVariables = analyses.ListVariables();
         modelScore = new FoldScale("fold-score", model, patients => patients.Scored.Scores);
-        ratioScore = NeedsSlideScores ? new FoldScale("fold-slides", model, patients => patients.OfSlides!) : modelScore;
+        ratioScore = NeedsSlideScores ? FoldScale.OfSlides(model, output: 0) : modelScore;
 
         var covariates = (analyses.AdjustFor ?? []).Select(FindVariable).ToList();
         Alone = [.. CreateUnivariableFits(covariates)];

@@ -17,6 +17,16 @@ internal sealed class FoldScale(string name, StudyProtocol model, Func<TalliedPa
     private readonly int folds = Math.Max(1, FoldFits.FoldsOf(model));
     private readonly string patientsName = $"{name}-patients";
 
+    /// <summary>Creates the scale of the slide score, or of that for one of several classes.</summary>
+    public static FoldScale OfSlides(StudyProtocol model, int output)
+    {
+        var name = model.Task is MulticlassTask ? $"fold-slides-class-{output + 1}" : "fold-slides";
+        return new FoldScale(name, model, patients => patients.SelectOutput(patients.OfSlides!, output));
+    }
+
+    /// <summary>Clips a term at <see cref="Bound"/>.</summary>
+    public static double Clip(double term) => double.IsFinite(term) ? Math.Clamp(term, -Bound, Bound) : 0;
+
     public IEnumerable<Tally> Declare()
     {
         yield return Tally.OfCounts(patientsName, round: 0, cells: folds, "1 at the fold", CountPatients);
@@ -29,7 +39,7 @@ internal sealed class FoldScale(string name, StudyProtocol model, Func<TalliedPa
 
     /// <summary>Gets each patient's z-score within the fold, clipped at <see cref="Bound"/>.</summary>
     public double[] Standardise(TalliedPatients patients, TallyTotals totals) =>
-        Array.ConvertAll(Scale(patients, totals, Rounds), score => double.IsFinite(score) ? Math.Clamp(score, -Bound, Bound) : 0);
+        Array.ConvertAll(Scale(patients, totals, Rounds), Clip);
 
     private string NameOf(int round) => $"{name}-{round + 1}";
 
@@ -57,7 +67,7 @@ internal sealed class FoldScale(string name, StudyProtocol model, Func<TalliedPa
     /// <summary>Standardises the log-risks or logits by the totals of each finished round in turn.</summary>
     private double[] Scale(TalliedPatients patients, TallyTotals totals, int finishedRounds)
     {
-        var scores = Array.ConvertAll(getScores(patients), score => model.Task is SurvivalTask ? score : ScoreBins.ToLogit(score));
+        var scores = Array.ConvertAll(getScores(patients), new ScoreBins(model).TransformScore);
         for (var round = 0; round < finishedRounds; round++)
         {
             var scales = Enumerable.Range(0, folds).Select(fold => ReadScale(totals, round, fold)).ToList();

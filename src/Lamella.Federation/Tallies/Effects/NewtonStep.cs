@@ -42,17 +42,31 @@ internal sealed class NewtonStep(ImmutableArray<double> cells, int width)
         return new NewtonStep([.. sums], width);
     }
 
+    /// <summary>Adds <c>residual x</c> to the gradient in some cells, and <c>weight x x'</c> to their information.</summary>
+    public static void AddPatient(double[] cells, double[] x, double residual, double weight)
+    {
+        for (var row = 0; row < x.Length; row++)
+        {
+            cells[row] += residual * x[row];
+            for (var column = 0; column <= row; column++)
+                cells[CellOf(x.Length, row, column)] += weight * x[row] * x[column];
+        }
+    }
+
     /// <summary>Gets the scalar product of two vectors.</summary>
     public static double Dot(double[] first, double[] second) => first.Zip(second, (a, b) => a * b).Sum();
 
     /// <summary>Adds a number to the diagonal of the information, which shortens the step where the information is small.</summary>
-    public NewtonStep Damp(double added)
+    public NewtonStep Damp(double added, int firstTerm = 0)
     {
         var damped = cells.ToArray();
-        for (var term = 0; term < width; term++)
+        for (var term = firstTerm; term < width; term++)
             damped[CellOf(width, term, term)] += added;
         return new NewtonStep([.. damped], width);
     }
+
+    /// <summary>Damps all terms but the first well above the noise, so that they may be constant or repeat each other.</summary>
+    public NewtonStep DampNuisanceTerms() => Damp(3 * Tally.MinSignal * Tally.SumNoise, firstTerm: 1);
 
     /// <summary>Inverts the information after adding a number to its diagonal; null unless that is positive definite.</summary>
     public double[][]? Invert(double added = 0)

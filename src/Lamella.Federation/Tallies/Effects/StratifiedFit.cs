@@ -7,7 +7,7 @@ namespace Lamella.Federation;
 /// <param name="terms">The terms, in the order of a patient's values.</param>
 /// <param name="listDesignRows">Gets the values of each tested patient; null for a patient who is not part of the fit.</param>
 internal sealed class StratifiedFit(string name, StudyProtocol model, ImmutableArray<FitTerm> terms,
-    Func<TalliedPatients, TallyTotals, IEnumerable<double[]?>> listDesignRows)
+    Func<TalliedPatients, TallyTotals, IEnumerable<double[]?>> listDesignRows) : IScoreFit
 {
     /// <summary>The events that a term needs, in a draft and at a hospital whose totals have no masks.</summary>
     public const int EventsPerTerm = 10;
@@ -25,6 +25,16 @@ internal sealed class StratifiedFit(string name, StudyProtocol model, ImmutableA
     private readonly string patientsName = $"{name}-patients";
 
     public ImmutableArray<FitTerm> Terms => terms;
+
+    public int FirstRound { get; init; } = FoldScale.Rounds;
+
+    /// <summary>Gets which of several classes is the event.</summary>
+    public int Output { get; init; }
+
+    /// <summary>Gets whether all terms but the first are only adjusted for.</summary>
+    public bool HasNuisanceTerms { get; init; }
+
+    public Estimate? ReadFirst(TallyTotals totals, double varianceFactor) => Read(totals, varianceFactor)[0];
 
     /// <summary>Lists its tallies. Those of a fit without a score get the same noise for all models, and so leave only once.</summary>
     public IEnumerable<Tally> Declare()
@@ -122,11 +132,11 @@ internal sealed class StratifiedFit(string name, StudyProtocol model, ImmutableA
 
     private IEnumerable<Tally> DeclareSteps()
     {
-        yield return Tally.OfCounts(patientsName, FoldScale.Rounds, cells: 2,
+        yield return Tally.OfCounts(patientsName, FirstRound, cells: 2,
             "1 at the outcome, in each small regression that includes the patient", CountOutcomes);
         foreach (var step in Enumerable.Range(0, Steps))
         {
-            yield return Tally.OfSums(NameOf(step), FoldScale.Rounds + step, NewtonStep.CountCells(terms.Length),
+            yield return Tally.OfSums(NameOf(step), FirstRound + step, NewtonStep.CountCells(terms.Length),
                 $"a share in the gradient and the information of each such regression, in {Steps} steps",
                 (patients, earlier) => SumDerivatives(patients, earlier, step));
         }
@@ -166,12 +176,17 @@ internal sealed class StratifiedFit(string name, StudyProtocol model, ImmutableA
             return false;
 
         var changes = last.Solve(covariance);
-        return Enumerable.Range(0, terms.Length).All(j => changes[j] * changes[j] < covariance[j][j]);
+        var reportedTerms = HasNuisanceTerms ? 1 : terms.Length;
+        return Enumerable.Range(0, reportedTerms).All(j => changes[j] * changes[j] < covariance[j][j]);
     }
 
     private string NameOf(int step) => $"{name}-step-{step + 1}";
 
-    private NewtonStep ReadStep(TallyTotals totals, int step) => new(totals[NameOf(step)], terms.Length);
+    private NewtonStep ReadStep(TallyTotals totals, int step)
+    {
+        var summed = new NewtonStep(totals[NameOf(step)], terms.Length);
+        return HasNuisanceTerms ? summed.DampNuisanceTerms() : summed;
+    }
 
     private double[] GetCoefficients(TallyTotals totals, int finishedSteps)
     {
@@ -190,7 +205,7 @@ internal sealed class StratifiedFit(string name, StudyProtocol model, ImmutableA
         foreach (var (i, values) in listDesignRows(patients, earlier).Index())
         {
             if (values is not null)
-                rows.Add(new FitRow(values, IsEvent: patients.Scored.Outcome[i] == 1, patients.Scored.Time.ElementAtOrDefault(i)));
+                rows.Add(new FitRow(values, patients.HasEvent(i, Output), patients.Scored.Time.ElementAtOrDefault(i)));
         }
 
         // Without masks, the derivatives of a fit with few events would reveal its patients.

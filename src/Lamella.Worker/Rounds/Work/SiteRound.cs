@@ -67,6 +67,14 @@ internal sealed class SiteRound(SiteRunPlan plan, LocalTrainer trainer, SiteStat
         return new SiteTrainingState(Step: 0, localWeights, control, Optimiser: null);
     }
 
-    private ColumnSums? ReadTotals() =>
-        inputs.Aggregates is null ? null : ColumnSums.Read(inputs.Aggregates, plan.Sums!.Count.Length, plan.MinimumCell, "The totals");
+    private ColumnSums? ReadTotals()
+    {
+        if (inputs.Aggregates is null)
+            return null;
+
+        // A hospital that only tests has no sums of its own that would tell their number.
+        return plan.Sums is null
+            ? ColumnSums.Read(inputs.Aggregates, plan.Statistics!.Method.Model, "The totals")
+            : ColumnSums.Read(inputs.Aggregates, plan.Sums.Count.Length, plan.MinimumCell, "The totals");
+    }
 }

@@ -1,22 +1,39 @@
+using System.Numerics.Tensors;
+
 namespace Lamella.Worker;
 
 /// <summary>Sends the site's part of a round of the tally. A site that has not approved the totals sends only its noise.</summary>
 internal sealed class TallyWork(LocalStatistics statistics) : IRoundWork
 {
-    private (RoundOrder Order, TalliedPatients Patients)? scored;
+    private (RoundOrder Order, Dictionary<PatientGroup, TalliedPatients> Patients)? scored;
 
     public CreatedUpdate Run(SiteRound round)
     {
         var isApproved = round.Order.Metrics.Contains(SiteMetrics.Analyses);
-        var cells = statistics.Tally(round.Order, isApproved ? GetPatients(round) : null);
+        var cells = new float[statistics.Layout.Tally!.Format.Count];
+        foreach (var group in ListGroups())
+        {
+            var ofGroup = statistics.Tally(round.Order, group, isApproved ? GetPatients(round)[group] : null);
+            TensorPrimitives.Add(cells, ofGroup, cells);
+        }
+
         return new(stream => statistics.Layout.Tally!.Format.Write(stream, cells), CreatedUpdate.OfSums(0));
     }
 
     private static bool HaveSameFiles(RoundOrder one, RoundOrder other) =>
         one.ModelSha256 == other.ModelSha256 && one.ControlSha256 == other.ControlSha256 && one.AggregatesSha256 == other.AggregatesSha256;
 
+    private IEnumerable<PatientGroup> ListGroups()
+    {
+        var site = statistics.Data.Site;
+        if (site.Role == SiteRole.Train)
+            yield return PatientGroup.Development;
+        if (statistics.Method.Plan.Groups.FindHeldOut(site) is { } heldOut)
+            yield return heldOut;
+    }
+
     /// <summary>All rounds of a tally are about the same model, so its patients are scored once.</summary>
-    private TalliedPatients GetPatients(SiteRound round)
+    private Dictionary<PatientGroup, TalliedPatients> GetPatients(SiteRound round)
     {
         if (scored is { } known && HaveSameFiles(known.Order, round.Order))
             return known.Patients;
@@ -26,21 +43,35 @@ internal sealed class TallyWork(LocalStatistics statistics) : IRoundWork
         return patients;
     }
 
-    private TalliedPatients Score(SiteRound round)
+    private Dictionary<PatientGroup, TalliedPatients> Score(SiteRound round)
     {
         var model = statistics.Method.Model;
         var weights = ReadWeights(round);
-        var tested = TestScores.Predict(model, round.Trainer, weights, round.Patients.Test, round.Cancellation);
-
         var compared = round.Plan.Compared!;
-        compared.Keep(tested);
         var progress = round.Progress ?? (_ => { });
-        return statistics.Describe(tested) with
+        var groups = new Dictionary<PatientGroup, TalliedPatients>();
+        var predictions = new List<SeedScores>();
+        foreach (var group in ListGroups())
         {
-            Own = round.Plan.HasOwnModel ? compared.ScoreOwn(round.Unhidden, progress, round.Cancellation) : null,
-            Clinical = compared.ReadClinical(round.Patients.Test),
-            OfSlides = TestScores.PredictSlides(model, round.Trainer, weights, round.Patients.Test, round.Cancellation),
-        };
+            var isTestSet = group == PatientGroup.TestSet && statistics.Data.Site.Role == SiteRole.Train;
+            var patients = isTestSet ? round.Patients.HeldOut : round.Patients.Test;
+            var tested = TestScores.Predict(model, round.Trainer, weights, patients, round.Cancellation);
+            predictions.Add(tested);
+
+            var byId = patients.OrderBy(patient => patient.PatientId, StringComparer.Ordinal).ToList();
+            var hasOwnModel = group == PatientGroup.Development && round.Plan.HasOwnModel;
+            groups[group] = statistics.Describe(tested, isTestSet) with
+            {
+                Own = hasOwnModel ? compared.ScoreOwn(round.Unhidden, progress, round.Cancellation) : null,
+                Clinical = compared.ReadClinical(byId),
+                OfSlides = TestScores.PredictSlides(model, round.Trainer, weights, patients, round.Cancellation),
+                Covariates = byId.ConvertAll(patient => patient.Covariates.ToArray()),
+                Tiles = model.Inputs.Bags is null ? null : [.. byId.Select(patient => (float)((PatientBag)patient.Bag!).Tiles.Count)],
+            };
+        }
+
+        compared.Keep(predictions);
+        return groups;
     }
 
     /// <summary>Reads the models of all folds if the round brings them, and otherwise the one published model.</summary>

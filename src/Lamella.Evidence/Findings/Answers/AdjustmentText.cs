@@ -1,0 +1,47 @@
+namespace Lamella.Evidence;
+
+/// <summary>Names what the answer about the slides accounts for, and what it leaves out.</summary>
+/// <param name="dropped">The columns that the models have dropped.</param>
+internal sealed class AdjustmentText(StudyProtocol model, ImmutableArray<string> dropped)
+{
+    /// <summary>Of a longer list, the first page only counts the rest.</summary>
+    private const int MaxNamed = 12;
+
+    private readonly SlideGain? gain = model.Plan.Methods[0].Tally?.SlideGain;
+
+    /// <summary>Gets what follows "beyond".</summary>
+    public string Subject => gain is null ? ListLabels(model.Analyses!.AdjustFor!.Value) : "the clinical data";
+
+    public IEnumerable<string> Describe()
+    {
+        if (gain is null)
+        {
+            var omitted = model.Inputs.Clinical.RemoveRange(model.Analyses!.AdjustFor!.Value);
+            if (!omitted.IsEmpty)
+                yield return $"It is not adjusted for {ListLabels(omitted)}.";
+            yield return "Slides can mirror a variable that is not adjusted for.";
+            yield break;
+        }
+
+        yield return $"It accounts for the hospital and for {ListLabels(gain.Mirror.Variables)}.";
+        if (!dropped.IsEmpty)
+            yield return $"The models omit rare or redundant values, which are therefore only partly accounted for: {List(dropped)}.";
+        if (!gain.Mirror.LeftOut.IsEmpty)
+            yield return $"Only the clinical model\u2019s score accounts for {List(gain.Mirror.LeftOut)}.";
+
+        var used = gain.Mirror.Variables.Concat(model.Task.OutcomeVariables).Concat((model.Include ?? []).Select(rule => rule.Variable));
+        ImmutableArray<string> unused = [.. model.Dictionary.Select(variable => variable.Name).Except(used)];
+        if (!unused.IsEmpty)
+            yield return $"It leaves out {ListLabels(unused)}, which no model reads.";
+        yield return "Slides can still mirror a value that is missing or was not recorded.";
+    }
+
+    private static string List(ImmutableArray<string> names)
+    {
+        if (names.Length <= MaxNamed)
+            return ReportFormat.List(names);
+        return $"{string.Join(", ", names[..MaxNamed])} and {names.Length - MaxNamed} more (see the supplement)";
+    }
+
+    private string ListLabels(ImmutableArray<string> variables) => List([.. variables.Select(new StudyWords(model).LabelOf)]);
+}

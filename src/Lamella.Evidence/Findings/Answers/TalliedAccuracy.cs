@@ -1,0 +1,127 @@
+namespace Lamella.Evidence;
+
+/// <summary>Answers from the totals how well the model predicts. The strictest test that has a figure leads.</summary>
+/// <param name="groups">What else the totals say about each group; empty if unknown.</param>
+internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<ReportedFigure> figures, ImmutableArray<GroupFindings> groups)
+{
+    /// <summary>A figure that is less above the one within hospitals owes little to the hospitals.</summary>
+    private const double MinHospitalGain = 0.03;
+
+    private static readonly FigureKind[] Kinds = [.. GroupWords.HeldOut.Select(words => words.Kind), FigureKind.Overall];
+
+    private readonly string metric = MetricSet.For(protocol.Task).Primary.Name;
+
+    public ReportAnswer Read()
+    {
+        var known = Kinds.Select(kind => figures.Find(kind)).OfType<ReportedFigure>().ToList();
+        var paragraphs = new List<IEnumerable<string>>();
+        var headline = $"This study has no {ReportFormat.Metric(metric)} over all patients.";
+        if (known is [var lead, ..])
+        {
+            headline = string.Join(' ', [DescribeFigure(lead), .. DescribeConfounding(lead)]);
+            paragraphs.Add([.. OutcomeText.Describe(protocol, FindGroup(lead)), .. AccuracyAnswer.Explain(protocol, lead.Value!.Value)]);
+            paragraphs.Add([.. DescribeTest(lead), .. DescribeWithin(lead), .. OutcomeText.DescribeCalibration(FindGroup(lead)?.Curves)]);
+        }
+
+        foreach (var other in known.Skip(1))
+            paragraphs.Add([DescribeFigure(other), .. DescribeConfounding(other), .. DescribeTest(other), .. DescribeWithin(other)]);
+        paragraphs.Add(DescribeAbsentOverall());
+        paragraphs.Add(GroupWords.HeldOut.Select(words => figures.FindAbsence(words.Kind)).OfType<string>());
+        if (known.Count == 0)
+            paragraphs.Add([.. OutcomeText.Describe(protocol, group: null), .. PointToHospitals()]);
+
+        var texts = paragraphs.Select(sentences => string.Join(' ', sentences)).Where(text => text.Length > 0);
+        return new ReportAnswer(AccuracyAnswer.Question, headline, [.. texts], Verdict: null);
+    }
+
+    private string DescribeFigure(ReportedFigure figure)
+    {
+        var patients = ReportFormat.Count(figure.Patients, "patient");
+        var result = $"model reached {ReportFormat.Metric(metric)} {ReportFormat.ValueWithInterval(figure)}.";
+        if (figure.Kind == FigureKind.TestSet)
+            return $"On the test set of {patients} of {ReportFormat.Count(figure.Hospitals, "hospital")}, the released {result}";
+        if (figure.Kind == FigureKind.External)
+            return $"On the {patients} of {new HospitalShare(figure.Hospitals, CountExternal())} that did not train, the released {result}";
+
+        var hospitals = new HospitalShare(figure.Hospitals, protocol);
+        var article = hospitals.IsPart ? "the" : "all";
+        if (protocol.Split is CrossValidation { TestSet: true })
+            return $"Over {article} {figure.Patients:#,0} training patients of {hospitals}, the {result}";
+        if (protocol.Split is not CrossValidation && !protocol.IsEvaluation)
+            patients = $"test patients (about {figure.Patients:#,0})";
+        var role = CountExternal() > 0 ? " that trained" : "";
+        return $"Over {article} {patients} of {hospitals}{role}, the {result}";
+    }
+
+    private int CountExternal() => FigureList.ListExternalSites(protocol).Count;
+
+    private IEnumerable<string> DescribeTest(ReportedFigure figure)
+    {
+        if (figure.Kind == FigureKind.Overall && protocol.Split is CrossValidation)
+            yield return "In this cross-validation, each patient was tested by a model that had not seen them.";
+        if (protocol.Plan.CoversTests)
+            yield return "Differential privacy adds noise to this figure, so rely on its interval, which includes the noise.";
+    }
+
+    /// <summary>Says so if a figure beats chance mainly by telling hospitals apart.</summary>
+    private IEnumerable<string> DescribeConfounding(ReportedFigure figure)
+    {
+        var chance = ReportFormat.Chance(metric);
+        if (figure.Hospitals < 2 || figure.Low <= chance || protocol.Plan.CoversTests)
+            return [];
+        if (FindWithin(figure) is not { } within)
+            return FindGroup(figure) is null ? [] : ["This may only reflect the hospital: too few patients of one hospital differ."];
+
+        var hospitalGain = figure.Value - within.Value;
+        var value = ReportFormat.Value(within.Value);
+        if (hospitalGain > (figure.Value - chance) / 2)
+            return [$"This mostly reflects the hospital: among patients of the same hospital it is {value}."];
+        if (hospitalGain > MinHospitalGain && within.Low <= chance)
+            return [$"This may reflect the hospital: among patients of the same hospital it is {value}, which may be chance."];
+        return [];
+    }
+
+    private IEnumerable<string> DescribeWithin(ReportedFigure figure)
+    {
+        if (FindWithin(figure) is not { } within || figure.Hospitals < 2)
+            yield break;
+        yield return "Within hospitals, where a model gains nothing by recognising the hospital, it reached "
+            + $"{ReportFormat.ValueWithInterval(within)}.";
+        if (within.Hospitals < figure.Hospitals)
+        {
+            yield return $"That is {new HospitalShare(within.Hospitals, figure.Hospitals).WithPatients(within.Patients, protocol)}; in the "
+                + "others, no two patients have different outcomes to compare.";
+        }
+    }
+
+    private IEnumerable<string> DescribeAbsentOverall()
+    {
+        if (figures.FindAbsence(FigureKind.Overall) is not { } absence)
+            yield break;
+        yield return absence;
+        if (figures.Find(FigureKind.WithinHospitals) is not { } within)
+            yield break;
+        var hospitals = new HospitalShare(within.Hospitals, protocol).WithPatients(within.Patients, protocol);
+        yield return $"Within hospitals, where rare classes weigh little, the model reached {ReportFormat.Metric(metric)} "
+            + $"{ReportFormat.ValueWithInterval(within)}. That is {hospitals}.";
+    }
+
+    private IEnumerable<string> PointToHospitals()
+    {
+        if (figures.Find(FigureKind.Hospital) is not null)
+            yield return "Some hospitals have a figure of their own, under \u201CResults at each hospital\u201D.";
+    }
+
+    private GroupFindings? FindGroup(ReportedFigure figure)
+    {
+        if (figure.Kind == FigureKind.Overall)
+            return groups.FirstOrDefault();
+        return groups.FirstOrDefault(group => GroupWords.Of(group.Group).Kind == figure.Kind);
+    }
+
+    private ReportedFigure? FindWithin(ReportedFigure figure)
+    {
+        var candidates = figure.Kind == FigureKind.Overall ? figures : FindGroup(figure)?.Figures;
+        return candidates?.Find(FigureKind.WithinHospitals);
+    }
+}

@@ -1,0 +1,27 @@
+namespace Lamella.Evidence;
+
+/// <summary>What the totals say about one group of patients, besides its main figure and its ratios.</summary>
+internal sealed record GroupFindings(PatientGroup Group)
+{
+    /// <summary>Gets the figure within hospitals, and the difference from the clinical model, as far as they have a value.</summary>
+    public ImmutableArray<ReportedFigure> Figures { get; init; } = [];
+
+    /// <summary>Gets the clinical model's figure within hospitals, to which that difference adds up; null if unknown.</summary>
+    public double? ClinicalWithin { get; init; }
+
+    /// <summary>Gets the flow of patients; null under differential privacy.</summary>
+    public FlowCounts? Flow { get; init; }
+
+    /// <summary>Gets the patients of each class, or without and with the event; empty if unknown, or if one has too few.</summary>
+    public ImmutableArray<int> Outcomes { get; init; } = [];
+
+    /// <summary>Gets the median follow-up in the unit of the time; null if unknown.</summary>
+    public double? MedianFollowUp { get; init; }
+
+    public ImmutableArray<TableRowSummary> Characteristics { get; init; } = [];
+
+    public required PredictionCurves Curves { get; init; }
+
+    /// <summary>Gets the curves of the clinical model on the same patients; null without one.</summary>
+    public PredictionCurves? ClinicalCurves { get; init; }
+}

@@ -1,0 +1,38 @@
+namespace Lamella.Evidence;
+
+/// <summary>The names of a group of patients in reports and files.</summary>
+/// <param name="Kind">The kind of its main figure, unless it is the study's only group.</param>
+/// <param name="Key">Names it in tables for programs.</param>
+/// <param name="Name">Names it in the heads of tables and figures.</param>
+internal sealed record GroupWords(PatientGroup Group, FigureKind Kind, string Key, string Name)
+{
+    private const string Everybody = "all patients";
+
+    /// <summary>Gets the held-out groups, the strictest test first.</summary>
+    public static IReadOnlyList<GroupWords> HeldOut { get; } =
+    [
+        new(PatientGroup.External, FigureKind.External, ScopeNames.External, "external hospitals"),
+        new(PatientGroup.TestSet, FigureKind.TestSet, ScopeNames.TestSet, "test set"),
+    ];
+
+    public static GroupWords Development { get; } = new(PatientGroup.Development, FigureKind.Overall, "training", "training patients");
+
+    public static GroupWords Of(PatientGroup group) => HeldOut.FirstOrDefault(words => words.Group == group) ?? Development;
+
+    /// <summary>Lists the scopes of a study with totals with their names, in the order of every table.</summary>
+    public static List<(string Scope, string Name)> ListScopes(StudyProtocol protocol)
+    {
+        var main = NameMain(protocol);
+        var within = main == Everybody ? "within hospitals" : "same, within hospitals";
+        return [.. HeldOut.Select(words => (words.Key, words.Name)), (ScopeNames.Pooled, main), (ScopeNames.WithinSites, within)];
+    }
+
+    /// <summary>Names the patients behind the scope <see cref="ScopeNames.Pooled"/> of a study with totals.</summary>
+    public static string NameMain(StudyProtocol protocol)
+    {
+        var hasHeldOut = !protocol.Plan.Groups.Further.IsEmpty || protocol.MainSites.Length < protocol.Sites.Length;
+        if (!hasHeldOut || !protocol.Plan.HasTotals)
+            return Everybody;
+        return protocol.Split is CrossValidation ? "cross-validation" : "training hospitals";
+    }
+}

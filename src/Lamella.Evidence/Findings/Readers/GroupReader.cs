@@ -1,0 +1,73 @@
+namespace Lamella.Evidence;
+
+/// <summary>Reads the findings about one group of patients from its totals, in the same way for each group.</summary>
+internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
+{
+    private readonly StudyProtocol protocol = report.Protocol;
+
+    /// <param name="studyFigures">The study's figures, which have those of the main group at the level of its verdicts.</param>
+    public GroupFindings Read(ImmutableArray<ReportedFigure> studyFigures)
+    {
+        var isMain = totals.Group == protocol.Plan.Groups.Main;
+        var overall = studyFigures.Find(isMain ? FigureKind.Overall : GroupWords.Of(totals.Group).Kind);
+        var curves = new TalliedCurves(totals).Read(protocol);
+        var group = new GroupFindings(totals.Group) { Curves = curves with { Auc = AucOf(overall?.Value) } };
+        if (protocol.Plan.CoversTests || totals.HasOnlySize)
+            return group;
+
+        var clinical = report.Clinical?.ListGroups().First(figures => figures.Group == totals.Group);
+        var within = totals.Hospitals > 1 ? totals.Within : null;
+        var outcomes = totals.Outcomes ?? [];
+        ReportedFigure?[] figures = isMain
+            ? [studyFigures.Find(FigureKind.WithinHospitals), studyFigures.Find(FigureKind.MinusClinicalModel)]
+            : [Describe(FigureKind.WithinHospitals, within), Describe(FigureKind.MinusClinicalModel, totals.OverClinical)];
+        return group with
+        {
+            Figures = [.. figures.OfType<ReportedFigure>()],
+            ClinicalWithin = totals.Tally.ClinicalWithin.ContainsKey(totals.Group) ? clinical?.Within?.Figure.Value : null,
+            Flow = ReadFlow(),
+            Outcomes = outcomes.Any(count => count < protocol.Reporting.MinimumCell) ? [] : [.. outcomes],
+            MedianFollowUp = totals.Plan.FollowUp?.Read(totals.Totals, totals.Patients),
+            Characteristics = totals.ReadCharacteristics(),
+            ClinicalCurves = clinical is null ? null : ReadClinicalCurves(clinical),
+        };
+    }
+
+    private PredictionCurves ReadClinicalCurves(TalliedFigures clinical)
+    {
+        var model = report.Comparisons.Models!.Value.First(result => result.Name == report.Clinical!.Protocol.Strategies[0].Name);
+        var auc = model.FindSummary(ScopeNames.Of(totals.Group))?.Mean;
+        return new TalliedCurves(clinical).Read(report.Clinical!.Protocol) with { Auc = AucOf(auc) };
+    }
+
+    private double? AucOf(double? metric) => report.Comparisons.Metric == MetricNames.Auc ? metric : null;
+
+    /// <summary>Held-out patients have no part in the choice of the primary model, so their intervals have the usual level.</summary>
+    private ReportedFigure? Describe(FigureKind kind, PartEstimate? part)
+    {
+        if (part is null)
+            return null;
+        var interval = part.Figure.GetMetricInterval();
+        return new ReportedFigure(kind, new FigureNotes(protocol, FigureSource.Totals).DescribeMethod(kind, part.Hospitals))
+        {
+            Value = part.Figure.Value,
+            Low = interval.Low,
+            High = interval.High,
+            Level = ReportFormat.UsualLevel,
+            Patients = part.Patients,
+            Hospitals = part.Hospitals,
+        };
+    }
+
+    private FlowCounts ReadFlow()
+    {
+        var flow = totals.Plan.Cohort.ReadFlow(totals.Totals);
+        return new FlowCounts(
+            Hospitals: totals.Hospitals,
+            Analysed: totals.IsCountExact ? totals.Patients : Math.Round(flow.Included),
+            Tested: totals.Patients,
+            IsExact: totals.IsCountExact,
+            Excluded: [.. flow.Excluded.Select(group => new ExcludedCount(group.Reason, group.Patients))],
+            CountNoise: totals.Totals.CountNoise);
+    }
+}
