@@ -6,8 +6,8 @@ internal static class EvaluationProtocol
     /// <summary>Warns of hospitals that trained the model; empty without any.</summary>
     public static string WarningOf(StudyProtocol trained, IEnumerable<string> sites) =>
         string.Join(", ", sites.Where(s => trained.Sites.Any(t => t.Id.Value == s && t.Role == SiteRole.Train))) is { Length: > 0 } names
-            ? $"The model was trained at {names}: results on its training patients are too high. Sites leave out those whom "
-                + "their records name; a simulation cannot." : "";
+            ? $"The model was trained at {names}. A site leaves out the training patients whom its records name. A simulation cannot, "
+                + "so there the results on these patients are too high." : "";
 
     /// <summary>Creates the protocol. It has the analyses of the model's study, unless the model allows no masked totals.</summary>
     public static StudyProtocol Create(StudyProtocol trained, string strategy, string name, IEnumerable<string> sites, StartSpec start)
@@ -27,7 +27,6 @@ internal static class EvaluationProtocol
         {
             Study = name,
             Title = $"Test of a finished model: {trained.Title}",
-            Caution = $"{trained.Caution} {WarningOf(trained, sites)}".Trim(),
             Question = "How well does the model work for the patients of these hospitals?",
             Seeds = [trained.Seeds[0]],
             Sites = [.. sites.Distinct().Select(id => new SiteId(id)).Order().Select(id =>
