@@ -17,8 +17,7 @@ internal static class PolicyFindingsWriter
         foreach (var refusal in refusals)
             output.WriteLine($"  {refusal.Reason}\n    {refusal.Remedy}");
         if (found.LeavesNoTraining)
-            output.WriteLine("  No hospital would be left to train: lower split.testShare, train fewer models, or add patients."
-                + (protocol.Plan.PerturbsGradients ? " Under masks, a policy can admit small ones with updates.minimumOwnPatients." : ""));
+            output.WriteLine($"  No hospital would be left to train: {DescribeWaysToTrain(protocol)}");
         if (refusals.Count > 0)
             output.WriteLine(
                 "  Try a setting with --set, or write it into the protocol. To only simulate the study, write: runs: simulated");
@@ -30,4 +29,8 @@ internal static class PolicyFindingsWriter
             output.WriteLine($"  A hospital sends {metric} only if it adds this to its policy; otherwise it approves --without {metric}."
                 + (metric == SiteMetrics.Analyses ? " " + WithheldAnalyses.DescribeLoss(protocol, protocol.MainSites.Take(1)) : ""));
     }
+
+    private static string DescribeWaysToTrain(StudyProtocol protocol) => protocol.Plan.PerturbsGradients
+        ? "add patients. Among three hospitals or more, a policy can admit small ones with updates.minimumOwnPatients."
+        : "lower split.testShare, train fewer models, or add patients.";
 }

@@ -27,7 +27,10 @@ internal static class SiteTable
         var table = new Table().AddColumns("site", "role", "train", "test", "outcome (train)", "outcome (test)");
         foreach (var site in sites)
         {
-            var (train, test) = (site.Cohort?.Train ?? [], site.Cohort?.Test ?? []);
+            var train = site.Cohort?.Train ?? [];
+            var test = site.Cohort?.Test ?? [];
+            if (protocol.Split is CrossValidation { TestSet: true } && site.Cohort is { } cohort)
+                test = [.. cohort.Patients.ExceptBy(train.Select(patient => patient.Id), patient => patient.Id)];
             table.AddRow(
                 new Text(site.Site.Id.Value),
                 new Text(site.Site.Role == SiteRole.Train ? "train" : "external"),

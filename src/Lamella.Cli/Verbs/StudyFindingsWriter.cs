@@ -25,6 +25,8 @@ internal static class StudyFindingsWriter
             output.WriteLine($"Warning: {doubt}");
         if (OverallFigureWarning.Describe(protocol, found.Sites) is { } withheld)
             output.WriteLine($"Warning: {withheld}");
+        foreach (var shortage in FigureShortage.OfHeldOut(protocol, [.. found.Sites.Select(site => site.Cohort).OfType<Cohort>()]))
+            output.WriteLine($"Warning: {shortage}");
         if (found.Sites.Count > 0)
             WriteSites(protocol, found, isVerbose, output);
         PrivacyFindingsWriter.Write(protocol, found, output);
@@ -62,6 +64,8 @@ internal static class StudyFindingsWriter
                 : ""));
         if (!protocol.IsEvaluation)
             output.WriteLine($"  protection  {Disclosure.Describe(protocol, Disclosure.ForEveryone)}{DescribeNoise(protocol)}");
+        foreach (var group in protocol.Plan.Groups.HeldOut)
+            output.WriteLine($"  held out    {Disclosure.DescribeHeldOut(protocol, group)}");
         output.WriteLine($"  sha256      {ProtocolEncoding.Hash(protocol)}");
     }
 
@@ -90,7 +94,11 @@ internal static class StudyFindingsWriter
     private static void WriteSites(StudyProtocol protocol, StudyFindings found, bool isVerbose, TextWriter output)
     {
         var (sites, cohorts) = (found.Sites, found.Sites.Select(s => s.Cohort).OfType<Cohort>().ToList());
-        if (SiteTable.Write(protocol, sites, isVerbose, output) && protocol.Split is CrossValidation)
+        var hasTable = SiteTable.Write(protocol, sites, isVerbose, output);
+        if (protocol.Split is CrossValidation { TestSet: true })
+            output.WriteLine($"{cohorts.Sum(c => c.Train.Length):N0} training patients are cross-validated. The "
+                + $"{cohorts.Sum(c => c.Patients.Count() - c.Train.Length):N0} others are in no fold, and test the released model.");
+        else if (hasTable && protocol.Split is CrossValidation)
             output.WriteLine("Cross-validation: at a training hospital, train and test are the same patients. Each is tested by a fit "
                 + "on the others.");
 

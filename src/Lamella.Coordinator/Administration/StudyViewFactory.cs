@@ -21,7 +21,7 @@ internal sealed class StudyViewFactory(
     {
         Models = [.. (study.Protocol.Models ?? []).Select(m => m.Name)],
         Disclosure = Disclosure.Describe(study.Protocol, Disclosure.ForEveryone),
-        Attempt = AttemptRules.Describe(study, study.TrainingSites),
+        Attempt = AttemptRules.Describe(study, study.SummingSites),
         Warning = WithheldAnalyses.GetWarning(study, now),
     };
 

@@ -13,7 +13,7 @@ public static class AuditTexts
     public static string? DescribeRebuilt(StudyProtocol protocol, UpdateLeak? leak) => protocol.Plan.Guarantee is not null
         ? "No trial attack is run on updates with noise: the guarantee bounds every attack on them."
         : leak is { } found ? $"{found.Description} {DescribeAttacked(protocol)}"
-            + (protocol.Plan.Sum.IsMasked && found.Patients < TallyRules.MinOwnPatients
+            + (IsHiddenFromAll(protocol) && found.Patients < TallyRules.MinOwnPatients
                 ? " With so few patients, assume that the update alone reveals them: only the other hospitals in the sum hide it." : "")
         : null;
 
@@ -37,9 +37,15 @@ public static class AuditTexts
         : $"these sums also give: {string.Join("; ", analyses)}. Whoever knows all other patients can read a patient's outcome from them";
 
     /// <summary>Describes what the attack on rows was given, and its limit.</summary>
-    public static string DescribeAttacked(StudyProtocol protocol) => (!protocol.Plan.Sum.IsMasked ? ""
-        : $"It had the updates before masking{(protocol.Plan.PerturbsGradients ? " (for regressions, perturbed)" : "")}; "
-            + "others get only sums over hospitals. ") + "A better attack may find more.";
+    public static string DescribeAttacked(StudyProtocol protocol)
+    {
+        const string Limit = "A better attack may find more.";
+        if (!protocol.Plan.Sum.HidesHospitals)
+            return Limit;
+        var perturbed = protocol.Plan.PerturbsGradients ? " (for regressions, perturbed)" : "";
+        var readers = IsHiddenFromAll(protocol) ? "others get only sums over hospitals" : "the other training hospital can read them too";
+        return $"It had the updates before masking{perturbed}; {readers}. {Limit}";
+    }
 
     /// <summary>Describes who can be recognised as a training patient, one or two sentences a line; empty if nothing is trained.</summary>
     /// <param name="risk">What was measured; null for nothing.</param>
@@ -71,6 +77,9 @@ public static class AuditTexts
     /// <summary>Gets whether the sums count as revealing outcomes.</summary>
     internal static bool IsRevealing(OutcomeRisk read) => read.OfMembers - read.OfOthers >= HighGain;
 
+    /// <summary>Gets whether neither the coordinator nor a single other hospital can read a hospital's updates.</summary>
+    internal static bool IsHiddenFromAll(StudyProtocol protocol) => protocol.Plan.Sum.MinSites >= SecureAggregationSpec.UsualMinSites;
+
     private static IEnumerable<string> DescribeMeasured(StudyProtocol protocol, int patients, int sums, int model, bool isOneHospital)
     {
         var alarms = $"{100 * PrivacyAccountant.FalseAlarms:0} %";
@@ -79,7 +88,7 @@ public static class AuditTexts
         yield return !isOneHospital || protocol.MainSites.Length == 1
             ? $"Measured on {patients:N0} patients; a better attack may find more."
             : $"Measured on this hospital's {patients:N0} patients alone. For this attack "
-                + (protocol.Plan.Sum.IsMasked ? "each figure is" : "the figure of the model is")
+                + (IsHiddenFromAll(protocol) ? "each figure is" : "the figure of the model is")
                 + " an upper estimate, since other hospitals' patients hide yours; a better attack may find more.";
         if (protocol.Plan.HasNetwork)
             yield return "Only the regressions were measured; the other models may reveal more.";

@@ -10,16 +10,17 @@ internal static class DataTexts
         "the count, the sum and the sum of squares over all patients leave the hospital before the first round";
 
     /// <summary>Lists every variable of the study's dictionary, then images, ids, and model weights.</summary>
-    public static IReadOnlyList<DossierData> Of(StudyProtocol protocol)
+    public static IReadOnlyList<DossierData> Of(DossierSubject subject)
     {
+        var protocol = subject.Protocol;
         var data =
-            protocol.Dictionary.Select(v => new DossierData(v.Name, MeaningOf(v), UseOf(protocol, v), PlaceOf(protocol, v))).ToList();
+            protocol.Dictionary.Select(v => new DossierData(v.Name, MeaningOf(v), UseOf(protocol, v), PlaceOf(subject, v))).ToList();
         if (protocol.Inputs.Bags is { } bags)
         {
             data.Add(new DossierData(
                 "whole-slide images", "images of tissue", $"the hospital computes features from them: {bags.Dimension} numbers for each "
                     + $"{(bags.Kind == BagKind.Slide ? "slide" : "tile")}",
-                bags.UsesSums && protocol.NeedsSums
+                bags.UsesSums && protocol.NeedsSums && !HeldOutTexts.OnlyTallies(subject)
                     ? $"the images: {Home}. {DescribeSums(protocol, bags)}" : Home));
         }
 
@@ -60,13 +61,23 @@ internal static class DataTexts
         return variable.Meaning.Length > 0 ? $"{variable.Meaning} ({form})" : form;
     }
 
-    private static string PlaceOf(StudyProtocol protocol, Variable variable) =>
-        protocol.IsEvaluation ? Home
-            : protocol.NeedsSums && protocol.Inputs.Standardise == Standardisation.Federated && variable.Type == VariableType.Number
-            && protocol.Inputs.Clinical.Contains(variable.Name)
-            ? $"{Trained}. Of its values, {SumsLeave}{Masked(protocol)}"
-            : protocol.Inputs.Clinical.Contains(variable.Name) || protocol.Task.OutcomeVariables.Contains(variable.Name) ? Trained
-        : IsAnalysed(protocol, variable) ? "at the hospital; sums over patients leave with a little noise: see the remaining risks" : Home;
+    private static string PlaceOf(DossierSubject subject, Variable variable)
+    {
+        const string Summed = "at the hospital; sums over patients leave with a little noise: see the remaining risks";
+        var protocol = subject.Protocol;
+        var isPredictor = protocol.Inputs.Clinical.Contains(variable.Name);
+        if (!isPredictor && !protocol.Task.OutcomeVariables.Contains(variable.Name))
+            return IsAnalysed(protocol, variable) ? Summed : Home;
+        if (HeldOutTexts.OnlyTallies(subject))
+            return Summed;
+        if (protocol.IsEvaluation)
+            return Home;
+
+        var scalesBySums = protocol.NeedsSums && protocol.Inputs.Standardise == Standardisation.Federated;
+        if (scalesBySums && isPredictor && variable.Type == VariableType.Number)
+            return $"{Trained}. Of its values, {SumsLeave}{Masked(protocol)}";
+        return Trained;
+    }
 
     private static string UseOf(StudyProtocol protocol, Variable variable) => RoleOf(protocol, variable)
         + (IsAnalysed(protocol, variable) ? "; it has a ratio or subgroups in the report" : "")

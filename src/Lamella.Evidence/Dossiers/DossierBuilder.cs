@@ -20,9 +20,9 @@ internal static class DossierBuilder
                 Or(subject.ProposedBy, "not proposed yet"), subject.Status,
                 subject.WrittenAt.UtcDateTime.ToString("d MMMM yyyy, HH:mm 'UTC'")),
             RecipientTexts.CoordinatorSees(subject),
-            DataTexts.Of(protocol),
+            DataTexts.Of(subject),
             DataTexts.People,
-            MessageTexts.Of(protocol, volume),
+            MessageTexts.Of(subject, volume),
             StatementTexts.Of(subject),
             new DossierVolume(volume.ParameterCount, volume.MaxUpdateBytes, volume.UpdateCount, volume.BytesUp, volume.BytesDown)
             {
@@ -39,7 +39,7 @@ internal static class DossierBuilder
         {
             Summary = new DossierSummary(SummaryTexts.ListFacts(subject), SummaryTexts.LegalBases, RecipientTexts.Of(subject),
                 SummaryTexts.ListRisks(subject)),
-            Releases = protocol.IsEvaluation ? [] : [.. MessageTexts.ListReleases(protocol.Plan)],
+            Releases = [.. MessageTexts.ListReleases(subject)],
         };
     }
 

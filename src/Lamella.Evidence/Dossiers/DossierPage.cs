@@ -109,7 +109,7 @@ internal static class DossierPage
 
     /// <summary>Each cell can be read without its heading, which a narrow page leaves out.</summary>
     private static XElement? Releases(IReadOnlyList<DossierRelease> releases) => releases.Count == 0 ? null : Table(
-        "The updates that a training hospital sends. A run may end early, a new attempt repeats rounds, and a file may be sent again.",
+        "The files that a hospital sends in rounds. A run may end early, a new attempt repeats rounds, and a file may be sent again.",
         ["Model", "What", "How much", "Protection"],
         releases.Select(r => (object?[])[r.Model, r.What,
             $"{Number(r.Files)} {(r.Files == 1 ? "file" : "files")} of {Bytes(r.MostBytes)}",
@@ -117,7 +117,7 @@ internal static class DossierPage
 
     private static XElement Volume(DossierVolume volume) => Part(
         "volume",
-        Facts("The most that one training hospital sends and receives in weights and sums. The signed statements and the requests are not "
+        Facts("The most that any one hospital sends and receives in weights and sums. The signed statements and the requests are not "
             + "included; with a small model they are larger than the updates.", [
             ("Model weights exchanged", Number(volume.Parameters)), ("Largest update (weights or sums)", Bytes(volume.LongestUpdate)),
             ("Updates", Number(volume.Updates)),

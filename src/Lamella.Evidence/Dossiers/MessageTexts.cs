@@ -16,14 +16,33 @@ internal static class MessageTexts
             "the coordinator; through the ledger also every site and everyone who is given a copy", "without time limit, in the ledger"),
     ];
 
-    public static IReadOnlyList<DossierMessage> Of(StudyProtocol protocol, StudyTraffic volume) =>
-        [.. Words.Append(DescribeUpdate(protocol)).Select(w => Of(w.Name, w.WhatFor, w.Recipient, w.Retention, volume))];
+    public static IReadOnlyList<DossierMessage> Of(DossierSubject subject, StudyTraffic volume)
+    {
+        var update = DescribeUpdate(subject.Protocol);
+        if (HeldOutTexts.OnlyTallies(subject))
+            update.WhatFor = "Sends counts and sums over the tested patients, with noise and masks. It changes no model.";
+        if (subject.Protocol.IsEvaluation && subject.Protocol.Plan.HasTotals)
+            update.Recipient = "the coordinator and the study's other hospitals";
+        else if (subject.Protocol.Plan.HasFullTally && subject.Protocol.MainSites.Length < subject.Protocol.Sites.Length)
+            update.Recipient += "; for the totals also the hospitals that only test";
+        return [.. Words.Append(update).Select(w => Of(w.Name, w.WhatFor, w.Recipient, w.Retention, volume))];
+    }
+
+    /// <summary>Lists the files that the dossier's hospitals send.</summary>
+    public static IEnumerable<DossierRelease> ListReleases(DossierSubject subject)
+    {
+        var all = ListReleases(subject.Protocol.Plan);
+        if (!HeldOutTexts.OnlyTallies(subject))
+            return subject.Protocol.IsEvaluation ? [] : all;
+        var tallies = all.Where(release => release.Round == NameOf(RoundKind.Tally));
+        return tallies.Select(release => release with { Masked = HeldOutTexts.AreMixed(subject) });
+    }
 
     /// <summary>Lists the files of the plan.</summary>
     public static IEnumerable<DossierRelease> ListReleases(TrainingPlan plan) =>
         from method in plan.Methods
         from release in method.Releases
-        select new DossierRelease(method.Name, release.Kind.ToString().ToLowerInvariant(), release.Kind switch
+        select new DossierRelease(method.Name, NameOf(release.Kind), release.Kind switch
         {
             RoundKind.Preparation => "sums that scale the inputs",
             RoundKind.Counting => method.Tally is null ? "counts of codes, and sums for the table of patients" : "counts of codes",
@@ -56,6 +75,8 @@ internal static class MessageTexts
             + "hospitals"
             : !protocol.Plan.HasTotals ? "the coordinator only" : "the coordinator; for the totals also the other training hospitals",
         $"at the coordinator: {DescribeUpdateRetention(protocol)}");
+
+    private static string NameOf(RoundKind kind) => kind.ToString().ToLowerInvariant();
 
     private static DossierMessage Of(string name, string whatFor, string recipient, string retention, StudyTraffic volume)
     {

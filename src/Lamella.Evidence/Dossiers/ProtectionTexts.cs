@@ -9,6 +9,7 @@ internal static class ProtectionTexts
     public static IReadOnlyList<DossierProtection> Of(DossierSubject subject)
     {
         var protocol = subject.Protocol;
+        var work = protocol.IsEvaluation || HeldOutTexts.OnlyTallies(subject) ? "Testing" : "Training";
         var cell = protocol.Reporting.MinimumCell;
         return
         [
@@ -16,7 +17,7 @@ internal static class ProtectionTexts
                 + "No message contains them."),
             new("Closed list of messages", On, "The site sends only declared kinds of message, each within its size limit, and writes "
                 + "each one to the hospital's log first."),
-            new("Approval by the hospital", On, "Training starts only after a person at the hospital approves this protocol, by the hash "
+            new("Approval by the hospital", On, $"{work} starts only after a person at the hospital approves this protocol, by the hash "
                 + "of what they read. They can revoke it at any time, with immediate effect."),
             new("The hospital's policy", On, "Rules that the hospital sets. The coordinator cannot override them, nor can a "
                 + "person who approves studies."),
@@ -32,7 +33,7 @@ internal static class ProtectionTexts
             new("Purging", subject.Hospital is null ? ByHospital : subject.Hospital.Policy.RetentionDays is null ? Off : On,
                 "The site can delete a study's files automatically, a set number of days after its end. A person can delete them at any "
                     + "time after the end."),
-            .. protocol.IsEvaluation ? [] : OfTraining(subject, protocol),
+            .. OfFiles(subject),
             new("Differential privacy", protocol.Plan.Guarantee is null ? Off : On, protocol.Plan.Guarantee is { } privacy
                 ? $"Each hospital adds noise (epsilon {Number(privacy.Epsilon)}, delta 0.00001). {Disclosure.DescribeGuarantee(protocol)}"
                 : "Nothing bounds what can be learned about a single patient. A hospital's policy can demand such a guarantee."),
@@ -43,6 +44,18 @@ internal static class ProtectionTexts
 
     private static DossierProtection KeptLayers(string[] kept) => new("Layers kept at the hospital", kept.Length == 0 ? Off : On,
         kept.Length == 0 ? "All layers of the model are exchanged." : $"These layers stay at the hospital: {string.Join(", ", kept)}.");
+
+    private static IEnumerable<DossierProtection> OfFiles(DossierSubject subject)
+    {
+        var protocol = subject.Protocol;
+        if (!HeldOutTexts.OnlyTallies(subject))
+            return protocol.IsEvaluation ? [] : OfTraining(subject, protocol);
+        return
+        [
+            new("Secure aggregation", HeldOutTexts.AreMixed(subject) ? On : Off, HeldOutTexts.DescribeMasks(protocol)),
+            new("Noise on totals", On, TallyTexts.Describe(protocol)),
+        ];
+    }
 
     /// <summary>Lists what protects the updates of a study that trains.</summary>
     private static IEnumerable<DossierProtection> OfTraining(DossierSubject subject, StudyProtocol protocol) =>
@@ -57,15 +70,29 @@ internal static class ProtectionTexts
             _ => "Large updates are scaled down to a maximum norm.",
         }),
         new("Secure aggregation", protocol.Plan.Sum.HidesHospitals ? On : Off, RecipientTexts.DescribeMasks(subject)),
-        .. protocol.Plan.Sum.HidesHospitals ? OfMasks(protocol, subject.Hospital?.History) : [],
+        .. protocol.Plan.Sum.HidesHospitals || protocol.Plan.HasFullTally ? OfMasks(protocol, subject.Hospital?.History) : [],
     ];
+
+    private static DossierProtection ConfirmedKeys(DossierHistory? history)
+    {
+        const string Name = "Confirmed keys";
+        const string Words =
+            "Hospitals confirm each other's keys at a meeting (site roll-call), so that the coordinator cannot pose as one of them.";
+        if (history is null)
+            return new(Name, ByHospital, Words);
+        if (history.UnconfirmedSites.IsEmpty)
+            return new(Name, On, Words);
+        return new(Name, Off, $"{Words} Unconfirmed: {string.Join(", ", history.UnconfirmedSites)}.");
+    }
 
     private static IEnumerable<DossierProtection> OfMasks(StudyProtocol protocol, DossierHistory? history)
     {
-        yield return new("Confirmed keys", history is null ? ByHospital : history.UnconfirmedSites.IsEmpty ? On : Off,
-            "Hospitals confirm each other's keys at a meeting (site roll-call), so that the coordinator cannot pose as one of them."
-                + (history is { UnconfirmedSites.IsEmpty: false } ? $" Unconfirmed: {string.Join(", ", history.UnconfirmedSites)}." : ""));
-        if (protocol.Plan.CountsCodes)
+        if (protocol.Plan.Sum.HidesHospitals)
+            yield return ConfirmedKeys(history);
+        if (protocol.Plan.CountsCodes && protocol.MainSites.Length == 1)
+            yield return new("Rare codes dropped", On, $"Regressions omit columns that fewer than about {RareCodes.MinCount} patients "
+                + "have.");
+        else if (protocol.Plan.CountsCodes)
             yield return new("Rare codes dropped", On, "Regressions omit columns that few patients of the whole federation have"
                 + (protocol.Plan.CommonCode is not { } common ? ", or that only one hospital has."
                     : $". A column stays if about {common} patients of one hospital have it. If no other hospital has it, its sums "

@@ -4,10 +4,17 @@ namespace Lamella.Evidence;
 internal static class RecipientTexts
 {
     /// <summary>Gets what the coordinator sees of one hospital.</summary>
-    public static string CoordinatorSees(DossierSubject subject) => subject.Protocol.IsEvaluation
-        ? $"Nothing is trained. Hospitals test the finished model {Readable.Hash(subject.Protocol.Start!.Model)}, and the coordinator sees "
-            + "the results that they sign."
-        : $"{DescribeMasks(subject)} {DescribeNoise(subject.Protocol)}";
+    public static string CoordinatorSees(DossierSubject subject)
+    {
+        var protocol = subject.Protocol;
+        var seen = protocol.IsEvaluation
+            ? $"Nothing is trained. Hospitals test the finished model {Readable.Hash(protocol.Start!.Model)}, and the coordinator sees "
+                + "the results that they sign."
+            : $"{DescribeMasks(subject)} {DescribeNoise(protocol)}";
+        if (!protocol.IsEvaluation && HeldOutTexts.OnlyTallies(subject))
+            seen = "This hospital does not train. It tests the models of the others, and the coordinator sees the results that it signs.";
+        return $"{seen} {HeldOutTexts.DescribeMasks(protocol)}".TrimEnd();
+    }
 
     /// <summary>Describes who can read updates, and on what condition.</summary>
     public static string DescribeMasks(DossierSubject subject)
@@ -27,7 +34,8 @@ internal static class RecipientTexts
             new("Only the hospital",
                 "Slides, tables, outcomes and patient ids. No message contains them, but see the risks for what can be computed."),
             new("The coordinator", CoordinatorSees(subject)),
-            .. protocol.IsEvaluation ? [] : (DossierLine[])[new("The other hospitals", DescribePartners(protocol))],
+            .. protocol.IsEvaluation || HeldOutTexts.OnlyTallies(subject) ? []
+                : (DossierLine[])[new("The other hospitals", DescribePartners(protocol))],
             new("All members", AuditTexts.DescribeUnmasked(protocol)),
             .. protocol.IsEvaluation ? [] : (DossierLine[])
                 [new("Whoever gets the model", "Its weights and the study's report. The coordinator can pass both on."
@@ -45,7 +53,10 @@ internal static class RecipientTexts
 
     private static string DescribePartners(StudyProtocol protocol) => protocol.MainSites.Length switch
     {
+        1 when protocol.Plan.HasFullTally => "The final model, and the training hospital's totals for the report, with noise.",
         1 => "The final model.",
+        2 when protocol.Plan.HasFullTally => "Masks hide a hospital's sums from the server, but not from the other training hospital. "
+            + "Each therefore adds the full noise, and the trial attack and the policy's minimum of patients apply to it alone.",
         2 => "The model of every round. Each of the two training hospitals can work out the other's updates.",
         _ when !protocol.Plan.Sum.HidesHospitals => "The model of every round. All others together can work out one hospital's updates.",
         _ => "The same sums. Hospitals that cooperate can subtract their own parts; this hospital's part stays mixed with the rest, "

@@ -8,20 +8,20 @@ internal static class RiskTexts
     {
         var protocol = subject.Protocol;
         var training = protocol.Sites.Count(s => s.Role == SiteRole.Train);
-        List<DossierLine> risks = protocol.IsEvaluation ?
+        List<DossierLine> risks = protocol.IsEvaluation || HeldOutTexts.OnlyTallies(subject) ?
         [
             new("Results can reveal a patient's outcome", "Someone who chooses the model can make its results depend on one patient whose "
                 + "values they know. The smallest cell counts patients of an outcome, and does not prevent this. Approve models of "
                 + "known origin, and ask for the passport."),
+            .. OfTotals(protocol),
         ] :
         [
             new("An update can contain a patient's values", DescribeRows(subject)),
             new("The final model may reveal who it was trained on", DescribeMembership(subject)),
             new("Updates may reveal a patient's outcome", DescribeOutcomes(subject)),
             .. protocol.Plan.Sum.HidesHospitals ? OfMasks(protocol) : [],
-                .. OfSmallHospitals(subject),
-                .. protocol.Analyses is null || protocol.Plan.CoversTests ? []
-                    : (DossierLine[])[new("The report's totals carry no guarantee", TallyTexts.DescribeRisk(protocol))],
+            .. OfSmallHospitals(subject),
+            .. OfTotals(protocol),
             new("Patient counts are shared",
                 $"Each update states its number of training patients{(protocol.Plan.RoundsCounts ? " (with noise)" : "")}, whatever the "
                 + "smallest cell and the hospital's policy say, because training needs that number. "
@@ -45,9 +45,9 @@ internal static class RiskTexts
                 + "patient's tissue, so each patient is counted for one study only. All stay in every copy of the ledger."));
         risks.Add(new DossierLine("The number of test patients is shared", "Each result states on how many patients it rests, whatever the "
             + "hospital's policy says about counts."));
-        if (training == 2)
+        if (training == 2 && !HeldOutTexts.OnlyTallies(subject))
             risks.Insert(2, new DossierLine("The other hospital can work out this one's updates", "With two training sites, each can "
-                + "compute the other's update from its own update and the federated models before and after."));
+                + "compute the other's update from its own update and the federated models before and after." + DescribeRareCodes(protocol)));
         if (protocol.Reporting.MinimumCell <= 1)
             risks.Insert(2, new DossierLine("A result may describe a single patient", "The protocol sets no smallest cell."));
         return risks;
@@ -61,7 +61,7 @@ internal static class RiskTexts
             return "The noise bounds what any attack learns from the updates, whichever model the coordinator sends.";
         var trial = subject.Hospital?.Leak ?? "Each training hospital attacks its own updates before it approves; a better attack may "
             + "find more.";
-        return trial + (!protocol.Plan.Sum.IsMasked
+        return trial + (!protocol.Plan.Sum.HidesHospitals
             ? " The hospital must trust the coordinator's staff not to try, or reject the study."
             : !protocol.Plan.HasNetwork
                 ? " A coordinator that chooses the model can extract patients from sums; in a regression it needs a hospital's help."
@@ -88,6 +88,18 @@ internal static class RiskTexts
                 + "those hospitals must be real and must not cooperate with the coordinator, and the coordinator must not compare "
                 + "sums with and without the hospital."),
         ];
+
+    private static string DescribeRareCodes(StudyProtocol protocol) => protocol.Plan is { CountsCodes: true, CommonCode: not null }
+        ? " A code stays in the model if it is common at the other hospital. If few patients have it here, the other hospital may read "
+            + "their outcomes from its sums."
+        : "";
+
+    private static DossierLine[] OfTotals(StudyProtocol protocol)
+    {
+        if (protocol.Analyses is null || protocol.Plan.CoversTests)
+            return [];
+        return [new("The report's totals carry no guarantee", TallyTexts.DescribeRisk(protocol))];
+    }
 
     private static IEnumerable<DossierLine> OfMasks(StudyProtocol protocol) =>
     [

@@ -79,9 +79,11 @@ internal static class StatementTexts
     {
         ("question-answered", _) => FieldUse.NotAsked,
         ("mask-key-offered", _) when !subject.Protocol.Plan.Sum.IsMasked => FieldUse.NotAsked,
+        ("update-submitted", "loss" or "holdoutLoss" or "holdoutSamples") when HeldOutTexts.OnlyTallies(subject) => FieldUse.NotAsked,
         ("update-submitted", "loss") => Loss(subject, SiteMetrics.TrainingLoss),
         ("update-submitted", "holdoutLoss" or "holdoutSamples") => Loss(subject, SiteMetrics.HoldoutLoss),
         ("model-scored", "calibration") => Figure(subject, SiteMetrics.TestCalibration),
+        ("model-scored", "tally") when subject.Protocol.Plan.HasFullTally => FieldUse.NotAsked,
         ("model-scored", "tally") => subject.Protocol.Plan.HasTotals && subject.Protocol.MainSites.Length == subject.Protocol.Sites.Length
             ? FieldUse.NotAsked
             : Figure(subject, SiteMetrics.Analyses),

@@ -47,7 +47,7 @@ internal static class TallyTexts
             return " A test set and the hospitals that only test have masked totals of their own, which count their patients exactly. "
                 + $"A group of fewer than {Tally.MinGroup} patients sends nothing else. If only one hospital has such patients, masks do "
                 + "not hide its totals; if two have, each can read the other's, with the noise. A hospital with fewer patients than the "
-                + "smallest cell then adds only their number.";
+                + "smallest cell then adds only their number. A policy's updates.minimumSites does not apply to these totals.";
         }
 
         if (protocol.Sites.All(s => s.Role == SiteRole.Train))

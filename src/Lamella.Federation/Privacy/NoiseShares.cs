@@ -8,7 +8,7 @@ internal static class NoiseShares
 {
     /// <summary>Gets whether each training hospital's own noise is all that a sum needs.</summary>
     public static bool EachAddsAll(StudyProtocol study) =>
-        study.Analyses?.Version is not null && study.MainSites.Length < SecureAggregationSpec.UsualMinSites;
+        study.Plan.HasFullTally && study.MainSites.Length < SecureAggregationSpec.UsualMinSites;
 
     /// <summary>Counts the hospitals whose noise makes up the declared noise together.</summary>
     /// <param name="sites">The training hospitals of the attempt.</param>

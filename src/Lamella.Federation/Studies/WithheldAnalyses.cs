@@ -6,7 +6,7 @@ internal static class WithheldAnalyses
     /// <summary>Describes the loss if these hospitals withhold their totals.</summary>
     public static string DescribeLoss(StudyProtocol protocol, IEnumerable<SiteId> withholding)
     {
-        if (!protocol.Plan.HasTotals)
+        if (!protocol.Plan.HasTotals || protocol.IsEvaluation)
             return "The report's curves and ratios then lack these patients.";
         var needed = TallyRules.GetMinContributors(protocol);
         var remaining = protocol.Sites.Where(site => site.Role == SiteRole.Train).Select(site => site.Id).Except(withholding).Count();
@@ -26,8 +26,9 @@ internal static class WithheldAnalyses
             .Where(site => study.ApprovalOf(site, time)?.Metrics.Contains(SiteMetrics.Analyses) is false).ToList();
         if (withholding.Count == 0)
             return null;
+        var deadline = study.Protocol.IsEvaluation ? "the test starts" : "training ends";
         return $"{string.Join(", ", withholding)} approved without '{SiteMetrics.Analyses}'. {DescribeLoss(study.Protocol, withholding)} "
-            + $"A hospital can add '{SiteMetrics.Analyses}' to the metrics of its policy, and approve again before training ends. "
+            + $"A hospital can add '{SiteMetrics.Analyses}' to the metrics of its policy, and approve again before {deadline}. "
             + "After that, it takes a new study.";
     }
 }

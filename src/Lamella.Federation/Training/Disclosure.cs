@@ -11,13 +11,43 @@ public static class Disclosure
 
     /// <summary>Describes what others see of the updates of a study.</summary>
     /// <param name="unmasked">The words for a study without masks.</param>
-    public static string Describe(StudyProtocol protocol, string unmasked) =>
-        !protocol.Plan.Sum.IsMasked ? unmasked : protocol.Plan.Sum.MinSites switch
+    public static string Describe(StudyProtocol protocol, string unmasked)
+    {
+        if (protocol.IsEvaluation)
+            return DescribeTesting(protocol, protocol.Sites[0].Id);
+        if (!protocol.Plan.Sum.IsMasked)
+            return unmasked;
+        return protocol.Plan.Sum.MinSites switch
         {
+            1 when protocol.Plan.Guarantee is null => "only one hospital trains, so the coordinator sees its model updates and sums",
             1 => "the coordinator sees the one hospital's model updates, with noise",
             2 => "the coordinator sees only sums over both hospitals; each hospital can subtract its own part and read the other's updates",
             var sites => $"updates are masked: the coordinator and the hospitals see only sums over at least {sites} hospitals",
         };
+    }
+
+    /// <summary>Describes what others see of one hospital, which may train, test or do both.</summary>
+    internal static string DescribeAt(StudyProtocol protocol, SiteId site)
+    {
+        if (!protocol.MainSites.Contains(site))
+            return DescribeTesting(protocol, site);
+        var updates = Describe(protocol, ForHospital);
+        if (protocol.Split is CrossValidation { TestSet: true })
+            return $"{updates}; {DescribeHeldOut(protocol, PatientGroup.TestSet)}";
+        return updates;
+    }
+
+    /// <summary>Describes who can read a hospital's totals of a held-out group.</summary>
+    internal static string DescribeHeldOut(StudyProtocol protocol, PatientGroup group)
+    {
+        var totals = group == PatientGroup.TestSet ? "the totals of the test set" : "the totals of the external validation";
+        return protocol.Plan.Groups.ListSites(group).Length switch
+        {
+            1 => $"{totals} come from one hospital, so all members can read them, with noise",
+            2 => $"{totals} have noise, and masks hide a hospital's part from the coordinator, but not from the other hospital",
+            var sites => $"{totals} have noise and masks: members see only their sum over up to {sites} hospitals",
+        };
+    }
 
     /// <summary>Describes what the differential privacy of a study promises, and what it leaves out.</summary>
     public static string DescribeGuarantee(StudyProtocol protocol)
@@ -44,5 +74,12 @@ public static class Disclosure
             return "The numbers of training patients have noise, and are rounded up.";
         return "The numbers of training patients are rounded up. The guarantee covers the number of a hospital only if it trained with "
             + "Lamella 0.3.0 or later, which also adds noise to it.";
+    }
+
+    private static string DescribeTesting(StudyProtocol protocol, SiteId site)
+    {
+        var role = protocol.IsEvaluation ? "nothing is trained" : "this hospital does not train";
+        var group = protocol.Plan.Groups.FindHeldOut(protocol.Sites.First(spec => spec.Id == site));
+        return group is null ? $"{role}; only test results leave" : $"{role}; {DescribeHeldOut(protocol, group.Value)}";
     }
 }

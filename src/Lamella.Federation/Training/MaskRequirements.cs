@@ -24,7 +24,7 @@ public static class MaskRequirements
         var rows = OfMasks(p).ToList();
 
         // The masks of a validation cover only its totals, so it does not matter how the model was trained.
-        var onlyTallies = p.IsEvaluation && HasVersion(p);
+        var onlyTallies = p.IsEvaluation && p.Plan.HasFullTally;
         if (!onlyTallies)
             rows.AddRange([.. OfMaskedTraining(p), .. OfFolds(p)]);
         return [.. rows, .. OfVersion(p), .. OfTestSet(p), .. OfAnalyses(p), .. OfNoise(p, models)];
@@ -42,7 +42,7 @@ public static class MaskRequirements
     {
         if (p.Split is not CrossValidation split)
             yield break;
-        yield return (split.ReadsMarks && !HasVersion(p), new("split.testSet", "A test set beside folds needs totals of its own.",
+        yield return (split.ReadsMarks && !p.Plan.HasFullTally, new("split.testSet", "A test set beside folds needs totals of its own.",
             $"with analyses.version={AnalysesSpec.NewestVersion}; or {SingleSplit(p)}"));
         if (split.OutsideTestSet is not { } outside)
             yield break;
@@ -61,8 +61,8 @@ public static class MaskRequirements
             new("secureAggregation", "Its limits are invalid.", "positive limits")),
         (masks.CommonCode < RareCodes.MinCommon, new("secureAggregation.commonCode",
             "The sums over so few patients of one hospital reveal too much.", $"{RareCodes.MinCommon} or more")),
-        (p.IsEvaluation && !HasVersion(p), new("secureAggregation", "The study trains nothing.", "without secureAggregation")),
-        (p.MainSites.Length > FixedPoint.MaxSites || (p.MainSites.Length < 2 && p.Privacy is null && !HasVersion(p)),
+        (p.IsEvaluation && !p.Plan.HasFullTally, new("secureAggregation", "The study trains nothing.", "without secureAggregation")),
+        (p.MainSites.Length > FixedPoint.MaxSites || (p.MainSites.Length < 2 && p.Privacy is null && !p.Plan.HasFullTally),
             new("secureAggregation", "Masks hide a hospital among others.",
                 $"2 to {FixedPoint.MaxSites} training sites; {WithoutMasks(p)}")),
     ];
@@ -117,7 +117,7 @@ public static class MaskRequirements
             "The exponential loss needs the size of the times.", "a time with a typical value above 0 in the dictionary; or breslow")),
         .. p.Analyses is not { } analyses ? [] : ((bool, MaskConflict)[])
         [
-            (p.IsEvaluation && !HasVersion(p), new("analyses", "The study trains nothing.", "without analyses")),
+            (p.IsEvaluation && !p.Plan.HasFullTally, new("analyses", "The study trains nothing.", "without analyses")),
             (p.Privacy is not null && (p.Task is not BinaryTask || analyses != new AnalysesSpec { Thresholds = analyses.Thresholds }),
                 new("analyses", "Differential privacy allows only the counts of two classes.", "thresholds; " + WithoutAnalyses)),
             (p.SecureAggregation is null && p.Task is not (BinaryTask or SurvivalTask), new("analyses",
@@ -157,10 +157,8 @@ public static class MaskRequirements
                 "privacy: {epsilon: 5, cuts: [365, 730, 1095, 1825, 2920]}, in the unit of the time")),
     ];
 
-    private static bool HasVersion(StudyProtocol p) => p.Analyses?.Version is not null;
-
     private static string WithoutMasks(StudyProtocol p) =>
-        HasVersion(p) ? "or remove analyses.version and secureAggregation" : "or remove secureAggregation";
+        p.Plan.HasFullTally ? "or remove analyses.version and secureAggregation" : "or remove secureAggregation";
 
     /// <summary>Names the split that can replace folds. It keeps a table's own test set.</summary>
     private static string SingleSplit(StudyProtocol p) =>

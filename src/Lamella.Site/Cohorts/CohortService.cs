@@ -153,8 +153,24 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
 
     /// <exception cref="LamellaException">The worker cannot run.</exception>
     public Task<CohortCheck> CheckAsync(StudyProtocol protocol, SiteId site, SiteCohort cohort, CancellationToken cancellation) =>
-        Questions.AskAsync(new CheckJob { Protocol = JsonOf(protocol), Site = site, Map = cohort.ToMap(), MapFile = cohort.MapFile },
-            result => result.Check is { } check && WorkerResultValidator.IsValid(check) ? check : null, null, cancellation);
+        CheckAsync(protocol, site, cohort, trained: null, cancellation);
+
+    /// <param name="trained">The patients who trained the model that the study tests, and so are left out.</param>
+    /// <exception cref="LamellaException">The worker cannot run.</exception>
+    internal Task<CohortCheck> CheckAsync(StudyProtocol protocol, SiteId site, SiteCohort cohort, TrainedPatients? trained,
+        CancellationToken cancellation)
+    {
+        var job = new CheckJob
+        {
+            Protocol = JsonOf(protocol),
+            Site = site,
+            Map = cohort.ToMap(),
+            MapFile = cohort.MapFile,
+            Trained = trained,
+        };
+        return Questions.AskAsync(job, result => result.Check is { } check && WorkerResultValidator.IsValid(check) ? check : null, null,
+            cancellation);
+    }
 
     /// <summary>Counts a cohort's patients for a question, exactly.</summary>
     /// <exception cref="LamellaException">The data are invalid, or the worker cannot run.</exception>

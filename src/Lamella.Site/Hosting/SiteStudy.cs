@@ -29,6 +29,9 @@ public sealed record SiteStudy(
 
     public string Title { get; init; } = "";
 
+    /// <summary>Gets whether the hospital tests the study's models without training them.</summary>
+    public bool OnlyTests { get; init; }
+
     /// <summary>Gets the error code with which the site's last work for the study failed; null if it did not.</summary>
     public string? Failure { get; init; }
 
@@ -69,12 +72,13 @@ public sealed record SiteStudy(
             ? DateTimeOffset.FromUnixTimeMilliseconds(end) : null,
         new PurgeRecords(site.Folder).Find(study.Study)?.Asked)
     {
-        Disclosure = Federation.Disclosure.Describe(study.Protocol, Federation.Disclosure.ForHospital),
+        Disclosure = Federation.Disclosure.DescribeAt(study.Protocol, site.Identity.Site),
         Attempt = study.Runs.Any(agent.View.OpenRuns.Contains) ? AttemptRules.Describe(study, [site.Identity.Site]) : null,
         Restriction = study.DescribeLeftOut(agent.View.Sites.GetValueOrDefault(site.Identity.Site), now.ToUnixTimeMilliseconds())
             ?? (!new LostRecords(site.Folder, site.Identity.Site).HasLostSplit(agent.View, study) ? null
                 : "sends no further accuracy figures, because its folder no longer knows which patients the model has learned from"),
         Title = study.Protocol.Title,
+        OnlyTests = !study.TrainingSites.Contains(site.Identity.Site),
         Failure = study.Failures.GetValueOrDefault(site.Identity.Site),
         Answer = study.Answers.GetValueOrDefault(site.Identity.Site) switch
         {

@@ -46,6 +46,8 @@ internal static class SiteCheckVerb
         var isCrossValidated = protocol.Split is CrossValidation && found.Splits.Any(s => !s.Train.IsEmpty);
         if (isCrossValidated)
             output.WriteLine($"  patients: {Counts(found.Splits[0].Train)}; all train, and each is tested by a fit on others");
+        if (isCrossValidated && protocol.Split.ReadsMarks)
+            output.WriteLine($"  test set: {Counts(found.Splits[0].Test)}; these further patients only test the released model");
         foreach (var split in isCrossValidated ? [] : found.Splits)
             output.WriteLine($"  seed {split.Seed}: train {Counts(split.Train)}; test {Counts(split.Test)}");
         if (protocol.Plan.Guarantee is not null && !found.Splits.IsEmpty)
@@ -64,7 +66,7 @@ internal static class SiteCheckVerb
         if (result.PolicyObjection is not null || !found.Splits.IsEmpty)
             output.WriteLine(result.PolicyObjection is { } against ? $"  policy: forbids this study: {EventDescriber.Plain(against)}"
                 : "  policy: allows this study");
-        if (result.Warning is { } warning)
+        foreach (var warning in new[] { result.Warning, found.HeldOutWarning }.OfType<string>())
             output.WriteLine($"  WARNING  {warning}");
         foreach (var fault in found.Faults)
             output.WriteLine(EventDescriber.PlainLines($"  PROBLEM  {fault.Code}: {fault.Fault}\n  {fault.Remedy}"));

@@ -48,13 +48,12 @@ internal static class StudySummary
         if (protocol.IsEvaluation)
         {
             Line("trains", $"nothing: it tests the finished model {Readable.Hash(protocol.Start!.Model)}, which the site checks");
-            Line("leaves", "results of this test only");
+            Line("leaves", $"results of this test only{DescribeTotals(protocol)}");
         }
         else if (!isTraining)
         {
             Line("trains", "nothing: it tests the models that the other hospitals have trained");
-            Line("leaves", "results of these tests only" + (protocol.Analyses is null ? ""
-                : ", with counts and sums for the report, which have noise but no masks and stand under this hospital's name"));
+            Line("leaves", $"results of these tests only{DescribeTotals(protocol)}");
         }
         else
         {
@@ -88,15 +87,18 @@ internal static class StudySummary
         if (isTraining)
         {
             Line("", DescribeReportedPatients(protocol, review));
-            Line("sees it", Disclosure.Describe(protocol, Disclosure.ForHospital));
+            Line("sees it", Disclosure.DescribeAt(protocol, new SiteId(site)));
             if (review.MaxPatients > 0 && PolicyReader.ParseOrThrow(review.Policy, SiteFolder.PolicyName) is var policy
                 && review.MaxPatients < policy.MinPatients && PolicyObjections.CountsSum(policy, protocol))
                 Line("", "so few patients are hidden only by those of the other hospitals: these must be real, and must not cooperate "
                     + "with the coordinator");
         }
-
+        else
+        {
+            Line("sees it", Disclosure.DescribeAt(protocol, new SiteId(site)));
+        }
         var unmasked = AuditTexts.DescribeUnmasked(protocol);
-        Line(isTraining ? "" : "sees it", $"all members see, {char.ToLowerInvariant(unmasked[0])}{unmasked[1..]}");
+        Line("", $"all members see, {char.ToLowerInvariant(unmasked[0])}{unmasked[1..]}");
         IEnumerable<string?> ofTraining = review.MaxPatients == 0 ? [] : [AuditTexts.DescribeRebuilt(protocol, review.Leak),
             .. AuditTexts.DescribeMembership(protocol, review.Membership, isOneHospital: true),
             AuditTexts.DescribeOutcomes(review.Membership)];
@@ -119,6 +121,12 @@ internal static class StudySummary
         if (review.Remaining is not null)
             return CountPatients(protocol, review);
         var (least, most) = (review.Patients.Min(s => s.Test), review.Patients.Max(s => s.Test));
+        if (protocol.Split is CrossValidation { TestSet: true } && review.MaxPatients > 0)
+        {
+            // All patients are tested: those who train in their folds, and the others by the released model.
+            return $"{CountPatients(protocol, review)}: {Number(review.MaxPatients)} for training and cross-validation, and "
+                + $"{Number(most - review.MaxPatients)} in the test set";
+        }
         var isDrawnAgain = review.Patients.Length > 1 && protocol.Split is SeededSplit { Seed: null } or FoldSplit;
         var training = review.MaxPatients == 0 ? "" : $"{CountPatients(protocol, review)}: "
             + $"{Range(review.MinPatients, review.MaxPatients)} for training and ";
@@ -131,6 +139,16 @@ internal static class StudySummary
 
         static string Range(long least, long most) =>
             least == most ? Counted(most, "patient") : $"{Number(least)} to {Number(most)} patients";
+    }
+
+    /// <summary>Says what a hospital that only tests sends beside its results.</summary>
+    private static string DescribeTotals(StudyProtocol protocol)
+    {
+        if (protocol.Analyses is null)
+            return "";
+        if (protocol.Plan.HasFullTally)
+            return ", with a key for masks, and masked counts and sums for the report's figures, curves and table of patients";
+        return ", with counts and sums for the report, which have noise but no masks and stand under this hospital's name";
     }
 
     private static string DescribeReportedPatients(StudyProtocol protocol, StudyReview review)

@@ -22,6 +22,9 @@ public sealed record CohortCheck(
     /// <summary>Gets the doubts about columns, each of which is also one of the <see cref="Faults"/>.</summary>
     public ImmutableArray<DataDoubt> Doubts { get; init; } = [];
 
+    /// <summary>Gets the warning that the hospital's held-out patients are too few for the report's figure; null for none.</summary>
+    public string? HeldOutWarning { get; init; }
+
     /// <summary>Gets who can be recognised as a training patient; null if it was not measured.</summary>
     public MembershipRisk? Membership { get; init; }
 }

@@ -179,6 +179,9 @@ public sealed record StudyUse(JsonElement Protocol, SiteId Site, byte[]? Secret,
 /// <summary>Tries a study out on a cohort: reads what it would read and takes a few training steps.</summary>
 public sealed record CheckJob : JobSpec
 {
+    /// <inheritdoc cref="StudyUse.Trained"/>
+    public TrainedPatients? Trained { get; init; }
+
     /// <summary>Gets the study as its canonical JSON.</summary>
     public required JsonElement Protocol { get; init; }
 

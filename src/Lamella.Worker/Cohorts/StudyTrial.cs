@@ -14,7 +14,7 @@ internal static class StudyTrial
         var spec = protocol.Sites.First(s => s.Id == job.Site);
         var splits = ImmutableArray.CreateBuilder<SplitCount>();
         var faults = ImmutableArray.CreateBuilder<JobRefusal>();
-        var source = new SiteSource(job.Map, job.MapFile, "/").Shared();
+        var source = new SiteSource(job.Map, job.MapFile, "/") { Trained = job.Trained }.Shared();
         var (steps, trained) = (new List<(TimeSpan Time, double Count)>(), new List<long?>());
         var loader = new SiteDataLoader(protocol, spec, source);
         var (patients, leak, membership) = ((Cohort?)null, (UpdateLeak?)null, (MembershipRisk?)null);
@@ -25,8 +25,9 @@ internal static class StudyTrial
                 var read = loader.ReadCohort(seed);
                 patients ??= read;
                 trained.Add(loader.GetReportedCounts(read).Train);
+                var tested = protocol.Split is CrossValidation { TestSet: true } && !read.Train.IsEmpty ? read.HeldOut : read.Test;
                 splits.Add(
-                    new SplitCount(seed, Count(protocol.Task, read.Train), Count(protocol.Task, read.Test), read.Drawn.Length, read.Notes));
+                    new SplitCount(seed, Count(protocol.Task, read.Train), Count(protocol.Task, tested), read.Drawn.Length, read.Notes));
             }
         });
         var doubts = patients?.Doubts ?? [];
@@ -57,6 +58,7 @@ internal static class StudyTrial
             MinTrained = trained.Min(),
             Membership = membership,
             Doubts = doubts,
+            HeldOutWarning = patients is null ? null : FigureShortage.OfHeldOut(protocol, [patients]).FirstOrDefault(),
         };
 
         void Try(Action look)

@@ -81,6 +81,19 @@ public sealed class DossierSummaryTests : IDisposable
         Assert.DoesNotContain("who took part", Opening(subject));
     }
 
+    [Fact]
+    public void Two_training_hospitals_read_that_masks_do_not_hide_them_and_an_external_one_that_it_sends_only_totals()
+    {
+        var study = TrainingWays.Of("drafted-two", "sites=[{id: north}, {id: south}, {id: river, role: external}]");
+        var training = AtNorth(study, History);
+        Assert.Contains("from the server, but not from the other training hospital", Opening(training));
+
+        var (document, _, text) = example.Write(training with { Hospital = training.Hospital! with { Site = new SiteId("river") } });
+        Assert.Equal(("off", "on"), (StateOf(document, "Secure aggregation"), StateOf(document, "Noise on totals")));
+        Assert.Contains("It changes no model.", text);
+        Assert.All(["Training starts", "model update", "gradients"], words => Assert.DoesNotContain(words, text));
+    }
+
     private static DossierSubject AtNorth(StudyProtocol protocol, DossierHistory history, MembershipRisk? risk = null) =>
         DossierExample.AtNorth with
         {

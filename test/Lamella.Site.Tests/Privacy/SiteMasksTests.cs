@@ -54,7 +54,7 @@ public sealed class SiteMasksTests : FolderTests
         else
             File.Move(PathOf("backup"), KeyFile, overwrite: true);
 
-        Assert.ThrowsCode(ErrorCodes.AttemptEnded, () => Start().Open(study, "data"));
+        Assert.ThrowsCode(ErrorCodes.AttemptEnded, () => Start().Open(study, RoundKind.Training, "data"));
     }
 
     [Fact]

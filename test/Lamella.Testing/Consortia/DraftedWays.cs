@@ -10,7 +10,7 @@ internal static class DraftedWays
     /// <summary>Gets the draft for three hospitals with slides: masks, folds, three models and a tally.</summary>
     public static string WithSlides => field ??= Draft(["north", "south", "west"], features: 8);
 
-    /// <summary>Gets the draft for the tables of two hospitals, which sign their own totals.</summary>
+    /// <summary>Gets the draft for the tables of two hospitals, which can read each other's sums.</summary>
     public static string OfTwo => field ??= Draft(["north", "south"], features: 0);
 
     private static string Draft(string[] sites, int features)

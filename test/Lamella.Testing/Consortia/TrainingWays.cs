@@ -63,6 +63,7 @@ public static class TrainingWays
             + "{kind: fedadagrad, serverLearningRate: 0.1}, {kind: fedavgm, rounds: 2}, {kind: cyclic}]"],
         ["steps-masked"] = [Perturbed, "training.earlyStopping={share: 0.2, patience: 2}"],
         ["exact"] = [Regression, Sums, "baselines.fineTuned=true"],
+        ["exact-analysed-two"] = [Regression, Two, "inputs.smallestGroup=10", "analyses={thresholds: [0.5], adjustFor: [age, grade]}"],
         ["exact-masked"] = [Regression, Masks, Sums],
         ["exact-masked-two"] = [Regression, Masks, Two],
         ["perturbed"] = [Regression, Perturbed, Sums],

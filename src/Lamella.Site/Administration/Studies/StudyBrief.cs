@@ -12,14 +12,13 @@ internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, StudyRevie
     private readonly TrainingPlan plan = protocol.Plan;
     private readonly bool trains = !protocol.IsEvaluation && protocol.MainSites.Contains(site);
 
-    /// <summary>Gets whether neither the coordinator nor a single other hospital can read this one's updates.</summary>
-    private bool IsHidden => plan.Sum.MinSites >= SecureAggregationSpec.UsualMinSites;
+    private bool IsHidden => AuditTexts.IsHiddenFromAll(protocol);
 
     public IReadOnlyList<DossierLine> ListLines() =>
     [
         new("What is asked", DescribeRequest()),
         new("Which data", DescribeData()),
-        new("What leaves", (trains ? "Model updates, and sums, counts" : "Counts")
+        new("What leaves", (trains ? "Model updates, and sums, counts" : "Sums, counts")
             + " and the model's accuracy over groups of patients. Slides, tables and patients' ids stay here."),
         new("Who sees it", DescribeReaders()),
         new("Main risk", DescribeRisk()),
@@ -42,7 +41,7 @@ internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, StudyRevie
         return $"{patients}: {ReportFormat.List(read)}.";
     }
 
-    private string DescribeReaders() => (trains ? $"{ReportFormat.Capital(Disclosure.Describe(protocol, Disclosure.ForHospital))}. " : "")
+    private string DescribeReaders() => $"{ReportFormat.Capital(Disclosure.DescribeAt(protocol, site))}. "
         + $"All members see {(trains && plan.CoversTests ? "the results, with noise" : "this hospital's results")}.";
 
     /// <summary>Names the gravest risk that applies: patients' values, then their outcomes, then who took part.</summary>
