@@ -167,7 +167,8 @@ public sealed class StudyVerbTests : FolderTests
         Run("new", "--table", PathOf("data", "patients.csv"), "--out", PathOf("mine.yaml"));
         WriteTitle();
 
-        var (_, report) = Run("check", PathOf("mine.yaml"), "--data", PathOf("data"), "--set", "split={kind: folds, folds: 4}");
+        var (_, report) = Run("check", PathOf("mine.yaml"), "--data", PathOf("data"), "--set", "split={kind: folds, folds: 4}",
+            "analyses=~", "secureAggregation=~");
 
         var notes = report.Split('\n').Where(line => line.Contains("withh"));
         if (note is null)

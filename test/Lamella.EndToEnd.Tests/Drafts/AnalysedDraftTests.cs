@@ -72,9 +72,9 @@ public sealed class AnalysedDraftTests : DraftTests
     }
 
     [Fact]
-    public async Task Two_hospitals_answer_alone_on_the_test_patients_of_one_seed()
+    public async Task Without_masks_two_hospitals_answer_alone_on_the_test_patients_of_one_seed()
     {
-        var study = DraftTable([700, 600], isSurvival: false);
+        var study = DraftTable([700, 600], isSurvival: false).WithoutMasks();
 
         var outcome = await SimulateAsync(study, NoBaselines, "seeds=[1, 2]");
 
@@ -133,7 +133,7 @@ public sealed class AnalysedDraftTests : DraftTests
     [Fact]
     public async Task The_summary_says_that_the_adjusted_ratio_is_withheld()
     {
-        var study = Draft(WithSlides(4, 60, 60), "--head", "linear");
+        var study = Draft(WithSlides(4, 60, 60), "--head", "linear").WithoutMasks();
         var term = ProtocolReader.ReadOrThrow(study.File, []).Inputs.Clinical[0];
 
         var outcome = await SimulateAsync(study, NoBaselines, "seeds=[1]", $"analyses.adjustFor=[{term}]");

@@ -4,9 +4,9 @@ namespace Lamella.EndToEnd.Tests;
 public sealed class DeployedDraftTests : DraftTests
 {
     [Fact]
-    public async Task A_draft_runs_between_processes_under_the_starting_policy_and_so_does_another_on_the_same_slides()
+    public async Task An_unmasked_study_runs_between_processes_under_the_starting_policy_and_so_does_another_on_the_same_slides()
     {
-        var study = Draft(WithSlides(4, 120, 100));
+        var study = Draft(WithSlides(4, 120, 100)).WithoutMasks(validates: true);
         await using var consortium = new DeployedConsortium(study.File, Folder)
         {
             Hospitals = ["h0", "h1"],
@@ -37,6 +37,7 @@ public sealed class DeployedDraftTests : DraftTests
         File.WriteAllLines(PathOf("patients.csv"), File.ReadAllLines(PathOf("patients.csv")).Where((_, line) => line % 9 != 1));
         var second = Create(name: "second");
         second.Draft("--table", PathOf("patients.csv"), "--site", "hospital", "--bags", PathOf("bags"), "--head", "linear");
+        second.WithoutMasks();
         string[] propose = ["study", "propose", second.File, "--at", consortium.Coordinator, "--purpose", "more", "--by", "test", "--set",
             "seeds=[1]", "training.rounds=2", "inputs.bags.pool=~", "inputs.fusion=late", "model.head=deepmil",
                 "strategies=[{kind: fedavg}]"];

@@ -55,7 +55,7 @@ public sealed class DraftedOutcomeTests : FolderTests
         var protocol = Draft($"--outcome lost --external {external}");
 
         Assert.Equal((3, training), (protocol.Sites.Length, string.Join(' ', protocol.MainSites)));
-        Assert.Null(protocol.SecureAggregation);
+        Assert.NotNull(protocol.SecureAggregation);
     }
 
     [Theory]

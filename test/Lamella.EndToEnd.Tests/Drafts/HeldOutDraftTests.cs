@@ -17,12 +17,14 @@ public sealed class HeldOutDraftTests : TableDraftTests
         Assert.Equal(tested < 60, check.Output.Contains("Warning: The"));
     }
 
-    [Fact]
-    public void Under_an_older_policy_one_remedy_leaves_two_hospitals_to_train()
+    [Theory]
+    [InlineData("2")]
+    [InlineData("~")]
+    public void Under_an_older_policy_one_remedy_leaves_two_hospitals_to_train(string version)
     {
         DraftFrom(Write(("hospital", i => i < 8 ? $"small{i % 2}" : $"h{i % 2}"), ("outcome", Outcome)));
         File.WriteAllText(PathOf("policy.yaml"), DefaultPolicy.CreateText("*").Replace("minimumOwnPatients:", "#"));
-        string[] policy = ["--policy", PathOf("policy.yaml")];
+        string[] policy = ["--policy", PathOf("policy.yaml"), "--set", $"analyses.version={version}"];
 
         var remedy = Drafted.Check(policy).Output.Split("only test, add: ")[1].Trim();
         AssertPasses(Drafted.Check([.. policy, .. remedy.Split(' ')]));

@@ -81,7 +81,7 @@ public sealed class HonestHospitalTests : DraftTests
     }
 
     [Fact]
-    public void Without_masks_a_hospital_that_is_too_small_is_named_and_only_tests()
+    public void One_of_two_hospitals_that_is_too_small_is_named_and_only_tests()
     {
         var study = Create();
 
@@ -89,13 +89,12 @@ public sealed class HonestHospitalTests : DraftTests
 
         Assert.Matches(@"Test-only .*: h1\.", said);
         Assert.Equal("h1", Assert.Single(ProtocolReader.ReadOrThrow(study.File).Sites, s => s.Role == SiteRole.External).Id.Value);
-        Assert.Null(ProtocolReader.ReadOrThrow(study.File).SecureAggregation);
     }
 
     [Fact]
     public async Task A_hospitals_own_model_is_the_same_whatever_is_hidden_from_the_federated_one()
     {
-        var study = Draft(new RandomConsortium(4) { Sizes = [70, 60], HasOddHospitals = false });
+        var study = Draft(new RandomConsortium(4) { Sizes = [70, 60], HasOddHospitals = false }).WithoutMasks();
 
         var (hidden, shown) = (await SimulateAsync(study, "seeds=[1]", "inputs.smallestGroup=45"),
             await SimulateAsync(study, "seeds=[1]", "inputs.smallestGroup=~"));
@@ -109,7 +108,7 @@ public sealed class HonestHospitalTests : DraftTests
     [Fact]
     public async Task Own_models_that_were_trained_on_hidden_values_are_trained_again_when_a_study_continues()
     {
-        var study = Draft(new RandomConsortium(4) { Sizes = [70, 60], HasOddHospitals = false });
+        var study = Draft(new RandomConsortium(4) { Sizes = [70, 60], HasOddHospitals = false }).WithoutMasks();
         var first = await SimulateAsync(study, "seeds=[1]");
         var (record, hash) = (Path.Combine(first.Folder, "state", "arms", "local-h0-seed1.json"), first.Results.Runs[0].ModelSha256!);
         File.WriteAllText(record, File.ReadAllText(record).Replace(",\"version\":2", "").Replace(hash, new string('0', 64)));
@@ -132,7 +131,7 @@ public sealed class HonestHospitalTests : DraftTests
     [Fact]
     public async Task A_model_of_a_permuted_number_is_at_chance()
     {
-        var study = Draft(new RandomConsortium(7) { Sizes = [60, 60], HasOddHospitals = false });
+        var study = Draft(new RandomConsortium(7) { Sizes = [60, 60], HasOddHospitals = false }).WithoutMasks();
 
         var outcome = await SimulateAsync(study, "seeds=[1]", "reporting.permuteOutcome=true");
 
@@ -143,7 +142,7 @@ public sealed class HonestHospitalTests : DraftTests
     [Fact]
     public async Task A_network_that_overfits_is_not_told_to_train_longer()
     {
-        var study = Draft(WithSlides(4, 60, 60), "--head", "linear");
+        var study = Draft(WithSlides(4, 60, 60), "--head", "linear").WithoutMasks();
 
         var outcome =
             await SimulateAsync(study, "seeds=[1]", "reporting.permuteOutcome=true", "model={head: mlp}", "strategies=[{kind: fedavg}]",

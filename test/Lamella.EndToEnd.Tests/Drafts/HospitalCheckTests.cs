@@ -7,13 +7,13 @@ public sealed class HospitalCheckTests : DraftTests
     [Theory]
     [InlineData("smallestCell", "reporting.minimumCell=2")]
     [InlineData("updates.minBatch", "models.network.training.batch=4")]
-    [InlineData("updates.maxWidth", "models.network.model={head: deepmil}", "models.network.fusion=early")]
+    [InlineData("updates.maxWidth", "models.network.model={head: deepmil}", "models.network.fusion=early", "analyses.adjustFor=~")]
     [InlineData("updates.maxSeeds", "split={kind: folds, folds: 5}", "analyses=~")]
     [InlineData("send 60 gradients", "training.rounds=30")]
     [InlineData("sites.h1.role=external", "split.testShare=0.72")]
     public void What_the_starting_policy_forbids_fails_the_check_and_the_remedy_passes(string reason, params string[] settings)
     {
-        var study = Draft(WithSlides(4, 100, 70));
+        var study = Draft(WithSlides(4, 100, 70)).WithoutMasks();
 
         var refused = study.Check(["--set", .. settings]);
 
@@ -34,9 +34,8 @@ public sealed class HospitalCheckTests : DraftTests
     }
 
     [Fact]
-    public void A_simulation_with_harmonised_inputs_passes_the_check() => Assert.Equal(0,
-        Draft(WithSlides(4, 60, 60)).Check("--set", "inputs.standardise=harmonised", "inputs.bags.standardise=harmonised", "runs=simulated")
-            .Exit);
+    public void A_simulation_with_harmonised_inputs_passes_the_check() => AssertPasses(Draft(WithSlides(4, 60, 60)).WithoutMasks()
+        .Check("--set", "inputs.standardise=harmonised", "inputs.bags.standardise=harmonised", "runs=simulated"));
 
     [Fact]
     public void The_starting_policy_can_be_named_and_is_then_binding()

@@ -6,7 +6,7 @@ public sealed class SeveralModelsTests : DraftTests
     [Trait("Tier", "long")]
     public async Task The_network_finds_a_small_lesion_and_the_report_says_that_slides_add()
     {
-        var study = Draft(WithSlides(4, 130, 110));
+        var study = Draft(WithSlides(4, 130, 110)).WithoutMasks(validates: true);
 
         var outcome = await SimulateAsync(study, ShortNetwork);
 
@@ -34,7 +34,9 @@ public sealed class SeveralModelsTests : DraftTests
     [Trait("Tier", "long")]
     public async Task With_permuted_outcomes_nothing_is_claimed()
     {
-        var outcome = await SimulateAsync(Draft(WithSlides(4, 130, 110)), [.. ShortNetwork, "reporting.permuteOutcome=true"]);
+        var study = Draft(WithSlides(4, 130, 110)).WithoutMasks(validates: true);
+
+        var outcome = await SimulateAsync(study, [.. ShortNetwork, "reporting.permuteOutcome=true"]);
 
         Assert.All(outcome.Comparisons.Models!.Value.SelectMany(m => new[] { m.OverOwn, m.OverClinical }).OfType<ArmComparison>(),
             comparison => Assert.Equal(VerdictKind.NotShown, comparison.Verdict));
@@ -46,7 +48,9 @@ public sealed class SeveralModelsTests : DraftTests
     [InlineData(7)]
     public async Task The_network_learns_classes_times_and_numbers_in_any_unit(ulong task)
     {
-        var outcome = await SimulateAsync(Draft(WithSlides(task, 150, 150)), [.. ShortNetwork, "seeds=[1]"]);
+        var study = Draft(WithSlides(task, 150, 150)).WithoutMasks(validates: true);
+
+        var outcome = await SimulateAsync(study, [.. ShortNetwork, "seeds=[1]"]);
 
         Assert.InRange(Model(outcome, "network").Federated!.Mean!.Value - Model(outcome, "clinical").Federated!.Mean!.Value, 0.1, 1);
     }
@@ -54,7 +58,7 @@ public sealed class SeveralModelsTests : DraftTests
     [Fact]
     public void Validation_patients_are_the_same_for_all_models_and_seeds_and_are_never_tested()
     {
-        var study = Study.Load(Draft(WithSlides(4, 120, 100)).File, Folder);
+        var study = Study.Load(Draft(WithSlides(4, 120, 100)).WithoutMasks(validates: true).File, Folder);
         var site = study.Protocol.Sites[0];
 
         var sets = study.Protocol.EachModel().Select(m => new SiteDataLoader(m, site, study.Sites[site.Id]))

@@ -113,13 +113,13 @@ public sealed class TalliedDraftTests : DraftTests
     public void The_remedies_for_too_few_hospitals_work_when_pasted()
     {
         var study = Draft(WithSlides(4, 90, 90, 90));
-        string[] two = ["--set", "sites.h2.role=external"];
+        string[] two = ["--set", "sites.h2.role=external", "analyses.version=~"];
 
         var remedy = study.Check(two).Output.Split('\n').Single(line => line.Contains("work without masks: set "));
         var words = Regex.Matches(remedy[(remedy.LastIndexOf(": set ", StringComparison.Ordinal) + 6)..], @"'([^']*)'|([^\s~]+)(?!\S)");
 
         Assert.DoesNotContain("LML", study.Check([.. two, .. words.Select(m => m.Groups[1].Value + m.Groups[2].Value)]).Output);
-        AssertPasses(study.Run("study", "check", study.File));
+        AssertPasses(study.Run("study", "check", study.File, "--set", "sites.h2.role=external"));
     }
 
     [Fact]

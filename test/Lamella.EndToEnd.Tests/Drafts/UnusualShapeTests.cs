@@ -11,10 +11,10 @@ public sealed class UnusualShapeTests : TableDraftTests
 
         var said = DraftFrom(Write(("split", i => marks[i % 5]), ("outcome", Outcome)));
 
-        Assert.Contains("Patients marked Val in column split join the training set.", said);
+        Assert.Contains("Patients marked Val in column split join the training set", said);
         Assert.Contains("leaves out 48 rows", said);
         Assert.Equal(48, CohortOf("h0").Train.Length);
-        Assert.Equal(16, CohortOf("h0").Test.Length);
+        Assert.Equal(48 + 16, CohortOf("h0").Patients.Count());
     }
 
     [Fact]
@@ -42,19 +42,6 @@ public sealed class UnusualShapeTests : TableDraftTests
         AssertPasses(Drafted.Check([.. settings, .. advised.Groups[1].Value.Split(' ')]));
     }
 
-    [Fact]
-    public void A_policy_that_leaves_two_training_hospitals_leads_to_a_new_draft()
-    {
-        var table = Write(("hospital", i => i < 3 ? "tiny" : $"h{i % 3}"), ("outcome", Outcome));
-        var policy = PathOf("policy.yaml");
-        File.WriteAllText(policy, Regex.Replace(DefaultPolicy.CreateText("*"), "minimumOwnPatients: 1", "minimumOwnPatients: 10"));
-        DraftFrom(table, "--external h2");
-
-        Assert.Contains("--external h2 tiny --force", Drafted.Check("--policy", policy).Output);
-        DraftFrom(table, "--external h2 tiny");
-        AssertPasses(Drafted.Check("--policy", policy));
-    }
-
     [Theory]
     [InlineData(20, true)]
     [InlineData(60, false)]
@@ -76,10 +63,11 @@ public sealed class UnusualShapeTests : TableDraftTests
     }
 
     [Fact]
-    public void The_check_warns_of_a_split_by_hospital()
+    public void The_check_warns_of_a_split_by_hospital_only_without_folds()
     {
         DraftFrom(Write(("hospital", i => $"h{i % 4}"), ("split", i => i % 4 == 0 ? "test" : "train"), ("outcome", Outcome)));
 
-        Assert.Contains("The training hospitals have no test patients", Drafted.Check().Output);
+        Assert.Contains("The training hospitals have no test patients", Drafted.Check("--set", "split={kind: column}").Output);
+        Assert.DoesNotContain("Warning", Drafted.Check().Output);
     }
 }

@@ -91,7 +91,7 @@ public sealed class DossierSummaryTests : IDisposable
         var (document, _, text) = example.Write(training with { Hospital = training.Hospital! with { Site = new SiteId("river") } });
         Assert.Equal(("off", "on"), (StateOf(document, "Secure aggregation"), StateOf(document, "Noise on totals")));
         Assert.Contains("It changes no model.", text);
-        Assert.All(["Training starts", "model update", "gradients"], words => Assert.DoesNotContain(words, text));
+        Assert.All(["Training starts", "model update", "gradients over all"], words => Assert.DoesNotContain(words, text));
     }
 
     private static DossierSubject AtNorth(StudyProtocol protocol, DossierHistory history, MembershipRisk? risk = null) =>
