@@ -49,8 +49,8 @@ internal sealed class StudyWords(StudyProtocol study)
     }
 
     /// <summary>A meaning such as "1 when the patient died" explains the codes, and names nothing.</summary>
-    private static bool IsLabel(string meaning) =>
-        meaning.Length is > 0 and <= MaxLabelLength && !meaning.StartsWith("1 ", StringComparison.Ordinal);
+    private static bool IsLabel(string? meaning) =>
+        meaning is { Length: > 0 and <= MaxLabelLength } && !meaning.StartsWith("1 ", StringComparison.Ordinal);
 
     private static string JoinWithOr(ImmutableArray<string> codes) =>
         codes.Length < 2 ? codes.FirstOrDefault("others") : $"{string.Join(", ", codes[..^1])} or {codes[^1]}";
@@ -68,11 +68,11 @@ internal sealed class StudyWords(StudyProtocol study)
     private bool IsTime(string name) => study.Task is SurvivalTask task && task.Time == name;
 
     /// <summary>A column's own name keeps its capitals, which may belong to a proper name.</summary>
-    private string PhraseOf(string name) => IsLabel(Find(name)!.Meaning) ? WithinSentence(LabelOf(name)) : LabelOf(name);
+    private string PhraseOf(string name) => IsLabel(Find(name)?.Meaning) ? WithinSentence(LabelOf(name)) : LabelOf(name);
 
     private string DescribeSurvival(SurvivalTask task)
     {
-        if (IsLabel(Find(task.Time)!.Meaning))
+        if (IsLabel(Find(task.Time)?.Meaning))
             return PhraseOf(task.Time);
         var endpoint = VariableNames.FindEndpoint(task.Time) ?? VariableNames.FindEndpoint(task.Event);
         if (endpoint is not null)
@@ -84,7 +84,9 @@ internal sealed class StudyWords(StudyProtocol study)
     private string NameClass(bool isPositive)
     {
         var task = (BinaryTask)study.Task;
-        var included = StudyQuestion.Of(study).ListIncludedCodes(Find(task.Outcome)!);
+        if (Find(task.Outcome) is not { } outcome)
+            return isPositive ? task.PositiveName : JoinWithOr([]);
+        var included = StudyQuestion.Of(study).ListIncludedCodes(outcome);
         return JoinWithOr([.. included.Where(code => task.IsPositive(code) == isPositive)]);
     }
 }

@@ -104,7 +104,7 @@ public sealed class AnalysedDraftTests : DraftTests
     }
 
     [Fact]
-    public async Task Slides_with_a_lesion_add_to_the_named_variables()
+    public async Task Slides_with_a_lesion_add_to_the_clinical_data()
     {
         var study = Draft(WithSlides(4, 120, 100, 80), "--head", "linear");
 
@@ -113,8 +113,7 @@ public sealed class AnalysedDraftTests : DraftTests
         var effect = outcome.Comparisons.SlideEffect!;
         Assert.Equal(VerdictKind.Better, effect.Verdict);
         Assert.InRange(effect.Patients, 255, 300);
-        Assert.Contains($"the slide score is associated with the outcome beyond {effect.AdjustedFor[0]}",
-            File.ReadAllText(outcome.ReportFile));
+        Assert.Contains("the slide score is associated with the outcome beyond the clinical data", File.ReadAllText(outcome.ReportFile));
     }
 
     [Theory]
