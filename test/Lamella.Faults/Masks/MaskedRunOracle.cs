@@ -35,7 +35,7 @@ internal sealed class MaskedRunOracle(SimulatedFederation federation, RunState r
                 case RoundAggregated aggregated when aggregated.Run == run.Run && updates is not null:
                     if (!sums.Follows(aggregated, updates))
                         violations.Add($"the result of round {aggregated.Round} is not what the plain updates give");
-                    isShort |= updates.Count < plan.Protocol.Sites.Length;
+                    isShort |= plan.Protocol.MainSites.Except(updates.Select(u => u.Site)).Any();
                     if (updates[0].Order.Kind == RoundKind.Tally)
                     {
                         tallied.Add(aggregated.Round);
@@ -59,7 +59,8 @@ internal sealed class MaskedRunOracle(SimulatedFederation federation, RunState r
     {
         var updates = closed.Contributions.Select(c => federation.Truth.Masks.Find(c.Update)).OfType<MaskedUpdate>()
             .Where(u => u.Order.Attempt!.Context.Index == context).ToList();
-        if (updates.Select(u => u.Site).SequenceEqual(attempt.Sites) && updates.Count == closed.Contributions.Length)
+        var expected = attempt.Sites.Where(site => closed.Round > plan.TotalRounds || plan.Protocol.MainSites.Contains(site));
+        if (updates.Select(u => u.Site).SequenceEqual(expected) && updates.Count == closed.Contributions.Length)
             return updates;
         violations.Add($"round {closed.Round} of attempt {attempt.Attempt} closes with other files than its sites made for it");
         return null;

@@ -69,6 +69,8 @@ internal static class MaskedScenarios
         };
         if (seed % 4 == 2)
             study = WithTally(study);
+        if (seed % 8 == 6)
+            study = WithExternalHospital(study);
         return random.NextInt(8) switch
         {
             0 => study with { Strategies = [new FedAvgSpec { Name = "fed" }] },
@@ -85,6 +87,13 @@ internal static class MaskedScenarios
     {
         Inputs = study.Inputs with { Bags = new BagInput { Dimension = 2 }, Fusion = Fusion.Late },
         Model = HeadPresets.Create("deepmil", new HeadOptions { Width = 2, Attention = 2, Hidden = [2] }) with { ClinicalSpeed = 1 },
+    };
+
+    /// <summary>The last hospital takes part only in the rounds of the tally.</summary>
+    private static StudyProtocol WithExternalHospital(StudyProtocol study) => study with
+    {
+        Sites = [.. study.Sites[..^1], study.Sites[^1] with { Role = SiteRole.External }],
+        Analyses = study.Analyses! with { Version = 2 },
     };
 
     private static StudyProtocol WithTally(StudyProtocol study) => study with

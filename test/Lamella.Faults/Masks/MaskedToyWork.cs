@@ -7,7 +7,7 @@ internal sealed class MaskedToyWork(SiteNode site, SimulatedFederation federatio
 {
     private readonly RunPlan plan = federation.PlanOf(asked.Run);
     private readonly int data = site.Withdrawals;
-    private readonly long samples = site.Lie is 3 && asked.Kind != RoundKind.Preparation ? site.Samples * 100 : site.Samples;
+    private readonly long samples = CountSamples(site, asked);
     private float[] values = [];
 
     public long ReceivedBytes => files[asked.ModelSha256].Length;
@@ -48,6 +48,13 @@ internal sealed class MaskedToyWork(SiteNode site, SimulatedFederation federatio
         throw new NotSupportedException("Toy models are not scored.");
 
     public LamellaException Reject() => new(ErrorCodes.WorkerGivenUp, "The simulated worker returns nonsense.", "Replace it.");
+
+    private static long CountSamples(SiteNode site, RoundOrder order)
+    {
+        if (site.Lie is 3 && order.Kind != RoundKind.Preparation)
+            return site.Samples * 100;
+        return order.Attempt!.IsForTester ? 0 : site.Samples;
+    }
 
     private byte[] CreateFile()
     {

@@ -119,6 +119,26 @@ public sealed class AttemptTests
     }
 
     [Fact]
+    public void Hospitals_that_only_test_are_in_the_attempt_but_hide_no_update()
+    {
+        var outcome = new Variable { Name = Study.Protocol.Task.OutcomeVariables[0], Type = VariableType.Code, KnownAt = KnownAt.Later };
+        var protocol = Study.Protocol with
+        {
+            Study = "external",
+            Sites = [.. Sites.Select((site, i) => new SiteSpec(site, i < 3 ? SiteRole.Train : SiteRole.External))],
+            Dictionary = Study.Protocol.Dictionary.Add(outcome),
+            Analyses = new AnalysesSpec { Version = 2 },
+        };
+        var hash = ledger.Propose(protocol, Sites);
+
+        Assert.ThrowsCode(ErrorCodes.LedgerBroken, () => ledger.Append(new AttemptOpened(hash, 1, [.. Sites[1..]], "")));
+        ledger.Append(AttemptRules.DecideNext(ledger.State, ledger.State.Studies[hash], ledger.Time)!);
+
+        Assert.Equal(Sites[..3], ledger.State.Studies[hash].ListMasking(RoundKind.Training));
+        Assert.Equal(Sites, ledger.State.Studies[hash].ListMasking(RoundKind.Tally));
+    }
+
+    [Fact]
     public void A_proposal_that_masks_cannot_carry_is_no_valid_entry() => Assert.ThrowsCode(ErrorCodes.LedgerBroken,
         () => ledger.Propose(Study.Protocol with { Study = "robust", Aggregation = new MedianSpec() }));
 

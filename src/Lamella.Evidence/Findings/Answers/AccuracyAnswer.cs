@@ -10,7 +10,7 @@ internal sealed class AccuracyAnswer(StudyProtocol protocol, ImmutableArray<Repo
     public static IEnumerable<string> Explain(StudyProtocol protocol, double value, string where = "")
     {
         if (protocol.Task is RegressionTask)
-            return [];
+            return ["R\u00B2 is the share of the variation that the model explains: 1 is perfect, and predicting the mean gives 0."];
         var words = new StudyWords(protocol);
         var pair = protocol.Task switch
         {

@@ -60,6 +60,11 @@ internal static class MeasuredLimits
             return true;
         if (results.Summary(ArmNames.Federated, FindStrategy(results), ScopeNames.External)?.Mean is not null)
             return true;
+        var testSet = results.Summary(ArmNames.Federated, FindStrategy(results), ScopeNames.TestSet);
+        var testers = results.Protocol.Plan.Groups.ListSites(PatientGroup.TestSet).Except(results.Protocol.MainSites);
+        if (testSet?.Sites == testers.Count())
+            return true;
+
         string GetArmWithout(SiteSpec site) => results.HasTrained(site) ? ArmNames.LeftOut : ArmNames.Federated;
 
         return results.Protocol.Sites.Any(site => HasResult(results, GetArmWithout(site), site));

@@ -35,14 +35,21 @@ internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) :
         if (Protocol.Task is SurvivalTask)
             yield return StudyLimits.Ranks;
 
+        var small = new List<string>();
         foreach (var group in Results.Model.ListGroups())
         {
             var rarest = CountRarest(group);
             if (rarest is not < StudyLimits.EnoughEvents)
                 continue;
-            var where = Protocol.Plan.Groups.Further.IsEmpty ? "" : $" of the {GroupWords.Of(group.Group).Name}";
-            yield return $"The smallest outcome group{where} has about {rarest:0} patients; at least {StudyLimits.EnoughEvents} are "
-                + "recommended. Small differences may be due to chance.";
+            var where = Protocol.Plan.Groups.Further.IsEmpty ? "" : $" in the {GroupWords.Of(group.Group).Name}";
+            small.Add($"about {rarest:0}{where}");
+        }
+
+        if (small.Count > 0)
+        {
+            var counted = Protocol.Task is SurvivalTask ? "Patients with the event" : "Patients of the rarest class";
+            yield return $"{counted} are few: {ReportFormat.List(small)}. At least {StudyLimits.EnoughEvents} are recommended, so small "
+                + "differences may be due to chance.";
         }
 
         if (Results.Model.Deployment is null)
