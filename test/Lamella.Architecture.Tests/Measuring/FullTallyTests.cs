@@ -21,7 +21,8 @@ public sealed class FullTallyTests
         var all = Join(hospitals);
         var exact = RocAuc.Of(all.Scores, all.Outcome)!.Value;
 
-        double GetMean(StudyProtocol model) => TallyTrial.Repeat(20, draw => TallyTrial.Run(model, hospitals, draw).Overall!.Value).Average();
+        double GetMean(StudyProtocol model) =>
+            TallyTrial.Repeat(20, draw => TallyTrial.Run(model, hospitals, draw).Overall!.Value).Average();
 
         Assert.Equal(exact, GetMean(Binary), tolerance: 0.01);
         Assert.NotEqual(exact, GetMean(TallyTrial.Binary), tolerance: 0.01);
@@ -59,7 +60,8 @@ public sealed class FullTallyTests
         for (var hospital = 0; hospital < 3; hospital++)
         {
             // Follow-up ends evenly between 20 and 100 months.
-            var patients = Enumerable.Range(0, 300).Select(i => (End: 20 + (80f * i / 300), Death: Exponential.Sample(random, 0.012))).ToList();
+            var patients = Enumerable.Range(0, 300)
+                .Select(i => (End: 20 + (80f * i / 300), Death: Exponential.Sample(random, 0.012))).ToList();
             float[] events = [.. patients.Select(patient => patient.Death < patient.End ? 1 : 0)];
             float[] times = [.. patients.Select(patient => (float)Math.Min(patient.Death, patient.End))];
             hospitals.Add(new TalliedPatients(new ScoredPatients(events, new float[300], 1, times)));
@@ -81,7 +83,7 @@ public sealed class FullTallyTests
         var withMirror = CountClaims(ownSignal: 0, hasColumns: true);
         var power = CountClaims(ownSignal: 1, hasColumns: true);
 
-        TestContext.Current.TestOutputHelper!.WriteLine($"Of {Studies}: score alone {byScoreAlone}, with mirror {withMirror}, power {power}");
+        TestContext.Current.TestOutputHelper!.WriteLine($"Of {Studies}: score alone {byScoreAlone}, both {withMirror}, power {power}");
         Assert.InRange(byScoreAlone, 20, Studies);
         Assert.InRange(withMirror, 0, 5);
         Assert.InRange(power, 80, Studies);
@@ -94,7 +96,7 @@ public sealed class FullTallyTests
     public void Noisy_counts_become_the_nearest_whole_numbers_with_the_known_sum(double[] counts, int sum, int[] expected) =>
         Assert.Equal(expected, WholeCounts.Fit(counts, sum));
 
-    /// <summary>The first of 25 columns decides the outcome. The clinical model's weights have the error of a fit on 240 patients.</summary>
+    /// <summary>The first of 25 columns decides the outcome. The clinical weights have the error of a fit on 240 patients.</summary>
     private static bool ClaimsGain(int seed, double ownSignal, bool hasColumns)
     {
         const int Columns = 25;
@@ -114,7 +116,8 @@ public sealed class FullTallyTests
         for (var hospital = 0; hospital < 3; hospital++)
         {
             var patients = Enumerable.Range(0, 100).Select(_ => (Values: Draw(Columns), Tissue: Draw(1)[0])).ToList();
-            float[] outcomes = [.. patients.Select(p => chance.NextDouble() < Sigmoid((1.5 * p.Values[0]) + (ownSignal * p.Tissue)) ? 1 : 0)];
+            var risks = patients.Select(p => Sigmoid((1.5 * p.Values[0]) + (ownSignal * p.Tissue)));
+            float[] outcomes = [.. risks.Select(risk => chance.NextDouble() < risk ? 1 : 0)];
             float[] slides = [.. patients.Select(p => Sigmoid(p.Values[0] + (0.5 * p.Tissue)))];
             hospitals.Add(new TalliedPatients(new ScoredPatients(outcomes, slides))
             {

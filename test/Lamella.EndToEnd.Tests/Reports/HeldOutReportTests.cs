@@ -17,7 +17,7 @@ public sealed class HeldOutReportTests : DraftTests
         var outcome = await SimulateAsync(study, NoBaselines);
 
         var findings = ReadFindings(outcome);
-        var rows = PredictionsCsv.Read(Directory.GetFiles(Path.Combine(outcome.Folder, "predictions")).Single()).Rows;
+        var rows = PredictionsCsv.Read(FindPredictions(outcome)).Rows;
         AssertFigure(FigureKind.Overall, 180, rows.Where(row => row.Split == "out-of-fold"));
         AssertFigure(FigureKind.TestSet, 111, rows.Where(row => row is { Split: "test", Site.Value: "a" or "b" or "c" }));
         AssertFigure(FigureKind.External, 130, rows.Where(row => row.Site.Value is "x" or "y"));
@@ -97,8 +97,10 @@ public sealed class HeldOutReportTests : DraftTests
         }
 
         Assert.All(outcome.Comparisons.Models!.Value, model => Assert.Equal(100, model.HeldOut!.Value.Single().N));
-        Assert.EndsWith("score,slide_score", File.ReadLines(Directory.GetFiles(Path.Combine(outcome.Folder, "predictions")).Single()).First());
+        Assert.EndsWith("score,slide_score", File.ReadLines(FindPredictions(outcome)).First());
     }
+
+    private static string FindPredictions(StudyOutcome outcome) => Directory.GetFiles(Path.Combine(outcome.Folder, "predictions")).Single();
 
     private static ReportFindings ReadFindings(StudyOutcome outcome) =>
         ResultsFile.Read<ReportFindings>(Path.Combine(outcome.Folder, ReportFindings.FileName));

@@ -60,6 +60,7 @@ internal static class MeasuredLimits
             return true;
         if (results.Summary(ArmNames.Federated, FindStrategy(results), ScopeNames.External)?.Mean is not null)
             return true;
+        // With a split by hospital, the test set has exactly the hospitals that did not train.
         var testSet = results.Summary(ArmNames.Federated, FindStrategy(results), ScopeNames.TestSet);
         var testers = results.Protocol.Plan.Groups.ListSites(PatientGroup.TestSet).Except(results.Protocol.MainSites);
         if (testSet?.Sites == testers.Count())
