@@ -86,7 +86,7 @@ internal sealed class DeployedHistory
             case RoundRecorded x:
                 if (!rounds.TryGetValue(x.Run, out var signed))
                     rounds[x.Run] = signed = [];
-                State.RunOf(x.Run).LastOutcome!.AddTo(signed);
+                State.RunOf(x.Run).LastOutcome?.AddTo(signed);
                 break;
         }
     }

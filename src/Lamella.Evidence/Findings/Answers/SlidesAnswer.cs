@@ -69,11 +69,12 @@ internal sealed class SlidesAnswer(StudyProtocol study, StudyComparisons compari
     }
 
     /// <summary>Gives the two figures behind a group's difference, after a space; empty unless they add up.</summary>
-    private static string DescribeBothSides(GroupFindings? group)
+    private string DescribeBothSides(GroupFindings? group)
     {
         if (group?.ClinicalWithin is not { } clinical || group.Figures.Find(FigureKind.MinusClinicalModel)?.Value is not { } gain)
             return "";
-        return $" That is {ReportFormat.Value(clinical + gain)} against {ReportFormat.Value(clinical)}.";
+        var centring = study.Task is RegressionTask ? ", each without its mean error there" : "";
+        return $" That is {ReportFormat.Value(clinical + gain)} against {ReportFormat.Value(clinical)} within hospitals{centring}.";
     }
 
     private ReportAnswer AnswerFromEffect(ReportedFigure effect)

@@ -18,13 +18,13 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
         var headline = $"This study has no {ReportFormat.Metric(metric)} over all patients.";
         if (known is [var lead, ..])
         {
-            headline = string.Join(' ', [DescribeFigure(lead), .. DescribeConfounding(lead)]);
+            headline = string.Join(' ', [DescribeFigure(lead), .. DescribeDoubt(lead)]);
             paragraphs.Add([.. OutcomeText.Describe(protocol, FindGroup(lead)), .. AccuracyAnswer.Explain(protocol, lead.Value!.Value)]);
             paragraphs.Add([.. DescribeTest(lead), .. DescribeWithin(lead), .. OutcomeText.DescribeCalibration(FindGroup(lead)?.Curves)]);
         }
 
         foreach (var other in known.Skip(1))
-            paragraphs.Add([DescribeFigure(other), .. DescribeConfounding(other), .. DescribeTest(other), .. DescribeWithin(other)]);
+            paragraphs.Add([DescribeFigure(other), .. DescribeDoubt(other), .. DescribeTest(other), .. DescribeWithin(other)]);
         paragraphs.Add(DescribeAbsentOverall());
         paragraphs.Add(GroupWords.HeldOut.Select(words => figures.FindAbsence(words.Kind)).OfType<string>());
         if (known.Count == 0)
@@ -63,11 +63,13 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
             yield return "Differential privacy adds noise to this figure, so rely on its interval, which includes the noise.";
     }
 
-    /// <summary>Says so if a figure beats chance mainly by telling hospitals apart.</summary>
-    private IEnumerable<string> DescribeConfounding(ReportedFigure figure)
+    /// <summary>Says so if a figure does not beat chance, or does so mainly by telling hospitals apart.</summary>
+    private IEnumerable<string> DescribeDoubt(ReportedFigure figure)
     {
         var chance = ReportFormat.Chance(metric);
-        if (figure.Hospitals < 2 || figure.Low <= chance || protocol.Plan.CoversTests)
+        if (figure.Low <= chance)
+            return [figure.High < chance ? "That is worse than guessing." : "Guessing may do as well."];
+        if (figure.Hospitals < 2 || protocol.Plan.CoversTests)
             return [];
         if (FindWithin(figure) is not { } within)
             return FindGroup(figure) is null ? [] : ["This may only reflect the hospital: too few patients of one hospital differ."];

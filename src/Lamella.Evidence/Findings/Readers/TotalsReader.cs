@@ -3,8 +3,21 @@ namespace Lamella.Evidence;
 /// <summary>Reads the findings of a study with masked totals, which are the same in a simulation and between hospitals.</summary>
 internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) : FindingsReader(results)
 {
-    protected override bool IsAtChance =>
+    protected override bool IsAtChance => IsDevelopmentAtChance && IsHeldOutAtChance is not false;
+
+    private bool IsDevelopmentAtChance =>
         TalliedComparer.IsAtChance(Results.Model.Comparisons.Summaries.Where(summary => summary.Strategy == Results.Main), Results.Metric);
+
+    /// <summary>Gets whether the interval of the leading held-out group reaches chance; null without such a figure.</summary>
+    private bool? IsHeldOutAtChance
+    {
+        get
+        {
+            var summaries = GroupWords.HeldOut.Select(group => Results.Summary(ArmNames.Federated, Results.Main, group.Key));
+            var lead = summaries.FirstOrDefault(summary => summary is not null);
+            return lead is null ? null : lead.Low <= ReportFormat.Chance(Results.Metric);
+        }
+    }
 
     protected override ReportAnswer AnswerTogether(ImmutableArray<ReportedFigure> figures)
     {
@@ -32,6 +45,8 @@ internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) :
 
     protected override IEnumerable<string> ListLimits()
     {
+        if (IsHeldOutAtChance is true && !IsDevelopmentAtChance)
+            yield return "The held-out test does not confirm the model: it may tell those patients apart no better than chance.";
         if (Protocol.Task is SurvivalTask)
             yield return StudyLimits.Ranks;
 

@@ -62,7 +62,8 @@ public static class Calibration
         }
 
         // Logistic regression of the outcome on the logit: p = 1 / (1 + exp(-(a + b logit))).
-        double a = 0, b = 1;
+        // From a slope of 1, the steps would overshoot for a model that is far too confident.
+        double a = 0, b = 0;
         for (var iteration = 0; iteration < 50; iteration++)
         {
             // The gradient g and the information h of the log-likelihood, by a and b.
