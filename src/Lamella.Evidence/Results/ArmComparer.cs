@@ -38,6 +38,10 @@ public sealed class ArmComparer
         var comparisons = new List<ArmComparison>();
         var mainScope = ScopeNames.Pooled;
 
+        // Where the hospitals' policies withhold the totals, a simulation still has the predictions of the held-out patients.
+        if (!HasMaskedTotals)
+            summaries.AddRange(federatedArms.SelectMany(SummariseHeldOut));
+
         // A study with totals has the comparisons with own models, and the external hospitals, from these.
         if (!protocol.Plan.HasTotals)
         {
@@ -125,6 +129,19 @@ public sealed class ArmComparer
         return new OwnModelDifference(site.Site, tests.Values.SelectMany(t => t.Patients).Distinct().Count(),
             [.. tests.Select(t => new SeedDifference(t.Key, metric.Compute(t.Value.First) - metric.Compute(t.Value.Second)))],
             compare(protocol, tests, site.TestShare));
+    }
+
+    private IEnumerable<ArmSummary> SummariseHeldOut(PredictionTable[] arm)
+    {
+        foreach (var group in protocol.Plan.Groups.Further)
+        {
+            var sites = protocol.Plan.Groups.ListSites(group);
+            bool IsMember(PredictionRow row) => row.Split == PredictionTable.Test && sites.Contains(row.Site);
+            var members = Array.ConvertAll(arm, table => table with { Rows = [.. table.Rows.Where(IsMember)] });
+            var hospitals = members[0].Rows.DistinctBy(row => row.Site).Count();
+            if (hospitals > 0)
+                yield return Summarise(members, ScopeNames.Of(group)) with { Sites = hospitals };
+        }
     }
 
     private ArmSummary SummariseExternal(PredictionTable[] arm)

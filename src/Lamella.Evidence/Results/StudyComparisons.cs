@@ -72,10 +72,10 @@ public sealed record StudyComparisons(
         return protocol.Strategies.Select(strategy => strategy.Name).FirstOrDefault(tested.Contains);
     }
 
-    /// <summary>Infers the source of stored figures. Only totals count the hospitals of a figure that is no mean of sites.</summary>
+    /// <summary>Infers the source of stored figures. Only totals count the hospitals behind the figures of all patients.</summary>
     internal FigureSource FindSource()
     {
-        if (Summaries.Any(summary => summary.Scope != ScopeNames.MeanOfSites && summary.Sites is not null))
+        if (Summaries.Any(summary => summary.Scope is ScopeNames.Pooled or ScopeNames.WithinSites && summary.Sites is not null))
             return FigureSource.Totals;
         return Summaries.Any(summary => summary.Scope == ScopeNames.Pooled) ? FigureSource.Predictions : FigureSource.SignedScores;
     }

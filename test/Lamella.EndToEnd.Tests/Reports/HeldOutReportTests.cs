@@ -71,6 +71,19 @@ public sealed class HeldOutReportTests : DraftTests
     }
 
     [Fact]
+    public void Under_a_policy_without_totals_a_simulation_still_leads_with_the_test_set()
+    {
+        var study = DraftTable([new("a", 60, "train", 2), new("b", 60, "train", 2), new("a", 40, "test", 2)]);
+        File.WriteAllText(PathOf("policy.yaml"), System.Text.RegularExpressions.Regex.Replace(
+            DefaultPolicy.CreateText("*"), "(?m)^metrics:.*", "metrics: [test-metrics]"));
+
+        var run = study.Run("simulate", study.File, "--data", Folder, "--out", PathOf("out"), "--policy", PathOf("policy.yaml"));
+
+        Assert.Contains("On the test set of 40 patients of 1 hospital", run.Text);
+        Assert.Contains("This report has no totals", run.Text);
+    }
+
+    [Fact]
     public async Task The_bold_sentence_says_that_the_figure_reflects_the_hospital()
     {
         var study = DraftTable([new("a", 150, "", 0, Shift: -1.5, Level: -1.2), new("b", 150, "", 0, Shift: 1.5, Level: 1.2)]);

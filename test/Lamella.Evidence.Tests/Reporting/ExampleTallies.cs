@@ -42,6 +42,7 @@ internal static class ExampleTallies
         {
             Own = [.. ListTested(ArmNames.Local(site)).SelectMany(row => row.Scores)],
             OfSlides = scores,
+            Covariates = [.. tested.Select(_ => new float[CovariateLayout.Columns(report.Protocol).Length])],
             Analysed = [.. tested.Select((_, i) => MakeValues(analysed, i))],
             Rows = [.. tested.Select((row, i) => MakeValues(report.Protocol.Inputs.Clinical, i).Append(row.Outcome).ToArray())],
         };

@@ -56,7 +56,7 @@ public sealed class RareCodesTests
         Assert.Equal(
         [
             new("grade: 1", 70), new("grade: 2"), new("grade: 3"), new("node: no", 40), new("node: yes", 40), new("node, missing", 20),
-            new("stage: early", 75), new("stage: late", 25), new("dose", null, 64, 4), new("y: other", 80),
+            new("stage: early", 75), new("stage: late", 25), new("dose", null, 64, 4), new("y: others", 80),
                 new TableRowSummary("y: yes", 20),
         ], described.AsEnumerable());
     }

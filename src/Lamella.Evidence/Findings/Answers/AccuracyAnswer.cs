@@ -28,7 +28,8 @@ internal sealed class AccuracyAnswer(StudyProtocol protocol, ImmutableArray<Repo
     /// <summary>Gets the answer; null if neither totals nor predictions give such a figure.</summary>
     public ReportAnswer? Read(FigureSource source, ImmutableArray<GroupFindings> groups)
     {
-        if (source == FigureSource.Totals)
+        var hasGroups = source == FigureSource.Predictions && !protocol.Plan.Groups.Further.IsEmpty;
+        if (source == FigureSource.Totals || hasGroups)
             return new TalliedAccuracy(protocol, figures, groups).Read();
         if (FindOverall() is not { } overall)
             return null;

@@ -88,8 +88,10 @@ internal static class StudyWarnings
 
         if (tally.Hospitals.IsEmpty)
         {
-            var needed = TallyRules.GetMinContributors(protocol);
-            return $"This report has no totals over all hospitals, because fewer than {needed} hospitals allowed their totals. {Remedy}";
+            var needed = ReportFormat.Count(TallyRules.GetMinContributors(protocol), "hospital");
+            var lacksTestSet = protocol.Plan.Groups.Further.Contains(PatientGroup.TestSet) && results.Model.Deployment is not null;
+            var loss = lacksTestSet ? " So the test set has no figure, and the hospitals that trained show their cross-validation." : "";
+            return $"This report has no totals over all hospitals, because they need the consent of {needed}.{loss} {Remedy}";
         }
 
         return $"The figures and tables of this report lack the patients of {missing}, which came too late, had left the study or did "

@@ -47,7 +47,9 @@ internal sealed class FigureList(StudyProtocol protocol, StudyComparisons compar
         yield return ReadMetric(FigureKind.Overall, ScopeNames.Pooled, [.. pooled.Where(HasTested)]);
         if (protocol.MainSites.Length > 1 || source == FigureSource.SignedScores)
             yield return ReadMetric(FigureKind.MeanOfHospitals, ScopeNames.MeanOfSites, [.. protocol.MainSites.Where(HasValue)]);
-        if (ExternalSites.Count > 1)
+        foreach (var group in protocol.Plan.Groups.Further)
+            yield return ReadMetric(GroupWords.Of(group).Kind, ScopeNames.Of(group), [.. protocol.Plan.Groups.ListSites(group)]);
+        if (ExternalSites.Count > 1 && !protocol.Plan.HasFullTally)
             yield return ReadMetric(FigureKind.External, ScopeNames.External, [.. ExternalSites.Where(HasTested)]);
     }
 
@@ -61,7 +63,7 @@ internal sealed class FigureList(StudyProtocol protocol, StudyComparisons compar
             yield return ReadDifference(FigureKind.MinusClinicalModel, comparisons.FindShownModel()!.OverClinical);
 
         var model = comparisons.Model is null ? protocol : protocol.ForModel(comparisons.Model);
-        var hasGain = model.Plan.Methods[0].Tally?.SlideGain is not null;
+        var hasGain = model.Plan.Methods.Any(method => method.Tally?.SlideGain is not null);
         if (hasGain && model.Task is RegressionTask)
             yield return ReadDifference(FigureKind.SlideSlope, comparisons.SlideSlope);
         else if (hasGain || model is { Inputs.Bags: not null, Analyses.AdjustFor.Length: > 0 })

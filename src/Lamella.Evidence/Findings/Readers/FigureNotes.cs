@@ -66,7 +66,7 @@ internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
     /// <param name="hasOverall">Whether the study has its figure over all patients.</param>
     public string DescribeAbsence(FigureKind kind, bool hasOverall) => kind switch
     {
-        FigureKind.Overall or FigureKind.External when source == FigureSource.SignedScores =>
+        FigureKind.Overall or FigureKind.External or FigureKind.TestSet when source == FigureSource.SignedScores =>
             "Predictions stay at the hospitals, and the study has no totals for this figure.",
         FigureKind.Overall when IsTallied => DescribeSmallGroup(),
         FigureKind.TestSet => $"The test set has no figure: it has {DescribeShortage(isHeldOut: true)}",
