@@ -13,7 +13,7 @@ internal static class Benchmarks
         new AveragingBenchmark(16, new TrimmedMeanSpec { Trim = 0.1 }, "trimmed-mean"),
         new AveragingBenchmark(16, new KrumSpec { Hostile = 2 }, "krum"),
         new AveragingBenchmark(16, new NormClipSpec(), "norm-clip"), new TcgaStudyBenchmark(),
-        new UnitsBenchmark(200), new AnswersBenchmark(), new LargeTableBenchmark(),
+        new UnitsBenchmark(200), new AnswersBenchmark(), new LargeTableBenchmark(), new TinyHospitalsBenchmark(),
         new PoisoningBenchmark(), new VerdictBenchmark(10_000), new TallyBenchmark(), new AnalysesBenchmark(), new ClaimsBenchmark(),
             new MapsBenchmark(),
             .. Rounds(new RealSizeOptions()),

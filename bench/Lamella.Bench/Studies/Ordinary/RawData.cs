@@ -5,7 +5,19 @@ namespace Lamella.Bench;
 /// <param name="target">The folder for what is made from them.</param>
 internal sealed class RawData(string source, string target, DemoTerminal terminal, CancellationToken cancellation)
 {
+    public const string HiptEncoder = "hipt-vit4k";
+
     private static readonly string[] MosaicHospitals = ["north", "south", "west"];
+
+    /// <summary>Copies HIPT's bags beside a changed table, since a map reads from one data folder.</summary>
+    /// <returns>The folder of the copies.</returns>
+    public static string CopyHiptBags(string source, string target)
+    {
+        var copies = Directory.CreateDirectory(Path.Combine(target, "pt_files")).FullName;
+        foreach (var bag in Directory.GetFiles(Path.Combine(source, "pt_files")))
+            File.Copy(bag, Path.Combine(copies, Path.GetFileName(bag)));
+        return copies;
+    }
 
     public Task<PreparedData> UseTableAsync(string table) =>
         Task.FromResult(new PreparedData(source, "--table", Path.Combine(source, table)));
@@ -21,7 +33,7 @@ internal sealed class RawData(string source, string target, DemoTerminal termina
 
     /// <summary>Uses the bags that HIPT published, which do not name their encoder.</summary>
     public Task<PreparedData> UseHiptBagsAsync(string table = "clinical.csv") => Task.FromResult(new PreparedData(source,
-        "--table", Path.Combine(source, table), "--bags", Path.Combine(source, "pt_files"), "--encoder", "hipt-vit4k"));
+        "--table", Path.Combine(source, table), "--bags", Path.Combine(source, "pt_files"), "--encoder", HiptEncoder));
 
     /// <summary>Adds the column <c>region</c> to FLamby's table. Patients outside its published split have no region.</summary>
     public async Task<PreparedData> AddRegionsAsync()
