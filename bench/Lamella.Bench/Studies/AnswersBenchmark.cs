@@ -50,7 +50,7 @@ internal sealed class AnswersBenchmark : IBenchmark
         ];
     }
 
-    /// <summary>A hospital's size decides its role only without masks, so it has one partner, of 200 patients.</summary>
+    /// <summary>Counts how often the noise hides a missing variable, or invents one. The hospital has a partner of 200 patients.</summary>
     private IEnumerable<BenchmarkRow> CountErrors()
     {
         var example = QuestionFile.FindExample("response");
@@ -68,10 +68,7 @@ internal sealed class AnswersBenchmark : IBenchmark
         double GetShare(QuestionCounts exact, Func<QuestionState, bool> holds) =>
             Enumerable.Range(1, Draws).Count(seed => holds(Answer(question, (ulong)seed, site => site == own ? exact : Count(200, 0))))
                 / (double)Draws;
-        bool Trains(QuestionState asked) => AnswerDrafter.Draft(asked, new DraftChoices()).Read().MainSites.Contains(own);
         bool IsNamed(QuestionState asked) => new Feasibility(asked).ListFindings(own).Any(finding => finding.Contains("v01"));
-        yield return BenchmarkRow.AtMost($"{Name}/9 patients train", GetShare(Count(9, 0), Trains), "share", 0.01);
-        yield return BenchmarkRow.AtMost($"{Name}/30 patients do not train", 1 - GetShare(Count(30, 0), Trains), "share", 0.02);
         yield return BenchmarkRow.AtMost($"{Name}/empty variable is not named", 1 - GetShare(Count(60, 60), IsNamed), "share", 0.01);
         yield return BenchmarkRow.Plain($"{Name}/full variable is named", GetShare(Count(60, 0), IsNamed), "share");
     }

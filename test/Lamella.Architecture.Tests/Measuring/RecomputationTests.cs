@@ -67,6 +67,18 @@ public sealed class RecomputationTests : FolderTests
         Assert.Equal(new FirstPage("Yes.", value, new(36, 1837)), page);
     }
 
+    [Fact]
+    public void The_ridge_balances_the_error_against_its_penalty()
+    {
+        // With the weights -w and w, p = 1 / (1 + exp(-2 w)), and the optimum has 1 - p = penalty * w. So p = 3/4 needs w = ln(3) / 2.
+        PlainRidge.Sample[] samples = [new([10, 7], 0), new([30, 7], 1)];
+
+        var model = new PlainRidge(samples, classes: 2, penalty: 0.5 / Math.Log(3));
+
+        Assert.Equal(0.75, model.Predict([30, 7])[1], 1e-4);
+        Assert.Equal(0.5, model.Predict([double.NaN, 8])[1], 1e-4);
+    }
+
     private static PredictionRow Row(string id, float outcome, params float[] scores) =>
         new(id, new SiteId("north"), PredictionTable.Test, outcome, null, [.. scores]);
 }

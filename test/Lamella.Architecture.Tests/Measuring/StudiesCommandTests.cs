@@ -22,6 +22,18 @@ public sealed class StudiesCommandTests : FolderTests
             Assert.Contains(reason, Assert.Single(result.Reasons));
     }
 
+    [Theory]
+    [InlineData(0.82, 100, true)]
+    [InlineData(0.821, 100, false)]
+    [InlineData(0.8, 101, false)]
+    public void A_model_must_be_near_the_baseline_on_the_same_patients(double baseline, int patients, bool isMet)
+    {
+        var figure = new Figure(0.8, new(2, 100));
+        var check = new ReportCheck("Yes.", figure, 0.8, figure, new(4, 300)) { Baseline = new(baseline, new(2, patients)) };
+
+        Assert.Equal(isMet, !AgreementRule.FindMisses(check, targets: null).Any());
+    }
+
     [Fact]
     public void A_run_succeeds_if_a_study_ran_and_all_that_ran_agree()
     {

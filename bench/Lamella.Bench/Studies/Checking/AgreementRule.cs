@@ -18,6 +18,9 @@ internal static class AgreementRule
     /// <summary>Trials customarily count a result as doubtful if it leaves out more than a fifth of the patients.</summary>
     private const double MinPatientShare = 0.8;
 
+    /// <summary>What the primary model may lose to the pooled baseline on held-out patients.</summary>
+    private const double MaxLoss = 0.02;
+
     public static bool IsSameFigure(double? recomputed, double? printed) =>
         recomputed - printed is >= -MaxRoundingError and <= MaxRoundingError;
 
@@ -45,5 +48,11 @@ internal static class AgreementRule
             yield return $"The primary model has {check.Recomputed?.Value:0.000}; the target is {targets.Primary:0.000}.";
         if (Math.Round(check.Network ?? 0, 3) < targets?.Network)
             yield return $"The network has {check.Network:0.000}; the target is {targets.Network:0.000}.";
+        if (check is not { Baseline: { } baseline, Recomputed: { } own })
+            yield break;
+        if (baseline.Group != own.Group)
+            yield return $"The table holds out {baseline.Group}, but the study {own.Group}.";
+        if (Math.Round(baseline.Value - own.Value, 3) > MaxLoss)
+            yield return $"The primary model loses {baseline.Value - own.Value:0.000} to the pooled baseline; the limit is {MaxLoss}.";
     }
 }

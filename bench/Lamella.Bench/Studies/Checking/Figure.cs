@@ -1,4 +1,4 @@
 namespace Lamella.Bench;
 
 /// <summary>An AUC or a C-index, with the test patients behind it.</summary>
-internal sealed record Figure(double Value, PatientGroup Group);
+internal sealed record Figure(double Value, GroupSize Group);

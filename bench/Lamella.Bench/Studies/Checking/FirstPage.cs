@@ -7,7 +7,7 @@ namespace Lamella.Bench;
 /// <param name="Answer">The first line of the summary's first answer.</param>
 /// <param name="Value">The first AUC or C-index in the summary's first box; null if it has no such figure.</param>
 /// <param name="Cohort">The study's size, below its title; null if the report does not count patients.</param>
-internal sealed partial record FirstPage(string Answer, double? Value, PatientGroup? Cohort)
+internal sealed partial record FirstPage(string Answer, double? Value, GroupSize? Cohort)
 {
     public static FirstPage Read(string folder) => Parse(File.ReadAllText(Path.Combine(folder, ReportWriter.FileName)));
 
@@ -19,7 +19,7 @@ internal sealed partial record FirstPage(string Answer, double? Value, PatientGr
         var figure = FirstFigure().Match((Find("overall") ?? box).Value);
         var size = Size().Match(Find("byline")?.Value ?? "");
         return new FirstPage(box.Elements().First().Value, figure.Success ? double.Parse(figure.Groups[1].Value) : null,
-            size.Success ? new PatientGroup(Count(1), Count(2)) : null);
+            size.Success ? new GroupSize(Count(1), Count(2)) : null);
 
         XElement? Find(string style) =>
             page.Descendants().FirstOrDefault(e => e.Attribute("class")?.Value.Split(' ').Contains(style) is true);

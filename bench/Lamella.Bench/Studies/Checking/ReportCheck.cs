@@ -4,8 +4,8 @@ namespace Lamella.Bench;
 /// <param name="Answer">The report's answer in words.</param>
 /// <param name="Headline">The figure of that answer; null if it has no figure.</param>
 /// <param name="Reproduced">The headline's value, recomputed as the report defines it.</param>
-/// <param name="Recomputed">The figure over all tested patients; null if it is undefined.</param>
-internal sealed record ReportCheck(string Answer, Figure? Headline, double? Reproduced, Figure? Recomputed, PatientGroup Cohort)
+/// <param name="Recomputed">The figure over all held-out patients, or else all tested ones; null if it is undefined.</param>
+internal sealed record ReportCheck(string Answer, Figure? Headline, double? Reproduced, Figure? Recomputed, GroupSize Cohort)
 {
     /// <summary>Gets the name of the metric.</summary>
     public string Metric { get; init; } = "";
@@ -16,8 +16,11 @@ internal sealed record ReportCheck(string Answer, Figure? Headline, double? Repr
     /// <summary>Gets whether the headline comes from noisy totals.</summary>
     public bool IsTallied { get; init; }
 
-    /// <summary>Gets the network's figure, recomputed over all patients; null without a network or without totals.</summary>
+    /// <summary>Gets the network's figure, recomputed for the same patients; null without a network or without totals.</summary>
     public double? Network { get; init; }
+
+    /// <summary>Gets the figure of the study's <see cref="PooledBaseline"/>; null without one.</summary>
+    public Figure? Baseline { get; init; }
 
     /// <param name="results">The folder with the report.</param>
     /// <param name="simulated">The folder of a simulation with the same models; for a simulated study, the same folder.</param>
@@ -28,7 +31,9 @@ internal sealed record ReportCheck(string Answer, Figure? Headline, double? Repr
         var runs = GetFederatedRuns(replayed);
         if (!GetFederatedRuns(reported).Select(run => run.ModelSha256).ToHashSet().SetEquals(runs.Select(run => run.ModelSha256)))
             throw new InvalidDataException("The simulation with the sites' draws trained other models than the sites.");
-        var (page, predictions) = (FirstPage.Read(results), TestPredictions.Read(simulated, runs));
+        var page = FirstPage.Read(results);
+        var external = ListExternal(ProtocolReader.ReadOrThrow(Path.Combine(simulated, "protocol.yaml")));
+        var predictions = TestPredictions.Read(simulated, runs).SelectLeading(external);
         var cohort = FirstPage.Read(simulated).Cohort ?? throw new InvalidDataException("The report does not count its patients.");
         var totals = Directory.GetFiles(simulated, StudyTables.TotalsName, SearchOption.AllDirectories);
         if (!totals.All(file => File.ReadAllText(file) == File.ReadAllText(Path.Combine(results, Path.GetRelativePath(simulated, file)))))
@@ -39,15 +44,24 @@ internal sealed record ReportCheck(string Answer, Figure? Headline, double? Repr
         // The headline is the figure over all patients where the report has one; otherwise the mean over the compared hospitals.
         var source = reported.Comparisons.Summaries.Any(s => s is { Scope: ScopeNames.Pooled, Mean: not null }) ? overAll
             : predictions.ComputeMeanOver(GetComparedHospitals(reported.Comparisons));
-        var headline = page.Value is { } value ? new Figure(value, source?.Group ?? new PatientGroup(0, 0)) : null;
+        var headline = page.Value is { } value ? new Figure(value, source?.Group ?? new GroupSize(0, 0)) : null;
         return new ReportCheck(page.Answer, headline, source?.Value, overAll, cohort)
         {
             Metric = ReportFormat.Metric(reported.Comparisons.Metric),
             Model = reported.Comparisons.Model,
             IsTallied = totals.Length > 0,
             Network = totals.Length == 0 || !Directory.Exists(network) ? null
-                : TestPredictions.Read(network, GetFederatedRuns(ReadOutcome(network))).ComputeAcrossFolds()?.Value,
+                : TestPredictions.Read(network, GetFederatedRuns(ReadOutcome(network))).SelectLeading(external).ComputeAcrossFolds()?.Value,
         };
+    }
+
+    /// <summary>A hospital that has only test patients belongs to the test set, although its role is external.</summary>
+    private static List<SiteId> ListExternal(StudyProtocol study)
+    {
+        var testing = study.Sites.Where(site => site.Role == SiteRole.External).Select(site => site.Id).ToList();
+        if (study.Split is CrossValidation split)
+            testing.RemoveAll(split.HasTestSetAt);
+        return testing;
     }
 
     private static StudyOutcome ReadOutcome(string folder) =>

@@ -13,6 +13,10 @@ internal sealed class TestPredictions(IReadOnlyList<IReadOnlyList<PredictionRow>
            select model.ToList(),
     ]);
 
+    /// <summary>Selects the patients who must lead the report: those of the external hospitals, if there are any.</summary>
+    public TestPredictions SelectLeading(IReadOnlyCollection<SiteId> external) =>
+        external.Count == 0 ? this : new([.. models.Select(rows => rows.Where(row => external.Contains(row.Site)).ToList())]);
+
     /// <summary>Computes the metric on the test patients of all hospitals together, and averages it over the models.</summary>
     public Figure? ComputeOverAll() => ToFigure(models.Average(PairMetric.Compute), _ => true);
 
@@ -25,5 +29,5 @@ internal sealed class TestPredictions(IReadOnlyList<IReadOnlyList<PredictionRow>
         row => hospitals.Contains(row.Site.Value));
 
     private Figure? ToFigure(double? value, Func<PredictionRow, bool> isIncluded) =>
-        value is null ? null : new Figure(value.Value, PatientGroup.Of([.. models.SelectMany(rows => rows).Where(isIncluded)]));
+        value is null ? null : new Figure(value.Value, GroupSize.Of([.. models.SelectMany(rows => rows).Where(isIncluded)]));
 }

@@ -5,6 +5,9 @@ internal static class OrdinaryStudies
 {
     private const string MamaMia = "tabular/mama-mia", MamaMiaTable = "clinical_and_imaging_info.csv";
 
+    /// <summary>The hospitals with the most ductal and lobular carcinomas, the largest first.</summary>
+    private static readonly string[] BreastHospitals = ["University of Pittsburgh", "Walter Reed", "Roswell Park", "Mayo Clinic"];
+
     public static IReadOnlyList<StudySeries> All { get; } =
     [
         new("tabular/heart", raw => raw.UseTableAsync("heart.csv"),
@@ -37,6 +40,14 @@ internal static class OrdinaryStudies
             new OrdinaryStudy("tcga-survival", "survival with clear-cell carcinoma, from real bags of real hospitals",
                 "--site", "hospital", "--time", "survival_months", "--censored", "censorship", "--include", "oncotree_code=CCRCC")
             { Targets = new(0.670, 0.665) }),
+        new("tcga/breast", raw => raw.SelectHiptPatientsAsync(BreastHospitals, ["IDC", "ILC"]),
+            new OrdinaryStudy("tcga-external", "ductal or lobular carcinoma; the two largest hospitals train, and the next two test",
+                "--site", "hospital", "--outcome", "oncotree_code", "--positive", "ILC", "--external", "roswell-park", "mayo-clinic")
+            { Baseline = new("hospital", BreastHospitals[2..]) }),
+        new("tcga/kidney", raw => raw.AddHiptSplitAsync(),
+            new OrdinaryStudy("tcga-split", "three subtypes of kidney cancer, with a split in the table",
+                "--site", "hospital", "--outcome", "oncotree_code")
+            { Baseline = new("split", "test") }),
     ];
 
     public static IEnumerable<OrdinaryStudy> Studies => All.SelectMany(series => series.Studies);

@@ -6,6 +6,9 @@ internal sealed record OrdinaryStudy(string Name, string Summary, params string[
 {
     public StudyTargets? Targets { get; init; }
 
+    /// <summary>Gets the baseline for the held-out patients; null for none.</summary>
+    public PooledBaseline? Baseline { get; init; }
+
     /// <summary>Gets whether the draft from the tables only supplies a question, whose answers give the protocol.</summary>
     public bool IsFromAnswers { get; init; }
 }

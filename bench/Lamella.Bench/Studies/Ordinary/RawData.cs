@@ -6,6 +6,8 @@ namespace Lamella.Bench;
 internal sealed class RawData(string source, string target, DemoTerminal terminal, CancellationToken cancellation)
 {
     public const string HiptEncoder = "hipt-vit4k";
+    public const string HiptTable = "clinical.csv";
+    public const string HiptBags = "pt_files";
 
     private static readonly string[] MosaicHospitals = ["north", "south", "west"];
 
@@ -13,8 +15,8 @@ internal sealed class RawData(string source, string target, DemoTerminal termina
     /// <returns>The folder of the copies.</returns>
     public static string CopyHiptBags(string source, string target)
     {
-        var copies = Directory.CreateDirectory(Path.Combine(target, "pt_files")).FullName;
-        foreach (var bag in Directory.GetFiles(Path.Combine(source, "pt_files")))
+        var copies = Directory.CreateDirectory(Path.Combine(target, HiptBags)).FullName;
+        foreach (var bag in Directory.GetFiles(Path.Combine(source, HiptBags)))
             File.Copy(bag, Path.Combine(copies, Path.GetFileName(bag)));
         return copies;
     }
@@ -32,8 +34,24 @@ internal sealed class RawData(string source, string target, DemoTerminal termina
     }
 
     /// <summary>Uses the bags that HIPT published, which do not name their encoder.</summary>
-    public Task<PreparedData> UseHiptBagsAsync(string table = "clinical.csv") => Task.FromResult(new PreparedData(source,
-        "--table", Path.Combine(source, table), "--bags", Path.Combine(source, "pt_files"), "--encoder", HiptEncoder));
+    public Task<PreparedData> UseHiptBagsAsync(string table = HiptTable) => Task.FromResult(DescribeHipt(source, table));
+
+    /// <summary>Keeps the patients of HIPT's table who come from some hospitals and have one of some subtypes.</summary>
+    public Task<PreparedData> SelectHiptPatientsAsync(string[] hospitals, string[] subtypes)
+    {
+        var rows = PlainCsv.Read(Path.Combine(source, HiptTable));
+        return WriteHiptAsync(rows.FindAll(row => hospitals.Contains(row["hospital"]) && subtypes.Contains(row["oncotree_code"])));
+    }
+
+    /// <summary>Gives HIPT's table a split, by a lot for each patient: 60 % train, 10 % val and 30 % test.</summary>
+    public Task<PreparedData> AddHiptSplitAsync()
+    {
+        string[] lots = [.. Enumerable.Repeat("train", 6), "val", .. Enumerable.Repeat("test", 3)];
+        var rows = PlainCsv.Read(Path.Combine(source, HiptTable));
+        foreach (var row in rows)
+            row["split"] = lots[new RandomStream(1, row["case_id"], Purposes.Synthetic, 0).NextInt(lots.Length)];
+        return WriteHiptAsync(rows);
+    }
 
     /// <summary>Adds the column <c>region</c> to FLamby's table. Patients outside its published split have no region.</summary>
     public async Task<PreparedData> AddRegionsAsync()
@@ -73,5 +91,16 @@ internal sealed class RawData(string source, string target, DemoTerminal termina
         }
 
         return new PreparedData(target, ["--table", .. tables, "--bags", .. stores]);
+    }
+
+    private static PreparedData DescribeHipt(string folder, string table) =>
+        new(folder, "--table", Path.Combine(folder, table), "--bags", Path.Combine(folder, HiptBags), "--encoder", HiptEncoder);
+
+    private async Task<PreparedData> WriteHiptAsync(List<OrderedDictionary<string, string>> rows)
+    {
+        CopyHiptBags(source, target);
+        var lines = rows.Select(row => string.Join(',', row.Values)).Prepend(string.Join(',', rows[0].Keys));
+        await File.WriteAllLinesAsync(Path.Combine(target, HiptTable), lines, cancellation);
+        return DescribeHipt(target, HiptTable);
     }
 }

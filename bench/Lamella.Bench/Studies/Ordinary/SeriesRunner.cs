@@ -31,7 +31,9 @@ internal sealed class SeriesRunner(StudySeries series, string folder, bool isDep
         try
         {
             var check = await RunAsync(study, source, new DemoTerminal(Console.Out), limit.Token);
-            return StudyResult.Of(study.Name, check, watch.Elapsed, study.Targets);
+            var time = watch.Elapsed;
+            check = check with { Baseline = study.Baseline?.Measure(data!.Folder) };
+            return StudyResult.Of(study.Name, check, time, study.Targets);
         }
         catch (Exception fault) when (!cancellation.IsCancellationRequested)
         {

@@ -36,6 +36,8 @@ internal sealed record StudyResult(string Name, StudyEnd End, IReadOnlyList<stri
             yield return BenchmarkRow.Plain($"{prefix}/{name}-patients", figure?.Group.Patients, "patients");
         }
 
+        if (Check.Baseline is { } baseline)
+            yield return BenchmarkRow.Plain($"{prefix}/baseline", baseline.Value, Check.Metric);
         yield return BenchmarkRow.Plain($"{prefix}/cohort-hospitals", Check.Cohort.Hospitals, "hospitals");
         yield return BenchmarkRow.Plain($"{prefix}/cohort-patients", Check.Cohort.Patients, "patients");
     }

@@ -21,6 +21,8 @@ internal static class StudyResultText
             yield return ("recomputed", Describe(check.Metric, check.Recomputed));
             if (check.Network is { } network)
                 yield return ("network", $"{check.Metric} {network:0.000}");
+            if (check.Baseline is not null)
+                yield return ("baseline", Describe(check.Metric, check.Baseline));
             yield return ("cohort", check.Cohort.ToString());
         }
 

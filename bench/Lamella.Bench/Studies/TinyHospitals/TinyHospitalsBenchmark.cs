@@ -26,7 +26,7 @@ internal sealed class TinyHospitalsBenchmark : IBenchmark
         var rows = new List<BenchmarkRow>();
         for (ulong seed = 1; seed <= Seeds; seed++)
         {
-            var consortium = new TinyConsortium(Path.Combine(source, "clinical.csv"), seed);
+            var consortium = new TinyConsortium(Path.Combine(source, RawData.HiptTable), seed);
             foreach (var (index, variant) in Variants.Index())
             {
                 var table = Path.Combine(scratch, $"tiny-{seed}-{index}.csv");
