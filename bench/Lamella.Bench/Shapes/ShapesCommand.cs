@@ -1,3 +1,5 @@
+using System.Diagnostics;
+
 namespace Lamella.Bench;
 
 /// <summary><c>bench shapes</c>: makes up studies whose truth is known, runs them as a user does, and judges what they print.</summary>
@@ -30,18 +32,11 @@ internal static class ShapesCommand
             // Some commands print their progress to the console itself.
             Console.SetOut(TextWriter.Null);
             Console.SetError(TextWriter.Null);
-            foreach (var shape in shapes)
-            {
-                var start = ReadProcessorSeconds();
-                var trail = await ShapeRunner.RunAsync(shape, Path.Combine(folder, $"{shape.Seed}"), cancellation);
-                var isWorthKeeping = log.Add(trail, ReadProcessorSeconds() - start);
-                if (!isWorthKeeping && !options.IsReplay)
-                    Directory.Delete(trail.Folder, recursive: true);
-            }
+            await Parallel.ForEachAsync(shapes, cancellation, (shape, stop) => RunAsync(shape, folder, log, options, stop));
         }
         catch (OperationCanceledException)
         {
-            log.Summarise();
+            log.Summarise(ReadProcessorSeconds());
             throw;
         }
         finally
@@ -50,10 +45,23 @@ internal static class ShapesCommand
             Console.SetError(error);
         }
 
-        var rows = log.Summarise();
+        var rows = log.Summarise(ReadProcessorSeconds());
         if (options.JsonFile is not null)
             RowWriter.WriteJson(options.JsonFile, rows);
         return rows.TrueForAll(row => row.Met) ? 0 : 1;
+    }
+
+    private static async ValueTask RunAsync(StudyShape shape, string folder, ShapesLog log, ShapesOptions options,
+        CancellationToken cancellation)
+    {
+        var watch = Stopwatch.StartNew();
+        var trail = await ShapeRunner.RunAsync(shape, Path.Combine(folder, $"{shape.Seed}"), options.EndsAtReport, cancellation);
+        lock (log)
+        {
+            var isWorthKeeping = log.Add(trail, watch.Elapsed.TotalSeconds);
+            if (!isWorthKeeping && !options.IsReplay)
+                Directory.Delete(trail.Folder, recursive: true);
+        }
     }
 
     /// <summary>Reads the time of this process and, on Linux, of the children that it has waited for.</summary>

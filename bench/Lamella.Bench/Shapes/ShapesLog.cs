@@ -8,6 +8,7 @@ internal sealed class ShapesLog(TextWriter output)
     private readonly List<ulong> failed = [];
     private readonly List<string> knownReasons = [];
     private readonly List<NullAnswer> answers = [];
+    private readonly List<SlideClaim> slideClaims = [];
 
     public static string DescribeCoverage(IReadOnlyList<StudyShape> shapes)
     {
@@ -18,31 +19,21 @@ internal sealed class ShapesLog(TextWriter output)
 
     /// <summary>Judges a study.</summary>
     /// <returns>Whether its folder is worth keeping: it breaks a rule or makes a false claim.</returns>
-    public bool Add(StudyTrail trail, double processorSeconds)
+    public bool Add(StudyTrail trail, double elapsedSeconds)
     {
         var shape = trail.Shape;
         shapes.Add(shape);
-        seconds.Add(processorSeconds);
+        seconds.Add(elapsedSeconds);
         var breaches = ShapeRules.Judge(trail);
-        var claims = new List<string>();
-        foreach (var answer in NullAnswer.Read(trail))
-        {
-            var breach = new RuleBreach(nameof(FalseClaims), answer.Claim);
-            if (KnownFailures.FindReason(shape, breach) is null)
-            {
-                answers.Add(answer);
-                if (answer.IsYes)
-                    claims.Add(answer.Claim);
-            }
-            else if (answer.IsYes)
-            {
-                breaches.Add(breach);
-            }
-        }
+        var nullAnswers = NullAnswer.Read(trail).ToList();
+        answers.AddRange(nullAnswers);
+        var claims = nullAnswers.Where(answer => answer.IsYes).Select(answer => answer.Claim).ToList();
+        if (SlideClaim.Read(trail) is { } slideClaim)
+            slideClaims.Add(slideClaim);
 
         var byReason = breaches.ToLookup(breach => KnownFailures.FindReason(shape, breach));
         var hasFailed = byReason.Contains(null);
-        output.WriteLine($"{shape.Seed} {(hasFailed ? "FAILED" : "ok")} {processorSeconds:0.0} s: {shape}");
+        output.WriteLine($"{shape.Seed} {(hasFailed ? "FAILED" : "ok")} {elapsedSeconds:0.0} s: {shape}");
         foreach (var breach in byReason[null])
             output.WriteLine($"  {breach}");
         foreach (var known in byReason.Where(reason => reason.Key is not null))
@@ -58,7 +49,7 @@ internal sealed class ShapesLog(TextWriter output)
         return hasFailed || claims.Count > 0;
     }
 
-    public List<BenchmarkRow> Summarise()
+    public List<BenchmarkRow> Summarise(double processorSeconds)
     {
         output.WriteLine();
         output.WriteLine(DescribeCoverage(shapes));
@@ -66,6 +57,9 @@ internal sealed class ShapesLog(TextWriter output)
             output.WriteLine($"Known, in {count} seeds: {reason}");
         foreach (var claim in answers.GroupBy(answer => answer.Claim))
             output.WriteLine($"False claims that {claim.Key}: {claim.Count(answer => answer.IsYes)} of {claim.Count()}");
+        var rates = new SlideClaimRates(slideClaims);
+        foreach (var line in rates.Describe())
+            output.WriteLine(line);
         var excesses = FalseClaims.Judge(answers).ToList();
         foreach (var excess in excesses)
             output.WriteLine($"FAILED {excess}");
@@ -75,8 +69,9 @@ internal sealed class ShapesLog(TextWriter output)
         [
             BenchmarkRow.AtMost("shapes/failed", failed.Count, "studies", 0),
             BenchmarkRow.AtMost("shapes/too many false claims", excesses.Count, "groups", 0),
-            BenchmarkRow.Plain("shapes/median processor time", seconds.Order().ElementAtOrDefault(seconds.Count / 2), "s"),
-            BenchmarkRow.Plain("shapes/total processor time", seconds.Sum(), "s"),
+            .. rates.ToRows(),
+            BenchmarkRow.Plain("shapes/median time", seconds.Order().ElementAtOrDefault(seconds.Count / 2), "s"),
+            BenchmarkRow.Plain("shapes/total processor time", processorSeconds, "s"),
         ];
         output.Write(RowWriter.Table(rows));
         return rows;

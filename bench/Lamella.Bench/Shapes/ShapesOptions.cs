@@ -4,7 +4,8 @@ namespace Lamella.Bench;
 internal sealed class ShapesOptions
 {
     private const string Usage =
-        "lamella bench shapes [SEED ...] [--fresh COUNT] [--from SEED] [--with TRAIT,...] [--out FOLDER] [--json FILE] [--list]";
+        "lamella bench shapes [SEED ...] [--fresh COUNT] [--from SEED] [--with TRAIT,...] [--until-report] "
+        + "[--out FOLDER] [--json FILE] [--list]";
 
     private readonly List<ulong> seeds = [];
     private readonly List<Trait> wanted = [];
@@ -28,13 +29,15 @@ internal sealed class ShapesOptions
                 Output = Path.GetFullPath(ReadValue());
             else if (word == "--json")
                 JsonFile = Path.GetFullPath(ReadValue());
+            else if (word == "--until-report")
+                EndsAtReport = true;
             else if (word == "--list")
                 ListOnly = true;
             else
                 seeds.Add(ParseNumber(word));
         }
 
-        if (!ShapeChoices.IsFeasible(wanted))
+        if (!ShapeChoices.IsFeasible([.. ListAlternatives().Select(traits => traits[0])]))
             throw Refuse($"No study has all of {string.Join(", ", wanted)}.");
     }
 
@@ -45,6 +48,9 @@ internal sealed class ShapesOptions
 
     public bool ListOnly { get; }
 
+    /// <summary>Gets whether prediction, explanation and validation are skipped, which take most of a study's time.</summary>
+    public bool EndsAtReport { get; }
+
     /// <summary>Gets whether seeds are named, which then keep their folders even if they pass.</summary>
     public bool IsReplay => seeds.Count > 0;
 
@@ -54,7 +60,8 @@ internal sealed class ShapesOptions
         if (IsReplay)
             return seeds.Distinct().Select(ShapeDraw.Draw);
         var shapes = Enumerable.Range(0, MaxSearched).Select(i => ShapeDraw.Draw(first + (ulong)i));
-        return shapes.Where(shape => wanted.TrueForAll(shape.Has)).Take(count);
+        var alternatives = ListAlternatives();
+        return shapes.Where(shape => alternatives.TrueForAll(shape.HasAny)).Take(count);
     }
 
     private static ulong ParseNumber(string word) =>
@@ -64,4 +71,11 @@ internal sealed class ShapesOptions
         : throw Refuse($"'{word}' is no trait. Choose from: {string.Join(", ", Enum.GetNames<Trait>())}.");
 
     private static ArgumentException Refuse(string reason) => new($"{reason}\nusage: {Usage}");
+
+    /// <summary>Groups the wanted traits by their choice. A study needs one of each group.</summary>
+    private List<Trait[]> ListAlternatives()
+    {
+        var byChoice = ShapeChoices.All.Select(choice => wanted.Intersect(choice.Select(option => option.Trait)).ToArray());
+        return [.. byChoice.Where(traits => traits.Length > 0)];
+    }
 }

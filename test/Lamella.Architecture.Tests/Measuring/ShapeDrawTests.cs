@@ -24,6 +24,14 @@ public sealed class ShapeDrawTests
         Assert.True(replayed.Has(Trait.Number) && replayed.Has(Trait.Privacy));
     }
 
+    [Fact]
+    public void Two_traits_of_one_choice_mean_either()
+    {
+        var shapes = new ShapesOptions(["--fresh", "20", "--from", "7", "--with", "number,classes"]).ListShapes();
+
+        Assert.Equal([Trait.Classes, Trait.Number], shapes.Select(shape => shape.Traits[0]).Distinct().Order());
+    }
+
     [Theory]
     [InlineData("--fresh")]
     [InlineData("--fresh many")]

@@ -44,14 +44,33 @@ public sealed class ShapeJudgeTests
         Assert.Equal((3 * 0.025 * 0.025 * 0.975) + Math.Pow(0.025, 3), FalseClaims.GetUpperTail(2, 3), 1e-12);
     }
 
+    [Theory]
+    [InlineData(10, true)]
+    [InlineData(11, false)]
+    public void Of_200_mirrors_at_most_ten_may_be_said_to_add(int claimed, bool isMet)
+    {
+        static IEnumerable<SlideClaim> Answer(int count, int yes, params Trait[] traits) =>
+            Enumerable.Range(0, count).Select(i => new SlideClaim(new(1, [Trait.Number, Trait.TableAndSlides, .. traits]), i < yes));
+        List<SlideClaim> claims =
+        [
+            .. Answer(100, claimed, Trait.NoPrivacy, Trait.ClinicalSignal), .. Answer(100, 0, Trait.NoPrivacy, Trait.HospitalSignal),
+            .. Answer(100, 0, Trait.Privacy, Trait.HospitalSignal), .. Answer(4, 3, Trait.NoPrivacy, Trait.RealSignal),
+        ];
+
+        var rows = new SlideClaimRates(claims).ToRows().ToList();
+
+        Assert.Equal([claimed / 200.0, 0.75], rows.Select(row => row.Value));
+        Assert.Equal(isMet, rows[0].Met);
+    }
+
     [Fact]
     public void A_failure_is_known_only_for_its_rule_and_its_kind_of_shape()
     {
-        var byHospital = new StudyShape(1, [Trait.SplitByHospital]);
+        var byHospital = new StudyShape(1, [Trait.SplitByHospital, Trait.Privacy]);
         var breach = new RuleBreach(nameof(HeadlineRule), "The first page has no figure for external patients.");
 
         Assert.NotNull(KnownFailures.FindReason(byHospital, breach));
-        Assert.Null(KnownFailures.FindReason(new StudyShape(1, [Trait.DraftedSplit]), breach));
+        Assert.Null(KnownFailures.FindReason(new StudyShape(1, [Trait.SplitByHospital, Trait.NoPrivacy]), breach));
         Assert.Null(KnownFailures.FindReason(byHospital, breach with { Rule = nameof(NoCrashRule) }));
     }
 

@@ -24,7 +24,14 @@ public sealed class ShapeRuleTests : FolderTests, IClassFixture<ShapeRuleTests.T
     [InlineData(nameof(FigureRule), Report, @"reached AUC 0\.\d", "reached AUC 0.4")]
     [InlineData(nameof(FigureRule), Report, @"Over all (\d)", "Over all 9$1")]
     [InlineData(nameof(FigureRule), "results/summary.csv", @"site:h01,auc,0\.\d", "site:h01,auc,0.4")]
+    [InlineData(nameof(FigureRule), "results/summary.csv", @"test-set,auc,0\.\d", "test-set,auc,0.4")]
+    [InlineData(nameof(FigureRule), "results/summary.csv", @"external,auc,0\.\d", "external,auc,0.4")]
+    [InlineData(nameof(FigureRule), Report, @"(On the test set[^<]*it reached) 0\.\d", "$1 0.4")]
     [InlineData(nameof(HeadlineRule), Report, "reached", "has")]
+    [InlineData(nameof(HeadlineRule), Report, "On the test set[^<]*", "")]
+    [InlineData(nameof(HeadlineRule), Report, "(?s)(On the test set[^<]*)(.*?)(Over all[^<]*)", "$3$2$1")]
+    [InlineData(nameof(SplitRule), Predictions, "h01,out-of-fold", "h01,test")]
+    [InlineData(nameof(SplitRule), Predictions, "h01,test", "h01,out-of-fold")]
     [InlineData(nameof(CountRule), Report, "study included ", "study included 1")]
     [InlineData(nameof(CountRule), Report, @"Analysed: (about )?\d+", "Analysed: 7")]
     [InlineData(nameof(SplitRule), Predictions, "P0003,.*\n", "")]
@@ -49,6 +56,16 @@ public sealed class ShapeRuleTests : FolderTests, IClassFixture<ShapeRuleTests.T
         var commands = trail.Commands.Select(command => command.Is(verb) ? new TypedCommand(verb, exit, "Something else.") : command);
 
         AssertBreaks(rule, trail with { Commands = [.. commands] });
+    }
+
+    [Theory]
+    [InlineData("roc")]
+    [InlineData("test-set-calibration")]
+    public void Each_group_needs_its_own_curves(string figure)
+    {
+        File.Delete(PathOf($"results/figures/{figure}.svg"));
+
+        AssertBreaks(nameof(CurveRule), trail);
     }
 
     [Fact]
@@ -87,13 +104,13 @@ public sealed class ShapeRuleTests : FolderTests, IClassFixture<ShapeRuleTests.T
     [InlineData("update", "round 2", 80, false)]
     public void An_egress_log_may_have_only_what_the_dossier_declares(string kind, string about, int bytes, bool isDeclared)
     {
-        foreach (var (hospital, trains) in trail.ReadResults()!.Trains)
+        foreach (var hospital in trail.ReadResults()!.Trains.Keys)
         {
             Write($"audits/{hospital}/dossier.json", """
                 {"messages": [{"name": "update", "mostBytes": 80}, {"name": "statement", "mostBytes": 80}],
                  "statements": [{"name": "head-seen"}], "volume": {"updates": 1, "bytesUp": 80}}
                 """);
-            Write($"audits/{hospital}/egress.log", !trains ? "" : $$"""
+            Write($"audits/{hospital}/egress.log", $$"""
                 {"kind": "update", "about": "round 1", "count": 1, "bytes": 80}
                 {"kind": "{{kind}}", "about": "{{about}}", "count": 1, "bytes": {{bytes}}}
                 """);
@@ -119,8 +136,9 @@ public sealed class ShapeRuleTests : FolderTests, IClassFixture<ShapeRuleTests.T
 
         public async ValueTask InitializeAsync()
         {
-            Trait[] traits = [Trait.Binary, Trait.TableOnly, Trait.Three, Trait.External, Trait.FromTable, Trait.ClinicalSignal];
-            Trail = await ShapeRunner.RunAsync(new StudyShape(1, traits), folder.FullName, CancellationToken.None);
+            Trait[] traits =
+                [Trait.Binary, Trait.TableOnly, Trait.Three, Trait.OwnSplit, Trait.AlsoExternal, Trait.FromTable, Trait.ClinicalSignal];
+            Trail = await ShapeRunner.RunAsync(new StudyShape(1, traits), folder.FullName, endsAtReport: false, CancellationToken.None);
         }
 
         public ValueTask DisposeAsync()

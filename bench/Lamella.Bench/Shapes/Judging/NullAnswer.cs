@@ -14,8 +14,8 @@ internal sealed record NullAnswer(StudyShape Shape, string Claim, bool IsYes)
 
         // Without a table, slides that mirror a clinical variable do predict.
         var mirrorsUnknown = shape.Has(Trait.ClinicalSignal) && shape.Has(Trait.SlidesOnly);
-        if (!mirrorsUnknown && report.FindAnswer("slides add") is { } slides)
-            yield return new(shape, SlidesAdd, slides.StartsWith("Yes", StringComparison.Ordinal));
+        if (!mirrorsUnknown && SlideClaim.Read(trail) is { } slides)
+            yield return new(shape, SlidesAdd, slides.IsYes);
         if (shape.Has(Trait.ClinicalSignal))
             yield break;
         if (report.FindAnswer("together") is { } together)
@@ -24,7 +24,10 @@ internal sealed record NullAnswer(StudyShape Shape, string Claim, bool IsYes)
         // Where hospitals differ in outcome, recognising them does predict over all patients.
         var scope = shape.HasAny(Trait.HospitalSignal, Trait.OneOutcome) ? StatedFigure.Within : StatedFigure.Overall;
         var chance = shape.Has(Trait.Number) ? 0 : 0.5;
-        if (report.Figures.Find(figure => figure.Scope == scope) is { Low: { } low })
+        if (report.Figures.Find(figure => figure.Scope == scope && figure.Group == StatedFigure.Overall) is { Low: { } low })
             yield return new(shape, "the model beats chance", low > chance);
+        var heldOut = report.Figures.Where(figure => figure.Group is StatedFigure.External or StatedFigure.TestSet);
+        if (heldOut.FirstOrDefault(figure => scope == StatedFigure.Overall || figure.Scope == scope) is { Low: { } lowHeldOut })
+            yield return new(shape, "the model beats chance on held-out patients", lowHeldOut > chance);
     }
 }

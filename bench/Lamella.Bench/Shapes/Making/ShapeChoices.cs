@@ -16,6 +16,8 @@ internal static class ShapeChoices
         [Trait.FromAnswers] = [Trait.OwnSplit, Trait.OwnSplitWithVal, Trait.SplitByHospital],
         [Trait.FromTable] = [Trait.WithoutHospital],
         [Trait.OnlySimulated] = [Trait.Processes, Trait.FirstPolicy, Trait.SecondPolicy, Trait.ThirdPolicy],
+        [Trait.ManyColumns] = [Trait.SlidesOnly],
+        [Trait.AlsoExternal] = [Trait.DraftedSplit, Trait.External, Trait.LaterValidation, Trait.FromAnswers],
     };
 
     /// <summary>Gets each choice as its traits, with the weights by which they are drawn.</summary>
@@ -42,6 +44,8 @@ internal static class ShapeChoices
         [(Trait.StartingPolicy, 21), (Trait.FirstPolicy, 1), (Trait.SecondPolicy, 1), (Trait.ThirdPolicy, 1)],
         [(Trait.RealSignal, 1), (Trait.NoSignal, 1), (Trait.HospitalSignal, 1), (Trait.ClinicalSignal, 1)],
         [(Trait.Simulated, 999), (Trait.Processes, 1)],
+        [(Trait.ManyColumns, 1), (Trait.FewColumns, 2)],
+        [(Trait.NoSecondGroup, 2), (Trait.AlsoExternal, 1)],
     ];
 
     /// <summary>Lists the pairs of traits that one study can have.</summary>

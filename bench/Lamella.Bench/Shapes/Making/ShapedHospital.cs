@@ -7,10 +7,21 @@ internal sealed record ShapedHospital(string Name, int Patients, double Level)
     /// <summary>The hospital that a draft is told to leave out.</summary>
     public const string Unwanted = "unwanted";
 
+    /// <summary>The external hospital of a study that also has a test set.</summary>
+    public const string BesideTestSet = "x3";
+
     /// <summary>Gets the hospitals that are meant only to test: as external ones, by the split column, or in a later validation.</summary>
     public static string[] Testing { get; } = ["x1", "x2"];
 
     public bool HasOneOutcome { get; init; }
+
+    /// <summary>Lists the hospitals that the user names as external.</summary>
+    public static string[] ListExternal(StudyShape shape)
+    {
+        if (shape.Has(Trait.AlsoExternal))
+            return [BesideTestSet];
+        return shape.Has(Trait.External) ? Testing : [];
+    }
 
     public static List<ShapedHospital> Draw(StudyShape shape)
     {
@@ -34,6 +45,8 @@ internal sealed record ShapedHospital(string Name, int Patients, double Level)
 
         if (shape.HasAny(Trait.External, Trait.SplitByHospital, Trait.LaterValidation))
             hospitals.AddRange(Testing.Select(name => new ShapedHospital(name, 40 + random.NextInt(50), random.NextDouble() - 0.5)));
+        if (shape.Has(Trait.AlsoExternal))
+            hospitals.Add(new(BesideTestSet, 60 + random.NextInt(50), random.NextDouble() - 0.5));
         if (shape.Has(Trait.WithoutHospital))
             hospitals.Add(new(Unwanted, 30, 0));
         return hospitals;

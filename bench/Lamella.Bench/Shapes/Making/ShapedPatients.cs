@@ -13,6 +13,9 @@ internal sealed class ShapedPatients(StudyShape shape, string folder)
 
     private const int Features = 4;
     private const double TileNoise = 0.4;
+    private const int UselessPairs = 8;
+
+    private static readonly string[] Alleles = ["cc", "ct", "tt"];
 
     private static readonly FeatureContract Contract =
         new() { EncoderSha256 = "made-up", MicronsPerPixel = 1, TileSize = 100, Preprocessing = "none", Dimension = Features };
@@ -65,7 +68,10 @@ internal sealed class ShapedPatients(StudyShape shape, string folder)
         if (shape.HasAny(Trait.OwnSplit, Trait.OwnSplitWithVal, Trait.SplitByHospital))
             row["split"] = DrawMark(hospital);
         var isIncluded = !shape.Has(Trait.Include) || age >= MinIncludedAge;
-        patients.Add(new(id, hospital.Name, row.GetValueOrDefault("split", ""), isIncluded && row["outcome"].Length > 0, isComplete));
+
+        // Naming a hospital as external overrules the marks of its patients.
+        var mark = hospital.Name == ShapedHospital.BesideTestSet ? "" : row.GetValueOrDefault("split", "");
+        patients.Add(new(id, hospital.Name, mark, isIncluded && row["outcome"].Length > 0, isComplete));
         return row;
     }
 
@@ -79,6 +85,15 @@ internal sealed class ShapedPatients(StudyShape shape, string folder)
         // Only variables without an effect have gaps; otherwise slides that mirror a variable would truly add to it.
         row["marker"] = LoseSome($"{40 + (4 * hospital.Level) + (8 * random.NextGaussian()):0.0}");
         row["side"] = LoseSome(Happens(0.5) ? "left" : "right");
+        if (!shape.Has(Trait.ManyColumns))
+            return;
+
+        // Useless columns blur the clinical model's score, so slides that mirror the subtype improve on that score.
+        for (var i = 1; i <= UselessPairs; i++)
+        {
+            row[$"protein_{i}"] = $"{50 + (10 * random.NextGaussian()):0.0}";
+            row[$"allele_{i}"] = Alleles[random.NextInt(Alleles.Length)];
+        }
     }
 
     private string LoseSome(string cell) => shape.Has(Trait.MissingValues) && Happens(0.12) ? "" : cell;

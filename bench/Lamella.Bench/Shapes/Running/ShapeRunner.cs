@@ -8,7 +8,7 @@ internal sealed class ShapeRunner(StudyTrail trail, UserTerminal terminal)
 
     private readonly ShapedDraft draft = new(trail.Shape, trail.Folder, terminal);
 
-    public static async Task<StudyTrail> RunAsync(StudyShape shape, string folder, CancellationToken cancellation)
+    public static async Task<StudyTrail> RunAsync(StudyShape shape, string folder, bool endsAtReport, CancellationToken cancellation)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         limit.CancelAfter(MaxTime);
@@ -16,7 +16,7 @@ internal sealed class ShapeRunner(StudyTrail trail, UserTerminal terminal)
         var trail = new StudyTrail(shape, folder, new ShapedPatients(shape, folder).Write(), terminal.Commands);
         try
         {
-            await new ShapeRunner(trail, terminal).RunAsync(limit.Token);
+            await new ShapeRunner(trail, terminal).RunAsync(endsAtReport, limit.Token);
         }
         catch (Exception fault)
         {
@@ -28,7 +28,7 @@ internal sealed class ShapeRunner(StudyTrail trail, UserTerminal terminal)
         return trail;
     }
 
-    private async Task RunAsync(CancellationToken cancellation)
+    private async Task RunAsync(bool endsAtReport, CancellationToken cancellation)
     {
         if (!await draft.PrepareAsync())
             return;
@@ -36,7 +36,7 @@ internal sealed class ShapeRunner(StudyTrail trail, UserTerminal terminal)
             await ShapedFederation.RunAsync(trail, draft, terminal, cancellation);
         else
             await terminal.TypeAsync(["simulate", .. draft.Edited, .. draft.Hospitals, "--out", trail.Results]);
-        if (terminal.Commands[^1].Exit != 0)
+        if (terminal.Commands[^1].Exit != 0 || endsAtReport)
             return;
         await ApplyModelAsync();
         if (trail.Shape.Has(Trait.LaterValidation))

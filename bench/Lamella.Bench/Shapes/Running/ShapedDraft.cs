@@ -17,7 +17,7 @@ internal sealed class ShapedDraft(StudyShape shape, string folder, UserTerminal 
     /// <summary>The settings that replace lines of the protocol. Fewer resamples save time, and change no model.</summary>
     private readonly List<string> settings = ["reporting.bootstrap=100"];
 
-    private string[] external = shape.Has(Trait.External) ? ShapedHospital.Testing : [];
+    private string[] external = ShapedHospital.ListExternal(shape);
     private string? advisedHead;
 
     public string Protocol => Path.Combine(folder, Name + ".yaml");

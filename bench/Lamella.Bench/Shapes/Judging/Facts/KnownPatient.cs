@@ -1,7 +1,7 @@
 namespace Lamella.Bench;
 
 /// <summary>What is true of a made-up patient.</summary>
-/// <param name="Mark">The patient's cell in the split column; empty without such a column.</param>
+/// <param name="Mark">The patient's cell in the split column; empty without such a column, or if it does not apply.</param>
 /// <param name="IsEligible">Whether the patient has an outcome and meets the inclusion criteria.</param>
 /// <param name="IsComplete">Whether the patient has a value for each predictor.</param>
 internal sealed record KnownPatient(string Id, string Hospital, string Mark, bool IsEligible, bool IsComplete);

@@ -18,4 +18,6 @@ internal enum Trait
     StartingPolicy, FirstPolicy, SecondPolicy, ThirdPolicy,
     RealSignal, NoSignal, HospitalSignal, ClinicalSignal,
     Simulated, Processes,
+    FewColumns, ManyColumns,
+    NoSecondGroup, AlsoExternal,
 }

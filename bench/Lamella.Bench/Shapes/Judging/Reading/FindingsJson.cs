@@ -11,13 +11,25 @@ internal sealed class FindingsJson(string file)
 
     public IEnumerable<JsonNode> Figures => root["figures"]!.AsArray().OfType<JsonNode>();
 
+    /// <summary>Gets the study's figures and the further ones of each held-out group, each with the scope of its group.</summary>
+    public IEnumerable<(string Group, JsonNode Figure)> FiguresByGroup
+    {
+        get
+        {
+            var heldOut = from one in root["groups"]?.AsArray().Skip(1) ?? []
+                          from figure in one!["figures"]!.AsArray()
+                          select ($"{one["group"]}", figure!);
+            return Figures.Select(figure => (StatedFigure.Overall, figure)).Concat(heldOut);
+        }
+    }
+
     public IEnumerable<string> Answers =>
         Questions.Select(question => (string?)root[question]?["headline"]).OfType<string>().Select(ReportPage.Normalise);
 
     /// <summary>Lists the figures about the federated model alone, without differences and ratios.</summary>
     public IEnumerable<StatedFigure> ListFigures()
     {
-        foreach (var figure in Figures)
+        foreach (var (group, figure) in FiguresByGroup)
         {
             var sites = figure["sites"]?.AsArray().Select(site => $"{site}").ToList();
             var scope = $"{figure["kind"]}" switch
@@ -26,6 +38,7 @@ internal sealed class FindingsJson(string file)
                 "within-hospitals" => StatedFigure.Within,
                 "mean-of-hospitals" => StatedFigure.MeanOfHospitals,
                 "external" => StatedFigure.External,
+                "test-set" => StatedFigure.TestSet,
                 "hospital" => StatedFigure.HospitalPrefix + sites?.FirstOrDefault(),
                 _ => null,
             };
@@ -36,6 +49,7 @@ internal sealed class FindingsJson(string file)
                 Patients = (double?)figure["patients"],
                 Hospitals = (double?)figure["hospitals"],
                 Sites = sites,
+                WithinGroup = group,
             };
         }
     }

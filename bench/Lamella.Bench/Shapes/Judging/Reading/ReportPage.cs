@@ -14,7 +14,7 @@ internal sealed class ReportPage(string file)
     public List<string> Answers => [.. Boxes.Select(box => GetText(box.Elements("p").First()))];
 
     /// <summary>Gets the figures that the summary's first box gives in sentences; the first is the headline.</summary>
-    public List<StatedFigure> Figures => [.. Boxes.Take(1).Elements("p").Select(GetText).Select(ReadFigure).OfType<StatedFigure>()];
+    public List<StatedFigure> Figures => field ??= [.. ReadFigures()];
 
     private IEnumerable<XElement> Boxes =>
         page.Descendants("div").Where(div => div.Attribute("class")?.Value.Split(' ')[0] is "overall" or "verdict");
@@ -58,13 +58,31 @@ internal sealed class ReportPage(string file)
             scope = StatedFigure.Within;
         else if (sentence.Contains("did not train"))
             scope = StatedFigure.External;
+        else if (sentence.StartsWith("On the test set", StringComparison.Ordinal))
+            scope = StatedFigure.TestSet;
         else if (!sentence.StartsWith("Over ", StringComparison.Ordinal))
             scope = StatedFigure.MeanOfHospitals;
         return new StatedFigure("the first page", scope, value)
         {
             Low = FindNumber(sentence, "interval # to"),
-            Patients = FindNumber(sentence, @"# (test )?patients|patients \(about #"),
+            Patients = FindNumber(sentence, @"# (test |training )?patients|patients \(about #"),
             Hospitals = FindNumber(sentence, @"# (of (the )?\d+ )?hospital"),
         };
+    }
+
+    /// <summary>A figure within hospitals is about the group before it, unless it replaces the figure over all patients.</summary>
+    private IEnumerable<StatedFigure> ReadFigures()
+    {
+        var group = StatedFigure.Overall;
+        foreach (var passage in Boxes.Take(1).Elements("p").SelectMany(paragraph => Regex.Split(GetText(paragraph), "(?=Within hosp)")))
+        {
+            if (ReadFigure(passage) is not { } figure)
+                continue;
+            if (figure.Scope != StatedFigure.Within)
+                group = figure.Scope;
+            else if (passage.Contains("rare classes"))
+                group = StatedFigure.Overall;
+            yield return figure with { WithinGroup = group };
+        }
     }
 }

@@ -17,9 +17,15 @@ internal sealed class ResultFolder(string folder, string simulated, StudyShape s
         .ToDictionary(site => site.Groups[1].Value, site => site.Groups[2].Value == "train");
 
     /// <summary>Gets whether the figures over several hospitals come from totals with noise, which cover the lowest seed.</summary>
-    public bool HasTotals => File.Exists(Path.Combine(folder, "totals.csv")) && Protocol.Contains("secureAggregation:");
+    public bool HasTotals => File.Exists(Path.Combine(folder, "totals.csv")) && Protocol.Contains("secureAggregation:")
+        && !Report.Text.Contains("This report has no totals");
 
-    private string Protocol => File.ReadAllText(Path.Combine(folder, "protocol.yaml"));
+    /// <summary>Gets whether the table's test patients are held out beside a cross-validation.</summary>
+    public bool HasTestSet => Protocol.Contains("testSet: true");
+
+    private string OutsideTestSet => field ??= Regex.Match(Protocol, @"outsideTestSet: \[.*?\]").Value;
+
+    private string Protocol => field ??= File.ReadAllText(Path.Combine(folder, "protocol.yaml"));
 
     /// <returns>Null if the folder has no report.</returns>
     public static ResultFolder? Read(string folder, string simulated, StudyShape shape) =>
@@ -54,8 +60,11 @@ internal sealed class ResultFolder(string folder, string simulated, StudyShape s
     public List<TestedPatient> SelectPatients(StatedFigure figure)
     {
         if (figure.Scope.StartsWith(StatedFigure.HospitalPrefix, StringComparison.Ordinal))
-            return Tested.FindAll(row => StatedFigure.HospitalPrefix + row.Hospital == figure.Scope);
-        var all = IsFromTotals(figure) ? SelectLowestSeed() : Tested;
+            return SelectHospital(figure.Scope[StatedFigure.HospitalPrefix.Length..]);
+        if (IsFromTotals(figure))
+            return SelectGroup(figure.Group).FindAll(row => figure.Sites?.Contains(row.Hospital) is not false);
+        var group = figure.Scope == StatedFigure.MeanOfHospitals ? StatedFigure.Overall : figure.Group;
+        var all = Tested.FindAll(row => !HasTestSet || GetGroup(row) == group);
         if (figure.Sites is { } named)
             return all.FindAll(row => named.Contains(row.Hospital));
         var inside = all.FindAll(row => Trains[row.Hospital]);
@@ -64,15 +73,37 @@ internal sealed class ResultFolder(string folder, string simulated, StudyShape s
         double GetDistance(List<TestedPatient> rows) => Math.Abs(rows.DistinctBy(row => row.Id).Count() - (figure.Patients ?? 0));
         return figure.Scope switch
         {
-            StatedFigure.Overall => inside.Count > 0 && (HasTotals || GetDistance(inside) <= GetDistance(all)) ? inside : all,
+            StatedFigure.Overall => inside.Count > 0 && GetDistance(inside) <= GetDistance(all) ? inside : all,
             StatedFigure.Within => inside,
+            StatedFigure.TestSet => all,
             StatedFigure.External => all.FindAll(row => !Trains[row.Hospital]),
             _ => [],
         };
     }
 
-    public bool IsFromTotals(StatedFigure figure) =>
-        HasTotals && figure.Scope is StatedFigure.Overall or StatedFigure.Within or StatedFigure.External;
+    public bool IsFromTotals(StatedFigure figure) => HasTotals && StatedFigure.Groups.Contains(figure.Group);
+
+    /// <summary>Gets the scope of a patient's group. A later validation has one group, which is all its patients.</summary>
+    public string GetGroup(TestedPatient row)
+    {
+        if (row.IsOutOfFold || !Trains.ContainsValue(true))
+            return StatedFigure.Overall;
+        if (HasTestSet && !OutsideTestSet.Contains(row.Hospital))
+            return StatedFigure.TestSet;
+        return Trains[row.Hospital] ? StatedFigure.Overall : StatedFigure.External;
+    }
+
+    /// <summary>Selects a group's predictions under the lowest seed.</summary>
+    public List<TestedPatient> SelectGroup(string group)
+    {
+        var hospitals = SelectLowestSeed().Where(row => GetGroup(row) == group).GroupBy(row => row.Hospital).ToList();
+
+        // Two hospitals cannot hide a tiny one. Its held-out patients may be left out, if the report says so.
+        var minimum = ReportPage.FindNumber(Report.Text, "lack a hospital with fewer than # patients");
+        if (group != StatedFigure.Overall && hospitals.Count <= 2)
+            hospitals.RemoveAll(hospital => hospital.Count() < minimum);
+        return [.. hospitals.SelectMany(hospital => hospital)];
+    }
 
     public List<TestedPatient> SelectLowestSeed() => [.. Tested.GroupBy(row => row.Seed).MinBy(seed => seed.Key)?.ToList() ?? []];
 
@@ -93,5 +124,12 @@ internal sealed class ResultFolder(string folder, string simulated, StudyShape s
         if (shape.Has(Trait.Number))
             return PlainMetrics.RSquared(strata, isWithinHospitals);
         return PlainMetrics.Concordance(strata, isWithinHospitals);
+    }
+
+    /// <summary>A hospital that has both folds and test patients gives its own figure for the folds.</summary>
+    private List<TestedPatient> SelectHospital(string hospital)
+    {
+        var own = Tested.FindAll(row => row.Hospital == hospital);
+        return own.Exists(row => row.IsOutOfFold) ? own.FindAll(row => row.IsOutOfFold) : own;
     }
 }

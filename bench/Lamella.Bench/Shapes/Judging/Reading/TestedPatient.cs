@@ -4,22 +4,28 @@ namespace Lamella.Bench;
 /// <param name="Outcome">The class's number, the measured number, or 1 for an event.</param>
 internal sealed record TestedPatient(double Outcome, double? Time, IReadOnlyList<double> Scores)
 {
+    private const string OutOfFold = "out-of-fold";
+
     public string Id { get; init; } = "";
 
     public string Hospital { get; init; } = "";
 
     public long Seed { get; init; }
 
-    /// <summary>Gets the fold; empty without cross-validation.</summary>
+    /// <summary>Gets the fold, or a further number for the released model; empty without cross-validation.</summary>
     public string Fold { get; init; } = "";
 
-    /// <summary>Reads an arm's predictions for test patients, under all seeds.</summary>
+    /// <summary>Gets whether the patient is cross-validated in a study that also has a test set.</summary>
+    public bool IsOutOfFold { get; init; }
+
+    /// <summary>Reads an arm's predictions for tested patients, under all seeds.</summary>
     public static List<TestedPatient> ReadAll(string results, string arm)
     {
         var folder = Path.Combine(results, "predictions");
         if (!Directory.Exists(folder))
             return [];
-        return [.. Directory.GetFiles(folder, arm + "-*.csv").SelectMany(PlainCsv.Read).Where(row => row["split"] == "test").Select(Parse)];
+        var rows = Directory.GetFiles(folder, arm + "-*.csv").SelectMany(PlainCsv.Read);
+        return [.. rows.Where(row => row["split"] is "test" or OutOfFold).Select(Parse)];
     }
 
     private static TestedPatient Parse(OrderedDictionary<string, string> row)
@@ -31,6 +37,7 @@ internal sealed record TestedPatient(double Outcome, double? Time, IReadOnlyList
             Hospital = row["site"],
             Seed = long.Parse(row["seed"]),
             Fold = row.GetValueOrDefault("fold", ""),
+            IsOutOfFold = row["split"] == OutOfFold,
         };
     }
 }

@@ -5,10 +5,18 @@ internal sealed class CountRule : IShapeRule
 {
     public IEnumerable<string> Judge(StudyTrail trail) => trail.ReadAllResults().SelectMany(results => Judge(trail, results));
 
+    /// <summary>A hospital that only belongs to the test set has no use for patients who are marked for training.</summary>
+    private static bool TakesPart(KnownPatient patient, ResultFolder results)
+    {
+        if (!results.Trains.TryGetValue(patient.Hospital, out var trains))
+            return false;
+        return trains || !results.HasTestSet || patient.Mark is "test" or "";
+    }
+
     private static IEnumerable<string> Judge(StudyTrail trail, ResultFolder results)
     {
         double? Find(string pattern) => ReportPage.FindNumber(results.Report.Text, pattern);
-        var eligible = trail.Patients.Where(patient => patient.IsEligible && results.Trains.ContainsKey(patient.Hospital)).ToList();
+        var eligible = trail.Patients.Where(patient => patient.IsEligible && TakesPart(patient, results)).ToList();
         var hospitals = Find("# hospitals? \u00B7");
         if (hospitals != results.Trains.Count)
             yield return $"The title counts {hospitals} hospitals, but the protocol has {results.Trains.Count}.";

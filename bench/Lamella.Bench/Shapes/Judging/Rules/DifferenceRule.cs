@@ -30,14 +30,16 @@ internal sealed class DifferenceRule : IShapeRule
     private static IEnumerable<string> Compare(ResultFolder model, string kind, List<TestedPatient> other,
         Func<List<TestedPatient>, double?> measure)
     {
-        var figure = model.ReadFindings()?.Figures.FirstOrDefault(figure => $"{figure["kind"]}" == kind);
-        if ((double?)figure?["value"] is not { } stated)
-            yield break;
         var byPatient = other.ToDictionary(row => (row.Id, row.Seed));
-        var rows = model.SelectLowestSeed().FindAll(row => model.Trains[row.Hospital] && byPatient.ContainsKey((row.Id, row.Seed)));
-        var difference = measure(rows) - measure(rows.ConvertAll(row => byPatient[(row.Id, row.Seed)]));
-        var allowed = AllowedError.OfNoisyFigure(model.CountInformative(rows), StatedFigure.Within);
-        if (difference is null || Math.Abs(difference.Value - stated) > allowed)
-            yield return $"{kind} is {stated:0.000}, but the predictions give {difference:0.000} (allowed: {allowed:0.000}).";
+        foreach (var (group, figure) in model.ReadFindings()?.FiguresByGroup ?? [])
+        {
+            if ($"{figure["kind"]}" != kind || (double?)figure["value"] is not { } stated)
+                continue;
+            var rows = model.SelectGroup(group).FindAll(row => byPatient.ContainsKey((row.Id, row.Seed)));
+            var difference = measure(rows) - measure(rows.ConvertAll(row => byPatient[(row.Id, row.Seed)]));
+            var allowed = AllowedError.OfNoisyFigure(model.CountInformative(rows), group);
+            if (difference is null || Math.Abs(difference.Value - stated) > allowed)
+                yield return $"{kind} ({group}) is {stated:0.000}, but the predictions give {difference:0.000} (allowed: {allowed:0.000}).";
+        }
     }
 }

@@ -12,6 +12,8 @@ internal sealed class FigureRule : IShapeRule
     private static IEnumerable<string> Compare(StatedFigure figure, ResultFolder results, StudyShape shape)
     {
         var rows = results.SelectPatients(figure);
+        if (rows.Count == 0 && results.Tested.Count > 0 && results.IsFromTotals(figure))
+            yield return "is about patients who have no predictions.";
         if (rows.Count == 0)
             yield break;
         var isWithin = figure.Scope == StatedFigure.Within;
@@ -21,7 +23,7 @@ internal sealed class FigureRule : IShapeRule
         // A figure is a mean over seeds. It takes the folds of a seed together; a hospital's AUC or C-index may be their mean.
         var overSeeds = parts.Average(part => part.GroupBy(row => row.Seed).Average(seed => results.Measure(seed, isWithin)));
         var overFolds = parts.Average(part => part.GroupBy(row => (row.Seed, row.Fold)).Average(fold => results.Measure(fold, isWithin)));
-        var allowed = isNoisy ? AllowedError.OfNoisyFigure(results.CountInformative(rows), figure.Scope) : AllowedError.Rounding;
+        var allowed = isNoisy ? AllowedError.OfNoisyFigure(results.CountInformative(rows), figure.Group) : AllowedError.Rounding;
         bool Agrees(double? value) => value is not null && Math.Abs(value.Value - figure.Value) <= allowed;
         if (!Agrees(overSeeds) && (isNoisy || shape.Has(Trait.Number) || !Agrees(overFolds)))
             yield return $"is {figure.Value:0.000}, but the predictions give {overSeeds:0.000} (allowed: {allowed:0.000}).";

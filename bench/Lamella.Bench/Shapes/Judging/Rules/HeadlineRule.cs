@@ -1,6 +1,6 @@
 namespace Lamella.Bench;
 
-/// <summary>A study that tested enough patients opens with a figure, and that is about one kind of patients.</summary>
+/// <summary>Each group with enough patients has its own figure on the first page, and held-out groups come first.</summary>
 internal sealed class HeadlineRule : IShapeRule
 {
     /// <summary>Twice the largest minimum cell of any shape, so that no noise explains a withheld AUC or R2.</summary>
@@ -13,19 +13,21 @@ internal sealed class HeadlineRule : IShapeRule
     {
         foreach (var results in trail.ReadAllResults())
         {
-            if (results.Report.Figures is not [var headline, ..])
-            {
-                foreach (var tested in results.SelectLowestSeed().GroupBy(row => results.Trains[row.Hospital] ? "internal" : "external"))
-                {
-                    if (results.CountInformative([.. tested]) >= GetNeeded(trail))
-                        yield return $"The first page has no figure for {tested.Key} patients, although {tested.Count()} were tested.";
-                }
+            var figures = results.Report.Figures;
 
-                continue;
+            // Without totals, the figure of the training hospitals may be their mean.
+            var shown = figures.ConvertAll(figure => figure.Scope == StatedFigure.MeanOfHospitals ? StatedFigure.Overall : figure.Scope);
+            foreach (var group in StatedFigure.Groups.Except(shown))
+            {
+                var tested = results.SelectGroup(group);
+                if (results.CountInformative(tested) >= GetNeeded(trail))
+                    yield return $"The first page has no figure for {group} patients, although {tested.Count} were tested.";
             }
 
-            if (results.SelectPatients(headline).DistinctBy(row => results.Trains[row.Hospital]).Count() > 1)
-                yield return "The headline blends patients of training hospitals and of external ones.";
+            if (!shown.Intersect(StatedFigure.Groups).SequenceEqual(StatedFigure.Groups.Intersect(shown)))
+                yield return $"Held-out patients do not lead the first page: {string.Join(", ", shown)}.";
+            if (figures.Exists(figure => results.SelectPatients(figure).DistinctBy(results.GetGroup).Count() > 1))
+                yield return "The first page blends patients of training hospitals and of external ones.";
         }
     }
 

@@ -20,7 +20,7 @@ internal sealed class ModelUseRule : IShapeRule
         // The released model did not test the patients of a fold, and it fills gaps in another way than a hospital does.
         var complete = patients.Where(patient => patient.IsComplete).Select(patient => patient.Id).ToHashSet();
         var comparable = results.SelectLowestSeed()
-            .FindAll(row => complete.Contains(row.Id) && (row.Fold.Length == 0 || !results.Trains[hospital]));
+            .FindAll(row => complete.Contains(row.Id) && (row.Fold.Length == 0 || results.GetGroup(row) != StatedFigure.Overall));
         if (comparable.Find(row => Math.Abs(scores[row.Id] - row.Scores[0]) > AllowedError.Rounding) is { } other)
             yield return $"{other.Id} gets {scores[other.Id]:0.0000}, but had {other.Scores[0]:0.0000} in the study.";
     }

@@ -1,6 +1,8 @@
 namespace Lamella.Bench;
 
-/// <summary>The test patients are those whom the user meant: eligible, each tested once, and marked so if the table has a split.</summary>
+/// <summary>
+/// Each eligible patient is tested once, in the group that the user meant. Only a study with differential privacy has no folds.
+/// </summary>
 internal sealed class SplitRule : IShapeRule
 {
     public IEnumerable<string> Judge(StudyTrail trail)
@@ -8,21 +10,38 @@ internal sealed class SplitRule : IShapeRule
         foreach (var results in trail.ReadAllResults().Where(results => results.Tested.Count > 0))
         {
             var rows = results.SelectLowestSeed();
-            var tested = rows.Select(row => row.Id).ToHashSet();
+            var tested = rows.DistinctBy(row => row.Id).ToDictionary(row => row.Id);
             if (tested.Count < rows.Count)
                 yield return "A patient is tested twice under one seed.";
-            var hasFolds = rows.Exists(row => row.Fold.Length > 0);
+            var folds = rows.Where(row => row.IsOutOfFold).Select(row => row.Fold).ToHashSet();
+            if (rows.Exists(row => !row.IsOutOfFold && folds.Contains(row.Fold)))
+                yield return "A held-out patient is in a fold.";
             foreach (var patient in trail.Patients.Where(patient => results.Trains.ContainsKey(patient.Hospital)))
             {
-                var isTested = tested.Contains(patient.Id);
-                var isMeant = patient.Mark.Length > 0 ? patient.Mark == "test" : hasFolds || !results.Trains[patient.Hospital];
-                if (isTested && !patient.IsEligible)
-                    yield return "A patient who is not eligible is tested.";
-                if (isTested && patient.Mark is "train" or "val")
-                    yield return $"A patient who is marked '{patient.Mark}' is tested.";
-                if (!isTested && isMeant && patient.IsEligible)
-                    yield return "A test patient has no prediction.";
+                if (Judge(patient, tested.GetValueOrDefault(patient.Id), results, hasFolds: !trail.Shape.Has(Trait.Privacy)) is { } breach)
+                    yield return breach;
             }
         }
+    }
+
+    /// <param name="row">The patient's prediction; null without one.</param>
+    private static string? Judge(KnownPatient patient, TestedPatient? row, ResultFolder results, bool hasFolds)
+    {
+        if (!patient.IsEligible)
+            return row is null ? null : "A patient who is not eligible is tested.";
+        if (row is null)
+        {
+            var isMeant = patient.Mark == "test" || (results.Trains[patient.Hospital] ? hasFolds : patient.Mark.Length == 0);
+            return isMeant ? "A patient who should be tested has no prediction." : null;
+        }
+
+        var isInTestSet = results.GetGroup(row) == StatedFigure.TestSet;
+        return patient.Mark switch
+        {
+            "train" or "val" when !row.IsOutOfFold => $"A patient who is marked '{patient.Mark}' is tested.",
+            "test" when hasFolds && !isInTestSet => "A patient who is marked 'test' is not in the test set.",
+            "" when isInTestSet => "A patient of an external hospital is in the test set.",
+            _ => null,
+        };
     }
 }
