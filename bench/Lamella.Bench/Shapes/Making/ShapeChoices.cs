@@ -20,6 +20,9 @@ internal static class ShapeChoices
         [Trait.AlsoExternal] = [Trait.DraftedSplit, Trait.External, Trait.LaterValidation, Trait.FromAnswers],
     };
 
+    /// <summary>The conflicts in both directions.</summary>
+    private static readonly Dictionary<Trait, Trait[]> Excluded = Enum.GetValues<Trait>().ToDictionary(trait => trait, ListExcluded);
+
     /// <summary>Gets each choice as its traits, with the weights by which they are drawn.</summary>
     public static IReadOnlyList<(Trait Trait, int Weight)[]> All { get; } =
     [
@@ -58,19 +61,20 @@ internal static class ShapeChoices
     /// <summary>Gets whether the traits go together, and leave a trait for every other choice.</summary>
     public static bool IsFeasible(IReadOnlyCollection<Trait> traits)
     {
-        if (HasConflict(traits))
+        var excluded = traits.SelectMany(trait => Excluded[trait]).ToHashSet();
+        if (excluded.Overlaps(traits))
             return false;
         foreach (var choice in All)
         {
             if (choice.Count(option => traits.Contains(option.Trait)) > 1)
                 return false;
-            if (choice.All(option => HasConflict([.. traits, option.Trait])))
+            if (choice.All(option => excluded.Contains(option.Trait)))
                 return false;
         }
 
         return true;
     }
 
-    private static bool HasConflict(IReadOnlyCollection<Trait> traits) =>
-        traits.Any(trait => Conflicts.GetValueOrDefault(trait, []).Any(traits.Contains));
+    private static Trait[] ListExcluded(Trait trait) =>
+        [.. Conflicts.GetValueOrDefault(trait, []), .. Conflicts.Keys.Where(other => Conflicts[other].Contains(trait))];
 }

@@ -20,7 +20,7 @@ internal sealed class HeadlineRule : IShapeRule
             foreach (var group in StatedFigure.Groups.Except(shown))
             {
                 var tested = results.SelectGroup(group);
-                if (results.CountInformative(tested) >= GetNeeded(trail))
+                if (results.CountInformative(tested) >= GetNeeded(trail, group))
                     yield return $"The first page has no figure for {group} patients, although {tested.Count} were tested.";
             }
 
@@ -31,9 +31,15 @@ internal sealed class HeadlineRule : IShapeRule
         }
     }
 
-    private static int GetNeeded(StudyTrail trail)
+    private static int GetNeeded(StudyTrail trail, string group)
     {
-        var wasAnnounced = trail.Commands.Any(command => command.Output.Contains("over all patients may be withheld"));
+        var subject = group switch
+        {
+            StatedFigure.External => "for the external validation",
+            StatedFigure.TestSet => "for the test set",
+            _ => "over all patients",
+        };
+        var wasAnnounced = trail.Commands.Any(command => command.Output.Contains($"{subject} may be withheld"));
         return trail.Shape.Has(Trait.Survival) && wasAnnounced ? EnoughEvents : EnoughPatients;
     }
 }
