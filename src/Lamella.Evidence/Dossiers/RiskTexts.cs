@@ -47,7 +47,8 @@ internal static class RiskTexts
             + "hospital's policy says about counts."));
         if (training == 2 && !HeldOutTexts.OnlyTallies(subject))
             risks.Insert(2, new DossierLine("The other hospital can work out this one's updates", "With two training sites, each can "
-                + "compute the other's update from its own update and the federated models before and after." + DescribeRareCodes(protocol)));
+                + "compute the other's update from its own update and the federated models before and after."
+                + DescribeRareCodes(protocol)));
         if (protocol.Reporting.MinimumCell <= 1)
             risks.Insert(2, new DossierLine("A result may describe a single patient", "The protocol sets no smallest cell."));
         return risks;

@@ -51,11 +51,17 @@ public sealed record TileCounts(long Patients, int Readers, double? Kappa, Immut
 
     /// <summary>
     /// Gets whether a study asks for the tiles of a run: that of its primary model or first strategy under the first seed, so that all
-    /// hospitals read one model. Where validation patients choose it, each site finds it in its ledger.
+    /// hospitals read one model. Where a rule chooses it, each site finds it in its ledger.
     /// </summary>
-    public static bool IsAsked(StudyProtocol protocol, RunId run) => protocol.Reporting.TileCategories is not null
-        && run.Seed == protocol.Seeds[0]
-        && (protocol.Primary == StudyModels.ByValidation || run.Strategy == (protocol.Primary ?? protocol.Strategies[0].Name));
+    public static bool IsAsked(StudyProtocol protocol, RunId run)
+    {
+        if (protocol.Reporting.TileCategories is null || run.Seed != protocol.Seeds[0])
+            return false;
+
+        // Lamella 0.3.0 refuses such counts under 'primary: result', so only studies that it cannot read may have them.
+        var isChosen = protocol.Primary == StudyModels.ByValidation || (protocol.ChoosesPrimary() && protocol.Plan.HasFullTally);
+        return isChosen || run.Strategy == (protocol.Primary ?? protocol.Strategies[0].Name);
+    }
 
     /// <summary>Gets whether the numbers are possible, and no more than a study asks for.</summary>
     public bool Fits(StudyProtocol protocol)

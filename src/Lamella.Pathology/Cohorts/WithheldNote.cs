@@ -16,11 +16,6 @@ internal static class WithheldNote
         // A training hospital's patients count in the totals, however few they are.
         if (protocol.Plan.HasTotals && split is not null)
             return null;
-        if (protocol.Plan.HasFullTally)
-        {
-            var shortage = test.IsEmpty ? null : GetReason(protocol, test);
-            return shortage is null ? null : $"This site gets no figure of its own, because it tests {shortage}.";
-        }
         if (split is not FoldSplit folds)
             return test.IsEmpty || GetReason(protocol, test) is not { } reason ? null
                 : $"{Withheld}: there are {reason} in the test set. " + (GetReason(protocol, all) is null

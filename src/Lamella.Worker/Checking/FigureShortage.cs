@@ -37,7 +37,7 @@ internal static class FigureShortage
             var name = group == PatientGroup.TestSet ? "the test set" : "the external validation";
             var tested = ListSummed(protocol, ofGroup);
             if (tested.Count < Tally.MinGroup)
-                yield return $"The report will have no figure for {name}, because its totals would cover "
+                yield return $"The report will have no curves or joint figure for {name}, because its totals would cover "
                     + $"{Readable.Counted(tested.Count, "patient")}; the minimum is {Tally.MinGroup}. Add patients or hospitals to it.";
             else if (Find(protocol, tested) is { } shortage)
                 yield return $"The figure for {name} may be withheld, because it has {shortage}. Add patients or hospitals to it.";

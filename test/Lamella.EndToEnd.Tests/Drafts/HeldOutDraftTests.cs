@@ -4,7 +4,7 @@ namespace Lamella.EndToEnd.Tests;
 public sealed class HeldOutDraftTests : TableDraftTests
 {
     [Theory]
-    [InlineData(19, "no figure for the test set, because its totals would cover 19 patients")]
+    [InlineData(19, "no curves or joint figure for the test set, because its totals would cover 19 patients")]
     [InlineData(21, "The figure for the test set may be withheld")]
     [InlineData(60, "180 training patients are cross-validated. The 60 others")]
     public void The_check_counts_the_test_set_and_warns_if_it_is_small(int tested, string words)
