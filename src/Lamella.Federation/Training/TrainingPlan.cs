@@ -102,18 +102,21 @@ internal sealed class TrainingPlan
             draws.Open(0, Purposes.PatientCountNoise).NextGaussian() / Math.Sqrt(CountShare * Guarantee.GetCost())));
 
     /// <summary>Gets the protocol in which a hospital only tests. A single hospital that remains has nobody to be summed with.</summary>
-    public StudyProtocol Without(SiteId hospital) => Study with
+    public StudyProtocol Without(SiteId hospital)
     {
-        Sites = [.. Study.Sites.Select(s => s.Id == hospital ? s with { Role = SiteRole.External } : s)],
-        Quorum = new QuorumSpec(),
-        Split = Study.Split is CrossValidation { TestSet: true } folds
-            ? folds with { OutsideTestSet = [.. folds.OutsideTestSet ?? [], hospital] }
-            : Study.Split,
+        var without = Study with
+        {
+            Sites = [.. Study.Sites.Select(s => s.Id == hospital ? s with { Role = SiteRole.External } : s)],
+            Quorum = new QuorumSpec(),
+            SecureAggregation = Study.MainSites.Length < SecureAggregationSpec.UsualMinSites ? null : Study.SecureAggregation,
+        };
+        if (Study.Split is not CrossValidation { TestSet: true } folds)
+            return without with { Analyses = null };
 
-        // A test set cannot do without the tally.
-        Analyses = Study.Split is CrossValidation { TestSet: true } ? Study.Analyses : null,
-        SecureAggregation = Study.MainSites.Length < SecureAggregationSpec.UsualMinSites ? null : Study.SecureAggregation,
-    };
+        // A test set cannot do without the tally. The hospital tests all its patients, whatever their marks.
+        var outside = folds.OutsideTestSet ?? [];
+        return without with { Split = folds with { OutsideTestSet = outside.Add(hospital) } };
+    }
 
     private static Protection ChooseProtection(StudyProtocol study)
     {

@@ -16,21 +16,29 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
             return group;
 
         var clinical = report.Clinical?.ListGroups().First(figures => figures.Group == totals.Group);
-        var within = totals.Hospitals > 1 ? totals.Within : null;
+        var figures = isMain ? SelectDetails(studyFigures) : DescribeDetails();
         var outcomes = totals.Outcomes ?? [];
-        ReportedFigure?[] figures = isMain
-            ? [studyFigures.Find(FigureKind.WithinHospitals), studyFigures.Find(FigureKind.MinusClinicalModel)]
-            : [Describe(FigureKind.WithinHospitals, within), Describe(FigureKind.MinusClinicalModel, totals.OverClinical)];
+        var hasSmallOutcome = outcomes.Any(count => count < protocol.Reporting.MinimumCell);
         return group with
         {
             Figures = [.. figures.OfType<ReportedFigure>()],
             ClinicalWithin = totals.Tally.ClinicalWithin.ContainsKey(totals.Group) ? clinical?.Within?.Figure.Value : null,
             Flow = ReadFlow(),
-            Outcomes = outcomes.Any(count => count < protocol.Reporting.MinimumCell) ? [] : [.. outcomes],
+            Outcomes = hasSmallOutcome ? [] : [.. outcomes],
             MedianFollowUp = totals.Plan.FollowUp?.Read(totals.Totals, totals.Patients),
             Characteristics = totals.ReadCharacteristics(),
             ClinicalCurves = clinical is null ? null : ReadClinicalCurves(clinical),
         };
+    }
+
+    private static ReportedFigure?[] SelectDetails(ImmutableArray<ReportedFigure> figures) =>
+        [figures.Find(FigureKind.WithinHospitals), figures.Find(FigureKind.MinusClinicalModel)];
+
+    private IEnumerable<ReportedFigure?> DescribeDetails()
+    {
+        if (totals.Hospitals > 1)
+            yield return Describe(FigureKind.WithinHospitals, totals.Within);
+        yield return Describe(FigureKind.MinusClinicalModel, totals.OverClinical);
     }
 
     private PredictionCurves ReadClinicalCurves(TalliedFigures clinical)
