@@ -46,6 +46,14 @@ public sealed class DraftOutcomeTests
         Assert.Equal(words.CompetingEvents, new StudyWords(Read(draft, "privacy.epsilon=5")).CompetingEvents);
     }
 
+    [Fact]
+    public void The_status_that_is_predicted_among_competing_ones_is_named()
+    {
+        var options = new DraftOptions { Time = "DSS.time", Event = "main_finding", EventValues = ["relapse"] };
+
+        Assert.Equal("relapse", new StudyWords(Read(Draft("alive,relapse,dead", options))).LabelOf("main_finding"));
+    }
+
     [Theory]
     [InlineData("7,8,9,10", "9,10", 8.5)]
     [InlineData("G1,G2,G3,G3", "G3", 2.2)]

@@ -32,8 +32,8 @@ internal static class ShortcutWarning
             return null;
         return "The model may recognise hospitals instead of disease. Its inputs reveal the hospital (AUC "
             + $"{ReportFormat.Value(signature!.Mean)}), and the hospital alone predicts the outcome ({metric} "
-            + $"{ReportFormat.Value(hospital!.Mean)}). Look at the results within hospitals and at a hospital that was left out "
-            + $"(baselines.leftOut).{Advice(comparisons, inputs)}";
+            + $"{ReportFormat.Value(hospital!.Mean)}). Look at the results within hospitals and at a hospital that did not train "
+            + $"(role: external).{Advice(comparisons, inputs)}";
     }
 
     /// <summary>

@@ -14,7 +14,7 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
     private const string SquaresName = "surplus-squares";
 
     /// <summary>The figure is withheld if its noise has a larger standard deviation: one in a hundred would be wrong by 0.1.</summary>
-    private const double MaxNoise = 0.04;
+    public const double MaxNoise = 0.04;
 
     public IEnumerable<Tally> Declare()
     {

@@ -23,8 +23,8 @@ internal sealed class TalliedFigures
         if (model.Plan.CoversTests)
             return;
 
-        // The other figures would describe the same few patients. Only with three or more classes can the common ones still give them.
-        if (Overall is null && !HasTwoCommonClasses())
+        // The other figures would describe the same few patients, unless only a rare class or the noise of the bins is in the way.
+        if (Overall is null && !HasTwoCommonClasses() && !HasEnoughHeldOutEvents())
             return;
 
         Within = ReadWithin();
@@ -113,6 +113,9 @@ internal sealed class TalliedFigures
         return overall is null ? null : overall with { VarianceFactor = VarianceFactor };
     }
 
+    private bool HasEnoughHeldOutEvents() =>
+        IsHeldOut && model.Task is SurvivalTask && Outcomes![1] >= Math.Max(Federation.Tally.MinGroup, model.Reporting.MinimumCell);
+
     private bool HasTwoCommonClasses() => model.Task is MulticlassTask && ListCommonClasses().Length >= 2;
 
     /// <summary>Lists the patients with and without each class that is large enough for a figure.</summary>
@@ -136,6 +139,8 @@ internal sealed class TalliedFigures
 
         if (model.Task is RegressionTask)
             return within;
+        if (IsHeldOut && Math.Sqrt(within.Figure.NoiseVariance) > OverallConcordance.MaxNoise)
+            return null;
 
         // An AUC or a C-index gets the score interval, with the classes' sizes over all hospitals.
         var share = within.Figure with { Value = Math.Max(0, within.Figure.Value), ClassSizes = ListCommonClasses() };

@@ -19,6 +19,9 @@ internal sealed record TalliedPatients(ScoredPatients Scored)
     /// <summary>Gets their clinical columns, as the model reads them.</summary>
     public IReadOnlyList<float[]> Covariates { get; init; } = [];
 
+    /// <summary>Gets the places of the columns that the models have dropped.</summary>
+    public ImmutableArray<int> RareColumns { get; init; } = [];
+
     /// <summary>Gets their numbers of tiles; null unless the model reads slides.</summary>
     public float[]? Tiles { get; init; }
 

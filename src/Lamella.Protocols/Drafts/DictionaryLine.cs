@@ -50,6 +50,14 @@ internal static class DictionaryLine
         if (column == plan.Time)
             return VariableNames.FindEndpoint(column.Name) ?? "";
 
+        // Among competing events, the column's name does not say which one is predicted.
+        if (column == plan.Event && plan.Task.Spec is SurvivalTask { CompetingEvents: true })
+        {
+            var named = plan.Tables.SelectMany(table => SurvivalColumns.ListEventNames(table, column)).ToList();
+            if (named.Count > 0)
+                return string.Join(" or ", named.DistinctBy(CodeNormaliser.KeyOf));
+        }
+
         // The map turns such a column round, so the name alone would mislead a reader of the methods.
         return column == plan.Event && DraftGuess.Censoring([column]) is not null ? "1 for an event, 0 if censored" : "";
     }

@@ -54,13 +54,13 @@ internal sealed class LeftOutArm(Study study, OutputFolder folder, ArmTrainer tr
     {
         Seeds = [key.Seed],
         Baselines = setting.Baselines with
-            {
-                Pooled = true,
-                FineTuned = null,
-                LeftOut = null,
+        {
+            Pooled = true,
+            FineTuned = null,
+            LeftOut = null,
 
-                // The tally of a test set would look for the hospitals' own models, which this part does not train.
-                Local = setting.Baselines.Local && protocol.Split is not CrossValidation { TestSet: true },
-            },
+            // The tally of a test set would look for the hospitals' own models, which this part does not train.
+            Local = setting.Baselines.Local && protocol.Split is not CrossValidation { TestSet: true },
+        },
     };
 }

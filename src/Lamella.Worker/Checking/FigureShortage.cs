@@ -10,10 +10,13 @@ internal static class FigureShortage
     private const int UsualMargin = 8, NoisyMargin = 25;
 
     /// <summary>Says what some tested patients lack, as in "fewer than 30 patients with the event"; null if they suffice.</summary>
-    public static string? Find(StudyProtocol protocol, IReadOnlyList<CohortPatient> tested)
+    public static string? Find(StudyProtocol protocol, IReadOnlyList<CohortPatient> tested, int hospitals)
     {
         var task = protocol.Task;
         var margin = protocol.Plan.CoversTests || task is SurvivalTask ? NoisyMargin : UsualMargin;
+        // Each of two hospitals adds the full noise, which doubles its variance.
+        if (hospitals == 2 && protocol.Plan.HasFullTally)
+            margin = (int)(Math.Sqrt(2) * margin);
         var needed = protocol.Reporting.MinimumCell + margin;
 
         // A C-index needs no censored patients.
@@ -39,7 +42,7 @@ internal static class FigureShortage
             if (tested.Count < Tally.MinGroup)
                 yield return $"The report will have no curves or joint figure for {name}, because its totals would cover "
                     + $"{Readable.Counted(tested.Count, "patient")}; the minimum is {Tally.MinGroup}. Add patients or hospitals to it.";
-            else if (Find(protocol, tested) is { } shortage)
+            else if (Find(protocol, tested, sites.Length) is { } shortage)
                 yield return $"The figure for {name} may be withheld, because it has {shortage}. Add patients or hospitals to it.";
         }
     }

@@ -89,6 +89,16 @@ public sealed class FullTallyTests
         Assert.InRange(power, 80, Studies);
     }
 
+    [Fact]
+    public void Slides_that_mirror_thirty_rare_codes_do_not_add()
+    {
+        const int Studies = 40;
+        int CountClaims(double ownSignal) => TallyTrial.Repeat(Studies, seed => ClaimsGainOverCodes(seed, ownSignal)).Count(claim => claim);
+
+        Assert.InRange(CountClaims(ownSignal: 0), 0, 2);
+        Assert.InRange(CountClaims(ownSignal: 1), 28, Studies);
+    }
+
     [Theory]
     [InlineData(new[] { 46.4, 45.9 }, 90, new[] { 45, 45 })]
     [InlineData(new[] { -2.5, 7.2, 12.1 }, 17, new[] { 0, 6, 11 })]
@@ -127,6 +137,42 @@ public sealed class FullTallyTests
             });
         }
 
+        return ClaimsGain(model, hospitals, seed);
+    }
+
+    /// <summary>A histotype decides the outcome. All its codes are dropped, so the clinical model knows nothing.</summary>
+    private static bool ClaimsGainOverCodes(int seed, double ownSignal)
+    {
+        var chance = new Random(seed);
+        ImmutableArray<int> codes = [.. Enumerable.Range(0, 30)];
+        var effects = Normal.Samples(chance, 0, 1).Take(codes.Length).ToList();
+        var histotype = new Variable { Name = "histotype", Type = VariableType.Code, KnownAt = KnownAt.Diagnosis };
+        var model = Binary with
+        {
+            Dictionary = Binary.Dictionary.Add(histotype with { Codes = [.. codes.Select(code => $"type{code}")] }),
+            Inputs = new InputSpec { Clinical = [histotype.Name], Bags = new BagInput { Dimension = 1 } },
+        };
+
+        var hospitals = new List<TalliedPatients>();
+        for (var hospital = 0; hospital < 3; hospital++)
+        {
+            var patients = Normal.Samples(chance, 0, 1).Take(100).Select(own => (Code: chance.Next(codes.Length), Tissue: own)).ToList();
+            var risks = patients.Select(p => Sigmoid((1.5 * effects[p.Code]) + (ownSignal * p.Tissue)));
+            float[] outcomes = [.. risks.Select(risk => chance.NextDouble() < risk ? 1 : 0)];
+            float[] slides = [.. patients.Select(p => Sigmoid(effects[p.Code] + (0.5 * p.Tissue)))];
+            hospitals.Add(new TalliedPatients(new ScoredPatients(outcomes, slides))
+            {
+                OfSlides = slides,
+                Covariates = patients.ConvertAll(p => codes.Select(code => code == p.Code ? 1f : 0).ToArray()),
+                RareColumns = codes,
+            });
+        }
+
+        return ClaimsGain(model, hospitals, seed);
+    }
+
+    private static bool ClaimsGain(StudyProtocol model, List<TalliedPatients> hospitals, int seed)
+    {
         var figures = TallyTrial.Run(model, hospitals, seed);
         return figures.Plan.SlideGain!.Fits[0].ReadFirst(figures.Totals, figures.VarianceFactor)?.GetInterval().Low > 0;
     }

@@ -25,7 +25,7 @@ internal sealed class AdjustmentText(StudyProtocol model, ImmutableArray<string>
 
         yield return $"It accounts for the hospital and for {ListLabels(gain.Mirror.Variables)}.";
         if (!dropped.IsEmpty)
-            yield return $"The models omit rare or redundant values, which are therefore only partly accounted for: {List(dropped)}.";
+            yield return $"That includes the rare or redundant values that the models omit: {List(dropped)}.";
         if (!gain.Mirror.LeftOut.IsEmpty)
             yield return $"Only the clinical model\u2019s score accounts for {List(gain.Mirror.LeftOut)}.";
 

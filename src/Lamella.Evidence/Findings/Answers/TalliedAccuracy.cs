@@ -7,6 +7,9 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
     /// <summary>A figure that is less above the one within hospitals owes little to the hospitals.</summary>
     private const double MinHospitalGain = 0.03;
 
+    /// <summary>The hospitals' mean errors are named where they cost more R squared than this.</summary>
+    private const double MinOffsetLoss = 0.1;
+
     private static readonly FigureKind[] Kinds = [.. GroupWords.HeldOut.Select(words => words.Kind), FigureKind.Overall];
 
     private readonly string metric = MetricSet.For(protocol.Task).Primary.Name;
@@ -19,14 +22,15 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
         if (known is [var lead, ..])
         {
             headline = string.Join(' ', [DescribeFigure(lead), .. DescribeDoubt(lead)]);
-            paragraphs.Add([.. OutcomeText.Describe(protocol, FindGroup(lead)), .. AccuracyAnswer.Explain(protocol, lead.Value!.Value)]);
-            paragraphs.Add([.. DescribeTest(lead), .. DescribeWithin(lead), .. OutcomeText.DescribeCalibration(FindGroup(lead)?.Curves)]);
+            var group = FindGroup(lead.Kind);
+            paragraphs.Add([.. OutcomeText.Describe(protocol, group), .. AccuracyAnswer.Explain(protocol, lead.Value!.Value)]);
+            paragraphs.Add([.. DescribeTest(lead), .. DescribeWithin(lead), .. OutcomeText.DescribeCalibration(group?.Curves)]);
         }
 
         foreach (var other in known.Skip(1))
             paragraphs.Add([DescribeFigure(other), .. DescribeDoubt(other), .. DescribeTest(other), .. DescribeWithin(other)]);
-        paragraphs.Add(DescribeAbsentOverall());
-        paragraphs.Add(GroupWords.HeldOut.Select(words => figures.FindAbsence(words.Kind)).OfType<string>());
+        paragraphs.Add(DescribeAbsent(FigureKind.Overall));
+        paragraphs.Add(GroupWords.HeldOut.SelectMany(words => DescribeAbsent(words.Kind)));
         if (known.Count == 0)
             paragraphs.Add([.. OutcomeText.Describe(protocol, group: null), .. PointToHospitals()]);
 
@@ -71,8 +75,8 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
             return [figure.High < chance ? "That is worse than guessing." : "Guessing may do as well."];
         if (figure.Hospitals < 2 || protocol.Plan.CoversTests)
             return [];
-        if (FindWithin(figure) is not { } within)
-            return FindGroup(figure) is null ? [] : ["This may only reflect the hospital: too few patients of one hospital differ."];
+        if (FindWithin(figure.Kind) is not { } within)
+            return FindGroup(figure.Kind) is null ? [] : ["This may only reflect the hospital: too few patients of one hospital differ."];
 
         var hospitalGain = figure.Value - within.Value;
         var value = ReportFormat.Value(within.Value);
@@ -85,7 +89,7 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
 
     private IEnumerable<string> DescribeWithin(ReportedFigure figure)
     {
-        if (FindWithin(figure) is not { } within || figure.Hospitals < 2)
+        if (FindWithin(figure.Kind) is not { } within || figure.Hospitals < 2)
             yield break;
         yield return "Within hospitals, where a model gains nothing by recognising the hospital, it reached "
             + $"{ReportFormat.ValueWithInterval(within)}.";
@@ -94,18 +98,26 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
             yield return $"That is {new HospitalShare(within.Hospitals, figure.Hospitals).WithPatients(within.Patients, protocol)}; in the "
                 + "others, no two patients have different outcomes to compare.";
         }
+
+        if (protocol.Task is not RegressionTask || !protocol.Plan.HasFullTally)
+            yield break;
+        yield return "This forgives the model its mean error at each hospital.";
+        if (within.Value - figure.Value > MinOffsetLoss)
+            yield return "That error is large: the predictions are systematically too high or too low at some hospital.";
     }
 
-    private IEnumerable<string> DescribeAbsentOverall()
+    private IEnumerable<string> DescribeAbsent(FigureKind kind)
     {
-        if (figures.FindAbsence(FigureKind.Overall) is not { } absence)
+        if (figures.FindAbsence(kind) is not { } absence)
             yield break;
         yield return absence;
-        if (figures.Find(FigureKind.WithinHospitals) is not { } within)
+        if (FindWithin(kind) is not { } within)
             yield break;
-        var hospitals = new HospitalShare(within.Hospitals, protocol).WithPatients(within.Patients, protocol);
-        yield return $"Within hospitals, where rare classes weigh little, the model reached {ReportFormat.Metric(metric)} "
-            + $"{ReportFormat.ValueWithInterval(within)}. That is {hospitals}.";
+        var reason = protocol.Task is MulticlassTask ? "rare classes weigh little" : "the noise is smaller";
+        yield return $"Within hospitals, where {reason}, the model reached {ReportFormat.Metric(metric)} "
+            + $"{ReportFormat.ValueWithInterval(within)}.";
+        if (kind == FigureKind.Overall)
+            yield return $"That is {new HospitalShare(within.Hospitals, protocol).WithPatients(within.Patients, protocol)}.";
     }
 
     private IEnumerable<string> PointToHospitals()
@@ -114,16 +126,16 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
             yield return "Some hospitals have a figure of their own, under \u201CResults at each hospital\u201D.";
     }
 
-    private GroupFindings? FindGroup(ReportedFigure figure)
+    private GroupFindings? FindGroup(FigureKind kind)
     {
-        if (figure.Kind == FigureKind.Overall)
+        if (kind == FigureKind.Overall)
             return groups.FirstOrDefault();
-        return groups.FirstOrDefault(group => GroupWords.Of(group.Group).Kind == figure.Kind);
+        return groups.FirstOrDefault(group => GroupWords.Of(group.Group).Kind == kind);
     }
 
-    private ReportedFigure? FindWithin(ReportedFigure figure)
+    private ReportedFigure? FindWithin(FigureKind kind)
     {
-        var candidates = figure.Kind == FigureKind.Overall ? figures : FindGroup(figure)?.Figures;
+        var candidates = kind == FigureKind.Overall ? figures : FindGroup(kind)?.Figures;
         return candidates?.Find(FigureKind.WithinHospitals);
     }
 }

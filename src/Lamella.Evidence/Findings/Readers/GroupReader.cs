@@ -17,17 +17,19 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
 
         var clinical = report.Clinical?.ListGroups().First(figures => figures.Group == totals.Group);
         var figures = isMain ? SelectDetails(studyFigures) : DescribeDetails();
+        var clinicalWithin = totals.Tally.ClinicalWithin.ContainsKey(totals.Group) ? clinical?.Within : null;
+        var clinicalCurves = clinical is null ? null : ReadClinicalCurves(clinical);
         var outcomes = totals.Outcomes ?? [];
         var hasSmallOutcome = outcomes.Any(count => count < protocol.Reporting.MinimumCell);
         return group with
         {
             Figures = [.. figures.OfType<ReportedFigure>()],
-            ClinicalWithin = totals.Tally.ClinicalWithin.ContainsKey(totals.Group) ? clinical?.Within?.Figure.Value : null,
+            ClinicalWithin = clinicalWithin?.Figure.Value,
             Flow = ReadFlow(),
             Outcomes = hasSmallOutcome ? [] : [.. outcomes],
             MedianFollowUp = totals.Plan.FollowUp?.Read(totals.Totals, totals.Patients),
             Characteristics = totals.ReadCharacteristics(),
-            ClinicalCurves = clinical is null ? null : ReadClinicalCurves(clinical),
+            ClinicalCurves = clinicalCurves,
         };
     }
 

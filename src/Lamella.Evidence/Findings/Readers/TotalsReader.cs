@@ -60,11 +60,19 @@ internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) :
             small.Add($"about {rarest:0}{where}");
         }
 
+        foreach (var group in Results.Model.ListGroups().Where(group => group is { HasOnlySize: true, Patients: > 0 }))
+            yield return $"With {group.Patients} patients, little can be concluded from the {GroupWords.Of(group.Group).Name}.";
         if (small.Count > 0)
         {
             var counted = Protocol.Task is SurvivalTask ? "Patients with the event" : "Patients of the rarest class";
             yield return $"{counted} are few: {ReportFormat.List(small)}. At least {StudyLimits.EnoughEvents} are recommended, so small "
                 + "differences may be due to chance.";
+        }
+
+        if (Protocol.Plan.HasFullTally)
+        {
+            yield return "Figures over several hospitals carry a little noise that protects patients. Their intervals include it, but "
+                + "they can differ from the hospitals\u2019 own figures in the second decimal.";
         }
 
         if (Results.Model.Deployment is null)

@@ -8,11 +8,19 @@ internal static class PrivacyText
         var p = view.Protocol;
         if (!p.Plan.Sum.IsMasked)
             yield break;
-        yield return $"Hospitals masked their {(p.IsEvaluation ? "totals" : "updates")} in pairs (ECDH on P-256, AES-256 in counter "
-            + "mode), so that only the sum over all of them could be read."
-            + (p.Plan.CoversTests ? "" : " Results on each hospital\u2019s test patients were not masked.");
-        if (NoiseShares.EachAddsAll(p))
-            yield return "With fewer than three hospitals, masks hide nothing from a partner, so each added the full noise.";
+        if (p.Sites.Length == 1)
+        {
+            yield return "A single hospital has no partner for masks, so only noise protected its sums.";
+        }
+        else
+        {
+            yield return $"Hospitals masked their {(p.IsEvaluation ? "totals" : "updates")} in pairs (ECDH on P-256, AES-256 in counter "
+                + "mode), so that only the sum over all of them could be read."
+                + (p.Plan.CoversTests ? "" : " Results on each hospital\u2019s test patients were not masked.");
+            if (NoiseShares.EachAddsAll(p))
+                yield return "With fewer than three hospitals, masks hide nothing from a partner, so each added the full noise.";
+        }
+
         if (p.Plan.RepeatsSteps)
             yield return "Every hospital repeated each step of a regression from the signed sums.";
         if (p.Plan.PerturbsGradients)

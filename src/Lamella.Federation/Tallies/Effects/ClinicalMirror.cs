@@ -61,7 +61,12 @@ internal sealed class ClinicalMirror
         var equations = new NewtonStep([.. totals[NameOf(output)], .. totals[ColumnsName]], width);
         var inverse = equations.Invert(Ridge) ?? equations.Invert(2 * Ridge);
         var coefficients = inverse is null ? new double[width] : equations.Solve(inverse);
-        return LeastSquares.Centre([.. ListRows(patients).Select(row => NewtonStep.Dot(row, coefficients))]);
+        var mirrored = LeastSquares.Centre([.. ListRows(patients).Select(row => NewtonStep.Dot(row, coefficients))]);
+
+        // The ridge leaves most of what a rare code explains, so the hospital fits that rest on its own patients.
+        double[] rest = [.. scores[output].Standardise(patients, totals).Zip(mirrored, (score, part) => score - part)];
+        var rare = patients.RareColumns.Select(column => patients.Covariates.Select(row => (double)row[column]).ToArray());
+        return [.. mirrored.Zip(LeastSquares.Project(rest, rare), (common, ofRare) => common + ofRare)];
     }
 
     private static string NameOf(int output) => $"mirror-{output + 1}";

@@ -19,9 +19,38 @@ internal static class LeastSquares
         return cells;
     }
 
+    /// <summary>Gets the part of some values that centred columns explain, by the Gram-Schmidt process.</summary>
+    public static double[] Project(double[] values, IEnumerable<double[]> columns)
+    {
+        const double RoundingError = 1e-8;
+        var basis = new List<double[]>();
+        var explained = new double[values.Length];
+        foreach (var column in columns.Select(Centre))
+        {
+            foreach (var earlier in basis)
+                AddMultiple(column, earlier, -GetSlope(column, earlier));
+
+            // Nothing remains of a column that is constant, or that follows from the earlier ones.
+            if (NewtonStep.Dot(column, column) < RoundingError)
+                continue;
+            basis.Add(column);
+            AddMultiple(explained, column, GetSlope(values, column));
+        }
+
+        return explained;
+    }
+
     public static double[] Centre(double[] values)
     {
         var mean = values.DefaultIfEmpty().Average();
         return Array.ConvertAll(values, value => value - mean);
+    }
+
+    private static double GetSlope(double[] y, double[] x) => NewtonStep.Dot(x, y) / NewtonStep.Dot(x, x);
+
+    private static void AddMultiple(double[] sum, double[] values, double factor)
+    {
+        for (var row = 0; row < sum.Length; row++)
+            sum[row] += factor * values[row];
     }
 }

@@ -109,6 +109,14 @@ internal static partial class SurvivalColumns
         bool IsPlain(string status) => status.StartsWith('0') || Censored().IsMatch(status) || YesNo.Of(status, [.. statuses]) is not null;
     }
 
+    /// <summary>Lists the statuses in words that count as the event.</summary>
+    public static IEnumerable<string> ListEventNames(DraftTable table, DraftColumn events)
+    {
+        if (!table.Decisions.Codes.TryGetValue(CommonColumns.OwnName(table, events), out var translated))
+            return [];
+        return translated.Where(cell => cell.Value == "1" && cell.Key.Any(char.IsLetter)).Select(cell => cell.Key);
+    }
+
     /// <param name="sign">Why the column is in doubt, as a clause.</param>
     public static LamellaException Undecided(DraftColumn column, string sign) => new(ErrorCodes.UsageWrong,
         $"Column '{column.Name}' {sign}, so it is unclear whether 1 means the event. A wrong guess would swap events and censored "

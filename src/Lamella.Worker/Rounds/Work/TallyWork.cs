@@ -48,6 +48,7 @@ internal sealed class TallyWork(LocalStatistics statistics) : IRoundWork
         var model = statistics.Method.Model;
         var weights = ReadWeights(round);
         var compared = round.Plan.Compared!;
+        var columns = CovariateLayout.Columns(model);
         var progress = round.Progress ?? (_ => { });
         var groups = new Dictionary<PatientGroup, TalliedPatients>();
         var predictions = new List<SeedScores>();
@@ -66,6 +67,7 @@ internal sealed class TallyWork(LocalStatistics statistics) : IRoundWork
                 Clinical = compared.ReadClinical(byId),
                 OfSlides = TestScores.PredictSlides(model, round.Trainer, weights, patients, round.Cancellation),
                 Covariates = byId.ConvertAll(patient => patient.Covariates.ToArray()),
+                RareColumns = [.. round.Order.Attempt!.Dropped.Select(name => columns.IndexOf(name))],
                 Tiles = model.Inputs.Bags is null ? null : [.. byId.Select(patient => (float)((PatientBag)patient.Bag!).Tiles.Count)],
             };
         }
