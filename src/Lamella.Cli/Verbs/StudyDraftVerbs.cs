@@ -118,7 +118,7 @@ internal static class StudyDraftVerbs
         var drafted = StudyDrafter.Draft(request, (request.Output.Length > 0 ? output : notes).WriteLine);
         if (drafted.MapFolder is not null)
         {
-            WriteNextSteps(drafted, request.Output, parsed, output);
+            WriteNextSteps(drafted, request, parsed, output);
             return;
         }
 
@@ -126,8 +126,9 @@ internal static class StudyDraftVerbs
         notes.WriteLine("A study also needs a map for each hospital. To write the protocol and the maps, add: --out study.yaml");
     }
 
-    private static void WriteNextSteps(StudyDraftResult drafted, string protocol, ParseResult parsed, TextWriter output)
+    private static void WriteNextSteps(StudyDraftResult drafted, StudyDraftRequest request, ParseResult parsed, TextWriter output)
     {
+        var protocol = request.Output;
         var (draft, data, maps, isEncoderUnnamed) = drafted;
         output.WriteLine($"Drafted {protocol}, with {draft.Maps.Count} site map{(draft.Maps.Count == 1 ? "" : "s")} in {maps}.");
         foreach (var note in draft.ColumnNotes.Concat(draft.SiteNotes))
@@ -136,7 +137,7 @@ internal static class StudyDraftVerbs
         if (isEncoderUnnamed)
             output.WriteLine("The bags do not name their encoder, so Lamella cannot check that all hospitals used the same one. If they "
                 + "did, name it in every map: add --encoder NAME --force");
-        if (draft.Maps.Count == 1)
+        if (draft.Maps.Count == 1 && request.Site.Length == 0)
             output.WriteLine("The study has one hospital only. If a column names the hospital, add: --site COLUMN --force");
         foreach (var doubt in draft.Doubts)
             output.WriteLine($"{doubt} If another column names the patients, add: --id COLUMN --force");

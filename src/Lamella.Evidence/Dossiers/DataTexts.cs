@@ -24,9 +24,11 @@ internal static class DataTexts
                     ? $"the images: {Home}. {DescribeSums(protocol, bags)}" : Home));
         }
 
-        data.Add(new DossierData("patient ids", "ids or pseudonyms from the hospital's own tables", "link tables and slides, and assign "
-            + "patients to training and test sets", Home));
-        data.Add(new DossierData("model weights and metrics", "computed from all patients together", "the result of the study",
+        var onlyTests = protocol.IsEvaluation || HeldOutTexts.OnlyTallies(subject);
+        var useOfIds = onlyTests ? "link tables and slides" : "link tables and slides, and assign patients to training and test sets";
+        var results = onlyTests ? "test results" : "model weights and metrics";
+        data.Add(new DossierData("patient ids", "ids or pseudonyms from the hospital's own tables", useOfIds, Home));
+        data.Add(new DossierData(results, "computed from all patients together", "the result of the study",
             "leave the hospital in the messages below, and may reveal something about patients"));
         return data;
     }

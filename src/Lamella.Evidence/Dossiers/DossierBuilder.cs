@@ -32,7 +32,7 @@ internal static class DossierBuilder
             [.. protocol.Sites.OrderBy(s => s.Id)
                 .Select(s => new DossierSite(s.Id.Value, s.Name, s.Role == SiteRole.Train ? "trains and tests" : "tests only"))],
             ProtectionTexts.Of(subject),
-            RetentionTexts.Of(protocol, subject.Hospital),
+            RetentionTexts.Of(subject),
             RiskTexts.Of(subject),
             ArticleTexts.All,
             subject.Hospital is { } hospital ? Terms(hospital) : null)

@@ -30,8 +30,8 @@ internal static class DossierPage
                 Study(dossier.Study),
                 Part("coordinator", El("p", Class("seen"), dossier.CoordinatorSees)),
                 Data(dossier),
-                Part("messages", El("p", "Nothing else leaves the hospital. The site writes each message to its log before sending it, "
-                    + "and never sends one above its size limit."), Releases(dossier.Releases), Messages(dossier.Messages)),
+                Part("messages", El("p", "Nothing else leaves the hospital. No message is sent above its size limit. "
+                    + MessageTexts.Logging), Releases(dossier.Releases), Messages(dossier.Messages)),
                 Statements(dossier.Statements),
                 Volume(dossier.Volume),
                 Part("sites", Table("Hospitals in the protocol.", ["Site", "Name", "Role"],

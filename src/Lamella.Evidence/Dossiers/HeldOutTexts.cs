@@ -11,18 +11,28 @@ internal static class HeldOutTexts
         return protocol.Plan.HasFullTally && (protocol.IsEvaluation || isExternal);
     }
 
-    /// <summary>Says who can read the totals of each held-out group; empty without any.</summary>
-    public static string DescribeMasks(StudyProtocol protocol)
+    /// <summary>Says who can read the totals of each held-out group that the dossier's hospitals are in; empty without any.</summary>
+    public static string DescribeMasks(DossierSubject subject)
     {
-        var clauses = protocol.Plan.Groups.HeldOut.Select(group => Disclosure.DescribeHeldOut(protocol, group));
+        var protocol = subject.Protocol;
+        var groups = protocol.Plan.Groups;
+        var own = groups.HeldOut.Where(group => subject.Hospital is null || groups.ListSites(group).Contains(subject.Hospital.Site));
+        var clauses = own.Select(group => Disclosure.DescribeHeldOut(protocol, group));
         return string.Join(' ', clauses.Select(clause => $"{ReportFormat.Capital(clause)}."));
     }
 
-    /// <summary>Gets whether masks mix the totals of a dossier's hospital with those of others. In a validation, all are alike.</summary>
-    public static bool AreMixed(DossierSubject subject)
+    /// <summary>Gets whether a dossier's hospital is the only one in its group.</summary>
+    public static bool IsAlone(DossierSubject subject) => IsAlone(subject.Protocol, subject.Hospital?.Site);
+
+    /// <summary>Gets whether a hospital is the only one in its group, so that the group's totals are its own.</summary>
+    /// <param name="site">The hospital; null for any of the study's main hospitals.</param>
+    public static bool IsAlone(StudyProtocol protocol, SiteId? site)
     {
-        var groups = subject.Protocol.Plan.Groups;
-        var site = subject.Protocol.Sites.First(spec => subject.Hospital is null || spec.Id == subject.Hospital.Site);
-        return groups.FindHeldOut(site) is { } group && groups.ListSites(group).Length > 1;
+        if (!protocol.Plan.HasFullTally)
+            return false;
+        if (site is not { } id || protocol.MainSites.Contains(id))
+            return protocol.MainSites.Length == 1;
+        var groups = protocol.Plan.Groups;
+        return groups.HeldOut.Any(group => groups.ListSites(group).SequenceEqual([id]));
     }
 }

@@ -3,6 +3,10 @@ namespace Lamella.Evidence;
 /// <summary>Describes every kind of message that leaves a hospital. A test compares the list with the declared kinds.</summary>
 internal static class MessageTexts
 {
+    /// <summary>Says when messages reach the hospital's log.</summary>
+    public const string Logging = "The site writes updates and signed statements to its log before sending them. Status messages and "
+        + "requests for files, which contain nothing about patients, are counted and written later.";
+
     private const string Coordinator = "the coordinator", NotKept = "not kept after the answer";
 
     private static readonly ImmutableArray<(string Name, string WhatFor, string Recipient, string Retention)> Words =
@@ -18,14 +22,21 @@ internal static class MessageTexts
 
     public static IReadOnlyList<DossierMessage> Of(DossierSubject subject, StudyTraffic volume)
     {
-        var update = DescribeUpdate(subject.Protocol);
+        var update = DescribeUpdate(subject.Protocol, DescribeUpdateRetention(subject));
         if (HeldOutTexts.OnlyTallies(subject))
-            update.WhatFor = "Sends counts and sums over the tested patients, with noise and masks. It changes no model.";
-        if (subject.Protocol.IsEvaluation && subject.Protocol.Plan.HasTotals)
-            update.Recipient = "the coordinator and the study's other hospitals";
+        {
+            var protection = HeldOutTexts.IsAlone(subject) ? "noise. All members can read them" : "noise and masks";
+            update.WhatFor = $"Sends counts and sums over the tested patients, with {protection}. It changes no model.";
+            update.Recipient = HeldOutTexts.IsAlone(subject)
+                ? "the coordinator; the totals reach all members through the ledger"
+                : "the coordinator and the study's other hospitals";
+        }
         else if (subject.Protocol.Plan.HasFullTally && subject.Protocol.MainSites.Length < subject.Protocol.Sites.Length)
+        {
             update.Recipient += "; for the totals also the hospitals that only test";
-        return [.. Words.Append(update).Select(w => Of(w.Name, w.WhatFor, w.Recipient, w.Retention, volume))];
+        }
+
+        return [.. Words.Append(update).Select(w => Of(w.Name, w.WhatFor, w.Recipient, w.Retention, volume, subject))];
     }
 
     /// <summary>Lists the files that the dossier's hospitals send.</summary>
@@ -35,7 +46,7 @@ internal static class MessageTexts
         if (!HeldOutTexts.OnlyTallies(subject))
             return subject.Protocol.IsEvaluation ? [] : all;
         var tallies = all.Where(release => release.Round == NameOf(RoundKind.Tally));
-        return tallies.Select(release => release with { Masked = HeldOutTexts.AreMixed(subject) });
+        return tallies.Select(release => release with { Masked = !HeldOutTexts.IsAlone(subject) });
     }
 
     /// <summary>Lists the files of the plan.</summary>
@@ -58,10 +69,16 @@ internal static class MessageTexts
             });
 
     /// <summary>Gets how long the coordinator keeps an update.</summary>
-    public static string DescribeUpdateRetention(StudyProtocol protocol) => protocol.Plan.Sum.IsMasked
-        ? "masked, until the next round is recorded at the latest, then deleted" : "until the round is recorded, then deleted";
+    public static string DescribeUpdateRetention(DossierSubject subject)
+    {
+        const string UntilNext = "until the next round is recorded at the latest, then deleted";
+        if (!subject.Protocol.Plan.Sum.IsMasked)
+            return "until the round is recorded, then deleted";
+        return HeldOutTexts.IsAlone(subject) ? $"{UntilNext}; the totals stay in the ledger" : $"masked, {UntilNext}";
+    }
 
-    private static (string Name, string WhatFor, string Recipient, string Retention) DescribeUpdate(StudyProtocol protocol) => (
+    private static (string Name, string WhatFor, string Recipient, string Retention) DescribeUpdate(StudyProtocol protocol, string kept) =>
+    (
         "update",
         "Sends the changes to the model from one round of training. They are computed from all training patients of the site and name none "
             + "of them." + (protocol.Plan.Guarantee is null ? "" : " The site adds noise.")
@@ -74,15 +91,18 @@ internal static class MessageTexts
             ? $"the coordinator; in a regression{(!protocol.Plan.HasTotals ? "" : " and for the totals")} also the other training "
             + "hospitals"
             : !protocol.Plan.HasTotals ? "the coordinator only" : "the coordinator; for the totals also the other training hospitals",
-        $"at the coordinator: {DescribeUpdateRetention(protocol)}");
+        $"at the coordinator: {kept}");
 
     private static string NameOf(RoundKind kind) => kind.ToString().ToLowerInvariant();
 
-    private static DossierMessage Of(string name, string whatFor, string recipient, string retention, StudyTraffic volume)
+    private static DossierMessage Of(string name, string whatFor, string recipient, string retention, StudyTraffic volume,
+        DossierSubject subject)
     {
         var kind = EgressKinds.All.Single(k => k.Name == name);
         var most = kind == EgressKinds.Update ? volume.MaxUpdateBytes : kind.MaxBytes;
-        return new DossierMessage(name, whatFor, most, recipient, retention,
-            [.. kind.Fields.Select(f => new DossierField(f.Name, f.Words, FieldUse.Always))]);
+        var fields = kind.Fields.Select(f => new DossierField(f.Name, f.Words, FieldUse.Always));
+        if (kind == EgressKinds.Update && HeldOutTexts.OnlyTallies(subject))
+            fields = fields.Select(f => f.Name == "data" ? new DossierField(f.Name, "counts and sums, with noise", FieldUse.Always) : f);
+        return new DossierMessage(name, whatFor, most, recipient, retention, [.. fields]);
     }
 }

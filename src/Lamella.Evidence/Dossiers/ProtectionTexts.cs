@@ -15,8 +15,8 @@ internal static class ProtectionTexts
         [
             new("Data stay at the hospital", On, "The program reads slides, tables, labels and ids at the hospital. "
                 + "No message contains them."),
-            new("Closed list of messages", On, "The site sends only declared kinds of message, each within its size limit, and writes "
-                + "each one to the hospital's log first."),
+            new("Closed list of messages", On, "The site sends only declared kinds of message, each within its size limit. "
+                + MessageTexts.Logging),
             new("Approval by the hospital", On, $"{work} starts only after a person at the hospital approves this protocol, by the hash "
                 + "of what they read. They can revoke it at any time, with immediate effect."),
             new("The hospital's policy", On, "Rules that the hospital sets. The coordinator cannot override them, nor can a "
@@ -52,8 +52,8 @@ internal static class ProtectionTexts
             return protocol.IsEvaluation ? [] : OfTraining(subject, protocol);
         return
         [
-            new("Secure aggregation", HeldOutTexts.AreMixed(subject) ? On : Off, HeldOutTexts.DescribeMasks(protocol)),
-            new("Noise on totals", On, TallyTexts.Describe(protocol)),
+            new("Secure aggregation", HeldOutTexts.IsAlone(subject) ? Off : On, HeldOutTexts.DescribeMasks(subject)),
+            new("Noise on totals", On, TallyTexts.Describe(subject)),
         ];
     }
 
@@ -70,7 +70,7 @@ internal static class ProtectionTexts
             _ => "Large updates are scaled down to a maximum norm.",
         }),
         new("Secure aggregation", protocol.Plan.Sum.HidesHospitals ? On : Off, RecipientTexts.DescribeMasks(subject)),
-        .. protocol.Plan.Sum.HidesHospitals || protocol.Plan.HasFullTally ? OfMasks(protocol, subject.Hospital?.History) : [],
+        .. protocol.Plan.Sum.HidesHospitals || protocol.Plan.HasFullTally ? OfMasks(subject) : [],
     ];
 
     private static DossierProtection ConfirmedKeys(DossierHistory? history)
@@ -85,10 +85,11 @@ internal static class ProtectionTexts
         return new(Name, Off, $"{Words} Unconfirmed: {string.Join(", ", history.UnconfirmedSites)}.");
     }
 
-    private static IEnumerable<DossierProtection> OfMasks(StudyProtocol protocol, DossierHistory? history)
+    private static IEnumerable<DossierProtection> OfMasks(DossierSubject subject)
     {
+        var protocol = subject.Protocol;
         if (protocol.Plan.Sum.HidesHospitals)
-            yield return ConfirmedKeys(history);
+            yield return ConfirmedKeys(subject.Hospital?.History);
         if (protocol.Plan.CountsCodes && protocol.MainSites.Length == 1)
             yield return new("Rare codes dropped", On, $"Regressions omit columns that fewer than about {RareCodes.MinCount} patients "
                 + "have.");
@@ -98,7 +99,7 @@ internal static class ProtectionTexts
                     : $". A column stays if about {common} patients of one hospital have it. If no other hospital has it, its sums "
                         + "describe that hospital's patients alone, despite the masks."));
         if (protocol.Analyses is not null)
-            yield return new("Noise on totals", On, TallyTexts.Describe(protocol));
+            yield return new("Noise on totals", On, TallyTexts.Describe(subject));
         if (!protocol.Plan.RepeatsSteps)
             yield break;
         yield return new("Perturbation", protocol.Plan.PerturbsGradients ? On : Off, protocol.Plan.PerturbsGradients

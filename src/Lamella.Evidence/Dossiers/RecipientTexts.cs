@@ -13,7 +13,7 @@ internal static class RecipientTexts
             : $"{DescribeMasks(subject)} {DescribeNoise(protocol)}";
         if (!protocol.IsEvaluation && HeldOutTexts.OnlyTallies(subject))
             seen = "This hospital does not train. It tests the models of the others, and the coordinator sees the results that it signs.";
-        return $"{seen} {HeldOutTexts.DescribeMasks(protocol)}".TrimEnd();
+        return $"{seen} {HeldOutTexts.DescribeMasks(subject)}".TrimEnd();
     }
 
     /// <summary>Describes who can read updates, and on what condition.</summary>

@@ -13,7 +13,7 @@ internal static class RiskTexts
             new("Results can reveal a patient's outcome", "Someone who chooses the model can make its results depend on one patient whose "
                 + "values they know. The smallest cell counts patients of an outcome, and does not prevent this. Approve models of "
                 + "known origin, and ask for the passport."),
-            .. OfTotals(protocol),
+            .. OfTotals(subject),
         ] :
         [
             new("An update can contain a patient's values", DescribeRows(subject)),
@@ -21,7 +21,7 @@ internal static class RiskTexts
             new("Updates may reveal a patient's outcome", DescribeOutcomes(subject)),
             .. protocol.Plan.Sum.HidesHospitals ? OfMasks(protocol) : [],
             .. OfSmallHospitals(subject),
-            .. OfTotals(protocol),
+            .. OfTotals(subject),
             new("Patient counts are shared",
                 $"Each update states its number of training patients{(protocol.Plan.RoundsCounts ? " (with noise)" : "")}, whatever the "
                 + "smallest cell and the hospital's policy say, because training needs that number. "
@@ -95,11 +95,11 @@ internal static class RiskTexts
             + "their outcomes from its sums."
         : "";
 
-    private static DossierLine[] OfTotals(StudyProtocol protocol)
+    private static DossierLine[] OfTotals(DossierSubject subject)
     {
-        if (protocol.Analyses is null || protocol.Plan.CoversTests)
+        if (!TallyTexts.AreRevealing(subject.Protocol))
             return [];
-        return [new("The report's totals carry no guarantee", TallyTexts.DescribeRisk(protocol))];
+        return [new("The report's totals carry no guarantee", TallyTexts.DescribeRisk(subject))];
     }
 
     private static IEnumerable<DossierLine> OfMasks(StudyProtocol protocol) =>

@@ -47,7 +47,7 @@ internal static class SummaryTexts
             new("Can an attacker tell who took part?", RiskTexts.DescribeMembership(subject)),
             new("Can an attacker read outcomes?", RiskTexts.DescribeOutcomes(subject)),
         ];
-        risks.Add(new("Can results reveal a patient?", $"Yes, in special cases: {AuditTexts.RevealingResults}"));
+        risks.Add(new("Can results reveal a patient?", $"Yes. {TallyTexts.SummariseRisk(protocol, hospital?.Site)}"));
         if (trains && hospital?.History is { } history)
             risks.AddRange(DescribeHistory(protocol, hospital.Policy, history));
         if (hospital?.PolicyObjection is { } objection)

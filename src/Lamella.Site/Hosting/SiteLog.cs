@@ -29,6 +29,9 @@ internal static partial class SiteLog
     [LoggerMessage(1011, LogLevel.Information, "Study {Study}: {Run}, round {Round} finished; the update is based on {Patients} patients.")]
     public static partial void RoundFinished(this ILogger log, LogText study, LogText run, int round, long patients);
 
+    [LoggerMessage(1015, LogLevel.Information, "Study {Study}: {Run}, round {Round} finished; it adds to the report's totals.")]
+    public static partial void TallyFinished(this ILogger log, LogText study, LogText run, int round);
+
     [LoggerMessage(1012, LogLevel.Information, "Study {Study}: scoring of {Run} started.")]
     public static partial void ScoringStarted(this ILogger log, LogText study, LogText run);
 

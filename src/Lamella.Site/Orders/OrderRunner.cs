@@ -92,7 +92,10 @@ public sealed class OrderRunner(UpdatePipeline pipeline, Func<SiteOrder, StudySt
         log.RoundStarted(study.Protocol.Study, Readable.Run(order.Run), order.Round);
         var update = await pipeline.TrainAsync(order, study, await prepare(order, study, cancellation),
             step => post(agent => agent.ReportProgress(order, step.Done, step.Steps)), cancellation);
-        log.RoundFinished(study.Protocol.Study, Readable.Run(order.Run), order.Round, update.Samples);
+        if (order.Kind == RoundKind.Tally)
+            log.TallyFinished(study.Protocol.Study, Readable.Run(order.Run), order.Round);
+        else
+            log.RoundFinished(study.Protocol.Study, Readable.Run(order.Run), order.Round, update.Samples);
         return agent => agent.Complete(order, update);
     }
 

@@ -48,12 +48,12 @@ internal static class StudySummary
         if (protocol.IsEvaluation)
         {
             Line("trains", $"nothing: it tests the finished model {Readable.Hash(protocol.Start!.Model)}, which the site checks");
-            Line("leaves", $"results of this test only{DescribeTotals(protocol)}");
+            Line("leaves", $"results of this test only{DescribeTotals(protocol, new SiteId(site))}");
         }
         else if (!isTraining)
         {
             Line("trains", "nothing: it tests the models that the other hospitals have trained");
-            Line("leaves", $"results of these tests only{DescribeTotals(protocol)}");
+            Line("leaves", $"results of these tests only{DescribeTotals(protocol, new SiteId(site))}");
         }
         else
         {
@@ -102,7 +102,7 @@ internal static class StudySummary
         IEnumerable<string?> ofTraining = review.MaxPatients == 0 ? [] : [AuditTexts.DescribeRebuilt(protocol, review.Leak),
             .. AuditTexts.DescribeMembership(protocol, review.Membership, isOneHospital: true),
             AuditTexts.DescribeOutcomes(review.Membership)];
-        foreach (var (i, line) in ofTraining.OfType<string>().Append($"In special cases, {AuditTexts.RevealingResults}").Index())
+        foreach (var (i, line) in ofTraining.OfType<string>().Append(TallyTexts.SummariseRisk(protocol, new SiteId(site))).Index())
             Line(i == 0 ? "risks" : "", line);
         return lines;
 
@@ -142,10 +142,12 @@ internal static class StudySummary
     }
 
     /// <summary>Says what a hospital that only tests sends beside its results.</summary>
-    private static string DescribeTotals(StudyProtocol protocol)
+    private static string DescribeTotals(StudyProtocol protocol, SiteId site)
     {
         if (protocol.Analyses is null)
             return "";
+        if (HeldOutTexts.IsAlone(protocol, site))
+            return ", with counts and sums for the report, which have noise and which all members can read";
         if (protocol.Plan.HasFullTally)
             return ", with a key for masks, and masked counts and sums for the report's figures, curves and table of patients";
         return ", with counts and sums for the report, which have noise but no masks and stand under this hospital's name";

@@ -94,6 +94,24 @@ public sealed class DossierSummaryTests : IDisposable
         Assert.All(["Training starts", "model update", "gradients over all"], words => Assert.DoesNotContain(words, text));
     }
 
+    [Theory]
+    [InlineData("", "", true)]
+    [InlineData(", {id: lake, role: external}", ", lake", false)]
+    public void An_external_hospital_is_promised_masks_only_if_another_shares_its_totals(string other, string id, bool isAlone)
+    {
+        var study = TrainingWays.Of("drafted-two", $"sites=[{{id: north}}, {{id: south}}, {{id: river, role: external}}{other}]",
+            $"split={{kind: cross-validation, folds: 5, testSet: true, outsideTestSet: [river{id}]}}");
+        var training = AtNorth(study, History);
+        var external = training with { Hospital = training.Hospital! with { Site = new SiteId("river") } };
+        var text = example.Write(external).Text;
+
+        Assert.All(["noise and masks", "masked sums", "masked, until"], words => Assert.Equal(!isAlone, text.Contains(words)));
+        Assert.Equal(isAlone, Opening(external).Contains("All members can read the hospital's totals"));
+        Assert.Contains("can read a patient's outcome", Opening(external));
+        Assert.DoesNotContain("totals of the test set", text);
+        Assert.Contains("totals of the test set", Opening(training));
+    }
+
     private static DossierSubject AtNorth(StudyProtocol protocol, DossierHistory history, MembershipRisk? risk = null) =>
         DossierExample.AtNorth with
         {

@@ -47,7 +47,7 @@ internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, StudyRevie
     /// <summary>Names the gravest risk that applies: patients' values, then their outcomes, then who took part.</summary>
     private string DescribeRisk() => review switch
     {
-        _ when !trains => $"In special cases, {AuditTexts.RevealingResults}",
+        _ when !trains => TallyTexts.SummariseRisk(protocol, site),
         { Leak: { Rebuilt: > 0 } leak } =>
             $"A trial attack computed the data of {leak.Rebuilt:N0} of {leak.Patients:N0} patients from this hospital's updates."
             + (IsHidden ? " Only the sum with other hospitals hides them." : ""),
