@@ -20,6 +20,9 @@ internal sealed record StudyQuestion
 
     public ImmutableArray<Criterion>? Include { get; init; }
 
+    /// <inheritdoc cref="StudyProtocol.Stain"/>
+    public string? Stain { get; init; }
+
     public required TaskSpec Task { get; init; }
 
     /// <summary>Gets the encoder with which hospitals are to extract their slides, in words; null for a study without slides.</summary>
@@ -52,6 +55,7 @@ internal sealed record StudyQuestion
         Dictionary = [.. study.Dictionary.IntersectBy(
             [.. study.Inputs.Clinical, .. study.Task.OutcomeVariables, .. (study.Include ?? []).Select(c => c.Variable)], v => v.Name)],
         Include = study.Include,
+        Stain = study.Stain,
         Task = study.Task is SurvivalTask task ? new SurvivalTask(task.Time, task.Event) : study.Task,
         Encoder = study.Inputs.Bags is null ? null : $"as in the study {study.Study}",
     };
@@ -80,6 +84,7 @@ internal sealed record StudyQuestion
         Sites = Sites,
         Dictionary = Dictionary,
         Include = Include,
+        Stain = Stain,
         Task = Task,
         Inputs = new InputSpec { Clinical = [.. Predictors.Select(variable => variable.Name)] },
         Split = new CrossValidation(),
@@ -90,7 +95,7 @@ internal sealed record StudyQuestion
         Baselines = new BaselineSpec(),
     };
 
-    private string DescribeCounted() => ProtocolEncoding.EncodeText(new { Task, Include, Encoder, Dictionary });
+    private string DescribeCounted() => ProtocolEncoding.EncodeText(new { Task, Include, Stain, Encoder, Dictionary });
 
     /// <summary>A site does not rely on the checks of the coordinator.</summary>
     private bool IsComplete() =>

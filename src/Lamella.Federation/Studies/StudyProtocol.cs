@@ -35,6 +35,9 @@ public sealed record StudyProtocol
     /// <summary>Gets whether patients without a bag are excluded; null: such a patient is an error.</summary>
     public bool? RequireSlides { get; init; }
 
+    /// <summary>Gets the stain of the slides that the study uses; null or <c>any</c>: every stain.</summary>
+    public string? Stain { get; init; }
+
     /// <summary>Gets what is predicted.</summary>
     public required TaskSpec Task { get; init; }
 

@@ -19,6 +19,9 @@ internal static class PatientLines
     public static IEnumerable<string> Include(ImmutableArray<Criterion>? criteria) =>
         criteria is null ? [] : [$"include: [{string.Join(", ", criteria.Value.Select(Criterion))}]"];
 
+    public static IEnumerable<string> Stain(string? stain) =>
+        stain is null ? [] : [$"stain: {Of(stain)}   # slides of another stain are left out; {Stains.Any} takes all"];
+
     public static string Task(TaskSpec spec) => "task: " + spec switch
     {
         SurvivalTask task => MapOf($"kind: survival, time: {Of(task.Time)}, event: {Of(task.Event)}",

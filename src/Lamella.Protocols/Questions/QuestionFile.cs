@@ -6,7 +6,7 @@ internal static class QuestionFile
     private static readonly GroupSchema Root = new(
     [
         .. StudySchema.Root.Pick("study", "title", "question", "sites", "dictionary", "task").Select(key => key with { Required = true }),
-        .. StudySchema.Root.Pick("include"),
+        .. StudySchema.Root.Pick("include", "stain"),
         new("encoder", SharedSchemas.Text, "The encoder with which hospitals are to extract their slides; left out: no slides."),
     ]);
 
@@ -43,6 +43,7 @@ internal static class QuestionFile
             Sites = [.. ProtocolEncoding.Decode<SiteSpec[]>(Root.Json(root, "sites")!).OrderBy(site => site.Id)],
             Dictionary = StudyBuilder.Dictionary(root),
             Include = Root.Json(root, "include") is { } criteria ? ProtocolEncoding.Decode<ImmutableArray<Criterion>>(criteria) : null,
+            Stain = root["stain"]?.Text,
             Task = StudyBuilder.Task(root),
             Encoder = root["encoder"]?.Text,
         };
@@ -57,7 +58,8 @@ internal static class QuestionFile
     [
         $"study: {YamlText.Of(question.Study)}", $"title: {YamlText.Of(question.Title)}", $"question: {YamlText.Of(question.Question)}",
         "sites:", .. question.Sites.Select(PatientLines.Site),
-        .. PatientLines.Dictionary(question.Dictionary), .. PatientLines.Include(question.Include), PatientLines.Task(question.Task),
+        .. PatientLines.Dictionary(question.Dictionary), .. PatientLines.Include(question.Include), .. PatientLines.Stain(question.Stain),
+        PatientLines.Task(question.Task),
         question.Encoder is { } encoder ? $"encoder: {YamlText.Of(encoder)}\n" : "",
     ]);
 

@@ -17,6 +17,8 @@ internal static class StudySchema
         new("sites", new ListSchema(SiteSchema(), 1, 1000), "The hospitals.", true),
         new("dictionary", new ListSchema(VariableSchema(), 1, 100_000), "Every variable the study reads.", true),
         new("include", new ListSchema(CriterionSchema(), 1, 100), "Inclusion criteria that every patient must meet. Default: none."),
+        new("stain", Text, "The stain of the study's slides: H&E, the name of another stain, or any. A slide whose row states another "
+            + "stain is left out. Default: any."),
         new("requireSlides", Flag, "Whether patients without a bag are excluded. By default, such a patient is an error."),
         new("task", TaskSchema(), "What is predicted.", true),
         new("inputs", InputSchema(), "What the outcome is predicted from.", true),

@@ -23,6 +23,8 @@ public sealed record LedgerFormat(string? Study, ImmutableSortedDictionary<strin
         var names = WrittenNames.OfEvent(body.AsMemory());
         if (e is StudyProposed proposed)
             names.UnionWith(WrittenNames.OfProtocol(proposed.Protocol));
+        if (e is QuestionAsked asked && StudyQuestion.Decode(asked.Protocol) is not null)
+            names.UnionWith(WrittenNames.OfProtocol(asked.Protocol));
         return new LedgerFormat(EventEnvelope.Read(body.AsSpan())?.StudyHash, names.Where(name => FormatNames.FormatOf(name) > First)
             .ToImmutableSortedDictionary(name => name, FormatNames.FormatOf, StringComparer.Ordinal));
     }
