@@ -34,14 +34,19 @@ public static class Simulation
         protocol = study.Protocol;
         var models = study.EachModel().Select(model => new SimulatedModel(model, seeds, options)).ToList();
         var ofPolicy = options.Policy is { } policy ? SimulatedApprovals.Require(study, seeds, policy) : [];
+        // Every model reads the tables, so one that reads bags covers all data.
+        var widest = models.Find(m => m.Protocol.Inputs.Bags is not null) ?? models[0];
+        var shared = new SharedSlides(protocol, widest.Cohorts.DistinctBy(cohort => cohort.Site));
+        if (shared.ListFaults().FirstOrDefault().Fault is { } copied)
+            throw copied;
         foreach (var note in SiteNotes.Describe(models.SelectMany(m => m.Notes))
-            .Concat(models.SelectMany(m => m.Overlaps).Union(ofPolicy))
+            .Concat(models.SelectMany(m => m.Overlaps).Union(ofPolicy)).Concat(shared.ListWarnings())
             .Concat(SiteDoubts.Describe(models.SelectMany(m => m.Cohorts), withRemedy: true)))
             options.Progress.WriteNote(note);
 
-        // Every model reads the tables, so one that reads bags covers all data.
-        var data = (models.Find(m => m.Protocol.Inputs.Bags is not null) ?? models[0]).Fingerprint();
+        var data = widest.Fingerprint();
         using var folder = OutputFolder.Open(options.Output, new OutputFolder.Identity(protocol.Study, study.ProtocolSha256, data));
+        SimulatedRosters.RequireSameSlides(folder, widest.Cohorts);
         var writers = models.ConvertAll(m => m.CreateWriter(folder.Enter(PlaceOf(m.Protocol))));
         var places = models.Select(m => folder.Enter(PlaceOf(m.Protocol))).Append(folder);
         if (places.Any(place => ResultsPassport.HasExactSums(place.FullName)))
@@ -59,6 +64,7 @@ public static class Simulation
 
         if (EarlierReports.Keep(folder.FullName) is { } earlier)
             options.Progress.WriteNote($"The folder gets a new report. The earlier one is kept in {earlier}.");
+        SimulatedRosters.Write(study, seeds, folder);
         using var bags = new BagCache(options.BagCacheMegabytes);
         using var gate = new SemaphoreSlim(options.Parallel);
         foreach (var (i, model) in models.OrderBy(m => protocol.Plan.HasTotals && m.Protocol.Inputs.Bags is not null).Index())

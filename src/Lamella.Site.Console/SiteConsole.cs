@@ -8,7 +8,7 @@ namespace Lamella.Site.Console;
 public static class SiteConsole
 {
     /// <summary>The roles.</summary>
-    public const string Steward = "steward", Pathologist = "pathologist", Administrator = "administrator";
+    public const string Steward = ViewerVisit.Steward, Pathologist = ViewerVisit.Pathologist, Administrator = "administrator";
 
     public static ConsoleKind Kind { get; } = new("site", "Hospital",
         [

@@ -33,6 +33,9 @@ internal static class StudyRoutes
         stewards.MapGet("/studies/{study}/dossier", async (string study, HttpContext call, TimeProvider time) =>
             new DocumentResult(DossierWriter.BuildPage((await call.GetClient().GetDossierAsync(study, call.RequestAborted))
                 .ToSubject(time.GetUtcNow())), AddressOf(study)));
+        stewards.MapGet("/studies/{study}/roster", (string study, HttpContext call) => ViewerEntrance.EnterAsync(call,
+            $"Open the roster of study {new LogText(Readable.Hash(study))}",
+            $"{AddressOf(study)}/roster?cohort={Uri.EscapeDataString(call.GetValue("cohort"))}", back: AddressOf(study)));
         var signed = stewards.MapGroup("").RequireSignature(GetTitleAsync);
         signed.MapAct<StudyPage>("/studies/{study}/approval", "Approve study {study}", ApproveAsync);
         signed.MapAct<StudyPage>("/studies/{study}/rejection", "Reject study {study}", act => DeclineAsync(act, StudyAnswerKind.Refuse));

@@ -1,6 +1,6 @@
 namespace Lamella.Site.Console;
 
-/// <summary>Records that a pathologist enters the viewer, and sends them there with a ticket.</summary>
+/// <summary>Records that a person enters the viewer, and sends them there with a ticket.</summary>
 internal static class ViewerEntrance
 {
     /// <param name="what">The act for the log.</param>
@@ -9,7 +9,10 @@ internal static class ViewerEntrance
     public static async Task<IResult> EnterAsync(HttpContext call, string what, string page, string back)
     {
         var services = call.RequestServices;
-        var visit = new ViewerVisit(call.GetName(), call.GetAccount(), page, new Uri(services.GetRequiredService<WebAddress>().Url, back));
+        var visit = new ViewerVisit(call.GetName(), call.GetAccount(), page, new Uri(services.GetRequiredService<WebAddress>().Url, back))
+        {
+            Roles = [.. new[] { ViewerVisit.Pathologist, ViewerVisit.Steward }.Where(call.User.IsInRole)],
+        };
         var ticket = await services.GetRequiredService<ActLog>().RecordAsync(call, what,
             () => call.GetClient().IssueTicketAsync(visit, call.RequestAborted), _ => "Entered the viewer.");
         return Results.Redirect(ticket.AbsoluteUri);

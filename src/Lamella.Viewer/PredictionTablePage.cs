@@ -6,19 +6,7 @@ namespace Lamella.Viewer;
 /// <summary>Shows each new patient's result with its warnings, and leads to its heatmap.</summary>
 internal static class PredictionTablePage
 {
-    public static byte[] Write(PredictionList list)
-    {
-        var head = Head($"Predictions · {list.Title}");
-        head.Element("style")!.ReplaceWith(
-            Link("icon", "icon.svg"), Link("stylesheet", StyleSheet.Name), Link("stylesheet", "console.css"));
-        var bar = El("div", Class("bar"), El("span", Class("brand"), El("b", "Lamella"), El("span", "Viewer")),
-            El("a", At("href", "/"), "Console"));
-        using var page = new MemoryStream();
-        Html.Write(page, El("html", At("lang", "en"), head, El("body", El("header", Class("top"), bar), BuildMain(list))));
-        return page.ToArray();
-
-        static XElement Link(string kind, string name) => El("link", At("rel", kind), At("href", $"/assets/{name}"));
-    }
+    public static byte[] Write(PredictionList list) => TablePage.Write($"Predictions · {list.Title}", BuildMain(list));
 
     private static XElement BuildMain(PredictionList list) => El(
         "main",

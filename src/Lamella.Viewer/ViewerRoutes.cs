@@ -9,7 +9,7 @@ namespace Lamella.Viewer;
 /// </summary>
 internal static class ViewerRoutes
 {
-    private const string Role = "pathologist", ConsoleClaim = "console", Jpeg = "image/jpeg";
+    private const string ConsoleClaim = "console", Jpeg = "image/jpeg";
 
     /// <summary>Maximum number of coordinates in a region's outline.</summary>
     private const int MaxOutline = 4000;
@@ -17,8 +17,10 @@ internal static class ViewerRoutes
     public static void MapViewer(this WebApplication app)
     {
         app.MapGet("/enter", EnterAsync).AllowAnonymous();
-        var inside = app.MapGroup("").Allow(Role);
-        inside.MapGet("/", (HttpContext call) => Results.Redirect(call.User.FindFirstValue(ConsoleClaim)!));
+        app.MapGet("/", (HttpContext call) => Results.Redirect(call.User.FindFirstValue(ConsoleClaim)!))
+            .Allow(ViewerVisit.Pathologist, ViewerVisit.Steward);
+        app.MapGroup("/studies/{study}").Allow(ViewerVisit.Steward).MapRoster();
+        var inside = app.MapGroup("").Allow(ViewerVisit.Pathologist);
         inside.MapGroup("/predictions/{prediction}").MapPrediction();
         var study = inside.MapGroup("/studies/{study}");
         study.MapCases();
@@ -44,6 +46,21 @@ internal static class ViewerRoutes
             Encoding.UTF8.GetBytes((await lists.ReadPredictionsAsync(await FindAsync(call))).ToCsv()), "text/csv", ModelJob.Predictions));
     }
 
+    private static void MapRoster(this RouteGroupBuilder study)
+    {
+        study.MapGet("/roster", async (HttpContext call, ViewerWorkers workers) =>
+            Results.Bytes(RosterPage.Write(await ListAsync(call, workers), call.GetValue("cohort")), "text/html; charset=utf-8"));
+        study.MapGet("/" + RosterJob.FileName, async (HttpContext call, ViewerWorkers workers) =>
+            Results.File(Encoding.UTF8.GetBytes((await ListAsync(call, workers)).ToCsv()), "text/csv", RosterJob.FileName));
+
+        static async Task<RosterList> ListAsync(HttpContext call, ViewerWorkers workers)
+        {
+            var cohort = call.GetValue("cohort");
+            var request = new RosterRequest(call.GetValue("study"), cohort.Length > 0 ? cohort : null);
+            return await workers.ListAsync(await call.GetClient().GetRosterWorkAsync(request, call.RequestAborted), call.RequestAborted);
+        }
+    }
+
     private static void MapCases(this RouteGroupBuilder cases)
     {
         cases.MapGet("/cases", (HttpContext call) => ServedPages.Show(call, ServedPages.Cases));
@@ -63,7 +80,7 @@ internal static class ViewerRoutes
     private static async Task<IResult> EnterAsync(string ticket, HttpContext call, LocalClient site)
     {
         var visit = await site.RedeemTicketAsync(ticket, call.RequestAborted);
-        await call.SignInAsync(Visit.CreatePrincipal(visit.Account, visit.Name, [Role],
+        await call.SignInAsync(Visit.CreatePrincipal(visit.Account, visit.Name, visit.Roles,
             new Claim(ConsoleClaim, visit.Console.AbsoluteUri)));
         return Results.LocalRedirect(visit.Page);
     }

@@ -21,6 +21,7 @@ public sealed class JobRunner : IDisposable
                 DescribeJob describe => new JobResult(job) { Cohort = CohortDescriber.Describe(describe) },
                 CheckJob check => new JobResult(job) { Check = StudyTrial.Run(check) },
                 CountJob count => JobAnswers.Count.Write(job, PatientCounter.Count(count)),
+                RosterJob roster => RosterJob.Answer.Write(job, RosterLister.List(roster)),
                 SlidesJob slides => SlidesHandler.Run(job, slides, progress, cancellation),
                 InspectJob slide =>
                     WorkerAnswers.Inspection.Write(job, SlideInspection.Of(slide.Slide, slide.MicronsPerPixel, cancellation)),

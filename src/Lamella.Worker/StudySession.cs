@@ -11,7 +11,11 @@ internal sealed class StudySession(JobFolder folder, RunJob spec) : IDisposable
     private readonly StudyProtocol protocol = spec.ReadProtocol();
     private readonly BagCache bags = new(LearningOptions.Default.CacheMegabytes);
     private readonly List<RunSession> runs = [];
-    private readonly SiteSource source = new SiteSource(spec.Map, spec.MapFile, "/", spec.Secret) { Trained = spec.Trained }.Shared();
+    private readonly SiteSource source = new SiteSource(spec.Map, spec.MapFile, "/", spec.Secret)
+    {
+        Trained = spec.Trained,
+        Roster = ReadRoster(folder, spec),
+    }.Shared();
 
     /// <summary>Returns true if the session can run a job.</summary>
     public bool CanRun(JobFolder other, RunJob asked) =>
@@ -36,6 +40,19 @@ internal sealed class StudySession(JobFolder folder, RunJob spec) : IDisposable
         foreach (var run in runs)
             run.Dispose();
         bags.Dispose();
+    }
+
+    /// <returns>Null for a job without one.</returns>
+    /// <exception cref="LamellaException">The roster knows of a withdrawal that came after the job was made.</exception>
+    private static Roster? ReadRoster(JobFolder folder, RunJob job)
+    {
+        if (job.Inputs.All(input => input.Name != Roster.InputName))
+            return null;
+        var roster = Roster.Read(folder.GetInputFile(Roster.InputName))!;
+        var withdrawn = job.Map.Without.Select(roster.NameOf).ToHashSet();
+        if (roster.Patients.Any(patient => patient.Stamp is null && !withdrawn.Contains(patient.Name)))
+            throw new LamellaException(ErrorCodes.CohortChanged, "A patient withdrew consent during the job.", "The site repeats it.");
+        return roster;
     }
 
     private RunSession RunOf(RunId asked)

@@ -45,10 +45,12 @@ internal static class ReviewTilesVerb
                 TilesPerPatient = parsed.GetValue(tiles),
             };
             DurableFile.CreatePrivateFolder(job.Output);
-            await FetcherProcess.RunAsync(policy.Read(parsed), job,
+            var drawn = await FetcherProcess.RunAsync(policy.Read(parsed), job,
                 (asked, stop) => RunAsync((TilesJob)asked, parsed.GetValue(unconfined), stop), cancellation);
             source.Save(job.Output);
             var (text, page) = (parsed.InvocationConfiguration.Output, new TileReviewFolder(place).Page);
+            foreach (var caution in drawn.Cautions)
+                text.WriteLine($"Warning: {caution}");
             text.WriteLine($"Page: {page}");
             text.WriteLine($"Give readers the folder {Path.GetDirectoryName(page)} only: key.json beside it tells which tile is which.");
             text.WriteLine($"Add the files that the page saves: ./lamella review-tiles import {ShellWord.Quote(place)} FILE");

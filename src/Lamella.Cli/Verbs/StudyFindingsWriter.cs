@@ -49,6 +49,8 @@ internal static class StudyFindingsWriter
             + $"columns){(protocol.Inputs.Bags is { } bags ? $", bags of {bags.Dimension} features" : "")}");
         if (protocol.Include is { } criteria)
             output.WriteLine($"  includes    {string.Join("; ", criteria.Select(c => c.Describe()))}");
+        if (protocol.Stain is { } stain)
+            output.WriteLine($"  stain       {stain}");
         var later = protocol.Dictionary.Where(v => v.KnownAt == KnownAt.Later && v.Type != VariableType.Text
             && !protocol.Task.OutcomeVariables.Contains(v.Name)).Select(v => v.Name).ToList();
         if (later.Count > 0)
@@ -101,6 +103,9 @@ internal static class StudyFindingsWriter
         else if (hasTable && protocol.Split is CrossValidation)
             output.WriteLine("Cross-validation: at a training hospital, train and test are the same patients. Each is tested by a fit "
                 + "on the others.");
+
+        foreach (var note in found.SlideNotes)
+            output.WriteLine(note);
 
         // Missing values are in the table of predictors.
         var notes = cohorts.SelectMany(c => c.Notes.Except(c.Gaps), (c, text) => (c.Site, text));

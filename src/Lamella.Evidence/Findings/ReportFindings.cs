@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Evidence;
 
 /// <summary>
@@ -93,6 +95,11 @@ internal enum FigureSource
 /// <param name="IsExact">Whether the analysed patients are counted without noise, as in a cross-validation.</param>
 /// <param name="CountNoise">The standard deviation of the noise on each other count.</param>
 internal sealed record FlowCounts(
-    int Hospitals, double Analysed, int Tested, bool IsExact, ImmutableArray<ExcludedCount> Excluded, double CountNoise);
+    int Hospitals, double Analysed, int Tested, bool IsExact, ImmutableArray<ExcludedCount> Excluded, double CountNoise)
+{
+    /// <summary>Gets the number of slides of each use; null if the study does not count them.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableSortedDictionary<SlideUse, double>? Slides { get; init; }
+}
 
 internal sealed record ExcludedCount(string Reason, double Patients);

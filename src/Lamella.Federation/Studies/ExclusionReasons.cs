@@ -8,6 +8,13 @@ internal static class ExclusionReasons
 
     public static ImmutableArray<string> All { get; } = [NoOutcome, NoSet, Limit];
 
+    /// <summary>Gets whether a patient can be excluded for want of a slide. That holds for all models, also a clinical one.</summary>
+    public static bool DependsOnSlides(StudyProtocol protocol) => protocol.RequireSlides is true || protocol.Stain is not null;
+
+    /// <summary>Words a reason for readers. A study that names its stain also excludes patients whose slides are all left out.</summary>
+    public static string Describe(StudyProtocol protocol, string reason) =>
+        reason == NoSlide && protocol.Stain is not null ? "no usable slide" : reason;
+
     /// <summary>Lists the reasons that a study's criteria give; they apply first.</summary>
     public static IEnumerable<string> ListCriteria(ImmutableArray<Criterion>? include, bool requiresSlides) =>
         (include ?? []).Select(criterion => criterion.DescribeExclusion()).Distinct().Concat(requiresSlides ? [NoSlide] : []);

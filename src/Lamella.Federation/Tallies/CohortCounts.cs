@@ -8,7 +8,7 @@ internal sealed class CohortCounts(StudyProtocol model)
 
     private readonly FirstTable table = new(model);
     private readonly ImmutableArray<string> reasons =
-        [.. ExclusionReasons.ListCriteria(model.Include, model.RequireSlides is true), .. ExclusionReasons.All];
+        [.. ExclusionReasons.ListCriteria(model.Include, ExclusionReasons.DependsOnSlides(model)), .. ExclusionReasons.All];
 
     public IEnumerable<Tally> Declare()
     {
@@ -16,7 +16,10 @@ internal sealed class CohortCounts(StudyProtocol model)
             "1 if included, or else at the first reason for exclusion", CountFlow);
         var characteristics = Tally.OfCounts(TableName, round: 0, cells: table.Length,
             "1 at each code and the outcome; each number and its square, scaled", SumCharacteristics);
-        return [flow with { IsAboutModel = false }, characteristics with { IsAboutModel = false }];
+        yield return flow with { IsAboutModel = false };
+        yield return characteristics with { IsAboutModel = false };
+        if (SlideCounts.IsDeclared(model))
+            yield return SlideCounts.Declare();
     }
 
     /// <summary>Reads the included patients, and those whom each reason excludes.</summary>
@@ -25,6 +28,10 @@ internal sealed class CohortCounts(StudyProtocol model)
         var counts = totals[FlowName];
         return (counts[0], [.. reasons.Zip(counts.Skip(1))]);
     }
+
+    /// <summary>Reads the number of slides of each use; null if the study does not count them.</summary>
+    public ImmutableSortedDictionary<SlideUse, double>? ReadSlides(TallyTotals totals) =>
+        SlideCounts.IsDeclared(model) ? SlideCounts.Read(totals) : null;
 
     /// <param name="patients">Their exact number; null if only the table has counted them.</param>
     public ImmutableArray<TableRowSummary> ReadTable(TallyTotals totals, int? patients)

@@ -34,6 +34,9 @@ internal sealed record TalliedPatients(ScoredPatients Scored)
     /// <summary>Gets the patients who were found and excluded, by reason.</summary>
     public ImmutableArray<(string Reason, int Patients)> Excluded { get; init; } = [];
 
+    /// <summary>Gets, for each patient who was found, what the study does with each slide.</summary>
+    public IReadOnlyList<SlideUse[]> Slides { get; init; } = [];
+
     /// <summary>Gets whether their totals leave without masks, so that small groups must stay out of them.</summary>
     public bool IsAlone { get; init; }
 

@@ -36,6 +36,19 @@ public sealed record Cohort(SiteId Site, ImmutableArray<CohortPatient> Train, Im
     /// <summary>Gets the ids of all original patients of <see cref="HeldOut"/>, including those excluded since.</summary>
     internal ImmutableArray<string> DrawnHeldOut { get; init; } = [];
 
+    /// <summary>Gets all selected patients before they were divided; empty if a roster was read.</summary>
+    internal ImmutableArray<CohortPatient> Selected { get; init; } = [];
+
+    /// <summary>Gets the slides of all patients in the tables, used or not; empty if the study reads none.</summary>
+    internal ImmutableArray<StudySlide> Slides { get; init; } = [];
+
+    /// <inheritdoc cref="SelectedPatients.FirstIds"/>
+    internal IReadOnlyDictionary<string, string> FirstIds { get; init; } = ImmutableDictionary<string, string>.Empty;
+
+    /// <summary>Gets the slides that the models read of <see cref="Patients"/>.</summary>
+    internal IEnumerable<StudySlide> UsedSlides =>
+        Slides.Where(slide => slide.IsUsed).Join(Patients, slide => slide.Patient, patient => patient.Id, (slide, _) => slide);
+
     /// <summary>Gets every patient once: the training set, then the others.</summary>
     public IEnumerable<CohortPatient> Patients => Train.UnionBy(Test, p => p.Id).Concat(HeldOut);
 

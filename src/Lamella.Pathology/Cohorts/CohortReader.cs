@@ -1,7 +1,7 @@
 namespace Lamella.Pathology;
 
 /// <summary>
-/// Reads a site's tables into a cohort: (1) join and filter the tables, (2) read variables and outcome of eligible patients, (3) split
+/// Reads a site's tables into a cohort: (1) join and filter the tables, (2) select patients and slides, and read them, (3) split
 /// patients into training and test sets, (4) apply the map's limit and the protocol's negative control, and divide the training patients
 /// once more where settings are chosen, (5) remove excluded patients. Step 5 comes last, so that an exclusion does not move other patients
 /// between the sets.
@@ -15,18 +15,27 @@ public static class CohortReader
     /// <param name="isTrained">Gets whether a finished model that the study tests was trained on a patient; null for none.</param>
     /// <exception cref="LamellaException">The tables or the map are invalid. The message lists all errors.</exception>
     public static Cohort Read(StudyProtocol protocol, SiteId site, SiteMap map, string folder, ulong seed, DrawSource? source = null,
-        Func<string, bool>? isTrained = null)
+        Func<string, bool>? isTrained = null) =>
+        ReadWith(protocol, site, map, folder, seed, source ?? site, new KnownPatients { IsTrained = isTrained });
+
+    /// <inheritdoc cref="Read"/>
+    internal static Cohort ReadWith(StudyProtocol protocol, SiteId site, SiteMap map, string folder, ulong seed, DrawSource draws,
+        KnownPatients known)
     {
-        var draws = source ?? site;
-        var (problems, notes, gaps) = (new CohortProblems(site), new List<string>(), new List<string>());
+        var problems = new CohortProblems(site);
+        var notes = new List<string>();
         MapValidator.Check(protocol, map, problems);
         var joined = new JoinedTables(folder, map, problems, notes);                                   // (1)
-        var eligible = new EligiblePatients(protocol, map, folder, joined, joined.Patients, problems, notes);
-        var patients = ReadPatients(protocol, map, joined, eligible.Ids, problems, notes, gaps);       // (2)
+        var candidates = joined.Patients.Where(known.IsCandidate).ToList();
+        var selected = new SelectedPatients(protocol, map, folder, joined, candidates, problems, notes); // (2)
+        var patients = selected.Patients;
+        var withdrawn = Withdrawals.List(map, selected.FirstIds);
+        ImmutableArray<CohortPatient> consenting = [.. patients.Where(patient => !withdrawn.Contains(patient.Id))];
+        ImmutableArray<string> gaps = [.. PatientValues.DescribeGaps(protocol, consenting)];
+        notes.AddRange(gaps);
         var external = protocol.Sites.First(s => s.Id == site).Role == SiteRole.External;
         var outer = (protocol.Split as FoldSplit)?.Within ?? new OuterSplit(protocol.Split, seed);
         var withOutcome = patients.Count;
-        var doubts = FindDoubts(protocol, map, eligible, patients);
         ImmutableArray<CohortPatient> heldOut = [];
         if (protocol.Split is CrossValidation crossValidation && crossValidation.HasTestSetAt(site))
         {
@@ -41,58 +50,56 @@ public static class CohortReader
         if (!validation.IsEmpty && outer.Split is not ColumnSplit)
             (train, test) = Divide(patients, PatientSplit.DrawBeside(validation, patients, outer, protocol.Task, draws));
         problems.ThrowIfAny();
-        if (withOutcome == 0 && eligible.Doubts.Count > 0)
-            throw DataDoubt.ToException(eligible.Doubts);
-        if (isTrained is not null && test.RemoveAll(p => isTrained(p.Id)) is var others && others.Length < test.Length)
-        {
-            notes.Add($"The model was trained on {test.Length - others.Length} patients, who are not tested.");
-            test = others;
-        }
-
-        var (found, split) = (eligible.Ids.Count, train.Union(test).Count());
+        if (withOutcome == 0 && !selected.Doubts.IsEmpty)
+            throw DataDoubt.ToException(selected.Doubts);
+        test = known.WithoutTrained(test, selected.Slides, notes);
+        var split = train.Union(test).Count();
         var folds = external ? 0 : FoldFits.FoldsOf(protocol);
         ImmutableArray<CohortPatient> summed = outer.Split.IsSameForAllSeeds && !protocol.Plan.CoversTests ? train : [.. patients];
         train = Limit(train, map.Limit, site, draws, outer.Seed, notes);                                            // (4)
         (string Reason, int Patients)[] excluded = [
-            .. eligible.Excluded, (ExclusionReasons.NoOutcome, found - withOutcome),
+            .. selected.Excluded,
             (ExclusionReasons.NoSet, withOutcome - split - heldOut.Length),
             (ExclusionReasons.Limit, split - train.Union(test).Count())];
         if (protocol.Reporting.PermuteOutcome)
             train = Permute(train, draws, outer.Seed);
         if (protocol.Split is FoldSplit { Within: not null } inner)
             (train, test) = Divide(train, PatientSplit.Fold(train, inner, protocol.Task, draws, seed));
-        var (drawn, drawnTests) = (train.Select(p => p.Id).ToImmutableArray(), test.Select(p => p.Id).ToImmutableArray());
-        if (!map.Without.IsEmpty)                                                                      // (5)
-            (train, test, summed) = (Without(train, map), Without(test, map), WithStandIns(Without(summed, map), summed.Length, draws));
+        var drawn = new Cohort(site, train, test, Notes: [])
+        {
+            Drawn = [.. train.Select(p => p.Id)],
+            DrawnTests = [.. test.Select(p => p.Id)],
+            Validation = validation.Intersect(train.Select(p => p.Id)),
+            Summed = summed,
+            TestShare = folds > 0 ? 1.0 / folds : (double)test.Length / Math.Max(1, split),
+            DealFolds = folds > 0 ? deal => PatientSplit.Deal(patients, folds, protocol.Task, draws, deal,
+                first: !protocol.Plan.HasTotals ? 0 : draws.Open(deal, Purposes.FirstFold).NextInt(folds)) : null,
+            HeldOut = heldOut,
+            DrawnHeldOut = [.. heldOut.Select(p => p.Id)],
+            Gaps = gaps,
+            Doubts = selected.Doubts,
+            Excluded = [.. excluded.Where(e => e.Patients > 0)],
+            Selected = [.. selected.Patients],
+            Slides = [.. selected.Slides],
+            FirstIds = selected.FirstIds,
+        };
+        var cohort = Withdrawals.Apply(drawn, map, draws);                                             // (5)
+
         // A hospital that is too small to train may have nobody who is marked for the test set.
         var mayBeEmpty = external && withOutcome > 0 && protocol.Split is CrossValidation { TestSet: true };
         if (!mayBeEmpty)
-            RequirePatients(site, external, train, [.. test, .. heldOut], notes);
+            RequirePatients(site, external, cohort.Train, [.. cohort.Test, .. heldOut], notes);
 
         // Where the report rests on totals, a small hospital counts like any other.
         if (!protocol.Plan.HasTotals)
         {
-            NoteClasses(protocol.Task, "training", train, notes);
-            NoteClasses(protocol.Task, "test", test, notes);
-            if (WithheldNote.Of(protocol, external ? null : outer.Split, test, Without([.. patients], map)) is { } withheld)
+            NoteClasses(protocol.Task, "training", cohort.Train, notes);
+            NoteClasses(protocol.Task, "test", cohort.Test, notes);
+            if (WithheldNote.Of(protocol, external ? null : outer.Split, cohort.Test, consenting) is { } withheld)
                 notes.Add(withheld);
         }
 
-        return new Cohort(site, train, test, [.. notes.Distinct()])
-        {
-            Drawn = drawn,
-            DrawnTests = drawnTests,
-            Validation = validation.Intersect(drawn),
-            Summed = summed,
-            TestShare = folds > 0 ? 1.0 / folds : (double)drawnTests.Length / split,
-            DealFolds = folds > 0 ? deal => PatientSplit.Deal(patients, folds, protocol.Task, draws, deal,
-                first: !protocol.Plan.HasTotals ? 0 : draws.Open(deal, Purposes.FirstFold).NextInt(folds)) : null,
-            HeldOut = Without(heldOut, map),
-            DrawnHeldOut = [.. heldOut.Select(p => p.Id)],
-            Gaps = [.. gaps],
-            Doubts = doubts,
-            Excluded = [.. excluded.Where(e => e.Patients > 0)],
-        };
+        return cohort with { Notes = [.. notes.Distinct()] };
     }
 
     /// <summary>Reads patients of no study: all of them, also those without an outcome, whose value is NaN.</summary>
@@ -109,6 +116,7 @@ public static class CohortReader
         var problems = new CohortProblems(null);
         MapValidator.Check(protocol, map, problems);
         var joined = new JoinedTables(folder, map, problems, []);
+        EligiblePatients.SelectRows(protocol, map, joined);
         var inputs = protocol.Inputs.Clinical.Select(name => new VariableReader(protocol, map, joined, name)).ToList();
         var outcome = protocol.Task.OutcomeVariables.All(name => joined.Has(VariableReader.SourceOf(map, name).To[0]))
             ? new OutcomeReader(protocol, map, joined) : null;
@@ -117,7 +125,7 @@ public static class CohortReader
             var (value, time) = outcome?.Read(id) ?? (float.NaN, float.NaN);
             return new CohortPatient(id, [.. inputs.Select(v => v.Read(id))], value, time);
         }).ToImmutableArray();
-        outcome?.Report(problems, []);
+        // A prediction needs no outcome, so one that cannot be read is only unknown.
         inputs.ForEach(v => v.Report(problems, notes));
         problems.ThrowIfAny();
         return patients;
@@ -132,67 +140,17 @@ public static class CohortReader
         var problems = new CohortProblems(site);
         MapValidator.Check(protocol, map, problems);
         var joined = new JoinedTables(folder, map, problems, []);
-        var consenting = joined.Patients.Except(map.Without, ComposedText.Comparer);
-        var eligible = new EligiblePatients(protocol, map, folder, joined, consenting, problems, []);
-        var patients = ReadPatients(protocol, map, joined, eligible.Ids, problems, [], []);
+        var consenting = joined.Patients.Except(map.Without, ComposedText.Comparer).ToList();
+        var selected = new SelectedPatients(protocol, map, folder, joined, consenting, problems, []);
         problems.ThrowIfAny();
-        return new Cohort(site, [.. patients], [], [])
+        return new Cohort(site, [.. selected.Patients], [], [])
         {
             Drawn = [],
             DrawnTests = [],
             Summed = [],
-            Doubts = FindDoubts(protocol, map, eligible, patients),
-            Excluded = [.. eligible.Excluded, (ExclusionReasons.NoOutcome, eligible.Ids.Count - patients.Count)],
+            Doubts = selected.Doubts,
+            Excluded = [.. selected.Excluded],
         };
-    }
-
-    private static ImmutableArray<DataDoubt> FindDoubts(StudyProtocol protocol, SiteMap map, EligiblePatients eligible,
-        List<CohortPatient> patients) =>
-        [.. eligible.Doubts.Concat(CohortDoubts.Of(protocol, map, patients)).DistinctBy(doubt => doubt.Variable)];
-
-    private static ImmutableArray<CohortPatient> Without(ImmutableArray<CohortPatient> patients, SiteMap map) =>
-        [.. patients.Where(p => !map.Without.Contains(p.Id, ComposedText.Comparer))];
-
-    private static ImmutableArray<CohortPatient> WithStandIns(ImmutableArray<CohortPatient> patients, int count, DrawSource draws)
-    {
-        var stream = draws.Open(0, Purposes.StandIns);
-        var all = patients.ToBuilder();
-        while (all.Count < count && patients.Length > 0)
-            all.Add(patients[stream.NextInt(patients.Length)]);
-        return all.ToImmutable();
-    }
-
-    private static List<CohortPatient> ReadPatients(StudyProtocol protocol, SiteMap map, JoinedTables joined, List<string> ids,
-        CohortProblems problems, List<string> notes, List<string> gaps)
-    {
-        var outcome = new OutcomeReader(protocol, map, joined);
-        var analysed = protocol.Analyses?.ListVariables() ?? [];
-        var names = protocol.Inputs.Clinical.Union(analysed).ToList();
-        var inputs = names.ConvertAll(name => new VariableReader(protocol, map, joined, name));
-        var patients = new List<CohortPatient>();
-        foreach (var id in ids)
-        {
-            var (values, result) = (inputs.Select(v => v.Read(id)).ToImmutableArray(), outcome.Read(id));
-            if (result is { } known)
-                patients.Add(new CohortPatient(id, values[..protocol.Inputs.Clinical.Length], known.Value, known.Time)
-                {
-                    Analysed = [.. analysed.Select(name => values[names.IndexOf(name)])],
-                });
-        }
-
-        outcome.Report(problems, notes);
-        inputs.ForEach(v => v.Report(problems, notes));
-        if (ids.Count > patients.Count)
-            notes.Add($"{ids.Count - patients.Count} patients have no outcome and are excluded.");
-        var used = Without([.. patients], map);
-        for (var i = 0; i < protocol.Inputs.Clinical.Length; i++)
-        {
-            if (used.Count(p => double.IsNaN(p.Values[i])) is var missing and > 0)
-                gaps.Add($"Variable '{protocol.Inputs.Clinical[i]}' is missing for {missing} of {used.Length} patients.");
-        }
-
-        notes.AddRange(gaps);
-        return patients;
     }
 
     private static (ImmutableArray<CohortPatient> Train, ImmutableArray<CohortPatient> Test) Split(
@@ -249,7 +207,8 @@ public static class CohortReader
         return [.. kept.OrderBy(p => p.Id, StringComparer.Ordinal)];
     }
 
-    private static ImmutableArray<CohortPatient> Permute(ImmutableArray<CohortPatient> train, DrawSource draws, ulong seed)
+    /// <summary>Shuffles the outcomes, as a negative control.</summary>
+    internal static ImmutableArray<CohortPatient> Permute(ImmutableArray<CohortPatient> train, DrawSource draws, ulong seed)
     {
         var outcomes = train.Select(p => (p.OutcomeValue, p.OutcomeTime)).ToArray();
         draws.Open(seed, Purposes.Permutation).Shuffle(outcomes.AsSpan());

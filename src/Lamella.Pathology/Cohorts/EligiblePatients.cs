@@ -1,38 +1,28 @@
 namespace Lamella.Pathology;
 
-/// <summary>Applies the protocol's inclusion criteria in their order.</summary>
+/// <summary>
+/// Applies the protocol's inclusion criteria in their order. A patient with several rows needs one that meets a criterion, and loses
+/// those that fail it.
+/// </summary>
 internal sealed class EligiblePatients
 {
-    /// <param name="folder">Folder to which the map's paths are relative.</param>
     /// <param name="candidates">The patients of the tables to choose from.</param>
-    public EligiblePatients(StudyProtocol protocol, SiteMap map, string folder, JoinedTables joined, IEnumerable<string> candidates,
+    public EligiblePatients(StudyProtocol protocol, SiteMap map, JoinedTables joined, IEnumerable<string> candidates,
         CohortProblems problems, List<string> notes)
     {
         Ids = [.. candidates];
         foreach (var criterion in protocol.Include ?? [])
         {
             var reader = new VariableReader(protocol, map, joined, criterion.Variable);
-            var values = Ids.ToDictionary(id => id, reader.Read);
-            var removed = Ids.RemoveAll(id => !criterion.Includes(reader.Variable, values[id]));
+            var selectsRows = SelectRows(protocol, map, joined, criterion);
+            var values = Ids.ToDictionary(id => id, id => selectsRows ? reader.ReadFirst(id) : reader.Read(id));
+            var removed = Exclude(criterion.DescribeExclusion(), id => !criterion.Includes(reader.Variable, values[id]));
             if (CohortDoubts.OfUnit(reader.Variable, map, values.Values) is { } doubt)
                 Doubts.Add(doubt);
             reader.Report(problems, notes);
-            Excluded.Add((criterion.DescribeExclusion(), removed));
             if (removed > 0)
                 notes.Add($"{removed} patients do not meet the criterion on '{criterion.Variable}', or lack its value.");
         }
-
-        if (protocol.RequireSlides is not true || map.Bags.Length == 0)
-            return;
-        var bags = BagStore.Open(Path.Combine(folder, map.Bags), new BagStoreOptions { Slides = SlideOwnerTable.Read(folder, map) });
-
-        // If nobody in the table has a bag, the two do not belong together.
-        if (!joined.Patients.Any(bags.Contains))
-            bags.Require(Ids);
-        var without = Ids.RemoveAll(id => !bags.Contains(id));
-        Excluded.Add((ExclusionReasons.NoSlide, without));
-        if (without > 0)
-            notes.Add($"{without} patients have no slide and are excluded.");
     }
 
     /// <summary>Gets the patients who meet all criteria, in ordinal order.</summary>
@@ -41,6 +31,48 @@ internal sealed class EligiblePatients
     /// <summary>Gets the doubts about the units of the criteria's numbers, from their values before each criterion applies.</summary>
     public List<DataDoubt> Doubts { get; } = [];
 
-    /// <summary>Gets the number of patients whom each criterion is the first to exclude.</summary>
+    /// <summary>Gets the number of patients whom each reason is the first to exclude.</summary>
     public List<(string Reason, int Patients)> Excluded { get; } = [];
+
+    /// <summary>Gets the first reason that excludes each patient.</summary>
+    public Dictionary<string, string> Reasons { get; } = [];
+
+    /// <summary>Applies the criteria to the rows of all patients, and excludes nobody. Those without a column are skipped.</summary>
+    /// <returns>The criteria that were skipped.</returns>
+    public static List<Criterion> SelectRows(StudyProtocol protocol, SiteMap map, JoinedTables joined) =>
+        [.. (protocol.Include ?? []).Where(criterion => !SelectRows(protocol, map, joined, criterion))];
+
+    /// <summary>Excludes further patients, and returns their number.</summary>
+    public int Exclude(string reason, Predicate<string> isExcluded)
+    {
+        foreach (var id in Ids.FindAll(isExcluded))
+            Reasons[id] = reason;
+        var removed = Ids.RemoveAll(Reasons.ContainsKey);
+        Excluded.Add((reason, removed));
+        return removed;
+    }
+
+    /// <returns>Whether the criterion is one on rows. An outcome, or a time from several columns, belongs to the whole patient.</returns>
+    private static bool SelectRows(StudyProtocol protocol, SiteMap map, JoinedTables joined, Criterion criterion)
+    {
+        var name = criterion.Variable;
+        if (protocol.Task.OutcomeVariables.Contains(name) || map.Times.ContainsKey(name) || map.Absent.Contains(name))
+            return false;
+        var variable = protocol.Dictionary.First(v => v.Name == name);
+        var column = VariableReader.SourceOf(map, name).To[0];
+        return joined.Select(column, table =>
+        {
+            var cells = new CellReader(table, column, variable, map, holdsDates: false);
+            return new RowCondition(table, column, criterion.DescribeExclusion(), Judge)
+            {
+                IsAboutSlides = SlideColumns.DescribesSlides(name) || SlideColumns.DescribesSlides(column),
+            };
+
+            bool? Judge(TableRow row)
+            {
+                var value = cells.Read(table.Cell(row, column)).Value;
+                return double.IsNaN(value) ? null : criterion.Includes(variable, value);
+            }
+        });
+    }
 }

@@ -2,7 +2,7 @@ namespace Lamella.Pathology;
 
 /// <summary>
 /// Joins a site's tables by patient. The first table defines the patients, and each column comes from the first table that has it. The
-/// map's filter is applied first.
+/// slide table comes last. The map's filter is applied first.
 /// </summary>
 internal sealed class JoinedTables
 {
@@ -10,7 +10,13 @@ internal sealed class JoinedTables
     private readonly SiteMap map;
     private readonly CohortProblems problems;
     private readonly List<Dictionary<string, List<TableRow>>> rowsOf = [];
+    private readonly List<Dictionary<string, List<TableRow>>> allRowsOf = [];
+    private readonly List<RowCondition> conditions = [];
     private readonly bool lacksOne;
+    private readonly bool isStore;
+
+    /// <summary>The slide table, unless it is also one of the patient tables.</summary>
+    private readonly DelimitedTable? extraTable;
 
     /// <summary>
     /// Reads and joins the tables. Adds errors to <paramref name="problems"/> and excluded rows to <paramref name="notes"/>.
@@ -29,19 +35,39 @@ internal sealed class JoinedTables
         // Without patients, no further checks are possible.
         if (tables.Count == 0 || tables[0].Map != map.Tables[0])
             problems.ThrowIfAny();
+        SlideTable = OpenSlides(folder);
+        isStore = ListedSlides.IsOfStore(folder, map);
+        if (SlideTable is not null && !tables.Contains(SlideTable))
+        {
+            extraTable = SlideTable;
+            tables.Add(SlideTable);
+        }
+
         foreach (var column in map.Where.Keys.Order(StringComparer.Ordinal))
             Require(column, "the map's filter");
         if (tables[0].Map.IsLiteral)
             notes.Add("An earlier version added this cohort. Its filters and ids match letter by letter, and a point is "
                 + "always decimal. To change that, add it again under a new name.");
         foreach (var table in tables)
-            rowsOf.Add(Group(table, notes));
+        {
+            var grouped = Group(table, table == extraTable ? [] : notes);
+            allRowsOf.Add(grouped);
+            rowsOf.Add(new(grouped, grouped.Comparer));
+        }
+
+        foreach (var (column, values) in map.Where.OrderBy(filter => filter.Key, StringComparer.Ordinal))
+            Filter(column, values);
         Patients = [.. rowsOf[0].Keys.Where(p => PassesFilter(p)).Order(StringComparer.Ordinal)];
         NoteJoin(notes);
     }
 
     /// <summary>Gets the patients' ids in ordinal order.</summary>
     public IReadOnlyList<string> Patients { get; }
+
+    public IReadOnlyList<DelimitedTable> Tables => tables;
+
+    /// <summary>Gets the table that links slides to patients; null if the map has none, or it is unreadable.</summary>
+    public DelimitedTable? SlideTable { get; }
 
     /// <summary>Gets whether a table has a column.</summary>
     public bool Has(string column) => TableWith(column) is not null;
@@ -67,10 +93,70 @@ internal sealed class JoinedTables
         return null;
     }
 
-    /// <summary>Gets a patient's rows in one of the tables.</summary>
+    /// <summary>Gets a patient's selected rows in one of the tables.</summary>
     public List<TableRow> RowsOf(DelimitedTable table, string patient) => rowsOf[tables.IndexOf(table)].GetValueOrDefault(patient) ?? [];
 
-    private DelimitedTable? TableWith(string column) => tables.Find(t => t.HasAny(column)) ?? tables.Find(t => t.Has(column));
+    /// <summary>Gets a patient's rows in one of the tables, selected or not.</summary>
+    public List<TableRow> AllRowsOf(DelimitedTable table, string patient) =>
+        allRowsOf[tables.IndexOf(table)].GetValueOrDefault(patient) ?? [];
+
+    /// <summary>Lists the conditions so far that choose among slides by the rows of a table.</summary>
+    public IEnumerable<RowCondition> SlideConditionsOf(DelimitedTable table) => conditions.Where(c => c.Table == table && c.SelectsSlides);
+
+    /// <summary>Applies a criterion: a patient who has a row that meets it loses the rows that fail it.</summary>
+    /// <returns>False if no table has the column.</returns>
+    public bool Select(string column, Func<DelimitedTable, RowCondition> describe)
+    {
+        if (AddCondition(column, describe) is not { } condition)
+            return false;
+        var selected = rowsOf[tables.IndexOf(condition.Table)];
+        foreach (var (patient, rows) in selected.Where(own => own.Value.Exists(row => condition.Judge(row) is true)).ToList())
+            selected[patient] = rows.FindAll(row => condition.Judge(row) is not false);
+        return true;
+    }
+
+    /// <returns>The condition on the column's table; null if no table has the column.</returns>
+    private RowCondition? AddCondition(string column, Func<DelimitedTable, RowCondition> describe)
+    {
+        if (TableWith(column) is not { } table)
+            return null;
+        var condition = Survey(describe(table));
+        conditions.Add(condition);
+
+        // The hospital's slide table may state for each slide what a patient table states once. A store has an archive's words for it.
+        var isRepeated = SlideTable is not null && SlideTable != table && !isStore && SlideTable.Has(column);
+        if (isRepeated && Survey(describe(SlideTable!)) is { DividesPatients: true } onSlides)
+            conditions.Add(onSlides);
+        return condition;
+    }
+
+    private RowCondition Survey(RowCondition condition)
+    {
+        bool IsDivided(List<TableRow> rows) => rows.Count > 1 && rows.Select(condition.Judge).OfType<bool>().Distinct().Count() > 1;
+        return condition with { DividesPatients = allRowsOf[tables.IndexOf(condition.Table)].Values.Any(IsDivided) };
+    }
+
+    private DelimitedTable? TableWith(string column)
+    {
+        var ofPatients = tables.FindAll(table => table != extraTable);
+        if ((ofPatients.Find(table => table.HasAny(column)) ?? ofPatients.Find(table => table.Has(column))) is { } found)
+            return found;
+
+        // A store has its columns even if no slide states their values.
+        var isStated = extraTable?.Has(column) is true && extraTable.DistinctCells(column).Any(cell => cell.Length > 0);
+        return isStated ? extraTable : null;
+    }
+
+    /// <summary>Opens the slide table. Its errors matter only to a study that reads slides, and are reported there.</summary>
+    private DelimitedTable? OpenSlides(string folder)
+    {
+        if (map.Slides is not { } slides)
+            return null;
+        var entry = SlideOwnerTable.EntryOf(folder, map, slides);
+        var faults = new List<LamellaException>();
+        var table = tables.Find(open => open.Map == entry) ?? DelimitedTable.Read(folder, entry, faults);
+        return faults.Count == 0 && table is not null && table.Has(slides.Slide) && table.Has(slides.Patient) ? table : null;
+    }
 
     private DelimitedTable? Open(string folder, TableMap entry)
     {
@@ -97,9 +183,6 @@ internal sealed class JoinedTables
             .ToDictionary(g => g.Select(row => table.Cell(row, table.Map.Patient)).Min(StringComparer.Ordinal)!, g => g.ToList(), ids);
         if (grouped.Remove("", out var nameless))
             notes.Add($"{nameless.Count} rows of {table.Map.File} have no patient id and are excluded.");
-        foreach (var (column, values) in map.Where.Where(filter => TableWith(filter.Key) == table)
-            .OrderBy(filter => filter.Key, StringComparer.Ordinal))
-            Filter(table, grouped, column, values);
         if (rowsOf.Count > 0 && !table.Map.IsLiteral && MatchIds(grouped, rowsOf[0].Keys) is > 0 and var matched)
             notes.Add($"{matched} ids of {table.Map.File} are matched without leading zeros and letter case.");
         return grouped;
@@ -109,17 +192,16 @@ internal sealed class JoinedTables
     /// Keeps the rows with one of the values, however it is spelt. Exports of visits give such a value once for a patient, so rows without
     /// any are kept if all the patient's others are.
     /// </summary>
-    private static void Filter(DelimitedTable table, Dictionary<string, List<TableRow>> grouped, string column,
-        ImmutableArray<string> values)
+    private void Filter(string column, ImmutableArray<string> values)
     {
-        var keys = values.Select(CodeNormaliser.KeyOf).ToHashSet();
-        HashSet<string> passing = [.. values, .. table.DistinctCells(column)
-            .Where(cell => !table.Map.IsLiteral && keys.Contains(CodeNormaliser.KeyOf(cell)))];
-        foreach (var rows in grouped.Values)
+        if (AddCondition(column, table => RowCondition.OfFilter(table, column, values)) is not { } filter)
+            return;
+        var selected = rowsOf[tables.IndexOf(filter.Table)];
+        foreach (var (patient, rows) in selected.ToList())
         {
-            var stated = rows.Select(row => table.Cell(row, column)).Where(cell => cell.Length > 0).ToList();
-            if (table.Map.IsLiteral || stated.Count == 0 || !stated.TrueForAll(passing.Contains))
-                rows.RemoveAll(row => !passing.Contains(table.Cell(row, column)));
+            var stated = rows.FindAll(row => filter.Table.Cell(row, column).Length > 0);
+            if (filter.Table.Map.IsLiteral || stated.Count == 0 || stated.Exists(row => filter.Judge(row) is false))
+                selected[patient] = rows.FindAll(row => filter.Judge(row) is true);
         }
     }
 
@@ -147,7 +229,7 @@ internal sealed class JoinedTables
 
     private void NoteJoin(List<string> notes)
     {
-        for (var i = 1; i < tables.Count; i++)
+        for (var i = 1; i < tables.Count && tables[i] != extraTable; i++)
         {
             var (first, other) = (rowsOf[0].Keys, rowsOf[i]);
             if (first.Count(p => !other.ContainsKey(p)) is var absent and > 0)

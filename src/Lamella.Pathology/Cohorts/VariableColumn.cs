@@ -25,7 +25,8 @@ internal sealed class VariableColumn
     public string Place => $"Variable '{variable.Name}' (column '{reader!.Column}' of {reader.Table.Map.File})";
 
     /// <summary>Reads a patient's number, day, or index of the code; NaN if missing.</summary>
-    public double Read(string patient)
+    /// <param name="mayDiffer">Whether the first value counts, and others in further rows are no error.</param>
+    public double Read(string patient, bool mayDiffer = false)
     {
         var (result, contradicts) = (double.NaN, false);
         foreach (var row in reader is null ? [] : joined.RowsOf(reader.Table, patient))
@@ -38,7 +39,7 @@ internal sealed class VariableColumn
             {
                 result = value;
             }
-            else if (!double.IsNaN(value) && value != result && !contradicts)
+            else if (!double.IsNaN(value) && value != result && !contradicts && !mayDiffer)
             {
                 contradicts = true;
                 contradictions.Add(row.Line);

@@ -31,6 +31,9 @@ internal sealed class VariableReader
     /// <summary>Reads a patient's number or the index of the code; NaN if missing.</summary>
     public double Read(string patient) => Read(patient, out _);
 
+    /// <summary>Reads the first value of a column that may differ between a patient's rows.</summary>
+    public double ReadFirst(string patient) => columns[0].Read(patient, mayDiffer: true);
+
     /// <summary>Reads a patient's value, and gets the column that has it.</summary>
     public double Read(string patient, out VariableColumn source)
     {

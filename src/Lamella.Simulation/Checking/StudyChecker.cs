@@ -20,12 +20,15 @@ public static class StudyChecker
         var sites = data is null ? [] : protocol.Sites.Select(site => SiteCheckResult.Of(file, protocol, site, data)).ToList();
         List<Cohort> cohorts = [.. sites.Select(s => s.Cohort).OfType<Cohort>()];
         var patients = cohorts.SelectMany(c => c.Patients);
-        List<(SiteId, LamellaException)> faults =
-            [.. sites.Where(s => s.Fault is not null).Select(s => (s.Site.Id, s.Fault!)), .. ContractFaults(protocol, sites)];
+        var shared = new SharedSlides(protocol, cohorts);
+        List<(SiteId, LamellaException)> faults = [.. sites.Where(s => s.Fault is not null).Select(s => (s.Site.Id, s.Fault!))];
+        faults.AddRange(ContractFaults(protocol, sites));
+        faults.AddRange(shared.ListFaults());
         var audited = faults.Count > 0 ? [] : sites.ConvertAll(s => (s.Site, s.Source!));
         return new StudyFindings(reading)
         {
             Sites = sites,
+            SlideNotes = cohorts.Exists(c => !c.Slides.IsEmpty) ? [RosterRows.Summarise(cohorts), .. shared.ListWarnings()] : [],
             Policy = policy is null ? null
                 : PolicyFindings.Of(policy, protocol, sites, isBinding: policyFile is not null || reading.IsDeployed is true),
             OutcomeWarning = LeakWarning.Of(protocol, [.. patients.Select(p => (p.Values, p.OutcomeValue, p.OutcomeTime))],

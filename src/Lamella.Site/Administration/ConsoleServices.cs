@@ -71,6 +71,7 @@ internal static class ConsoleServices
             await fetchers.ServeAsync(await jobs.CreateAsync(study, stop)));
         routes.MapGet("/viewer/studies/{study}/tiles", (string study, ViewerJobs jobs, CancellationToken cancellation) =>
             jobs.CreateTilesJobAsync(study, cancellation));
+        routes.MapPost("/viewer/rosters", (RosterRequest request, RosterService rosters) => rosters.CreateAsync(request));
         routes.MapGet("/viewer/predictions/{id}", (string id, PredictionJobs jobs, ViewerFetchers fetchers) =>
             fetchers.ServeAsync(jobs.GetWork(id)));
     }

@@ -83,6 +83,9 @@ internal static class SiteRequests
     public static Task<ViewerVisit> RedeemTicketAsync(this LocalClient client, string ticket, CancellationToken cancellation) =>
         client.PostAsync<ViewerVisit>("viewer/visits", ticket, cancellation);
 
+    public static Task<RosterWork> GetRosterWorkAsync(this LocalClient client, RosterRequest request, CancellationToken cancellation) =>
+        client.PostAsync<RosterWork>("viewer/rosters", request, cancellation);
+
     public static Task<ViewerWork> GetViewerWorkAsync(this LocalClient client, string study, CancellationToken cancellation) =>
         client.GetAsync<ViewerWork>("viewer/" + RouteOf(study), cancellation);
 

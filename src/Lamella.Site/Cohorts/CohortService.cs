@@ -14,6 +14,7 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
 
     private readonly CohortStore store = new(folder);
     private readonly StudyCohorts bindings = new(folder);
+    private readonly StudyRosters rosters = new(folder);
     private readonly ConcurrentDictionary<string, (string Stamp, string Fingerprint)> fingerprints = new(StringComparer.Ordinal);
 
     /// <summary>The last review: whoever approves it does not wait for the same work again.</summary>
@@ -97,6 +98,7 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
                 "Write the id as in the table, with leading zeros.");
         foreach (var (other, _, _) in found.Where(f => f.Contains is not false))
             store.Save(other with { Exclusions = other.Exclusions.Add(exclusion) });
+        rosters.Remove(exclusion.Patient);
         return store.Require(name);
     }
 
@@ -136,13 +138,14 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
             Salt = cohort.Salt,
             CoversBags = cohort.CoversBags,
             NameKey = nameKey,
+            MakesRoster = use is not null && cohort.NameKey.SequenceEqual(nameKey),
             Study = use
         };
         var question = stamp + Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(asked)));
         if ((use is { TriesLeak: true } ? reviewed : described) is { } before && before.Question == question)
             return before.Description;
-        var found = await Questions.AskAsync(asked, result => result.Cohort is { } c
-            && WorkerResultValidator.IsValid(c, use?.ReadProtocol()) ? c : null, null, cancellation);
+        var found = await Questions.AskAsync(asked, result => result.Cohort is { } c && WorkerResultValidator.IsValid(c, asked) ? c : null,
+            null, cancellation);
         fingerprints[cohort.Name] = (stamp, found.Fingerprint);
         if (use is { TriesLeak: true })
             reviewed = new Review(question, found);
@@ -196,7 +199,7 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
         string? FindOwn(string name) => own is not null && Path.Combine(own, name) is var path && File.Exists(path) ? path : null;
         var models = new PassportModel(request.Model, FindOwn(JobFolder.LocalModel)) { OwnScaling = FindOwn(StartSpec.ScalingName) };
         var job = new ExplainJobBuilder(models, cohort.ToMap(), cohort.MapFile, request.Output)
-            .ForTestPatients(hasPart ? UseOf(study!, site) : null)
+            .ForTestPatients(hasPart ? RecordedUseOf(study!, site) : null)
             .WithPage(request.Cases, request.Regions, request.Choices)
             .WithSlides(request.Slides is { } slides ? [slides] : [])
             .PurgedWith([.. beside.Prepend(study).OfType<StudyState>().Select(s => s.Study).Distinct()])
@@ -218,7 +221,10 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
         var origins = new UpdateOrigins(folder);
         var names = study.ModelRuns.SelectMany(run => origins.DrawnOf(run.ProtocolSha256).Where(d => d.Seed == run.Seed))
             .SelectMany(d => d.Train).ToImmutableHashSet();
-        return names.IsEmpty ? null : new TrainedPatients([.. store.List().Select(c => c.NameKey)], names);
+        if (names.IsEmpty)
+            return null;
+        var slides = study.ModelRuns.SelectMany(run => rosters.Find(run.ProtocolSha256)?.Roster.ListTrainedSlides(run.Seed) ?? []);
+        return new TrainedPatients([.. store.List().Select(c => c.NameKey)], names) { Slides = [.. slides] };
     }
 
     /// <summary>Gets the current fingerprint of a cohort; files are hashed again only after a change.</summary>
@@ -255,9 +261,57 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
                 + "cohort exclude FOLDER NAME PATIENT --by NAME");
     }
 
+    /// <summary>Gets the roster of an approved study, and makes it before the first work on these files.</summary>
+    /// <param name="fingerprint">The cohort's approved fingerprint.</param>
+    /// <exception cref="LamellaException">The hospital must approve the study again (<see cref="ErrorCodes.CohortChanged"/>).</exception>
+    internal async Task<StoredRoster> RequireRosterAsync(StudyState study, SiteId site, SiteCohort cohort, string fingerprint,
+        CancellationToken cancellation)
+    {
+        if (rosters.Find(study.Study) is { } stored && stored.Roster.Fingerprint == fingerprint)
+            return stored;
+        var roster = (await DescribeApprovedAsync(study, site, cohort, fingerprint, cancellation)).Roster!;
+        if (roster.CountLeftOut() > 0 && !bindings.Find(study.Study)!.SelectsSlides)
+        {
+            throw new LamellaException(ErrorCodes.CohortChanged,
+                $"Study {study.Protocol.Study} was approved with 0.3.0 or earlier, which also used "
+                + $"{Readable.Counted(roster.CountLeftOut(), "slide")} that the filter of cohort '{cohort.Name}' leaves out. Its results "
+                + "so far may be wrong.",
+                new NextStep("Revoke it and ask for a new study, or approve it again to continue without these slides. To see them",
+                    "site roster", $"{ShellWord.Quote(folder.FullName)} {study.Protocol.Study}"));
+        }
+
+        rosters.Save(study.Study, roster);
+        return rosters.Find(study.Study)!;
+    }
+
+    /// <summary>Describes how a study uses the cohort that it was approved with, and makes its roster.</summary>
+    /// <exception cref="LamellaException">The cohort no longer has that fingerprint.</exception>
+    internal async Task<CohortDescription> DescribeApprovedAsync(StudyState study, SiteId site, SiteCohort cohort, string fingerprint,
+        CancellationToken cancellation)
+    {
+        var description = await DescribeAsync(cohort, cohort.NameKey, UseOf(study, site), cancellation);
+        if (description.Fingerprint == fingerprint)
+            return description;
+        throw new LamellaException(ErrorCodes.CohortChanged, $"Cohort '{cohort.Name}' changed while the worker read it.",
+            "Restore the earlier files, or approve the study again.");
+    }
+
     /// <summary>Gets a study with the site's own draws, for a job.</summary>
     internal StudyUse UseOf(StudyState study, SiteId site) =>
         new(JsonOf(study.Protocol), site, new StudySecrets(folder).Of(study.Study), TriesLeak: false) { Trained = GetTrained(study) };
+
+    /// <summary>Gets a study with the patients who took part in it, for a job after its training.</summary>
+    internal StudyUse RecordedUseOf(StudyState study, SiteId site)
+    {
+        var use = UseOf(study, site) with { Roster = rosters.Find(study.Study)?.Roster };
+        if (use.Roster is not null || new UpdateOrigins(folder).DrawnOf(study.Study) is not [.., var drawn])
+            return use;
+
+        // The record of draws lacks the patients beyond a map's limit, although the split depends on them.
+        if (bindings.Find(study.Study) is not { } binding || store.Require(binding.Cohort).ToMap().Limit is not null)
+            return use;
+        return use with { Members = new TrainedPatients([.. store.List().Select(c => c.NameKey)], drawn.Train.Union(drawn.Test)) };
+    }
 
     /// <summary>Gets a study's protocol as JSON for a job.</summary>
     internal static JsonElement JsonOf(StudyProtocol protocol) =>

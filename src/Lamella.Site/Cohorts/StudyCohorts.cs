@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 
 namespace Lamella.Site;
@@ -11,7 +12,7 @@ public sealed partial class StudyCohorts(SiteFolder folder)
 
     /// <param name="fingerprint">The cohort's fingerprint at the review.</param>
     public void Bind(string protocolSha256, string cohort, string fingerprint) =>
-        JsonFile.Replace(FileOf(protocolSha256), new CohortBinding(cohort, fingerprint), Json);
+        JsonFile.Replace(FileOf(protocolSha256), new CohortBinding(cohort, fingerprint) { SelectsSlides = true }, Json);
 
     /// <summary>Gets the cohort of a study; null when it was never approved.</summary>
     public CohortBinding? Find(string protocolSha256) => JsonFile.Read<CohortBinding>(FileOf(protocolSha256), Json,
@@ -26,4 +27,9 @@ public sealed partial class StudyCohorts(SiteFolder folder)
 }
 
 /// <summary>Contains the cohort that a study was approved with.</summary>
-public sealed record CohortBinding(string Cohort, string Fingerprint);
+public sealed record CohortBinding(string Cohort, string Fingerprint)
+{
+    /// <summary>Gets whether filters selected slides when it was approved; false for approvals of 0.3.0 or earlier.</summary>
+    [JsonInclude]
+    internal bool SelectsSlides { get; init; }
+}

@@ -35,8 +35,11 @@ internal static class WorkerResultValidator
     }
 
     /// <summary>Gets whether a description matches the request.</summary>
-    public static bool IsValid(CohortDescription cohort, StudyProtocol? protocol)
+    public static bool IsValid(CohortDescription cohort, DescribeJob asked)
     {
+        var protocol = asked.Study?.ReadProtocol();
+        if (asked.MakesRoster && cohort.Roster is not { Patients.IsDefault: false, Slides.IsDefault: false, Draws.IsDefault: false })
+            return false;
         bool ArePlaces(ImmutableArray<int> places) => !places.IsDefault && places.All(p => p >= 0 && p < cohort.Patients.Length);
         return IsHash(cohort.Fingerprint) && !cohort.Patients.IsDefault && !cohort.Splits.IsDefault
             && cohort.Splits.Select(s => s.Seed).SequenceEqual(protocol?.Seeds ?? [])

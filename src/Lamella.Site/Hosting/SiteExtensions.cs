@@ -27,6 +27,7 @@ public static class SiteExtensions
         services.AddSingleton<ISiteAccess>(s => s.GetRequiredService<SiteHost>())
             .AddSingleton(s => s.GetRequiredService<SiteHost>().StudyPurger);
         services.AddSingleton<SiteDossiers>().AddSingleton<MatchedCohorts>().AddSingleton<QuestionService>().AddConsoleServices();
+        services.AddSingleton<RosterService>();
         services.AddHealthChecks().AddCheck<SiteHealthCheck>("site");
         return services;
     }
@@ -54,6 +55,8 @@ public static class SiteExtensions
             people.ReviewAsync(request, cancellation));
         routes.MapPost("/dossiers", (ReviewRequest request, SiteDossiers dossiers, CancellationToken cancellation) =>
             dossiers.CreateAsync(request, cancellation));
+        routes.MapPost("/rosters", (RosterRequest request, RosterService rosters, CancellationToken cancellation) =>
+            rosters.WriteAsync(request, cancellation));
         routes.MapPost("/checks",
             (CheckRequest request, SiteAdministration people, CancellationToken cancellation) => people.CheckAsync(request, cancellation));
         console.MapPost("/answers", (StudyAnswer answer, SiteAdministration people, HttpContext call) =>

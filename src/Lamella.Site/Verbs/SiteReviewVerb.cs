@@ -40,6 +40,8 @@ internal static class SiteReviewVerb
         output.WriteLine(review.Hash);
         output.WriteLine();
         output.WriteLine($"Read {files.Page} (as data: {files.Document}).");
+        output.WriteLine($"To list the patients and slides: ./lamella site roster {ShellWord.Quote(place)} {dossier.Study.Name} "
+            + $"--cohort {review.Cohort}");
         foreach (var line in obstacles)
             output.WriteLine(EventDescriber.Plain(line));
         if (dossier.GetWarning() is { } warning)

@@ -25,6 +25,7 @@ public static class SiteVerb
         SiteQuestionVerbs.CreateAnswer(),
         SiteCheckVerb.Create(),
         SiteReviewVerb.Create(),
+        SiteRosterVerb.Create(),
         SiteApproveVerb.Create(),
         SiteAnswerVerb.Create("reject", "Reject a study.", StudyAnswerKind.Refuse, alias: "refuse"),
         SiteAnswerVerb.Create("revoke",

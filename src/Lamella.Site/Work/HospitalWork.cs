@@ -22,8 +22,12 @@ internal sealed class HospitalWork(SiteFolder folder, SiteId site, CohortService
     public async Task<string> DescribeDataAsync(CancellationToken cancellation)
     {
         var (cohort, fingerprint) = await RequireApprovedAsync(cancellation);
-        return Convert.ToHexStringLower(
-            SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', cohort.Exclusions.Select(e => e.Patient).Prepend(fingerprint)))));
+        List<string> parts = [fingerprint, .. cohort.Exclusions.Select(e => e.Patient)];
+
+        // A study that began with 0.3.0 has used all slides of the same files, and must not continue as if nothing had changed.
+        if ((await RequireRosterAsync(cancellation)).Roster.CountLeftOut() > 0)
+            parts.Add("selected slides");
+        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', parts))));
     }
 
     public Stream OpenPrevious(string sha256) => File.OpenRead(files.Previous[sha256]);
@@ -31,12 +35,12 @@ internal sealed class HospitalWork(SiteFolder folder, SiteId site, CohortService
     public async Task<(UpdateMade? Report, Stream? File)> TrainAsync(RoundOrder order, Action<JobProgress> progress,
         CancellationToken cancellation)
     {
-        var result = await jobs.RunAsync(order, new RoundJob(await CreateJobAsync(cancellation), order), files, progress, cancellation);
+        var result = await RunAsync(order, new RoundJob(await CreateJobAsync(cancellation), order), progress, cancellation);
         return (result.Update, JobFolder.OpenRegularFile(new JobFolder(folder.JobsOf(study.Study)).UpdateOf(order)));
     }
 
     public async Task<ImmutableArray<SiteScore>> ScoreAsync(ScoreOrder order, CancellationToken cancellation) =>
-        (await jobs.RunAsync(order, await CreateJobAsync(cancellation), files, _ => { }, cancellation)).Scores ?? default;
+        (await RunAsync(order, await CreateJobAsync(cancellation), _ => { }, cancellation)).Scores ?? default;
 
     /// <summary>Records which patients an update or score is based on.</summary>
     public async Task AcceptAsync(IEnumerable<string> hashes, CancellationToken cancellation)
@@ -45,13 +49,7 @@ internal sealed class HospitalWork(SiteFolder folder, SiteId site, CohortService
         var (cohort, fingerprint) = await RequireApprovedAsync(cancellation);
         var origins = new UpdateOrigins(folder);
         if (!origins.HasDrawnPatients(asked.Run, fingerprint))
-        {
-            var description = await cohorts.DescribeAsync(cohort, cohort.NameKey, cohorts.UseOf(study, site), cancellation);
-            if (description.Fingerprint != fingerprint)
-                throw new LamellaException(ErrorCodes.CohortChanged, $"Cohort '{cohort.Name}' changed while the worker read it.",
-                    "Restore the earlier files, or approve the study again.");
-            origins.NoteDrawn(study.Study, description);
-        }
+            origins.NoteDrawn(study.Study, await cohorts.DescribeApprovedAsync(study, site, cohort, fingerprint, cancellation));
 
         foreach (var what in hashes)
             origins.Note(study.Study, new UpdateOrigin(what, cohort.Name, fingerprint, cohort.Exclusions.Length));
@@ -59,6 +57,20 @@ internal sealed class HospitalWork(SiteFolder folder, SiteId site, CohortService
 
     public LamellaException Reject() =>
         jobs.RecordCrash(asked, study.Protocol, new WorkerCrashed("it returned an invalid result", null, ""));
+
+    /// <summary>Runs a job with the order's files and the study's roster.</summary>
+    private async Task<JobResult> RunAsync(SiteOrder order, RunJob job, Action<JobProgress> progress, CancellationToken cancellation)
+    {
+        var roster = await RequireRosterAsync(cancellation);
+        var complete = job with { Inputs = job.Inputs.Add(new JobInput(Roster.InputName, roster.Sha256)) };
+        return await jobs.RunAsync(order, complete, files.ByName().Add(Roster.InputName, roster.File), progress, cancellation);
+    }
+
+    private async Task<StoredRoster> RequireRosterAsync(CancellationToken cancellation)
+    {
+        var (cohort, fingerprint) = await RequireApprovedAsync(cancellation);
+        return await cohorts.RequireRosterAsync(study, site, cohort, fingerprint, cancellation);
+    }
 
     /// <summary>Gets what the jobs of all orders have.</summary>
     private async Task<ScoreJob> CreateJobAsync(CancellationToken cancellation)

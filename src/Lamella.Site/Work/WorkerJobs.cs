@@ -16,8 +16,8 @@ internal sealed class WorkerJobs(SiteFolder folder, IExecutor executor, TimeProv
 
     /// <summary>Runs the job of an order; its result is unchecked.</summary>
     /// <exception cref="LamellaException">The worker refused the job, or crashed.</exception>
-    public async Task<JobResult> RunAsync(SiteOrder order, RunJob spec, RoundFiles files, Action<JobProgress> progress,
-        CancellationToken cancellation)
+    public async Task<JobResult> RunAsync(SiteOrder order, RunJob spec, IReadOnlyDictionary<string, string> files,
+        Action<JobProgress> progress, CancellationToken cancellation)
     {
         var place = Path.GetFullPath(folder.JobsOf(spec.Run.ProtocolSha256));
         await turn.WaitAsync(cancellation);
@@ -25,7 +25,7 @@ internal sealed class WorkerJobs(SiteFolder folder, IExecutor executor, TimeProv
         {
             // U3 work
             var job = last = last?.FullName == place ? last : new JobFolder(place);
-            job.LinkJob(spec, files.ByName());
+            job.LinkJob(spec, files);
             return await executor.RunAsync(job, progress, cancellation) switch
             {
                 JobCompleted done => done.Result,

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Storage;
 
 /// <summary>Describes a cohort to the site, which reads no table itself.</summary>
@@ -13,6 +15,10 @@ public sealed record CohortDescription(string Fingerprint, ImmutableArray<string
 
     /// <summary>Gets the number of the study's patients without those who have withdrawn consent; null if nobody has.</summary>
     public int? Remaining { get; init; }
+
+    /// <summary>Gets the study's roster; null unless the job asks for it.</summary>
+    [JsonInclude]
+    internal Roster? Roster { get; init; }
 }
 
 /// <summary>

@@ -10,6 +10,7 @@ namespace Lamella.Storage;
 [JsonDerivedType(typeof(DescribeJob), "describe")]
 [JsonDerivedType(typeof(CheckJob), "check")]
 [JsonDerivedType(typeof(CountJob), "count")]
+[JsonDerivedType(typeof(RosterJob), "roster")]
 [JsonDerivedType(typeof(SlidesJob), "slides")]
 [JsonDerivedType(typeof(InspectJob), "inspect")]
 [JsonDerivedType(typeof(BagsJob), "bags")]
@@ -150,6 +151,11 @@ public sealed record DescribeJob : JobSpec
     /// <summary>Gets the key under which patients are named; null: they are not named.</summary>
     public byte[]? NameKey { get; init; }
 
+    /// <summary>Gets whether the study's roster is made too, under <see cref="NameKey"/>.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool MakesRoster { get; init; }
+
     /// <summary>Gets the study that would use it; null: none.</summary>
     public StudyUse? Study { get; init; }
 
@@ -166,6 +172,14 @@ public sealed record StudyUse(JsonElement Protocol, SiteId Site, byte[]? Secret,
 {
     /// <summary>Gets the model that the job is about, in a study with several; null otherwise.</summary>
     public string? Model { get; init; }
+
+    /// <summary>Gets the roster of a study that has begun; null: patients, slides and folds are worked out from the tables.</summary>
+    [JsonInclude]
+    internal Roster? Roster { get; init; }
+
+    /// <summary>Gets all patients of a finished study that has no roster; null if they are unknown.</summary>
+    [JsonInclude]
+    internal TrainedPatients? Members { get; init; }
 
     /// <summary>Reads the protocol of that model.</summary>
     public StudyProtocol ReadModelProtocol() => Model is null ? ReadProtocol() : ReadProtocol().ForModel(Model);

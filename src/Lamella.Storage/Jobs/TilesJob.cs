@@ -56,4 +56,8 @@ public sealed record TilesJob : PatientsJob
 
 /// <summary>The result of a <see cref="TilesJob"/>.</summary>
 /// <param name="Patients">Patients whose tiles were used.</param>
-public sealed record TilesRead(int Patients);
+public sealed record TilesRead(int Patients)
+{
+    /// <summary>Gets what has changed in the data of the study's patients since the study.</summary>
+    public ImmutableArray<string> Cautions { get; init; } = [];
+}

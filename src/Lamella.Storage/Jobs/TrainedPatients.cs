@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Storage;
 
 /// <summary>Names the patients on whom a finished model was trained, by pseudonyms: no test of the model includes them.</summary>
@@ -5,5 +7,9 @@ namespace Lamella.Storage;
 /// <param name="Names">The pseudonyms, from <see cref="PatientPseudonym"/>.</param>
 public sealed record TrainedPatients(ImmutableArray<byte[]> NameKeys, ImmutableHashSet<string> Names)
 {
+    /// <summary>Gets the signatures of their slides, as far as rosters record them; null for none.</summary>
+    [JsonInclude]
+    internal ImmutableHashSet<string>? Slides { get; init; }
+
     public bool Contains(string patient) => NameKeys.Any(key => Names.Contains(PatientPseudonym.Of(key, patient)));
 }

@@ -28,16 +28,15 @@ public sealed record SiteCheckResult(SiteSpec Site, Cohort? Cohort, FeatureContr
         {
             var (mapFile, folder) = SiteMapLocator.Find(file, protocol.Study, site.Id, data);
             var map = MapReader.ReadOrThrow(mapFile);
-            cohort = CohortReader.Read(protocol, site.Id, map, folder, protocol.Seeds[0]);
-            var bags = protocol.Inputs.Bags is null ? null : OpenBags(protocol, site, map, folder);
-            string[] patients = [.. cohort.Patients.Select(p => p.Id)];
-            var contract = bags?.RequireOneContract(patients);
             var source = new SiteSource(map, mapFile, folder).Shared();
+            var loader = new SiteDataLoader(protocol, site, source);
+            cohort = loader.ReadCohort(protocol.Seeds[0]);
+            loader.OpenBags(cohort);
             return Review(protocol, site, source) with
             {
                 Cohort = cohort,
-                Contract = contract,
-                Notes = bags is null ? [] : [.. BagNotes.Of([.. patients.SelectMany(bags.Headers)])],
+                Contract = loader.Contract,
+                Notes = [.. loader.ListBagNotes(cohort)],
             };
         }
         catch (LamellaException fault)
@@ -57,18 +56,5 @@ public sealed record SiteCheckResult(SiteSpec Site, Cohort? Cohort, FeatureContr
             Leak = UpdateAttack.TryMeasure(protocol, site, source),
             MinTrained = protocol.Seeds.Min(seed => loader.GetReportedCounts(loader.ReadCohort(seed)).Train),
         };
-    }
-
-    private static BagStore OpenBags(StudyProtocol protocol, SiteSpec site, SiteMap map, string folder)
-    {
-        if (map.Bags.Length == 0)
-            throw new LamellaException(ErrorCodes.MapInvalid, $"Site '{site.Id}': the study uses feature bags, but the site's "
-                + "map has no 'bags' entry.", "Add bags: FOLDER to the map.");
-        return BagStore.Open(Path.Combine(folder, map.Bags), new BagStoreOptions
-        {
-            Slides = SlideOwnerTable.Read(folder, map),
-            MaxTiles = protocol.Inputs.Bags!.MaxTiles,
-            Reading = BagReadOptions.Of(map),
-        });
     }
 }

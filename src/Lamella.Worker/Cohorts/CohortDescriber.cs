@@ -13,11 +13,12 @@ internal static class CohortDescriber
         ImmutableArray<int> PlacesOf(IEnumerable<string> patients) => job.NameKey is null ? [] : [.. patients.Select(p => places[p])];
         var (splits, leak, membership) = (ImmutableArray.CreateBuilder<SplitDescription>(), (UpdateLeak?)null, (MembershipRisk?)null);
         int? remaining = null;
+        Roster? roster = null;
         if (job.Study is { } use)
         {
             var protocol = use.ReadProtocol();
             var site = protocol.Sites.First(s => s.Id == use.Site);
-            var source = new SiteSource(job.Map, job.MapFile, "/", use.Secret) { Trained = use.Trained }.Shared();
+            var source = SiteSource.Of(use, job.Map, job.MapFile).Shared();
             var loader = new SiteDataLoader(protocol, site, source);
             foreach (var seed in protocol.Seeds)
             {
@@ -34,6 +35,8 @@ internal static class CohortDescriber
                     PlacesOf(tested), PlacesOf(cohort.Summed.Select(p => p.Id).Distinct())));
             }
 
+            if (job.MakesRoster)
+                roster = loader.CreateRoster(job.NameKey!, protocol.Seeds) with { Fingerprint = fingerprint };
             if (use.TriesLeak)
                 (leak, membership) =
                     (UpdateAttack.TryMeasure(protocol, site, source), PrivacyAudit.MeasureMembership(protocol, [(site, source)]));
@@ -43,6 +46,7 @@ internal static class CohortDescriber
         {
             Membership = membership,
             Remaining = remaining,
+            Roster = roster,
         };
     }
 

@@ -36,6 +36,12 @@ internal static class StudyTrial
             is { } warning
             && splits.Count > 0)
             splits[0] = splits[0] with { Notes = splits[0].Notes.Add(warning) };
+        if (patients is { Slides.IsEmpty: false })
+        {
+            var copies = new SharedSlides(protocol, [patients]).ListWarnings();
+            splits[0] = splits[0] with { Notes = [RosterRows.Summarise([patients]), .. splits[0].Notes, .. copies] };
+        }
+
         Try(() =>
         {
             loader.OpenBags(patients);

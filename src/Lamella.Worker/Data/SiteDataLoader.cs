@@ -27,9 +27,27 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
     }
 
     /// <summary>Reads the site's patients, split into training and test sets for a seed.</summary>
-    public Cohort ReadCohort(ulong seed) =>
-        CohortReader.Read(protocol, site.Id, source.Map, source.Folder, seed, draws,
-            source.Trained is { } trained ? trained.Contains : null);
+    public Cohort ReadCohort(ulong seed)
+    {
+        if (source.Roster is { } roster)
+            return new RosterReader(roster, protocol, site.Id, source.Map, source.Folder).Read(seed, draws);
+        var known = new KnownPatients
+        {
+            IsCandidate = id => source.Members?.Contains(id) ?? true,
+            IsTrained = source.Trained is { } trained ? trained.Contains : null,
+            TrainedSlides = source.Trained?.Slides ?? [],
+        };
+        return CohortReader.ReadWith(protocol, site.Id, source.Map, source.Folder, seed, draws, known);
+    }
+
+    /// <summary>Makes the roster of the study, whose whole protocol this loader must have.</summary>
+    /// <param name="key">The key of its pseudonyms.</param>
+    internal Roster CreateRoster(byte[] key, IEnumerable<ulong> seeds)
+    {
+        var everybody = new SiteDataLoader(protocol, site, source with { Map = source.Map with { Without = [] }, Roster = null });
+        var roster = RosterWriter.Create(key, [.. seeds.Select(seed => (seed, everybody.ReadCohort(seed)))]);
+        return source.Map.Without.Aggregate(roster, (rest, patient) => rest.Without(patient));
+    }
 
     /// <summary>Gets the numbers of patients that the site reports.</summary>
     public PatientCounts GetReportedCounts(Cohort cohort) =>
@@ -44,9 +62,14 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
         var open = source.OpenBags ?? [];
         (bags, summedBags) = (Open(input), Open(input.AsSummed()));
 
-        SiteBags Open(BagInput pooled) => open.GetOrAdd(string.Join(',', pooled.Pool ?? []), _ => SiteBags.Open(site.Id, source, pooled,
-            protocol.Seeds[0], cohort is null ? null : [.. cohort.Patients.Select(p => p.Id)]));
+        SiteBags Open(BagInput pooled) => open.GetOrAdd(string.Join(',', pooled.Pool ?? []), _ => cohort is null
+            ? SiteBags.Open(site.Id, source, pooled, protocol.Seeds[0], patients: null)
+            : SiteBags.OpenForCohort(cohort, source, pooled, protocol.Seeds[0]));
     }
+
+    /// <summary>Lists the signs that a cohort's open bags were made in different ways.</summary>
+    internal IEnumerable<string> ListBagNotes(Cohort cohort) =>
+        bags is null ? [] : BagNotes.Of([.. cohort.Patients.SelectMany(patient => bags.ReadHeaders(patient.Id))]);
 
     /// <summary>Checks that the bags match the protocol.</summary>
     /// <exception cref="LamellaException">The bags have another contract (<see cref="ErrorCodes.ContractMismatch"/>).</exception>

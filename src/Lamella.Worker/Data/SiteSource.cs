@@ -10,8 +10,19 @@ public sealed record SiteSource(SiteMap Map, string MapFile, string Folder, byte
     /// <summary>Gets the patients on whom the model was trained from which the study starts; null for none.</summary>
     public TrainedPatients? Trained { get; init; }
 
+    /// <inheritdoc cref="StudyUse.Roster"/>
+    internal Roster? Roster { get; init; }
+
+    /// <inheritdoc cref="StudyUse.Members"/>
+    internal TrainedPatients? Members { get; init; }
+
     /// <summary>Gets the bags that are open, by how they are pooled; null: each loader opens its own.</summary>
     internal ConcurrentDictionary<string, SiteBags>? OpenBags { get; private init; }
+
+    /// <summary>Gets the source of a job about a study.</summary>
+    /// <param name="map">The cohort's map; paths in full.</param>
+    internal static SiteSource Of(StudyUse use, SiteMap map, string mapFile) =>
+        new(map, mapFile, Folder: "/", use.Secret) { Trained = use.Trained, Roster = use.Roster, Members = use.Members };
 
     /// <summary>Gets a source whose bags are opened and pooled once for all models and seeds of one study.</summary>
     public SiteSource Shared() => this with { OpenBags = [] };

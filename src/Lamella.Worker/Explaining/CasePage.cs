@@ -8,11 +8,11 @@ internal static class CasePage
 
     /// <param name="models">The models of the study; the first is the main one.</param>
     /// <param name="patients">The hospital's patients, of whom the test patients can be shown.</param>
-    /// <param name="site">The hospital's name in the study; null if it is not known who trained the model.</param>
+    /// <param name="changes">What has changed in their data since the study.</param>
     /// <returns>What readers should know.</returns>
     /// <exception cref="LamellaException">The reader's choices are invalid.</exception>
     public static List<string> Write(ExplainJob job, StudyProtocol protocol, IEnumerable<ExplainedModel> models, SiteExamples patients,
-        SiteId? site, Action<JobProgress> progress, CancellationToken cancellation)
+        List<string> changes, Action<JobProgress> progress, CancellationToken cancellation)
     {
         var test = ListTestPatients(patients);
         if (job.Choices.Patients.Except(test.Select(p => p.PatientId)).FirstOrDefault() is { } missing)
@@ -24,7 +24,7 @@ internal static class CasePage
         var count = Math.Clamp(job.Cases, job.Choices.Patients.Distinct().Count(), test.Length);
         var cautions = new List<string>();
         var others = job.Choices.Passports.Select(folder => OpenOther(folder, job, protocol, cautions)).ToList();
-        var whose = site is not { } id ? MaybeTrained
+        var whose = job.Study?.Site is not { } id ? MaybeTrained
             : $"These are {count} of the {test.Length} test patients of {NameOf(protocol, id)}"
                 + (count < test.Length && job.Choices.Patients.IsEmpty && job.Regions is null ? ", drawn at random." : ".")
                 + string.Concat(others.Select(m => $" '{m.Name}' may have been trained on them."));
@@ -32,7 +32,7 @@ internal static class CasePage
         using var locator = new SlideLocator(job.Scratch);
         var book = new CaseBook(protocol, [.. models, .. others], store, job.Output, job.Choices)
         {
-            Patients = whose,
+            Patients = string.Join(' ', changes.Prepend(whose)),
             Regions = job.Regions,
             Archive = patients.All,
             Locator = locator,

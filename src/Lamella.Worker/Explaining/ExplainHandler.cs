@@ -24,7 +24,8 @@ internal static class ExplainHandler
         var model = TrainedModel.Open(passport);
         var (protocol, files) = (model.Protocol, new CaseBookFiles(job.Output));
         List<string> without = [], cautions = passport.ProvesIdentity ? [] : [ModelPassport.SimulationNotice];
-        var patients = job.Study is { } use ? StudyPatients.Read(job, use, protocol, model.Seed, model.Totals)
+        var changes = new List<string>();
+        var patients = job.Study is { } use ? StudyPatients.Read(job, use, protocol, model.Seed, model.Totals, changes)
             : new SiteExamples([], []) { Test = model.Read(job.Map, job.MapFile, without, cautions) };
 
         // Until everything is replaced, the folder may also contain files of other studies.
@@ -38,7 +39,7 @@ internal static class ExplainHandler
                 models.Add(new(Alone, own));
             else if (source.OwnModel is not null)
                 cautions.Add("The hospital's own model is not shown, because it was stored without its scale. The viewer shows it.");
-            cautions.AddRange(CasePage.Write(job, protocol, models, patients, job.Study?.Site, progress, cancellation));
+            cautions.AddRange(CasePage.Write(job, protocol, models, patients, changes, progress, cancellation));
         }
 
         if (hasPage || !files.HasPage)
@@ -47,7 +48,7 @@ internal static class ExplainHandler
         {
             WithoutSlides = without.Count,
             ExampleWithoutSlides = without.FirstOrDefault(),
-            Cautions = [.. cautions],
+            Cautions = [.. changes, .. cautions],
         };
     }
 
@@ -74,8 +75,9 @@ internal static class ExplainHandler
             ModelFile.Read(shape, m.File, isShared: m.Arm == ArmNames.Federated, seed))
         { InStudy = accuracies.Find(m.Arm) });
         var totals = source.Totals ?? SimulatedTotals.Compute(protocol, seed, study.Site, source.ScaledBy);
-        var patients = StudyPatients.Read(job, study, protocol, seed, totals);
-        var cautions = CasePage.Write(job, protocol, models, patients, study.Site, progress, cancellation);
-        return new ModelApplied(patients.Predicted.Count, Unlike: null, HasPage: true) { Cautions = [.. cautions] };
+        var changes = new List<string>();
+        var patients = StudyPatients.Read(job, study, protocol, seed, totals, changes);
+        var cautions = CasePage.Write(job, protocol, models, patients, changes, progress, cancellation);
+        return new ModelApplied(patients.Predicted.Count, Unlike: null, HasPage: true) { Cautions = [.. changes, .. cautions] };
     }
 }

@@ -11,14 +11,15 @@ internal static class TilesHandler
     {
         var (protocol, folder) = (job.Study.ReadModelProtocol(), new TileReviewFolder(job.Output));
         var totals = job.Totals ?? SimulatedTotals.Compute(protocol, job.Seed, job.Study.Site, job.ScaledBy);
-        var patients = StudyPatients.Read(job, job.Study, protocol, job.Seed, totals).Test;
+        var changes = new List<string>();
+        var patients = StudyPatients.Read(job, job.Study, protocol, job.Seed, totals, changes).Test;
         var weights = ModelFile.Read(UpdateLayout.ShapeOf(protocol), job.Model, isShared: true, job.Seed);
         var count = Math.Min(job.HasAnswers ? MaxTested : job.Patients, patients.Count);
         void Report(int done) => progress(new JobProgress(done, count));
         if (job.HasAnswers)
         {
             folder.Save(Test(folder, protocol, weights, [.. Draw(patients, job).Take(count)], job.NameKey, Report, cancellation));
-            return new TilesRead(count);
+            return new TilesRead(count) { Cautions = [.. changes] };
         }
 
         using var store = SlideStore.OpenForReading(job.Store!);
@@ -31,7 +32,7 @@ internal static class TilesHandler
         review.Write(job.Study.Site,
             Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(job.Model))), patients, job.Patients, job.TilesPerPatient,
             BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))), Report, cancellation);
-        return new TilesRead(count);
+        return new TilesRead(count) { Cautions = [.. changes] };
     }
 
     private static Example[] Draw(IReadOnlyList<Example> patients, TilesJob job)

@@ -10,6 +10,7 @@ internal sealed class ServedCases : IDisposable
     private readonly List<ExplainedModel> models;
     private readonly ExplainedOutcome outcome;
     private readonly SiteExamples patients;
+    private readonly List<string> changes = [];
     private readonly NewPatients? others;
     private readonly Dictionary<string, Example> byName;
     private readonly SlideFiles files;
@@ -31,7 +32,7 @@ internal sealed class ServedCases : IDisposable
         using var totals = job.Totals is { } file ? File.OpenRead(file) : null;
         patients = others is not null ? new SiteExamples([], []) { Test = others.All }
             : StudyPatients.Read(job, job.Study, protocol, job.Seed,
-                totals is null ? null : ColumnSums.Read(totals, protocol, "The totals"));
+                totals is null ? null : ColumnSums.Read(totals, protocol, "The totals"), changes);
         byName = patients.All.ToDictionary(p => p.PatientId);
         describer = new(() => new CaseDescriber(files, outcome, new SimilarTiles(patients.All), pictures));
     }
@@ -64,7 +65,7 @@ internal sealed class ServedCases : IDisposable
         }
 
         var whose = others is null ? $"These are all {entries.Count:N0} patients of this hospital in the study." : CasePage.MaybeTrained;
-        return explained.ToIndex(whose) with { Cases = [.. entries] };
+        return explained.ToIndex(string.Join(' ', changes.Prepend(whose))) with { Cases = [.. entries] };
     }
 
     /// <summary>Describes a case; null while its first slide is being fetched.</summary>

@@ -39,6 +39,14 @@ public static class StudyLimits
         if (new StudyWords(protocol).CompetingEvents is { } competing)
             limits.Add(competing);
         limits.AddRange(MeasuredLimits.OfHospitals(results));
+        if (protocol.Stain is not null && protocol.Sites.Length > 1)
+        {
+            limits.Add(results.Model.Deployment is null
+                ? "No two hospitals had identical slides. Only a simulation can check that: real hospitals cannot compare their slides."
+                : "Hospitals cannot compare their slides with each other. A patient whom two of them have counts twice, which can make "
+                    + "the results too good.");
+        }
+
         if (protocol.IsEvaluation)
         {
             limits.Add(results.Model.Deployment is null

@@ -78,6 +78,9 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
             Tested: totals.Patients,
             IsExact: totals.IsCountExact,
             Excluded: [.. flow.Excluded.Select(group => new ExcludedCount(group.Reason, group.Patients))],
-            CountNoise: totals.Totals.CountNoise);
+            CountNoise: totals.Totals.CountNoise)
+        {
+            Slides = totals.Plan.Cohort.ReadSlides(totals.Totals),
+        };
     }
 }

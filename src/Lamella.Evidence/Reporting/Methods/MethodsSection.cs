@@ -27,6 +27,10 @@ internal static class MethodsSection
     {
         var protocol = view.Protocol;
         yield return DescribeSize(view);
+        if (Stains.Selects(protocol.Stain))
+            yield return $"Slides that were recorded with another stain than {protocol.Stain} were left out.";
+        if (protocol.Stain is not null)
+            yield return "Within each hospital, slides with identical features were counted once.";
         if (protocol.RequireSlides is true)
             yield return "Patients without a slide were excluded.";
         if (protocol.Include is { } criteria)

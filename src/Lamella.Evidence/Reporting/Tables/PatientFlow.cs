@@ -12,7 +12,7 @@ internal static class PatientFlow
         var sites = view.Model.Sites;
         var minimum = view.Protocol.Reporting.MinimumCell;
         var used = sites.SelectMany(site => site.Excluded).Select(group => group.Reason).ToList();
-        var criteria = ExclusionReasons.ListCriteria(view.Protocol.Include, view.Protocol.RequireSlides is true);
+        var criteria = ExclusionReasons.ListCriteria(view.Protocol.Include, ExclusionReasons.DependsOnSlides(view.Protocol));
         var reasons = criteria.Intersect(used).Union(used).ToList();
         if (reasons.Count == 0)
             return null;
@@ -54,8 +54,8 @@ internal static class PatientFlow
         foreach (var (reason, patients) in flow.Excluded)
         {
             if (patients >= minShown)
-                boxes.Add(new Box(Indent, $"Excluded: about {Math.Round(patients):#,0}", reason));
-            else if (!ExclusionReasons.All.Contains(reason))
+                boxes.Add(new Box(Indent, $"Excluded: about {Math.Round(patients):#,0}", ExclusionReasons.Describe(view.Protocol, reason)));
+            else if (ExclusionReasons.ListCriteria(view.Protocol.Include, view.Protocol.RequireSlides is true).Contains(reason))
                 boxes.Add(new Box(Indent, "Excluded: none or a few", reason));
         }
 
@@ -65,8 +65,32 @@ internal static class PatientFlow
             boxes.Add(new Box(0, $"Analysed: {flow.Analysed:#,0}", "each trained and was tested in cross-validation"));
         else
             boxes.Add(new Box(0, $"Analysed: about {flow.Analysed:#,0}", $"about {flow.Tested:#,0} of them for testing"));
-        return Draw(boxes,
-            $" The counts carry noise of about {flow.CountNoise:0.0}, so a reason that excludes fewer than {minShown} may be missing.");
+        var remark = $" The counts carry noise of about {flow.CountNoise:0.0}, so a reason that excludes fewer than {minShown} may be "
+            + "missing.";
+        if (flow.Slides is null)
+            return Draw(boxes, remark);
+        AddSlides(boxes, view.Protocol, flow, minShown);
+        return Draw(boxes, $"{remark} At most {SlideCounts.MaxOfPatient} slides of a patient count in each box.");
+    }
+
+    /// <summary>Adds the slides that were left out above the last box, and those that were used to it.</summary>
+    private static void AddSlides(List<Box> boxes, StudyProtocol protocol, FlowCounts flow, double minShown)
+    {
+        foreach (var (use, count) in flow.Slides!.Where(slides => slides.Key != SlideUse.Used && slides.Value >= minShown))
+        {
+            var reason = use switch
+            {
+                SlideUse.OtherStain => $"another stain than {protocol.Stain}",
+                SlideUse.Copy => "copies of other slides",
+                _ => "not selected by the criteria, or by a hospital's filter",
+            };
+            boxes.Insert(boxes.Count - 1, new Box(Indent, $"Slides left out: about {Math.Round(count):#,0}", reason));
+        }
+
+        // Each patient has a slide, and a few more could be noise alone.
+        var used = Math.Round(flow.Slides![SlideUse.Used]);
+        var shown = used - flow.Analysed >= minShown ? used : flow.Analysed;
+        boxes[^1] = boxes[^1] with { Text = $"{boxes[^1].Text}; about {shown:#,0} slides" };
     }
 
     /// <summary>Adds the counts of two groups, and so the variances of their noise.</summary>
@@ -74,6 +98,7 @@ internal static class PatientFlow
     {
         Analysed = first.Analysed + second.Analysed,
         Excluded = [.. first.Excluded.Zip(second.Excluded, (one, other) => one with { Patients = one.Patients + other.Patients })],
+        Slides = first.Slides?.ToImmutableSortedDictionary(slides => slides.Key, slides => slides.Value + second.Slides![slides.Key]),
         CountNoise = double.Hypot(first.CountNoise, second.CountNoise),
     };
 

@@ -21,7 +21,7 @@ internal sealed class TileReviews(SiteFolder folder, SiteId site, CohortService 
         var cohort = store.Require(binding.Cohort);
         var job = new TilesJob
         {
-            Study = cohorts.UseOf(study, site) with { Model = request.Model },
+            Study = cohorts.RecordedUseOf(study, site) with { Model = request.Model },
             Map = cohort.ToMap() with { Without = [.. store.ListExcluded()] },
             MapFile = cohort.MapFile,
             Model = request.ModelFile,

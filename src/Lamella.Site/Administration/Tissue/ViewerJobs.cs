@@ -37,7 +37,7 @@ internal sealed class ViewerJobs(SiteHost host, SiteIdentity identity, SiteFolde
         var own = Path.Combine(new JobFolder(folder.JobsOf(study.Study)).LocalOf(study.Protocol, run.Run), JobFolder.LocalModel);
         var job = new ViewerJob
         {
-            Study = cohorts.UseOf(study, identity.Site) with { Model = study.Protocol.Models is null ? null : run.Run.Strategy },
+            Study = cohorts.RecordedUseOf(study, identity.Site) with { Model = study.Protocol.Models is null ? null : run.Run.Strategy },
             Map = cohort.ToMap(),
             MapFile = cohort.MapFile,
             Slides = data.Root is { } root ? [root] : [],

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 
 namespace Lamella.Site;
 
-/// <summary>Passes a signed-in pathologist from the console to the viewer, by a ticket that works once and for a minute.</summary>
+/// <summary>Passes a signed-in person from the console to the viewer, by a ticket that works once and for a minute.</summary>
 internal sealed class ViewerTickets(SiteFolder folder, TimeProvider time)
 {
     /// <summary>Name of the file in the viewer's folder that has its address while it runs.</summary>
@@ -30,10 +30,17 @@ internal sealed class ViewerTickets(SiteFolder folder, TimeProvider time)
     /// <exception cref="LamellaException">The ticket is unknown, used or expired.</exception>
     public ViewerVisit Redeem(string ticket) => tickets.TryRemove(ticket, out var found) && time.GetElapsedTime(found.Issued) <= Life
         ? found.Visit
-        : throw new LamellaException(ErrorCodes.SignInRefused, "This link has expired.", "Open the study's cases in the console again.");
+        : throw new LamellaException(ErrorCodes.SignInRefused, "This link has expired.", "Open the page from the console again.");
 }
 
 /// <summary>Describes who enters the viewer, and why.</summary>
 /// <param name="Page">The path of the viewer's page to open.</param>
 /// <param name="Console">The address of the console, to return to.</param>
-internal sealed record ViewerVisit(string Name, string Account, string Page, Uri Console);
+internal sealed record ViewerVisit(string Name, string Account, string Page, Uri Console)
+{
+    /// <summary>The console's roles that the viewer knows. A pathologist sees tissue and results, and a steward sees rosters.</summary>
+    public const string Pathologist = "pathologist", Steward = "steward";
+
+    /// <summary>Gets those that the person has.</summary>
+    public ImmutableArray<string> Roles { get; init; } = [Pathologist];
+}

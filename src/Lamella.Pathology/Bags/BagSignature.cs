@@ -1,0 +1,95 @@
+using System.Collections.Concurrent;
+using System.Numerics.Tensors;
+using System.Runtime.InteropServices;
+
+namespace Lamella.Pathology;
+
+/// <summary>
+/// Recognises a bag by its features, whatever the file's name and format, the order of its tiles, and whether it has float32 or float16.
+/// Every seed and model of a study asks again, so the answer is kept until the file changes.
+/// </summary>
+internal sealed class BagSignature
+{
+    /// <summary>Bags with fewer different values, such as a few scores, can be equal by chance.</summary>
+    private const int MinDifferentValues = 6;
+
+    /// <summary>2^64 divided by the golden ratio: an odd multiplier that spreads each bit over the higher ones.</summary>
+    private const ulong Multiplier = 0x9E3779B97F4A7C15;
+
+    private static readonly ConcurrentDictionary<string, BagSignature> Known = new(StringComparer.Ordinal);
+
+    private readonly FileStatus? status;
+    private readonly BagReadOptions reading;
+    private readonly Lazy<string?> hash;
+
+    private BagSignature(string file, FileStatus? status, BagReadOptions reading)
+    {
+        this.status = status;
+        this.reading = reading;
+        var header = TryRead(() => BagFile.ReadHeader(file, reading));
+        Tiles = header?.Count ?? 0;
+        hash = new(() => header is null ? null : TryRead(() => Compute(header, reading)), LazyThreadSafetyMode.PublicationOnly);
+    }
+
+    /// <summary>Gets the number of tiles, for which only the header is read; 0 if the bag is unreadable.</summary>
+    public int Tiles { get; }
+
+    /// <summary>Gets the hash of the features; null if the bag is unreadable, or too plain to be recognised.</summary>
+    public string? Hash => hash.Value;
+
+    public static BagSignature Of(string file, BagReadOptions reading)
+    {
+        var status = FileStatus.Of(file);
+        if (Known.TryGetValue(file, out var known) && known.status == status && known.reading == reading)
+            return known;
+        return Known[file] = new BagSignature(file, status, reading);
+    }
+
+    private static string? Compute(BagHeader header, BagReadOptions reading)
+    {
+        using var features = new Scratch<float>(header.Count * header.Dimension);
+        BagFile.ReadFeatures(header.Path, reading, features);
+
+        // A tile is hashed in words of four values, of which the last may be padded with zeros.
+        var words = new ulong[(header.Dimension + 3) / 4];
+        var tile = MemoryMarshal.Cast<ulong, Half>(words.AsSpan())[..header.Dimension];
+        var values = new HashSet<Half>();
+        var sum = 0UL;
+        for (var row = 0; row < header.Count; row++)
+        {
+            TensorPrimitives.ConvertToHalf(features.Span.Slice(row * tile.Length, tile.Length), tile);
+            for (var i = 0; i < tile.Length && values.Count < MinDifferentValues; i++)
+                values.Add(tile[i]);
+
+            // A sum does not depend on the order of the tiles.
+            sum = unchecked(sum + HashTile(words));
+        }
+
+        return values.Count < MinDifferentValues ? null : $"{sum:x16}";
+    }
+
+    private static ulong HashTile(ulong[] words)
+    {
+        var state = Multiplier;
+        foreach (var word in words)
+        {
+            var high = Math.BigMul(state ^ word, Multiplier, out var low);
+            state = high ^ low;
+        }
+
+        return state;
+    }
+
+    /// <summary>Gets null for a missing or invalid bag. The study reports that when it opens its bags.</summary>
+    private static T? TryRead<T>(Func<T?> read) where T : class
+    {
+        try
+        {
+            return read();
+        }
+        catch (LamellaException)
+        {
+            return null;
+        }
+    }
+}

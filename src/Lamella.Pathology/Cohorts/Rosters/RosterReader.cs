@@ -1,0 +1,123 @@
+namespace Lamella.Pathology;
+
+/// <summary>
+/// Reads the cohort that a roster records. The tables give only the values of its patients: who takes part, with which slides and in
+/// which fold is never worked out again.
+/// </summary>
+internal sealed class RosterReader
+{
+    private readonly Roster roster;
+    private readonly StudyProtocol protocol;
+    private readonly SiteId site;
+    private readonly SiteMap map;
+    private readonly List<StudySlide> listed = [];
+    private readonly List<StudySlide> slides = [];
+
+    /// <summary>The id behind each pseudonym that the tables or the withdrawals still explain.</summary>
+    private readonly Dictionary<string, string> ids;
+
+    /// <summary>The patients of the roster who can still be read, by id.</summary>
+    private readonly Dictionary<string, CohortPatient> patients;
+
+    /// <exception cref="LamellaException">The tables or the map are invalid.</exception>
+    public RosterReader(Roster roster, StudyProtocol protocol, SiteId site, SiteMap map, string folder)
+    {
+        this.roster = roster;
+        this.protocol = protocol;
+        this.site = site;
+        var problems = new CohortProblems(site);
+        MapValidator.Check(protocol, map, problems);
+        var joined = new JoinedTables(folder, map, problems, []);
+        EligiblePatients.SelectRows(protocol, map, joined);
+        ids = joined.Patients.Union(map.Without).ToDictionary(roster.NameOf);
+        var removed = roster.Patients.Where(patient => patient.Stamp is null).Select(patient => IdOf(patient.Name));
+        this.map = map with { Without = [.. map.Without.Union(removed)] };
+        var present = roster.Patients.Select(patient => IdOf(patient.Name)).Intersect(joined.Patients);
+        patients = PatientValues.Read(protocol, map, joined, present, problems, []).ToDictionary(patient => patient.Id);
+        problems.ThrowIfAny();
+        if (roster.Slides.IsEmpty)
+            return;
+        listed = ListedSlides.Read(folder, map, joined.SlideTable);
+        FindSlides(unlisted: ListedSlides.Read(folder, map, table: null));
+    }
+
+    /// <exception cref="LamellaException">The study did not run with this seed.</exception>
+    public Cohort Read(ulong seed, DrawSource draws)
+    {
+        var draw = DrawOf(seed);
+        var train = PatientsAt(draw.Train);
+        if (protocol.Reporting.PermuteOutcome)
+            train = CohortReader.Permute(train, draws, seed);
+        var furtherIds = roster.Patients.SelectMany(p => p.OtherNames, (p, other) => KeyValuePair.Create(IdOf(other), IdOf(p.Name)));
+        var cohort = new Cohort(site, train, PatientsAt(draw.Test), Notes: [])
+        {
+            Drawn = [.. draw.Train.Select(IdAt)],
+            DrawnTests = [.. draw.Test.Select(IdAt)],
+            Validation = [.. draw.Validation.Select(IdAt)],
+            Summed = PatientsAt(draw.Summed),
+            TestShare = draw.TestShare,
+            DealFolds = draw.Folds.IsEmpty ? null : deal => DrawOf(deal).Folds.ToDictionary(fold => IdAt(fold.Key), fold => fold.Value),
+            HeldOut = PatientsAt(draw.HeldOut),
+            DrawnHeldOut = [.. draw.HeldOut.Select(IdAt)],
+            Excluded = [.. draw.Excluded.Select(group => (group.Reason, group.Patients))],
+            Slides = [.. slides],
+            FirstIds = furtherIds.ToDictionary(),
+        };
+        return Withdrawals.Apply(cohort, map, draws);
+    }
+
+    /// <summary>Describes what has happened to the study's own rows and bags. The protocol must be that of the whole study.</summary>
+    public IEnumerable<string> DescribeChanges()
+    {
+        var consenting = roster.Patients.RemoveAll(patient => map.Without.Contains(IdOf(patient.Name)));
+        var found = consenting.RemoveAll(patient => !patients.ContainsKey(IdOf(patient.Name)));
+        if (found.Length < consenting.Length)
+            yield return Describe(consenting.Length - found.Length, "patient", "row, outcome or bag is missing, so they are left out");
+        var edited = found.Count(patient => patient.Stamp != RosterWriter.StampOf(roster.Key, patients[IdOf(patient.Name)]));
+        if (edited > 0)
+            yield return Describe(edited, "patient", "values or outcomes differ, and the present ones are used");
+
+        var used = slides.FindAll(slide => slide.IsUsed && patients.ContainsKey(slide.Patient));
+        var stamps = roster.Slides.ToLookup(slide => slide.Name, slide => slide.Stamp);
+        var replaced = used.Count(slide => !stamps[roster.NameOf(slide.Slide)].Contains(RosterWriter.StampOf(slide)));
+        if (replaced > 0)
+            yield return Describe(replaced, "slide", "the bag was replaced, and the present one is used");
+        var owners = listed.ToLookup(slide => slide.Slide, slide => slide.Patient);
+        var moved = used.Count(slide => !owners[slide.Slide].Contains(slide.Patient, ComposedText.Comparer));
+        if (moved > 0)
+            yield return Describe(moved, "slide", "the table names another patient or none, but the study's patient is used");
+
+        static string Describe(int count, string noun, string change) =>
+            $"The data of {Readable.Counted(count, noun)} have changed since the study: {change}.";
+    }
+
+    /// <param name="unlisted">All bags by their names, because a slide stays in the study when the slide table drops it.</param>
+    private void FindSlides(List<StudySlide> unlisted)
+    {
+        var byName = listed.UnionBy(unlisted, slide => slide.Slide).ToDictionary(slide => roster.NameOf(slide.Slide));
+        foreach (var entry in roster.Slides)
+        {
+            var slide = byName.GetValueOrDefault(entry.Name);
+            if (slide is not null && ids.TryGetValue(entry.Patient, out var id))
+                slides.Add(slide.Mark(entry.Use, entry.Reason) with { Patient = id });
+
+            // A result from only some of a patient's slides would not be the study's.
+            if (entry.Stamp is not null && !File.Exists(slide?.BagFile))
+                patients.Remove(IdOf(entry.Patient));
+        }
+
+        slides.RemoveAll(slide => slide.IsUsed && !patients.ContainsKey(slide.Patient));
+    }
+
+    private RosterDraw DrawOf(ulong seed) => roster.Draws.FirstOrDefault(draw => draw.Seed == seed)
+        ?? throw new LamellaException(ErrorCodes.UsageWrong, $"The study did not run with the seed {seed}.",
+            $"Choose one of its seeds: {string.Join(", ", roster.Draws.Select(draw => draw.Seed))}.");
+
+    /// <summary>Gets a patient's id. Whoever has left the tables keeps a place under the pseudonym.</summary>
+    private string IdOf(string name) => ids.GetValueOrDefault(name, name);
+
+    private string IdAt(int place) => IdOf(roster.Patients[place].Name);
+
+    private ImmutableArray<CohortPatient> PatientsAt(ImmutableArray<int> places) =>
+        [.. places.Select(IdAt).Where(patients.ContainsKey).Select(id => patients[id])];
+}

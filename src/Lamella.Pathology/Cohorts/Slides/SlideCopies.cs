@@ -1,0 +1,52 @@
+namespace Lamella.Pathology;
+
+/// <summary>Finds slides with identical bags. A model would train on one of them, and be tested on the other.</summary>
+internal static class SlideCopies
+{
+    private const string CopyReason = "identical to another slide";
+    private const string DisputeReason = "identical to a slide of a patient with another outcome";
+    private const string TwiceReason = "the patient is in the study under another id";
+
+    /// <summary>Groups the items whose slides are identical, in their order. Only bags with equally many tiles are read.</summary>
+    public static List<List<T>> Find<T>(IReadOnlyList<T> items, Func<T, StudySlide> slideOf)
+    {
+        var signatures = items.Select(item => slideOf(item).ReadSignature()).ToList();
+        var suspects = Enumerable.Range(0, items.Count).GroupBy(i => signatures[i].Tiles).Where(same => same.Count() > 1)
+            .SelectMany(same => same);
+        var groups = suspects.GroupBy(i => signatures[i].Hash, i => items[i]);
+        return [.. groups.Where(same => same.Key is not null && same.Count() > 1).Select(same => same.ToList())];
+    }
+
+    /// <summary>
+    /// Lets each slide count once. Ids with the same slide and outcome are taken for one patient, who stays under the first of them. If
+    /// the outcomes differ, nobody knows whose slide it is, and all lose it.
+    /// </summary>
+    /// <param name="slides">In ordinal order of their patients. Copies are marked in place.</param>
+    /// <param name="outcomes">The outcome of each patient with a used slide.</param>
+    /// <returns>For each further id of a patient, the id that stays.</returns>
+    public static Dictionary<string, string> LeaveOut(List<StudySlide> slides, IReadOnlyDictionary<string, float> outcomes)
+    {
+        var firstIds = new Dictionary<string, string>();
+        var used = Enumerable.Range(0, slides.Count).Where(i => slides[i].IsUsed).ToList();
+        foreach (var same in Find(used, i => slides[i]))
+        {
+            var ids = same.ConvertAll(i => slides[i].Patient);
+            var isDisputed = ids.Select(id => outcomes[id]).Distinct().Count() > 1;
+            foreach (var i in isDisputed ? same : same[1..])
+                slides[i] = slides[i].Mark(SlideUse.Copy, isDisputed ? DisputeReason : CopyReason);
+            if (isDisputed)
+                continue;
+
+            // Other slides may already have joined some of these ids with further ones.
+            var people = ids.Select(FindFirst).Distinct().Order(StringComparer.Ordinal).ToList();
+            foreach (var id in people[1..])
+                firstIds[id] = people[0];
+        }
+
+        foreach (var i in used.Where(i => slides[i].IsUsed && firstIds.ContainsKey(slides[i].Patient)))
+            slides[i] = slides[i].Mark(SlideUse.Copy, TwiceReason);
+        return firstIds.Keys.ToDictionary(id => id, FindFirst);
+
+        string FindFirst(string id) => firstIds.TryGetValue(id, out var first) ? FindFirst(first) : id;
+    }
+}

@@ -1,0 +1,23 @@
+namespace Lamella.Pathology;
+
+/// <summary>A slide of a cohort, and what a study does with it.</summary>
+/// <param name="Slide">Its name in the slide table; without such a table, the patient's id.</param>
+internal sealed record StudySlide(string Patient, string Slide, string BagFile, BagReadOptions Reading)
+{
+    /// <summary>Gets the hospital's own name for a slide that a store knows by a pseudonym.</summary>
+    public string Name { get; init; } = Slide;
+
+    /// <summary>Gets the barcode of the glass; empty if unknown.</summary>
+    public string Glass { get; init; } = "";
+
+    public SlideUse Use { get; private init; }
+
+    /// <summary>Gets why it is left out; empty if it is used.</summary>
+    public string Reason { get; private init; } = "";
+
+    public bool IsUsed => Use == SlideUse.Used;
+
+    public BagSignature ReadSignature() => BagSignature.Of(BagFile, Reading);
+
+    public StudySlide Mark(SlideUse use, string reason) => this with { Use = use, Reason = reason };
+}

@@ -1,0 +1,35 @@
+namespace Lamella.Simulation;
+
+/// <summary>Keeps each hospital's roster in the results of a simulation: one file for Lamella, and one table for people.</summary>
+internal static class SimulatedRosters
+{
+    private const string FolderName = "rosters";
+
+    public static void Write(Study study, IReadOnlyList<ulong> seeds, OutputFolder folder)
+    {
+        // The folder has the patients' ids anyway, so the key of the pseudonyms needs no secret.
+        var key = Convert.FromHexString(study.ProtocolSha256);
+        foreach (var site in study.Protocol.Sites)
+        {
+            var loader = new SiteDataLoader(study.Protocol, site, study.Sites[site.Id]);
+            var cohorts = seeds.Select(seed => (Seed: seed, Cohort: loader.ReadCohort(seed))).ToList();
+            RosterWriter.Create(key, cohorts).Write(folder.PathOf(FolderName, $"{site.Id}.json"));
+            var list = new RosterList(study.Protocol.Title, Summary: [], [.. RosterRows.List(cohorts[0].Cohort, seeds[0])]);
+            DurableFile.ReplaceText(folder.PathOf(FolderName, $"{site.Id}.csv"), list.ToCsv());
+        }
+    }
+
+    /// <returns>Null for the results of 0.3.0 or earlier.</returns>
+    public static Roster? Read(string results, SiteId site) => Roster.Read(Path.Combine(results, FolderName, $"{site}.json"));
+
+    /// <summary>Refuses to mix models that were trained on all slides with models that are trained on the selected ones.</summary>
+    /// <exception cref="LamellaException">A release that selected no slides has started the folder, and slides are left out.</exception>
+    public static void RequireSameSlides(OutputFolder folder, IEnumerable<Cohort> cohorts)
+    {
+        if (folder.StartedBy is not null || cohorts.All(cohort => cohort.Slides.All(slide => slide.Use != SlideUse.NotSelected)))
+            return;
+        throw new LamellaException(ErrorCodes.OutputNotEmpty,
+            $"The output folder {folder.FullName} was started by 0.3.0 or earlier, which also used the slides that a map's filter leaves "
+            + "out. Its results may be wrong.", "Run the study again, and choose an empty folder with --out.");
+    }
+}

@@ -1,0 +1,37 @@
+namespace Lamella.Worker;
+
+/// <summary>Lists a study's patients, slides and folds for the hospital's data steward.</summary>
+internal static class RosterLister
+{
+    /// <exception cref="LamellaException">The data are missing, or do not fit the study.</exception>
+    public static RosterList List(RosterJob job)
+    {
+        var protocol = job.Study.ReadProtocol();
+        var site = protocol.Sites.First(s => s.Id == job.Study.Site);
+        var cohort = new SiteDataLoader(protocol, site, SiteSource.Of(job.Study, job.Map, mapFile: "")).ReadCohort(protocol.Seeds[0]);
+        List<string> summary = [RosterRows.Summarise([cohort]), .. SlideSelection.DescribeLeftOut(cohort.Slides)];
+        var hasBegun = job.Study.Roster is not null || job.Study.Members is not null;
+        if (hasBegun)
+            summary.AddRange(StudyPatients.ListChanges(job.Study, job.Map, cohort));
+
+        var rows = RosterRows.List(cohort, protocol.Seeds[0]).Concat(ListOtherSlides(job.Map, cohort));
+        var list = new RosterList(protocol.Title, [.. summary], [.. rows]);
+        if (job.Output is null)
+            return list;
+        DurableFile.ReplacePrivate(Path.Combine(job.Output, RosterJob.FileName), file => file.Write(Encoding.UTF8.GetBytes(list.ToCsv())));
+        return list with { Rows = [] };
+    }
+
+    /// <summary>Lists the slides that the study never judged. Those of withdrawn patients are listed nowhere.</summary>
+    private static IEnumerable<RosterRow> ListOtherSlides(SiteMap map, Cohort cohort)
+    {
+        const string Reason = "not in the cohort: the table or the map's filter omits the patient, or the slide came later";
+        if (cohort.Slides.IsEmpty)
+            return [];
+        var withdrawn = Withdrawals.List(map, cohort.FirstIds);
+        var table = new JoinedTables("/", map, new CohortProblems(cohort.Site), []).SlideTable;
+        return ListedSlides.Read("/", map, table).ExceptBy(cohort.Slides.Select(slide => slide.Slide), slide => slide.Slide)
+            .Where(slide => !withdrawn.Contains(slide.Patient))
+            .Select(slide => new RosterRow(slide.Patient, slide.Name, Set: "", Fold: null, Reason));
+    }
+}
