@@ -7,12 +7,13 @@ internal static class DemoQuestion
         CancellationToken cancellation)
     {
         var file = Path.Combine(folder.FullName, "question.yaml");
-        var question = QuestionFile.FindExample("response") with
+        var example = QuestionFile.FindExample("response");
+        var question = example with
         {
             Study = "over-45",
             Title = "Response to therapy from the age of 45",
             Sites = study.Sites,
-            Include = [new Criterion("age") { Min = 45 }],
+            Include = [.. example.Include!.Value.Select(rule => rule.Variable == "age" ? rule with { Min = 45 } : rule)],
         };
         DurableFile.ReplaceText(file, QuestionFile.Write(question));
         await DemoTerminal.DoAsync(cancellation, "study", "ask", file, "--at", federation.CoordinatorPlace,

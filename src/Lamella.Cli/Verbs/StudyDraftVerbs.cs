@@ -45,7 +45,7 @@ internal static class StudyDraftVerbs
         var censored = new Option<string>("--censored") { Description = "In place of --event: a column with 1 for a censored patient." };
         var positive = new Option<string[]>("--positive")
         {
-            Description = "The codes of the outcome that count as positive; all others are negative. Default: guessed.",
+            Description = "The codes of the outcome that count as positive. The draft lists the negative ones. Default: guessed.",
             AllowMultipleArgumentsPerToken = true
         };
         var asNumber = new Option<bool>("--as-number") { Description = "Predict the ordered codes of --outcome as a number." };
@@ -63,7 +63,7 @@ internal static class StudyDraftVerbs
         };
         var include = new Option<string[]>("--include")
         {
-            Description = "Inclusion criteria, with codes or a range: grade=2,3 age=18..",
+            Description = "Criteria for patients or slides, with codes or a range: grade=2,3 age=18.. specimen=biopsy",
             AllowMultipleArgumentsPerToken = true
         };
         var head = new Option<string>("--head")

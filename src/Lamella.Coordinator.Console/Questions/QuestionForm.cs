@@ -25,6 +25,7 @@ internal static partial class QuestionForm
         (string, string)[] fields =
         [
             ("study", question.Study), ("title", question.Title), ("question", question.Question), ("encoder", question.Encoder ?? ""),
+            ("stain", question.Stain ?? Stains.Routine),
             ("task", question.Task switch
             {
                 BinaryTask => "binary", SurvivalTask => "survival", MulticlassTask => "multiclass", _ => "regression",
@@ -58,6 +59,7 @@ internal static partial class QuestionForm
             Include = variables.Select(v => v.Criterion).OfType<Criterion>().ToImmutableArray() is [_, ..] criteria ? criteria : null,
             Task = task,
             Encoder = act.Find("encoder"),
+            Stain = act.Find("encoder") is null ? null : act.Find("stain") ?? Stains.Routine,
         };
         var (text, faults) = (QuestionFile.Write(question), new FaultList());
         return question.Sites.IsEmpty ? throw Refuse("No hospital is chosen.")

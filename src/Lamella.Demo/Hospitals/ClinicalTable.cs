@@ -8,7 +8,8 @@ internal static class ClinicalTable
         var encoding = style.Encoding == "utf-8" ? new UTF8Encoding(style.ByteOrderMark)
             : CodePagesEncodingProvider.Instance.GetEncoding(1252)!;
         using var writer = new StreamWriter(path, append: false, encoding) { NewLine = "\n" };
-        writer.WriteLine(string.Join(style.Separator, style.Patient, style.Slide, style.Age, style.Ki67, style.Node, style.Response));
+        writer.WriteLine(string.Join(style.Separator, style.Patient, style.Slide, style.Age, style.Ki67, style.Node, style.Response,
+            "specimen", "timepoint"));
         foreach (var patient in patients)
         {
             writer.WriteLine(string.Join(
@@ -18,7 +19,9 @@ internal static class ClinicalTable
                 Number(style, patient.Age),
                 patient.Ki67 is { } ki67 ? Number(style, ki67) : style.Missing,
                 patient.NodePositive ? style.NodeCodes.Yes : style.NodeCodes.No,
-                patient.Response ? style.ResponseCodes.Yes : style.ResponseCodes.No));
+                patient.Response ? style.ResponseCodes.Yes : style.ResponseCodes.No,
+                "biopsy",
+                "before"));
         }
     }
 

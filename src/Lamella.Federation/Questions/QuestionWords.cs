@@ -26,7 +26,7 @@ internal static class QuestionWords
     };
 
     public static string DescribePatients(StudyQuestion question) => "All with a known outcome"
-        + (question.Encoder is null ? "" : " and a slide")
+        + DescribeSlide(question)
         + (question.Include is { } criteria ? $", and with {string.Join(" and ", criteria.Select(c => c.Describe()))}" : "");
 
     /// <summary>Lists every count. One that noise has made negative is shown as 0.</summary>
@@ -43,6 +43,13 @@ internal static class QuestionWords
 
     public static string List(IEnumerable<string> names, IEnumerable<long> cells) =>
         string.Join(", ", names.Zip(cells, (name, cell) => $"{name}: {Show(cell)}"));
+
+    private static string DescribeSlide(StudyQuestion question)
+    {
+        if (question.Encoder is null)
+            return "";
+        return Stains.Selects(question.Stain) ? $" and a slide stained with {question.Stain}" : " and a slide";
+    }
 
     private static string Name(Variable variable) => variable.Meaning.Length > 0 ? $"{variable.Name} ({variable.Meaning})" : variable.Name;
 }

@@ -11,6 +11,9 @@ internal static partial class Stains
     /// <summary>The value of a protocol that takes slides of every stain.</summary>
     public const string Any = "any";
 
+    /// <summary>What a store states if the colours show only that the stain is not the routine one.</summary>
+    public const string Unnamed = "other";
+
     /// <summary>The column that states a slide's stain, unless the map names another.</summary>
     public const string Column = "stain";
 
@@ -28,6 +31,8 @@ internal static partial class Stains
     {
         if (!Selects(wanted) || !IsStated(stated))
             return true;
+        if (stated == Unnamed)
+            return !IsRoutine(wanted);
         return KeyOf(wanted!) == KeyOf(stated!);
     }
 

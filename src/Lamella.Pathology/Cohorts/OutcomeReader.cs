@@ -8,6 +8,7 @@ internal sealed class OutcomeReader
     private readonly TaskSpec task;
     private readonly List<VariableReader> columns;
     private readonly List<(VariableColumn Column, int Line, double Time)> negativeTimes = [];
+    private readonly UnsureOutcomes? unsure;
     private int wrongEvents;
     private int undatedEvents;
 
@@ -16,10 +17,25 @@ internal sealed class OutcomeReader
     {
         task = protocol.Task;
         columns = [.. task.OutcomeVariables.Select(name => new VariableReader(protocol, map, joined, name))];
+        if (task is not (BinaryTask or SurvivalTask))
+            return;
+        var outcome = columns[^1].Variable;
+        var name = VariableReader.SourceOf(map, outcome.Name).To[0];
+        if (!joined.Has(name) || joined.Require(name, "the outcome") is not { } own)
+            return;
+        var column = own.HasAny(name) ? name : own.Columns.First(other => other.Equals(name, StringComparison.OrdinalIgnoreCase));
+        unsure = new UnsureOutcomes(protocol, map, joined, outcome, own, column);
     }
 
     /// <summary>Reads value and time; null if the outcome is missing or not a class of the task.</summary>
     public (float Value, float Time)? Read(string patient)
+    {
+        if (ReadCells(patient) is not { } outcome)
+            return null;
+        return unsure is null || unsure.Accepts(patient, isNegative: outcome.Value == 0) ? outcome : null;
+    }
+
+    private (float Value, float Time)? ReadCells(string patient)
     {
         var first = columns[0].Read(patient, out var source);
         if (task is SurvivalTask)
@@ -38,6 +54,7 @@ internal sealed class OutcomeReader
     public void Report(CohortProblems problems, List<string> notes)
     {
         columns.ForEach(column => column.Report(problems, notes));
+        notes.AddRange(unsure?.ListWarnings() ?? []);
         if (wrongEvents > 0)
             problems.Add(ErrorCodes.CodeUnknown, $"Variable '{columns[1].Variable.Name}' is not 0 or 1 "
                 + $"for {wrongEvents} patients.", $"In the site's map, translate events to 1 and censored patients to 0, for example: "

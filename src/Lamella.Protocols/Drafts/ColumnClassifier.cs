@@ -69,6 +69,8 @@ internal sealed partial class ColumnClassifier
     {
         if (plan.IsOutcome(column))
             return new(ColumnRole.Outcome, "outcome");
+        if (plan.Tables.Any(t => t.Selection.Columns.Contains(CommonColumns.OwnName(t, column))))
+            return new(ColumnRole.LeftOut, "it describes single slides");
         var type = DraftGuess.TypeOf(column).Type;
         if (plan.Tables.Any(t => t.Decisions.Times.Values.Any(time => time.To.Contains(CommonColumns.OwnName(t, column)))))
             return new(ColumnRole.Later, "it is part of the outcome");
@@ -78,7 +80,8 @@ internal sealed partial class ColumnClassifier
             return new(ColumnRole.Text, DescribeText(column));
         if (plan.Tables.Any(t => t.Decisions.OfVisits.Contains(CommonColumns.OwnName(t, column))))
             return new(ColumnRole.LeftOut, "it differs between the rows of a patient");
-        if (FormStatus().IsMatch(column.Name) && plan.Tables[0].Columns.Any(c => RedcapColumn().IsMatch(c.Name)))
+        var isOfForms = RedcapNames.IsOwn(column.Name) || RedcapNames.IsStatus(column.Name);
+        if (isOfForms && plan.Tables[0].Columns.Any(c => RedcapNames.IsOfExport(c.Name)))
             return new(ColumnRole.LeftOut, "it describes REDCap's forms");
 
         if (leak is { IsLikely: true })
@@ -121,12 +124,6 @@ internal sealed partial class ColumnClassifier
     [GeneratedRegex(@"^((study |treating )?(hospital|clinic|cent(er|re)|institut(e|ion)|cohort)|data ?set|study|trial|lab(oratory)?"
         + @"|(study|trial|(tissue )?source) site|klinik|zentrum|krankenhaus)( (id|name|code))?\z")]
     private static partial Regex Hospital();
-
-    [GeneratedRegex(@"^(redcap_|record_id\z|Record ID\z)")]
-    private static partial Regex RedcapColumn();
-
-    [GeneratedRegex(@"^redcap_|_complete\z|^Complete\?\z")]
-    private static partial Regex FormStatus();
 
     // A hospital, or a place in the body.
     [GeneratedRegex(@"^(site|source)( (id|name|code))?\z")]

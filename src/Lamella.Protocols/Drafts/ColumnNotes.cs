@@ -6,6 +6,8 @@ internal static class ColumnNotes
     public static IEnumerable<string> Of(DraftPlan plan)
     {
         yield return $"Outcome: {string.Join(", ", plan.Variables.Where(plan.IsOutcome).Select(c => YamlText.Of(c.Name)))}";
+        foreach (var note in OutcomeNotes.Of(plan))
+            yield return note;
         IEnumerable<(string Name, string Reason)> With(params ColumnRole[] roles) =>
             plan.Uses.Where(u => roles.Contains(u.Value.Role) && u.Value.Reason.Length > 0).Select(u => (u.Key.Name, u.Value.Reason));
         (string, IEnumerable<(string Name, string Reason)>)[] headings =

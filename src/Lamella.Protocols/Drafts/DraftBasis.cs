@@ -22,6 +22,12 @@ internal sealed record DraftBasis
 
     public bool RequiresSlides { get; init; }
 
+    /// <inheritdoc cref="SelectedSlides.Stain"/>
+    public required string? Stain { get; init; }
+
+    /// <summary>Gets what the author must know or check about the slides.</summary>
+    public IEnumerable<string> SlideRemarks { get; init; } = [];
+
     public required TaskSpec Task { get; init; }
 
     /// <summary>Gets the number of the outcome's codes that included patients have.</summary>

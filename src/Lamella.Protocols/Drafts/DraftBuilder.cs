@@ -26,6 +26,7 @@ internal sealed class DraftBuilder(DraftBasis basis, DraftOptions options)
             Sites = sites,
             Dictionary = basis.Dictionary,
             Include = basis.Include,
+            Stain = basis.Stain,
             RequireSlides = basis.RequiresSlides ? true : null,
             Task = ChooseTask(),
             Inputs = BuildInputs(),

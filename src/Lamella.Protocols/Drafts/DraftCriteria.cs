@@ -7,6 +7,7 @@ internal sealed class DraftCriteria
 
     private readonly List<(Criterion Criterion, DraftColumn Column)> criteria;
     private readonly Dictionary<DraftTable, int[]> met;
+    private readonly HashSet<(DraftTable Table, int Row)> contradicting = [];
 
     /// <param name="written">Criteria as in <see cref="DraftOptions.Include"/>.</param>
     /// <exception cref="LamellaException"><see cref="ErrorCodes.ColumnUnknown"/>, <see cref="ErrorCodes.UsageWrong"/>.</exception>
@@ -22,12 +23,25 @@ internal sealed class DraftCriteria
     /// <summary>Gets whether a criterion reads a column.</summary>
     public bool Reads(DraftColumn column) => criteria.Exists(c => c.Column == column);
 
-    /// <summary>Gets whether a row meets all criteria.</summary>
-    public bool Includes(DraftTable table, int row) => met[table][row] == criteria.Count;
+    /// <summary>Gets whether a row meets all criteria, and its patient keeps a slide.</summary>
+    public bool Includes(DraftTable table, int row) => met[table][row] == criteria.Count && !table.Selection.RowsWithoutSlide.Contains(row);
+
+    /// <summary>Gets whether a row states a value that a criterion excludes. A missing value states nothing.</summary>
+    public bool Contradicts(DraftTable table, int row) => contradicting.Contains((table, row));
+
+    /// <summary>Lets a criterion's column keep its type and all its codes when rows are dropped, since hospitals read these too.</summary>
+    public DraftColumn FixType(DraftColumn own)
+    {
+        var common = criteria.Select(c => c.Column).FirstOrDefault(c => c.Name.Equals(own.Name, StringComparison.OrdinalIgnoreCase));
+        if (common is null)
+            return own;
+        var (type, codes) = DraftGuess.TypeOf(common);
+        return type == "code" ? own with { Codes = codes } : own with { IsNumber = true };
+    }
 
     /// <summary>Gets whether a row meets the criteria before the first one that reads a column; all, if none does.</summary>
     public bool Reaches(DraftColumn column, DraftTable table, int row) =>
-        met[table][row] >= criteria.TakeWhile(c => c.Column != column).Count();
+        !table.Selection.RowsWithoutSlide.Contains(row) && met[table][row] >= criteria.TakeWhile(c => c.Column != column).Count();
 
     /// <summary>Gets the columns of the criteria with a range.</summary>
     public IEnumerable<DraftColumn> Numbers => criteria.Where(c => c.Criterion.Codes is null).Select(c => c.Column);
@@ -76,7 +90,13 @@ internal sealed class DraftCriteria
             var codes = DraftGuess.TypeOf(column).Codes;
             var variable = new Variable { Name = column.Name, Type = default, KnownAt = default, Codes = [.. codes] };
             foreach (var (row, value) in DraftGuess.ValuesOf(CommonColumns.Named(table, column.Name)!, codes).Index())
-                rows[row] += rows[row] == index && criterion.Includes(variable, value) ? 1 : 0;
+            {
+                var isMet = criterion.Includes(variable, value);
+                if (isMet && rows[row] == index)
+                    rows[row]++;
+                if (!isMet && !double.IsNaN(value))
+                    contradicting.Add((table, row));
+            }
         }
 
         return rows;

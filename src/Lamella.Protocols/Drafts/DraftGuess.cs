@@ -106,6 +106,10 @@ internal static partial class DraftGuess
                 ? positive : [];
     }
 
+    /// <summary>Gets whether a code is a usual word for the positive or the negative class.</summary>
+    public static bool IsNamedLikeClass(string code, IEnumerable<string> column) =>
+        YesNo.Of(code, column) is not null || PositiveName().IsMatch(code) || NegativeName().IsMatch(code);
+
     private static (string, string[]) Judge(DraftColumn column)
     {
         if (column.IsNumber)
@@ -162,9 +166,9 @@ internal static partial class DraftGuess
         + @"|(disease|event|relapse|recurrence|progression) free)( (at .*|flag|yn|y n|noch))?\z")]
     private static partial Regex AliveName();
 
-    [GeneratedRegex("^(0|negative|neg|-|normal|benign|rd|absent|healthy)\\z", RegexOptions.IgnoreCase)]
+    [GeneratedRegex("^(0|unchecked|negative|neg|-|normal|benign|rd|absent|healthy)\\z", RegexOptions.IgnoreCase)]
     private static partial Regex NegativeName();
 
-    [GeneratedRegex("^(1|positive|pos|\\+|tumou?r|malignant|pcr|responder|present|diseased?)\\z", RegexOptions.IgnoreCase)]
+    [GeneratedRegex("^(1|checked|positive|pos|\\+|tumou?r|malignant|pcr|responder|present|diseased?)\\z", RegexOptions.IgnoreCase)]
     private static partial Regex PositiveName();
 }

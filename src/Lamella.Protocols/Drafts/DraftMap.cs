@@ -10,10 +10,7 @@ internal static class DraftMap
             + "study's}} where they differ.\n");
         text.Append($"tables:\n  - {Entry(table, plan.PatientOf(table).Name, table, plan)}\n");
         text.AppendJoin("", table.Joined.Select(joined => $"  - {Entry(joined.Table, joined.Patient, table, plan)}\n"));
-        var renamed = plan.Variables.Select(v => (v.Name, Own: CommonColumns.OwnName(table, v))).Where(v => v.Own != v.Name)
-            .Select(v => $"{YamlText.Of(v.Name)}: {YamlText.Of(v.Own)}").ToList();
-        if (renamed.Count > 0)
-            text.Append($"columns: {{{string.Join(", ", renamed)}}}   # CHECK: the names differ in upper and lower case\n");
+        text.Append(Columns(table, plan));
         text.AppendJoin("", Decisions(table, plan).Select(line => line + "\n"));
         foreach (var line in DataDoubt.ListChanges(plan.DoubtsOf(table, cell)))
             text.Append($"# {line}   # CHECK: these columns seem to have another unit or meaning than the study's\n");
@@ -24,7 +21,8 @@ internal static class DraftMap
                 + $"train: {YamlText.ListOf(SplitMarks.ListTraining(plan.Split))}, test: test}}\n");
         if (table.Slides.Length > 0)
             text.Append($"slides: {{file: {YamlText.Of(table.Slides)}, slide: slide, patient: patient}}\n");
-        else if (SlidesOf(table, plan.PatientOf(table)) is { } slides && PartWith(table, slides.Name, plan) is var (part, patient))
+        else if (TableOfSlides.FindBagColumn(table, plan.PatientOf(table)) is { } slides
+            && PartWith(table, slides.Name, plan) is var (part, patient))
             text.Append($"slides: {{file: {YamlText.Of(part.File)}, slide: {YamlText.Of(slides.Name)}, "
                 + $"patient: {YamlText.Of(patient)}}}   # CHECK: the bags are named after this column\n");
         if (table.Bags.Length > 0)
@@ -37,17 +35,23 @@ internal static class DraftMap
         return text.ToString();
     }
 
+    private static string Columns(DraftTable table, DraftPlan plan)
+    {
+        var renamed = plan.Variables.Select(v => (v.Name, Own: CommonColumns.OwnName(table, v))).Where(v => v.Own != v.Name).ToList();
+        List<string> remarks = renamed.Count > 0 ? ["the names differ in upper and lower case"] : [];
+        if (table.Selection.StainColumn is { } stains && !stains.Equals(Stains.Column, StringComparison.OrdinalIgnoreCase))
+        {
+            renamed.Add((Stains.Column, stains));
+            remarks.Add($"{YamlText.Of(stains)} states each slide's stain");
+        }
+
+        var pairs = YamlText.MapOf([.. renamed.Select(v => $"{YamlText.Of(v.Name)}: {YamlText.Of(v.Own)}")]);
+        return renamed.Count == 0 ? "" : $"columns: {pairs}   # CHECK: {string.Join("; ", remarks)}\n";
+    }
+
     private static JoinedTable PartWith(DraftTable table, string column, DraftPlan plan) =>
         table.Joined.FirstOrDefault(joined => CommonColumns.Find(joined.Table, column) is not null)
             ?? new(table, plan.PatientOf(table).Name);
-
-    /// <summary>Gets the column that names the bags, if it names more of them than the patients' own.</summary>
-    private static DraftColumn? SlidesOf(DraftTable table, DraftColumn patients)
-    {
-        int Named(DraftColumn column) => column.Cells.Distinct().Select(c => c[(c.LastIndexOf('\\') + 1)..])
-            .Count(c => table.BagNames.Contains(c) || table.BagNames.Contains(Path.GetFileNameWithoutExtension(c)));
-        return table.Columns.MaxBy(Named) is { } best && Named(best) > Named(patients) ? best : null;
-    }
 
     /// <param name="part">The table itself, or one that is joined to it.</param>
     private static string Entry(DraftTable part, string patient, DraftTable table, DraftPlan plan)

@@ -54,6 +54,9 @@ internal sealed class DraftPlan
 
     public DraftCriteria Criteria { get; }
 
+    /// <inheritdoc cref="SelectedSlides.Stain"/>
+    public string? Stain => Tables[0].Selection.Stain;
+
     /// <summary>Gets the rows of all tables, in the order of a common column's cells.</summary>
     public IReadOnlyList<(string Patient, string Hospital, bool IsIncluded)> Rows { get; }
 

@@ -25,6 +25,11 @@ public sealed record DraftTable(string File, ImmutableArray<DraftColumn> Columns
     /// <summary>Gets how its cells were read, once <see cref="TableCleaner"/> has made them plain.</summary>
     internal CellDecisions Decisions { get; init; } = new();
 
+    /// <summary>Gets the table that <see cref="Slides"/> names; null without a slide store.</summary>
+    internal DraftTable? Store { get; init; }
+
+    internal SelectedSlides Selection { get; init; } = new();
+
     /// <summary>Gets what bags of another program say of how they were made; null for Lamella's own.</summary>
     public FeatureContract? Declared { get; init; }
 
@@ -33,6 +38,14 @@ public sealed record DraftTable(string File, ImmutableArray<DraftColumn> Columns
 
     /// <summary>Gets the names of the bags, without their ending.</summary>
     public IReadOnlySet<string> BagNames { get; init; } = FrozenSet<string>.Empty;
+
+    /// <summary>Gets the table with some of its rows, which may repeat.</summary>
+    internal DraftTable WithRows(List<int> rows)
+    {
+        ImmutableArray<string> Pick(ImmutableArray<string> cells) => [.. rows.Select(row => cells[row])];
+        var picked = Columns.Select(c => c with { Cells = Pick(c.Cells), Written = c.Written is { } cells ? Pick(cells) : null });
+        return this with { Columns = [.. picked] };
+    }
 }
 
 /// <summary>A column with the text of its cells.</summary>
@@ -45,6 +58,9 @@ public sealed record DraftColumn(string Name, ImmutableArray<string> Cells)
 
     /// <summary>Gets its codes where an option has decided them; null if its cells do.</summary>
     internal string[]? Codes { get; init; }
+
+    /// <summary>Gets the outcome's cells before any were translated or read as missing; null for other columns.</summary>
+    internal ImmutableArray<string>? Written { get; init; }
 
     /// <summary>Gets whether an option has made it a number, however few values it has.</summary>
     internal bool IsNumber { get; init; }

@@ -51,6 +51,9 @@ internal sealed class DraftTask
     /// <summary>Gets the codes of the positive class; empty for other tasks, and if it is unknown.</summary>
     public string[] Positives => Spec is BinaryTask task && !LacksPositive ? [task.Positive, .. task.AlsoPositive ?? []] : [];
 
+    /// <summary>Gets the codes of the negative class; empty where <see cref="Positives"/> are.</summary>
+    public string[] Negatives => Positives.Length == 0 ? [] : [.. Codes.Except(Positives)];
+
     private static SurvivalTask BuildSurvival(DraftPlan plan)
     {
         var competes = plan.Tables.Any(table => SurvivalColumns.CensorsFurtherStatus(table, plan.Event!));

@@ -55,6 +55,8 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
     [
         .. basis.DictionaryLines,
         .. PatientLines.Include(study.Include),
+        .. PatientLines.Stain(study.Stain),
+        .. basis.SlideRemarks.Select(remark => $"# {remark}"),
         .. basis.RequiresSlides ? ["requireSlides: true   # patients without a slide are excluded"] : Array.Empty<string>(),
         PatientLines.Task(study.Task) + (basis.TaskRemark.Length > 0 ? $"   # {basis.TaskRemark}" : ""),
     ];

@@ -24,7 +24,7 @@ public static class DraftWriter
                 .Select(t => $"By column '{OneLine(t.Ids.Name)}', the {t.Ids.Cells.Length} rows of {OneLine(t.Table.File)} are of only "
                     + $"{t.Ids.Cells.Distinct().Count()} patients.")])
         {
-            ColumnNotes = [.. ColumnNotes.Of(plan), .. tables.SelectMany(t => ColumnNotes.OfCells(t, plan))],
+            ColumnNotes = [.. ColumnNotes.Of(plan), .. tables.SelectMany(t => ColumnNotes.OfCells(t, plan)), .. SlideNotes.Of(plan)],
             SiteNotes = [.. sizes.Notes],
             CodesAboveCut = OrderedCodes.ListAboveCut(plan),
             Checked = sizes.Protocol,

@@ -16,6 +16,8 @@ internal static class TableBasis
             DictionaryLines = ListDictionary(plan).Concat(AskForWords(plan, dictionary)),
             Clinical = [.. plan.Variables.Where(plan.IsPredictor).Select(c => c.Name)],
             Include = plan.Criteria.All is { IsEmpty: false } criteria ? criteria : null,
+            Stain = plan.Stain,
+            SlideRemarks = SlideNotes.Of(plan),
             Task = plan.Task.Spec,
             OutcomeCodes = plan.Task.Codes.Length,
             TaskRemark = RemarkOn(plan.Task),
@@ -32,6 +34,7 @@ internal static class TableBasis
         MulticlassTask several =>
             $"CHECK; for two classes: {{kind: binary, outcome: {Of(several.Outcome)}, positive: [the codes that mean yes]}}",
         _ when task.LacksPositive => $"WRITE: the positive class, one of {OneLine(string.Join(", ", task.Codes))}",
+        _ when task.Negatives.Length > 1 => $"CHECK: these codes are negative: {OneLine(string.Join(", ", task.Negatives))}",
         _ => task.IsGuessed ? "CHECK: the rarer class is the positive one" : "",
     };
 

@@ -28,7 +28,8 @@ internal static class AnswerDrafter
         var protocol = reading.Protocol ?? throw new LamellaException(ErrorCodes.UsageWrong,
             string.Join('\n', reading.Faults.Select(fault => $"{fault.Path}: {fault.Wrong} {fault.Allowed}")), "Change these choices.");
         return new AnsweredDraft(text,
-            [.. ListLeftOut(asked, found, basis, choices), .. sizes.Notes.Union(DraftSizes.ListObjections(protocol))]);
+            [.. ListLeftOut(asked, found, basis, choices), .. WarnOfOpenCodes(question),
+                .. sizes.Notes.Union(DraftSizes.ListObjections(protocol))]);
     }
 
     private static DraftBasis ReadBasis(QuestionState asked, Feasibility found, DraftChoices choices)
@@ -45,8 +46,10 @@ internal static class AnswerDrafter
             Clinical = [.. question.Predictors.Select(v => v.Name)
                 .Where((name, i) => choices.Predictors?.Contains(name) ?? !found.IsMostlyMissing(i))],
             Include = question.Include,
+            Stain = question.Encoder is null ? null : question.Stain ?? Stains.Routine,
             RequiresSlides = question.Encoder is not null,
             Task = question.Task,
+            TaskRemark = DescribeClasses(question, found),
             OutcomeCodes = question.ListIncludedCodes(question.Find(question.Task.OutcomeVariables[0])).Count,
             Epsilon = choices.Epsilon,
             Hospitals = found.Usable.ConvertAll(h =>
@@ -65,6 +68,30 @@ internal static class AnswerDrafter
     /// <summary>A policy judges the true number, so a draft takes one that noise has hardly raised.</summary>
     private static int CountAtLeast(QuestionCounts counts) =>
         counts.Eligible < MinAnswered ? 1 : (int)Math.Max(MinAnswered, counts.Eligible - (2 * counts.EligibleNoise));
+
+    /// <summary>Names the codes of both classes. The answers count classes, and not single codes.</summary>
+    private static string DescribeClasses(StudyQuestion question, Feasibility found)
+    {
+        if (question.Task is not BinaryTask)
+            return "";
+        return $"positive: {Describe(1)}; negative: {Describe(0)}";
+
+        string Describe(int outcome)
+        {
+            var patients = found.Usable.Sum(hospital => hospital.Counts.Outcomes[outcome]);
+            return $"{YamlText.OneLine(question.Outcomes[outcome])} (about {QuestionWords.Show(patients)})";
+        }
+    }
+
+    private static IEnumerable<string> WarnOfOpenCodes(StudyQuestion question)
+    {
+        if (question.Task is not BinaryTask task || (question.Include ?? []).Any(criterion => criterion.Variable == task.Outcome))
+            yield break;
+        var open = OpenOutcomes.FindWithMarks(question.Find(task.Outcome).Codes, isEvent: false).FindAll(code => !task.IsPositive(code));
+        if (open.Count > 0)
+            yield return $"Warning: patients with {string.Join(" or ", open)} count as negative, although their outcome seems unknown. "
+                + $"To exclude them, move these codes of '{task.Outcome}' from 'codes' to 'missing' in the protocol.";
+    }
 
     private static IEnumerable<string> ListLeftOut(QuestionState asked, Feasibility found, DraftBasis basis, DraftChoices choices)
     {

@@ -87,7 +87,7 @@ internal sealed class DraftTables(StudyDraftRequest request, string data, Action
         }
     }
 
-    private static DraftTable ColumnsOf(DelimitedTable table) => new(table.Map.File,
+    public static DraftTable ColumnsOf(DelimitedTable table) => new(table.Map.File,
         [.. table.Columns.Select(c =>
             new DraftColumn(ComposedText.Of(c), [.. table.Rows.Select(row => ComposedText.Of(table.Cell(row, c)))]))])
     {

@@ -62,20 +62,22 @@ public static class StudyDrafter
         if (folder is null)
             return table;
         var bags = SlideStoreFolder.BagsIn(folder);
-        return table with
+        table = table with
         {
             Bags = DraftTables.Relative(data, bags),
-            Slides = SlideStoreFolder.IsStore(folder) ? DraftTables.Relative(data, Path.Combine(folder, SlideStoreFolder.SlidesName)) : "",
-            LinkedPatients = SlideStoreFolder.IsStore(folder) ? LinkedIn(folder) : table.LinkedPatients,
             BagNames = BagStore.Open(bags).Patients.ToHashSet(ComposedText.Comparer),
             Declared = DeclaredBy(bags, encoder),
         };
-    }
+        if (!SlideStoreFolder.IsStore(folder))
+            return table;
 
-    private static HashSet<string> LinkedIn(string store)
-    {
-        var slides = DelimitedTable.Read(store, new TableMap(SlideStoreFolder.SlidesName, "patient"));
-        return [.. slides.Rows.Select(row => slides.Cell(row, slides.Map.Patient))];
+        var slides = DelimitedTable.Read(folder, new TableMap(SlideStoreFolder.SlidesName, "patient"));
+        return table with
+        {
+            Slides = DraftTables.Relative(data, Path.Combine(folder, SlideStoreFolder.SlidesName)),
+            Store = DraftTables.ColumnsOf(slides),
+            LinkedPatients = slides.Rows.Select(row => slides.Cell(row, slides.Map.Patient)).ToHashSet(),
+        };
     }
 
     /// <returns>The folder of the maps.</returns>

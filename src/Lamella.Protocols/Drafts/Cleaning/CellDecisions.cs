@@ -24,6 +24,9 @@ internal sealed class CellDecisions
     /// <summary>Gets the survival times that cannot be right, one for each row.</summary>
     public List<string> ImpossibleTimes { get; } = [];
 
+    /// <summary>Gets or sets the warning about outcomes from unfinished forms; null for none.</summary>
+    public string? FormWarning { get; set; }
+
     /// <summary>Gets the columns that have several values for one patient.</summary>
     public HashSet<string> OfVisits { get; } = [];
 

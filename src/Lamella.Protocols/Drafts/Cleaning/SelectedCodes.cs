@@ -8,9 +8,31 @@ internal static class SelectedCodes
 {
     private const int MaxShown = 12;
 
+    /// <summary>Reduces the columns of the criteria, as far as all tables have them.</summary>
+    /// <param name="ids">Each table's column with the patient's id.</param>
+    public static List<DraftTable> Apply(List<DraftTable> tables, List<string> ids, DraftOptions options)
+    {
+        foreach (var (name, values) in options.Include.Select(DraftCriteria.Split))
+        {
+            if (tables.Exists(table => CommonColumns.Find(table, name) is null))
+                continue;
+            var common = new CommonColumns(tables);
+            var column = common.Named(name)!;
+            if (column == common.Named(options.Site) || ids.Contains(column.Name) || Find(column, values) is not { } codes)
+                continue;
+            tables = tables.ConvertAll(table =>
+            {
+                var own = CommonColumns.Named(table, name)!;
+                return table with { Columns = table.Columns.Replace(own, Reduce(table, own, codes)) };
+            });
+        }
+
+        return tables;
+    }
+
     /// <summary>Gets the selected codes as the column spells them, and last the code for all others; null if it needs no change.</summary>
     /// <exception cref="LamellaException"><see cref="ErrorCodes.UsageWrong"/>: no cell has a value.</exception>
-    public static string[]? Find(DraftColumn column, string values)
+    private static string[]? Find(DraftColumn column, string values)
     {
         var (type, spellings) = (DraftGuess.TypeOf(column).Type, DraftGuess.Spellings(column));
         string? CodeOf(string text) => spellings.GetValueOrDefault(CodeNormaliser.KeyOf(text)) is { } cell ? CodeNormaliser.Of(cell) : null;
@@ -27,7 +49,7 @@ internal static class SelectedCodes
         return [.. codes, codes.Contains("other", StringComparer.OrdinalIgnoreCase) ? "not included" : "other"];
     }
 
-    public static DraftColumn Reduce(DraftTable table, DraftColumn column, string[] codes) => TableCleaner.Rewrite(column, cell =>
+    private static DraftColumn Reduce(DraftTable table, DraftColumn column, string[] codes) => TableCleaner.Rewrite(column, cell =>
     {
         if (cell.Length == 0 || DraftGuess.Missing(column).Contains(cell)
             || Array.Exists(codes, code => CodeNormaliser.KeyOf(code) == CodeNormaliser.KeyOf(cell)))

@@ -18,18 +18,26 @@ internal static partial class SurvivalColumns
             ? options with { Time = death, FurtherTimes = [contact], Event = status } : options;
     }
 
+    /// <summary>Finds the column that says whether the event happened; null in a study of another kind.</summary>
+    public static DraftColumn? FindEvents(DraftTable table, DraftOptions options)
+    {
+        if (options.Outcome.Length > 0)
+            return null;
+        if (CommonColumns.Named(table, options.Event) is { } named)
+            return named;
+        if (options.Time.Length == 0 && DraftGuess.Survival(table.Columns).Time is null)
+            return null;
+        var candidates = table.Columns.Where(column => DraftGuess.IsNamedLikeEvent(column.Name)).ToList();
+        return candidates.Find(column => column.Cells.Any(cell => ValueOf(cell, column, isCensoring: false) is not null))
+            ?? candidates.Find(column => column.Cells.Contains("0") && column.Cells.Contains("1"));
+    }
+
     public static DraftTable TranslateEvents(DraftTable table, DraftOptions options)
     {
-        var seen = options.Outcome.Length > 0 ? null : CommonColumns.Named(table, options.Event)
-            ?? (options.Time.Length == 0 && DraftGuess.Survival(table.Columns).Time is null ? null
-                : table.Columns.FirstOrDefault(c => DraftGuess.IsNamedLikeEvent(c.Name)
-                    && c.Cells.Any(cell => ValueOf(cell, c, isCensoring: false) is not null)));
-        return seen is null ? table
-            : table with
-            {
-                Columns = table.Columns.Replace(seen,
-                    TableCleaner.Rewrite(seen, cell => Event(table, seen, cell, options))),
-            };
+        if (FindEvents(table, options) is not { } seen)
+            return table;
+        var translated = TableCleaner.Rewrite(seen, cell => Event(table, seen, cell, options));
+        return table with { Columns = table.Columns.Replace(seen, translated) };
     }
 
     /// <exception cref="LamellaException">The time is a date, and its start or its order of day and month is unknown.</exception>

@@ -22,15 +22,10 @@ internal static class TableCleaner
                 Change(column, (_, own) => UnitColumns.Convert(own, unit));
         }
 
-        foreach (var (name, values) in options.Include.Select(DraftCriteria.Split))
-        {
-            if (new CommonColumns(plain).Named(name) is { } column && column.Name != written.Named(options.Site)?.Name
-                && !patients.Contains(column.Name)
-                && SelectedCodes.Find(column, values) is { } codes)
-                Change(column, (table, own) => SelectedCodes.Reduce(table, own, codes));
-        }
-
+        plain = SelectedCodes.Apply(plain, patients, options);
         plain = [.. plain.Select((table, i) => Clean(table, patients[i], options))];
+        plain = MissingOutcomes.Clear(plain, patients, options);
+        plain = plain.ConvertAll(table => SurvivalColumns.TranslateEvents(table, options));
 
         // A code that is rare at one hospital may be common at the others.
         var common = new CommonColumns(plain);
@@ -48,7 +43,9 @@ internal static class TableCleaner
                 "--as-number needs the column of the outcome.", "Name it with --outcome COLUMN.");
             Change(outcome, (table, own) => OrderedCodes.ToNumber(table, own, outcome));
         }
-        return [.. plain.Select((table, i) => VisitRows.Merge(table, patients[i], CommonColumns.Named(table, options.Site)?.Name))
+
+        plain = DraftSelection.Apply(plain, patients, options);
+        return [.. plain.Select((table, i) => VisitRows.Merge(table, patients[i], options.Site))
             .Select(table => SurvivalColumns.DropImpossibleTimes(SurvivalColumns.CalculateTimes(table, options), options))];
     }
 
@@ -60,7 +57,7 @@ internal static class TableCleaner
         var columns = table.Columns.Select((c, i) => c == ids || c.Codes is not null ? c : c == site ? OneSpelling(c)
             : PlainNumbers(c, cells[i], cells, table))
             .Select(c => table.Decisions.Nameless == 0 ? c : c with { Cells = [.. c.Cells.Where((_, row) => ids.Cells[row].Length > 0)] });
-        return SurvivalColumns.TranslateEvents(table with { Columns = [.. columns] }, options);
+        return table with { Columns = [.. columns] };
     }
 
     private static DraftColumn OneSpelling(DraftColumn column)

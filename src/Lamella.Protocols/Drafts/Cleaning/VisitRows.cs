@@ -3,30 +3,43 @@ namespace Lamella.Protocols;
 /// <summary>Completes the rows of a table with several for a patient, such as an export of visits, from each other.</summary>
 internal static class VisitRows
 {
-    /// <summary>Fewer patients whose rows differ are mistakes, which the check reports.</summary>
+    /// <summary>Fewer patients whose rows differ are mistakes, which the check reports, unless hardly more have a value.</summary>
     private const int MinDiffering = 5;
 
-    /// <param name="site">The column that names the hospital, whose patients may have the ids of another's; null for none.</param>
-    public static DraftTable Merge(DraftTable table, string patient, string? site)
+    /// <summary>Lists the rows of each patient.</summary>
+    /// <param name="site">The column that names the hospital, whose patients may have the ids of another's; empty for none.</param>
+    public static List<int[]> ListPatients(DraftTable table, string patient, string site)
     {
         var ids = table.Columns.First(c => c.Name == patient).Cells;
-        var patients = Enumerable.Range(0, ids.Length).GroupBy(row => ids[row]).Select(rows => rows.ToArray())
-            .Where(rows => rows.Length > 1).ToList();
+        var patients = Enumerable.Range(0, ids.Length).GroupBy(row => ids[row]).Select(rows => rows.ToArray()).ToList();
+        if (CommonColumns.Named(table, site) is not { } hospitals)
+            return patients;
+        var filled = Fill(hospitals, patients, out _);
+        return [.. patients.SelectMany(rows => rows.GroupBy(row => filled.Cells[row])).Select(rows => rows.ToArray())];
+    }
+
+    /// <summary>Gets whether some patient has several values in a column.</summary>
+    public static bool Differs(DraftColumn column, List<int[]> patients)
+    {
+        Fill(column, patients, out var differing);
+        return differing > 0;
+    }
+
+    /// <inheritdoc cref="ListPatients" path="/param"/>
+    public static DraftTable Merge(DraftTable table, string patient, string site)
+    {
+        var all = ListPatients(table, patient, site);
+        var patients = all.FindAll(rows => rows.Length > 1);
         if (patients.Count == 0)
             return table;
-        if (table.Columns.FirstOrDefault(c => c.Name == site) is { } hospitals)
-        {
-            var filled = Fill(hospitals, patients, out _);
-            patients = [.. patients.SelectMany(rows => rows.GroupBy(row => filled.Cells[row])).Select(rows => rows.ToArray())
-                .Where(rows => rows.Length > 1)];
-        }
-
         return table with { Columns = [.. table.Columns.Select(Complete)] };
 
         DraftColumn Complete(DraftColumn column)
         {
             var filled = Fill(column, patients, out var differing);
-            if (differing >= MinDiffering && 4 * differing > patients.Count)
+            var recorded = all.Count(rows => rows.Any(row => column.Cells[row].Length > 0));
+            var isFrequent = differing >= MinDiffering && 4 * differing > patients.Count;
+            if (isFrequent || 4 * differing > recorded)
                 table.Decisions.OfVisits.Add(column.Name);
             return filled;
         }

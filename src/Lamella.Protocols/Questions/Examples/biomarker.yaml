@@ -8,5 +8,6 @@ dictionary:
   - {name: side, meaning: Side of the tumour, type: code, codes: [left, right], knownAt: diagnosis}
   - {name: msi, meaning: Microsatellite status, type: code, codes: [stable, unstable], knownAt: later}
 include: [{variable: age, min: 18}]
+stain: H&E
 task: {kind: binary, outcome: msi, positive: unstable}
 encoder: built-in

@@ -9,5 +9,6 @@ dictionary:
   - {name: months, meaning: From diagnosis to death or last contact, type: number, unit: months, typical: 48, spread: 30, knownAt: later}
   - {name: died, meaning: "1 if dead, 0 if alive at the last contact", type: code, codes: ["0", "1"], knownAt: later}
 include: [{variable: age, min: 18}]
+stain: H&E
 task: {kind: survival, time: months, event: died}
 encoder: built-in

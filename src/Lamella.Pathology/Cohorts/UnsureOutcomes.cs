@@ -1,0 +1,75 @@
+namespace Lamella.Pathology;
+
+/// <summary>
+/// Finds the patients who would count as negative or censored although their outcome seems unknown: by its code, or by its empty form.
+/// Only the map or the dictionary excludes them, so that an approved study keeps its patients.
+/// </summary>
+internal sealed class UnsureOutcomes
+{
+    private readonly JoinedTables joined;
+    private readonly DelimitedTable table;
+    private readonly string column;
+    private readonly string variable;
+    private readonly RedcapForm<TableRow> form;
+    private readonly List<string> openCells;
+    private readonly bool excludesEmptyForms;
+    private readonly bool isConfirmed;
+    private readonly bool isEvent;
+
+    /// <summary>The code of each such patient.</summary>
+    private readonly List<string> found = [];
+
+    private int incompleteForms;
+
+    public UnsureOutcomes(StudyProtocol protocol, SiteMap map, JoinedTables joined, Variable outcome, DelimitedTable table, string column)
+    {
+        this.joined = joined;
+        this.table = table;
+        this.column = column;
+        variable = outcome.Name;
+        isEvent = protocol.Task is SurvivalTask;
+        form = new RedcapForm<TableRow>(table.Columns, column, table.Rows, table.Cell);
+        excludesEmptyForms = outcome.Missing.Concat(map.MissingIn.GetValueOrDefault(variable, [])).Contains(RedcapNames.EmptyForm);
+        isConfirmed = map.Confirmed.Contains(variable);
+
+        // A criterion that names a code says that it is meant as a class.
+        var meant = (protocol.Include ?? []).Where(c => c.Variable == variable).SelectMany(c => c.Codes ?? []);
+        var open = OpenOutcomes.FindWithMarks(table.DistinctCells(column), isEvent);
+        openCells = [.. open.Except(meant, StringComparer.OrdinalIgnoreCase)];
+    }
+
+    /// <summary>Looks at a patient with an outcome, and gets whether it counts.</summary>
+    public bool Accepts(string patient, bool isNegative)
+    {
+        var rows = joined.RowsOf(table, patient);
+        if (form.IsUnanswered(rows))
+        {
+            if (!excludesEmptyForms)
+                found.Add(RedcapNames.EmptyForm);
+            return !excludesEmptyForms;
+        }
+
+        var stated = rows.Select(row => table.Cell(row, column)).Where(cell => cell.Length > 0).ToList();
+        if (isNegative && stated.Count > 0 && stated.TrueForAll(openCells.Contains))
+            found.Add(stated[0]);
+        else if (form.IsIncomplete(rows))
+            incompleteForms++;
+        return true;
+    }
+
+    public IEnumerable<string> ListWarnings()
+    {
+        if (isConfirmed)
+            yield break;
+        if (incompleteForms > 0)
+            yield return form.DescribeIncomplete(incompleteForms);
+        if (found.Count == 0)
+            yield break;
+
+        var name = DataDoubt.Quote(variable);
+        var codes = string.Join(", ", found.Distinct().Order(StringComparer.Ordinal).Select(DataDoubt.Quote));
+        yield return $"Warning: the study counts {Readable.Counted(found.Count, "patient")} as {(isEvent ? "censored" : "negative")} "
+            + $"whose outcome seems unknown ({codes}). To exclude them, add to the site's map: missingIn: {{{name}: [{codes}]}} "
+            + $"If the outcome is right, add instead: confirmed: [{name}]";
+    }
+}

@@ -1,0 +1,23 @@
+namespace Lamella.Protocols;
+
+/// <summary>What a draft found and decided about a hospital's slides.</summary>
+internal sealed record SelectedSlides
+{
+    /// <summary>Gets the stain of the study; null without slides.</summary>
+    public string? Stain { get; init; }
+
+    /// <summary>Gets the table's column by which the stain is selected; null for none.</summary>
+    public string? StainColumn { get; init; }
+
+    /// <summary>Gets the stain of each slide that is left out for it.</summary>
+    public List<string> OtherStains { get; } = [];
+
+    /// <summary>Gets the rows of the patients who so have no slide.</summary>
+    public HashSet<int> RowsWithoutSlide { get; } = [];
+
+    /// <summary>Gets the columns that describe single slides, and so are no predictors.</summary>
+    public HashSet<string> Columns { get; } = [];
+
+    /// <summary>Gets, for each patient whose slides are of several kinds, the column that says so and each slide's value.</summary>
+    public List<(string Column, List<string> Values)> Mixtures { get; } = [];
+}

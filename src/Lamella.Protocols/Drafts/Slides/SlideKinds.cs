@@ -1,0 +1,50 @@
+using System.Text.RegularExpressions;
+
+namespace Lamella.Protocols;
+
+/// <summary>Tells a column of specimens or times, whose slides a study should not mix unasked, from one of blocks or scans.</summary>
+internal static partial class SlideKinds
+{
+    public static bool AreStatedIn(DraftColumn column)
+    {
+        var words = ColumnName.ToWords(column.Name);
+        var (type, codes) = DraftGuess.TypeOf(column);
+        if (codes.Select(ColumnName.ToWords).Any(code => Early().IsMatch(code) || Late().IsMatch(code)))
+            return true;
+        if (Harmless().IsMatch(words))
+            return false;
+        if (DraftGuess.HoldsDates(column))
+            return true;
+        if (TimeName().IsMatch(words))
+            return type != "text";
+
+        // A laboratory calls the parts of one case specimen A, B and C.
+        return SlideColumns.DescribesSlides(column.Name) && codes.Any(code => !Part().IsMatch(code));
+    }
+
+    /// <summary>Suggests the values for a criterion: those that sound like the first specimen, or else the most frequent one.</summary>
+    public static List<string> Suggest(List<string> byFrequency)
+    {
+        var notLate = byFrequency.FindAll(value => !Late().IsMatch(ColumnName.ToWords(value)));
+        var early = notLate.FindAll(value => Early().IsMatch(ColumnName.ToWords(value)));
+        return early.Count > 0 && early.Count < byFrequency.Count ? early : [notLate.FirstOrDefault(byFrequency[0])];
+    }
+
+    [GeneratedRegex(@"biops|\b(bx|cnb|stanze|baseline|before|vor|primary|diagnostic|ffpe|naive|untreated"
+        + @"|pre ?(treatment|therapy|nact?|op\w*)?)\b")]
+    private static partial Regex Early();
+
+    [GeneratedRegex(@"re[sz]e[ck]t|ectom|ektom|excisi|surgical|metasta|recurren|relapse|frozen|autops|cytolog"
+        + @"|\b(after|nach|on treatment|post ?(treatment|therapy|nact?|op\w*)?)\b")]
+    private static partial Regex Late();
+
+    [GeneratedRegex(@"scan|digiti|upload|export|creat|modif|stain(ed|ing)? (date|on)|fixation"
+        + @"|\b(block|cassette|section|level|cut|file)\b")]
+    private static partial Regex Harmless();
+
+    [GeneratedRegex(@"\b(time ?point|timing|zeitpunkt|visit|phase|cycle|days?|weeks?|months?|year|(pre|post) ?treat\w*|treated)\b")]
+    private static partial Regex TimeName();
+
+    [GeneratedRegex(@"^([A-Z][0-9]*|[IV]+)\z")]
+    private static partial Regex Part();
+}

@@ -1,0 +1,101 @@
+namespace Lamella.Protocols;
+
+/// <summary>A hospital's table with a row for each slide, and with the columns that only its slide store has.</summary>
+internal sealed class TableOfSlides
+{
+    private const string SlideColumn = "slide", PatientColumn = "patient", NameColumn = "name";
+
+    private readonly DraftTable own;
+
+    /// <summary>For each row, that of the hospital's table and that of the store's; null if the store has none for it.</summary>
+    private readonly List<(int Own, int? Stored)> origins = [];
+
+    /// <param name="id">The table's column with the patient's id.</param>
+    public TableOfSlides(DraftTable table, string id)
+    {
+        own = table;
+        var ids = CommonColumns.Named(table, id)!;
+        StainColumn = DraftStain.FindColumn(table);
+        var isJoinedByName = JoinStore(ids);
+
+        var added = (table.Store?.Columns ?? []).Where(column => column.Name is not (SlideColumn or PatientColumn or NameColumn))
+            .Where(column => CommonColumns.Find(table, column.Name) is null)
+            .Select(column => new DraftColumn(column.Name, [.. origins.Select(origin => ReadStore(column.Name, origin.Stored))])).ToList();
+        StoreColumns = [.. added.Select(column => column.Name)];
+        var repeated = table.WithRows([.. origins.Select(origin => origin.Own)]);
+        Table = repeated with { Columns = repeated.Columns.AddRange(added) };
+
+        var names = FindBagColumn(table, ids) ?? ids;
+        NamesSlides = table.Store is null ? names != ids : isJoinedByName;
+        Slides = origins.ConvertAll(origin => table.Store is null ? names.Cells[origin.Own] : ReadStore(SlideColumn, origin.Stored));
+        var slidesOfRow = origins.CountBy(origin => origin.Own).ToDictionary();
+        StatedStains = origins.ConvertAll(origin => ReadStain(origin.Own, origin.Stored, slidesOfRow[origin.Own]));
+    }
+
+    public DraftTable Table { get; }
+
+    /// <summary>Gets the names of the columns that the store adds.</summary>
+    public HashSet<string> StoreColumns { get; }
+
+    /// <summary>Gets the hospital's own column of stains; null for none.</summary>
+    public DraftColumn? StainColumn { get; }
+
+    /// <summary>Gets whether the hospital's own rows are about single slides, and not about visits.</summary>
+    public bool NamesSlides { get; }
+
+    /// <summary>Gets each row's slide; empty for none.</summary>
+    public List<string> Slides { get; }
+
+    /// <summary>Gets each row's stain; empty if nothing states it.</summary>
+    public List<string> StatedStains { get; }
+
+    /// <summary>Gets the column that names the bags, if it names more of them than the patients' own.</summary>
+    public static DraftColumn? FindBagColumn(DraftTable table, DraftColumn patients)
+    {
+        int Named(DraftColumn column) => column.Cells.Distinct().Select(c => c[(c.LastIndexOf('\\') + 1)..])
+            .Count(c => table.BagNames.Contains(c) || table.BagNames.Contains(Path.GetFileNameWithoutExtension(c)));
+        return table.BagNames.Count > 0 && table.Columns.MaxBy(Named) is { } best && Named(best) > Named(patients) ? best : null;
+    }
+
+    /// <summary>Gets the row of the hospital's table that a row repeats.</summary>
+    public int OriginOf(int row) => origins[row].Own;
+
+    /// <summary>Gives each row the slides that it names; all those of its patient, if no column names slides.</summary>
+    /// <returns>Whether a column names them.</returns>
+    private bool JoinStore(DraftColumn ids)
+    {
+        var storeRows = Enumerable.Range(0, own.Store?.Columns[0].Cells.Length ?? 0).ToList();
+        var storeNames = storeRows.ConvertAll(row => ReadStore(NameColumn, row));
+        var ofPatient = storeRows.ToLookup(row => ReadStore(PatientColumn, row));
+        IEnumerable<int> ListNamed(DraftColumn column, int row) =>
+            ofPatient[ids.Cells[row]].Where(stored => IsSameName(storeNames[stored], column.Cells[row]));
+
+        var withSlides = Enumerable.Range(0, ids.Cells.Length).Where(row => ofPatient.Contains(ids.Cells[row])).ToList();
+        int CountPatients(IEnumerable<int> rows) => rows.DistinctBy(row => ids.Cells[row]).Count();
+        int CountNamed(DraftColumn column) => CountPatients(withSlides.Where(row => ListNamed(column, row).Any()));
+        var best = own.Columns.MaxBy(CountNamed)!;
+        var isNamed = 2 * CountNamed(best) > CountPatients(withSlides);
+
+        foreach (var (row, patient) in ids.Cells.Index())
+        {
+            var slides = isNamed ? ListNamed(best, row) : ofPatient[patient];
+            origins.AddRange(slides.Cast<int?>().DefaultIfEmpty().Select(stored => (row, stored)));
+        }
+
+        return isNamed;
+    }
+
+    private static bool IsSameName(string stored, string cell) => cell.Length > 0
+        && (stored == cell || Path.GetFileNameWithoutExtension(stored) == cell || Path.GetFileNameWithoutExtension(cell) == stored);
+
+    private string ReadStore(string column, int? row) => row is { } at ? CommonColumns.Find(own.Store!, column)?.Cells[at] ?? "" : "";
+
+    /// <summary>The hospital's word on one slide overrules the store's. Where a row names a whole case, the store knows better.</summary>
+    private string ReadStain(int row, int? stored, int slidesOfRow)
+    {
+        var written = StainColumn?.Cells[row] ?? "";
+        var found = ReadStore(Stains.Column, stored);
+        string[] inOrder = slidesOfRow == 1 ? [written, found] : [found, written];
+        return inOrder.FirstOrDefault(Stains.IsStated, "");
+    }
+}
