@@ -17,6 +17,14 @@ public static class MapWriter
             : $"split: {{column: {YamlText.Of(split.Column)}, train: {YamlText.ListOf(split.Train)}, test: {YamlText.ListOf(split.Test)}}}",
     }.OfType<string>().Select(line => line + "\n"));
 
+    /// <summary>Writes the line of a map that declares how its bags were made. The texts may come from a stranger's passport.</summary>
+    internal static string Declare(FeatureContract made)
+    {
+        static string Text(string text) => YamlText.Of(string.Concat(text.Where(c => !char.IsControl(c))).ReplaceLineEndings(" "));
+        return $"declaredContract: {{encoderSha256: {Text(made.EncoderSha256)}, micronsPerPixel: {made.MicronsPerPixel}, "
+            + $"tileSize: {made.TileSize}, preprocessing: {Text(made.Preprocessing)}, dimension: {made.Dimension}}}";
+    }
+
     private static string? Section<T>(string key, ImmutableDictionary<string, T> values, Func<T, string> write) =>
         values.IsEmpty ? null : $"{key}:{string.Concat(Pairs(values, write).Select(pair => $"\n  {pair}"))}";
 

@@ -72,6 +72,8 @@ internal static class ModelCard
         yield return $"Protocol (SHA-256): {passport.ProtocolSha256}";
         if (protocol.Inputs.Bags is { ContractSha256: { Length: > 0 } contract })
             yield return $"Feature contract (SHA-256): {contract}";
+        if (passport.Features is { } features)
+            yield return $"Encoder{(features.Declared ? ", as the hospitals declare it" : "")}: {features.EncoderSha256}";
         yield return $"Strategy {passport.Strategy}, seed {passport.Seed}";
         if (!passport.IsSimulated)
             yield return $"Ledger of federation {passport.Federation}: entry {passport.Ledger.Index}, {passport.Ledger.Hash}";

@@ -63,6 +63,12 @@ public sealed record ModelPassport
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? TrainedSha256 { get; init; }
 
+    /// <summary>
+    /// Gets how the features of the study's slides were made; null without slides, and where only the protocol's hash of that is known.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public FeatureContract? Features { get; init; }
+
     /// <summary>Gets the SHA-256 of each file beside the passport.</summary>
     public ImmutableSortedDictionary<string, string> Files { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 
@@ -126,6 +132,7 @@ public sealed record ModelPassport
             ],
             Limits = findings.Limits,
             Written = model.Written,
+            Features = protocol.Inputs.Bags is null ? null : model.Features,
         };
         passport = ReportBasis.Of(model).AddOrigin(passport);
         var warnings = findings.Warnings.Where(warning => warning.Kind != WarningKind.Origin).Select(warning => warning.Text);

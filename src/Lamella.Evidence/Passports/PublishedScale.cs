@@ -13,7 +13,9 @@ internal static class PublishedScale
     private const double NoiseFactor = 8;
 
     /// <summary>The logarithm of a deviation gets this share of the noise; more would make ordinary slides look unusual.</summary>
-    private const double DeviationShare = 1.0 / 3;
+    public const double DeviationShare = 1.0 / 3;
+
+    public const double MaxNoise = 1;
 
     /// <summary>The noise where the weights cannot make up for it.</summary>
     private const double SlightNoise = 0.01;
@@ -30,6 +32,9 @@ internal static class PublishedScale
         return AddNoise(exact.Slice(..numbers), FindClinicalLayer(shape) is not null)
             .Append(AddNoise(exact.Slice(numbers..), HidesBags(model, shape)));
     }
+
+    /// <summary>Gets the noise on the means in a passport's sums of bags, in standard deviations.</summary>
+    public static double GetBagNoise(StudyProtocol model, ColumnSums bags) => GetNoise(bags, HidesBags(model, UpdateLayout.ShapeOf(model)));
 
     /// <summary>Gets the weights that give a model's outputs from inputs with another scale.</summary>
     public static float[] Convert(StudyProtocol model, float[] weights, ColumnSums from, ColumnSums to) =>
@@ -70,10 +75,13 @@ internal static class PublishedScale
     private static bool HidesBags(StudyProtocol model, ModelShape shape) =>
         model.Inputs.Bags is { HasShares: false } && FindLayer(shape.Blocks, 0) is not null;
 
+    private static double GetNoise(ColumnSums sums, bool isAbsorbed) =>
+        isAbsorbed ? Math.Min(MaxNoise, NoiseFactor * Math.Sqrt(sums.Count.Length) / sums.Count.DefaultIfEmpty().Max()) : SlightNoise;
+
     private static ColumnSums AddNoise(ColumnSums exact, bool isAbsorbed)
     {
         var patients = exact.Count.DefaultIfEmpty().Max();
-        var noise = isAbsorbed ? Math.Min(1, NoiseFactor * Math.Sqrt(exact.Count.Length) / patients) : SlightNoise;
+        var noise = GetNoise(exact, isAbsorbed);
 
         // The ledger has the plain hash of the sums, so the key is another one.
         var key = HMACSHA256.HashData("lamella-passport-scale"u8, JsonSerializer.SerializeToUtf8Bytes(exact));

@@ -9,6 +9,9 @@ public sealed record FeatureContract
     /// <summary>Stands for an encoder that a hospital has yet to name.</summary>
     public const string EncoderToName = "name of the encoder";
 
+    /// <summary>What drafted maps say of an encoder that neither the bags nor their owner name.</summary>
+    internal const string UnnamedEncoder = "unnamed";
+
     /// <summary>Gets the SHA-256 of the encoder file in lower-case hex, or <c>builtin:name:version</c>.</summary>
     public required string EncoderSha256 { get; init; }
 
@@ -26,6 +29,8 @@ public sealed record FeatureContract
 
     /// <summary>Gets whether a user declared the contract for files that do not contain one. Not part of the hash.</summary>
     public bool Declared { get; init; }
+
+    internal bool NamesEncoder => EncoderSha256 is not (EncoderToName or UnnamedEncoder);
 
     /// <summary>
     /// Gets the SHA-256, lower-case hex, of the canonical lines <c>name=value\n</c> in the order of the properties above, invariant

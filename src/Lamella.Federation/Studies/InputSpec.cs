@@ -145,12 +145,18 @@ public sealed record BagInput
     public static int RowsOf(TileStatistic statistic) => statistic == TileStatistic.Quartiles ? 3 : 1;
 
     /// <summary>Gets the reason why bags with a contract do not fit the study; null if they do.</summary>
-    public string? GetContractFault(FeatureContract contract) =>
-        contract.Dimension != Dimension
-            ? $"The bags have {contract.Dimension} features per tile; the protocol requires {Dimension} (inputs.bags.dimension)."
-        : ContractSha256.Length > 0 && contract.Hash() != ContractSha256
-            ? $"The bags have contract {Readable.Hash(contract.Hash())}; the protocol requires {Readable.Hash(ContractSha256)}."
-        : null;
+    public string? GetContractFault(FeatureContract contract)
+    {
+        if (contract.Dimension != Dimension)
+            return $"The bags have {contract.Dimension} features per tile; the protocol requires {Dimension} (inputs.bags.dimension).";
+        if (ContractSha256.Length == 0 || contract.Hash() == ContractSha256)
+            return null;
+        var fault = $"The bags have contract {Readable.Hash(contract.Hash())}; the protocol requires {Readable.Hash(ContractSha256)}.";
+        if (!contract.Declared)
+            return fault;
+        return $"{fault} Their declared encoder ({contract.EncoderSha256}), resolution, tile size or preprocessing is not the study's. "
+            + $"A protocol for these bags needs inputs.bags.contractSha256={contract.Hash()}";
+    }
 }
 
 /// <summary>The inputs of the prediction: clinical variables, bags, or both.</summary>

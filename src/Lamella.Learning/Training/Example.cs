@@ -14,4 +14,10 @@ public sealed record Example(string PatientId, ReadOnlyMemory<float> Covariates,
     /// Gets the fold whose network has the patient among its validation patients instead of training on them; null for none.
     /// </summary>
     public int? ValidatedFold { get; init; }
+
+    /// <summary>Gets how a new patient's slides are unlike those of the study; empty if they are alike, null if not judged.</summary>
+    internal string? SlideWarning { get; init; }
+
+    /// <summary>Gets what is unusual in a new patient's clinical values.</summary>
+    internal ImmutableArray<string> ClinicalWarnings { get; init; } = [];
 }

@@ -28,8 +28,7 @@ internal static class DraftMap
         if (table.Bags.Length > 0)
             text.Append($"bags: {YamlText.Of(table.Bags)}\n");
         if (table.Declared is { } made)
-            text.Append($"declaredContract: {{encoderSha256: {YamlText.Of(made.EncoderSha256)}, micronsPerPixel: {made.MicronsPerPixel}, "
-                + $"tileSize: {made.TileSize}, preprocessing: {YamlText.Of(made.Preprocessing)}, dimension: {made.Dimension}}}   # "
+            text.Append($"{MapWriter.Declare(made)}   # "
                 + $"{(made.EncoderSha256 == FeatureContract.EncoderToName ? "WRITE" : "CHECK")}: "
                 + "all hospitals must write the same here\n");
         return text.ToString();

@@ -46,7 +46,7 @@ internal sealed class InputCautions
                 yield return $"'{name}' is missing for {Readable.Counted(missing, "patient")}. Their results are less certain.";
             if (!IsDoubted(inputs[i]) && patients.Count(p => IsFar(inputs[i], p.Values[i])) is > 0 and var far)
                 yield return $"'{name}' is far from the study's typical {inputs[i].Typical:G4} for "
-                    + $"{Readable.Counted(far, "patient")}. Do not rely on their results, and check the unit.";
+                    + $"{Readable.Counted(far, "patient")}. Do not rely on their results, and check the unit. Their rows have a warning.";
         }
     }
 
@@ -55,9 +55,15 @@ internal sealed class InputCautions
 
     private bool IsDoubted(Variable input) => doubts.Exists(doubt => doubt.Variable == input.Name);
 
-    private string? Warn(Variable input, double value) =>
-        double.IsNaN(value) ? $"'{input.Name}' is missing, so the result is less certain."
-        : IsDoubted(input) ? $"'{input.Name}' may have another unit or meaning than in the study: do not rely on the result."
-        : IsFar(input, value) ? $"'{input.Name}' is {value:G4}, far from the study's typical {input.Typical:G4}: do not rely on the result."
-        : null;
+    private string? Warn(Variable input, double value)
+    {
+        if (double.IsNaN(value))
+            return $"'{input.Name}' is missing, so the result is less certain.";
+        if (IsDoubted(input))
+            return $"'{input.Name}' may have another unit or meaning than in the study: do not rely on the result.";
+        if (IsFar(input, value))
+            return $"'{input.Name}' is {value:G4}, far from the study's typical {input.Typical:G4}: do not rely on the result.";
+        var unmet = (protocol.Include ?? []).FirstOrDefault(rule => rule.Variable == input.Name && !rule.Includes(input, value));
+        return unmet is null ? null : $"The study included only patients with {unmet.Describe()}: do not rely on the result.";
+    }
 }

@@ -23,12 +23,20 @@ internal static class PredictionsFile
 
     private static IEnumerable<string> Lines(StudyProtocol protocol, List<Prediction> predictions)
     {
-        var (columns, hasSlides) = (NameScores(protocol.Task), protocol.Inputs.Bags is not null);
-        yield return Line(["patient", .. columns, "slides unlike the study's"]);
-        foreach (var (patient, scores, isUnlike) in predictions)
-            yield return Line([patient, .. scores.Select(s => s.ToString("0.######")),
-                isUnlike switch { true => "yes", false => "no", null => "not checked" }]);
+        yield return Line("patient", NameScores(protocol.Task), "slides unlike the study's", "warnings");
+        foreach (var result in predictions)
+        {
+            var unlike = result.IsUnlike switch { true => "yes", false => "no", null => "not checked" };
+            yield return Line(result.Patient, result.Scores.Select(s => s.ToString("0.######")), unlike, string.Join(' ', result.Warnings));
+        }
 
-        string Line(IEnumerable<string> cells) => string.Join(',', cells.SkipLast(hasSlides ? 0 : 1).Select(CsvCell.Write));
+        string Line(string patient, IEnumerable<string> scores, string unlike, string warnings)
+        {
+            List<string> cells = [patient, .. scores];
+            if (protocol.Inputs.Bags is not null)
+                cells.Add(unlike);
+            cells.Add(warnings);
+            return string.Join(',', cells.Select(CsvCell.Write));
+        }
     }
 }

@@ -5,11 +5,14 @@ namespace Lamella.Worker;
 /// <param name="Totals">The sums that scale its inputs; null if it needs none.</param>
 public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] Weights, ColumnSums? Totals)
 {
-    /// <summary>Root mean square of the distances, in standard deviations, above which patients are unlike those of the study.</summary>
-    private const double MaxKnownDistance = 2.5;
-
     /// <summary>Fewer patients give no usable mean and spread: a single one would always be the average patient.</summary>
     private const int MinScaling = 20;
+
+    /// <inheritdoc cref="ModelPassport.Features"/>
+    internal FeatureContract? Features { get; private init; }
+
+    /// <summary>Gets whether the totals have the noise of <see cref="PublishedScale"/>.</summary>
+    internal bool HasNoisyTotals { get; private init; }
 
     /// <summary>Opens the model in a study's results, or in a passport's folder, after checking the passport.</summary>
     /// <exception cref="LamellaException">The folder has no model, or its passport is invalid.</exception>
@@ -26,7 +29,13 @@ public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] We
         using var bags = new BagCache(0);
         using var trainer = new LocalTrainer(UpdateLayout.ShapeOf(Protocol), Protocol.Task, Protocol.Training, bags: bags);
         var scores = OutputScores.Of(Protocol.Task, trainer.Predict(Weights, patients, cancellation)).Chunk(Protocol.Task.Outputs);
-        return [.. patients.Zip(scores, (patient, own) => new Prediction(patient.PatientId, [.. own], IsUnlike(Protocol, patient)))];
+        return [.. patients.Zip(scores, Describe)];
+
+        Prediction Describe(Example patient, float[] own)
+        {
+            var isUnlike = IsUnlike(Protocol, patient);
+            return new Prediction(patient.PatientId, [.. own], isUnlike) { Warnings = SlideCautions.ListWarnings(patient, isUnlike) };
+        }
     }
 
     /// <summary>Opens a model, after checking its passport.</summary>
@@ -39,9 +48,17 @@ public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] We
         // The caution reaches the page of cases, and the hospitals that approve a test of the model.
         if (passport.Passport.IsSimulated)
             protocol = protocol with { Caution = $"{protocol.Caution} {ModelPassport.SimulationNotice}".Trim() };
+
+        // A protocol may leave the encoder to its hospitals. Their model fits only the one that they used.
+        if (passport.Passport.Features is { NamesEncoder: true } features && protocol.Inputs.Bags is { } bags)
+            protocol = protocol with { Inputs = protocol.Inputs with { Bags = bags with { ContractSha256 = features.Hash() } } };
         using var file = passport.OpenWeights();
         return new TrainedModel(protocol, passport.Passport.Seed, Safetensors.Read(file, manifest, "The model"),
-            passport.ReadTotals(protocol));
+            passport.ReadTotals(protocol))
+        {
+            Features = passport.Passport.Features,
+            HasNoisyTotals = !passport.HasExactSums,
+        };
     }
 
     /// <summary>
@@ -67,11 +84,7 @@ public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] We
             throw new LamellaException(ErrorCodes.UsageWrong,
                 $"The model also reads clinical variables: {string.Join(", ", Protocol.Inputs.Clinical)}.",
                 "Give a map with the table that has them: --map FILE");
-        var bags = Protocol.Inputs.Bags is { } input
-            ? SiteBags.Open(null, new SiteSource(map, mapFile, Folder: "/"), input, Protocol.Seeds[0], null) : null;
-        if (bags is not null && Protocol.Inputs.Bags!.GetContractFault(bags.Contract) is { } fault)
-            throw new LamellaException(ErrorCodes.ContractMismatch, fault, "Ask those who trained the model for contract.json of a slide "
-                + "store, and extract with it: ./lamella slides extract SLIDES --contract contract.json --out STORE");
+        var bags = Protocol.Inputs.Bags is null ? null : ModelBags.Open(this, map, mapFile, notes);
         var all = map.Tables.IsEmpty ? [.. bags!.Patients.Except(map.Without, ComposedText.Comparer).Order(StringComparer.Ordinal)
                 .Select(id => new CohortPatient(id, [], float.NaN, float.NaN))]
             : CohortReader.ReadAll(Protocol, map, "/", notes);
@@ -89,8 +102,15 @@ public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] We
         var clinical = scales.Numbers ?? encoder.Standardise(Protocol.Inputs.Standardise, patients, []);
         var tiles = Protocol.Inputs.Bags?.Standardise == Standardisation.Site
             ? Standardiser.FromSums([bags!.Sum(patients.Select(p => p.Id))]) : scales.Bags;
-        return ([.. patients.Select(p => new Example(p.Id, encoder.Encode(p, clinical, isTested: true), bags?.Of(p.Id, tiles),
-            new Outcome(p.OutcomeValue, p.OutcomeTime)))], new InputCautions(Protocol, scales.Numbers, map, patients));
+        var inputs = new InputCautions(Protocol, scales.Numbers, map, patients);
+        return (SlideCautions.Judge(this, [.. patients.Zip(inputs.ListForEach(), Prepare)], notes), inputs);
+
+        Example Prepare(CohortPatient patient, ImmutableArray<string> warnings)
+        {
+            var covariates = encoder.Encode(patient, clinical, isTested: true);
+            var outcome = new Outcome(patient.OutcomeValue, patient.OutcomeTime);
+            return new Example(patient.Id, covariates, bags?.Of(patient.Id, tiles), outcome) { ClinicalWarnings = warnings };
+        }
     }
 
     /// <summary>Gets whether a patient's slides look unlike those of the study: the model's answer then means little.</summary>
@@ -101,11 +121,6 @@ public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] We
             return false;
         if (!protocol.Inputs.Bags!.UsesSums)
             return null;
-        var rows = new float[bag.Count * bag.Dimension];
-        bag.Read(rows);
-        var means = new double[bag.Dimension];
-        for (var i = 0; i < rows.Length; i++)
-            means[i % means.Length] += (double)rows[i] / bag.Count;
-        return Math.Sqrt(means.Average(x => x * x)) > MaxKnownDistance;
+        return patient.SlideWarning is { } warning ? warning.Length > 0 : SlideLikeness.IsUnlikeByAnyScale(bag);
     }
 }

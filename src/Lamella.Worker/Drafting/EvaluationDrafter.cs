@@ -77,7 +77,10 @@ public static class EvaluationDrafter
             Origin = given.Origin,
         };
         var protocol = EvaluationProtocol.Create(model.Protocol, given.Strategy, name, sites, start);
-        DurableFile.ReplaceText(file, ProtocolYaml.Write(protocol, protocol.Seeds));
+        var text = ProtocolYaml.Write(protocol, protocol.Seeds);
+        if (model.Features is { Declared: true, NamesEncoder: true } features)
+            text += $"# The model fits only features made like this, and each map must say so:\n# {MapWriter.Declare(features)}\n";
+        DurableFile.ReplaceText(file, text);
 
         // What cannot be tested is said now, with its line.
         ProtocolReader.ReadOrThrow(file);

@@ -3,9 +3,6 @@ namespace Lamella.Worker;
 /// <summary>Drafts a protocol and the sites' maps from tables and, optionally, bags.</summary>
 public static class StudyDrafter
 {
-    /// <summary>What maps say of an encoder that neither the bags nor the command name.</summary>
-    private const string Unnamed = "unnamed";
-
     /// <summary>Drafts the study, and writes its files if the request names an output.</summary>
     /// <param name="onNote">Receives how each table was read, which may explain an error that follows.</param>
     /// <exception cref="LamellaException">A table or the bags are missing or invalid, or the files exist.</exception>
@@ -19,7 +16,8 @@ public static class StudyDrafter
                 "Leave out --event and --outcome, or --censored.");
         var data = DataFolder(request);
 
-        var bag = request.Bags.Count > 0 ? FirstOf(SlideStoreFolder.BagsIn(request.Bags[0])) : null;
+        // Every folder must have a bag, and the first one describes them all.
+        var bag = request.Bags.Select(folder => FirstOf(SlideStoreFolder.BagsIn(folder))).ToList().FirstOrDefault();
         var tables = new DraftTables(request, data, onNote).Read()
             .Select((table, i) => WithBags(table, FolderOf(request, i), data, request.Encoder))
             .ToList();
@@ -48,10 +46,10 @@ public static class StudyDrafter
                 BagDimension = bag?.Dimension ?? 0,
                 HasTiles = bag is not null && BagStore.Open(SlideStoreFolder.BagsIn(request.Bags[0])).HasTiles(),
                 Head = request.Head,
-                BagContract = bag is { Layout: BagLayout.Lamella } ? bag.Contract?.Hash() : null,
+                BagContract = FindContract(bag, tables),
             });
         return new StudyDraftResult(draft, data, request.Output.Length > 0 ? WriteFiles(request, draft) : null,
-            tables.Exists(t => t.Declared?.EncoderSha256 == Unnamed));
+            tables.Exists(t => t.Declared is { NamesEncoder: false }));
     }
 
     private static string? FolderOf(StudyDraftRequest request, int table) =>
@@ -66,7 +64,7 @@ public static class StudyDrafter
         {
             Bags = DraftTables.Relative(data, bags),
             BagNames = BagStore.Open(bags).Patients.ToHashSet(ComposedText.Comparer),
-            Declared = DeclaredBy(bags, encoder),
+            Declared = ForeignFeatures.Propose(bags, encoder),
         };
         if (!SlideStoreFolder.IsStore(folder))
             return table;
@@ -116,10 +114,17 @@ public static class StudyDrafter
         return SiteId.IsValid(name) ? name : "my-study";
     }
 
-    private static FeatureContract? DeclaredBy(string bags, string encoder) =>
-        FirstOf(bags) is not { Layout: not BagLayout.Lamella } bag || BagFile.ReadProposedContract(bag.Path) is not { } stated ? null
-        : stated.EncoderSha256 != FeatureContract.EncoderToName ? stated
-        : stated with { EncoderSha256 = encoder.Length > 0 ? encoder : Unnamed };
+    /// <summary>
+    /// Gets the hash of the contract that all hospitals must have. Only through the protocol does it reach the passport of a study between
+    /// hospitals.
+    /// </summary>
+    private static string? FindContract(BagHeader? first, List<DraftTable> tables)
+    {
+        if (first is { Layout: BagLayout.Lamella })
+            return first.Contract?.Hash();
+        var declared = tables.Select(table => table.Declared).Distinct().ToList();
+        return declared is [{ NamesEncoder: true } common] ? common.Hash() : null;
+    }
 
     private static BagHeader FirstOf(string bags)
     {

@@ -3,8 +3,7 @@ namespace Lamella.Worker;
 /// <summary>Reads and predicts the patients to whom a hospital applies the model of a passport.</summary>
 internal sealed class NewPatients
 {
-    private const string Unlike = "The slides are unlike those of the study: do not rely on the result.",
-        NoSlides = "No usable slide was found for this patient.";
+    private const string NoSlides = "No usable slide was found for this patient.";
 
     private readonly TrainedModel model;
     private readonly string predicts;
@@ -17,7 +16,7 @@ internal sealed class NewPatients
         (model, predicts) = (TrainedModel.Open(passport), passport.Passport.Predicts);
         (All, var inputs) = model.ReadWithCautions(job.Map, job.MapFile, withoutSlides, cautions);
         cautions.AddRange(inputs.ListForAll(hasOwnMap: false));
-        Warnings = All.Select(patient => patient.PatientId).Zip(inputs.ListForEach()).ToDictionary();
+        Warnings = All.ToDictionary(patient => patient.PatientId, patient => patient.ClinicalWarnings);
     }
 
     public IReadOnlyList<Example> All { get; }
@@ -29,8 +28,7 @@ internal sealed class NewPatients
     {
         var (protocol, results) = (model.Protocol, model.Predict(All, cancellation));
         var patients = results
-            .Select(p => new PredictedPatient(p.Patient, p.Scores,
-                p.IsUnlike is true ? [Unlike, .. Warnings[p.Patient]] : Warnings[p.Patient]))
+            .Select(p => new PredictedPatient(p.Patient, p.Scores, p.Warnings))
             .Concat(withoutSlides.Select(name => new PredictedPatient(name, [], [NoSlides])));
         var ofSlides = results.Exists(p => p.IsUnlike is null) ? ModelSummary.SlidesUnchecked : "";
         string[] general = [protocol.Caution, .. cautions, ofSlides, CasePage.MaybeTrained];

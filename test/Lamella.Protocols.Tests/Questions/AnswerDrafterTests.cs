@@ -3,7 +3,14 @@ namespace Lamella.Protocols.Tests;
 /// <summary>The question has the predictors age, ki67 and node, and three reasons for exclusion: age, slide and outcome.</summary>
 public sealed class AnswerDrafterTests
 {
-    private static readonly StudyQuestion Response = QuestionFile.FindExample("response");
+    private static readonly StudyQuestion Example = QuestionFile.FindExample("response");
+
+    private static readonly StudyQuestion Response = Example with
+    {
+        Dictionary = Example.Dictionary.RemoveAll(variable => variable.Name is "specimen" or "timepoint"),
+        Include = [Example.Include!.Value[0]],
+    };
+
     private static readonly ExtractedSlides Slides = new(new string('a', 64), 64, HasTiles: true);
 
     [Fact]
@@ -111,6 +118,24 @@ public sealed class AnswerDrafterTests
         Assert.True(asked.Accepts(answer));
         Assert.False(asked.Accepts(answer with { Site = new SiteId("other") }));
         Assert.False(asked.Accepts(answer with { Counts = Counts(50) with { Values = [[0, 61], [0], [0, 1, 2]] } }));
+    }
+
+    [Fact]
+    public void The_example_for_response_asks_for_routine_biopsies_from_before_the_treatment() =>
+        Assert.Matches("H&E.*specimen.*biopsy.*timepoint.*before", QuestionWords.DescribePatients(Example));
+
+    [Fact]
+    public void A_draft_names_both_classes_and_warns_of_a_code_that_belongs_to_neither()
+    {
+        var asked = Ask(Counts(200), Counts(120), Counts(60));
+        var outcome = Response.Find("response");
+        var dictionary = Response.Dictionary.Replace(outcome, outcome with { Codes = ["no", "yes", "pending"] });
+
+        var draft = AnswerDrafter.Draft(asked with { Question = asked.Question with { Dictionary = dictionary } }, new DraftChoices());
+
+        Assert.Contains("negative: no/pending (about 190)", draft.Protocol);
+        Assert.Contains("pending count as negative", Assert.Single(draft.Notes));
+        Assert.Equal("H&E", draft.Read().Stain);
     }
 
     private static QuestionCounts Counts(long patients) =>

@@ -80,7 +80,10 @@ internal sealed class PredictionService(ResultArchives archives, ExtractionServi
         {
             Tables = request.Table is not { } table ? []
                 : [new TableMap(data.Require(table, choices => choices.Tables), first.Patient) { Dates = first.Dates }],
-            Where = study.Where.Clear(),
+
+            // A filter for biopsies says which slides the model knows; one for a centre or a year chose the study's patients.
+            Where = study.Where.RemoveRange(study.Where.Keys.Where(name => request.Table is null || !SlideColumns.DescribesSlides(name))),
+            Columns = request.Table is null ? study.Columns.Clear() : study.Columns,
             Split = null,
             Limit = null,
             Without = [],

@@ -1,0 +1,41 @@
+namespace Lamella.Worker;
+
+/// <summary>Opens the bags of new patients, and refuses features that were made otherwise than those of the model's study.</summary>
+internal static class ModelBags
+{
+    /// <param name="notes">Receives what could not be checked.</param>
+    /// <exception cref="LamellaException">The bags are missing or invalid, or have another contract.</exception>
+    public static SiteBags Open(TrainedModel model, SiteMap map, string mapFile, List<string> notes)
+    {
+        var input = model.Protocol.Inputs.Bags!;
+
+        // A bare folder has no map that could declare a contract. Whatever its files state must agree with the study's.
+        if (map is { Tables.IsEmpty: true, DeclaredContract: null } && ForeignFeatures.Propose(map.Bags, encoder: "") is { } stated)
+        {
+            map = map with { DeclaredContract = model.Features is { NamesEncoder: true } own ? own : stated };
+            if (!stated.NamesEncoder && input.ContractSha256.Length > 0)
+            {
+                var used = model.Features is { } known ? $" ({PrintableText.Of(known.EncoderSha256)})" : "";
+                notes.Add($"Not checked: whether these features are from the study's encoder{used}. The files do not name theirs.");
+                input = input with { ContractSha256 = "" };
+            }
+        }
+
+        var bags = SiteBags.Open(null, new SiteSource(map, mapFile, Folder: "/"), input, model.Protocol.Seeds[0], null);
+        if (input.GetContractFault(bags.Contract) is { } fault)
+            throw new LamellaException(ErrorCodes.ContractMismatch, fault, DescribeRemedy(model.Features, bags.Contract));
+        return bags;
+    }
+
+    private static string DescribeRemedy(FeatureContract? study, FeatureContract found)
+    {
+        if (study is { Declared: true })
+            return "The model fits only features like those of its study. Extract them in that way, and then write into the map:\n"
+                + MapWriter.Declare(study);
+        if (study is null && found.Declared)
+            return "Ask those who trained the model for 'declaredContract' in their maps, or for contract.json of their slide store. "
+                + "Extract the features as that says.";
+        return "Ask those who trained the model for contract.json of a slide store, and extract with it: "
+            + "./lamella slides extract SLIDES --contract contract.json --out STORE";
+    }
+}

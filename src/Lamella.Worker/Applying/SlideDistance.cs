@@ -1,0 +1,64 @@
+namespace Lamella.Worker;
+
+/// <summary>
+/// Measures how far a patient's slides are from those of a study: the mean of the squared z-scores of their features (the standardised
+/// Euclidean distance). By the definition of a variance, the study's own patients have an average distance of 1. The sums that scale the
+/// model's inputs are all that this needs.
+/// </summary>
+internal sealed class SlideDistance
+{
+    /// <summary>A z-score counts up to this, so that one feature which hardly varied in the study cannot decide alone.</summary>
+    private const double MaxScore = 6;
+
+    private readonly BagInput input;
+    private readonly ImmutableArray<TileStatistic>? pool;
+    private readonly Standardiser scale;
+    private readonly int[] columns;
+
+    /// <param name="totals">The sums of a model whose bags are scaled by them.</param>
+    /// <param name="hasNoise">Whether they are a passport's, with noise.</param>
+    public SlideDistance(StudyProtocol protocol, ColumnSums totals, bool hasNoise)
+    {
+        input = protocol.Inputs.Bags!;
+        var summed = input.AsSummed();
+        var sums = totals.Slice(^summed.SummedWidth..);
+        pool = summed.SummedPool;
+        scale = Standardiser.FromSums([sums]);
+
+        // The spread within a slide mostly tells how much tissue it has. A constant column has the divisor 1, and no z-score.
+        var statistics = pool?.SelectMany(statistic => Enumerable.Repeat(statistic, BagInput.RowsOf(statistic))).ToList();
+        columns = [.. Enumerable.Range(0, summed.SummedWidth)
+            .Where(column => statistics?[column / input.Dimension] != TileStatistic.Spread && scale.Deviation[column] != 1)];
+        var noise = hasNoise ? PublishedScale.GetBagNoise(protocol, sums) : 0;
+        Reference = new DistanceReference(sums.Count.Max(), input.Dimension, columns.Length, noise);
+    }
+
+    public DistanceReference Reference { get; }
+
+    public double Measure(PatientBag bag)
+    {
+        var rows = GetSummedRows(bag);
+        var width = rows.Dimension;
+        var total = 0.0;
+        rows.ForEachBlock(block =>
+        {
+            for (var start = 0; start < block.Length; start += width)
+            {
+                foreach (var column in columns)
+                {
+                    var score = (block[start + column] - scale.Mean[column]) / scale.Deviation[column];
+                    total += Math.Min(score * score, MaxScore * MaxScore);
+                }
+            }
+        });
+        return total / rows.Count / columns.Length;
+    }
+
+    /// <summary>Gets a patient's rows as the study summed them. A regression's own row is reused, since sorting tiles is slow.</summary>
+    private IBagSource GetSummedRows(PatientBag bag)
+    {
+        if (pool is not { } statistics)
+            return bag.Tiles;
+        return input.SummedPool is { } own && own.SequenceEqual(statistics) ? bag.Pooled! : new PooledBag(bag.Tiles, statistics);
+    }
+}
