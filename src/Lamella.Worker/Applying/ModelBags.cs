@@ -21,7 +21,7 @@ internal static class ModelBags
             }
         }
 
-        var bags = SiteBags.Open(null, new SiteSource(map, mapFile, Folder: "/"), input, model.Protocol.Seeds[0], null);
+        var bags = SiteBags.OpenForPrediction(model.Protocol, new SiteSource(map, mapFile, Folder: "/"), notes);
         if (input.GetContractFault(bags.Contract) is { } fault)
             throw new LamellaException(ErrorCodes.ContractMismatch, fault, DescribeRemedy(model.Features, bags.Contract));
         return bags;

@@ -39,7 +39,8 @@ internal static class VisitRows
             var filled = Fill(column, patients, out var differing);
             var recorded = all.Count(rows => rows.Any(row => column.Cells[row].Length > 0));
             var isFrequent = differing >= MinDiffering && 4 * differing > patients.Count;
-            if (isFrequent || 4 * differing > recorded)
+            var isOfSomeVisits = column.Cells.Contains("") && 4 * differing > recorded;
+            if (isFrequent || isOfSomeVisits)
                 table.Decisions.OfVisits.Add(column.Name);
             return filled;
         }
