@@ -44,12 +44,12 @@ internal static partial class Stains
         return string.Concat(stain.Where(char.IsLetterOrDigit)).ToUpperInvariant();
     }
 
-    // The abbreviation is a word of its own, as in "H&E stain" or "HE-Färbung". HE4, HES1, HES5 and HPS1 are markers.
+    // The abbreviation is a word of its own, as in "H&E stain" or "HE-F\u00e4rbung". HE4, HES1, HES5 and HPS1 are markers.
     [GeneratedRegex(@"(?<![\p{L}\d])(?!HE[- ]?4|H[EP]S-?\d)(H[\s._]*(&amp;|&|\+|/|-|and|und|et|en|n|y|e)?[\s._]*E(\.?S)?|HPS)(?![a-z])",
         RegexOptions.IgnoreCase)]
     private static partial Regex Abbreviation();
 
-    [GeneratedRegex(@"^(?=.*(mato(x|ks|ss)[iy]l|malu[mn]|malaun|mat[eé]ine|гематоксилин))(?=.*([eé]o[sz]+[iyí]+n|phlox|эозин))",
+    [GeneratedRegex(@"^(?=.*(mato(x|ks|ss)[iy]l|malu[mn]|malaun|mat[e\u00e9]ine))(?=.*([e\u00e9]o[sz]+[iy\u00ed]+n|phlox))",
         RegexOptions.IgnoreCase)]
     private static partial Regex BothDyes();
 }

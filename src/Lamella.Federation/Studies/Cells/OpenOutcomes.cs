@@ -54,7 +54,7 @@ internal static partial class OpenOutcomes
         + @"|no (data|information|result|answer|assessment)|(test|assay) failed|insufficient (tissue|material|sample|data)"
         + @"|(not yet|cannot be|could not be|unable to|to be) .*|(asked but|status|outcome|response) unknown)\z"
         + @"|\b(pending|awaiting|awaited|indeterminate|undetermined|inconclusive|unavailable|not asked"
-        + @"|(not?|non|un|in) ?([eé]valua|assess|valutab)\w*|nicht (beurteil|auswert|bewert|erhoben|untersucht|bestimm)\w*)\b")]
+        + @"|(not?|non|un|in) ?([e\u00e9]valua|assess|valutab)\w*|nicht (beurteil|auswert|bewert|erhoben|untersucht|bestimm)\w*)\b")]
     private static partial Regex Phrase();
 
     [GeneratedRegex(@"^(lost to .*|lt?fu|(consent )?withdr[ae]w\w*( consent)?|drop(ped)? ?out|no follow ?up)\z")]

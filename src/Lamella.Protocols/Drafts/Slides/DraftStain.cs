@@ -39,7 +39,7 @@ internal static partial class DraftStain
             && (PlainName().IsMatch(words) || values.Exists(Marker().IsMatch));
     }
 
-    [GeneratedRegex(@"^((slide|histo\w*) )?(stain(s|ing)?|f(ä|ae?)rbung|colou?ra\w+|tinci[oó]n|kleuring|dye)"
+    [GeneratedRegex(@"^((slide|histo\w*) )?(stain(s|ing)?|f(\u00e4|ae?)rbung|colou?ra\w+|tinci[o\u00f3]n|kleuring|dye)"
         + @"( ?(type|name|code|method))?\z")]
     private static partial Regex PlainName();
 
