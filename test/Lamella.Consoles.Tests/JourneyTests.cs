@@ -196,6 +196,10 @@ public sealed partial class JourneyTests : Journey
         }
 
         Assert.InRange(steward.Clicks, 1, 10);
+        await steward.ClickAsync("Roster of patients");
+        await steward.SeeAsync("tested in fold");
+        await steward.InspectAsync("roster");
+        await steward.ClickAsync("Console");
     }
 
     private async Task WatchAsync()

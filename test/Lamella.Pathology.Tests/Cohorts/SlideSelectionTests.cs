@@ -1,0 +1,140 @@
+namespace Lamella.Pathology.Tests;
+
+public sealed class SlideSelectionTests : SlideCohortTests
+{
+    private const string RowForEachSlide = """
+        id,slide,specimen,relapse
+        a,a1,excision,yes
+        a,a2,Core,yes
+        b,b1,core,no
+        b,b2,core,no
+        b,b3,,no
+        c,c1,excision,no
+        """;
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Filter_and_criterion_select_the_same_slides_and_none_of_an_unknown_kind(bool isFilter)
+    {
+        Write("patients.csv", RowForEachSlide);
+        Select(isFilter);
+
+        Assert.Equal("a b", Ids(Read()));
+        Assert.Equal("a2 b1 b2", Used(Read()));
+        Assert.Contains(Read().Notes, note => note.StartsWith("2 slides are left out", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData(false, "id,relapse\na,yes\nb,no\nc,no")]
+    [InlineData(true, "id,relapse\na,yes\nb,no\nc,no")]
+    [InlineData(false, "id,relapse,specimen\na,yes,core\nb,no,core\nc,no,core")]
+    [InlineData(true, "id,relapse,specimen\na,yes,core\nb,no,core\nc,no,core")]
+    public void A_separate_slide_table_selects_too_also_for_the_clinical_model(bool isFilter, string patients)
+    {
+        Write("patients.csv", patients);
+        Write("glass.csv", RowForEachSlide);
+        Map = Map with { Slides = Map.Slides! with { File = "glass.csv" } };
+        Select(isFilter);
+
+        Assert.Equal("a2 b1 b2", Used(Read()));
+        Protocol = Protocol with { Inputs = new InputSpec() };
+        Assert.Equal("a b", Ids(Read()));
+    }
+
+    [Fact]
+    public void A_stores_pseudonyms_follow_the_rows_that_name_their_files()
+    {
+        Write("patients.csv", RowForEachSlide);
+        UseStore("slide,patient,name\nx,a,a1.svs\ny,a,a2.svs\nz,b,b1.svs\nw,b,unlisted.svs");
+        IncludeCores();
+
+        Assert.Equal("y z", Used(Read()));
+    }
+
+    [Fact]
+    public void A_store_without_names_is_refused_where_a_specimen_must_be_chosen()
+    {
+        Write("patients.csv", RowForEachSlide);
+        UseStore("slide,patient\nx,a\ny,a\nz,b");
+        Filter("specimen", "core");
+
+        Assert.Contains("slides extract", Assert.ThrowsCode(ErrorCodes.MapInvalid, () => Read(), "name no slides").Remedy);
+    }
+
+    [Fact]
+    public void One_slide_must_meet_all_conditions()
+    {
+        Write("patients.csv", "id,slide,specimen,visit,relapse\na,a1,core,2,yes\na,a2,excision,1,yes\nb,b1,core,1,no\nb,b2,core,2,no");
+        Filter("visit", "1");
+        IncludeCores();
+
+        Assert.Equal("b1", Used(Read()));
+    }
+
+    [Fact]
+    public void A_value_that_is_stated_once_for_a_patient_keeps_all_slides_without_a_warning()
+    {
+        Write("patients.csv", "id,slide,centre,block,relapse\na,a1,north,1,yes\na,a2,,2,\nb,b1,north,1,no\nc,c1,south,1,no");
+        Filter("centre", "north");
+
+        Assert.Equal("a1 a2 b1", Used(Read()));
+        Assert.DoesNotContain(Read().Notes, note => note.Contains("slide"));
+    }
+
+    [Fact]
+    public void A_criterion_keeps_the_row_that_has_only_the_outcome()
+    {
+        Write("patients.csv", "id,slide,specimen,relapse\na,,,yes\na,a1,core,\na,a2,excision,\nb,,,no\nb,b1,core,");
+        IncludeCores();
+
+        Assert.Equal("a1 b1", Used(Read()));
+    }
+
+    [Theory]
+    [InlineData("H&E", "x z u")]
+    [InlineData("KI67", "y z w")]
+    [InlineData("any", "x y z w u")]
+    [InlineData(null, "x y z w u")]
+    public void A_study_takes_its_stain_and_slides_that_state_none(string? stain, string expected)
+    {
+        // The colours of u look unusual, but the hospital's table says what it is.
+        Write("patients.csv", "id,case,stain,relapse\na,H-1,,yes\nb,H-2,,no\nc,H-3,,no\nd,H-4,HE,yes");
+        UseStore("slide,patient,name,stain\nx,a,H-1,H&E\ny,a,H-1,Ki-67\nz,b,H-2,\nw,c,H-3,other\nu,d,H-4,other");
+        Protocol = Protocol with { Stain = stain };
+
+        Assert.Equal(expected, Used(Read()));
+        Assert.Equal(4, Read().Train.Length + Read().Excluded.Sum(group => group.Patients));
+    }
+
+    [Fact]
+    public void Joined_specimens_are_named_with_the_filter_that_parts_them()
+    {
+        Write("patients.csv", RowForEachSlide);
+
+        Assert.Contains(Read().Notes, note => note.Contains("for 1 patient") && note.Contains("specimen: [Core]"));
+    }
+
+    [Fact]
+    public void New_patients_get_the_same_selection()
+    {
+        Write("patients.csv", RowForEachSlide);
+        IncludeCores();
+
+        Assert.Equal(["a2", "b1", "b2"], PredictionSlides.Select(Protocol, Map, Folder, [])!.Select(slide => slide.Slide));
+    }
+
+    private void Select(bool isFilter)
+    {
+        if (isFilter)
+            Filter("specimen", "core");
+        else
+            IncludeCores();
+    }
+
+    private void UseStore(string slides)
+    {
+        Write("store/slides.csv", slides);
+        Map = SlideStoreFolder.In(Map, PathOf("store"));
+    }
+}

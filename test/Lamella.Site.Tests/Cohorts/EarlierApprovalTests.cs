@@ -1,0 +1,49 @@
+namespace Lamella.Site.Tests;
+
+/// <summary>A study that 0.3.0 approved, when a map's filter selected no slides, meets this version.</summary>
+public sealed class EarlierApprovalTests : FolderTests
+{
+    private const string Protocol = """
+        study: cores
+        title: Cores
+        seeds: [1]
+        sites: [{id: north}]
+        dictionary: [{name: response, type: code, codes: ["no", "yes"], knownAt: later}]
+        task: {kind: binary, outcome: response, positive: "yes"}
+        inputs: {bags: {dimension: 4}}
+        split: {kind: seeded, testShare: 0.25}
+        model: {head: linear}
+        training: {rounds: 1, roundSteps: 1, batch: 2, optimiser: {kind: sgd, learningRate: 0.1}}
+        strategies: [{kind: fedavg}]
+        """;
+
+    [Theory]
+    [InlineData("core", 8)]
+    [InlineData("core, excision", 0)]
+    public async Task It_waits_for_a_new_approval_only_if_it_would_lose_slides(string wanted, int lost)
+    {
+        var rows = Enumerable.Range(0, 16).Select(i => $"p{i / 2},s{i},{(i % 2 == 0 ? "core" : "excision")},{(i < 8 ? "no" : "yes")}");
+        await File.WriteAllLinesAsync(PathOf("t.csv"), rows.Prepend("id,slide,taken,response"));
+        await File.WriteAllTextAsync(PathOf("map.yaml"), $$"""
+            tables: [{file: t.csv, patient: id}]
+            slides: {file: t.csv, slide: slide, patient: id}
+            where: {taken: [{{wanted}}]}
+            bags: .
+            """);
+        var study = SampleStudy.StateOf(ProtocolReader.ParseOrThrow(Protocol, "study.yaml"));
+        var folder = new SiteFolder(Directory.CreateDirectory(PathOf("site")).FullName);
+        var cohorts = new TestCohorts(folder);
+        var cohort = cohorts.Add("all", PathOf("map.yaml"), Folder, null, null, DateTimeOffset.UnixEpoch);
+        var fingerprint = cohorts.Fingerprint(cohort);
+        JsonFile.Replace(Path.Combine(folder.Studies, study.Study + ".json"), new { cohort = "all", fingerprint });
+        Task<StoredRoster> BeginAsync() => cohorts.Service.RequireRosterAsync(study, new SiteId("north"), cohort, fingerprint, default);
+
+        if (lost > 0)
+        {
+            await Assert.ThrowsCodeAsync(ErrorCodes.CohortChanged, BeginAsync, "0.3.0", "8 slides");
+            cohorts.Bind(study.Study, "all");
+        }
+
+        Assert.Equal(lost, (await BeginAsync()).Roster.CountLeftOut());
+    }
+}
