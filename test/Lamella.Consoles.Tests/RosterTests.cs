@@ -1,3 +1,5 @@
+using Microsoft.Extensions.DependencyInjection;
+
 namespace Lamella.Consoles.Tests;
 
 public sealed class RosterTests : ConsoleTests

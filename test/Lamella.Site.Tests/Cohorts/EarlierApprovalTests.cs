@@ -1,3 +1,5 @@
+using Lamella.Protocols;
+
 namespace Lamella.Site.Tests;
 
 /// <summary>A study that 0.3.0 approved, when a map's filter selected no slides, meets this version.</summary>

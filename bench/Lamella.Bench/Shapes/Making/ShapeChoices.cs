@@ -6,13 +6,18 @@ internal static class ShapeChoices
     /// <summary>Each trait with those that it excludes, because no user can ask for both.</summary>
     private static readonly Dictionary<Trait, Trait[]> Conflicts = new()
     {
-        [Trait.TableOnly] = [Trait.OneVector, Trait.DraftedNetwork, Trait.OtherNetwork],
+        [Trait.TableOnly] =
+        [
+            Trait.OneVector, Trait.DraftedNetwork, Trait.OtherNetwork, Trait.TwoBlocks, Trait.IncludedBiopsies, Trait.FilteredBiopsies,
+            Trait.Immunostains, Trait.CopiedSlides, Trait.GrowingTable,
+        ],
         [Trait.SlidesOnly] = [Trait.RareCode, Trait.MissingValues, Trait.Include, Trait.FewerPredictors, Trait.AdjustFor],
         [Trait.Number] = [Trait.RareClass, Trait.AdjustFor, Trait.MergedClasses],
         [Trait.Classes] = [Trait.AdjustFor, Trait.MergedClasses],
         [Trait.Survival] = [Trait.MergedClasses],
         [Trait.NoNetwork] = [Trait.NamedPrimary],
-        [Trait.OneVector] = [Trait.NamedPrimary],
+        // The made-up vectors have four features, too few to tell a copy from a coincidence.
+        [Trait.OneVector] = [Trait.NamedPrimary, Trait.CopiedSlides],
         [Trait.FromAnswers] = [Trait.OwnSplit, Trait.OwnSplitWithVal, Trait.SplitByHospital],
         [Trait.FromTable] = [Trait.WithoutHospital],
         [Trait.OnlySimulated] = [Trait.Processes, Trait.FirstPolicy, Trait.SecondPolicy, Trait.ThirdPolicy],
@@ -49,6 +54,9 @@ internal static class ShapeChoices
         [(Trait.Simulated, 999), (Trait.Processes, 1)],
         [(Trait.ManyColumns, 1), (Trait.FewColumns, 2)],
         [(Trait.NoSecondGroup, 2), (Trait.AlsoExternal, 1)],
+        [(Trait.OneSlide, 4), (Trait.TwoBlocks, 1), (Trait.IncludedBiopsies, 1), (Trait.FilteredBiopsies, 1), (Trait.Immunostains, 1)],
+        [(Trait.NoCopies, 2), (Trait.CopiedSlides, 1)],
+        [(Trait.FixedTable, 4), (Trait.GrowingTable, 1)],
     ];
 
     /// <summary>Lists the pairs of traits that one study can have.</summary>

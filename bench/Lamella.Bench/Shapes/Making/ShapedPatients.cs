@@ -26,9 +26,11 @@ internal sealed class ShapedPatients(StudyShape shape, string folder)
     public List<KnownPatient> Write()
     {
         Directory.CreateDirectory(Path.Combine(folder, Bags));
+        var slides = new ShapedSlides(shape, folder);
         foreach (var table in ShapedHospital.Draw(shape).GroupBy(ChooseTable))
         {
-            var rows = table.SelectMany(hospital => Enumerable.Repeat(hospital, hospital.Patients)).Select(AddPatient).ToList();
+            var rows = table.SelectMany(hospital => Enumerable.Repeat(hospital, hospital.Patients)).Select(AddPatient)
+                .SelectMany(slides.Expand).ToList();
             var lines = rows.Select(row => string.Join(',', row.Values)).Prepend(string.Join(',', rows[0].Keys));
             File.WriteAllLines(Path.Combine(folder, table.Key), lines);
         }
@@ -49,8 +51,9 @@ internal sealed class ShapedPatients(StudyShape shape, string folder)
         var lesion = random.NextGaussian();
         if (!shape.Has(Trait.SlidesOnly))
             AddPredictors(row, age, subtype, hospital);
+        var slides = shape.Has(Trait.TableOnly) ? [""] : ShapedSlides.ListWanted(shape, id);
         if (!shape.Has(Trait.TableOnly))
-            WriteBag(id, [lesion, subtype, hospital.Level, 0]);
+            WriteBag(slides[0], [lesion, subtype, hospital.Level, 0]);
         var isComplete = !row.ContainsValue("");
 
         // The risk is the logarithm of the odds, or of the hazard.
@@ -71,7 +74,7 @@ internal sealed class ShapedPatients(StudyShape shape, string folder)
 
         // Naming a hospital as external overrules the marks of its patients.
         var mark = hospital.Name == ShapedHospital.BesideTestSet ? "" : row.GetValueOrDefault("split", "");
-        patients.Add(new(id, hospital.Name, mark, isIncluded && row["outcome"].Length > 0, isComplete));
+        patients.Add(new(id, hospital.Name, mark, isIncluded && row["outcome"].Length > 0, isComplete) { Slides = slides });
         return row;
     }
 

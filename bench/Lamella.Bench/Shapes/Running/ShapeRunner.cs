@@ -60,6 +60,10 @@ internal sealed class ShapeRunner(StudyTrail trail, UserTerminal terminal)
         if (trail.Shape.Has(Trait.Classes))
             patients = [.. patients, "--class", "low"];
         await terminal.TypeAsync(["explain", .. model, .. patients, "--cases", "2", "--out", trail.Explained]);
+        if (!isTested || !trail.Shape.Has(Trait.GrowingTable))
+            return;
+        new ShapedSlides(trail.Shape, trail.Folder).Grow();
+        await terminal.TypeAsync(["explain", .. model, .. patients, "--cases", "2", "--out", trail.ExplainedLater]);
     }
 
     private async Task ValidateAsync()

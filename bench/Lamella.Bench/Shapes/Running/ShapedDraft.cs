@@ -77,12 +77,20 @@ internal sealed class ShapedDraft(StudyShape shape, string folder, UserTerminal 
         if (!await terminal.TypeAsync(["study", "new", "--force", "--out", Protocol, .. ListOptions()]))
             return false;
         Replace("^(title|question):.*", "$1: A made-up study");
+        if (shape.Has(Trait.FilteredBiopsies))
+            FilterMaps();
         if (shape.Has(Trait.FromTable))
             EditLinesOfForm();
         else if (!DraftFromAnswers())
             return false;
         EditOtherLines();
         return true;
+    }
+
+    private void FilterMaps()
+    {
+        foreach (var map in Directory.GetFiles(Path.Combine(folder, Name), "*.map.yaml"))
+            File.WriteAllText(map, File.ReadAllText(map).Replace("where: {", "where: {specimen: [biopsy], "));
     }
 
     /// <summary>Does what <c>study new --answers</c> does, but without a coordinator, and with the seed's noise on the answers.</summary>
@@ -112,6 +120,8 @@ internal sealed class ShapedDraft(StudyShape shape, string folder, UserTerminal 
             options.AddRange(["--external", .. external]);
         if (shape.Has(Trait.Include))
             options.AddRange("--include", $"age={ShapedPatients.MinIncludedAge}..");
+        if (shape.Has(Trait.IncludedBiopsies))
+            options.AddRange("--include", "specimen=biopsy");
         if (shape.Has(Trait.MergedClasses))
             options.AddRange("--positive", "yes", "partly");
         return options;

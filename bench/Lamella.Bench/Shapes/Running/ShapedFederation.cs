@@ -48,7 +48,23 @@ internal sealed class ShapedFederation(StudyTrail trail, ShapedDraft draft, User
             return false;
         await SavePageAsync("coordinator", hosts.CoordinatorPlace, "researcher", cancellation);
         await SavePageAsync("site", hosts.PlaceOf(sites[0]), "steward", cancellation);
+        await SaveRostersAsync(sites);
         return true;
+    }
+
+    /// <summary>Saves each site's roster. A growing table has grown by then, and is restored for the replay.</summary>
+    private async Task SaveRostersAsync(List<SiteId> sites)
+    {
+        var original = trail.Shape.Has(Trait.GrowingTable) ? new ShapedSlides(trail.Shape, trail.Folder).Grow() : null;
+        Directory.CreateDirectory(trail.Rosters);
+        foreach (var site in sites)
+        {
+            if (await terminal.TypeAsync("site", "roster", hosts.PlaceOf(site), ShapedDraft.Name))
+                File.Copy(terminal.LastOutput.Split("Roster: ")[1].Trim(), Path.Combine(trail.Rosters, $"{site}.csv"));
+        }
+
+        if (original is not null)
+            await File.WriteAllLinesAsync(Path.Combine(trail.Folder, ShapedPatients.Table), original);
     }
 
     private async Task<bool> ApproveAsync(SiteId site, List<string> without, CancellationToken cancellation)

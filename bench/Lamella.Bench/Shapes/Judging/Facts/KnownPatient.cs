@@ -4,4 +4,8 @@ namespace Lamella.Bench;
 /// <param name="Mark">The patient's cell in the split column; empty without such a column, or if it does not apply.</param>
 /// <param name="IsEligible">Whether the patient has an outcome and meets the inclusion criteria.</param>
 /// <param name="IsComplete">Whether the patient has a value for each predictor.</param>
-internal sealed record KnownPatient(string Id, string Hospital, string Mark, bool IsEligible, bool IsComplete);
+internal sealed record KnownPatient(string Id, string Hospital, string Mark, bool IsEligible, bool IsComplete)
+{
+    /// <summary>Gets the slides that the study should use; one empty name in a study without slides.</summary>
+    public IReadOnlyList<string> Slides { get; init; } = [""];
+}

@@ -15,6 +15,12 @@ internal sealed record StudyTrail(StudyShape Shape, string Folder, IReadOnlyList
 
     public string Explained => Path.Combine(Folder, "explained");
 
+    /// <summary>Gets the folder of the same explanations after the table has grown.</summary>
+    public string ExplainedLater => Explained + "-later";
+
+    /// <summary>Gets the folder with each hospital's roster.</summary>
+    public string Rosters => Path.Combine(Shape.Has(Trait.Processes) ? Folder : Results, "rosters");
+
     /// <summary>Gets the folder with the study's page of each console.</summary>
     public string ConsolePages => Path.Combine(Folder, "consoles");
 

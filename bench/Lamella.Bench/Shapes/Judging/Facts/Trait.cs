@@ -20,4 +20,7 @@ internal enum Trait
     Simulated, Processes,
     FewColumns, ManyColumns,
     NoSecondGroup, AlsoExternal,
+    OneSlide, TwoBlocks, IncludedBiopsies, FilteredBiopsies, Immunostains,
+    NoCopies, CopiedSlides,
+    FixedTable, GrowingTable,
 }
