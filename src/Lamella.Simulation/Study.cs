@@ -78,11 +78,12 @@ public sealed class Study
     {
         if (!Directory.Exists(dataFolder))
             throw new LamellaException(ErrorCodes.FileMissing, $"The data folder {dataFolder} does not exist.", "Choose it with --data.");
+        var trained = TrainedSlidesFile.Read(protocolFile, protocol);
         var sites = ImmutableSortedDictionary.CreateBuilder<SiteId, SiteSource>();
         foreach (var site in protocol.Sites)
         {
             var (mapFile, folder) = SiteMapLocator.Find(protocolFile, protocol.Study, site.Id, dataFolder);
-            sites[site.Id] = new SiteSource(MapReader.ReadOrThrow(mapFile), mapFile, folder);
+            sites[site.Id] = new SiteSource(MapReader.ReadOrThrow(mapFile), mapFile, folder) { Trained = trained };
         }
 
         return new Study(protocol, protocolFile, sites.ToImmutable()) { Asked = asked };

@@ -13,7 +13,6 @@ internal sealed class JoinedTables
     private readonly List<Dictionary<string, List<TableRow>>> allRowsOf = [];
     private readonly List<RowCondition> conditions = [];
     private readonly bool lacksOne;
-    private readonly bool isStore;
 
     /// <summary>The slide table, unless it is also one of the patient tables.</summary>
     private readonly DelimitedTable? extraTable;
@@ -36,7 +35,7 @@ internal sealed class JoinedTables
         if (tables.Count == 0 || tables[0].Map != map.Tables[0])
             problems.ThrowIfAny();
         SlideTable = OpenSlides(folder);
-        isStore = ListedSlides.IsOfStore(folder, map);
+        IsStore = ListedSlides.IsOfStore(folder, map);
         if (SlideTable is not null && !tables.Contains(SlideTable))
         {
             extraTable = SlideTable;
@@ -68,6 +67,9 @@ internal sealed class JoinedTables
 
     /// <summary>Gets the table that links slides to patients; null if the map has none, or it is unreadable.</summary>
     public DelimitedTable? SlideTable { get; }
+
+    /// <inheritdoc cref="ListedSlides.IsOfStore"/>
+    public bool IsStore { get; }
 
     /// <summary>Gets whether a table has a column.</summary>
     public bool Has(string column) => TableWith(column) is not null;
@@ -124,7 +126,7 @@ internal sealed class JoinedTables
         conditions.Add(condition);
 
         // The hospital's slide table may state for each slide what a patient table states once. A store has an archive's words for it.
-        var isRepeated = SlideTable is not null && SlideTable != table && !isStore && SlideTable.Has(column);
+        var isRepeated = SlideTable is not null && SlideTable != table && !IsStore && SlideTable.Has(column);
         if (isRepeated && Survey(describe(SlideTable!)) is { DividesPatients: true } onSlides)
             conditions.Add(onSlides);
         return condition;

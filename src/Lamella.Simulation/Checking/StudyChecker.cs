@@ -17,7 +17,8 @@ public static class StudyChecker
             throw new LamellaException(ErrorCodes.FileMissing, $"The folder '{data}' does not exist.", "Check the path given with --data.");
         var policy = policyFile is not null ? DefaultPolicy.Read(policyFile)
             : reading.IsDeployed is false ? null : DefaultPolicy.Starting;
-        var sites = data is null ? [] : protocol.Sites.Select(site => SiteCheckResult.Of(file, protocol, site, data)).ToList();
+        var trained = TrainedSlidesFile.Read(file, protocol);
+        var sites = data is null ? [] : protocol.Sites.Select(site => SiteCheckResult.Of(file, protocol, site, data, trained)).ToList();
         List<Cohort> cohorts = [.. sites.Select(s => s.Cohort).OfType<Cohort>()];
         var patients = cohorts.SelectMany(c => c.Patients);
         var shared = new SharedSlides(protocol, cohorts);

@@ -22,6 +22,12 @@ internal static class SimulatedRosters
     /// <returns>Null for the results of 0.3.0 or earlier.</returns>
     public static Roster? Read(string results, SiteId site) => Roster.Read(Path.Combine(results, FolderName, $"{site}.json"));
 
+    public static IEnumerable<Roster> ReadAll(string results)
+    {
+        var folder = Path.Combine(results, FolderName);
+        return Directory.Exists(folder) ? Directory.GetFiles(folder, "*.json").Select(file => Roster.Read(file)!) : [];
+    }
+
     /// <summary>Refuses to mix models that were trained on all slides with models that are trained on the selected ones.</summary>
     /// <exception cref="LamellaException">A release that selected no slides has started the folder, and slides are left out.</exception>
     public static void RequireSameSlides(OutputFolder folder, IEnumerable<Cohort> cohorts)

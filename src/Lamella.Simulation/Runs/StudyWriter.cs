@@ -99,7 +99,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
             folder.Write(SiteMapLocator.Beside(protocol.Study, site), stream => stream.Write(File.ReadAllBytes(source.MapFile)));
         if (data.Values.First().Totals is { } totals)
             folder.Write(Path.Combine("models", StartSpec.ScalingName), totals.Write);
-        foreach (var file in study.ModelFiles)
+        foreach (var file in study.ModelFiles.Append(TrainedSlidesFile.Find(study.File, protocol)).OfType<string>())
             folder.Write(Path.Combine(protocol.Study, Path.GetFileName(file)), stream => stream.Write(File.ReadAllBytes(file)));
         new SimulatedPassport(study, folder, data).Write(model);
     }

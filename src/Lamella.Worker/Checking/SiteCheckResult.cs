@@ -21,14 +21,18 @@ public sealed record SiteCheckResult(SiteSpec Site, Cohort? Cohort, FeatureContr
     /// <summary>Reads a site's map, tables and bags as a study would.</summary>
     /// <param name="file">The protocol's file.</param>
     /// <param name="data">The folder with the sites' data.</param>
-    public static SiteCheckResult Of(string file, StudyProtocol protocol, SiteSpec site, string data)
+    public static SiteCheckResult Of(string file, StudyProtocol protocol, SiteSpec site, string data) =>
+        Of(file, protocol, site, data, trained: null);
+
+    /// <param name="trained">The patients who trained the model that the study tests, and so are left out.</param>
+    internal static SiteCheckResult Of(string file, StudyProtocol protocol, SiteSpec site, string data, TrainedPatients? trained)
     {
         Cohort? cohort = null;
         try
         {
             var (mapFile, folder) = SiteMapLocator.Find(file, protocol.Study, site.Id, data);
             var map = MapReader.ReadOrThrow(mapFile);
-            var source = new SiteSource(map, mapFile, folder).Shared();
+            var source = new SiteSource(map, mapFile, folder) { Trained = trained }.Shared();
             var loader = new SiteDataLoader(protocol, site, source);
             cohort = loader.ReadCohort(protocol.Seeds[0]);
             loader.OpenBags(cohort);

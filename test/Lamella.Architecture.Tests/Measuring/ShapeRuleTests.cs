@@ -139,7 +139,10 @@ public sealed class ShapeRuleTests : FolderTests, IClassFixture<ShapeRuleTests.T
         public async ValueTask InitializeAsync()
         {
             Trait[] traits =
-                [Trait.Binary, Trait.TableOnly, Trait.Three, Trait.OwnSplit, Trait.AlsoExternal, Trait.FromTable, Trait.ClinicalSignal];
+            [
+                Trait.Binary, Trait.TableOnly, Trait.Three, Trait.OwnSplit, Trait.AlsoExternal, Trait.FromTable, Trait.ClinicalSignal,
+                Trait.OneSlide,
+            ];
             Trail = await ShapeRunner.RunAsync(new StudyShape(1, traits), folder.FullName, endsAtReport: false, CancellationToken.None);
         }
 

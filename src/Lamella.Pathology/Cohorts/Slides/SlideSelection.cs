@@ -6,9 +6,6 @@ namespace Lamella.Pathology;
 /// </summary>
 internal sealed class SlideSelection
 {
-    /// <summary>What a store states if the colours show only that the stain is not the routine one.</summary>
-    private const string UnnamedStain = "other";
-
     private const int MaxShownValues = 5;
 
     private readonly StudyProtocol protocol;
@@ -50,6 +47,12 @@ internal sealed class SlideSelection
             joined.Require(StainColumn, "the slides' stain");
         var used = Slides.Where(slide => slide.IsUsed).ToLookup(slide => slide.Patient);
         var withSeveral = patients.Select(id => used[id].ToList()).Where(own => own.Count > 1).ToList();
+        if (joined.IsStore && withSeveral.Count > 0 && Stains.Selects(protocol.Stain) && !joined.Tables.Any(HasStains))
+        {
+            notes.Add($"Warning: no table states the slides' stain, so all count as {protocol.Stain}. If 0.3.0 or earlier made the store, "
+                + "repeat 'slides extract': it records the stains, and encodes nothing again.");
+        }
+
         foreach (var rows in tables)
         {
             if (rows.NamesSlides)
@@ -60,7 +63,12 @@ internal sealed class SlideSelection
     }
 
     private bool IsRelevant(DelimitedTable table) =>
-        joined.SlideConditionsOf(table).Any() || table.Has(StainColumn) || table.Columns.Any(SlideColumns.DescribesSlides);
+        joined.SlideConditionsOf(table).Any() || HasStains(table) || table.Columns.Any(SlideColumns.DescribesSlides);
+
+    private bool HasStains(DelimitedTable table) => table.Has(StainColumnOf(table));
+
+    /// <summary>Gets a table's column of stains. A store has its own, whatever the map calls the hospital's.</summary>
+    private string StainColumnOf(DelimitedTable table) => table.Has(StainColumn) ? StainColumn : Stains.Column;
 
     private StudySlide Judge(StudySlide slide)
     {
@@ -87,10 +95,10 @@ internal sealed class SlideSelection
         var wanted = protocol.Stain;
         if (!Stains.Selects(wanted))
             return false;
-        foreach (var rows in tables.Where(rows => rows.Table.Has(StainColumn)))
+        foreach (var rows in tables.Where(rows => HasStains(rows.Table)))
         {
             var own = rows.NamesSlides ? rows.Of(slide) : joined.RowsOf(rows.Table, slide.Patient);
-            var stated = ListValues(rows.Table, StainColumn, own).FindAll(stain => stain != UnnamedStain || Stains.IsRoutine(wanted));
+            var stated = ListValues(rows.Table, StainColumnOf(rows.Table), own);
             if (stated.Count == 0)
                 continue;
             if (!stated.Exists(stain => Stains.Matches(wanted, stain)))
@@ -108,7 +116,7 @@ internal sealed class SlideSelection
     {
         var chosen = joined.SlideConditionsOf(rows.Table).Select(condition => condition.Column).ToList();
         if (protocol.Stain is not null)
-            chosen.Add(StainColumn);
+            chosen.Add(StainColumnOf(rows.Table));
         foreach (var column in rows.Table.Columns.Where(SlideColumns.DescribesSlides).Except(chosen, StringComparer.OrdinalIgnoreCase))
         {
             var mixed = patients.Select(own => ListValues(rows.Table, column, own.SelectMany(rows.Of))).Where(v => v.Count > 1).ToList();
