@@ -35,7 +35,7 @@ internal static class StudyEvaluateVerb
             var hospitals = parsed.GetRequiredValue(sites);
             var drafted = EvaluationDrafter.Draft(parsed.GetRequiredValue(model), parsed.GetValue(protocol), hospitals,
                 parsed.GetRequiredValue(output), parsed.GetValue(force));
-            TrainedSlidesFile.Write(parsed.GetRequiredValue(model), drafted.Folder);
+            TrainedSlidesFile.Write(parsed.GetRequiredValue(model), drafted.ModelFolder);
             Print(drafted, hospitals, parsed.InvocationConfiguration.Output);
         });
         return command;

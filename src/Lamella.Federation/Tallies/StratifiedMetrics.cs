@@ -11,11 +11,15 @@ internal sealed class StratifiedMetrics
         this.model = model;
         this.bins = bins;
         Within = new WithinFigure("within", "the hospital's figure", patients => [GetPart(patients.Scored)]);
-        OverOwn = new WithinFigure("over-own", "the hospital's difference from its own model", CompareWithOwn);
+
+        // The other model's R2 has no lower limit, so the difference has no upper one.
+        var maxGain = model.Task is RegressionTask ? double.PositiveInfinity : 1;
+        OverOwn = new WithinFigure("over-own", "the hospital's difference from its own model", CompareWithOwn) { MaxValue = maxGain };
         if (model.Plan.HasFullTally)
             BesideOwn = new WithinFigure("beside-own", "the hospital's figure", MeasureBesideOwn) { HasSizes = false };
-        if (model.Inputs.Bags is not null && !model.IsEvaluation)
-            OverClinical = new WithinFigure("over-clinical", "the hospital's difference from the clinical model", CompareWithClinical);
+        if (model.Inputs.Bags is null || model.IsEvaluation)
+            return;
+        OverClinical = new("over-clinical", "the hospital's difference from the clinical model", CompareWithClinical) { MaxValue = maxGain };
     }
 
     public WithinFigure Within { get; }

@@ -15,6 +15,9 @@ internal sealed class WithinFigure(string name, string words, Func<TalliedPatien
     /// <summary>Gets whether the hospitals and patients that have the figure are counted.</summary>
     public bool HasSizes { get; init; } = true;
 
+    /// <summary>Gets the largest possible figure, which noise may exceed.</summary>
+    public double MaxValue { get; init; } = 1;
+
     public IEnumerable<Tally> Declare()
     {
         yield return Tally.OfSums(name, round: 1, cells: 2, $"a share in {words}, and in its weight", SumParts);
@@ -35,7 +38,7 @@ internal sealed class WithinFigure(string name, string words, Func<TalliedPatien
         if (weight < Tally.MinSignal * totals.SumNoise)
             return null;
 
-        var value = Math.Min(1, numerator / weight);
+        var value = Math.Min(MaxValue, numerator / weight);
         var inverseSquaredWeight = 1 / (weight * weight);
         var samplingVariance = inverseSquaredWeight * totals.GetSquares(squaresName);
 

@@ -50,7 +50,8 @@ public static class StudyLimits
         if (protocol.IsEvaluation)
         {
             limits.Add(results.Model.Deployment is null
-                ? "A simulation cannot always tell whether the model was trained on some of these patients. If so, its results are too high."
+                ? "A simulation cannot always tell whether the model was trained on some of these patients. If so, its results are too "
+                    + "high."
                 : "Each hospital left out the patients on whom it had trained the model in this federation. It cannot recognise those "
                     + "who were used elsewhere, or under another id.");
             return limits;

@@ -76,6 +76,10 @@ internal sealed class ReportPage(string file)
         var group = StatedFigure.Overall;
         foreach (var passage in Boxes.Take(1).Elements("p").SelectMany(paragraph => Regex.Split(GetText(paragraph), "(?=Within hosp)")))
         {
+            if (passage.StartsWith("The test set has no figure", StringComparison.Ordinal))
+                group = StatedFigure.TestSet;
+            else if (Regex.IsMatch(passage, "^The external hospitals? ha(s|ve) no figure"))
+                group = StatedFigure.External;
             if (ReadFigure(passage) is not { } figure)
                 continue;
             if (figure.Scope != StatedFigure.Within)
