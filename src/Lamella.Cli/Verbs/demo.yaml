@@ -19,6 +19,7 @@ dictionary:
   - {name: ki67, meaning: Share of Ki-67 positive tumour nuclei, type: number, unit: percent, typical: 25, spread: 20, knownAt: diagnosis}
   - {name: node, meaning: Lymph node status, type: code, codes: [negative, positive], knownAt: diagnosis}
   - {name: response, meaning: Response to treatment, type: code, codes: ["no", "yes"], knownAt: later}
+stain: H&E
 task: {kind: binary, outcome: response, positive: "yes"}
 inputs:
   clinical: [age, ki67, node]

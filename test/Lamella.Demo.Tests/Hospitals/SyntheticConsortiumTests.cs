@@ -56,10 +56,12 @@ public sealed class SyntheticConsortiumTests : FolderTests
     public void Tables_are_kept_each_in_its_own_manner()
     {
         SyntheticConsortium.Write(PathOf("a"), Small);
-        Assert.StartsWith("patient_id,slide_id,age,ki67,node,response\nA001,", Text("alder", Encoding.UTF8));
-        Assert.StartsWith("PatNr;Schnitt;Alter (Jahre);Ki-67 %;Lymphknoten;R\u00fcckbildung\n000001;", Text("birch", Encoding.Latin1));
+        Assert.StartsWith("patient_id,slide_id,age,ki67,node,response,specimen,timepoint\nA001,", Text("alder", Encoding.UTF8));
+        Assert.StartsWith("PatNr;Schnitt;Alter (Jahre);Ki-67 %;Lymphknoten;R\u00fcckbildung;specimen;timepoint\n000001;",
+            Text("birch", Encoding.Latin1));
         Assert.Equal([0xEF, 0xBB, 0xBF], File.ReadAllBytes(PathOf("a", "cedar", "clinical.csv"))[..3]);
-        Assert.Matches(@"^ipp;lame;age_diag;ki67;ganglions;r\u00e9ponse\n00001;00001_HES_01;\d\d,\d;", Text("elm", Encoding.UTF8));
+        Assert.Matches(@"^ipp;lame;age_diag;ki67;ganglions;r\u00e9ponse;specimen;timepoint\n00001;00001_HES_01;\d\d,\d;",
+            Text("elm", Encoding.UTF8));
 
         string Text(string site, Encoding encoding) => encoding.GetString(File.ReadAllBytes(PathOf("a", site, "clinical.csv")));
     }
