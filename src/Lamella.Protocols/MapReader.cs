@@ -21,7 +21,7 @@ public static class MapReader
 
     /// <summary>A map's file as text.</summary>
     /// <exception cref="LamellaException"><see cref="ErrorCodes.FileMissing"/>.</exception>
-    public static string TextOf(string path) => SourceFile.ReadText(path, "site map");
+    public static string TextOf(string path) => SourceFile.ReadText(path, "site map", ErrorCodes.MapInvalid);
 
     /// <summary>Reads a map from the text of a file, or throws with all its faults.</summary>
     /// <exception cref="LamellaException"><see cref="ErrorCodes.MapInvalid"/>.</exception>

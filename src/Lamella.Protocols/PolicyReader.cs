@@ -21,7 +21,7 @@ public static class PolicyReader
 
     /// <summary>Reads a policy from a file.</summary>
     /// <exception cref="LamellaException"><see cref="ErrorCodes.FileMissing"/>, <see cref="ErrorCodes.PolicyInvalid"/>.</exception>
-    public static SitePolicy ReadOrThrow(string path) => ParseOrThrow(SourceFile.ReadText(path, "policy"), path);
+    public static SitePolicy ReadOrThrow(string path) => ParseOrThrow(SourceFile.ReadText(path, "policy", ErrorCodes.PolicyInvalid), path);
 
     /// <summary>
     /// Written out, because a property that a serialiser fails to find would silently have its default, and allow what the hospital

@@ -17,6 +17,12 @@ public static class SlideStoreFolder
     /// <summary>Ending of a bag that PyTorch saved.</summary>
     public const string TensorEnding = ".pt";
 
+    /// <summary>Ending of a bag that NumPy saved.</summary>
+    internal const string ArrayEnding = ".npy";
+
+    /// <summary>Endings of bags, the preferred one first.</summary>
+    internal static readonly string[] BagEndings = [".h5", TensorEnding, ArrayEnding];
+
     private static readonly string[] ClamFolders = ["h5_files", "pt_files"];
 
     /// <summary>Gets whether a folder is a slide store, complete or not.</summary>
@@ -27,10 +33,32 @@ public static class SlideStoreFolder
         : ClamFolders.Select(name => Path.Combine(folder, name)).FirstOrDefault(clam => Directory.Exists(clam) && ListBags(clam).Count > 0)
             ?? folder;
 
-    /// <summary>Lists the bags of a folder in ordinal order: its HDF5 files, or without any, its PyTorch files.</summary>
-    public static IReadOnlyList<string> ListBags(string folder) =>
-        [.. (Directory.GetFiles(folder, BagPattern) is { Length: > 0 } bags ? bags : Directory.GetFiles(folder, "*" + TensorEnding))
-            .Order(StringComparer.Ordinal)];
+    /// <summary>Lists the bags of a folder in ordinal order: its HDF5 files, or else its PyTorch files, or else its NumPy files.</summary>
+    public static IReadOnlyList<string> ListBags(string folder)
+    {
+        foreach (var ending in BagEndings)
+        {
+            var bags = Directory.GetFiles(folder, "*" + ending);
+            if (bags.Length > 0)
+                return [.. bags.Order(StringComparer.Ordinal)];
+        }
+
+        return [];
+    }
+
+    /// <summary>Says what to do about features in a format that is not read; null if a folder has none.</summary>
+    internal static string? FindConversionAdvice(string folder)
+    {
+        var endings = Directory.EnumerateFileSystemEntries(folder).Append(Path.TrimEndingDirectorySeparator(folder))
+            .Select(Path.GetExtension).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        if (endings.Contains(".npz"))
+            return Advise("NumPy archives (.npz)", "numpy.load('NAME.npz')['features']");
+        var isZarr = endings.Overlaps([".zarr", ".zgroup", ".zarray"]) || File.Exists(Path.Combine(folder, "zarr.json"));
+        return isZarr ? Advise("Zarr arrays", "zarr.open('NAME.zarr')[:]") : null;
+
+        static string Advise(string format, string array) =>
+            $"The folder has {format}, which are not supported. Save each slide's features in Python: numpy.save('NAME.npy', {array})";
+    }
 
     /// <summary>Gets a site's map with the bags and the slide table of a store.</summary>
     /// <param name="folder">The store's absolute path.</param>

@@ -42,8 +42,9 @@ internal static class BagsInspectVerb
         }
 
         if (headers.Count + faults.Count == 0)
-            throw new LamellaException(ErrorCodes.FileMissing, $"'{path}' contains no bags (*.h5 or *.pt).",
-                "Check the path, or create bags: ./lamella slides extract SLIDES --out STORE");
+            throw new LamellaException(ErrorCodes.FileMissing, $"'{path}' contains no bags (*.h5, *.pt or *.npy).",
+                SlideStoreFolder.FindConversionAdvice(path)
+                    ?? "Check the path, or create bags: ./lamella slides extract SLIDES --out STORE");
         Console.WriteLine($"{path}: {headers.Count} bags, {headers.Sum(header => (long)header.Count)} tiles");
         var groups = headers.GroupBy(header => header.Contract?.Hash() ?? header.Encoder).ToList();
         foreach (var group in groups)

@@ -7,7 +7,7 @@ namespace Lamella.Pathology;
 /// Reads and writes bags as HDF5, contiguous and uncompressed: <c>features</c> [n, d] float32, <c>coords</c> [n, 2] int32 (level-0 pixels),
 /// optionally <c>tile_labels</c> [n], <c>slide_index</c> [n] and <c>tile_scores</c> [m, 5] float32 (x, y, focus, ink, fold; first the n
 /// tiles of the bag, then those that were left out), and the contract as attributes of the root. Also reads bags of CLAM, TRIDENT and
-/// STAMP, and tensors that PyTorch saved.
+/// STAMP, and tensors that PyTorch or NumPy saved.
 /// </summary>
 public static class BagFile
 {
@@ -85,6 +85,12 @@ public static class BagFile
         {
             using var tensors = TorchFile.Open(path, (what, fault) => BagErrors.Corrupt(path, what, fault));
             return use(new TorchBag(tensors, path, options));
+        }
+
+        if (path.EndsWith(SlideStoreFolder.ArrayEnding, StringComparison.OrdinalIgnoreCase))
+        {
+            using var array = File.OpenRead(path);
+            return use(new NumPyBag(array, path, options));
         }
 
         try

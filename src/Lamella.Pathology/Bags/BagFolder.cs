@@ -14,7 +14,7 @@ internal sealed partial class BagFolder(string folder)
 
     /// <summary>Gets a slide's name without the ending of its bag, which STAMP's tables have.</summary>
     public string NameOf(string slide) =>
-        Path.GetExtension(slide).ToLowerInvariant() is Hdf5Ending or SlideStoreFolder.TensorEnding && !File.Exists(PathOf(slide))
+        SlideStoreFolder.BagEndings.Contains(Path.GetExtension(slide).ToLowerInvariant()) && !File.Exists(PathOf(slide))
             ? Path.ChangeExtension(slide, null) : slide;
 
     /// <summary>
@@ -28,7 +28,7 @@ internal sealed partial class BagFolder(string folder)
     public string GetRemedy(IEnumerable<string> missing)
     {
         if (Files is not [var example, ..])
-            return "Extract the slides: ./lamella slides extract SLIDES --out STORE";
+            return SlideStoreFolder.FindConversionAdvice(folder) ?? "Extract the slides: ./lamella slides extract SLIDES --out STORE";
         var bags = Files.Select(file => Path.GetFileName(file)).ToLookup(WithoutZeros);
         foreach (var name in missing)
         {

@@ -1,6 +1,6 @@
 namespace Lamella.Pathology;
 
-/// <param name="Slide">Name of the slide; its bag is <c>{slide}.h5</c> or <c>{slide}.pt</c>.</param>
+/// <param name="Slide">Name of the slide; its bag is <c>{slide}.h5</c>, <c>{slide}.pt</c> or <c>{slide}.npy</c>.</param>
 public sealed record SlideOfPatient(string Slide, string PatientId);
 
 /// <summary>Options for reading a folder of bags.</summary>

@@ -18,6 +18,8 @@ internal static class TableText
     public static TableContent Read(byte[] bytes, TableMap map, List<LamellaException> faults)
     {
         var text = Decode(bytes, map);
+        if (map is { IsLiteral: false, Separator: null })
+            text = WriteTableFormat.WithTabs(text);
         var separator = FindSeparator(text, map.IsLiteral ? 1 : SampleLines) is { } found ? map.Separator ?? found : (char?)null;
         var (rows, same) = (new List<TableRow>(), new SameCells());
         var strays = new List<(int First, int Last)>();
@@ -49,12 +51,21 @@ internal static class TableText
             faults.Add(TableLayout.Unreadable(map, (int)e.LineNumber, "a quotation mark is misplaced or missing"));
         }
 
-        return new TableContent(rows, strays.Count == 0 ? [] :
-        [
-            $"Read in {map.File} as rows, although quotation marks enclose them: lines "
+        var notes = new List<string>();
+        if (strays.Count > 0)
+        {
+            notes.Add($"Read in {map.File} as rows, although quotation marks enclose them: lines "
                 + $"{string.Join(", ", strays.Take(MaxShown).Select(s => $"{s.First} to {s.Last}"))}"
-                + $"{(strays.Count > MaxShown ? $" and {strays.Count - MaxShown} more places" : "")}.",
-        ])
+                + $"{(strays.Count > MaxShown ? $" and {strays.Count - MaxShown} more places" : "")}.");
+        }
+
+        if (!map.IsLiteral && WriteTableFormat.HasRowNames(rows, map, used, isQuoted: text.StartsWith('"')))
+        {
+            rows[0] = rows[0] with { Cells = ["", .. rows[0].Cells] };
+            notes.Add($"The header of {map.File} is one cell shorter than its rows, so the first column is read as R's row names.");
+        }
+
+        return new TableContent(rows, notes)
         {
             Separator = used,
             EncodingDoubt = map.IsLiteral || map.Encoding.Length > 0 || !TextBytes.IsLikelyMisread(bytes) ? null

@@ -37,6 +37,14 @@ internal static partial class Workbook
         }
         catch (Exception fault) when (fault is not (LamellaException or OutOfMemoryException))
         {
+            // An OpenDocument file states its media type, usually uncompressed.
+            if (bytes.AsSpan().IndexOf("application/vnd.oasis.opendocument.spreadsheet"u8) >= 0
+                || map.File.EndsWith(".ods", StringComparison.OrdinalIgnoreCase))
+            {
+                throw new LamellaException(ErrorCodes.TableUnreadable,
+                    $"'{map.File}' is an OpenDocument spreadsheet (.ods), which is not supported.", "Save it as .xlsx or CSV.", fault);
+            }
+
             // The library throws whatever a damaged file leads to.
             throw new LamellaException(ErrorCodes.TableUnreadable, $"'{map.File}' is damaged, has a password, or is not an Excel workbook.",
                 "Open it, and save it without a password as .xlsx or CSV.", fault);

@@ -76,7 +76,7 @@ internal sealed class PolicyFile(string path)
                 new NextStep("Create the file (docs/guides/steward/policy.md), then check it", "site policy"));
         try
         {
-            return TextBytes.Decode(File.ReadAllBytes(path));
+            return SourceFile.ReadText(path, "policy", ErrorCodes.PolicyInvalid);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

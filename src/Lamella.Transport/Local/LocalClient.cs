@@ -8,6 +8,7 @@ namespace Lamella.Transport;
 /// <summary>Sends requests to a running coordinator or site: on its local socket, or through the API of its console.</summary>
 public sealed class LocalClient : IDisposable
 {
+    private const int MaxUnannouncedBytes = 1 << 16;
     private const string Restart = "Restart it, so that it has the same version as this command.";
 
     private readonly string path;
@@ -76,10 +77,16 @@ public sealed class LocalClient : IDisposable
 
     /// <summary>Sends a POST request.</summary>
     /// <exception cref="LamellaException">The program does not answer, or refused the request.</exception>
-    public Task<T> PostAsync<T>(string route, object request, CancellationToken cancellation) =>
-        ReadAsync<T>(new HttpRequestMessage(HttpMethod.Post,
-            route)
-        { Content = JsonContent.Create(request, request.GetType(), options: LocalJson.Options) }, cancellation);
+    public Task<T> PostAsync<T>(string route, object request, CancellationToken cancellation)
+    {
+        var json = JsonSerializer.SerializeToUtf8Bytes(request, request.GetType(), LocalJson.Options);
+        var message = new HttpRequestMessage(HttpMethod.Post, route) { Content = new ByteArrayContent(json) };
+        message.Content.Headers.ContentType = new("application/json", "utf-8");
+
+        // A server that knows the length in advance can state its limit, instead of closing the connection in the middle.
+        message.Headers.ExpectContinue = isRemote && json.Length > MaxUnannouncedBytes;
+        return ReadAsync<T>(message, cancellation);
+    }
 
     /// <summary>Reads a stream of answers, one a line, until it ends.</summary>
     /// <exception cref="LamellaException">

@@ -1,3 +1,4 @@
+using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.Logging;
 
 namespace Lamella.Web;
@@ -57,7 +58,7 @@ public static class Problems
         {
             var status = (e as BadHttpRequestException)?.StatusCode ?? 400;
             await ShowAsync(call, status, status == 413
-                ? new(ErrorCodes.WebRequestRefused, "The request is too large.", "Go back, and send less.")
+                ? new(ErrorCodes.WebRequestRefused, DescribeLimit(call), "Go back, and send less.")
                 : new(ErrorCodes.WebRequestRefused, "The request is invalid.", "Check its address, its fields and its content type."));
         }
         catch (Exception e)
@@ -73,4 +74,13 @@ public static class Problems
     /// <summary>Describes an exception, and logs it if it is a bug.</summary>
     internal static LocalFault Describe(HttpContext call, Exception e) =>
         LocalFaults.Describe(e, call.RequestServices.GetRequiredService<ILogger<ProblemPage>>());
+
+    private static string DescribeLimit(HttpContext call)
+    {
+        // A route may have refused the request for a smaller limit of its own.
+        var limit = call.Features.Get<IHttpMaxRequestBodySizeFeature>()?.MaxRequestBodySize;
+        if (limit is null || call.Request.ContentLength <= limit)
+            return "The request is too large.";
+        return $"The request is too large. The limit is {Readable.Bytes(limit.Value)}.";
+    }
 }

@@ -131,7 +131,8 @@ public static class StudyDrafter
         var store = BagStore.Open(bags);
         return store.Patients.Count > 0
             ? store.Headers(store.Patients.First())[0]
-            : throw new LamellaException(ErrorCodes.BagMissing, $"'{bags}' contains no feature bags (*.h5 or *.pt).",
-                "Extract them first: ./lamella slides extract SLIDES --out STORE. For a study without slides, remove --bags.");
+            : throw new LamellaException(ErrorCodes.BagMissing, $"'{bags}' contains no feature bags (*.h5, *.pt or *.npy).",
+                SlideStoreFolder.FindConversionAdvice(bags)
+                    ?? "Extract them first: ./lamella slides extract SLIDES --out STORE. For a study without slides, remove --bags.");
     }
 }
