@@ -32,7 +32,7 @@ internal sealed class ArchiveClients(string policy, TimeProvider time) : IDispos
             {
                 client = Find(request.Slide.Archive);
                 if (request.Kind == FetchKind.Search)
-                    return new FetchAnswer(await client.SearchAsync(request.Slide.Id, cancellation));
+                    return await client.SearchAsync(request.Slide.Id, cancellation);
                 await client.FetchAsync(request.Slide, Directory.CreateDirectory(folder).FullName, cancellation);
                 return new FetchAnswer([]);
             }

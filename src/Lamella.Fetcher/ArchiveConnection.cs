@@ -15,6 +15,9 @@ internal sealed class ArchiveConnection(SlideArchive archive, TimeProvider time)
     /// <summary>Gets how long the archive may send nothing.</summary>
     public static TimeSpan MaxSilence { get; } = TimeSpan.FromMinutes(10);
 
+    /// <summary>Gets whether a status is one with which archives answer a kind of request that they do not offer.</summary>
+    public static bool IsUnsupported(HttpStatusCode status) => (int)status is 400 or 403 or 404 or 405 or 406 or 415 or 501;
+
     /// <summary>Gets a reply whose body is not read yet. Errors that concern only this resource are left to the caller.</summary>
     public async Task<HttpResponseMessage> GetAsync(string resource, string accept, CancellationToken cancellation)
     {
@@ -24,7 +27,7 @@ internal sealed class ArchiveConnection(SlideArchive archive, TimeProvider time)
         {
             var isHome = (address.Scheme, address.Authority) == (home.Scheme, home.Authority);
             var reply = await SendAsync(address, accept, isHome ? ReadCredentials() : null, cancellation);
-            if ((int)reply.StatusCode is not ((>= 300 and < 400) or 202 or 401 or 408 or 429 or >= 500))
+            if ((int)reply.StatusCode is not ((>= 300 and < 400) or 202 or 401 or 408 or 429 or 500 or > 501))
                 return reply;
             using (reply)
             {

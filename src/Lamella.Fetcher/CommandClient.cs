@@ -18,8 +18,7 @@ internal sealed partial class CommandClient(SlideArchive archive, TimeProvider t
     public int MaxAttempts => 3;
 
     /// <summary>Finds one thing to fetch: a command copies all slides of an identifier together.</summary>
-    public Task<ImmutableArray<string>> SearchAsync(string id, CancellationToken cancellation) =>
-        Task.FromResult<ImmutableArray<string>>([""]);
+    public Task<FetchAnswer> SearchAsync(string id, CancellationToken cancellation) => Task.FromResult(new FetchAnswer([""]));
 
     public async Task FetchAsync(ArchivedSlide slide, string folder, CancellationToken cancellation)
     {

@@ -1,85 +1,107 @@
-using System.Net;
-using System.Text.RegularExpressions;
+using static Lamella.Fetcher.DicomMatch;
 
 namespace Lamella.Fetcher;
 
-/// <summary>Finds the slides of an identifier by QIDO-RS (DICOM PS3.18, 10.6). It checks each match: servers match loosely.</summary>
-internal sealed partial class DicomSearch(SlideArchive archive, ArchiveConnection connection)
+/// <summary>Finds the slides of one identifier, which names a case or a slide. It checks each match: servers match loosely.</summary>
+internal sealed class DicomSearch(SlideArchive archive, DicomPages pages, string id)
 {
-    private const string AccessionTag = "00080050", ModalityTag = "00080060", PatientTag = "00100020", StudyTag = "0020000D",
-        SeriesTag = "0020000E", StudyIdTag = "00200010", InstancesTag = "00201209";
+    private const string Microscopy = "SM";
+    private const int MaxAccessionLength = 16;
 
-    private const string Json = "application/dicom+json";
-    private const int PageSize = 100, MaxMatches = 2_000, MaxPageBytes = 16 << 20, MaxAccessionLength = 16;
+    private readonly HashSet<string> patients = [];
+    private FetchFailure? shortfall;
 
-    /// <summary>Lists the series of slide microscopy.</summary>
-    public async Task<List<ArchivedSeries>> FindAsync(string id, CancellationToken cancellation)
+    /// <summary>Gets the series of slide microscopy that were found.</summary>
+    public List<ArchivedSeries> Found { get; } = [];
+
+    public async Task<FetchAnswer> RunAsync(CancellationToken cancellation)
     {
         if (string.IsNullOrWhiteSpace(id) || id.Length > 64 || id.Any(c => c is '*' or '?' or '\\' || char.IsControl(c)))
             throw FetchException.InvalidId("it has more than 64 characters, or one such as * or ? that matches other patients");
-        var key = archive.Match ?? (id.Length > MaxAccessionLength && Uid().IsMatch(id) ? SlideArchive.StudyUid : SlideArchive.Accession);
-        var tag = key switch { SlideArchive.StudyUid => StudyTag, SlideArchive.StudyId => StudyIdTag, _ => AccessionTag };
-        var studies = (await ListAsync($"studies?{key}={Uri.EscapeDataString(id)}&includefield={tag}", StudyTag, cancellation))
-            .Where(study => Read(study.Value, tag) == id);
-        var (found, patients) = (new List<ArchivedSeries>(), new HashSet<string>());
-        foreach (var (study, facts) in studies)
+
+        // The UID of a series passes for nothing else, so a table may have it among any other identifiers.
+        var key = archive.Match ?? (id.Length > MaxAccessionLength && IsUid(id) ? SlideArchive.StudyUid : SlideArchive.Accession);
+        await FindAsync(key, cancellation);
+        if (Found.Count == 0 && key != SlideArchive.SeriesUid && IsUid(id))
+            await FindSlideAsync("series", SlideArchive.SeriesUid, cancellation);
+
+        if (Found.Count == 0)
+            throw new FetchException(shortfall ?? FetchFailure.Missing);
+        if (patients.Count > 1)
         {
-            var all = await ListAsync($"studies/{study}/series?Modality=SM&includefield={InstancesTag}", SeriesTag, cancellation);
-            foreach (var (uid, series) in all.Where(series => Read(series.Value, ModalityTag) == "SM"))
+            throw new FetchException(FetchFailureKind.Missing, "The archive has slides of several patients under this identifier.",
+                "Write the StudyInstanceUID or the SeriesInstanceUID into the table instead.");
+        }
+
+        var files = Found.Select(series => series.File).Distinct();
+        return new FetchAnswer([.. files], shortfall, patients.FirstOrDefault(patient => patient.Length > 0));
+    }
+
+    private static string TagOf(string key) => key switch
+    {
+        SlideArchive.StudyUid => Study,
+        SlideArchive.StudyId => StudyId,
+        SlideArchive.SeriesUid => Series,
+        SlideArchive.Barcode => Container,
+        _ => Accession,
+    };
+
+    private async Task FindAsync(string key, CancellationToken cancellation)
+    {
+        if (key is not (SlideArchive.SeriesUid or SlideArchive.Barcode))
+        {
+            await FindCaseAsync(key, cancellation);
+            return;
+        }
+
+        // The standard files the barcode with each instance, and archives for pathology also with the series.
+        var isSupported = await FindSlideAsync("series", key, cancellation);
+        if (Found.Count == 0)
+            isSupported |= await FindSlideAsync("instances", key, cancellation);
+        if (!isSupported)
+        {
+            throw new FetchException(FetchFailureKind.Slide, $"{archive.Address} does not search by {key}.",
+                "Check the address, and ask the archive's administrator to allow this search. Or list accession numbers in the table, and "
+                    + "remove 'match' from the policy.");
+        }
+    }
+
+    private async Task FindCaseAsync(string key, CancellationToken cancellation)
+    {
+        var query = $"studies?{key}={Uri.EscapeDataString(id)}&includefield={TagOf(key)},{SeriesCount}";
+        var studies = await pages.ListAsync(query, Study, cancellation);
+        foreach (var study in studies.Where(study => study[TagOf(key)] == id))
+        {
+            // The study counts its series of all modalities, so all are listed.
+            var all = await pages.ListAsync($"studies/{study[Study]}/series?includefield={InstanceCount}", Series, cancellation);
+            foreach (var series in all.Where(series => series[Modality] == Microscopy))
+                Add(study, series);
+            if (all.Count < study.GetCount(SeriesCount))
             {
-                found.Add(new ArchivedSeries(study, uid, int.TryParse(Read(series, InstancesTag), out var count) ? count : 1));
-                patients.Add(Read(facts, PatientTag));
+                shortfall = new FetchFailure(FetchFailureKind.Slide,
+                    $"The archive's list is incomplete: it has {all.Count} of {study.GetCount(SeriesCount)} series of the case.",
+                    "Ask its administrator whether it limits searches or ignores 'offset', or name each slide by its SeriesInstanceUID.");
             }
         }
-
-        return patients.Count == 1 ? found : throw new FetchException(patients.Count == 0 ? FetchFailure.Missing
-            : new(FetchFailureKind.Missing, "The archive has slides of several patients under this identifier.",
-                "Write the StudyInstanceUID into the table instead."));
     }
 
-    private static string Read(JsonElement match, string tag) => match.TryGetProperty(tag, out var element)
-        && element.TryGetProperty("Value", out var values) && values.ValueKind == JsonValueKind.Array && values.GetArrayLength() > 0
-        ? values[0].ToString().Trim(' ', '\0') : "";
-
-    [GeneratedRegex(@"\A[0-9]{1,64}(\.[0-9]{1,64}){1,32}\z")]
-    private static partial Regex Uid();
-
-    /// <summary>Reads pages until one has nothing new, because some servers shorten a page without the standard's warning.</summary>
-    private async Task<SortedDictionary<string, JsonElement>> ListAsync(string query, string uidTag, CancellationToken cancellation)
+    /// <returns>False if the archive refuses the search, or answers without the attribute.</returns>
+    private async Task<bool> FindSlideAsync(string level, string key, CancellationToken cancellation)
     {
-        var found = new SortedDictionary<string, JsonElement>(StringComparer.Ordinal);
-        for (var offset = 0; offset < MaxMatches;)
-        {
-            using var reply = await connection.GetAsync($"{query}&limit={PageSize}&offset={offset}", Json, cancellation);
-            var (page, before) = (await ReadPageAsync(reply, isRoot: uidTag == StudyTag, cancellation), found.Count);
-            foreach (var match in page.Where(match => Uid().IsMatch(Read(match, uidTag))))
-                found[Read(match, uidTag)] = match;
-            offset += page.Length;
-            if (found.Count > before)
-                continue;
-            if (page.Length >= PageSize || (page.Length > 0 && reply.Headers.NonValidated.TryGetValues("Warning", out var warnings)
-                && warnings.Any(warning => warning.Contains("additional results", StringComparison.OrdinalIgnoreCase))))
-                break;
-            return found;
-        }
-
-        throw new FetchException(FetchFailureKind.Slide, "The archive does not list all matches of the search.",
-            "Ask its administrator whether it supports 'offset', and searches by this kind of identifier.");
+        var fields = string.Join(',', new[] { TagOf(key), Study, Series, Patient, Modality, InstanceCount }.Distinct());
+        var query = $"{level}?{key}={Uri.EscapeDataString(id)}&includefield={fields}";
+        if (await pages.TryListAsync(query, level == "series" ? Series : Instance, cancellation) is not { } matches)
+            return false;
+        var stated = matches.FindAll(match => match[TagOf(key)].Length > 0 && IsUid(match[Study]) && IsUid(match[Series]));
+        foreach (var match in stated.Where(match => match[TagOf(key)] == id && match[Modality] is Microscopy or ""))
+            Add(match, match);
+        return matches.Count == 0 || stated.Count > 0;
     }
 
-    /// <param name="isRoot">Whether the resource is one that every service has.</param>
-    private async Task<JsonElement[]> ReadPageAsync(HttpResponseMessage reply, bool isRoot, CancellationToken cancellation)
+    private void Add(DicomMatch study, DicomMatch series)
     {
-        using var silence = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        silence.CancelAfter(ArchiveConnection.MaxSilence);
-        await reply.Content.LoadIntoBufferAsync(MaxPageBytes, silence.Token);
-        var text = Encoding.UTF8.GetString(await reply.Content.ReadAsByteArrayAsync(cancellation)).TrimStart('\uFEFF').Trim();
-        if (reply.IsSuccessStatusCode && text is "" or ['[', ..])
-            return text.Length == 0 ? [] : [.. JsonElement.Parse(text).EnumerateArray()];
-        throw new FetchException(
-            isRoot && reply.StatusCode != HttpStatusCode.BadRequest ? FetchFailureKind.Archive : FetchFailureKind.Slide,
-            $"{archive.Address} answered a search without a list of matches (HTTP {(int)reply.StatusCode}).",
-            "Check that the policy has the DICOMweb address, without /studies, and that the account may search.");
+        Found.Add(new ArchivedSeries(study[Study], series[Series], Math.Max(1, series.GetCount(InstanceCount))));
+        patients.Add(study[Patient]);
     }
 }
 

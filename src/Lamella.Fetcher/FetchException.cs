@@ -13,6 +13,9 @@ internal sealed class FetchException(FetchFailure failure) : Exception(failure.F
     /// <summary>Gets the minimum time before another attempt; null if that would fail too.</summary>
     public TimeSpan? RetryAfter { get; init; }
 
+    /// <summary>Gets whether the archive does not offer this kind of request.</summary>
+    public bool IsUnsupported { get; init; }
+
     /// <summary>Creates the error of one slide that another attempt may not have.</summary>
     public static FetchException Transient(string fault, string remedy = "Check the archive's log, then try again.") =>
         new(FetchFailureKind.Slide, fault, remedy) { RetryAfter = TimeSpan.Zero };

@@ -6,7 +6,7 @@ internal interface IArchiveClient
     int MaxAttempts { get; }
 
     /// <summary>Lists what can be fetched for an identifier, as values of <see cref="ArchivedSlide.File"/>.</summary>
-    Task<ImmutableArray<string>> SearchAsync(string id, CancellationToken cancellation);
+    Task<FetchAnswer> SearchAsync(string id, CancellationToken cancellation);
 
     /// <summary>Copies a slide into an empty folder.</summary>
     Task FetchAsync(ArchivedSlide slide, string folder, CancellationToken cancellation);

@@ -7,12 +7,13 @@ internal sealed record SlideArchive(string Name)
     public const string IdMark = "{id}", FolderMark = "{folder}";
 
     /// <summary>The values of <see cref="Match"/>, which are DICOM's keywords.</summary>
-    public const string Accession = "AccessionNumber", StudyUid = "StudyInstanceUID", StudyId = "StudyID";
+    public const string Accession = "AccessionNumber", StudyUid = "StudyInstanceUID", StudyId = "StudyID",
+        SeriesUid = "SeriesInstanceUID", Barcode = "ContainerIdentifier";
 
     /// <summary>Gets the address of a DICOMweb service, without a final slash.</summary>
     public string? Address { get; init; }
 
-    /// <summary>Gets the attribute that identifiers are compared with; null: the study's UID or accession number, by their form.</summary>
+    /// <summary>Gets the attribute that identifiers are compared with; null: a UID or an accession number, by their form.</summary>
     public string? Match { get; init; }
 
     /// <summary>Gets the file with a bearer token.</summary>

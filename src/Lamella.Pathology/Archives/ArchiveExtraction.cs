@@ -42,13 +42,14 @@ internal sealed class ArchiveExtraction
         var tally = new ExtractionTally(job with { Progress = run.progress }, 0, 0, new Dictionary<string, SlideRecord>());
         try
         {
+            run.FollowArchive();
             Extractor.Run(job, run.PrepareAll().Select(run.committer.Add), run.committer.Commit, tally, stop);
             run.ApplyCorrections([.. job.Patients!.Patients]);
             tally.Report();
         }
         finally
         {
-            SlideTableFile.Write(store.SlideTable, store.Catalogue.Slides());
+            store.UpdateSlideTable();
         }
 
         var slides = run.seen.Select(slide => slide.ToRelativePath()).ToList();
@@ -71,23 +72,53 @@ internal sealed class ArchiveExtraction
             yield return item;
     }
 
+    /// <summary>
+    /// Takes the patient from slides that the archive no longer lists under their identifier. This comes first, so that a slide which has
+    /// moved to another identifier is no duplicate there.
+    /// </summary>
+    private void FollowArchive()
+    {
+        foreach (var id in Search(source.Ids.Where(id => known[id].Any(old => old.Row.BagSha256.Length > 0))))
+        {
+            foreach (var (_, row) in known[id].Where(old => source.HasDropped(old.Row.File)))
+            {
+                if (preparer.RemovePatient(row) is { } work)
+                    committer.Commit(committer.Add(work));
+            }
+        }
+    }
+
+    /// <summary>Enumerates identifiers as their searches are answered. None is searched for twice, and no excluded one.</summary>
+    private IEnumerable<ArchivedSlide> Search(IEnumerable<ArchivedSlide> ids)
+    {
+        foreach (var (id, request) in ReadAhead(ids.Select(id => (id, Ask(id)))))
+        {
+            if (request is not null)
+            {
+                source.AddSearch(id, WaitFor(request));
+                source.Folder.Release(request);
+            }
+
+            yield return id;
+        }
+
+        string? Ask(ArchivedSlide id) =>
+            IsExcluded(id) || source.FindSearch(id) is not null ? null : source.Folder.Ask(new(FetchKind.Search, id));
+    }
+
     private IEnumerable<SlideWork> PrepareAll()
     {
         // A slide may have ended the last worker. Interrupted identifiers go last, in reverse, so that it blocks no other for long.
-        var searches = source.Ids.OrderByDescending(id =>
-                known[id].FirstOrDefault(old => old.Row.Findings.Contains(Interrupted)).Row?.Examined ?? DateTimeOffset.MaxValue)
-            .Select(id => (Id: id, Search: preparer.IsExcluded(id.ToRelativePath()) ? null : source.Folder.Ask(new(FetchKind.Search, id))));
-        return ReadAhead(ReadAhead(searches).Select(next => Request(next.Id, next.Search))).SelectMany(Prepare);
+        var ids = source.Ids.OrderByDescending(id =>
+            known[id].FirstOrDefault(old => old.Row.Findings.Contains(Interrupted)).Row?.Examined ?? DateTimeOffset.MaxValue);
+        return ReadAhead(Search(ids).Select(Request)).SelectMany(Prepare);
     }
 
     /// <summary>Asks for what a search has found, unless it is done.</summary>
-    /// <param name="search">The search; null for an excluded identifier.</param>
-    private Order Request(ArchivedSlide id, string? search)
+    private Order Request(ArchivedSlide id)
     {
-        if (search is null)
+        if (source.FindSearch(id) is not { } answer)
             return new Order(id, null, [(id, null)]);
-        var answer = WaitFor(search);
-        source.Folder.Release(search);
         return new Order(id, answer.Failure, [.. answer.Files.Select(file => id with { File = file })
             .Where(slide => slide != id || !known[id].Any() || known[id].Any(old => NeedsFile(old.Slide)))
             .Select(slide => (slide, NeedsFile(slide) ? source.Folder.Ask(new(FetchKind.Hold, slide)) : null))]);
@@ -96,17 +127,26 @@ internal sealed class ArchiveExtraction
     private IEnumerable<SlideWork> Prepare(Order order)
     {
         var id = order.Id;
-        if (order.Failure is { } failure)
-            yield return Refuse(id, failure);
         foreach (var work in order.Parts.SelectMany(part => part.Request is null ? [Prepare(part.Slide)] : Open(part.Slide, part.Request)))
             yield return work;
 
-        // Slides that the archive no longer has keep their bags. Their failures are forgotten.
-        var rest = known[id].Where(old => old.Slide != id && !seen.Contains(old.Slide))
-            .ToLookup(old => old.Row.BagSha256.Length > 0 || !NeedsFile(old.Slide), old => old.Slide);
-        foreach (var slide in rest[true])
-            yield return NeedsFile(slide) ? Refuse(slide, FetchFailure.Missing) : Prepare(slide);
-        List<ArchivedSlide> outdated = seen.Contains(id) ? [.. rest[false]] : [.. rest[false], id];
+        // This row replaces the mark of an interruption, so it follows the slides of an incomplete list.
+        if (order.Failure is { } failure)
+            yield return Refuse(id, failure);
+
+        // Slides that the search did not find keep their bags. Their failures are forgotten.
+        List<ArchivedSlide> outdated = seen.Contains(id) ? [] : [id];
+        foreach (var (slide, row) in known[id].Where(old => old.Slide != id && !seen.Contains(old.Slide)))
+        {
+            var isDropped = source.HasDropped(row.File) && !IsExcluded(slide);
+            if (!isDropped && !NeedsFile(slide))
+                yield return Prepare(slide);
+            else if (row.BagSha256.Length == 0)
+                outdated.Add(slide);
+            else if (!isDropped)
+                yield return Refuse(slide, FetchFailure.Missing);
+        }
+
         committer.RunAfterwards(() =>
         {
             outdated.ForEach(slide => catalogue.Remove(slide.ToPath()));
@@ -155,6 +195,8 @@ internal sealed class ArchiveExtraction
         var answer => answer,
     };
 
+    private bool IsExcluded(ArchivedSlide slide) => preparer.IsExcluded(slide.ToRelativePath());
+
     private bool NeedsFile(ArchivedSlide slide) => preparer.NeedsFile(slide.ToRelativePath());
 
     private SlideWork Prepare(ArchivedSlide slide)
@@ -171,7 +213,7 @@ internal sealed class ArchiveExtraction
     }
 
     /// <summary>What was asked for an identifier.</summary>
-    /// <param name="Failure">Why its search failed; null if it did not.</param>
+    /// <param name="Failure">Why its search failed or is incomplete; otherwise null.</param>
     /// <param name="Parts">What the search found, with its request; null where no file is needed.</param>
     private sealed record Order(ArchivedSlide Id, FetchFailure? Failure, List<(ArchivedSlide Slide, string? Request)> Parts);
 }

@@ -6,6 +6,7 @@ namespace Lamella.Pathology;
 internal sealed class ArchiveSource(string name, FetchFolder folder, SlidePatients table)
 {
     private readonly Dictionary<string, string> fetched = [];
+    private readonly Dictionary<string, FetchAnswer> searches = [];
     private readonly HashSet<string> ids = [.. table.Identifiers];
 
     public FetchFolder Folder => folder;
@@ -21,8 +22,34 @@ internal sealed class ArchiveSource(string name, FetchFolder folder, SlidePatien
     public bool Lists(string fullName) =>
         ArchivedSlide.Parse(fullName) is { } slide && slide.Archive == name && ids.Contains(slide.Id);
 
-    public SlideMatch? FindInTable(string file) =>
-        table.MatchIdentifier(ArchivedSlide.Parse(GetFullName(file))!.Id, Locate(file) is { } path ? SlideOpener.IdsOf(path) : []);
+    public void AddSearch(ArchivedSlide id, FetchAnswer answer) => searches[id.Id] = answer;
+
+    /// <summary>Gets what this run's search for a slide's identifier has found; null until it is answered.</summary>
+    public FetchAnswer? FindSearch(ArchivedSlide slide) => searches.GetValueOrDefault(slide.Id);
+
+    /// <summary>Gets whether the archive's complete list for an identifier lacks a slide of the catalogue.</summary>
+    public bool HasDropped(string fullName)
+    {
+        if (ArchivedSlide.Parse(fullName) is not { File.Length: > 0 } slide || slide.Archive != name)
+            return false;
+
+        // A command lists nothing, and answers with an empty name for all slides.
+        return FindSearch(slide) is { Failure: null or { Kind: FetchFailureKind.Missing } } search
+            && !search.Files.Contains("") && !search.Files.Contains(slide.File);
+    }
+
+    /// <summary>Gets the patient under whom the archive lists a slide now; null if it does not say.</summary>
+    public string? FindPatientId(string file) => FindSearch(ArchivedSlide.Parse(GetFullName(file))!)?.PatientId;
+
+    public SlideMatch? FindInTable(string file)
+    {
+        var numbers = new List<string>();
+        if (Locate(file) is { } path)
+            numbers.AddRange(SlideOpener.IdsOf(path));
+        if (FindPatientId(file) is { } patient)
+            numbers.Add(patient);
+        return table.MatchIdentifier(ArchivedSlide.Parse(GetFullName(file))!.Id, numbers);
+    }
 
     /// <summary>Gets where a slide was fetched to; null if it was not.</summary>
     public string? Locate(string file) => fetched.GetValueOrDefault(file);

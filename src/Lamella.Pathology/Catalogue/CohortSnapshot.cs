@@ -24,6 +24,7 @@ public sealed record CohortSnapshot(string Name, string ContractSha256, DateTime
         bool withWarnings = true) =>
         new(name, contractSha256, made, [.. slides
             .Where(s => s.BagSha256.Length > 0 && s.PatientPseudonym.Length > 0 && (withWarnings || s.Verdict == SlideVerdict.Ok))
+            .Where(s => !SlideComparison.LeavesOut(s))
             .Select(s => new CohortSlide(s.Slide, s.PatientPseudonym, s.BagSha256))
             .DistinctBy(s => s.Slide).OrderBy(s => s.Slide, StringComparer.Ordinal)]);
 }

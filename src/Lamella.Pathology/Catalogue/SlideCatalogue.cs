@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Microsoft.Data.Sqlite;
 
 namespace Lamella.Pathology;
@@ -9,6 +10,9 @@ namespace Lamella.Pathology;
 public sealed class SlideCatalogue : IDisposable
 {
     private const int Version = 1;
+
+    /// <summary>Key of a slide's description in the column of measures, where releases that do not know it ignore it.</summary>
+    private const string DescriptionKey = "Description";
 
     private const string Schema = """
         create table if not exists slides (
@@ -104,7 +108,7 @@ public sealed class SlideCatalogue : IDisposable
             ("$patient", slide.Patient), ("$pseudonym", slide.PatientPseudonym), ("$format", slide.Format), ("$width", slide.Width),
             ("$height", slide.Height),
             ("$verdict", slide.Verdict.ToString()), ("$findings", JsonSerializer.Serialize(slide.Findings)),
-            ("$measures", JsonSerializer.Serialize(slide.Measures)),
+            ("$measures", WriteMeasures(slide)),
             ("$inputs", slide.Inputs), ("$tiles", slide.TilesInBag), ("$bag", slide.BagSha256), ("$examined", Text(slide.Examined)),
             ("$seconds", slide.Seconds));
         command.ExecuteNonQuery();
@@ -174,12 +178,24 @@ public sealed class SlideCatalogue : IDisposable
         Verdict = Enum.Parse<SlideVerdict>(reader.GetString(10)),
         Findings = JsonSerializer.Deserialize<Finding[]>(reader.GetString(11)) ?? [],
         Measures = JsonSerializer.Deserialize<SlideMeasures>(reader.GetString(12)) ?? new SlideMeasures(),
+        Description = ReadDescription(reader.GetString(12)),
         Inputs = reader.GetString(13),
         TilesInBag = reader.GetInt32(14),
         BagSha256 = reader.GetString(15),
         Examined = Time(reader.GetString(16)),
         Seconds = reader.GetDouble(17),
     };
+
+    private static string WriteMeasures(SlideRecord slide)
+    {
+        var measures = JsonSerializer.SerializeToNode(slide.Measures)!;
+        if (slide.Description is not null)
+            measures[DescriptionKey] = JsonSerializer.SerializeToNode(slide.Description);
+        return measures.ToJsonString();
+    }
+
+    private static SlideDescription? ReadDescription(string measures) =>
+        JsonNode.Parse(measures)?[DescriptionKey].Deserialize<SlideDescription>();
 
     private static string Text(DateTimeOffset time) => time.ToUniversalTime().ToString("O");
 

@@ -11,10 +11,12 @@ public sealed class SlidePatients
         "accession", "accession_number", "container", "container_id"];
     private static readonly string[] ArchiveColumns =
         [.. SlideColumns, "accessionnumber", "accession number", "studyinstanceuid", "study_uid"];
+    private static readonly string[] SeriesColumns = ["seriesinstanceuid", "series_uid", "containeridentifier", "barcode"];
 
     private const string IdOption = "--id", SlideOption = "--slide-column";
     private const int MinIdLength = 3, MinNumberLength = 5;
     private readonly Dictionary<string, string> bySlide = new(StringComparer.OrdinalIgnoreCase);
+    private readonly Dictionary<string, string> spellings = new(StringComparer.OrdinalIgnoreCase);
     private readonly DelimitedTable table;
     private readonly string[] patients;
     private readonly SlidePaths paths;
@@ -26,6 +28,7 @@ public sealed class SlidePatients
         foreach (var row in slideColumn is null ? [] : table.Rows)
         {
             string slide = table.Cell(row, slideColumn!).Replace('\\', '/'), id = table.Cell(row, patientColumn);
+            spellings.TryAdd(slide, table.Cell(row, slideColumn!));
             if (slide.Length > 0 && id.Length > 0 && !bySlide.TryAdd(slide, id) && bySlide[slide] != id)
                 throw new LamellaException(ErrorCodes.SlideTableInvalid, $"'{table.Map.File}' line {row.Line}: this slide is also listed "
                     + "for another patient.", "Correct the table, so that each slide has one patient.");
@@ -76,11 +79,10 @@ public sealed class SlidePatients
     internal SlideMatch? Match(string file, string fullName, IReadOnlyList<string> ids)
     {
         file = file.Replace('\\', '/');
-        var listed = ids.Select(bySlide.GetValueOrDefault).FirstOrDefault(patient => patient is not null) is { } byId
-            ? new SlideMatch(byId, Name: null, Depth: 0) : paths.Find(file, fullName);
-
+        if (ids.FirstOrDefault(bySlide.ContainsKey) is { } identifier)
+            return MatchIdentifier(identifier, ids);
         if (SlideColumn is not null)
-            return Confirm(listed, ids);
+            return paths.Find(file, fullName) is { } listed ? Confirm(listed with { Cell = spellings[listed.Name!] }, ids) : null;
         if (patients.Where(ids.Contains).ToArray() is [var known, .. var others])
             return others.Length == 0 ? new SlideMatch(known, Name: null, Depth: 0) : null;
         // Short numbers such as "1" or "14" also occur in dates and block numbers.
@@ -113,6 +115,8 @@ public sealed class SlidePatients
     {
         var read = Read(path, patientColumn, slideColumn);
         var usual = read.table.Columns.Where(column => ArchiveColumns.Contains(column, StringComparer.OrdinalIgnoreCase)).ToList();
+        if (usual.Count == 0)
+            slideColumn ??= Usual(read.table, SeriesColumns);
         var listed = new SlidePatients(read.table, read.PatientColumn, slideColumn ?? (usual is [var only] ? only : null));
         return listed.bySlide.Count > 0 ? listed : throw new LamellaException(ErrorCodes.SlideTableInvalid,
             listed.SlideColumn is { } empty ? $"Column '{empty}' of '{Path.GetFileName(path)}' is empty."
@@ -123,11 +127,12 @@ public sealed class SlidePatients
     /// <summary>Finds the patient of a slide that was fetched by one of <see cref="Identifiers"/>; null if it is not one.</summary>
     /// <param name="ids">Numbers of patient, case and glass that a DICOM slide has.</param>
     internal SlideMatch? MatchIdentifier(string identifier, IReadOnlyList<string> ids) =>
-        bySlide.TryGetValue(identifier, out var patient) ? Confirm(new SlideMatch(patient, Name: null, Depth: 0), ids) : null;
+        bySlide.TryGetValue(identifier, out var patient)
+            ? Confirm(new SlideMatch(patient, Name: null, Depth: 0) { Cell = spellings[identifier] }, ids) : null;
 
     /// <summary>Drops the match of a slide that itself names another patient of the table. Short numbers agree by accident.</summary>
-    private SlideMatch? Confirm(SlideMatch? listed, IReadOnlyList<string> ids) =>
-        ids.Count > 0 && patients.Any(id => id != listed?.Patient && ids.Contains(id) && IsDistinctive(id)) ? null : listed;
+    private SlideMatch? Confirm(SlideMatch listed, IReadOnlyList<string> ids) =>
+        ids.Count > 0 && patients.Any(id => id != listed.Patient && ids.Contains(id) && IsDistinctive(id)) ? null : listed;
 
     /// <summary>Lists the other ways to link slides with this table, and the option for each.</summary>
     private IEnumerable<(string Option, string Column, SlidePatients Table)> FindLinks()

@@ -64,4 +64,12 @@ public sealed record SlideRecord
 
     /// <summary>Gets whether the slide is in an archive, and not on disk.</summary>
     internal bool IsArchived => ArchivedSlide.IsArchived(File);
+
+    /// <summary>Gets what table and file say of the slide; null until an extraction has read that.</summary>
+    internal SlideDescription? Description { get; init; }
+
+    /// <summary>Gets whether the store offers the slide to studies.</summary>
+    internal bool IsForStudies => BagSha256.Length > 0 && Patient.Length > 0 && !SlideComparison.LeavesOut(this);
+
+    internal bool Has(string findingCode) => Findings.Any(finding => finding.Code == findingCode);
 }

@@ -66,6 +66,19 @@ public sealed class SlideStore : IDisposable
     internal bool HasSlide(string digest) =>
         File.Exists(Path.Combine(whole ?? Folder, Path.GetRelativePath(Folder, BagOf(Pseudonyms.OfSlide(digest)))));
 
+    /// <summary>Compares the slides with each other, saves the findings, and writes <see cref="SlideTable"/>.</summary>
+    internal void UpdateSlideTable()
+    {
+        var stored = Catalogue.Slides();
+        var judged = SlideComparison.Judge(stored);
+        SlideTableFile.Write(SlideTable, judged);
+        foreach (var (before, now) in stored.Zip(judged))
+        {
+            if (!before.Findings.SequenceEqual(now.Findings))
+                Catalogue.Save(now);
+        }
+    }
+
     /// <summary>Deletes a slide's bag and, optionally, its images.</summary>
     internal void DeleteFiles(string slide, bool picturesToo)
     {

@@ -64,10 +64,9 @@ internal sealed class BagCommitter(ExtractionJob job, SlideStore store)
     /// </summary>
     private void DeleteReplaced(SlideRecord? before, SlideRecord record)
     {
-        bool Has(string code) => record.Findings.Any(finding => finding.Code == code);
-        if (record.BagSha256.Length == 0 && !Has(FindingCodes.Duplicate) && !SlidePreparer.IsUnreachable(record)
+        if (record.BagSha256.Length == 0 && !record.Has(FindingCodes.Duplicate) && !SlidePreparer.IsUnreachable(record)
             && !IsAnothers(record.Slide, record.File))
-            store.DeleteFiles(record.Slide, picturesToo: Has(FindingCodes.Excluded) || Has(FindingCodes.LabelPicture));
+            store.DeleteFiles(record.Slide, picturesToo: record.Has(FindingCodes.Excluded) || record.Has(FindingCodes.LabelPicture));
         if (before is not null && before.Slide != record.Slide && !SlidePreparer.IsUnreachable(record)
             && !IsAnothers(before.Slide, record.File))
             store.DeleteFiles(before.Slide, picturesToo: true);

@@ -52,6 +52,23 @@ public sealed record ExtractionJob
     internal SlideMatch? FindInTable(string file) => Archive is not null ? Archive.FindInTable(file)
         : Patients?.Match(file, GetFullName(file), SlideOpener.IdsOf(GetFullName(file)));
 
+    /// <summary>Reads what the table, the archive and the file say of a slide; null if its file is needed and was not fetched.</summary>
+    /// <param name="known">The description in the catalogue, for what this run cannot read.</param>
+    internal SlideDescription? Describe(string file, SlideDescription? known)
+    {
+        var path = Archive is null ? GetFullName(file) : Archive.Locate(file);
+        if (path is null && known is null)
+            return null;
+        known ??= new SlideDescription();
+        var header = path is not null && DicomSeries.IsCandidate(path) ? DicomSeries.Find(path) : null;
+        var stated = header is null ? known : SlideDescription.Of(header);
+        return stated with
+        {
+            Name = FindInTable(file)?.Cell ?? known.Name,
+            PatientId = Archive?.FindPatientId(file) ?? stated.PatientId,
+        };
+    }
+
     /// <summary>Gets a slide's name in the catalogue, which for a file is its full path.</summary>
     internal string GetFullName(string file) => Archive?.GetFullName(file) ?? Path.GetFullPath(Path.Combine(SlideFolder, file));
 

@@ -55,7 +55,7 @@ public sealed class Extractor : IDisposable
         finally
         {
             // Write the slide table even after an error, so that finished bags are usable.
-            SlideTableFile.Write(store.SlideTable, store.Catalogue.Slides());
+            store.UpdateSlideTable();
         }
 
         return tally.ToSummary(folder, unusedRegions, store.Catalogue.CountGone());

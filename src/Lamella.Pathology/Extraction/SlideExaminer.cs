@@ -47,7 +47,10 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
             var measures = slide is null ? new SlideMeasures()
                 : new SlideMeasures { Levels = slide.Levels.Count, ClaimedMicronsPerPixel = slide.Info.Resolution?.Mean };
             slide?.Dispose();
-            return new ExaminedSlide { Findings = [fault.Finding], Measures = measures };
+            var finding = fault.Finding;
+            if (job.Archive is not null)
+                finding = finding with { Words = finding.Words.Replace(DicomSlide.FolderAdvice, DicomSlide.ArchiveAdvice) };
+            return new ExaminedSlide { Findings = [finding], Measures = measures };
         }
         catch (LamellaException fault) when (fault.Code == ErrorCodes.RegionsInvalid)
         {
@@ -107,7 +110,8 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
             PenShare = tissue.PenShare,
             BlackShare = tissue.BlackShare,
             WhiteShare = tissue.WhiteShare,
-            Stain = sample.Stain,
+            Stain = sample.Colours?.Finish(),
+            PurpleShare = sample.Colours?.MeasurePurple(),
             StainMatrix = sample.Matrix,
         };
         var encoder = job.Contract.Encoder == BuiltInEncoder.Id ? "builtin" : job.Contract.Encoder;
@@ -173,7 +177,7 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
         [.. grid.Tiles.Select(
             t => (byte)((regions?.Coverage(truth, t.X, t.Y, t.X + grid.Width, t.Y + grid.Height) ?? 0) * TruthShare >= 1 ? 1 : 0))];
 
-    private (double? Focus, StainVerdict? Stain, StainMatrix? Matrix, int Tiles, TimeSpan Time) Sample(ISlide slide, int levels,
+    private (double? Focus, StainClassifier? Colours, StainMatrix? Matrix, int Tiles, TimeSpan Time) Sample(ISlide slide, int levels,
         TileGrid grid, string drawKey, CancellationToken cancellationToken)
     {
         if (grid.Tiles.Count == 0)
@@ -197,7 +201,7 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
 
         focus.Sort();
         var (tiles, time) = measureRate ? ReadNeighbours(reader, grid, cancellationToken) : (0, TimeSpan.Zero);
-        return (focus[focus.Count / 2], classifier.Finish(), estimator.Finish()?.Matrix, tiles, time);
+        return (focus[focus.Count / 2], classifier, estimator.Finish()?.Matrix, tiles, time);
     }
 
     /// <summary>Reads a batch of neighbouring tiles to measure the speed, because scattered tiles take several times as long.</summary>

@@ -65,8 +65,9 @@ internal sealed class SlidePreparer
         if (IsExcluded(file))
             return false;
 
-        // Only the slide can show that it names another patient than the table, or that a damaged one was replaced.
+        // Only the slide can show its stain, that it names another patient than the table, or that a damaged one was replaced.
         return known.GetValueOrDefault(FullName(file)) is not { } before || IsNew(file) || before.Patient != PatientOf(file)
+            || before is { BagSha256.Length: > 0, Format: DicomSlide.Format, Description: null } || SlideStain.NeedsMeasuring(before)
             || before.Findings.Any(finding => finding.Code is FindingCodes.Damaged or FindingCodes.Unreadable)
             || (before.Findings.Any(finding => finding.Code == FindingCodes.Duplicate) ? FindCopy(before) is null
                 : before.Measures.ReaderVersion < EarlierReadings.ReaderVersion);
@@ -146,7 +147,12 @@ internal sealed class SlidePreparer
         var isOldReading = before?.Measures.ReaderVersion < EarlierReadings.ReaderVersion;
         if (before?.Digest == digest)
             before = new EarlierReadings(job, store, examiner).Check(before, file, cancellationToken);
+        // Without its inputs a slide is examined again, and keeps its bag.
+        if (before is not null && SlideStain.NeedsMeasuring(before))
+            before = before with { Inputs = "" };
         var record = Record(file, bytes, changed, digest);
+        if (!IsExcluded(file))
+            record = record with { Description = job.Describe(file, (before ?? RenamedFrom(record))?.Description) };
         if (job.Overrides.Find(file) is not { Exclude: true } && Twin(record) is { } twin)
             return new SlideWork(record with { Verdict = SlideVerdict.Refused, Findings = [twin] }, examined: null, kept: false,
                 job.Encoder.Dimension);
@@ -198,7 +204,12 @@ internal sealed class SlidePreparer
     /// <summary>Keeps an existing bag. If its patient has changed, the encoding thread updates it.</summary>
     private SlideWork KeepExisting(SlideRecord before, SlideRecord now, BagHeader header)
     {
-        var record = WithPatientFinding(before with { Patient = now.Patient, PatientPseudonym = now.PatientPseudonym });
+        var record = WithPatientFinding(before with
+        {
+            Patient = now.Patient,
+            PatientPseudonym = now.PatientPseudonym,
+            Description = now.Description,
+        });
         return new SlideWork(record, examined: null, kept: true,
             job.Encoder.Dimension)
         { Replaces = Renamed(record), PatientInBag = header.PatientId };
@@ -207,7 +218,7 @@ internal sealed class SlidePreparer
     private SlideRecord WithPatientFinding(SlideRecord record)
     {
         var findings = PatientFindings.Update(record.Findings, job.Patients is not null && record.Patient.Length == 0,
-            namesakes.IsAmbiguous(record.File));
+            namesakes.IsAmbiguous(record.File), job.Archive?.HasDropped(record.File) is true);
         return record with { Findings = findings, Verdict = SlideJudge.Overall(findings) };
     }
 
@@ -305,7 +316,8 @@ internal sealed class SlidePreparer
         old.Slide == record.Slide && old.File != record.File && old.BagSha256.Length > 0 && !present.Contains(old.File) && Exists(old));
 
     /// <summary>Returns true if a row's slide is still on disk, or is among those that this run takes from an archive.</summary>
-    private bool Exists(SlideRecord old) => File.Exists(old.File) || job.Archive?.Lists(old.File) is true;
+    private bool Exists(SlideRecord old) =>
+        File.Exists(old.File) || (job.Archive is { } archive && archive.Lists(old.File) && !archive.HasDropped(old.File));
 
     private bool IsInArchiveOnly(string file) => job.Archive is { } archive && archive.Locate(file) is null;
 

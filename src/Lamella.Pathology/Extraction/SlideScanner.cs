@@ -78,6 +78,7 @@ public static class SlideScanner
             },
             static _ => { });
         MarkDuplicates(slides, digests);
+        Compare(job, slides, digests);
         var tiles = slides.Sum(slide => (long)slide.Tiles);
         var readRate = sampledTime > TimeSpan.Zero ? sampledTiles / sampledTime.TotalSeconds : 0;
         var encodeRate = tiles > 0 ? EncodeRate(job) : 0;
@@ -121,6 +122,26 @@ public static class SlideScanner
                 Tiles = 0,
             };
         }
+    }
+
+    /// <summary>Adds the findings that an extraction gets from comparing the rows of its catalogue.</summary>
+    private static void Compare(ExtractionJob job, ScannedSlide[] slides, string[] digests)
+    {
+        var rows = slides.Zip(digests, (slide, digest) => new SlideRecord
+        {
+            File = slide.File,
+            Slide = digest,
+            Digest = digest,
+            Patient = slide.Patient,
+            Width = slide.Width,
+            Height = slide.Height,
+            Measures = slide.Measures,
+            Findings = slide.Findings,
+            TilesInBag = slide.Tiles,
+            Description = slide.Tiles > 0 ? job.Describe(slide.File, known: null) : null,
+        });
+        foreach (var (i, row) in SlideComparison.Judge(rows).Index())
+            slides[i] = slides[i] with { Findings = row.Findings, Verdict = row.Verdict };
     }
 
     /// <summary>Measures the tiles encoded per second, over at least 0.2 s after one warm-up call.</summary>

@@ -84,6 +84,12 @@ public static class FindingCodes
     /// <summary>The same pixels under another name.</summary>
     public const string Duplicate = "duplicate";
 
+    /// <summary>Another series of the same glass slide is used.</summary>
+    public const string Rescan = "rescan";
+
+    /// <summary>The slide or its archive names another patient than the clinical table.</summary>
+    public const string OtherPatient = "other-patient";
+
     /// <summary>Excluded by the hospital's own table.</summary>
     public const string Excluded = "excluded";
 

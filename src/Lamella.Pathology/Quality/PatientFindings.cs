@@ -10,12 +10,22 @@ internal static class PatientFindings
         + "the same name, so the clinical table does not say which is the patient's. Write folder and name in the table's column of "
         + "slides, such as 2019/1043.tif, or rename the files.");
 
+    private static readonly Finding Dropped = new(FindingCodes.NoPatient, SlideVerdict.Warning, "The archive no longer lists this slide "
+        + "under the patient's identifier, so studies do not use it. If that is wrong, have the archive corrected, and extract again.");
+
     /// <summary>Adds the finding for a slide without a patient, or removes an earlier one.</summary>
     /// <param name="isMissing">True if there is a table, but no patient for the slide.</param>
     /// <param name="isAmbiguous">True if the reason is another slide of the same name.</param>
-    public static IReadOnlyList<Finding> Update(IEnumerable<Finding> findings, bool isMissing, bool isAmbiguous) =>
-        [.. findings.Where(finding => finding.Code != FindingCodes.NoPatient),
-            .. isMissing ? [isAmbiguous ? Ambiguous : Missing] : Array.Empty<Finding>()];
+    /// <param name="isDropped">True if the reason is that the archive no longer lists the slide.</param>
+    public static IReadOnlyList<Finding> Update(IEnumerable<Finding> findings, bool isMissing, bool isAmbiguous, bool isDropped = false)
+    {
+        var others = findings.Where(finding => finding.Code != FindingCodes.NoPatient);
+        if (!isMissing)
+            return [.. others];
+        if (isDropped)
+            return [.. others, Dropped];
+        return [.. others, isAmbiguous ? Ambiguous : Missing];
+    }
 
     /// <summary>Creates the finding for a copy of a slide.</summary>
     /// <param name="patient">Its patient; empty if unknown.</param>

@@ -129,8 +129,8 @@ public static class SlideJudge
             yield return Refused(FindingCodes.GreyScale, "The slide is black and white, but encoders for H&E need colour. Scan it "
                 + "in colour, or exclude it.");
         else if (slide.Stain is StainVerdict.Other)
-            yield return Warning(FindingCodes.OtherStain, "The stain does not look like H&E or HES. Check the slide. If it has another "
-                + "stain, exclude it in a table of overrides.");
+            yield return Warning(FindingCodes.OtherStain, "The stain does not look like H&E or HES. Check the slide, and write its stain "
+                + "into a column 'stain' of the table, by which studies select slides. Or exclude it in a table of overrides.");
     }
 
     private static Finding Refused(string code, string words) => new(code, SlideVerdict.Refused, words);

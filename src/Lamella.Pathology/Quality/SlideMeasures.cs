@@ -60,6 +60,10 @@ public sealed record SlideMeasures
     /// <summary>The stain of the tissue tiles.</summary>
     public StainVerdict? Stain { get; init; }
 
+    /// <summary>Share of the stained pixels that are purple or pink, as in H&amp;E, 0 to 1.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public double? PurpleShare { get; init; }
+
     /// <summary>The stains' vectors and concentrations; null with too little tissue.</summary>
     public StainMatrix? StainMatrix { get; init; }
 

@@ -49,6 +49,9 @@ public sealed class StainClassifier
     /// <param name="rgb">Pixels, 3 bytes each.</param>
     public void Add(ReadOnlySpan<byte> rgb) => sample.Add(rgb);
 
+    /// <summary>Measures <see cref="StainHues.Purple"/> of all tiles so far.</summary>
+    internal double MeasurePurple() => StainHues.Of(sample.Rgb).Purple;
+
     /// <summary>The verdict on all tiles so far; null when they hold too few stained pixels.</summary>
     public StainVerdict? Finish()
     {

@@ -10,15 +10,16 @@ namespace Lamella.Pathology;
 /// <param name="Brown">Blue is absorbed at least 1.1 times as much as green, and red too: DAB.</param>
 /// <param name="Cold">Red is absorbed at least 1.1 times as much as green: the blues and greens of trichromes, Alcian blue.</param>
 /// <param name="Pink">Green is absorbed most and red under .45 times as much: eosin.</param>
-internal readonly record struct StainHues(int Pixels, double Grey, double Yellow, double Brown, double Cold, double Pink)
+/// <param name="Purple">Green is absorbed over 1.25 times as much as red and 1.1 times as much as blue: any mixture with eosin.</param>
+internal readonly record struct StainHues(int Pixels, double Grey, double Yellow, double Brown, double Cold, double Pink, double Purple)
 {
     private const int GreyRange = 8;
-    private const double Dominance = 1.1, SaffronRed = 0.14, EosinRed = 0.45;
+    private const double Dominance = 1.1, SaffronRed = 0.14, EosinRed = 0.45, PurpleGreen = 1.25;
 
     public static StainHues Of(ReadOnlySpan<byte> rgb)
     {
         var density = OpticalDensity.Table;
-        int grey = 0, yellow = 0, brown = 0, cold = 0, pink = 0;
+        int grey = 0, yellow = 0, brown = 0, cold = 0, pink = 0, purple = 0;
         for (var at = 0; at < rgb.Length; at += 3)
         {
             byte red = rgb[at], green = rgb[at + 1], blue = rgb[at + 2];
@@ -37,10 +38,12 @@ internal readonly record struct StainHues(int Pixels, double Grey, double Yellow
                 brown++;
             else if (r < EosinRed * g)
                 pink++;
+            if (g > PurpleGreen * r && g > Dominance * b)
+                purple++;
         }
 
         var pixels = rgb.Length / 3;
         var share = 1.0 / Math.Max(1, pixels);
-        return new StainHues(pixels, grey * share, yellow * share, brown * share, cold * share, pink * share);
+        return new StainHues(pixels, grey * share, yellow * share, brown * share, cold * share, pink * share, purple * share);
     }
 }

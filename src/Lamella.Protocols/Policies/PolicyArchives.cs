@@ -13,7 +13,8 @@ internal static partial class PolicyArchives
 
     public static Field Field { get; } = new(Key, new DictionarySchema(new GroupSchema(
         new("dicomweb", Address, "Address of a DICOMweb service."),
-        new("match", new ChoiceSchema(SlideArchive.Accession, SlideArchive.StudyUid, SlideArchive.StudyId), "What the table lists."),
+        new("match", new ChoiceSchema(SlideArchive.Accession, SlideArchive.StudyUid, SlideArchive.StudyId, SlideArchive.SeriesUid,
+            SlideArchive.Barcode), "What the table lists."),
         new("tokenFile", FullPath, "File with a bearer token."),
         new("passwordFile", FullPath, "File with user:password."),
         new("authorityFile", FullPath, "PEM file of the authority that signed the archive's certificate."),

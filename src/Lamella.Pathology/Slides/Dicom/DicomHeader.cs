@@ -105,8 +105,8 @@ internal sealed record DicomHeader
             Syntax = elements.Text(DicomTag.TransferSyntax),
             Width = elements.Number(DicomTag.TotalColumns) ?? 0,
             Height = elements.Number(DicomTag.TotalRows) ?? 0,
-            Ids = [.. new[] { DicomTag.Container, DicomTag.AccessionNumber, DicomTag.PatientId }.Select(elements.Text)
-                .Where(id => id.Length > 0)],
+            Ids = [.. new[] { DicomTag.Series, DicomTag.Container, DicomTag.Barcode, DicomTag.AccessionNumber, DicomTag.PatientId }
+                .Select(elements.Text).Where(id => id.Length > 0)],
             Identifying = [.. DicomIdentity.Find(elements, flavour)],
             Elements = elements,
         };

@@ -67,8 +67,9 @@ internal sealed class DicomParser(Stream file)
             if (tag == DicomTag.EndOfItem)
                 return;
             var (isKnown, next) = (Enum.IsDefined(tag), EndOf(length, end));
-            if (length == Undefined || (isKnown && type == "SQ") || (type.Length == 0 && tag is DicomTag.AllFrames or DicomTag.EachFrame
-                or DicomTag.PixelMeasures or DicomTag.Place or DicomTag.Origin))
+            if (tag == DicomTag.Specimens && length != Undefined)
+                ReadOptionalItems(into, tag, type, next, depth);
+            else if (length == Undefined || (isKnown && type == "SQ") || (type.Length == 0 && IsList(tag)))
                 ReadItems(into, tag, type, next, isKnown, depth);
             else if (isKnown && length <= MaxValue)
                 into.Add(tag, ReadValue((int)length));
@@ -77,6 +78,25 @@ internal sealed class DicomParser(Stream file)
             if (tag == DicomTag.TransferSyntax)
                 hasTypes = into.Text(tag) != DicomSyntax.WithoutTypes;
         }
+    }
+
+    private static bool IsList(DicomTag tag) => tag is DicomTag.AllFrames or DicomTag.EachFrame or DicomTag.PixelMeasures or DicomTag.Place
+        or DicomTag.Origin or DicomTag.PreparationSteps or DicomTag.StepContent or DicomTag.ConceptName or DicomTag.ConceptValue;
+
+    /// <summary>Reads a list that the pixels do not depend on, and skips it if it is invalid.</summary>
+    private void ReadOptionalItems(DicomDataSet into, DicomTag tag, string type, long end, int depth)
+    {
+        var outer = hasTypes;
+        try
+        {
+            ReadItems(into, tag, type, end, isKnown: true, depth);
+        }
+        catch (InvalidDataException) when (depth == 0 && itemCount <= MaxItems)
+        {
+            hasTypes = outer;
+        }
+
+        file.Position = end;
     }
 
     private void ReadItems(DicomDataSet into, DicomTag tag, string type, long end, bool isKnown, int depth)

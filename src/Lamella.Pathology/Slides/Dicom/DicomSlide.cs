@@ -5,6 +5,13 @@ internal static class DicomSlide
 {
     public const string Format = "dicom";
 
+    /// <summary>What to do about a series with several slides, in a folder and in an archive.</summary>
+    public const string FolderAdvice = "Move the files of each image into a folder of their own, or export each image as a series of "
+        + "its own.";
+
+    /// <inheritdoc cref="FolderAdvice"/>
+    public const string ArchiveAdvice = "Ask the archive's administrator to store each image as a series of its own, then try again.";
+
     /// <summary>How far the edges of two levels may differ, because scanners round: a share of the side, and pixels.</summary>
     private const double MaxEdgeShare = 0.02, MaxEdgePixels = 2;
 
@@ -17,8 +24,7 @@ internal static class DicomSlide
             throw SlideException.Unsupported($"The file is {kind}, not a slide.", "Leave it out.");
 
         if (series.Select(h => h.Elements.Text(DicomTag.PatientId)).Where(id => id.Length > 0).Distinct().Count() > 1)
-            throw SlideException.Unsupported("The files of its series name different patients.",
-                "Export it again, or move each patient's files into a folder of their own.");
+            throw SlideException.Unsupported("The files of its series name different patients.", FolderAdvice);
 
         // Copies of a file are one.
         var tissue = series.Where(h => h.IsTissue).OrderByDescending(h => h.Width).DistinctBy(h => h.NameIn(DicomTag.Instance)).ToList();
@@ -38,7 +44,7 @@ internal static class DicomSlide
                 .Select(parts => new DicomLevel([.. parts.OrderBy(h => h.Elements.Number(DicomTag.FirstFrame))])));
             if (levels.DistinctBy(l => (l.Width, l.Height)).Count() < levels.Count || !tissue.All(h => HasSameArea(h, finest)))
                 throw SlideException.Unsupported("Its series contains several images: different areas, depths of focus or stains.",
-                    "Move the files of each image into a folder of their own, or export each image as a series of its own.");
+                    FolderAdvice);
             return new TiledSlide(Format, levels, ResolutionOf(finest.Elements),
                 [.. series.SelectMany(h => h.Identifying).Distinct().OrderBy(i => i.Kind).ThenBy(i => i.Where, StringComparer.Ordinal)]);
         }
@@ -68,7 +74,7 @@ internal static class DicomSlide
     }
 
     /// <summary>Reads where the first pixel is on the glass, in micrometres; null if the file does not state it.</summary>
-    private static double? OriginOf(DicomHeader file, DicomTag axis) =>
+    public static double? OriginOf(DicomHeader file, DicomTag axis) =>
         file.Elements.Items(DicomTag.Origin) is [var origin, ..] && origin.Decimals(axis) is [var millimetres] ? millimetres * 1000 : null;
 
     /// <summary>Reads the size of a pixel, which is stated for all frames: rows first, in millimetres.</summary>

@@ -1,0 +1,33 @@
+namespace Lamella.Pathology;
+
+/// <summary>Gives slides the findings that only a comparison with all others shows. Each run decides them again, and bags stay.</summary>
+internal static class SlideComparison
+{
+    /// <summary>Gets the slides in the same order, with their current findings.</summary>
+    public static List<SlideRecord> Judge(IEnumerable<SlideRecord> all)
+    {
+        var slides = all.Select(slide => WithFindings(slide, slide.Findings.Where(finding => !IsOwn(finding)))).ToList();
+        slides = AddFindings(slides, PatientIdCheck.Find(slides.Where(IsUsable)));
+        return AddFindings(slides, new RescanCheck(slides.Where(IsUsable)).Find());
+    }
+
+    /// <summary>Gets whether such a finding keeps a slide out of studies.</summary>
+    public static bool LeavesOut(SlideRecord slide) =>
+        slide.Has(FindingCodes.Rescan) || (slide.Has(FindingCodes.OtherPatient) && !PatientIdCheck.IsConfirmed(slide));
+
+    private static bool IsOwn(Finding finding) => finding.Code is FindingCodes.Rescan or FindingCodes.OtherPatient;
+
+    private static bool IsUsable(SlideRecord slide) => slide.TilesInBag > 0 && slide.Patient.Length > 0 && !LeavesOut(slide);
+
+    private static List<SlideRecord> AddFindings(List<SlideRecord> slides, IEnumerable<(string File, Finding Finding)> found)
+    {
+        var byFile = found.ToLookup(item => item.File, item => item.Finding);
+        return slides.ConvertAll(slide => WithFindings(slide, slide.Findings.Concat(byFile[slide.File])));
+    }
+
+    private static SlideRecord WithFindings(SlideRecord slide, IEnumerable<Finding> findings)
+    {
+        Finding[] all = [.. findings];
+        return slide with { Findings = all, Verdict = SlideJudge.Overall(all) };
+    }
+}
