@@ -158,6 +158,9 @@ public sealed partial class ConsortiumTests : ConsoleTests
         Assert.Equal(routes.Except(["/api/v1/openapi.json"]).Order(), paths.Select(p => p.Name).Order());
         Assert.Equal(ErrorCodes.ProtocolInvalid, invalid.Code);
         Assert.Contains("line 13, training.rounds", invalid.Fault);
+        var huge = await Assert.ThrowsAsync<LamellaException>(() =>
+            client.PostAsync<string>("questions", new { question = new string('x', 3_000_000), purpose = "a test" }, default));
+        Assert.Matches(@"The limit is 1(\.0)? MB", huge.Fault);
         Assert.Contains(ErrorCodes.SignInRefused, await browser.ReadAsync("/api/v1/status"));
         await browser.SendAsync("/tokens", "/tokens/deletion");
         Assert.Equal(ErrorCodes.SignInRefused,

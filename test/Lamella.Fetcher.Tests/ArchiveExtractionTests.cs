@@ -31,6 +31,34 @@ public sealed class ArchiveExtractionTests : FolderTests
     }
 
     [Fact]
+    public async Task Orthanc_gives_each_glass_once_to_its_current_patient_and_finds_single_slides()
+    {
+        var misfiled = $"{ArchiveSlides.StudyOf(1)}.2";
+        var single = $"{ArchiveSlides.StudyOf(4)}.2";
+        ArchiveSlides.Write(Slides, 3, glass: new("GLASS-31"));
+        ArchiveSlides.Write(Slides, 3, series: 2, glass: new("GLASS-31") { Scanned = "20200102" });
+        ArchiveSlides.Write(Slides, 4, series: 2, glass: new("GLASS-42") { Dyes = ["CD3"], Collection = "Biopsy" });
+        using var server = await ArchiveServer.StartOrthancAsync(PathOf("orthanc"), Slides);
+        await File.WriteAllTextAsync(Policy, ArchiveServer.NameOrthanc(server.Port));
+        ArchiveSlides.WriteTable(Table, 3, $"PAT-0004,{single}", "PAT-0050,ACC-0005");
+        const string First = "PAT-0001,ACC-0001,H&E,,", Second = "PAT-0002,ACC-0002,H&E,,";
+        string[] others = ["PAT-0003,ACC-0003,H&E,,GLASS-31", $"PAT-0004,{single},CD3,Biopsy,GLASS-42"];
+
+        Assert.Matches("(?s)rescan: .*other-patient: ", await ExtractAsync());
+        Assert.Equal([First, First, Second, .. others], ArchiveSlides.ReadTable(Store));
+
+        ArchiveSlides.Write(PathOf("moved"), 2, series: 2, seriesUid: misfiled);
+        await server.ReplaceAsync(misfiled, Directory.GetFiles(PathOf("moved", "ACC-0002")));
+        Assert.Contains("no longer lists", await ExtractAsync());
+        Assert.Equal([First, Second, Second, .. others], ArchiveSlides.ReadTable(Store));
+
+        await File.AppendAllTextAsync(Policy, "    match: ContainerIdentifier");
+        await File.WriteAllTextAsync(Table, "patient,barcode\nPAT-0004,GLASS-42\n");
+        Assert.Contains("created: 0, kept: 1; slides refused: 0", await ExtractAsync());
+        Assert.Equal([First, Second, Second, others[0], "PAT-0004,GLASS-42,CD3,Biopsy,GLASS-42"], ArchiveSlides.ReadTable(Store));
+    }
+
+    [Fact]
     public async Task S3_gives_the_bags_of_local_files_after_a_cut_and_a_kill()
     {
         using var server = await ArchiveServer.StartS3Async(PathOf("buckets"));
@@ -98,7 +126,8 @@ public sealed class ArchiveExtractionTests : FolderTests
 
         Assert.Matches("(?s)not-in-archive: 2 slides.*created: [1-5], kept: [1-5]; slides refused: 2", await ExtractAsync());
         Assert.Equal(ArchiveSlides.HashBags(local), ArchiveSlides.HashBags(Store));
-        Assert.Equal(File.ReadAllText(Path.Combine(local, "slides.csv")), File.ReadAllText(Path.Combine(Store, "slides.csv")));
+        Assert.Equal(File.ReadAllText(Path.Combine(local, "slides.csv")).Replace("ACC-0005", lastId),
+            File.ReadAllText(Path.Combine(Store, "slides.csv")));
 
         var before = line.BytesDown;
         Assert.Contains("created: 0, kept: 6; slides refused: 2", await ExtractAsync());

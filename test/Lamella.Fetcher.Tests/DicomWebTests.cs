@@ -19,6 +19,7 @@ public sealed class DicomWebTests : ArchiveClientTests
 
     private readonly int port = Ports.FindFree(), otherPort = Ports.FindFree();
     private readonly Queue<RequestDelegate> retrievals = [];
+    private readonly Dictionary<string, string[]> lists = new() { ["studies"] = Studies, ["series"] = AllSeries, ["instances"] = [] };
     private bool ignoresOffset;
 
     [Fact]
@@ -108,6 +109,86 @@ public sealed class DicomWebTests : ArchiveClientTests
         Assert.Equal(FetchFailureKind.Archive, (await FetchAsync())!.Kind);
     }
 
+    [Theory]
+    [InlineData("", "series", "2.7")]
+    [InlineData("    match: SeriesInstanceUID", "series", "2.7")]
+    [InlineData("    match: ContainerIdentifier", "series", "G7")]
+    [InlineData("    match: ContainerIdentifier", "instances", "G7")]
+    public async Task A_UID_or_a_barcode_names_one_slide(string settings, string level, string id)
+    {
+        await using var server = await StartAsync(settings);
+        lists[level] = [Instance(6), Instance(7), Instance(77)];
+
+        var answer = await AskAsync(FetchKind.Search, id);
+
+        Assert.Equal<string>(["2.7.dcm"], answer.Files);
+        Assert.Equal("P1", answer.PatientId);
+        Assert.Equal(FetchFailure.Missing, (await AskAsync(FetchKind.Search, id + "0")).Failure);
+    }
+
+    [Fact]
+    public async Task A_list_with_fewer_series_than_the_case_counts_gives_its_slides_and_a_failure()
+    {
+        await using var server = await StartAsync();
+        lists["studies"] = [Studies[2].Insert(1, """ "00201206": {"Value": [4]}, """)];
+        var answer = await AskAsync(FetchKind.Search, "A1");
+        Assert.Equal(2, answer.Files.Length);
+        Assert.Contains("3 of 4 series", answer.Failure!.Fault);
+
+        lists["series"] = [.. AllSeries, Series("2.4", "CT")];
+        Assert.Null((await AskAsync(FetchKind.Search, "A1")).Failure);
+    }
+
+    [Theory]
+    [InlineData(404)]
+    [InlineData(501)]
+    public async Task An_archive_that_sends_no_series_is_asked_for_each_instance(int status)
+    {
+        await using var server = await StartAsync();
+        lists["instances"] = [Instance(1), Instance(2)];
+        Reply(status);
+        Reply(200, Small + End, call => Assert.EndsWith("/series/2.3/instances/3.1", call.Request.Path.Value));
+        Reply(400);
+        retrievals.Enqueue(call =>
+        {
+            call.Response.ContentType = "application/dicom";
+            return call.Response.WriteAsync("plain");
+        });
+
+        Assert.Null(await FetchAsync());
+
+        Assert.Equal(["small", "plain"], Directory.GetFiles(Fetched).Order().Select(File.ReadAllText));
+    }
+
+    [Fact]
+    public async Task After_status_400_other_transfer_syntaxes_are_asked_for()
+    {
+        await using var server = await StartAsync();
+        Reply(400);
+        Reply(400);
+        Reply(200, Whole, call => Assert.EndsWith("transfer-syntax=1.2.840.10008.1.2.4.50", $"{call.Request.Headers.Accept}"));
+
+        Assert.Null(await FetchAsync());
+    }
+
+    [Fact]
+    public async Task Oversized_replies_are_refused_at_once_with_their_limit()
+    {
+        const string Report = "--b\r\nContent-Type: text/plain\r\n\r\n";
+        await using var server = await StartAsync("    maxBytes: 1000");
+        Reply(200, $"{Report}{new string('x', 1001)}\r\n{Whole}");
+        Reply(200, string.Concat(Enumerable.Repeat(Report + "\r\n", 10_000)) + Whole);
+
+        Assert.Contains("maxBytes", (await FetchAsync())!.Remedy);
+        Assert.Contains("10,000 parts", (await FetchAsync())!.Fault);
+        lists["studies"] = [Study("1.3", "A1", new string('x', 16 << 20))];
+        Assert.Contains("16 MiB", (await FetchAsync())!.Fault);
+        Assert.Empty(Waits);
+    }
+
+    private static string Instance(int number) => Study("1.3", "A1", "P1").Insert(1,
+        $$""" "00080018": {"Value": ["3.{{number}}"]}, "0020000E": {"Value": ["2.{{number}}"]}, "00400512": {"Value": ["G{{number}}"]},""");
+
     private static string Study(string uid, string accession, string patient) =>
         $$"""{"0020000D": {"Value": ["{{uid}}"]}, "00080050": {"Value": ["{{accession}} "]}, "00100020": {"Value": ["{{patient}}"]} }""";
 
@@ -141,7 +222,7 @@ public sealed class DicomWebTests : ArchiveClientTests
 
     private async Task SearchAsync(HttpContext call)
     {
-        var rest = (call.Request.Path == "/dicom-web/studies" ? Studies : AllSeries)
+        var rest = lists[Path.GetFileName(call.Request.Path.Value!)]
             .Skip(ignoresOffset ? 0 : int.Parse(call.Request.Query["offset"]!)).ToList();
         if (rest.Count > 2)
             call.Response.Headers.Warning = $"299 pacs: There are {rest.Count - 2} additional results that can be requested";

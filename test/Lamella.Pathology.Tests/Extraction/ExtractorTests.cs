@@ -179,7 +179,8 @@ public sealed class ExtractorTests : ExtractionTests
         Assert.Equal("A007", row.Patient);
         Assert.Equal(row.PatientPseudonym, Bag("A007_HE_2.tif").PatientId);
         Assert.StartsWith("p-", row.PatientPseudonym);
-        Assert.Equal($"slide,patient\n{row.Slide},A007\n", File.ReadAllText(Path.Combine(Store, "slides.csv")));
+        Assert.Equal($"slide,patient,name,stain,specimen,glass\n{row.Slide},A007,A007_HE_2.tif,H&E,,\n",
+            File.ReadAllText(Path.Combine(Store, "slides.csv")));
         if (!OperatingSystem.IsWindows())
             Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(Path.Combine(Store, "slides.csv")));
         Assert.DoesNotContain("A007",

@@ -50,6 +50,26 @@ public sealed class StainClassifierTests
     }
 
     [Fact]
+    public void Only_foreign_hues_without_eosin_name_another_stain_for_studies()
+    {
+        var routine = StainPainter.Paint(1, 2, Haematoxylin, Eosin);
+        var brown = StainPainter.Paint(2, 2, Haematoxylin, Dab);
+
+        Assert.Equal("H&E", NameStain(routine));
+        Assert.Equal("other", NameStain(brown));
+        Assert.Equal("", NameStain(routine, routine, brown));
+        Assert.Equal("", NameStain(StainPainter.Paint(3, 2, Haematoxylin, Haematoxylin)));
+    }
+
+    [Fact]
+    [Trait("Tier", "long")]
+    public void No_real_patient_loses_a_slide_for_its_colours()
+    {
+        foreach (var patient in Directory.GetDirectories(SharedData.Require("idc")))
+            Assert.NotEqual("other", NameStain(Directory.GetFiles(patient, "*.png").Order().Select(StainPainter.Load)));
+    }
+
+    [Fact]
     public void No_colour() =>
         Assert.Equal(StainVerdict.GreyScale, StainClassifier.Classify(StainPainter.Paint(1, 1, ([1, 1, 1], 1.5), ([1, 1, 1], 1.5))));
 
@@ -99,5 +119,14 @@ public sealed class StainClassifierTests
         Assert.InRange(StainPainter.Angle(profile.Mean.Eosin, StainMatrix.Reference.Eosin), 0, 2);
         Assert.Equal(StainMatrix.Reference.MaxHaematoxylin, profile.Mean.MaxHaematoxylin, 0.1);
         Assert.Equal(StainMatrix.Reference.MaxEosin, profile.Mean.MaxEosin, 0.1);
+    }
+
+    private static string NameStain(params IEnumerable<byte[]> tiles)
+    {
+        var classifier = new StainClassifier();
+        foreach (var tile in tiles)
+            classifier.Add(tile);
+        var measures = new SlideMeasures { Stain = classifier.Finish(), PurpleShare = classifier.MeasurePurple() };
+        return SlideStain.Of(new SlideRecord { File = "", Slide = "", Measures = measures });
     }
 }

@@ -60,6 +60,18 @@ public sealed class ArchiveServer : IDisposable
     /// <summary>Gets a policy's part that names a command as <c>pacs</c>.</summary>
     public static string NameCommand(params string[] words) => $"archives:\n  pacs:\n    command: {JsonSerializer.Serialize(words)}\n";
 
+    /// <summary>Replaces a series in Orthanc with corrected files.</summary>
+    public async Task ReplaceAsync(string seriesUid, params string[] files)
+    {
+        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+        using var uid = new StringContent(seriesUid);
+        using var found = await http.PostAsync($"http://127.0.0.1:{Port}/tools/lookup", uid);
+        var path = JsonElement.Parse(await found.Content.ReadAsStringAsync())[0].GetProperty("Path");
+        using var deleted = await http.DeleteAsync($"http://127.0.0.1:{Port}{path}");
+        deleted.EnsureSuccessStatusCode();
+        await FillAsync(files);
+    }
+
     public void Dispose()
     {
         process.Kill();

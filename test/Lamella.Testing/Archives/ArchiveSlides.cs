@@ -13,7 +13,7 @@ public static class ArchiveSlides
     /// <param name="series">The slide's number among the patient's.</param>
     /// <param name="levels">Number of levels; each has twice the side of the next, and the last has 512 pixels. Names and UIDs
     /// of their files sort differently.</param>
-    public static void Write(string folder, int number, int series = 1, int levels = 2)
+    public static void Write(string folder, int number, int series = 1, int levels = 2, DicomGlass? glass = null, string? seriesUid = null)
     {
         folder = Directory.CreateDirectory(Path.Combine(folder, $"ACC-{number:0000}")).FullName;
         var (pixels, shift) = (new byte[Side * Side * 3], (number * 5) + series);
@@ -31,12 +31,13 @@ public static class ArchiveSlides
                 Syntax = "1.2.840.10008.1.2.4.50",
                 Colours = "YBR_FULL_422",
                 PatientId = Encoding.ASCII.GetBytes($"PAT-{number:0000}"),
-                Series = $"{StudyOf(number)}.{series}",
+                Glass = glass,
+                Series = seriesUid ?? $"{StudyOf(number)}.{series}",
                 Filing = ($"ACC-{number:0000}", StudyOf(number), $"{StudyOf(number)}.{series}.{levels - level}"),
                 Side = Side,
                 Columns = tiles,
                 Rows = tiles,
-                Area = (0.0005 * scale, 0),
+                Area = ((glass?.Pixel ?? 0.0005) * scale, glass?.X ?? 0),
             }.Write(Path.Combine(folder, $"{series}-{level}.dcm"), [.. Enumerable.Repeat(jpeg, tiles * tiles)]);
         }
     }
@@ -57,6 +58,10 @@ public static class ArchiveSlides
     /// <summary>Lists name and hash of each bag.</summary>
     public static List<string> HashBags(string store) => [.. SlideStoreFolder.ListBags(SlideStoreFolder.BagsIn(store))
         .Select(file => $"{Path.GetFileName(file)} {Convert.ToHexString(SHA256.HashData(File.ReadAllBytes(file)))}")];
+
+    /// <summary>Reads the rows of a store's slide table without their pseudonyms, in ordinal order.</summary>
+    public static List<string> ReadTable(string store) => [.. File.ReadLines(Path.Combine(store, SlideStoreFolder.SlidesName)).Skip(1)
+        .Select(line => line.Split(',', 2)[1]).Order(StringComparer.Ordinal)];
 
     public static IReadOnlyList<SlideRecord> ReadRows(string store)
     {

@@ -25,6 +25,9 @@ public sealed class DicomWriter
     /// <summary>Gets the numbers under which an archive files it; null: it has none.</summary>
     public (string Accession, string Study, string Instance)? Filing { get; init; }
 
+    /// <summary>Gets what the file says of its glass slide and of the scan; null: nothing.</summary>
+    public DicomGlass? Glass { get; init; }
+
     /// <summary>Gets the pixels by which all <see cref="Places"/> are moved, across and down.</summary>
     public int Shift { get; init; }
 
@@ -72,6 +75,8 @@ public sealed class DicomWriter
         if (Filing is { } filing)
         {
             Text(0x0008_0018, "UI", filing.Instance);
+            if (Glass is not null)
+                Text(0x0008_002A, "DT", Glass.Scanned);
             Text(0x0008_0050, "SH", filing.Accession);
             Text(0x0008_0060, "CS", "SM");
         }
@@ -80,6 +85,8 @@ public sealed class DicomWriter
         if (Filing is { Study: var study })
             Text(0x0020_000D, "UI", study);
         Text(0x0020_000E, "UI", Series);
+        if (Glass is not null)
+            Text(0x0020_0052, "UI", Glass.FrameOfReference);
         if (Part is { } part)
         {
             Text(0x0020_9161, "UI", "1.2.4");
@@ -94,6 +101,8 @@ public sealed class DicomWriter
         Number(0x0028_0010, Side);
         Number(0x0028_0011, Side);
         Number(0x0028_0100, 8);
+        if (Glass is not null)
+            WriteSpecimen(Glass);
         Long(0x0048_0006, Side * Columns);
         Long(0x0048_0007, Side * Rows);
         if (Area is not null)
@@ -121,13 +130,31 @@ public sealed class DicomWriter
         + "9rpn+CbTpvfQ+MpX34GIE82+T2oeB/9eZOMsILvvCgc7LzWqpGvO7TErjfr9ThnzNFt4m4RvWqAQ7JqYS8/zP9+BMCd1ZoqfHKW9uo86r1sz/J"
         + "dCkHT3om9RLmHe9kjLuFHDWHbsB/9/wDocD5AgNqGXPaY0X8D5AkHzhQA19ZfPPmKisD/B84SD5wo2oZnPPmKisD//2Q==");
 
-    private void Nest(uint tag, Action write)
+    private void Nest(uint tag, params IEnumerable<Action> items)
     {
         Head(tag, "SQ", uint.MaxValue);
-        Item(uint.MaxValue);
-        write();
-        Tag(0xE00D, 0);
+        foreach (var write in items)
+        {
+            Item(uint.MaxValue);
+            write();
+            Tag(0xE00D, 0);
+        }
+
         Tag(0xE0DD, 0);
+    }
+
+    private void WriteSpecimen(DicomGlass glass)
+    {
+        Text(0x0040_0512, "LO", glass.Barcode);
+        Nest(0x0040_0560, () => Nest(0x0040_0610,
+            () => Nest(0x0040_0612, Content("17636008", glass.Collection)),
+            () => Nest(0x0040_0612, glass.Dyes.Select(dye => Content("424361007", dye)))));
+
+        Action Content(string concept, string meaning) => () =>
+        {
+            Nest(0x0040_A043, () => Text(0x0008_0100, "SH", concept));
+            Nest(0x0040_A168, () => Text(0x0008_0104, "LO", meaning));
+        };
     }
 
     private void WritePlaces()

@@ -16,7 +16,7 @@ public static class BagExport
         if (Directory.Exists(output) && Directory.EnumerateFileSystemEntries(output).Any())
             throw new LamellaException(ErrorCodes.OutputNotEmpty, $"'{output}' contains other files.",
                 "Choose an empty folder with --out.");
-        var slides = store.Catalogue.Slides().Where(slide => slide.BagSha256.Length > 0).ToList();
+        var slides = store.Catalogue.Slides().Where(slide => slide.BagSha256.Length > 0 && !SlideComparison.LeavesOut(slide)).ToList();
         foreach (var slide in slides)
         {
             var bag = BagFile.Read(store.BagOf(slide.Slide));

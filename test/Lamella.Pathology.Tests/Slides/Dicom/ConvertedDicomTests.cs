@@ -87,7 +87,7 @@ public sealed class ConvertedDicomTests : ExtractionTests
     {
         new DicomWriter { CharacterSet = set, PatientId = Convert.FromHexString(stored) }.Write(File, new byte[16 * 16 * 3 * 2]);
 
-        Assert.Equal([id], SlideOpener.IdsOf(File));
+        Assert.Equal(["1.2.3", id], SlideOpener.IdsOf(File));
     }
 
     [Theory]

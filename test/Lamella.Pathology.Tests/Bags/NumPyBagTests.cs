@@ -1,0 +1,56 @@
+namespace Lamella.Pathology.Tests;
+
+public sealed class NumPyBagTests : FolderTests
+{
+    [Theory]
+    [InlineData(1, "<f4", false)]
+    [InlineData(2, "<f2", false)]
+    [InlineData(3, "<f8", true)]
+    public void An_array_is_read_tile_by_tile(byte version, string type, bool isColumnMajor)
+    {
+        var file = Write(version, type, isColumnMajor, "2, 3");
+        using var features = new Scratch<float>(6);
+
+        BagFile.ReadFeatures(file, new BagReadOptions(), features);
+
+        float[] expected = isColumnMajor ? [1, 3, 5, 2, 4, 6] : [1, 2, 3, 4, 5, 6];
+        Assert.Equal(expected, features.Span.ToArray());
+        Assert.Equal(3, BagFile.ReadHeader(file).Dimension);
+        Assert.Equal(["P1"], BagStore.Open(Folder).Patients);
+    }
+
+    [Theory]
+    [InlineData("|O", "2, 3", "another type")]
+    [InlineData(">f4", "2, 3", "another type")]
+    [InlineData("<f4", "3, 3", "truncated")]
+    [InlineData("<f4", "3,", "more than one array")]
+    [InlineData("<f4", "99999999999, 3", "supported")]
+    [InlineData("<f4", "-2, 3", "shape")]
+    public void An_invalid_array_is_refused(string type, string shape, string words) =>
+        Assert.Contains(words, Assert.Throws<LamellaException>(() => BagFile.ReadHeader(Write(1, type, false, shape))).Fault);
+
+    [Theory]
+    [InlineData("P1.npz", "(.npz)")]
+    [InlineData("P1.zarr", "Zarr")]
+    [InlineData(".zgroup", "Zarr")]
+    public void Other_formats_are_named(string name, string words)
+    {
+        File.WriteAllText(PathOf(name), "");
+
+        Assert.Contains(words, new BagFolder(Folder).GetRemedy(["P1"]));
+    }
+
+    private string Write(byte version, string type, bool isColumnMajor, string shape)
+    {
+        var header = Encoding.ASCII.GetBytes($"{{'descr': '{type}', 'fortran_order': {isColumnMajor}, 'shape': ({shape}), }}  \n");
+        var length = BitConverter.GetBytes(header.Length).Take(version == 1 ? 2 : 4);
+        var values = Enumerable.Range(1, 6).SelectMany(value => type switch
+        {
+            "<f2" => BitConverter.GetBytes((Half)value),
+            "<f8" => BitConverter.GetBytes((double)value),
+            _ => BitConverter.GetBytes((float)value),
+        });
+        File.WriteAllBytes(PathOf("P1.npy"), [0x93, .. "NUMPY"u8, version, 0, .. length, .. header, .. values]);
+        return PathOf("P1.npy");
+    }
+}
