@@ -13,13 +13,13 @@ internal sealed class StratifiedMetrics
         Within = new WithinFigure("within", "the hospital's figure", patients => [GetPart(patients.Scored)]);
 
         // The other model's R2 has no lower limit, so the difference has no upper one.
-        var maxGain = model.Task is RegressionTask ? double.PositiveInfinity : 1;
-        OverOwn = new WithinFigure("over-own", "the hospital's difference from its own model", CompareWithOwn) { MaxValue = maxGain };
+        var limit = model.Task is RegressionTask ? double.PositiveInfinity : 1;
+        OverOwn = new WithinFigure("over-own", "the hospital's difference from its own model", CompareWithOwn) { MaxValue = limit };
         if (model.Plan.HasFullTally)
             BesideOwn = new WithinFigure("beside-own", "the hospital's figure", MeasureBesideOwn) { HasSizes = false };
         if (model.Inputs.Bags is null || model.IsEvaluation)
             return;
-        OverClinical = new("over-clinical", "the hospital's difference from the clinical model", CompareWithClinical) { MaxValue = maxGain };
+        OverClinical = new("over-clinical", "the hospital's difference from the clinical model", CompareWithClinical) { MaxValue = limit };
     }
 
     public WithinFigure Within { get; }

@@ -43,6 +43,14 @@ public sealed class HospitalLevelTests
         Assert.Equal(0.2, SiteDifference.Of(Protocol, tests, 0.3)!.PerSeed[0], 9);
     }
 
+    [Fact]
+    public void A_gain_over_a_model_that_is_worse_than_the_mean_can_exceed_1()
+    {
+        var totals = new TallyTotals([new("over-own", [30, 20]), new("over-own-squares", [4])]);
+
+        Assert.Equal(1.5, Metrics.OverOwn.Read(totals, varianceFactor: 1)!.Value, 9);
+    }
+
     private static double Tally(WithinFigure figure, TalliedPatients patients)
     {
         var sums = figure.Declare().First().Sum(patients, new TallyTotals([]));

@@ -14,7 +14,7 @@ public sealed class EarlierApprovalTests : FolderTests
         task: {kind: binary, outcome: response, positive: "yes"}
         inputs: {bags: {dimension: 4}}
         split: {kind: seeded, testShare: 0.25}
-        model: {head: linear}
+        model: {head: meanpool}
         training: {rounds: 1, roundSteps: 1, batch: 2, optimiser: {kind: sgd, learningRate: 0.1}}
         strategies: [{kind: fedavg}]
         """;

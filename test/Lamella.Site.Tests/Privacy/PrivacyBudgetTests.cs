@@ -108,7 +108,7 @@ public sealed class PrivacyBudgetTests : FolderTests
     public void A_restored_site_books_the_answers_in_the_ledger_once()
     {
         var text = QuestionFile.FindExample("response").Encode();
-        var (hash, counts) = (ProtocolEncoding.HashText(text), new QuestionCounts([0, 0, 0], [30, 12], [[0], [0], [0, 20, 22]]));
+        var (hash, counts) = (ProtocolEncoding.HashText(text), new QuestionCounts([0, 0, 0, 0, 0], [30, 12], [[0], [0], [0, 20, 22]]));
         LedgerEvent[] events =
         [
             new SiteEnrolled(North, "key"), new QuestionAsked(hash, text, "a test", "test"),

@@ -3,8 +3,6 @@ namespace Lamella.Pathology;
 /// <summary>Lists the slides of a map with their patients and bags, before a study selects among them.</summary>
 internal static class ListedSlides
 {
-    private const string NameColumn = "name", GlassColumn = "glass";
-
     /// <param name="table">The map's slide table; null if bags are named after patients.</param>
     /// <returns>Nothing if the folder of bags is missing, which is reported when the bags are opened.</returns>
     public static List<StudySlide> Read(string folder, SiteMap map, DelimitedTable? table)
@@ -21,11 +19,12 @@ internal static class ListedSlides
             var slide = SlideOwnerTable.NameIn(table!.Cell(row, map.Slides!.Slide));
             if (slide.Length == 0)
                 continue;
-            var ownName = isStore && table.Has(NameColumn) ? table.Cell(row, NameColumn) : "";
+            string Stated(string column) => isStore && table.Has(column) ? table.Cell(row, column) : "";
+            var ownName = Stated(SlideTableFile.NameColumn);
             slides.Add(new StudySlide(table.Cell(row, map.Slides.Patient), slide, bags.FileOf(bags.NameOf(slide)), reading)
             {
                 Name = ownName.Length > 0 ? ownName : slide,
-                Glass = isStore && table.Has(GlassColumn) ? table.Cell(row, GlassColumn) : "",
+                Glass = Stated(SlideTableFile.GlassColumn),
             });
         }
 

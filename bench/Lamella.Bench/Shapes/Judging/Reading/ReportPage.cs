@@ -78,7 +78,7 @@ internal sealed class ReportPage(string file)
         {
             if (passage.StartsWith("The test set has no figure", StringComparison.Ordinal))
                 group = StatedFigure.TestSet;
-            else if (Regex.IsMatch(passage, "^The external hospitals? ha(s|ve) no figure"))
+            else if (passage.StartsWith("The hospitals that did not train have no figure", StringComparison.Ordinal))
                 group = StatedFigure.External;
             if (ReadFigure(passage) is not { } figure)
                 continue;
