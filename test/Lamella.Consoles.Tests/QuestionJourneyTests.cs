@@ -94,7 +94,7 @@ public sealed class QuestionJourneyTests : Journey
     private async Task AnswerWithoutOutcomeAsync()
     {
         await File.WriteAllLinesAsync(PathOf("data", "empty.csv"),
-            Enumerable.Range(1, 200).Select(i => $"P{i},{40 + (i % 40)},{i % 60},negative,,biopsy,before")
+            Enumerable.Range(1, 200).Select(i => $"P{i},{40 + (i % 40)},{i % 60},negative,,biopsy,before treatment")
                 .Prepend("patient,age,ki67,node,response,specimen,timepoint"));
         await File.WriteAllTextAsync(PathOf("data", "empty.yaml"), "tables: [{file: empty.csv, patient: patient}]");
         await Terminal.DoAsync("site", "cohort", "add", PathOf("alder"), "all", "--map", PathOf("data", "empty.yaml"));

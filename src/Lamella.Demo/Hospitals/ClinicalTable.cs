@@ -21,7 +21,7 @@ internal static class ClinicalTable
                 patient.NodePositive ? style.NodeCodes.Yes : style.NodeCodes.No,
                 patient.Response ? style.ResponseCodes.Yes : style.ResponseCodes.No,
                 "biopsy",
-                "before"));
+                "before treatment"));
         }
     }
 

@@ -88,7 +88,7 @@ public static class SyntheticConsortium
     private static int? LevelsOf(int width) => width <= 2048 ? 1 : null;
 
     private static string MarkOf(SyntheticOptions options) =>
-        $"Generated slides and patients: no real person, no real tissue.\nversion 4, seed {options.Seed}, {options.PatientsPerSite} "
+        $"Generated slides and patients: no real person, no real tissue.\nversion 5, seed {options.Seed}, {options.PatientsPerSite} "
             + $"patients a site, slides {options.SlideWidth} px wide, label noise {options.LabelNoise:R}, stain variation "
             + $"{options.StainVariation:R}{(options.HasFocalPattern ? ", focal pattern" : "")}\n";
 
