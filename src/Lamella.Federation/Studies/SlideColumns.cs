@@ -8,6 +8,20 @@ internal static partial class SlideColumns
     /// <summary>Gets whether a column's name is one for the specimen, for the time at which it was taken, or for the stain.</summary>
     public static bool DescribesSlides(string column) => Kind().IsMatch(column);
 
+    /// <summary>Gets whether a value sounds like the tissue on which the diagnosis was made.</summary>
+    public static bool IsFirstSpecimen(string value) => Early().IsMatch(ColumnName.ToWords(value));
+
+    /// <summary>Gets whether a value sounds like tissue from a later time, or from another kind of preparation.</summary>
+    public static bool IsOtherSpecimen(string value) => Late().IsMatch(ColumnName.ToWords(value));
+
+    [GeneratedRegex(@"biops|\b(bx|cnb|stanze|baseline|before|vor|primary|diagnostic|ffpe|naive|untreated"
+        + @"|pre ?(treatment|therapy|nact?|op\w*)?)\b")]
+    private static partial Regex Early();
+
+    [GeneratedRegex(@"re[sz]e[ck]t|ectom|ektom|excisi|surgical|metasta|recurren|relapse|frozen|autops|cytolog"
+        + @"|\b(after|nach|on treatment|post ?(treatment|therapy|nact?|op\w*)?)\b")]
+    private static partial Regex Late();
+
     [GeneratedRegex(@"\A(stain(ing)?|specimen|material|time.?point|(stain|specimen|sample|tissue|slide).?(type|kind|tim(e|ing)))\z",
         RegexOptions.IgnoreCase)]
     private static partial Regex Kind();

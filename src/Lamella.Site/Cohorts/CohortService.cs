@@ -144,8 +144,8 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
         var question = stamp + Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(asked)));
         if ((use is { TriesLeak: true } ? reviewed : described) is { } before && before.Question == question)
             return before.Description;
-        var found = await Questions.AskAsync(asked, result => result.Cohort is { } c && WorkerResultValidator.IsValid(c, asked) ? c : null,
-            null, cancellation);
+        var found = await Questions.AskAsync(asked,
+            result => result.Cohort is { } c && WorkerResultValidator.IsValid(c, use?.ReadProtocol()) ? c : null, null, cancellation);
         fingerprints[cohort.Name] = (stamp, found.Fingerprint);
         if (use is { TriesLeak: true })
             reviewed = new Review(question, found);
@@ -264,12 +264,14 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
     /// <summary>Gets the roster of an approved study, and makes it before the first work on these files.</summary>
     /// <param name="fingerprint">The cohort's approved fingerprint.</param>
     /// <exception cref="LamellaException">The hospital must approve the study again (<see cref="ErrorCodes.CohortChanged"/>).</exception>
-    internal async Task<StoredRoster> RequireRosterAsync(StudyState study, SiteId site, SiteCohort cohort, string fingerprint,
+    /// <returns>Null if the executor is a program's own, and makes no rosters.</returns>
+    internal async Task<StoredRoster?> RequireRosterAsync(StudyState study, SiteId site, SiteCohort cohort, string fingerprint,
         CancellationToken cancellation)
     {
         if (rosters.Find(study.Study) is { } stored && stored.Roster.Fingerprint == fingerprint)
             return stored;
-        var roster = (await DescribeApprovedAsync(study, site, cohort, fingerprint, cancellation)).Roster!;
+        if ((await DescribeApprovedAsync(study, site, cohort, fingerprint, cancellation)).Roster is not { } roster)
+            return null;
         if (roster.CountLeftOut() > 0 && !bindings.Find(study.Study)!.SelectsSlides)
         {
             throw new LamellaException(ErrorCodes.CohortChanged,
@@ -281,7 +283,7 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
         }
 
         rosters.Save(study.Study, roster);
-        return rosters.Find(study.Study)!;
+        return rosters.Find(study.Study);
     }
 
     /// <summary>Describes how a study uses the cohort that it was approved with, and makes its roster.</summary>

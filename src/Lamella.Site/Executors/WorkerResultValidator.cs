@@ -35,16 +35,14 @@ internal static class WorkerResultValidator
     }
 
     /// <summary>Gets whether a description matches the request.</summary>
-    public static bool IsValid(CohortDescription cohort, DescribeJob asked)
+    public static bool IsValid(CohortDescription cohort, StudyProtocol? protocol)
     {
-        var protocol = asked.Study?.ReadProtocol();
-        if (asked.MakesRoster && cohort.Roster is not { Patients.IsDefault: false, Slides.IsDefault: false, Draws.IsDefault: false })
-            return false;
         bool ArePlaces(ImmutableArray<int> places) => !places.IsDefault && places.All(p => p >= 0 && p < cohort.Patients.Length);
         return IsHash(cohort.Fingerprint) && !cohort.Patients.IsDefault && !cohort.Splits.IsDefault
             && cohort.Splits.Select(s => s.Seed).SequenceEqual(protocol?.Seeds ?? [])
             && cohort.Splits.All(s => s is { Train: >= 0 and <= MaxPatients, Test: >= 0 and <= MaxPatients, Trained: >= 0 }
                 && ArePlaces(s.Trains) && ArePlaces(s.Tests) && ArePlaces(s.Summed))
+            && cohort.Roster is null or { Patients.IsDefault: false, Slides.IsDefault: false, Draws.IsDefault: false }
             && cohort.Leak is null or { Rebuilt: >= 0, Patients: > 0 }
             && cohort.Membership is null or { Patients: >= 0, FromSums: null or (>= 0 and <= 100), FromModel: null or (>= 0 and <= 100) }
             && cohort.Membership?.Outcomes is null or { OfMembers: >= 0 and <= 100, OfOthers: >= 0 and <= 100 };

@@ -25,7 +25,7 @@ internal sealed class HospitalWork(SiteFolder folder, SiteId site, CohortService
         List<string> parts = [fingerprint, .. cohort.Exclusions.Select(e => e.Patient)];
 
         // A study that began with 0.3.0 has used all slides of the same files, and must not continue as if nothing had changed.
-        if ((await RequireRosterAsync(cancellation)).Roster.CountLeftOut() > 0)
+        if ((await RequireRosterAsync(cancellation))?.Roster.CountLeftOut() > 0)
             parts.Add("selected slides");
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', parts))));
     }
@@ -61,12 +61,17 @@ internal sealed class HospitalWork(SiteFolder folder, SiteId site, CohortService
     /// <summary>Runs a job with the order's files and the study's roster.</summary>
     private async Task<JobResult> RunAsync(SiteOrder order, RunJob job, Action<JobProgress> progress, CancellationToken cancellation)
     {
-        var roster = await RequireRosterAsync(cancellation);
-        var complete = job with { Inputs = job.Inputs.Add(new JobInput(Roster.InputName, roster.Sha256)) };
-        return await jobs.RunAsync(order, complete, files.ByName().Add(Roster.InputName, roster.File), progress, cancellation);
+        var paths = files.ByName();
+        if (await RequireRosterAsync(cancellation) is { } roster)
+        {
+            job = job with { Inputs = job.Inputs.Add(new JobInput(Roster.InputName, roster.Sha256)) };
+            paths = paths.Add(Roster.InputName, roster.File);
+        }
+
+        return await jobs.RunAsync(order, job, paths, progress, cancellation);
     }
 
-    private async Task<StoredRoster> RequireRosterAsync(CancellationToken cancellation)
+    private async Task<StoredRoster?> RequireRosterAsync(CancellationToken cancellation)
     {
         var (cohort, fingerprint) = await RequireApprovedAsync(cancellation);
         return await cohorts.RequireRosterAsync(study, site, cohort, fingerprint, cancellation);

@@ -107,12 +107,14 @@ public sealed class SlideSelectionTests : SlideCohortTests
         Assert.Equal(4, Read().Train.Length + Read().Excluded.Sum(group => group.Patients));
     }
 
-    [Fact]
-    public void Joined_specimens_are_named_with_the_filter_that_parts_them()
+    [Theory]
+    [InlineData("specimen")]
+    [InlineData("taken_by")]
+    public void Joined_specimens_are_named_with_the_filter_that_parts_them(string column)
     {
-        Write("patients.csv", RowForEachSlide);
+        Write("patients.csv", RowForEachSlide.Replace("specimen", column));
 
-        Assert.Contains(Read().Notes, note => note.Contains("for 1 patient") && note.Contains("specimen: [Core]"));
+        Assert.Contains(Read().Notes, note => note.Contains("for 1 patient") && note.Contains($"{column}: [Core]"));
     }
 
     [Fact]

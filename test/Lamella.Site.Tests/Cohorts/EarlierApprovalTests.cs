@@ -38,7 +38,7 @@ public sealed class EarlierApprovalTests : FolderTests
         var cohort = cohorts.Add("all", PathOf("map.yaml"), Folder, null, null, DateTimeOffset.UnixEpoch);
         var fingerprint = cohorts.Fingerprint(cohort);
         JsonFile.Replace(Path.Combine(folder.Studies, study.Study + ".json"), new { cohort = "all", fingerprint });
-        Task<StoredRoster> BeginAsync() => cohorts.Service.RequireRosterAsync(study, new SiteId("north"), cohort, fingerprint, default);
+        Task<StoredRoster?> BeginAsync() => cohorts.Service.RequireRosterAsync(study, new SiteId("north"), cohort, fingerprint, default);
 
         if (lost > 0)
         {
@@ -46,6 +46,6 @@ public sealed class EarlierApprovalTests : FolderTests
             cohorts.Bind(study.Study, "all");
         }
 
-        Assert.Equal(lost, (await BeginAsync()).Roster.CountLeftOut());
+        Assert.Equal(lost, (await BeginAsync())!.Roster.CountLeftOut());
     }
 }

@@ -8,6 +8,9 @@ internal sealed class SlideSelection
 {
     private const int MaxShownValues = 5;
 
+    /// <summary>A column with more values has ids or free text, which a note must not quote, because notes reach reports.</summary>
+    private const int MaxKinds = 12;
+
     private readonly StudyProtocol protocol;
     private readonly SiteMap map;
     private readonly JoinedTables joined;
@@ -63,7 +66,15 @@ internal sealed class SlideSelection
     }
 
     private bool IsRelevant(DelimitedTable table) =>
-        joined.SlideConditionsOf(table).Any() || HasStains(table) || table.Columns.Any(SlideColumns.DescribesSlides);
+        joined.SlideConditionsOf(table).Any() || HasStains(table) || ListKindColumns(table).Any();
+
+    /// <summary>Lists the columns that may tell a patient's slides apart, by their names or by their values.</summary>
+    private IEnumerable<string> ListKindColumns(DelimitedTable table)
+    {
+        if (!joined.Patients.Any(id => listed[id].Count() > 1 && joined.AllRowsOf(table, id).Count > 1))
+            return [];
+        return table.Columns.Where(column => table.Has(column) && StatesKinds(table, column));
+    }
 
     private bool HasStains(DelimitedTable table) => table.Has(StainColumnOf(table));
 
@@ -117,14 +128,13 @@ internal sealed class SlideSelection
         var chosen = joined.SlideConditionsOf(rows.Table).Select(condition => condition.Column).ToList();
         if (protocol.Stain is not null)
             chosen.Add(StainColumnOf(rows.Table));
-        foreach (var column in rows.Table.Columns.Where(SlideColumns.DescribesSlides).Except(chosen, StringComparer.OrdinalIgnoreCase))
+        foreach (var column in ListKindColumns(rows.Table).Except(chosen, StringComparer.OrdinalIgnoreCase))
         {
             var mixed = patients.Select(own => ListValues(rows.Table, column, own.SelectMany(rows.Of))).Where(v => v.Count > 1).ToList();
-
-            // Notes reach reports, so a column with a value of its own for each slide is not quoted. It is an id, and no kind.
-            var values = mixed.SelectMany(own => own).DistinctBy(CodeNormaliser.KeyOf).Order(StringComparer.Ordinal).ToList();
-            if (mixed.Count == 0 || rows.Table.DistinctCells(column).Length > Math.Max(MaxShownValues, rows.Table.Rows.Count / 4))
+            if (mixed.Count == 0)
                 continue;
+            var values = mixed.SelectMany(own => own).DistinctBy(CodeNormaliser.KeyOf)
+                .OrderBy(SlideColumns.IsOtherSpecimen).ThenByDescending(SlideColumns.IsFirstSpecimen).ToList();
             notes.Add($"Warning: for {Readable.Counted(mixed.Count, "patient")}, the study joins slides that differ in '{column}' "
                 + $"({string.Join(", ", values.Take(MaxShownValues))}). To use one kind, add to 'where' in the site's map: "
                 + $"{DataDoubt.Quote(column)}: [{DataDoubt.Quote(values[0])}]");
@@ -141,11 +151,19 @@ internal sealed class SlideSelection
         {
             var fault = $"The rows that '{condition.Column}' selects in {Path.GetFileName(table.Map.File)} name no slides, so all "
                 + $"slides of {Readable.Counted(patients.Count, "patient")} with several";
-            if (condition is { IsAboutSlides: true, DividesPatients: true })
+            if (condition.DividesPatients && condition.IsAboutSlides)
                 problems.Add(ErrorCodes.MapInvalid, $"{fault} would be used.", Remedy);
             else
                 notes.Add($"Warning: {fault} are used. {Remedy}");
         }
+    }
+
+    private static bool StatesKinds(DelimitedTable table, string column)
+    {
+        var values = table.DistinctCells(column);
+        if (values.Length > MaxKinds || values.Length == table.Rows.Count)
+            return false;
+        return SlideColumns.DescribesSlides(column) || values.Any(SlideColumns.IsOtherSpecimen);
     }
 
     private static List<string> ListValues(DelimitedTable table, string column, IEnumerable<TableRow> rows) =>

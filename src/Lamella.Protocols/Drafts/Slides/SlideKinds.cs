@@ -9,7 +9,7 @@ internal static partial class SlideKinds
     {
         var words = ColumnName.ToWords(column.Name);
         var (type, codes) = DraftGuess.TypeOf(column);
-        if (codes.Select(ColumnName.ToWords).Any(code => Early().IsMatch(code) || Late().IsMatch(code)))
+        if (codes.Any(code => SlideColumns.IsFirstSpecimen(code) || SlideColumns.IsOtherSpecimen(code)))
             return true;
         if (Harmless().IsMatch(words))
             return false;
@@ -25,18 +25,10 @@ internal static partial class SlideKinds
     /// <summary>Suggests the values for a criterion: those that sound like the first specimen, or else the most frequent one.</summary>
     public static List<string> Suggest(List<string> byFrequency)
     {
-        var notLate = byFrequency.FindAll(value => !Late().IsMatch(ColumnName.ToWords(value)));
-        var early = notLate.FindAll(value => Early().IsMatch(ColumnName.ToWords(value)));
+        var notLate = byFrequency.FindAll(value => !SlideColumns.IsOtherSpecimen(value));
+        var early = notLate.FindAll(SlideColumns.IsFirstSpecimen);
         return early.Count > 0 && early.Count < byFrequency.Count ? early : [notLate.FirstOrDefault(byFrequency[0])];
     }
-
-    [GeneratedRegex(@"biops|\b(bx|cnb|stanze|baseline|before|vor|primary|diagnostic|ffpe|naive|untreated"
-        + @"|pre ?(treatment|therapy|nact?|op\w*)?)\b")]
-    private static partial Regex Early();
-
-    [GeneratedRegex(@"re[sz]e[ck]t|ectom|ektom|excisi|surgical|metasta|recurren|relapse|frozen|autops|cytolog"
-        + @"|\b(after|nach|on treatment|post ?(treatment|therapy|nact?|op\w*)?)\b")]
-    private static partial Regex Late();
 
     [GeneratedRegex(@"scan|digiti|upload|export|creat|modif|stain(ed|ing)? (date|on)|fixation"
         + @"|\b(block|cassette|section|level|cut|file)\b")]
