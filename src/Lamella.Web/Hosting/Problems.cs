@@ -49,6 +49,10 @@ public static class Problems
         try
         {
             await next(call);
+
+            // The framework refuses an oversized JSON body with the status alone.
+            if (call.Response is { StatusCode: 413, HasStarted: false })
+                await ShowAsync(call, 413, DescribeLimit(call));
         }
         catch (Exception) when (call.RequestAborted.IsCancellationRequested)
         {
@@ -58,7 +62,7 @@ public static class Problems
         {
             var status = (e as BadHttpRequestException)?.StatusCode ?? 400;
             await ShowAsync(call, status, status == 413
-                ? new(ErrorCodes.WebRequestRefused, DescribeLimit(call), "Go back, and send less.")
+                ? DescribeLimit(call)
                 : new(ErrorCodes.WebRequestRefused, "The request is invalid.", "Check its address, its fields and its content type."));
         }
         catch (Exception e)
@@ -75,12 +79,11 @@ public static class Problems
     internal static LocalFault Describe(HttpContext call, Exception e) =>
         LocalFaults.Describe(e, call.RequestServices.GetRequiredService<ILogger<ProblemPage>>());
 
-    private static string DescribeLimit(HttpContext call)
+    private static LocalFault DescribeLimit(HttpContext call)
     {
         // A route may have refused the request for a smaller limit of its own.
         var limit = call.Features.Get<IHttpMaxRequestBodySizeFeature>()?.MaxRequestBodySize;
-        if (limit is null || call.Request.ContentLength <= limit)
-            return "The request is too large.";
-        return $"The request is too large. The limit is {Readable.Bytes(limit.Value)}.";
+        var detail = limit is null || call.Request.ContentLength <= limit ? "" : $" The limit is {Readable.Bytes(limit.Value)}.";
+        return new(ErrorCodes.WebRequestRefused, $"The request is too large.{detail}", "Go back, and send less.");
     }
 }
