@@ -47,6 +47,7 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
 
             // The same name keeps its fingerprint, and so its approvals.
             JudgesCells = before?.JudgesCells ?? true,
+            CoversSlideKinds = before?.CoversSlideKinds ?? true,
             Exclusions = before?.Exclusions ?? [],
         };
         // Data can be corrected in place, but the map is stored: an invalid one must not replace the cohort.
@@ -137,6 +138,7 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
             MapFile = cohort.MapFile,
             Salt = cohort.Salt,
             CoversBags = cohort.CoversBags,
+            CoversSlideKinds = cohort.CoversSlideKinds,
             NameKey = nameKey,
             MakesRoster = use is not null && cohort.NameKey.SequenceEqual(nameKey),
             Study = use

@@ -37,6 +37,9 @@ public sealed record SiteCohort
     /// <summary>Gets whether the fingerprint covers a sample of the bags' bytes; false for cohorts of earlier versions.</summary>
     public bool CoversBags { get; init; }
 
+    /// <summary>Gets whether the fingerprint covers how a store describes its slides; false for cohorts of earlier versions.</summary>
+    public bool CoversSlideKinds { get; init; }
+
     /// <summary>
     /// Gets whether its tables are read as docs/reference/tables.md says; false for cohorts of earlier versions (<see
     /// cref="TableMap.IsLiteral"/>).

@@ -148,6 +148,9 @@ public sealed record DescribeJob : JobSpec
     /// <summary>Gets whether the fingerprint covers a sample of the bags' bytes; false for cohorts of earlier versions.</summary>
     public bool CoversBags { get; init; }
 
+    /// <summary>Gets whether the fingerprint covers how a store describes its slides; false for cohorts of earlier versions.</summary>
+    public bool CoversSlideKinds { get; init; }
+
     /// <summary>Gets the key under which patients are named; null: they are not named.</summary>
     public byte[]? NameKey { get; init; }
 

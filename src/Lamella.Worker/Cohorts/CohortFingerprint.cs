@@ -20,7 +20,7 @@ internal static class CohortFingerprint
         hash.AppendData(Convert.FromHexString(cohort.Salt));
         hash.AppendData(SHA256.HashData(Encoding.UTF8.GetBytes(cohort.MapText)));
         foreach (var file in cohort.Map.Tables.Select(t => t.File).Concat(cohort.Map.Slides is { } slides ? [slides.File] : []))
-            hash.AppendData(Digest(file));
+            hash.AppendData(Digest(file, cohort.CoversSlideKinds));
         foreach (var bag in BagsOf(cohort.Map))
         {
             hash.AppendData(Encoding.UTF8.GetBytes($"{bag.Name}\n{bag.Length}\n"));
@@ -48,10 +48,13 @@ internal static class CohortFingerprint
         ? SlideStoreFolder.ListBags(map.Bags).Select(file => new FileInfo(file))
         : throw Missing(map.Bags);
 
-    private static byte[] Digest(string path)
+    private static byte[] Digest(string path, bool coversSlideKinds)
     {
         try
         {
+            // An extraction that only adds descriptions to a store's table must not end the approvals of earlier versions.
+            if (!coversSlideKinds && SlideTableFile.ReadLinks(path) is { } links)
+                return SHA256.HashData(Encoding.UTF8.GetBytes(links));
             using var file = File.OpenRead(path);
             return SHA256.HashData(file);
         }

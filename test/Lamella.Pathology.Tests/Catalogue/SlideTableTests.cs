@@ -102,6 +102,15 @@ public sealed class SlideTableTests : ExtractionTests
         Assert.Equal(offered, ListOffered().Count);
     }
 
+    [Fact]
+    public void The_links_of_a_table_are_its_first_two_columns_byte_for_byte()
+    {
+        var slide = new SlideRecord { File = "a,\n\"b\".tif", Slide = "s-1", Patient = "P,\"1", BagSha256 = "0" };
+        SlideTableFile.Write(PathOf("slides.csv"), [slide, slide with { Slide = "s-2", Patient = "P2" }]);
+
+        Assert.Equal("slide,patient\ns-1,\"P,\"\"1\"\ns-2,P2\n", SlideTableFile.ReadLinks(PathOf("slides.csv")));
+    }
+
     private void Write(int patient, int series, DicomGlass glass) => ArchiveSlides.Write(Slides, patient, series, levels: 1, glass);
 
     private ExtractionJob WithTable(ExtractionJob job) => job with { Patients = SlidePatients.Read(Table) };
