@@ -293,7 +293,17 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
     internal async Task<CohortDescription> DescribeApprovedAsync(StudyState study, SiteId site, SiteCohort cohort, string fingerprint,
         CancellationToken cancellation)
     {
-        var description = await DescribeAsync(cohort, cohort.NameKey, UseOf(study, site), cancellation);
+        CohortDescription description;
+        try
+        {
+            description = await DescribeAsync(cohort, cohort.NameKey, UseOf(study, site), cancellation);
+        }
+        catch (LamellaException fault) when (fault.Code == ErrorCodes.MapInvalid && !bindings.Find(study.Study)!.SelectsSlides)
+        {
+            // An earlier release accepted this map. The study waits for the hospital to correct it, and does not fail.
+            throw new LamellaException(ErrorCodes.CohortChanged, fault.Fault, fault.Remedy, fault);
+        }
+
         if (description.Fingerprint == fingerprint)
             return description;
         throw new LamellaException(ErrorCodes.CohortChanged, $"Cohort '{cohort.Name}' changed while the worker read it.",
