@@ -10,8 +10,9 @@ internal static class RosterPage
     public static byte[] Write(RosterList list, string cohort)
     {
         var download = $"{RosterJob.FileName}?cohort={Uri.EscapeDataString(cohort)}";
-        var leftOut = list.Rows.Where(row => row.Reason.Length > 0).ToList();
-        var used = list.Rows.Where(row => row.Reason.Length == 0).ToList();
+        var leftOut = list.Rows.Where(row => !row.IsUsed).ToList();
+        var used = list.Rows.Where(row => row.IsUsed).ToList();
+        var changed = used.FindAll(row => row.Reason.Length > 0);
         var main = El(
             "main",
             El("p", Class("kicker"), cohort.Length > 0 ? "Roster, if you approve" : "Roster"),
@@ -19,6 +20,7 @@ internal static class RosterPage
             El("p", Class("lead"), $"{list.Summary[0]} This list stays at the hospital."),
             list.Summary.Skip(1).Select(line => El("p", Class("notice"), line)),
             El("p", Class("links"), El("a", Class("button"), At("href", download), "Download as CSV")),
+            changed.Count == 0 ? null : BuildCard("Changed", changed, "Change", row => row.Reason),
             leftOut.Count == 0 ? null : BuildCard("Left out", leftOut, "Reason", row => row.Reason),
             BuildCard("In the study", used, "Set", row => row.Fold is { } fold ? $"{row.Set}, tested in fold {fold}" : row.Set));
         return TablePage.Write($"Roster · {list.Title}", main);

@@ -4,10 +4,17 @@ namespace Lamella.Evidence;
 internal static class EvaluationProtocol
 {
     /// <summary>Warns of hospitals that trained the model; empty without any.</summary>
-    public static string WarningOf(StudyProtocol trained, IEnumerable<string> sites) =>
-        string.Join(", ", sites.Where(s => trained.Sites.Any(t => t.Id.Value == s && t.Role == SiteRole.Train))) is { Length: > 0 } names
-            ? $"The model was trained at {names}. A site leaves out the training patients whom its records name. A simulation cannot, "
-                + "so there the results on these patients are too high." : "";
+    public static string WarningOf(StudyProtocol trained, IEnumerable<string> sites)
+    {
+        var names = sites.Intersect(trained.Sites.Where(site => site.Role == SiteRole.Train).Select(site => site.Id.Value)).ToList();
+        if (names.Count == 0)
+            return "";
+        var simulated = trained.Stain is null
+            ? "A simulation cannot, so there the results on these patients are too high."
+            : "A simulation recognises their slides only if the model was taken from a simulation's results.";
+        return $"The model was trained at {string.Join(", ", names)}. A site leaves out the training patients whom its records name. "
+            + simulated;
+    }
 
     /// <summary>Creates the protocol. It has the analyses of the model's study, unless the model allows no masked totals.</summary>
     public static StudyProtocol Create(StudyProtocol trained, string strategy, string name, IEnumerable<string> sites, StartSpec start)

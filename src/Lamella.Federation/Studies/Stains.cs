@@ -45,7 +45,8 @@ internal static partial class Stains
     }
 
     // The abbreviation is a word of its own, as in "H&E stain" or "HE-F\u00e4rbung". HE4, HES1, HES5 and HPS1 are markers.
-    [GeneratedRegex(@"(?<![\p{L}\d])(?!HE[- ]?4|H[EP]S-?\d)(H[\s._]*(&amp;|&|\+|/|-|and|und|et|en|n|y|e)?[\s._]*E(\.?S)?|HPS)(?![a-z])",
+    [GeneratedRegex(@"(?<![\p{L}\d])(?!HE[- ]?4|H[EP]S-?\d)(H[\s._]*(&amp;|&|\+|/|-|and|und|et|en|n|y|e)?[\s._]*E(\.?S)?|HPS)(?![a-z])"
+        + @"|^(E[-/&+]?E|routine)\z",
         RegexOptions.IgnoreCase)]
     private static partial Regex Abbreviation();
 

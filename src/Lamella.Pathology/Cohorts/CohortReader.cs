@@ -52,7 +52,14 @@ public static class CohortReader
         problems.ThrowIfAny();
         if (withOutcome == 0 && !selected.Doubts.IsEmpty)
             throw DataDoubt.ToException(selected.Doubts);
-        test = known.WithoutTrained(test, selected.Slides, notes);
+        var unseen = known.WithoutTrained(test, selected.Slides, notes);
+        if (external && unseen.IsEmpty && !test.IsEmpty)
+        {
+            throw new LamellaException(ErrorCodes.CohortEmpty, $"Site '{site}' has no test patients. {notes[^1]}",
+                "Test new patients at this hospital, or leave it out of the study.");
+        }
+
+        test = unseen;
         var split = train.Union(test).Count();
         var folds = external ? 0 : FoldFits.FoldsOf(protocol);
         ImmutableArray<CohortPatient> summed = outer.Split.IsSameForAllSeeds && !protocol.Plan.CoversTests ? train : [.. patients];
@@ -82,6 +89,7 @@ public static class CohortReader
             Selected = [.. selected.Patients],
             Slides = [.. selected.Slides],
             FirstIds = selected.FirstIds,
+            SlideWarnings = selected.SlideWarnings,
         };
         var cohort = Withdrawals.Apply(drawn, map, draws);                                             // (5)
 

@@ -102,8 +102,8 @@ internal sealed class JoinedTables
     public List<TableRow> AllRowsOf(DelimitedTable table, string patient) =>
         allRowsOf[tables.IndexOf(table)].GetValueOrDefault(patient) ?? [];
 
-    /// <summary>Lists the conditions so far that choose among slides by the rows of a table.</summary>
-    public IEnumerable<RowCondition> SlideConditionsOf(DelimitedTable table) => conditions.Where(c => c.Table == table && c.SelectsSlides);
+    /// <summary>Lists the conditions so far on the rows of a table.</summary>
+    public IEnumerable<RowCondition> ConditionsOf(DelimitedTable table) => conditions.Where(condition => condition.Table == table);
 
     /// <summary>Applies a criterion: a patient who has a row that meets it loses the rows that fail it.</summary>
     /// <returns>False if no table has the column.</returns>

@@ -15,7 +15,8 @@ internal sealed class SelectedPatients
         if ((protocol.Inputs.Bags is not null || ExclusionReasons.DependsOnSlides(protocol)) && map.Bags.Length > 0)
         {
             var selection = new SlideSelection(protocol, map, folder, joined);
-            selection.Report(eligible.Ids, problems, notes);
+            SlideWarnings = [.. selection.Review(eligible.Ids, problems)];
+            notes.AddRange(SlideWarnings);
             var asked = candidates.ToHashSet();
             Slides = selection.Slides.FindAll(slide => asked.Contains(slide.Patient));
 
@@ -52,6 +53,9 @@ internal sealed class SelectedPatients
 
     public ImmutableArray<DataDoubt> Doubts { get; }
 
+    /// <summary>Gets those notes which warn that the study may use slides that it does not want.</summary>
+    public ImmutableArray<string> SlideWarnings { get; } = [];
+
     /// <summary>Gets the number of patients whom each reason is the first to exclude.</summary>
     public IEnumerable<(string Reason, int Patients)> Excluded =>
         eligible.Excluded.GroupBy(group => group.Reason, (reason, same) => (reason, same.Sum(group => group.Patients)));
@@ -76,7 +80,9 @@ internal sealed class SelectedPatients
     private void NoteSlides(StudyProtocol protocol)
     {
         notes.AddRange(SlideSelection.DescribeLeftOut(Slides));
-        var without = eligible.Reasons.Values.Count(reason => reason == ExclusionReasons.NoSlide);
+        var without = eligible.Reasons.Values.Count(reason => reason == ExclusionReasons.NoSlide) - FirstIds.Count;
+        if (FirstIds.Count > 0)
+            notes.Add($"{FirstIds.Count} ids repeat another patient's slide and outcome, and are excluded.");
         if (without > 0)
             notes.Add($"{without} patients have {ExclusionReasons.Describe(protocol, ExclusionReasons.NoSlide)} and are excluded.");
     }

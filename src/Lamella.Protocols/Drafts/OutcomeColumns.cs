@@ -44,6 +44,9 @@ internal sealed record OutcomeColumns(DraftColumn? Outcome, DraftColumn? Time, D
 
     private static void RequireNumberOrCodes(DraftColumn outcome)
     {
+        if (outcome.Cells.All(cell => cell.Length == 0))
+            throw new LamellaException(ErrorCodes.UsageWrong, $"Column '{outcome.Name}' is empty in all rows that the study would use.",
+                "Write the outcome in each row of a patient, or choose another --outcome.");
         if (DraftGuess.TypeOf(outcome).Type == "text")
             throw new LamellaException(ErrorCodes.UsageWrong, $"Column '{outcome.Name}' is neither a number nor a short list of codes, so "
                 + "it cannot be an outcome.", "Choose another --outcome, or recode the column.");

@@ -65,7 +65,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
             Comparisons = comparisons,
             Predictions = predictions,
             Sites = sites,
-            Doubts = [.. SiteDoubts.Describe(data.Values.First().Sites.Select(s => s.Cohort), withRemedy: false)],
+            Doubts = [.. SiteDoubts.ListForReport([.. data.Values.First().Sites.Select(s => s.Cohort)])],
             Scales = data.Values.First().Scale is not { } scale ? ImmutableDictionary<string, (double, double)>.Empty
                 : CovariateLayout.Numbers(protocol).Select((name, i) => (name, (scale.Mean[i], scale.Deviation[i])))
                     .ToImmutableDictionary(s => s.name, s => s.Item2),

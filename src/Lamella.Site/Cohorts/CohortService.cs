@@ -122,8 +122,13 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
         return all;
     }
 
-    private static bool? Contains(SiteCohort cohort, CohortDescription? found, string patient) =>
-        found?.Patients.Contains(cohort.NameOf(patient));
+    /// <summary>Gets whether a patient is in a cohort's table, or was when a study used it; null if the table is unreadable.</summary>
+    private bool? Contains(SiteCohort cohort, CohortDescription? found, string patient)
+    {
+        if (found is null)
+            return null;
+        return found.Patients.Contains(cohort.NameOf(patient)) || new UpdateOrigins(folder).WasDrawn([cohort], patient);
+    }
 
     /// <param name="nameKey">Key for the patients' pseudonyms; null for none.</param>
     /// <param name="use">The study that uses the cohort; null for none.</param>

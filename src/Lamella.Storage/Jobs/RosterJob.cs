@@ -29,7 +29,7 @@ internal sealed record RosterList(string Title, ImmutableArray<string> Summary, 
         var text = new StringBuilder("patient,slide,used,set,fold,reason\n");
         foreach (var row in Rows)
         {
-            string[] cells = [row.Patient, row.Slide, row.Reason.Length == 0 ? "yes" : "no", row.Set, $"{row.Fold}", row.Reason];
+            string[] cells = [row.Patient, row.Slide, row.IsUsed ? "yes" : "no", row.Set, $"{row.Fold}", row.Reason];
             text.AppendJoin(',', cells.Select(CsvCell.Write)).Append('\n');
         }
 
@@ -39,5 +39,9 @@ internal sealed record RosterList(string Title, ImmutableArray<string> Summary, 
 
 /// <summary>A slide of a roster, or a patient in a study without slides.</summary>
 /// <param name="Fold">The fold that tests the patient under the first seed, from 1.</param>
-/// <param name="Reason">Why it is left out; empty if it is used.</param>
-internal sealed record RosterRow(string Patient, string Slide, string Set, int? Fold, string Reason);
+/// <param name="Reason">Why it is left out; for a used one, what has changed since the study.</param>
+internal sealed record RosterRow(string Patient, string Slide, string Set, int? Fold, string Reason)
+{
+    [JsonIgnore]
+    public bool IsUsed => Set.Length > 0;
+}

@@ -15,11 +15,27 @@ internal static class RosterLister
             summary.AddRange(StudyPatients.ListChanges(job.Study, job.Map, cohort));
 
         var rows = RosterRows.List(cohort, protocol.Seeds[0]).Concat(ListOtherSlides(job.Map, cohort));
+        if (job.Study.Roster is { } roster)
+        {
+            var changes = new RosterReader(roster, protocol, site.Id, job.Map, "/").ListChanges().Distinct();
+            rows = MarkChanges(rows, cohort, changes.ToLookup(found => found.Patient, found => found.Change));
+        }
+
         var list = new RosterList(protocol.Title, [.. summary], [.. rows]);
         if (job.Output is null)
             return list;
         DurableFile.ReplacePrivate(Path.Combine(job.Output, RosterJob.FileName), file => file.Write(Encoding.UTF8.GetBytes(list.ToCsv())));
         return list with { Rows = [] };
+    }
+
+    private static IEnumerable<RosterRow> MarkChanges(IEnumerable<RosterRow> rows, Cohort cohort, ILookup<string, string> changes)
+    {
+        var present = cohort.Patients.Select(patient => patient.Id).ToHashSet();
+        foreach (var row in rows)
+        {
+            var isChanged = changes.Contains(row.Patient) && (row.IsUsed || !present.Contains(row.Patient));
+            yield return isChanged ? row with { Reason = $"changed since the study: {string.Join("; ", changes[row.Patient])}" } : row;
+        }
     }
 
     /// <summary>Lists the slides that the study never judged. Those of withdrawn patients are listed nowhere.</summary>

@@ -39,8 +39,8 @@ public sealed class RosterTests : SlideCohortTests
 
         var expected = RosterRows.List(original, 1).Where(row => row.Patient is not ("case12" or "case13"));
         Assert.Equal(expected, RosterRows.List(Open().Read(1, Site), 1));
-        Assert.Matches("2 patients.*missing.*1 patient.*differ.*1 slide.*replaced.*1 slide.*another patient or none",
-            string.Concat(Open().DescribeChanges()));
+        Assert.Matches("case10.*differ.*case13.*missing.*case11.*another patient.*case14.*replaced", string.Concat(Open().ListChanges()));
+        Assert.Contains(Open().DescribeChanges(), line => line.Contains("2 patients") && line.Contains("missing"));
     }
 
     [Fact]

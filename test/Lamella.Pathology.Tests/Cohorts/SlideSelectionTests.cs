@@ -83,6 +83,24 @@ public sealed class SlideSelectionTests : SlideCohortTests
     }
 
     [Fact]
+    public void A_column_of_ticks_leaves_out_the_slides_without_one()
+    {
+        Write("patients.csv", "id,slide,best,relapse\na,a1,x,yes\na,a2,,yes\nb,b1,,no\nb,b2,X,no");
+        Filter("best", "x");
+
+        Assert.Equal("a1 b2", Used(Read()));
+    }
+
+    [Fact]
+    public void A_column_of_stains_needs_no_map_and_dates_are_not_quoted()
+    {
+        Write("patients.csv", "id,slide,kleuring,taken,relapse\na,a1,HE,2021-03-01,yes\na,a2,PAS,2021-03-01,yes\na,a3,HE,2021-09-02,yes");
+
+        Assert.Equal("a1 a3", Used(Read()));
+        Assert.Matches("differ in 'taken'[^0-9]*$", Assert.Single(Read().SlideWarnings));
+    }
+
+    [Fact]
     public void A_criterion_keeps_the_row_that_has_only_the_outcome()
     {
         Write("patients.csv", "id,slide,specimen,relapse\na,,,yes\na,a1,core,\na,a2,excision,\nb,,,no\nb,b1,core,");

@@ -47,5 +47,11 @@ public sealed class EarlierApprovalTests : FolderTests
         }
 
         Assert.Equal(lost, (await BeginAsync())!.Roster.CountLeftOut());
+
+        // A patient who took part can withdraw after the hospital has deleted the rows.
+        cohorts.AddOrigin(new RunId(study.Study, "FedAvg", 1), "update", study.Protocol, new SiteId("north"), cohort);
+        await File.WriteAllLinesAsync(PathOf("t.csv"), rows.Skip(2).Prepend("id,slide,taken,response"));
+        cohorts.Exclude("all", new CohortExclusion("p0", "Steward", "withdrawn", DateTimeOffset.UnixEpoch));
+        Assert.Equal(14, new StudyRosters(folder).Find(study.Study)!.Roster.Slides.Length);
     }
 }

@@ -63,7 +63,7 @@ internal static partial class ParticipationSection
         {
             var owners = sites.FindAll(site => site.Notes.Contains(note));
             var isCommon = owners.Count > 1 && owners.Count == sites.Count;
-            var names = isCommon ? "All hospitals" : view.JoinNames(owners.Select(site => site.Site));
+            var names = isCommon ? "Each hospital" : view.JoinNames(owners.Select(site => site.Site));
             items.Add(El("li", $"{names}: {note}"));
         }
 

@@ -19,7 +19,7 @@ internal static partial class OpenOutcomes
         var keys = column.Select(CodeNormaliser.KeyOf).ToList();
         var hasAnswers = isEvent || keys.Exists(Answer().IsMatch);
         var steps = keys.Where(key => !Placeholder().IsMatch(key)).Select(key => NumberCell.Parse(key, '.')).Where(double.IsFinite);
-        var isShortScale = steps.All(step => step is >= 0 and <= MaxStep && double.IsInteger(step));
+        var isShortScale = steps.All(step => step is >= -1 and <= MaxStep && double.IsInteger(step));
         return [.. column.Where(cell => IsOpen(CodeNormaliser.KeyOf(cell)))];
 
         bool IsOpen(string key)
@@ -53,7 +53,7 @@ internal static partial class OpenOutcomes
         + @"|unclear|uncertain|equivocal|offen|unklar|fehlt|fehlend|ausstehend|inconnue?|en attente|desconocido|pendiente|onbekend"
         + @"|no (data|information|result|answer|assessment)|(test|assay) failed|insufficient (tissue|material|sample|data)"
         + @"|(not yet|cannot be|could not be|unable to|to be) .*|(asked but|status|outcome|response) unknown)\z"
-        + @"|\b(pending|awaiting|awaited|indeterminate|undetermined|inconclusive|unavailable|not asked"
+        + @"|\b(pending|awaiting|awaited|indeterminate|undetermined|inconclusive|unavailable|not (asked|graded|staged|scored)"
         + @"|(not?|non|un|in) ?([e\u00e9]valua|assess|valutab)\w*|nicht (beurteil|auswert|bewert|erhoben|untersucht|bestimm)\w*)\b")]
     private static partial Regex Phrase();
 

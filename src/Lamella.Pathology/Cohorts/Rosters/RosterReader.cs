@@ -29,16 +29,16 @@ internal sealed class RosterReader
         MapValidator.Check(protocol, map, problems);
         var joined = new JoinedTables(folder, map, problems, []);
         EligiblePatients.SelectRows(protocol, map, joined);
-        ids = joined.Patients.Union(map.Without).ToDictionary(roster.NameOf);
+        if (!roster.Slides.IsEmpty)
+            listed = ListedSlides.Read(folder, map, joined.SlideTable);
+        ids = joined.Patients.Union(map.Without).Union(listed.Select(slide => slide.Patient)).ToDictionary(roster.NameOf);
         var removed = roster.Patients.Where(patient => patient.Stamp is null).Select(patient => IdOf(patient.Name));
         this.map = map with { Without = [.. map.Without.Union(removed)] };
         var present = roster.Patients.Select(patient => IdOf(patient.Name)).Intersect(joined.Patients);
         patients = PatientValues.Read(protocol, map, joined, present, problems, []).ToDictionary(patient => patient.Id);
         problems.ThrowIfAny();
-        if (roster.Slides.IsEmpty)
-            return;
-        listed = ListedSlides.Read(folder, map, joined.SlideTable);
-        FindSlides(unlisted: ListedSlides.Read(folder, map, table: null));
+        if (!roster.Slides.IsEmpty)
+            FindSlides(unlisted: ListedSlides.Read(folder, map, table: null));
     }
 
     /// <exception cref="LamellaException">The study did not run with this seed.</exception>
@@ -66,29 +66,31 @@ internal sealed class RosterReader
         return Withdrawals.Apply(cohort, map, draws);
     }
 
-    /// <summary>Describes what has happened to the study's own rows and bags. The protocol must be that of the whole study.</summary>
-    public IEnumerable<string> DescribeChanges()
+    /// <summary>Counts the patients with each of the <see cref="ListChanges"/>.</summary>
+    public IEnumerable<string> DescribeChanges() => ListChanges().Distinct().CountBy(found => found.Change)
+        .Select(same => $"The data of {Readable.Counted(same.Value, "patient")} have changed since the study: {same.Key}.");
+
+    /// <summary>Lists what has happened to the study's own rows and bags. The protocol must be that of the whole study.</summary>
+    public IEnumerable<(string Patient, string Change)> ListChanges()
     {
-        var consenting = roster.Patients.RemoveAll(patient => map.Without.Contains(IdOf(patient.Name)));
-        var found = consenting.RemoveAll(patient => !patients.ContainsKey(IdOf(patient.Name)));
-        if (found.Length < consenting.Length)
-            yield return Describe(consenting.Length - found.Length, "patient", "row, outcome or bag is missing, so they are left out");
-        var edited = found.Count(patient => patient.Stamp != RosterWriter.StampOf(roster.Key, patients[IdOf(patient.Name)]));
-        if (edited > 0)
-            yield return Describe(edited, "patient", "values or outcomes differ, and the present ones are used");
+        foreach (var recorded in roster.Patients.Where(patient => !map.Without.Contains(IdOf(patient.Name))))
+        {
+            var id = IdOf(recorded.Name);
+            if (!patients.TryGetValue(id, out var patient))
+                yield return (id, "a row, outcome or bag is missing, so its patient is left out");
+            else if (recorded.Stamp != RosterWriter.StampOf(roster.Key, patient))
+                yield return (id, "values or outcomes differ, and the present ones are used");
+        }
 
-        var used = slides.FindAll(slide => slide.IsUsed && patients.ContainsKey(slide.Patient));
         var stamps = roster.Slides.ToLookup(slide => slide.Name, slide => slide.Stamp);
-        var replaced = used.Count(slide => !stamps[roster.NameOf(slide.Slide)].Contains(RosterWriter.StampOf(slide)));
-        if (replaced > 0)
-            yield return Describe(replaced, "slide", "the bag was replaced, and the present one is used");
         var owners = listed.ToLookup(slide => slide.Slide, slide => slide.Patient);
-        var moved = used.Count(slide => !owners[slide.Slide].Contains(slide.Patient, ComposedText.Comparer));
-        if (moved > 0)
-            yield return Describe(moved, "slide", "the table names another patient or none, but the study's patient is used");
-
-        static string Describe(int count, string noun, string change) =>
-            $"The data of {Readable.Counted(count, noun)} have changed since the study: {change}.";
+        foreach (var slide in slides.Where(slide => slide.IsUsed))
+        {
+            if (!stamps[roster.NameOf(slide.Slide)].Contains(RosterWriter.StampOf(slide)))
+                yield return (slide.Patient, "a bag was replaced, and the present one is used");
+            if (!owners[slide.Slide].Contains(slide.Patient, ComposedText.Comparer))
+                yield return (slide.Patient, "the table gives a slide to another patient or none, but it stays as in the study");
+        }
     }
 
     /// <param name="unlisted">All bags by their names, because a slide stays in the study when the slide table drops it.</param>

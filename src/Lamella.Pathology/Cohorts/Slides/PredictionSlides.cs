@@ -21,7 +21,7 @@ internal static class PredictionSlides
         var joined = new JoinedTables(folder, map, problems, []);
         NoteUnchecked(EligiblePatients.SelectRows(protocol, map, joined), notes);
         var selection = new SlideSelection(protocol, map, folder, joined);
-        selection.Report(joined.Patients, problems, notes);
+        notes.AddRange(selection.Review(joined.Patients, problems));
         problems.ThrowIfAny();
         if (selection.Slides.Count == 0)
             return null;
@@ -38,6 +38,6 @@ internal static class PredictionSlides
     private static void NoteUnchecked(IEnumerable<Criterion> criteria, List<string> notes)
     {
         foreach (var criterion in criteria.Where(criterion => SlideColumns.DescribesSlides(criterion.Variable)))
-            notes.Add($"The study used only slides with {criterion.Describe()}. No table states that here, so all slides are used.");
+            notes.Add($"The study used only slides with {criterion.Describe()}. No table states that here, so it is not checked.");
     }
 }

@@ -10,7 +10,7 @@ internal sealed class SlideRows
     private const int MaxSampled = 100;
 
     private readonly JoinedTables joined;
-    private readonly string? column;
+    private readonly Lazy<string?> column;
     private readonly bool isSlideTable;
 
     public SlideRows(JoinedTables joined, DelimitedTable table, SiteMap map, IEnumerable<StudySlide> slides)
@@ -18,17 +18,38 @@ internal sealed class SlideRows
         this.joined = joined;
         Table = table;
         isSlideTable = table == joined.SlideTable;
-        if (map.Slides is { } named)
-            column = isSlideTable ? named.Slide : FindColumn(slides);
+        var patients = slides.GroupBy(slide => slide.Patient).Where(own => joined.AllRowsOf(table, own.Key).Count > 0).ToList();
+        column = new(() => isSlideTable || map.Slides is null ? map.Slides?.Slide : FindColumn([.. patients.Take(MaxSampled)]));
+        var withSeveral = patients.FindAll(own => own.Count() > 1);
+        var conditions = joined.ConditionsOf(table).Select(c => MarksSlides(c, withSeveral) ? c with { DividesPatients = true } : c);
+        Conditions = [.. conditions.Where(condition => condition.SelectsSlides)];
     }
 
     public DelimitedTable Table { get; }
 
     /// <summary>Gets whether the table's rows say which slide they are about.</summary>
-    public bool NamesSlides => column is not null;
+    public bool NamesSlides => column.Value is not null;
+
+    /// <summary>Gets the conditions that choose among a patient's slides by this table.</summary>
+    public List<RowCondition> Conditions { get; }
 
     /// <summary>Gets the rows that name a slide, selected or not.</summary>
-    public List<TableRow> Of(StudySlide slide) => column is null ? [] : Find(slide, column);
+    public List<TableRow> Of(StudySlide slide) => column.Value is { } names ? Find(slide, names) : [];
+
+    /// <summary>Lists the different values that some rows state in a column.</summary>
+    public List<string> ListValues(string name, IEnumerable<TableRow> rows) =>
+        [.. rows.Select(row => Table.Cell(row, name)).Where(cell => cell.Length > 0 && !MissingValue.IsUsualMark(cell, []))
+            .DistinctBy(CodeNormaliser.KeyOf)];
+
+    /// <summary>Gets whether a condition's column ticks some slides of a patient, and is empty for the others.</summary>
+    private bool MarksSlides(RowCondition condition, List<IGrouping<string, StudySlide>> patients)
+    {
+        // A column with several values, such as the hospital, may be stated once for all slides of a patient.
+        if (patients.Count == 0 || !(condition.IsAboutSlides || ListValues(condition.Column, Table.Rows).Count == 1))
+            return false;
+        bool IsTicked(StudySlide slide) => Of(slide).Exists(row => condition.Judge(row) is true);
+        return patients.Exists(own => own.Any(IsTicked) && own.Any(slide => !IsTicked(slide) && Of(slide).Count > 0));
+    }
 
     private List<TableRow> Find(StudySlide slide, string candidate) =>
         joined.AllRowsOf(Table, slide.Patient).FindAll(row => IsNameOf(slide, Table.Cell(row, candidate)));
@@ -36,10 +57,8 @@ internal sealed class SlideRows
     private bool IsNameOf(StudySlide slide, string cell) =>
         isSlideTable ? SlideOwnerTable.NameIn(cell) == slide.Slide : KeyOf(cell, slide) == KeyOf(slide.Name, slide);
 
-    private string? FindColumn(IEnumerable<StudySlide> slides)
+    private string? FindColumn(List<IGrouping<string, StudySlide>> patients)
     {
-        var patients = slides.GroupBy(slide => slide.Patient).Where(own => joined.AllRowsOf(Table, own.Key).Count > 0)
-            .Take(MaxSampled).ToList();
         int CountNamed(string candidate) => patients.Count(own => own.Any(slide => Find(slide, candidate).Count > 0));
 
         // Slides with small numbers for names match some cells of any column, but not those of most patients.

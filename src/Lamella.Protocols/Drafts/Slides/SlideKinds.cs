@@ -7,15 +7,14 @@ internal static partial class SlideKinds
 {
     public static bool AreStatedIn(DraftColumn column)
     {
-        var words = ColumnName.ToWords(column.Name);
         var (type, codes) = DraftGuess.TypeOf(column);
         if (codes.Any(code => SlideColumns.IsFirstSpecimen(code) || SlideColumns.IsOtherSpecimen(code)))
             return true;
-        if (Harmless().IsMatch(words))
+        if (SlideColumns.IsTechnical(column.Name))
             return false;
         if (DraftGuess.HoldsDates(column))
             return true;
-        if (TimeName().IsMatch(words))
+        if (SlideColumns.IsTime(column.Name))
             return type != "text";
 
         // A laboratory calls the parts of one case specimen A, B and C.
@@ -29,13 +28,6 @@ internal static partial class SlideKinds
         var early = notLate.FindAll(SlideColumns.IsFirstSpecimen);
         return early.Count > 0 && early.Count < byFrequency.Count ? early : [notLate.FirstOrDefault(byFrequency[0])];
     }
-
-    [GeneratedRegex(@"scan|digiti|upload|export|creat|modif|stain(ed|ing)? (date|on)|fixation"
-        + @"|\b(block|cassette|section|level|cut|file)\b")]
-    private static partial Regex Harmless();
-
-    [GeneratedRegex(@"\b(time ?point|timing|zeitpunkt|visit|phase|cycle|days?|weeks?|months?|year|(pre|post) ?treat\w*|treated)\b")]
-    private static partial Regex TimeName();
 
     [GeneratedRegex(@"^([A-Z][0-9]*|[IV]+)\z")]
     private static partial Regex Part();

@@ -70,7 +70,16 @@ public class ExpiryTests
         };
         await federation.BeginAsync();
         var first = study.Hospitals.ToDictionary(h => h.Site, h => federation.SiteOf(h.Site).Thumbprint);
-        var run = await federation.EndAsync();
+
+        // If the clock jumps in the middle of a hello, the site must reconnect after a pause. Without rounds, nothing else ends that.
+        var ending = federation.EndAsync();
+        while (await Task.WhenAny(ending, Task.Delay(TimeSpan.FromMilliseconds(200))) != ending)
+        {
+            if (study.Hospitals.Any(hospital => federation.HostOf(hospital.Site).Disconnection is not null))
+                time.Advance(TimeSpan.FromSeconds(1));
+        }
+
+        var run = await ending;
 
         Assert.Equal((RunStatus.Completed, simulated.Result.Model), (run.Status, run.Model));
         await Eventually.HoldsAsync(() => study.Hospitals.All(h => federation.SiteOf(h.Site).Thumbprint != first[h.Site]));
