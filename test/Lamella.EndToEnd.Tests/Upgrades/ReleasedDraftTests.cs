@@ -43,6 +43,13 @@ public sealed class ReleasedDraftTests
         await using var federation = folders.InstallMasked();
         var north = federation.PathOf("north");
         await federation.StartAsync();
+
+        // The coordinator holds the proposal back until every site has connected with its new version.
+        await Eventually.HoldsAsync(async () =>
+        {
+            var status = await DeployedConsortium.DoAsync("coordinator", "status", federation.Coordinator);
+            return status.AsSpan().Count($"connected; Lamella {ProtocolVersion.Current.Program}") == federation.Sites.Length;
+        });
         await DeployedConsortium.DoAsync("study", "propose", federation.PathOf("masked.yaml"), "--at", federation.Coordinator,
             "--purpose", "a test", "--by", "test", "--set", "study=tallied", "analyses={}");
         Task<string> GetStatusAsync() => DeployedConsortium.DoAsync("study", "status", "tallied", "--at", federation.Coordinator);

@@ -30,7 +30,10 @@ internal sealed class AdjustmentText(StudyProtocol model, ImmutableArray<string>
             yield return $"Only the clinical model\u2019s score accounts for {List(gain.Mirror.LeftOut)}.";
 
         var used = gain.Mirror.Variables.Concat(model.Task.OutcomeVariables).Concat((model.Include ?? []).Select(rule => rule.Variable));
-        ImmutableArray<string> unused = [.. model.Dictionary.Select(variable => variable.Name).Except(used)];
+
+        // The names and kinds of slides are no clinical data.
+        var clinical = model.Dictionary.Where(variable => !IsAboutSlides(variable));
+        ImmutableArray<string> unused = [.. clinical.Select(variable => variable.Name).Except(used)];
         if (!unused.IsEmpty)
             yield return $"It leaves out {ListLabels(unused)}, which no model reads.";
         yield return "Slides can still mirror a value that is missing or was not recorded.";
@@ -44,4 +47,7 @@ internal sealed class AdjustmentText(StudyProtocol model, ImmutableArray<string>
     }
 
     private string ListLabels(ImmutableArray<string> variables) => List([.. variables.Select(new StudyWords(model).LabelOf)]);
+
+    private static bool IsAboutSlides(Variable variable) => variable.Type == VariableType.Text
+        && (variable.Name.StartsWith("slide", StringComparison.OrdinalIgnoreCase) || SlideColumns.DescribesSlides(variable.Name));
 }
