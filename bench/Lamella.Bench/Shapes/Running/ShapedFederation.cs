@@ -60,7 +60,7 @@ internal sealed class ShapedFederation(StudyTrail trail, ShapedDraft draft, User
         foreach (var site in sites)
         {
             if (await terminal.TypeAsync("site", "roster", hosts.PlaceOf(site), ShapedDraft.Name))
-                File.Copy(terminal.LastOutput.Split("Roster: ")[1].Trim(), Path.Combine(trail.Rosters, $"{site}.csv"));
+                File.Copy(terminal.LastOutput.Split("Roster: ")[1].Split('\n')[0], Path.Combine(trail.Rosters, $"{site}.csv"));
         }
 
         if (original is not null)
