@@ -20,9 +20,8 @@ internal static class EncoderAddVerb
         };
         var scaling = new Option<InputScaling?>("--scaling")
         {
-            Description = "How to scale pixels for the encoder: raw (0..255), unit (0..1), or mean and sd of imagenet, hoptimus, clip or "
-                + "half (0.5). "
-                + "Default: as --like or config.json says, else raw."
+            Description = "How to scale pixels for the encoder: raw (0..255), unit (0..1), or mean and sd of imagenet, hoptimus, clip, "
+                + "lunit or half (0.5). Default: as --like or config.json says, else raw."
         };
         var side = new Option<int?>("--input-size")
         {
@@ -42,7 +41,7 @@ internal static class EncoderAddVerb
         command.SetAction((parsed, cancellation) => Task.Run(() =>
         {
             var known = parsed.GetValue(like) is { } model ? KnownEncoder.Find(model) : null;
-            var request = new Request(parsed.GetRequiredValue(file), parsed.GetValue(licence) ?? $"that of {known!.Name}'s publisher",
+            var request = new Request(parsed.GetRequiredValue(file), parsed.GetValue(licence) ?? known!.Licence,
                 parsed.GetValue(name), new EncoderChoices(parsed.GetValue(scaling), known)
                 {
                     InputSide = parsed.GetValue(side),

@@ -20,4 +20,7 @@ public enum InputScaling
 
     /// <summary>As <see cref="ImageNet"/>, with a mean and deviation of .5.</summary>
     Half,
+
+    /// <summary>As <see cref="ImageNet"/>, with Lunit's figures (.70322989 .53606487 .66096631; .21716536 .26081574 .20723464).</summary>
+    Lunit,
 }

@@ -14,6 +14,7 @@ internal sealed record PixelScale(string Name, float Range, float[] Mean, float[
         InputScaling.HOptimus => new("h-optimus", 255, [0.707223f, 0.578729f, 0.703617f], [0.211883f, 0.230117f, 0.177517f]),
         InputScaling.Clip => new("clip", 255, [0.48145466f, 0.4578275f, 0.40821073f], [0.26862954f, 0.26130258f, 0.27577711f]),
         InputScaling.Half => new("half", 255, [0.5f, 0.5f, 0.5f], [0.5f, 0.5f, 0.5f]),
+        InputScaling.Lunit => new("lunit", 255, [0.70322989f, 0.53606487f, 0.66096631f], [0.21716536f, 0.26081574f, 0.20723464f]),
         _ => throw new ArgumentOutOfRangeException(nameof(scaling)),
     };
 

@@ -53,8 +53,12 @@ public sealed record ExtractionContract
     /// <summary>Gets the minimum share of tissue in a tile, 0 to 1. Default: 0.6.</summary>
     public double MinimumTissue { get; init; } = 0.6;
 
-    /// <summary>Gets the maximum number of tiles per slide, drawn at random; 0 for all. Default: 10,000.</summary>
+    /// <summary>Gets the maximum number of tiles per slide; 0 for all. Default: 10,000.</summary>
     public int MaxTiles { get; init; } = 10_000;
+
+    /// <summary>Gets how these are chosen. Default: at random, which the file does not state.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public TileSampling Sampling { get; init; }
 
     /// <summary>Gets the seed for drawing tiles.</summary>
     public ulong Seed { get; init; } = 1;
@@ -134,9 +138,16 @@ public sealed record ExtractionContract
         TileSize = TileSize,
         Preprocessing = $"slide, rgb {PixelScale.Of(Scaling).Name}, resampled exactly, "
             + $"tissue {WordOf(Tissue)} {MinimumTissue:R}, "
-            + $"at most {MaxTiles} seed {Seed}, {StainWords()}{DefectWords()}{(Precision == EncoderPrecision.Int8 ? ", int8" : "")}",
+            + $"at most {MaxTiles}{SamplingWords()} seed {Seed}, {StainWords()}{DefectWords()}{PrecisionWords()}",
         Dimension = dimension,
     };
+
+    /// <summary>Gets the same contract with the tiles of a budget.</summary>
+    internal ExtractionContract WithBudget(TileBudget budget) => this with { MaxTiles = budget.MaxTiles, Sampling = budget.Sampling };
+
+    private string SamplingWords() => Sampling == TileSampling.Spread ? " spread" : "";
+
+    private string PrecisionWords() => Precision == EncoderPrecision.Float32 ? "" : $", {WordOf(Precision)}";
 
     private string StainWords() => NormaliseTo is not { } stain ? "stain as it is" : "macenko to "
         + $"{string.Join(' ',
@@ -146,6 +157,14 @@ public sealed record ExtractionContract
         : $", without {string.Join(' ', defects.Distinct().Order().Select(WordOf))}";
 
     // These words are part of the contract's hash.
+    internal static string WordOf(EncoderPrecision precision) => precision switch
+    {
+        EncoderPrecision.Float32 => "float32",
+        EncoderPrecision.Int8 => "int8",
+        EncoderPrecision.Fast8 => "fast8",
+        _ => throw new ArgumentOutOfRangeException(nameof(precision)),
+    };
+
     private static string WordOf(TissueMethod method) => method switch
     {
         TissueMethod.Otsu => "otsu",

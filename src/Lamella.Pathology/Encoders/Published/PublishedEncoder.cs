@@ -55,12 +55,12 @@ internal sealed record PublishedEncoder(byte[] Model, InputScaling Scaling, int 
         };
     }
 
-    /// <summary>Figures that have no name become part of the graph, and so do those of <see cref="InputScaling.Half"/>.</summary>
+    /// <summary>Figures that have no name become part of the graph, and so do two named ones, whose encoders keep their hashes.</summary>
     private static (OnnxValue Tiles, InputScaling Scaling) AddInput(EncoderGraph encoder, int side, PixelScale scale)
     {
         var tiles = encoder.Graph.AddInput("tiles", null, 3, side, side);
         foreach (var scaling in Enum.GetValues<InputScaling>()
-            .Where(named => named != InputScaling.Half && PixelScale.Of(named).Matches(scale)))
+            .Where(named => named is not (InputScaling.Half or InputScaling.Lunit) && PixelScale.Of(named).Matches(scale)))
             return (tiles, scaling);
 
         return ((tiles - encoder.Add(scale.Mean, 3, 1, 1)) / encoder.Add(scale.Deviation, 3, 1, 1), InputScaling.Unit);

@@ -1,6 +1,6 @@
 namespace Lamella.Pathology;
 
-/// <summary>A pathology encoder as its publisher describes it; docs/guides/researcher/encoders.md names the sources.</summary>
+/// <summary>The architecture of a named encoder; docs/guides/researcher/encoders.md names the sources.</summary>
 /// <param name="InputSide">Side in pixels of what the model takes.</param>
 /// <param name="Dimension">Features per tile.</param>
 /// <param name="TileSize">Side in pixels of the tiles to cut, at <see cref="MicronsPerPixel"/>; they are resized to the input.</param>
@@ -20,95 +20,116 @@ public sealed record KnownEncoder(string Name, int InputSide, int Dimension, Inp
 
     private static readonly ModelSettings Optimus = Vit(24, new(1536, Patch: 14, Registers: 4, IsGated: true, HasLayerScale: true));
 
+    private static readonly ModelSettings SmallVit = Vit(6, new(384, Patch: 16, Registers: 0, IsGated: false, HasLayerScale: false));
+
     public static IReadOnlyList<KnownEncoder> All { get; } =
     [
         new("UNI", 224, 1024, InputScaling.ImageNet, 256, ClassToken)
         {
-            Repository = "MahmoodLab/UNI",
             Blocks = 24,
             Settings = Vit(16, new(1024, Patch: 16, Registers: 0, IsGated: false, HasLayerScale: true)),
         },
         new("UNI2-h", 224, 1536, InputScaling.ImageNet, 256, ClassToken)
         {
-            Repository = "MahmoodLab/UNI2-h",
             Blocks = 24,
             Settings = Vit(24, new(1536, Patch: 14, Registers: 8, IsGated: true, HasLayerScale: true)),
         },
         new("Virchow", 224, 2560, InputScaling.ImageNet, 224, ClassAndMean)
         {
-            Repository = "paige-ai/Virchow",
             Blocks = 32,
             Settings = Virchow(registers: 0),
         },
         new("Virchow2", 224, 2560, InputScaling.ImageNet, 224, ClassAndMean)
         {
-            Repository = "paige-ai/Virchow2",
             Blocks = 32,
             Settings = Virchow(registers: 4),
         },
         new("H-optimus-0", 224, 1536, InputScaling.HOptimus, 224, ClassToken)
         {
-            Repository = "bioptimus/H-optimus-0",
             Blocks = 40,
             Settings = Optimus,
         },
         new("H-optimus-1", 224, 1536, InputScaling.HOptimus, 224, ClassToken)
         {
-            Repository = "bioptimus/H-optimus-1",
             Blocks = 40,
             Settings = Optimus,
         },
         new("Phikon", 224, 768, InputScaling.ImageNet, 224, ClassToken)
         {
-            Repository = "owkin/phikon",
             Blocks = 12,
             Settings = Vit(12, new(768, Patch: 16, Registers: 0, IsGated: false, HasLayerScale: false)) ,
             LegacyEpsilon = 1e-12f,
         },
         new("Phikon-v2", 224, 1024, InputScaling.ImageNet, 224, ClassToken)
         {
-            Repository = "owkin/phikon-v2",
             Blocks = 24,
             Settings = Vit(16, new(1024, Patch: 16, Registers: 0, IsGated: false, HasLayerScale: true))
                 with { Resize = TileFilter.Bicubic },
         },
         new("Prov-GigaPath", 224, 1536, InputScaling.ImageNet, 224, ClassToken)
         {
-            Repository = "prov-gigapath/prov-gigapath",
             Blocks = 40,
             Settings = Vit(24, new(1536, Patch: 16, Registers: 0, IsGated: true, HasLayerScale: true))
                 with { Resize = TileFilter.Bicubic },
         },
         new("Midnight", 224, 1536, InputScaling.Half, 224, ClassToken)
         {
-            Repository = "kaiko-ai/midnight",
             Blocks = 40,
             Settings = Vit(24, new(1536, Patch: 14, Registers: 0, IsGated: true, HasLayerScale: true))
                 with { Side = 224, SmoothsPositions = false },
         },
         new("ResNet-50", 224, 2048, InputScaling.ImageNet, 224, "mean of the last stage")
         {
-            Repository = "timm/resnet50.tv_in1k",
             Blocks = 16,
             Settings = new(),
         },
         new("ResNet-50-TRIDENT", 224, 1024, InputScaling.ImageNet, 256, "mean of the third stage")
         {
-            Repository = "timm/resnet50.tv_in1k",
             Blocks = 13,
             Settings = new() { Stages = 3 },
         },
         new("CONCH", 448, 512, InputScaling.Clip, 512, "image embedding before the projection, not normalised"),
+        new("H0-mini", 224, 768, InputScaling.HOptimus, 224, ClassToken)
+        {
+            Blocks = 12,
+            Settings = Vit(12, new(768, Patch: 14, Registers: 4, IsGated: true, HasLayerScale: true))
+                with { Side = 224, Resize = TileFilter.Bicubic },
+        },
+        new("GigaPath-Flash", 224, 384, InputScaling.ImageNet, 224, ClassToken)
+        {
+            Blocks = 12,
+            Settings = Vit(6, new(384, Patch: 16, Registers: 0, IsGated: true, HasLayerScale: true))
+                with { Resize = TileFilter.Bicubic },
+        },
+        new("Kaiko-S", 224, 384, InputScaling.Half, 224, ClassToken)
+        {
+            Blocks = 12,
+            Settings = SmallVit,
+        },
+        new("Lunit-S", 224, 384, InputScaling.Lunit, 224, ClassToken)
+        {
+            Blocks = 12,
+            Settings = SmallVit,
+        },
+        new("DINOv2-S", 224, 384, InputScaling.ImageNet, 224, ClassToken)
+        {
+            Blocks = 12,
+            Settings = Vit(6, new(384, Patch: 14, Registers: 0, IsGated: false, HasLayerScale: true))
+                with { Side = 224, SmoothsPositions = false, Resize = TileFilter.Bicubic },
+        },
     ];
 
     /// <summary>Gets the name of its weights on huggingface.co; null if it can only be added as an ONNX file.</summary>
-    public string? Repository { get; private init; }
+    public string? Repository => EncoderCatalogue.Find(Name) is { NeedsOnnx: false } named ? named.Repository : null;
 
     /// <summary>Gets the number of its blocks; null if it can only be added as an ONNX file.</summary>
     public int? Blocks { get; private init; }
 
     /// <summary>Gets the names of those whose published weights can be added.</summary>
     internal static string Names => string.Join(", ", All.Where(known => known.Settings is not null).Select(known => known.Name));
+
+    /// <summary>Gets the licence of its weights.</summary>
+    internal string Licence => EncoderCatalogue.Find(Name)!.Licence.Name;
 
     internal ModelSettings? Settings { get; private init; }
 
@@ -121,8 +142,7 @@ public sealed record KnownEncoder(string Name, int InputSide, int Dimension, Inp
 
     /// <exception cref="LamellaException">No encoder has that name.</exception>
     public static KnownEncoder Find(string name) =>
-        All.FirstOrDefault(known => Plain(known.Name) == Plain(name) || Plain(known.Name) == "PROV" + Plain(name)
-            || Plain(known.Name) + "12K" == Plain(name))
+        All.FirstOrDefault(known => known.Name == EncoderCatalogue.Find(name)?.Name)
             ?? throw new LamellaException(ErrorCodes.UsageWrong, $"Unknown model: '{name}'.",
                 $"Use one of these: {string.Join(", ", All.Select(known => known.Name))}. For another model, leave out --like.");
 
@@ -150,7 +170,4 @@ public sealed record KnownEncoder(string Name, int InputSide, int Dimension, Inp
     { Pooling = TokenPooling.ClassAndMean, Resize = TileFilter.Bicubic };
 
     private static ModelSettings Vit(int heads, VitShape shape) => new() { Heads = heads, Vit = shape };
-
-    /// <summary>Letter case and punctuation do not count.</summary>
-    private static string Plain(string name) => string.Concat(name.Where(char.IsLetterOrDigit)).ToUpperInvariant();
 }

@@ -45,9 +45,13 @@ public sealed record RegisteredEncoder
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Notes { get; init; }
 
-    /// <summary>Gets its faster variant; null if it has none.</summary>
+    /// <summary>Gets its variant in <see cref="EncoderPrecision.Int8"/>; null if it has none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Int8Variant? Int8 { get; init; }
+
+    /// <summary>Gets its variant in <see cref="EncoderPrecision.Fast8"/>; null if it has none, as in records of release 0.3.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Int8Variant? Fast8 { get; init; }
 
     /// <summary>Gets when the encoder was added.</summary>
     public required DateTimeOffset AddedAt { get; init; }

@@ -1,0 +1,11 @@
+namespace Lamella.Federation;
+
+/// <summary>How tiles are chosen from a slide that has more than a contract allows.</summary>
+public enum TileSampling
+{
+    /// <summary>Every set of tiles is equally likely, so some lie close together and leave gaps elsewhere.</summary>
+    Random,
+
+    /// <summary>The tissue is divided into compact parts of equal area, and each gives one tile.</summary>
+    Spread,
+}
