@@ -1,6 +1,6 @@
 namespace Lamella.Storage;
 
-/// <summary>Locates the files of a slide store for a site, which opens none of them.</summary>
+/// <summary>Locates the files of a slide store for a site, which opens only the contract.</summary>
 public static class SlideStoreFolder
 {
     public const string BagsName = "bags";
@@ -23,10 +23,33 @@ public static class SlideStoreFolder
     /// <summary>Endings of bags, the preferred one first.</summary>
     internal static readonly string[] BagEndings = [".h5", TensorEnding, ArrayEnding];
 
+    private const int MaxContractBytes = 4 << 20;
+
     private static readonly string[] ClamFolders = ["h5_files", "pt_files"];
 
     /// <summary>Gets whether a folder is a slide store, complete or not.</summary>
     public static bool IsStore(string folder) => File.Exists(Path.Combine(folder, ContractName));
+
+    /// <summary>Reads a store's contract; null if it is missing or unreadable.</summary>
+    /// <param name="dimension">The encoder's number of features, which the file does not state.</param>
+    internal static StudyExtraction? ReadExtraction(string store, int dimension) =>
+        ReadContract(Path.Combine(store, ContractName), dimension);
+
+    /// <inheritdoc cref="ReadExtraction"/>
+    internal static StudyExtraction? ReadContract(string file, int dimension)
+    {
+        // A worker may have written the file, so a link or a pipe is not followed.
+        if (new FileInfo(file) is not { Exists: true, LinkTarget: null, Length: > 0 and <= MaxContractBytes })
+            return null;
+        try
+        {
+            return ContractText.Read(File.ReadAllText(file), dimension);
+        }
+        catch (Exception fault) when (fault is JsonException or ArgumentException or IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
+    }
 
     /// <summary>Gets where the bags are in a store, in a folder in CLAM's layout, or in one that has nothing else.</summary>
     public static string BagsIn(string folder) => IsStore(folder) ? Path.Combine(folder, BagsName)

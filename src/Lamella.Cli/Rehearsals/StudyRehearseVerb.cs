@@ -45,7 +45,7 @@ internal static class StudyRehearseVerb
         var data = Path.Combine(own, "data");
         foreach (var site in protocol.Sites)
             new MadeUpPatients(protocol, site.Id).Write(Path.Combine(data, site.Id.Value), count);
-        string[] anyContract = protocol.Inputs.Bags is null ? [] : ["inputs.bags.contractSha256=~"];
+        string[] anyContract = protocol.Inputs.Bags is null ? [] : ["inputs.bags.contractSha256=~", "inputs.bags.extraction=~"];
         var options = new SimulationOptions
         {
             Output = Path.Combine(own, "results"),

@@ -223,7 +223,8 @@ public static partial class ProtocolYaml
     /// Gets the entries that say something, in reading order. Files leave out empty texts and lists, unless that changes the study.
     /// </summary>
     private static IEnumerable<KeyValuePair<string, JsonNode?>> Entries(JsonObject map) => map
-        .Where(e => e.Value is not null && (e.Key is "hidden" or "adjustFor" || e.Value.ToJsonString() is not ("[]" or "\"\"")))
+        .Where(e => e.Value is not null && (e.Key is "hidden" or "adjustFor" or "leaveOut"
+            || e.Value.ToJsonString() is not ("[]" or "\"\"")))
         .OrderBy(e => Array.IndexOf(Order, e.Key) is var at and >= 0 ? at : Order.Length).ThenBy(e => e.Key, StringComparer.Ordinal);
 
     private static string Scalar(string text) => Plain().IsMatch(text) && !Ambiguous().IsMatch(text)

@@ -13,7 +13,7 @@ internal static class QuestionWords
         ("Outcome", DescribeOutcome(question)),
         ("Patients", DescribePatients(question)),
         ("Variables", string.Join(", ", question.Predictors.Select(variable => variable.Name).DefaultIfEmpty("None"))),
-        ("Slides", question.Encoder is { } encoder ? $"Yes. Encoder: {encoder}" : "None"),
+        ("Slides", question.Encoder is { } encoder ? $"Yes. Encoder: {question.Extraction?.Describe() ?? encoder}" : "None"),
         ("Hospitals", string.Join(", ", question.Sites.Select(site => site.Id))),
     ];
 

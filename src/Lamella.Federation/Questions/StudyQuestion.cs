@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Federation;
 
 /// <summary>
@@ -28,6 +30,10 @@ internal sealed record StudyQuestion
     /// <summary>Gets the encoder with which hospitals are to extract their slides, in words; null for a study without slides.</summary>
     public string? Encoder { get; init; }
 
+    /// <summary>Gets how hospitals are to extract their slides; null without slides, or if the encoder is only named in words.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public StudyExtraction? Extraction { get; init; }
+
     /// <summary>Gets the variables that may predict: those known at diagnosis, unless a criterion leaves only one code.</summary>
     internal ImmutableArray<Variable> Predictors => Dictionary.RemoveAll(v => v.KnownAt != KnownAt.Diagnosis
         || v.Type == VariableType.Text || Task.OutcomeVariables.Contains(v.Name) || ListIncludedCodes(v).Count == 1);
@@ -57,7 +63,8 @@ internal sealed record StudyQuestion
         Include = study.Include,
         Stain = study.Stain,
         Task = study.Task is SurvivalTask task ? new SurvivalTask(task.Time, task.Event) : study.Task,
-        Encoder = study.Inputs.Bags is null ? null : $"as in the study {study.Study}",
+        Encoder = study.Inputs.Bags is { } bags ? bags.Extraction?.Encoder ?? $"as in the study {study.Study}" : null,
+        Extraction = study.Inputs.Bags?.Extraction,
     };
 
     /// <summary>Reads a question from its canonical text; null if this version cannot answer it.</summary>
@@ -95,12 +102,13 @@ internal sealed record StudyQuestion
         Baselines = new BaselineSpec(),
     };
 
-    private string DescribeCounted() => ProtocolEncoding.EncodeText(new { Task, Include, Stain, Encoder, Dictionary });
+    private string DescribeCounted() =>
+        ProtocolEncoding.EncodeText(new { Task, Include, Stain, Encoder, Extraction?.ContractSha256, Dictionary });
 
     /// <summary>A site does not rely on the checks of the coordinator.</summary>
     private bool IsComplete() =>
         this is { Title: not null, Question: not null, Task: not (null or MulticlassTask { Classes.IsEmpty: true }) }
-        && SiteId.IsValid(Study) && Sites.All(site => site is not null)
+        && (Extraction is null || Encoder is not null) && SiteId.IsValid(Study) && Sites.All(site => site is not null)
         && Dictionary.Length <= MaxVariables && Dictionary.All(v => v is { Name: not null, Codes.Length: <= MaxCodes })
         && Dictionary.DistinctBy(v => v.Name).Count() == Dictionary.Length
         && !Task.OutcomeVariables.Concat((Include ?? []).Select(c => c?.Variable)).Except(Dictionary.Select(v => v.Name)).Any();

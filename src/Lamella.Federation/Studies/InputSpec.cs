@@ -84,6 +84,11 @@ public sealed record BagInput
     /// <summary>Gets the hash of the feature contract that all bags must have; empty: that of the first site.</summary>
     public string ContractSha256 { get; init; } = "";
 
+    /// <summary>Gets how hospitals extract bags with that contract; null if the study does not say.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal StudyExtraction? Extraction { get; init; }
+
     /// <summary>Gets the maximum number of tiles of a patient, chosen at random; 0: all.</summary>
     public int MaxTiles { get; init; }
 
@@ -152,6 +157,8 @@ public sealed record BagInput
         if (ContractSha256.Length == 0 || contract.Hash() == ContractSha256)
             return null;
         var fault = $"The bags have contract {Readable.Hash(contract.Hash())}; the protocol requires {Readable.Hash(ContractSha256)}.";
+        if (Extraction is not null)
+            return $"{fault} The study reads slides with the encoder {Extraction.Describe()}.";
         if (!contract.Declared)
             return fault;
         return $"{fault} Their declared encoder ({contract.EncoderSha256}), resolution, tile size or preprocessing is not the study's. "

@@ -15,10 +15,10 @@ namespace Lamella.Pathology;
 public sealed class BuiltInEncoder : ITileEncoder
 {
     /// <summary>The encoder's identity in a contract. Change it with every change of a formula or constant.</summary>
-    public const string Id = "builtin:stain-texture:2";
+    public const string Id = StudyExtraction.BuiltInId;
 
     /// <summary>Features per tile.</summary>
-    public const int Features = 64;
+    public const int Features = StudyExtraction.BuiltInDimension;
 
     private const short TissueDensity = 460;
     private readonly TileReduction reduction;

@@ -8,7 +8,7 @@ namespace Lamella.Pathology;
 /// </summary>
 public sealed record ExtractionContract
 {
-    private const string Version = "lamella-extraction-1";
+    private const string Version = ContractText.Format;
 
     /// <summary>Gets the defects that new contracts leave out. Dense, dark tissue can look folded, so folds are only shown.</summary>
     public static IReadOnlyList<TileDefect> UsualDefects { get; } = [TileDefect.Blur, TileDefect.Ink];
@@ -131,54 +131,20 @@ public sealed record ExtractionContract
     }
 
     /// <summary>Creates the contract of the resulting bags, for a number of features per tile.</summary>
-    public FeatureContract ToFeatureContract(int dimension) => new()
-    {
-        EncoderSha256 = Encoder,
-        MicronsPerPixel = MicronsPerPixel,
-        TileSize = TileSize,
-        Preprocessing = $"slide, rgb {PixelScale.Of(Scaling).Name}, resampled exactly, "
-            + $"tissue {WordOf(Tissue)} {MinimumTissue:R}, "
-            + $"at most {MaxTiles}{SamplingWords()} seed {Seed}, {StainWords()}{DefectWords()}{PrecisionWords()}",
-        Dimension = dimension,
-    };
+    public FeatureContract ToFeatureContract(int dimension) => (this with { ReferenceFeatures = [] }).ToStudy(dimension).ToFeatureContract();
+
+    /// <summary>Gets the contract as a question or study carries it. The caller adds the encoder's name, licence and weights.</summary>
+    internal StudyExtraction ToStudy(int dimension) => ContractText.Read(JsonSerializer.Serialize(this, Json), dimension);
 
     /// <summary>Gets the same contract with the tiles of a budget.</summary>
     internal ExtractionContract WithBudget(TileBudget budget) => this with { MaxTiles = budget.MaxTiles, Sampling = budget.Sampling };
 
-    private string SamplingWords() => Sampling == TileSampling.Spread ? " spread" : "";
-
-    private string PrecisionWords() => Precision == EncoderPrecision.Float32 ? "" : $", {WordOf(Precision)}";
-
-    private string StainWords() => NormaliseTo is not { } stain ? "stain as it is" : "macenko to "
-        + $"{string.Join(' ',
-            stain.Haematoxylin.Concat(stain.Eosin).Append(stain.MaxHaematoxylin).Append(stain.MaxEosin).Select(v => v.ToString("R")))}";
-
-    private string DefectWords() => LeaveOut is not { Count: > 0 } defects ? ""
-        : $", without {string.Join(' ', defects.Distinct().Order().Select(WordOf))}";
-
-    // These words are part of the contract's hash.
     internal static string WordOf(EncoderPrecision precision) => precision switch
     {
         EncoderPrecision.Float32 => "float32",
         EncoderPrecision.Int8 => "int8",
         EncoderPrecision.Fast8 => "fast8",
         _ => throw new ArgumentOutOfRangeException(nameof(precision)),
-    };
-
-    private static string WordOf(TissueMethod method) => method switch
-    {
-        TissueMethod.Otsu => "otsu",
-        TissueMethod.Saturation => "saturation",
-        TissueMethod.Adaptive => "adaptive",
-        _ => throw new ArgumentOutOfRangeException(nameof(method)),
-    };
-
-    private static string WordOf(TileDefect defect) => defect switch
-    {
-        TileDefect.Blur => "blur",
-        TileDefect.Ink => "ink",
-        TileDefect.Fold => "fold",
-        _ => throw new ArgumentOutOfRangeException(nameof(defect)),
     };
 
     private static bool IsUsable(StainMatrix stain)

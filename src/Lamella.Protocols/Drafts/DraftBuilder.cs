@@ -74,6 +74,7 @@ internal sealed class DraftBuilder(DraftBasis basis, DraftOptions options)
             Dimension = options.BagDimension,
             Standardise = Standardisation.Reusable,
             ContractSha256 = options.BagContract ?? "",
+            Extraction = options.Extraction,
         };
     }
 

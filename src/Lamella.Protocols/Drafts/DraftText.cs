@@ -9,7 +9,7 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
 
     private readonly StudyProtocol study = sizes.Protocol;
 
-    public string Write() => string.Concat(Head().Concat(Patients()).Append(Inputs()).Append(Split()).Concat(Models())
+    public string Write() => string.Concat(Head().Concat(Patients()).Concat(Inputs()).Append(Split()).Concat(Models())
         .Concat(Protection()).Select(line => line + "\n"));
 
     private static string Pool(ImmutableArray<TileStatistic>? pool) => pool is null ? "" : $"pool: {ListOf(pool.Value.Select(s => Of(s)))}";
@@ -61,17 +61,29 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
         PatientLines.Task(study.Task) + (basis.TaskRemark.Length > 0 ? $"   # {basis.TaskRemark}" : ""),
     ];
 
-    private string Inputs()
+    private IEnumerable<string> Inputs()
     {
         var inputs = study.Inputs;
         var isAll = inputs.Clinical.Length == study.Dictionary.Count(v => v is { KnownAt: KnownAt.Diagnosis, Type: not VariableType.Text });
-        return "inputs: " + MapOf([
-            inputs.Clinical.IsEmpty ? "" : $"clinical: {(isAll ? "all" : ListOf(inputs.Clinical))}",
-            inputs.Standardise == Standardisation.None ? "" : $"standardise: {Of(inputs.Standardise)}",
-            inputs.Bags is not { } bags ? "" : "bags: " + MapOf([$"dimension: {bags.Dimension}, standardise: {Of(bags.Standardise!.Value)}",
-                Pool(bags.Pool), bags.ContractSha256.Length > 0 ? $"contractSha256: \"{bags.ContractSha256}\"" : ""]),
-            Fuse(inputs.Fusion)]) + (inputs.Clinical.IsEmpty ? "" : "   # clinical: all, or a list of names");
+        var predictors = isAll ? "all" : ListOf(inputs.Clinical);
+        var clinical = inputs.Clinical.IsEmpty ? "" : $"clinical: {predictors}";
+        var remark = inputs.Clinical.IsEmpty ? "" : "   # clinical: all, or a list of names";
+        var scale = inputs.Standardise == Standardisation.None ? "" : $"standardise: {Of(inputs.Standardise)}";
+        if (inputs.Bags?.Extraction is null)
+        {
+            var bags = inputs.Bags is null ? "" : $"bags: {MapOf(Bags(inputs.Bags))}";
+            return [$"inputs: {MapOf(clinical, scale, bags, Fuse(inputs.Fusion))}{remark}"];
+        }
+
+        var bagKeys = Bags(inputs.Bags).Concat(ExtractionLines.Write(inputs.Bags.Extraction));
+        return [$"inputs:{remark}", .. Indent([clinical, scale, Fuse(inputs.Fusion), "bags:", .. Indent(bagKeys)])];
     }
+
+    private static string[] Bags(BagInput bags) =>
+    [
+        $"dimension: {bags.Dimension}", $"standardise: {Of(bags.Standardise!.Value)}", Pool(bags.Pool),
+        bags.ContractSha256.Length > 0 ? $"contractSha256: \"{bags.ContractSha256}\"" : "",
+    ];
 
     private string Split()
     {

@@ -19,6 +19,9 @@ internal static partial class YamlText
     /// <summary>Keeps a text within a remark.</summary>
     public static string OneLine(string text) => text.ReplaceLineEndings(" ");
 
+    /// <summary>Moves lines below the key before them; empty ones are left out.</summary>
+    public static IEnumerable<string> Indent(IEnumerable<string> lines) => lines.Where(line => line.Length > 0).Select(line => "  " + line);
+
     /// <summary>A flow list.</summary>
     public static string ListOf(IEnumerable<string> texts) => $"[{string.Join(", ", texts.Select(Of))}]";
 

@@ -8,6 +8,9 @@ internal static class QuestionFile
         .. StudySchema.Root.Pick("study", "title", "question", "sites", "dictionary", "task").Select(key => key with { Required = true }),
         .. StudySchema.Root.Pick("include", "stain"),
         new("encoder", SharedSchemas.Text, "The encoder with which hospitals are to extract their slides; left out: no slides."),
+        new("budget", new ChoiceSchema([.. TileBudget.All.Select(budget => budget.Name)]),
+            "How many tiles are read. With it, the coordinator adds the extraction of the encoder, which it must have."),
+        ExtractionSchema.Key,
     ]);
 
     /// <summary>Gets the questions to start from.</summary>
@@ -19,20 +22,22 @@ internal static class QuestionFile
             $"Choose from: {string.Join(", ", Examples.Select(example => example.Study))}.");
 
     /// <param name="source">Where the text is from, for the message.</param>
+    /// <param name="shared">The encoders that the coordinator has, beside the built-in one.</param>
     /// <exception cref="LamellaException"><see cref="ErrorCodes.ProtocolInvalid"/>.</exception>
-    public static StudyQuestion Parse(string text, string source)
+    public static StudyQuestion Parse(string text, string source, params IReadOnlyList<StudyExtraction> shared)
     {
         var faults = new FaultList();
-        return Read(text, source, faults) ?? throw SourceFile.Invalid(ErrorCodes.ProtocolInvalid, source, faults.Sorted());
+        return Read(text, source, faults, shared) ?? throw SourceFile.Invalid(ErrorCodes.ProtocolInvalid, source, faults.Sorted());
     }
 
     /// <summary>Reads a question; null if there is any fault.</summary>
-    public static StudyQuestion? Read(string text, string source, FaultList faults)
+    public static StudyQuestion? Read(string text, string source, FaultList faults, params IReadOnlyList<StudyExtraction> shared)
     {
         if (DocumentReader.Read(text, source, faults) is not { } root)
             return null;
         Root.Check(root, "", faults);
         StudyChecks.CheckPatients(root, new DictionaryView(root, faults), faults);
+        var extraction = ReadExtraction(root, shared, faults);
         if (faults.Count > 0)
             return null;
         var question = new StudyQuestion
@@ -45,7 +50,8 @@ internal static class QuestionFile
             Include = Root.Json(root, "include") is { } criteria ? ProtocolEncoding.Decode<ImmutableArray<Criterion>>(criteria) : null,
             Stain = root["stain"]?.Text,
             Task = StudyBuilder.Task(root),
-            Encoder = root["encoder"]?.Text,
+            Encoder = extraction?.Encoder ?? root["encoder"]?.Text,
+            Extraction = extraction,
         };
         if (question.Task is MulticlassTask several && question.ListIncludedCodes(question.Find(several.Outcome)) is var included)
             question = question with { Task = several with { Classes = [.. several.Classes.Intersect(included)] } };
@@ -60,8 +66,32 @@ internal static class QuestionFile
         "sites:", .. question.Sites.Select(PatientLines.Site),
         .. PatientLines.Dictionary(question.Dictionary), .. PatientLines.Include(question.Include), .. PatientLines.Stain(question.Stain),
         PatientLines.Task(question.Task),
-        question.Encoder is { } encoder ? $"encoder: {YamlText.Of(encoder)}\n" : "",
+        .. WriteSlides(question), "",
     ]);
+
+    private static IEnumerable<string> WriteSlides(StudyQuestion question) =>
+        question is { Extraction: null, Encoder: { } words } ? [$"encoder: {YamlText.Of(words)}"] : ExtractionLines.Write(question.Extraction);
+
+    /// <summary>Reads the extraction that a question spells out, or that its encoder and budget stand for; null for neither.</summary>
+    private static StudyExtraction? ReadExtraction(DocumentNode root, IReadOnlyList<StudyExtraction> shared, FaultList faults)
+    {
+        if (root["extraction"] is { } spelt)
+        {
+            if ((root["encoder"] ?? root["budget"]) is not null)
+                faults.Add(spelt, "extraction", "The slides are described twice.", "Allowed: extraction, or encoder with budget.");
+            return ExtractionSchema.Read(spelt, "extraction", faults);
+        }
+
+        if (root["budget"] is not { } chosen || TileBudget.Find(chosen.Text) is not { } budget)
+            return null;
+        var name = root["encoder"]?.Text ?? "";
+        var available = shared.Prepend(StudyExtraction.BuiltIn).ToList();
+        if (available.Find(offer => offer.Encoder.Equals(name, StringComparison.OrdinalIgnoreCase)) is { } found)
+            return found.WithBudget(budget);
+        faults.Add(root["encoder"] ?? chosen, "encoder", $"The coordinator has no encoder '{name}'.",
+            $"Allowed: {string.Join(", ", available.Select(offer => offer.Encoder))}. To add another: ./lamella encoder share --help");
+        return null;
+    }
 
     /// <summary>Finds what would stop the draft, before any hospital spends its budget on an answer.</summary>
     private static IEnumerable<(string Key, string Wrong, string Allowed)> FindObstacles(StudyQuestion question)

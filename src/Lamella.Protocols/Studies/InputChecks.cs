@@ -47,6 +47,7 @@ internal static class InputChecks
         }
 
         Harmonised(root, inputs, faults);
+        CheckExtraction(inputs["bags"], faults);
         if (inputs["bags"]?["standardise"]?.Text == "reusable" && inputs["bags"]!["pool"] is { } summed && summed.Texts.Contains("max"))
             faults.Add(summed, "inputs.bags.pool", "Reusable sums give no scale for 'max'.",
                 "Allowed: without max, or inputs.bags.standardise: site.");
@@ -57,6 +58,18 @@ internal static class InputChecks
         if (inputs["bags"] is { } bag && bag["kind"]?.Text == "slide" && bag["maxTiles"] is { Integer: > 0 } cap)
             faults.Add(cap, "inputs.bags.maxTiles", "A slide-level bag has one row a slide and no tiles to cap.",
                 "Allowed: 0, or kind tiles.");
+    }
+
+    private static void CheckExtraction(DocumentNode? bags, FaultList faults)
+    {
+        if (bags is null || ExtractionSchema.Read(bags["extraction"], "inputs.bags.extraction", faults) is not { } extraction)
+            return;
+        if (bags["dimension"] is { Integer: { } features } dimension && features != extraction.Dimension)
+            faults.Add(dimension, "inputs.bags.dimension", "The extraction gives another number of features.",
+                $"Allowed: {extraction.Dimension}, or bags without 'extraction'.");
+        if (bags["contractSha256"] is { Text: { } hash } contract && hash != extraction.ContractSha256)
+            faults.Add(contract, "inputs.bags.contractSha256", "The extraction gives bags with another contract.",
+                $"Allowed: {extraction.ContractSha256}, or bags without 'extraction'.");
     }
 
     private static void Harmonised(DocumentNode root, DocumentNode inputs, FaultList faults)

@@ -153,7 +153,8 @@ internal static class StudySchema
         new("kind", ChoiceSchema.Of<BagKind>(), "Whether a row of a bag describes a tile (the default) or a whole slide."),
         new("dimension", Count(65_536), "Features per row.", true),
         new("contractSha256", Sha256,
-            "The hash of the extraction contract that all bags must have. Default: that of the first site."),
+            "The hash of the extraction contract that all bags must have. Default: that of 'extraction', or else of the first site."),
+        ExtractionSchema.Key,
         new("maxTiles", CountOrZero(1_000_000), "At most this many tiles of a patient, by a seeded draw; 0: all."),
         new("standardise", new ChoiceSchema("site", "federated", "harmonised", "reusable"), "How features are scaled. With reusable, each "
             + "hospital releases one set of sums, which serves all models and later studies. The other values work as in "

@@ -47,6 +47,7 @@ public static class StudyDrafter
                 HasTiles = bag is not null && BagStore.Open(SlideStoreFolder.BagsIn(request.Bags[0])).HasTiles(),
                 Head = request.Head,
                 BagContract = FindContract(bag, tables),
+                Extraction = bag?.Contract is { } contract ? StoreExtraction.Find(request.Bags[0], contract) : null,
             });
         return new StudyDraftResult(draft, data, request.Output.Length > 0 ? WriteFiles(request, draft) : null,
             tables.Exists(t => t.Declared is { NamesEncoder: false }));

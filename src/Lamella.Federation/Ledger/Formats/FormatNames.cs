@@ -40,7 +40,7 @@ internal static class FormatNames
         (5,
         [
             "privacy.scaleBags", "privacy.scaleNumbers", "analyses.version", "split.testSet", "split.outsideTestSet",
-            "task.competingEvents", "stain",
+            "task.competingEvents", "stain", "extraction", "bags.extraction",
         ]),
     ];
 

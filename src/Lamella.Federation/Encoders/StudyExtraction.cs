@@ -1,0 +1,100 @@
+namespace Lamella.Federation;
+
+/// <summary>
+/// How every hospital of a question or study extracts its slides: the encoder, where its weights come from, and the whole extraction
+/// contract. The settings have the names, words and defaults of a contract's file; <see cref="ContractText"/> converts between the two.
+/// </summary>
+internal sealed record StudyExtraction
+{
+    /// <summary>The name of the encoder that needs no weights, and what stands for its hash.</summary>
+    public const string BuiltInName = "built-in", BuiltInId = "builtin:stain-texture:2";
+
+    public const int BuiltInDimension = 64;
+
+    public const string Float32 = "float32";
+
+    /// <summary>Gets the built-in encoder with the settings of new contracts.</summary>
+    public static StudyExtraction BuiltIn { get; } = new()
+    {
+        Encoder = BuiltInName,
+        Licence = "Apache-2.0",
+        EncoderSha256 = BuiltInId,
+        Dimension = BuiltInDimension,
+        Tissue = "adaptive",
+        LeaveOut = ["blur", "ink"],
+    };
+
+    /// <summary>Gets the encoder's name, for people.</summary>
+    public required string Encoder { get; init; }
+
+    /// <summary>Gets the encoder's licence in one line; null if it is unknown.</summary>
+    public string? Licence { get; init; }
+
+    /// <inheritdoc cref="FeatureContract.EncoderSha256"/>
+    public required string EncoderSha256 { get; init; }
+
+    /// <inheritdoc cref="FeatureContract.Dimension"/>
+    public required int Dimension { get; init; }
+
+    public string Scaling { get; init; } = "raw";
+
+    public string Precision { get; init; } = Float32;
+
+    public double MicronsPerPixel { get; init; } = 0.5;
+
+    public int TileSize { get; init; } = 224;
+
+    public string Tissue { get; init; } = "otsu";
+
+    public double MinimumTissue { get; init; } = 0.6;
+
+    /// <summary>Gets the maximum number of tiles of a slide; 0 for all.</summary>
+    public int MaxTiles { get; init; } = 10_000;
+
+    public TileSampling Sampling { get; init; }
+
+    public ulong Seed { get; init; } = 1;
+
+    /// <summary>Gets the stains to which tiles are normalised; null for no normalisation.</summary>
+    public TargetStain? NormaliseTo { get; init; }
+
+    /// <summary>Gets the defects for which a tile is left out; null if tiles are not scored.</summary>
+    public ImmutableArray<string>? LeaveOut { get; init; }
+
+    /// <summary>Gets the features of the reference tile as little-endian float32 in base64; null to skip that check.</summary>
+    public string? ReferenceFeatures { get; init; }
+
+    /// <summary>Gets the encoder's published files; null if it is built in, or if each hospital must register it.</summary>
+    public EncoderWeights? Weights { get; init; }
+
+    internal bool IsBuiltIn => EncoderSha256 == BuiltInId;
+
+    /// <summary>Gets the hash of the contract that its bags have.</summary>
+    internal string ContractSha256 => ToFeatureContract().Hash();
+
+    public FeatureContract ToFeatureContract() => new()
+    {
+        EncoderSha256 = EncoderSha256,
+        MicronsPerPixel = MicronsPerPixel,
+        TileSize = TileSize,
+        Preprocessing = ContractWords.DescribePreprocessing(this),
+        Dimension = Dimension,
+    };
+
+    /// <summary>Gets the same extraction with the tiles of a budget.</summary>
+    public StudyExtraction WithBudget(TileBudget budget) => this with { MaxTiles = budget.MaxTiles, Sampling = budget.Sampling };
+
+    /// <summary>Describes the tiles, as in "up to 1,000 tiles a slide, of 224 px at 0.5 µm/px".</summary>
+    public string DescribeTiles()
+    {
+        var number = MaxTiles == 0 ? "all tiles of a slide" : $"up to {Readable.Counted(MaxTiles, "tile")} a slide";
+        return $"{number}, of {TileSize} px at {MicronsPerPixel} µm/px";
+    }
+
+    /// <summary>Describes encoder, licence, precision and tiles in one line.</summary>
+    public string Describe() => $"{Encoder} (licence: {Licence ?? "not stated"}) in {Precision}; {DescribeTiles()}";
+}
+
+/// <summary>The two stain vectors of Macenko's normalisation, with the 99th percentiles of their concentrations.</summary>
+internal sealed record TargetStain(
+    ImmutableArray<double> Haematoxylin, ImmutableArray<double> Eosin, double MaxHaematoxylin, double MaxEosin);

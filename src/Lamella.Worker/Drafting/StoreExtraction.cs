@@ -1,0 +1,37 @@
+namespace Lamella.Worker;
+
+/// <summary>Describes how a slide store was extracted, from its contract and what this machine knows about its encoder.</summary>
+internal static class StoreExtraction
+{
+    /// <param name="folder">A slide store, or its folder of bags.</param>
+    /// <param name="bags">The contract that its bags state.</param>
+    /// <returns>Null if the bags were not extracted into a store.</returns>
+    public static StudyExtraction? Find(string folder, FeatureContract bags)
+    {
+        var store = SlideStoreFolder.IsStore(folder) ? folder : Path.Combine(folder, "..");
+        if (SlideStoreFolder.ReadExtraction(store, bags.Dimension) is not { } extraction)
+            return null;
+        if (extraction.ContractSha256 != bags.Hash())
+            return null;
+        var named = extraction.IsBuiltIn ? extraction : AddEncoder(extraction);
+        return ExtractionSchema.FindFault(named) is null ? named : null;
+    }
+
+    /// <summary>Remembers an encoder that was shared with a coordinator, so that drafts from tables name its weights too.</summary>
+    public static void RememberShared(EncoderRegistry registry, StudyExtraction shared) =>
+        DurableFile.ReplaceText(GetSharedFile(registry, shared), ProtocolEncoding.EncodeText(shared));
+
+    private static StudyExtraction AddEncoder(StudyExtraction extraction)
+    {
+        var registry = new EncoderRegistry();
+        var file = GetSharedFile(registry, extraction);
+        if (File.Exists(file) && ProtocolEncoding.DecodeExactly<StudyExtraction>(File.ReadAllText(file)) is { } shared)
+            return extraction with { Encoder = shared.Encoder, Licence = shared.Licence, Weights = shared.Weights };
+        if (registry.List().FirstOrDefault(encoder => encoder.Sha256 == extraction.EncoderSha256) is not { } registered)
+            return extraction;
+        return extraction with { Encoder = registered.Like ?? registered.Name, Licence = registered.Licence };
+    }
+
+    private static string GetSharedFile(EncoderRegistry registry, StudyExtraction extraction) =>
+        Path.Combine(registry.Folder, $"{extraction.EncoderSha256}.shared.json");
+}
