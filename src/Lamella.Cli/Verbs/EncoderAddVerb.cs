@@ -69,7 +69,13 @@ internal static class EncoderAddVerb
 
     public static void Print(TextWriter output, EncoderAddition addition, bool asJson)
     {
-        output.WriteLine(asJson ? addition.Encoder.ToJson() : addition.WasThere ? "Already registered; nothing changed." : "Added.");
+        var outcome = addition switch
+        {
+            { WasCompleted: true } => "Already registered; added the precision fast8.",
+            { WasThere: true } => "Already registered; nothing changed.",
+            _ => "Added.",
+        };
+        output.WriteLine(asJson ? addition.Encoder.ToJson() : outcome);
         if (!asJson)
             EncoderVerb.Print(output, addition.Encoder);
     }

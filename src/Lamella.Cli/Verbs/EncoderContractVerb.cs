@@ -40,6 +40,12 @@ internal static class EncoderContractVerb
             Description = "Maximum number of tiles per slide, drawn at random; 0 for all.",
             DefaultValueFactory = _ => defaults.MaxTiles
         };
+        var budget = new Option<string?>("--budget")
+        {
+            Description = "Sets the tiles instead of --max-tiles. "
+                + string.Join(' ', TileBudget.All.Select(choice => $"{choice.Name}: {choice.Description}"))
+        };
+        budget.AcceptOnlyFromAmong([.. TileBudget.All.Select(choice => choice.Name)]);
         var seed = new Option<ulong>("--seed") { Description = "Seed for drawing tiles.", DefaultValueFactory = _ => defaults.Seed };
         var normalise = new Option<bool>("--normalise-stain") { Description = "Normalise every slide's stain to a reference (Macenko)." };
         var leaveOut = new Option<TileDefect[]>("--leave-out")
@@ -51,10 +57,15 @@ internal static class EncoderContractVerb
         };
         var precision = new Option<EncoderPrecision>("--precision")
         {
-            Description = "int8 is faster on most processors, with slightly different features; 'encoder show' has the figures."
+            Description = "fast8 is the fastest on processors, with slightly different features; 'encoder show' has the figures."
         };
         var command = new Command("contract", "Write an extraction contract: the encoder and settings that all hospitals of a "
-            + "study use.") { wanted, output, mpp, tileSize, tissue, minimum, most, seed, normalise, leaveOut, precision };
+            + "study use.") { wanted, output, mpp, tileSize, tissue, minimum, most, budget, seed, normalise, leaveOut, precision };
+        command.Validators.Add(result =>
+        {
+            if (result.GetResult(budget) is not null && result.GetResult(most) is { Implicit: false })
+                result.AddError("Give either '--budget' or '--max-tiles'.");
+        });
         command.SetAction(parsed =>
         {
             var name = parsed.GetRequiredValue(wanted);
@@ -74,18 +85,20 @@ internal static class EncoderContractVerb
                 NormaliseTo = parsed.GetValue(normalise) ? StainMatrix.Reference : null,
                 LeaveOut = parsed.GetResult(leaveOut) is { Implicit: false, Tokens.Count: 0 } ? [] : parsed.GetValue(leaveOut),
             };
+            if (TileBudget.Find(parsed.GetValue(budget)) is { } chosen)
+                contract = contract.WithBudget(chosen);
             contract.Check("these options");
             var path = parsed.GetRequiredValue(output);
             if (Path.Exists(path))
                 throw new LamellaException(ErrorCodes.OutputNotEmpty, $"'{path}' already exists.", "Choose another file with --out. "
                     + "Hospitals may already use the existing contract.");
-            using var encoder = ContractEncoder.Open(contract, threads: null, cardRuntime: null, folder);
-            contract = contract with { ReferenceFeatures = ReferenceCheck.Features(encoder) };
+            contract = ContractEncoder.AddReference(contract, folder);
+            var dimension = contract.ReferenceFeatures.Count;
             contract.Write(path);
             foreach (var warning in new EncoderRegistry(folder).ListWarnings(contract))
                 parsed.InvocationConfiguration.Error.WriteLine(warning);
             Console.WriteLine($"Contract: {path}\nFeature contract (inputs.bags.contractSha256 of a protocol): "
-                + $"{contract.ToFeatureContract(encoder.Dimension).Hash()}, {encoder.Dimension} features");
+                + $"{contract.ToFeatureContract(dimension).Hash()}, {dimension} features");
         });
         return command;
     }

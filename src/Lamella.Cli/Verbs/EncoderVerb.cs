@@ -64,15 +64,33 @@ internal static class EncoderVerb
         if (encoder.Like is { } like && KnownEncoder.Find(like) is var known)
             output.WriteLine($"like      {known.Name}: {known.Output}; made for tiles of {known.TileSize} px at "
                 + $"{KnownEncoder.MicronsPerPixel} um/px");
+        if (EncoderCatalogue.Find(encoder.Like ?? "") is { } named)
+            PrintFacts(output, named);
         foreach (var warning in encoder.ListWarnings())
             output.WriteLine($"warning   {warning}");
-        if (encoder.Int8 is { } int8)
-            output.WriteLine(int8.Cosine < Int8Variant.MinCosine
-                ? $"int8      unusable: the cosine to float32 falls to {int8.Cosine:F5} on test tiles"
-                : $"int8      {int8.SpeedUp:F1} times as fast here, cosine to float32 {int8.Cosine:F5} or more on test tiles "
-                    + "('encoder contract --precision int8')");
+        PrintVariant(output, encoder, EncoderPrecision.Fast8);
+        PrintVariant(output, encoder, EncoderPrecision.Int8);
         output.WriteLine($"file      {encoder.File} ({Readable.Bytes(encoder.Bytes)}, operator set {encoder.Opset})");
         output.WriteLine($"added     {encoder.AddedAt:yyyy-MM-dd HH:mm} UTC");
+    }
+
+    private static void PrintFacts(TextWriter output, NamedEncoder named)
+    {
+        output.WriteLine($"cost      {named.Gflop} GFLOP for a tile");
+        if (named.PublishedQuality is { } quality)
+            output.WriteLine($"quality   {quality}, as published");
+        output.WriteLine($"tested    {(named.HasTestedWeights ? "with" : "without")} its real weights");
+    }
+
+    private static void PrintVariant(TextWriter output, RegisteredEncoder encoder, EncoderPrecision precision)
+    {
+        if (encoder.FindVariant(precision) is not { } variant)
+            return;
+        var name = Int8Variant.GetName(precision);
+        output.WriteLine(variant.Cosine < Int8Variant.GetMinCosine(precision)
+            ? $"{name,-10}unusable: the cosine to float32 falls to {variant.Cosine:F5} on test tiles"
+            : $"{name,-10}{variant.SpeedUp:F1} times as fast here, cosine to float32 {variant.Cosine:F5} or more on test tiles "
+                + $"('encoder contract --precision {name}')");
     }
 
     private static string Name(InputScaling scaling) => scaling switch

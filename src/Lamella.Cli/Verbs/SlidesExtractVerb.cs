@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Cli;
 
 /// <summary>
@@ -43,12 +45,18 @@ internal static class SlidesExtractVerb
             var job = arguments.Job(parsed, folder, archives);
             if (job.Archive is not null)
                 job = job with { Scratch = FetchFolder.For(folder, parsed.GetValue(scratch)) };
+            ExtractionTrial? trial = null;
             var report = await JobProgressBar.ShowAsync("slides", progress => new SlideExtraction(
                 ConfinedWorker.CreateJobs(parsed.GetValue(arguments.Unconfined)), parsed.GetValue(workers),
                 ReadCluster(parsed.GetValue(cluster)), TimeProvider.System)
             {
                 OnProgress = progress,
                 Policy = archives,
+                OnTrial = found =>
+                {
+                    trial = found;
+                    Console.Error.WriteLine(found.Describe());
+                },
                 OnWorkerFailed = fault => Console.Error.WriteLine($"A worker has ended early. {fault.Code}: {fault.Fault}"),
             }.ExtractAsync(job, cancellation));
             using var store = SlideStore.OpenForReading(folder);
@@ -56,7 +64,7 @@ internal static class SlidesExtractVerb
             foreach (var warning in new EncoderRegistry().ListWarnings(store.ReadContract()))
                 Console.Error.WriteLine(warning);
             if (parsed.GetValue(json))
-                VerbJson.Write(new Output(report.Summary, store.Folder, report.ContractSha256, slides));
+                VerbJson.Write(new Output(report.Summary, store.Folder, report.ContractSha256, slides, trial));
             else
                 PrintReport(report, [.. slides.Select(WithoutIdentifiers)], store);
             return report.Summary.Unreachable > 0 ? SlideExitCode.TryAgain : 0;
@@ -86,8 +94,9 @@ internal static class SlidesExtractVerb
         if (slides.Where(slide => slide.TilesLeftOut > 0).ToList() is { Count: > 0 } drawn)
         {
             var (taken, left) = (drawn.Sum(slide => (long)slide.TilesInBag), drawn.Sum(slide => (long)slide.TilesLeftOut));
+            var sampling = store.ReadContract().Sampling == TileSampling.Spread ? "spread over the tissue" : "drawn at random";
             Console.WriteLine($"Slides with more tiles than the contract allows: {drawn.Count:N0}. Their bags contain "
-                + $"{SlideVerdictWriter.Tiles(taken, taken + left)}, drawn at random.");
+                + $"{SlideVerdictWriter.Tiles(taken, taken + left)}, {sampling}.");
         }
 
         if (BadTiles.Sum(slides.Select(slide => slide.Measures.BadTiles)) is { Count: > 0 } bad)
@@ -107,5 +116,6 @@ internal static class SlidesExtractVerb
     }
 
     /// <summary>What <c>--json</c> prints.</summary>
-    private sealed record Output(ExtractionCounts Summary, string Store, string ContractSha256, IReadOnlyList<SlideRecord> Slides);
+    private sealed record Output(ExtractionCounts Summary, string Store, string ContractSha256, IReadOnlyList<SlideRecord> Slides,
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ExtractionTrial? Trial);
 }

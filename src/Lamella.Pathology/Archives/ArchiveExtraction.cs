@@ -95,7 +95,7 @@ internal sealed class ArchiveExtraction
         {
             if (request is not null)
             {
-                source.AddSearch(id, WaitFor(request));
+                source.AddSearch(id, source.WaitFor(request, cancellation));
                 source.Folder.Release(request);
             }
 
@@ -157,7 +157,9 @@ internal sealed class ArchiveExtraction
     /// <summary>Waits for a request, and prepares the slides among its files.</summary>
     private IEnumerable<SlideWork> Open(ArchivedSlide asked, string request)
     {
-        var (failure, folder, isOne) = (WaitFor(request).Failure, source.Folder.FilesOf(request), asked.File.Length > 0);
+        var failure = source.WaitFor(request, cancellation).Failure;
+        var folder = source.Folder.FilesOf(request);
+        var isOne = asked.File.Length > 0;
         var mark = preparer.Refuse((asked with { File = "" }).ToRelativePath(), Interrupted).Record;
         committer.Run(() => catalogue.Save(mark));
         var files = failure is null && ArchiveSource.ListSlides(folder) is var all && (!isOne || all.Count == 1) ? all : [];
@@ -188,12 +190,6 @@ internal sealed class ArchiveExtraction
                 committer.Commit(work);
         }
     }
-
-    private FetchAnswer WaitFor(string request) => source.Folder.WaitFor(request, cancellation) switch
-    {
-        { Failure: { Kind: FetchFailureKind.Archive } failure } => throw failure.ToException(),
-        var answer => answer,
-    };
 
     private bool IsExcluded(ArchivedSlide slide) => preparer.IsExcluded(slide.ToRelativePath());
 

@@ -22,6 +22,14 @@ internal sealed class ArchiveSource(string name, FetchFolder folder, SlidePatien
     public bool Lists(string fullName) =>
         ArchivedSlide.Parse(fullName) is { } slide && slide.Archive == name && ids.Contains(slide.Id);
 
+    /// <summary>Waits for the answer to a request.</summary>
+    /// <exception cref="LamellaException">The whole archive is unusable.</exception>
+    public FetchAnswer WaitFor(string request, CancellationToken cancellation) => folder.WaitFor(request, cancellation) switch
+    {
+        { Failure: { Kind: FetchFailureKind.Archive } failure } => throw failure.ToException(),
+        var answer => answer,
+    };
+
     public void AddSearch(ArchivedSlide id, FetchAnswer answer) => searches[id.Id] = answer;
 
     /// <summary>Gets what this run's search for a slide's identifier has found; null until it is answered.</summary>

@@ -165,6 +165,9 @@ public sealed class SlideStore : IDisposable
     private string[] CreateFolders() =>
         Array.ConvertAll([BagFolder, OverviewFolder, PicturesIn(isPrivate: true)], folder => Directory.CreateDirectory(folder).FullName);
 
+    /// <summary>Gets whether a folder has a store's catalogue, which its first extraction creates.</summary>
+    internal static bool HasCatalogue(string folder) => File.Exists(Path.Combine(folder, "private", "catalogue.db"));
+
     /// <summary>Returns true for an incomplete contract left by an interrupted run.</summary>
     private static bool IsHalfContract(string path) =>
         Path.GetFileName(path) == SlideStoreFolder.ContractName + DurableFile.TemporaryExtension;
@@ -173,7 +176,7 @@ public sealed class SlideStore : IDisposable
     public static SlideStore OpenForReading(string folder)
     {
         if (!File.Exists(Path.Combine(folder, SlideStoreFolder.ContractName))
-            || !File.Exists(Path.Combine(folder, "private", "catalogue.db")))
+            || !HasCatalogue(folder))
             throw new LamellaException(ErrorCodes.StoreUnusable, $"'{folder}' is not a store of slides.", "Check the path, or create a "
                 + "store: ./lamella slides extract SLIDES --out STORE");
         return new SlideStore(folder, held: null);

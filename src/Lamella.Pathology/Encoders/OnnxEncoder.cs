@@ -124,10 +124,13 @@ public sealed class OnnxEncoder : ITileEncoder
     public void EncodePlanes(Memory<float> planes, int count, Span<float> features)
     {
         var found = new float[count * Dimension];
+        var taken = 0;
         try
         {
-            var share = (count + runsAtOnce - 1) / runsAtOnce;
-            Parallel.For(0, runsAtOnce, part => EncodeRange(planes, part * share, Math.Min(count, (part + 1) * share), found));
+            if (runsAtOnce == 1)
+                EncodeRange(planes, 0, count, found);
+            else
+                Parallel.For(0, runsAtOnce, _ => EncodeNextTiles());
         }
         catch (AggregateException faults)
         {
@@ -136,6 +139,13 @@ public sealed class OnnxEncoder : ITileEncoder
 
         found.CopyTo(features);
         RequireFinite(features);
+
+        // A thread that shares its core with a reader is slower, so the threads get no fixed shares.
+        void EncodeNextTiles()
+        {
+            for (var end = Interlocked.Increment(ref taken); end <= count; end = Interlocked.Increment(ref taken))
+                EncodeRange(planes, end - 1, end, found);
+        }
     }
 
     public void Dispose()

@@ -12,11 +12,18 @@ internal sealed class ExtractionTally(ExtractionJob job, int slidesTotal, long b
     /// <summary>The files' bytes that the encoded tiles stand for: of all slides, and of the unfinished one.</summary>
     private double bytesEncoded, bytesBegun;
 
+    /// <summary>Whether every encoded slide had the contract's maximum of tiles, so that sizes of files do not predict the time.</summary>
+    private bool areAllAtMaximum = true;
+
+    private int tilesBegun;
+
     /// <summary>Counts encoded tiles.</summary>
     public void AddTiles(SlideWork slide, int count)
     {
         firstTile = firstTile == 0 ? slide.Started : firstTile;
         tilesDone += count;
+        tilesBegun += count;
+        areAllAtMaximum &= slide.Tiles.Count == job.Contract.MaxTiles;
         var bytes = (double)slide.Record.Bytes * count / slide.Tiles.Count;
         (bytesEncoded, bytesBegun) = (bytesEncoded + bytes, bytesBegun + bytes);
     }
@@ -26,6 +33,7 @@ internal sealed class ExtractionTally(ExtractionJob job, int slidesTotal, long b
     {
         var hasBag = record.BagSha256.Length > 0;
         slidesDone++;
+        tilesBegun = 0;
         (bytesDone, bytesBegun) = (bytesDone + record.Bytes, 0);
         var isMade = !slide.IsKept || collected.ContainsKey(record.File);
         kept += !isMade && hasBag ? 1 : 0;
@@ -40,9 +48,19 @@ internal sealed class ExtractionTally(ExtractionJob job, int slidesTotal, long b
         if (job.Progress is not { } progress)
             return;
         var rate = firstTile == 0 ? 0 : tilesDone / Math.Max(1e-3, job.Time.GetElapsedTime(firstTile).TotalSeconds);
-        TimeSpan? left = bytesEncoded > 0 && bytesTotal - bytesDone - bytesBegun is >= 1 and var bytes
-            ? job.Time.GetElapsedTime(firstTile) * (bytes / bytesEncoded) : null;
-        progress.Report(new ExtractionProgress(slidesDone, slidesTotal, tilesDone, rate, left));
+        progress.Report(new ExtractionProgress(slidesDone, slidesTotal, tilesDone, rate, EstimateTimeLeft()));
+    }
+
+    private TimeSpan? EstimateTimeLeft()
+    {
+        var bytesLeft = bytesTotal - bytesDone - bytesBegun;
+        if (bytesEncoded <= 0 || bytesLeft < 1)
+            return null;
+        var elapsed = job.Time.GetElapsedTime(firstTile);
+        if (!areAllAtMaximum)
+            return elapsed * (bytesLeft / bytesEncoded);
+        var tilesLeft = ((double)(slidesTotal - slidesDone) * job.Contract.MaxTiles) - tilesBegun;
+        return elapsed * (tilesLeft / tilesDone);
     }
 
     /// <summary>Summarises the finished extraction.</summary>

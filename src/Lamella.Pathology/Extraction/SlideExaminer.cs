@@ -136,7 +136,7 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
             findings.Add(new Finding(FindingCodes.StainUnknown, SlideVerdict.Refused, "The contract requires stain normalisation, but the "
                 + "slide has too little stained tissue to measure its stains. Check that the slide is H&E, or exclude it."));
         var kept = findings.Any(finding => finding.Verdict == SlideVerdict.Refused) ? grid with { Tiles = [] }
-            : grid.Draw(job.Contract.MaxTiles, drawKey, job.Contract.Seed);
+            : grid.Draw(job.Contract, drawKey);
         return new ExaminedSlide
         {
             Slide = slide,

@@ -63,4 +63,12 @@ public sealed record TileGrid(double Width, double Height, IReadOnlyList<GridTil
     public TileGrid Draw(int maxTiles, string key, ulong seed) =>
         maxTiles <= 0 || Tiles.Count <= maxTiles ? this
             : this with { Tiles = [.. TileDraw.Choose(key, Tiles.Count, maxTiles, seed).Select(i => Tiles[i])] };
+
+    /// <summary>Gets the same grid with the tiles that a contract reads.</summary>
+    internal TileGrid Draw(ExtractionContract contract, string key)
+    {
+        if (contract.Sampling == TileSampling.Random || contract.MaxTiles == 0 || Tiles.Count <= contract.MaxTiles)
+            return Draw(contract.MaxTiles, key, contract.Seed);
+        return this with { Tiles = [.. TileSpread.Choose(key, Tiles, contract.MaxTiles, contract.Seed).Select(i => Tiles[i])] };
+    }
 }

@@ -14,6 +14,9 @@ internal static class JobAnswers
 
     /// <summary>Gets the answer to a <see cref="SlidesJob"/> with a queue.</summary>
     public static JobAnswer<QueueWorkDone> Queue { get; } = new();
+
+    /// <summary>Gets the answer to a <see cref="SlidesJob"/> that is a trial.</summary>
+    public static JobAnswer<ExtractionTrial> Trial { get; } = new();
 }
 
 /// <summary>Says that a worker has filled a queue of slides, or has done its share of them. The results are in the store.</summary>

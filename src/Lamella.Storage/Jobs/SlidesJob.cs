@@ -65,6 +65,15 @@ public sealed record SlidesJob : JobSpec
     /// <summary>Gets the folder of the runtime for WebGPU, if the encoder uses that; null: it does not.</summary>
     public string? WebGpuRuntime { get; init; }
 
+    /// <summary>Gets whether the job only tries a few slides, and answers with an <see cref="ExtractionTrial"/>.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool IsTrial { get; init; }
+
+    /// <summary>Gets the file of the given contract, or else that of an existing store; null for the default contract.</summary>
+    internal string? ContractFile => Contract
+        ?? (Store is { } store && SlideStoreFolder.IsStore(store) ? Path.Combine(store, SlideStoreFolder.ContractName) : null);
+
     /// <summary>Gets the name of the archive that has the slides; null for a folder.</summary>
     internal string? Archive => ArchivedSlide.ArchiveOf(Slides);
 

@@ -103,6 +103,10 @@ internal sealed record CaseSlide(string? Folder, int Width, int Height, int Leve
     /// <summary>Gets whether the bag says where tiles are; if not, their places are made up.</summary>
     public bool HasPlaces { get; init; } = true;
 
+    /// <summary>Gets the number of tiles with tissue that the model did not read; 0 if it is unknown.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Unread { get; init; }
+
     /// <summary>Gets the outlines of drawn regions, each as x, y, x, y, ...</summary>
     public ImmutableArray<double[]> Drawn { get; init; } = [];
 }

@@ -36,6 +36,7 @@ internal sealed class CaseDescriber(SlideFiles files, ExplainedOutcome outcome, 
             {
                 Name = record is null ? slideNames[s] : files.NameOf(record),
                 HasPlaces = tiles.Places is not null,
+                Unread = Math.Max(0, (record?.Measures.TilesFound ?? 0) - own.Length),
                 Drawn = [.. drawn?.OutlinesOf(slideNames[s], pyramid.Scale) ?? []],
                 Attention = [.. explanations.Select(e => e.Attention is { } attention ? OfSlide(attention) : null)],
             });

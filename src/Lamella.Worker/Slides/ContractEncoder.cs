@@ -17,11 +17,8 @@ public static class ContractEncoder
             Scaling = contract.Scaling,
             CardRuntime = cardRuntime,
         };
-        var encoders = new EncoderRegistry(registry);
-        var (file, int8) = contract.Encoder == BuiltInEncoder.Id ? ("", null)
-            : contract.Precision == EncoderPrecision.Int8 ? encoders.FindInt8(contract.Encoder)
-            : (encoders.Find(contract.Encoder).File, (Int8Variant?)null);
-        int8?.Require(contract.ReferenceFeatures.Count > 0 ? Int8Variant.LostCosine : Int8Variant.MinCosine);
+        var (file, int8) = FindFile(contract, new EncoderRegistry(registry));
+        int8?.Require(contract.ReferenceFeatures.Count > 0 ? Int8Variant.LostCosine : Int8Variant.GetMinCosine(contract.Precision));
         ITileEncoder encoder = contract.Encoder == BuiltInEncoder.Id
             ? new BuiltInEncoder(contract.TileSize, contract.MicronsPerPixel)
             : new OnnxEncoder(file, options with { Threads = threads ?? options.Threads });
@@ -36,5 +33,31 @@ public static class ContractEncoder
             encoder.Dispose();
             throw;
         }
+    }
+
+    /// <summary>Checks that a new contract can be used, and gives it its reference features.</summary>
+    /// <param name="registry">The registry's folder; null for that of this machine.</param>
+    /// <exception cref="LamellaException">The encoder is not registered, or is unusable in the contract's precision.</exception>
+    internal static ExtractionContract AddReference(ExtractionContract contract, string? registry)
+    {
+        // Features in 8 bits differ so much between processors that they could hide a wrong scaling. So fast8 states those of float32.
+        var stated = contract;
+        if (contract.Precision == EncoderPrecision.Fast8)
+        {
+            Open(contract, threads: null, cardRuntime: null, registry).Dispose();
+            stated = contract with { Precision = EncoderPrecision.Float32 };
+        }
+
+        using var encoder = Open(stated, threads: null, cardRuntime: null, registry);
+        return contract with { ReferenceFeatures = ReferenceCheck.Features(encoder) };
+    }
+
+    private static (string File, Int8Variant? Variant) FindFile(ExtractionContract contract, EncoderRegistry encoders)
+    {
+        if (contract.Encoder == BuiltInEncoder.Id)
+            return ("", null);
+        if (contract.Precision == EncoderPrecision.Float32)
+            return (encoders.Find(contract.Encoder).File, null);
+        return encoders.FindVariant(contract.Encoder, contract.Precision);
     }
 }

@@ -3,12 +3,12 @@ namespace Lamella.Worker;
 /// <summary>Examines a folder of slides, or extracts feature bags from them.</summary>
 internal static class SlidesHandler
 {
-    /// <summary>Runs the job: a scan without a store, a share of an extraction with a queue, and otherwise a whole one.</summary>
+    /// <summary>Runs the job: a trial, a scan without a store, a share of an extraction with a queue, and otherwise a whole one.</summary>
     /// <param name="id">The job's id.</param>
     /// <exception cref="LamellaException">A file is missing or invalid, or the store is unusable.</exception>
     public static JobResult Run(string id, SlidesJob asked, Action<JobProgress> progress, CancellationToken cancellation)
     {
-        var contract = ContractOf(asked);
+        var contract = asked.ContractFile is { } file ? ExtractionContract.Read(file) : ExtractionContract.Usual;
         using var encoder = ContractEncoder.Open(contract, asked.Threads, asked.CardRuntime, asked.Encoders);
         var job = new ExtractionJob
         {
@@ -30,6 +30,8 @@ internal static class SlidesHandler
             job = job with { Archive = new(name, new FetchFolder(scratch), job.Patients!), Overrides = job.Overrides.ForArchive() };
         else if (asked.Worker is null)
             job.RequirePatients(SlideSearch.List(asked.Slides, asked.Store, job.Retry, cancellation).Slides);
+        if (asked.IsTrial)
+            return JobAnswers.Trial.Write(id, TrialHandler.Run(asked, job, cancellation));
         if (asked.Store is null)
             return WorkerAnswers.Scan.Write(id, SlideScanner.Run(job, cancellation));
         if (asked is { Queue: { } shared, Worker: { } worker })
@@ -58,15 +60,6 @@ internal static class SlidesHandler
         ({ } table, _) => SlidePatients.ReadIdentifiers(table, asked.PatientColumn, asked.SlideColumn),
         _ => throw new LamellaException(ErrorCodes.UsageWrong, "Slides from an archive need a table that lists them.",
             "Choose a table (--table) with the patients and their accession numbers, study numbers or file names."),
-    };
-
-    /// <summary>Reads the given contract, or else that of an existing store; a new store without one gets the default.</summary>
-    private static ExtractionContract ContractOf(SlidesJob asked) => asked switch
-    {
-        { Contract: { } file } => ExtractionContract.Read(file),
-        { Store: { } store } when SlideStoreFolder.IsStore(store) =>
-            ExtractionContract.Read(Path.Combine(store, SlideStoreFolder.ContractName)),
-        _ => ExtractionContract.Usual,
     };
 
     private sealed class Reporter(Action<JobProgress> report) : IProgress<ExtractionProgress>

@@ -16,6 +16,9 @@ internal sealed class EncoderGraph(FileStream weights, EncoderPrecision precisio
     /// <summary>The runtime maps weights into memory, and reads them faster at the start of a cache line.</summary>
     private const int Alignment = 64;
 
+    /// <summary>With weights up to 63, two products fit into 16 bits, so that the runtime may use its faster instructions.</summary>
+    private const float FastLevels = 63;
+
     private const float Levels = 127, Tiny = 1e-20f;
     private const byte Zero = 128;
 
@@ -43,10 +46,11 @@ internal sealed class EncoderGraph(FileStream weights, EncoderPrecision precisio
 
         // Each output has its own step, and so has each token: a tile's features do not depend on the other tiles of its batch.
         var (whole, steps, row) = (new sbyte[weight.Length], new float[outputs], new float[inputs]);
+        var levels = precision == EncoderPrecision.Fast8 ? FastLevels : Levels;
         for (var i = 0; i < outputs; i++)
         {
             var values = weight.Slice(i * inputs, inputs);
-            steps[i] = Math.Max(Math.Abs(TensorPrimitives.MaxMagnitude(values)) / Levels, Tiny);
+            steps[i] = Math.Max(Math.Abs(TensorPrimitives.MaxMagnitude(values)) / levels, Tiny);
             TensorPrimitives.Divide(values, steps[i], row);
             TensorPrimitives.Round<float>(row, row);
             TensorPrimitives.ConvertSaturating<float, sbyte>(row, whole.AsSpan(i * inputs, inputs));
@@ -55,6 +59,18 @@ internal sealed class EncoderGraph(FileStream weights, EncoderPrecision precisio
         var (tokens, step) = quantised.TryGetValue(x, out var known) ? known : quantised[x] = Quantise(x);
         var sums = tokens.Apply("MatMulInteger", Add(Transpose<sbyte>(whole, outputs), inputs, outputs), Scalar(Zero)).To<float>();
         return (sums * Add(steps, outputs) * step) + Add(bias, outputs);
+    }
+
+    /// <summary>Applies a linear layer to tokens [n, tokens, inputs] in which a few channels are far larger than the rest.</summary>
+    /// <param name="weight">[outputs, inputs]; it may be overwritten.</param>
+    public OnnxValue LinearAfterActivation(OnnxValue x, float[] weight, float[] bias)
+    {
+        if (precision != EncoderPrecision.Fast8)
+            return Linear(x, weight, bias);
+        var spread = new ChannelSpread(weight.Length / bias.Length);
+        spread.AdaptWeights(weight);
+        var groups = x.Reshape(0, -1, spread.Group).MatMul(Add(spread.CreateMatrix(), spread.Group, spread.Group));
+        return Linear(groups.Reshape(0, -1, weight.Length / bias.Length), weight, bias);
     }
 
     /// <summary>Finishes the graph.</summary>

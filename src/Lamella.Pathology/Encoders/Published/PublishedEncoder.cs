@@ -4,7 +4,7 @@ namespace Lamella.Pathology;
 /// <param name="Model">The ONNX graph.</param>
 /// <param name="Scaling">How the graph expects its pixels.</param>
 /// <param name="Blocks">Number of its blocks.</param>
-/// <param name="HasInt8">Whether it can be written in <see cref="EncoderPrecision.Int8"/>, which only vision transformers can.</param>
+/// <param name="HasInt8">Whether it can be written in 8 bits, which only vision transformers can.</param>
 internal sealed record PublishedEncoder(byte[] Model, InputScaling Scaling, int Blocks, bool HasInt8)
 {
     /// <summary>Gets what may differ from the model as its makers use it.</summary>
@@ -19,7 +19,8 @@ internal sealed record PublishedEncoder(byte[] Model, InputScaling Scaling, int 
     {
         var (scaling, like) = choices;
         using var tensors = PublishedTensors.Open(files.Weights);
-        using var weights = File.Create(Path.Combine(folder, precision == EncoderPrecision.Int8 ? Int8Variant.WeightsName : "weights.bin"));
+        var weightsName = precision == EncoderPrecision.Float32 ? "weights.bin" : Int8Variant.GetWeightsName(precision);
+        using var weights = File.Create(Path.Combine(folder, weightsName));
         var encoder = new EncoderGraph(weights, precision);
         var names = VitNames.Find(tensors);
         var resNet = names is not null ? null : ResNetGraph.Find(encoder, tensors)
@@ -41,6 +42,9 @@ internal sealed record PublishedEncoder(byte[] Model, InputScaling Scaling, int 
         if (scaling is null && !settings.IsScaleStated)
             notes.Add("its files do not state how pixels are scaled, so ImageNet's figures are assumed. If its model card names others, "
                 + "add it with --scaling");
+        var isNamedLunit = files.Weights[0].Contains("lunit", StringComparison.OrdinalIgnoreCase);
+        if (isNamedLunit && like is null && scaling is null && !scale.Matches(PixelScale.Of(InputScaling.Lunit)))
+            notes.Add("its path names Lunit, whose models were trained with another scaling. If it is one, add it with --scaling lunit");
         if (like is null && settings.Side is null && vit?.Side == KnownEncoder.Dinov2Side)
             notes.Add(KnownEncoder.Dinov2Note);
         if (choices.IsLegacy && like?.LegacyEpsilon is not null)

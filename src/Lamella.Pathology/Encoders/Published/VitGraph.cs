@@ -91,7 +91,8 @@ internal sealed class VitGraph
         var seen = encoder.Graph.Apply("Attention",
             [Project(onlyClass ? Tokens(normal, 0, 1) : normal, 0), Project(normal, 1), Project(normal, 2)],
             ("q_num_heads", (long)heads), ("kv_num_heads", (long)heads));
-        x = (onlyClass ? Tokens(x, 0, 1) : x) + Scaled(seen, block + names.Projection, width, block + names.Scales[0]);
+        var projection = TakeScaled(block + names.Projection, width, block + names.Scales[0]);
+        x = (onlyClass ? Tokens(x, 0, 1) : x) + encoder.Linear(seen, projection.Weight, projection.Bias);
 
         // With SwiGLU, the first half of the hidden layer gates the second.
         var hidden = tensors.SideOf(block + names.Output + ".weight", 1);
@@ -100,7 +101,8 @@ internal sealed class VitGraph
         var halves = Parts(block + names.Hidden, hidden, width, isGated ? 2 : 1)
             .ConvertAll(half => encoder.Linear(normal, half.Weight.Span, half.Bias));
         var active = isGated ? halves[0] * halves[0].Apply("Sigmoid") * halves[1] : halves[0].Apply("Gelu");
-        return x + Scaled(active, block + names.Output, hidden, block + names.Scales[1]);
+        var output = TakeScaled(block + names.Output, hidden, block + names.Scales[1]);
+        return x + encoder.LinearAfterActivation(active, output.Weight, output.Bias);
     }
 
     /// <summary>Reads a layer as several of the same size.</summary>
@@ -110,8 +112,8 @@ internal sealed class VitGraph
         return [.. bias.Chunk(outputs).Select((part, i) => (weight.AsMemory(i * outputs * inputs, outputs * inputs), part))];
     }
 
-    /// <summary>Applies a layer, whose weights take in the LayerScale that follows it.</summary>
-    private OnnxValue Scaled(OnnxValue x, string layer, int inputs, string scale)
+    /// <summary>Reads a layer, whose weights take in the LayerScale that follows it.</summary>
+    private (float[] Weight, float[] Bias) TakeScaled(string layer, int inputs, string scale)
     {
         var (weight, bias) = (tensors.Take(layer + ".weight", width, inputs), tensors.Take(layer + ".bias", width));
         var hasScale = settings.Vit?.HasLayerScale ?? names.Scales.Any(name => tensors.Has($"{names.Blocks}0.{name}"));
@@ -121,7 +123,7 @@ internal sealed class VitGraph
             bias[i] *= factor;
         }
 
-        return encoder.Linear(x, weight, bias);
+        return (weight, bias);
     }
 
     /// <summary>Reads a bias. Only those of the attention can be switched off.</summary>

@@ -2,4 +2,8 @@ namespace Lamella.Pathology;
 
 /// <summary>The result of adding an encoder.</summary>
 /// <param name="WasThere">True if the encoder was already registered.</param>
-public sealed record EncoderAddition(RegisteredEncoder Encoder, bool WasThere);
+public sealed record EncoderAddition(RegisteredEncoder Encoder, bool WasThere)
+{
+    /// <summary>Gets whether an encoder that was already registered has gained its variant in fast8.</summary>
+    internal bool WasCompleted { get; init; }
+}

@@ -77,7 +77,13 @@ public static class EncoderImport
         }
 
         DurableFile.Replace(Path.Combine(folder, added.FileNames.First()), stream => stream.Write(model));
-        return exact is null ? added : added with { Int8 = AddInt8(files!, choices, folder, options, exact.Value) };
+        if (exact is null)
+            return added;
+        return added with
+        {
+            Int8 = AddVariant(files!, choices, EncoderPrecision.Int8, folder, options, exact.Value),
+            Fast8 = AddVariant(files!, choices, EncoderPrecision.Fast8, folder, options, exact.Value),
+        };
     }
 
     private static RegisteredEncoder Describe(OnnxEncoder encoder, byte[] model, string source) => new()
@@ -95,11 +101,11 @@ public static class EncoderImport
         AddedAt = default,
     };
 
-    private static Int8Variant AddInt8(PublishedFiles files, EncoderChoices choices, string folder,
+    private static Int8Variant AddVariant(PublishedFiles files, EncoderChoices choices, EncoderPrecision precision, string folder,
         OnnxEncoderOptions options, (float[][] Features, TimeSpan Time) exact)
     {
-        var model = PublishedEncoder.Write(files, choices, EncoderPrecision.Int8, folder).Model;
-        var path = Path.Combine(folder, Int8Variant.ModelName);
+        var model = PublishedEncoder.Write(files, choices, precision, folder).Model;
+        var path = Path.Combine(folder, Int8Variant.GetModelName(precision));
         DurableFile.Replace(path, stream => stream.Write(model));
         using var encoder = new OnnxEncoder(model, path, options);
         var (features, time) = Measure(encoder);

@@ -26,7 +26,7 @@ internal static class EncoderRecordFile
             var read = FormatVersion.Deserialize<RegisteredEncoder>(path, File.ReadAllBytes(path), Options);
             var sha256 = Path.GetFileNameWithoutExtension(path);
             if (read.Sha256 == sha256 && read is { Name: not null, Licence: not null, Dimension: > 0 })
-                return read with { File = EncoderRegistry.GetFile(Path.GetDirectoryName(path)!, read) };
+                return read with { File = EncoderRegistry.GetFile(Path.GetDirectoryName(path)!, read), Licence = GetLicence(read) };
         }
         catch (JsonException fault)
         {
@@ -39,4 +39,8 @@ internal static class EncoderRecordFile
             new(ErrorCodes.EncoderRefused, $"'{path}' is not a valid description of an encoder.",
                 "Delete that file and add the encoder again.", inner);
     }
+
+    /// <summary>Records of release 0.3 only refer to the publisher of a named encoder.</summary>
+    private static string GetLicence(RegisteredEncoder read) =>
+        read.Like is { } like && read.Licence == $"that of {like}'s publisher" ? KnownEncoder.Find(like).Licence : read.Licence;
 }

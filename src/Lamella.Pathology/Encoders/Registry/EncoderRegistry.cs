@@ -22,7 +22,7 @@ public sealed class EncoderRegistry
 
     public string Folder => folder;
 
-    /// <summary>Checks an encoder, runs it once and stores a copy. Does not change an encoder that is already registered.</summary>
+    /// <summary>Checks an encoder, runs it once and stores a copy. A registered encoder only gains a variant that it lacks.</summary>
     /// <param name="path">An ONNX file, published weights, or their folder.</param>
     /// <param name="licence">The licence in one line of 1 to 1,000 characters: a name, a link, or an agreement.</param>
     /// <param name="name">Name on this machine, 1 to 64 letters, digits, '.', '-', '_'; null for that of the model or the file.</param>
@@ -90,24 +90,44 @@ public sealed class EncoderRegistry
 
     /// <summary>Finds an encoder as <see cref="Find"/> does, and verifies its files in <see cref="EncoderPrecision.Int8"/>.</summary>
     /// <exception cref="LamellaException">As for <see cref="Find"/>, or the encoder has no such variant.</exception>
-    public (string File, Int8Variant Variant) FindInt8(string wanted)
+    public (string File, Int8Variant Variant) FindInt8(string wanted) => FindVariant(wanted, EncoderPrecision.Int8);
+
+    /// <summary>Does the same for either precision of 8 bits.</summary>
+    internal (string File, Int8Variant Variant) FindVariant(string wanted, EncoderPrecision precision)
     {
         var found = FindRecord(wanted);
-        var variant = found.Int8 ?? throw Usage($"The encoder '{found.Name}' has no int8 variant.",
-            "Add a vision transformer from its published weights, or use the precision float32.");
-        var file = Path.Combine(OnnxWeights.FolderOf(found.File), Int8Variant.ModelName);
-        RequireUnchanged(found with { File = file, Sha256 = variant.Sha256, WeightFiles = [Int8Variant.WeightsName] });
+        var variant = found.FindVariant(precision)
+            ?? throw Usage($"The encoder '{found.Name}' has no {Int8Variant.GetName(precision)} variant.", GetVariantRemedy(found));
+        var file = Path.Combine(OnnxWeights.FolderOf(found.File), Int8Variant.GetModelName(precision));
+        RequireUnchanged(found with { File = file, Sha256 = variant.Sha256, WeightFiles = [Int8Variant.GetWeightsName(precision)] });
         return (file, variant);
     }
 
     /// <summary>Lists what differs between a contract's encoder and the model as its makers use it, each as a sentence.</summary>
-    public IEnumerable<string> ListWarnings(ExtractionContract contract) =>
-        from encoder in List()
-        where encoder.Sha256 == contract.Encoder
-        from warning in encoder.ListWarnings()
-            .Concat(contract.Precision == EncoderPrecision.Int8 && encoder.Int8?.Cosine is < Int8Variant.MinCosine and var cosine
-            ? [$"in int8, its features have a cosine of only {cosine:F3} to those of float32"] : [])
-        select $"Warning for the encoder '{encoder.Name}': {warning}.";
+    public IEnumerable<string> ListWarnings(ExtractionContract contract)
+    {
+        if (List().FirstOrDefault(other => other.Sha256 == contract.Encoder) is not { } encoder)
+            return [];
+        var warnings = encoder.ListWarnings().ToList();
+        var cosine = encoder.FindVariant(contract.Precision)?.Cosine;
+        if (cosine < Int8Variant.GetMinCosine(contract.Precision))
+            warnings.Add($"in {Int8Variant.GetName(contract.Precision)}, its features have a cosine of only {cosine:F3} "
+                + "to those of float32");
+        return warnings.Select(warning => $"Warning for the encoder '{encoder.Name}': {warning}.");
+    }
+
+    private static string GetVariantRemedy(RegisteredEncoder encoder)
+    {
+        if (encoder.Int8 is null)
+            return "Add a vision transformer from its published weights, or use the precision float32.";
+
+        // Only the records of release 0.2 have no notes.
+        var legacy = encoder.Notes is null ? " --legacy" : "";
+        var like = encoder.Like is null ? "" : $" --like {encoder.Like}";
+        return "An earlier release added it. Add its weights again, with --scaling or --legacy if it was added so; it keeps its name and "
+            + $"hash: ./lamella encoder add WEIGHTS --license {ShellWord.Quote(encoder.Licence)} --input-size {encoder.InputSide}"
+            + like + legacy;
+    }
 
     private RegisteredEncoder FindRecord(string wanted)
     {
@@ -159,10 +179,14 @@ public sealed class EncoderRegistry
         foreach (var file in made.FileNames)
             File.Move(Path.Combine(imported, file), Path.Combine(OnnxWeights.FolderOf(added.File), file), overwrite: true);
 
+        // The record of an earlier release gains its missing variant.
+        if (added.Fast8 is null)
+            added = added with { Fast8 = made.Fast8 };
+
         // Write the record last, because it registers the encoder.
-        if (there is null)
+        if (added != there)
             EncoderRecordFile.Write(RecordOf(added), added);
-        return new EncoderAddition(added, WasThere: there is not null);
+        return new EncoderAddition(added, WasThere: there is not null) { WasCompleted = there is not null && added != there };
     }
 
     private string RecordOf(RegisteredEncoder encoder) => Path.Combine(folder, encoder.Sha256 + RecordExtension);

@@ -62,7 +62,11 @@ public sealed record RegisteredEncoder
 
     /// <summary>Gets the names of all its files, which share a folder; the model comes first.</summary>
     internal IEnumerable<string> FileNames => (string[])
-        [Sha256 + ".onnx", .. WeightFiles ?? [], .. Int8 is null ? [] : new[] { Int8Variant.ModelName, Int8Variant.WeightsName }];
+        [Sha256 + ".onnx", .. WeightFiles ?? [], .. ListFiles(EncoderPrecision.Int8), .. ListFiles(EncoderPrecision.Fast8)];
+
+    /// <summary>Gets the precision for a new study on processors: fast8 if it is usable, otherwise float32.</summary>
+    internal EncoderPrecision FastestPrecision =>
+        Fast8?.Cosine >= Int8Variant.GetMinCosine(EncoderPrecision.Fast8) ? EncoderPrecision.Fast8 : EncoderPrecision.Float32;
 
     /// <summary>Lists what may differ from the model as its makers use it, each as a clause.</summary>
     public IEnumerable<string> ListWarnings()
@@ -76,4 +80,15 @@ public sealed record RegisteredEncoder
     }
 
     public string ToJson() => EncoderRecordFile.Text(this);
+
+    /// <summary>Gets its variant in 8 bits; null for float32, or if it has none.</summary>
+    internal Int8Variant? FindVariant(EncoderPrecision precision) => precision switch
+    {
+        EncoderPrecision.Int8 => Int8,
+        EncoderPrecision.Fast8 => Fast8,
+        _ => null,
+    };
+
+    private string[] ListFiles(EncoderPrecision precision) =>
+        FindVariant(precision) is null ? [] : [Int8Variant.GetModelName(precision), Int8Variant.GetWeightsName(precision)];
 }

@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+
 namespace Lamella.Site;
 
 /// <summary>Extracts slides with one worker, or with several that share them, on this machine or on the hospital's cluster.</summary>
@@ -25,14 +27,71 @@ public sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetting
     /// <summary>Gets the file of the policy that names the archives.</summary>
     internal string? Policy { get; init; }
 
+    /// <summary>Gets what receives the estimate before an extraction with a registered encoder; null if nobody reads it.</summary>
+    internal Action<ExtractionTrial>? OnTrial { get; init; }
+
+    /// <summary>Gets whether the extraction begins without a trial, even in fast8.</summary>
+    internal bool SkipsTrial { get; init; }
+
     /// <summary>Extracts the slides of a job into its store.</summary>
     /// <exception cref="LamellaException">The job failed; what was finished is kept.</exception>
     public async Task<SlidesExtracted> ExtractAsync(SlidesJob job, CancellationToken cancellation)
     {
+        if (NeedsTrial(job))
+            await TryFirstAsync(job, cancellation);
         var started = time.GetTimestamp();
         var report = await (job.Archive is not null ? FetchAsync(job, cancellation)
             : count > 1 || cluster is not null ? ShareAsync(job, cancellation) : ExtractAloneAsync(job, cancellation));
         return report with { Summary = report.Summary with { Elapsed = time.GetElapsedTime(started) } };
+    }
+
+    /// <summary>Reads a few of a job's slides, to estimate the time for those that remain and to compare fast8 with float32.</summary>
+    /// <exception cref="LamellaException">The job is invalid, or the cosine is below <see cref="ExtractionTrial.MinCosine"/>.</exception>
+    internal async Task<ExtractionTrial> TryAsync(SlidesJob job, CancellationToken cancellation)
+    {
+        var trial = job with { IsTrial = true };
+        if (job.Archive is not null)
+            return await FetcherProcess.RunAsync(Policy, trial,
+                (fetching, stop) => jobs.AskAsync(fetching, JobAnswers.Trial.Read, OnProgress, stop), cancellation);
+        var found = await jobs.RunAsync(job.Store, cluster,
+            workers => workers.AskAsync(trial, JobAnswers.Trial.Read, OnProgress, cancellation));
+
+        // Workers on one machine share its cores, but each job of a cluster has its own.
+        return cluster is null ? found : found with { Time = found.Time / Math.Clamp(found.Slides, 1, count) };
+    }
+
+    /// <summary>The built-in encoder is so fast that its progress gives an estimate sooner than a trial.</summary>
+    private bool NeedsTrial(SlidesJob job)
+    {
+        if (SkipsTrial || job.ContractFile is not { } file)
+            return false;
+        try
+        {
+            var contract = JsonNode.Parse(File.ReadAllText(file));
+            var isRegistered = (string?)contract?["encoder"] is { Length: 2 * SHA256.HashSizeInBytes };
+            var isFast8 = "fast8".Equals((string?)contract?["precision"], StringComparison.OrdinalIgnoreCase);
+            return isFast8 || (isRegistered && OnTrial is not null);
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or JsonException or InvalidOperationException
+            or ArgumentException)
+        {
+            // The worker explains what is wrong with the contract.
+            return false;
+        }
+    }
+
+    private async Task TryFirstAsync(SlidesJob job, CancellationToken cancellation)
+    {
+        try
+        {
+            var trial = await TryAsync(job, cancellation);
+            OnTrial?.Invoke(trial);
+        }
+        catch (LamellaException fault) when (fault.Code is ErrorCodes.WorkerDied or ErrorCodes.FeatureNotFinite)
+        {
+            // One slide can cause these. The extraction names it, and extracts the others.
+            OnWorkerFailed(fault);
+        }
     }
 
     /// <summary>Extracts from an archive, and starts again when the worker or the fetcher was killed.</summary>

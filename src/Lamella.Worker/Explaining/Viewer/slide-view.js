@@ -6,6 +6,7 @@ class SlideView {
   static attention = [[0, 150, 70], [128, 128, 128]];
 
   static #imageSide = 512;
+  static #stripes = SlideView.#drawStripes();
 
   #bar = element('div', { className: 'bar' });
   #colors = element('canvas', { className: 'map' });
@@ -121,6 +122,7 @@ class SlideView {
     const { left, top, side, picture } = this.#map;
     Object.assign(colors, { imageSmoothingEnabled: false, globalAlpha: this.#look.opacity });
     colors.drawImage(picture, left, top, picture.width * side, picture.height * side);
+    if (slide.unread > 0 && this.#look.opacity > 0) this.#hatchUnread(marks, zoom);
 
     const line = (path, color, thickness) => {
       Object.assign(marks, { strokeStyle: color, lineWidth: thickness / zoom });
@@ -141,6 +143,32 @@ class SlideView {
     chosen.rect(slide.x[this.#look.tile], slide.y[this.#look.tile], slide.side, slide.side);
     line(chosen, '#fff', 6);
     line(chosen, '#111', 3);
+  }
+
+  // Hatches the whole slide in white, which shows on tissue and not on glass, and then clears the tiles that were read.
+  #hatchUnread(context, zoom) {
+    const { left, top, side, picture } = this.#map;
+    const pattern = context.createPattern(SlideView.#stripes, 'repeat');
+    pattern.setTransform(new DOMMatrix().scale(1 / zoom));
+    context.save();
+    Object.assign(context, { fillStyle: pattern, globalAlpha: this.#look.opacity, imageSmoothingEnabled: false });
+    context.fillRect(0, 0, this.#slide.width, this.#slide.height);
+    Object.assign(context, { globalCompositeOperation: 'destination-out', globalAlpha: 1 });
+    context.drawImage(picture, left, top, picture.width * side, picture.height * side);
+    context.restore();
+  }
+
+  static #drawStripes() {
+    const period = 8;
+    const canvas = element('canvas', { width: period, height: period });
+    const context = canvas.getContext('2d');
+    for (let y = 0; y < period; y++) {
+      for (let x = 0; x < period; x++) {
+        context.fillStyle = (x + y) % period < 3 ? '#fff' : '#fff6';
+        context.fillRect(x, y, 1, 1);
+      }
+    }
+    return canvas;
   }
 
   // The bar of the scale, with the magnification that a microscope would need.

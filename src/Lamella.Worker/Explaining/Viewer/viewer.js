@@ -233,7 +233,10 @@ const book = (() => {
       c.isTrained ? element('small', { textContent: ' The model was trained on this patient, so it looks better here than it is.' }) : '');
     $('tested').className = proven === count ? 'right' : 'wrong';
     const doubtful = models.map(m => index.models[m]).filter(Proof.isDoubtful).map(m => shorten(m.name));
-    const { hasPlaces } = data.slides[state.slide];
+    const { hasPlaces, unread = 0, x: { length: read } } = data.slides[state.slide];
+    $('unread').hidden = unread === 0;
+    $('unread').textContent = `The model read ${read.toLocaleString('en')} of ${(read + unread).toLocaleString('en')} tiles. `
+      + 'Hatched tissue was not read, and may contain a lesion.';
     if (doubtful.length > 0 || !hasPlaces) $('tested').className = 'wrong';
     $('tested').textContent = !hasPlaces ? 'No map: the bags do not say where tiles are. They are shown in the order of the file.'
       : doubtful.length > 0 ? `Right for a wrong reason? ${doubtful.join(', ')}.`

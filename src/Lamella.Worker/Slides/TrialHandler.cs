@@ -1,0 +1,29 @@
+namespace Lamella.Worker;
+
+/// <summary>Tries an extraction on a few slides, and refuses fast8 where it changes their features too much.</summary>
+internal static class TrialHandler
+{
+    /// <summary>The tiles of fewer slides can be so alike that even small errors give a low centred cosine.</summary>
+    private const int MinSlidesToJudge = 3;
+
+    /// <exception cref="LamellaException">The slides or the store are unusable, or the cosine is too low.</exception>
+    public static ExtractionTrial Run(SlidesJob asked, ExtractionJob job, CancellationToken cancellation)
+    {
+        using var store = asked.Store is { } folder && SlideStore.HasCatalogue(folder) ? SlideStore.OpenForReading(folder) : null;
+
+        // A store that has passed must stay able to resume, whichever slides remain.
+        var hasBegun = store?.Catalogue.Slides().Count(slide => slide.TilesInBag > 0) >= MinSlidesToJudge;
+        var compares = job.Contract.Precision == EncoderPrecision.Fast8 && !hasBegun;
+        var run = new TrialRun(job, cancellation);
+        var trial = run.Run(store, compares ? OpenExact : null);
+        if (run.SlidesRead >= MinSlidesToJudge && trial.Cosine < ExtractionTrial.MinCosine)
+            throw new LamellaException(ErrorCodes.EncoderRefused,
+                "In fast8, this encoder changes the features of these slides too much: their mean centred cosine to float32 is "
+                + $"{trial.Cosine:F3}, and at least {ExtractionTrial.MinCosine} is needed.",
+                "Ask the study's researcher for the precision float32. All hospitals of the study must then use it.");
+        return trial;
+
+        ITileEncoder OpenExact() => ContractEncoder.Open(job.Contract with { Precision = EncoderPrecision.Float32 }, asked.Threads,
+            asked.CardRuntime, asked.Encoders);
+    }
+}
