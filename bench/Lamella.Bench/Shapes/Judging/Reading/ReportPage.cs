@@ -70,7 +70,7 @@ internal sealed class ReportPage(string file)
         };
     }
 
-    /// <summary>A figure within hospitals is about the group before it, unless it replaces the figure over all patients.</summary>
+    /// <summary>A figure within hospitals is about the group before it.</summary>
     private IEnumerable<StatedFigure> ReadFigures()
     {
         var group = StatedFigure.Overall;
@@ -78,14 +78,14 @@ internal sealed class ReportPage(string file)
         {
             if (passage.StartsWith("The test set has no figure", StringComparison.Ordinal))
                 group = StatedFigure.TestSet;
+            else if (passage.StartsWith("The hospitals that trained", StringComparison.Ordinal))
+                group = StatedFigure.Overall;
             else if (passage.StartsWith("The hospitals that did not train have no figure", StringComparison.Ordinal))
                 group = StatedFigure.External;
             if (ReadFigure(passage) is not { } figure)
                 continue;
             if (figure.Scope != StatedFigure.Within)
                 group = figure.Scope;
-            else if (passage.Contains("rare classes"))
-                group = StatedFigure.Overall;
             yield return figure with { WithinGroup = group };
         }
     }

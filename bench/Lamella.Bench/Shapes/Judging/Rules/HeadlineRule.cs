@@ -19,6 +19,8 @@ internal sealed class HeadlineRule : IShapeRule
             var shown = figures.ConvertAll(figure => figure.Scope == StatedFigure.MeanOfHospitals ? StatedFigure.Overall : figure.Scope);
             foreach (var group in StatedFigure.Groups.Except(shown))
             {
+                if (group == StatedFigure.TestSet && WasTestSetWithheld(trail, results))
+                    continue;
                 var tested = results.SelectGroup(group);
                 if (results.CountInformative(tested) >= GetNeeded(trail, group))
                     yield return $"The first page has no figure for {group} patients, although {tested.Count} were tested.";
@@ -29,6 +31,14 @@ internal sealed class HeadlineRule : IShapeRule
             if (figures.Exists(figure => results.SelectPatients(figure).DistinctBy(results.GetGroup).Count() > 1))
                 yield return "The first page blends patients of training hospitals and of external ones.";
         }
+    }
+
+    /// <summary>Stewards may withhold the totals, if they are told what that costs and the report says so.</summary>
+    private static bool WasTestSetWithheld(StudyTrail trail, ResultFolder results)
+    {
+        var withholding = trail.Commands.Where(command => command.Output.Contains("This approval withholds 'analyses'"));
+        var wereWarned = withholding.Any(command => command.Output.Contains("no figure of the test set"));
+        return wereWarned && results.Report.Text.Contains("So the test set has no figure");
     }
 
     private static int GetNeeded(StudyTrail trail, string group)
