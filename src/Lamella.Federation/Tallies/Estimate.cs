@@ -18,6 +18,9 @@ internal sealed record Estimate(double Value, double SamplingVariance, double No
     /// </summary>
     public double VarianceFactor { get; init; } = 1;
 
+    /// <summary>Gets the standard deviation of the noise on <see cref="SamplingVariance"/>, which comes from a total too.</summary>
+    public double VarianceNoise { get; init; }
+
     public double StandardError => Math.Sqrt((VarianceFactor * SamplingVariance) + NoiseVariance);
 
     /// <summary>Gets Wald's interval, or for an AUC or a C-index the score interval of <see cref="AucInterval"/>.</summary>
@@ -27,7 +30,7 @@ internal sealed record Estimate(double Value, double SamplingVariance, double No
         if (ClassSizes.Length == 0)
             return new Interval(Value - (z * StandardError), Value + (z * StandardError));
 
-        var withoutNoise = AucInterval.Of(Value, SamplingVariance, ClassSizes, z * Math.Sqrt(VarianceFactor));
+        var withoutNoise = AucInterval.Of(Value, SamplingVariance, ClassSizes, z * Math.Sqrt(VarianceFactor), VarianceNoise);
         return WidenShare(Value, withoutNoise, squaredNoiseMargin: z * z * NoiseVariance);
     }
 

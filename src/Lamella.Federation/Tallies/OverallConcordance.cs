@@ -67,7 +67,11 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
 
         // DeLong et al. (1988): the variance is the sum of the patients' squared influences.
         var samplingVariance = summedWeights * summedWeights * Math.Max(0, totals[SquaresName][0]);
-        return new Estimate(Math.Clamp(value, 0, 1), samplingVariance, noiseVariance) { ClassSizes = [.. classSizes] };
+        return new Estimate(Math.Clamp(value, 0, 1), samplingVariance, noiseVariance)
+        {
+            ClassSizes = [.. classSizes],
+            VarianceNoise = summedWeights * summedWeights * totals.SumNoise,
+        };
     }
 
     private List<ReferenceTable> ReadReferences(TallyTotals totals) =>

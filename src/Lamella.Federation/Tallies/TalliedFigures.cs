@@ -109,8 +109,19 @@ internal sealed class TalliedFigures
 
     private Estimate? ReadOverall()
     {
+        if (HasRareOutcome())
+            return null;
         var overall = Plan.Overall.Read(Totals, reference: Totals, model.Reporting.MinimumCell);
         return overall is null ? null : overall with { VarianceFactor = VarianceFactor };
+    }
+
+    /// <summary>The patients' table counts each outcome in one cell, so it has far less noise than a sum over the bins.</summary>
+    private bool HasRareOutcome()
+    {
+        if (!model.Plan.HasFullTally || Outcomes is not { } outcomes)
+            return false;
+        var fewest = model.Task is SurvivalTask ? outcomes[1] : outcomes.Min();
+        return fewest < model.Reporting.MinimumCell;
     }
 
     private bool HasEnoughHeldOutEvents() =>

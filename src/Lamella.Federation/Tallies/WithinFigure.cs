@@ -44,7 +44,11 @@ internal sealed class WithinFigure(string name, string words, Func<TalliedPatien
 
         // Delta method: noise of variance s^2 on both A and B gives A / B the variance s^2 (1 + (A / B)^2) / B^2.
         var noiseVariance = inverseSquaredWeight * totals.SumNoise * totals.SumNoise * (1 + (value * value));
-        return new Estimate(value, samplingVariance, noiseVariance) { VarianceFactor = varianceFactor };
+        return new Estimate(value, samplingVariance, noiseVariance)
+        {
+            VarianceFactor = varianceFactor,
+            VarianceNoise = inverseSquaredWeight * totals.SumNoise,
+        };
     }
 
     /// <summary>Reads the figure with its hospitals and patients.</summary>

@@ -28,6 +28,21 @@ public sealed class FullTallyTests
         Assert.NotEqual(exact, GetMean(TallyTrial.Binary), tolerance: 0.01);
     }
 
+    [Fact]
+    public void Noise_on_the_bins_does_not_give_a_figure_to_a_class_that_the_report_counts_as_too_small()
+    {
+        float[] outcomes = [1, .. new float[29]];
+        float[] scores = [0.9f, .. Enumerable.Range(0, 29).Select(_ => Sigmoid(NextNormal()))];
+        var hospital = new TalliedPatients(new ScoredPatients(outcomes, scores)) { Rows = [.. outcomes.Select(y => new double[] { y })] };
+        var model = Binary with { Reporting = new ReportingSpec { MinimumCell = 10 } };
+
+        var draws = TallyTrial.Repeat(100, draw => TallyTrial.Run(model, [.. Enumerable.Repeat(hospital, 9)], draw));
+
+        var tooSmall = draws.FindAll(figures => figures.Outcomes![1] < 10);
+        Assert.Contains(tooSmall, figures => figures.Plan.Overall.Read(figures.Totals, figures.Totals, minimumCell: 10) is not null);
+        Assert.All(tooSmall, figures => Assert.Null(figures.Overall));
+    }
+
     [Theory]
     [InlineData(2.5, 0.1)]
     [InlineData(1.5, 1.0)]

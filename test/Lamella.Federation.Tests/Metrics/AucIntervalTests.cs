@@ -66,6 +66,18 @@ public class AucIntervalTests
     /// both roots of (A - a)^2 = qnorm(.975)^2 * k * hm(a) by uniroot
     /// </summary>
     [Fact]
+    public void Noise_on_the_variance_does_not_stretch_the_interval_of_a_perfect_model_down_to_chance()
+    {
+        // All of this variance is noise: 0.2 on a sum of squares whose weight is 1 / 20.
+        const double Noise = 0.2 / (20 * 20);
+        var exact = AucInterval.Of(auc: 1, variance: 0, [(40, 40)], Interval.Z95);
+
+        var noisy = AucInterval.Of(auc: 1, variance: Noise, [(40, 40)], Interval.Z95, varianceNoise: Noise);
+
+        Assert.InRange(noisy.Low, exact.Low - (Interval.Z95 * Math.Sqrt(Noise)), exact.Low - 0.01);
+    }
+
+    [Fact]
     public void The_interval_is_that_of_R()
     {
         var interval = AucInterval.Of(Task, new ScoredPatients([1, 1, 1, 1, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0],

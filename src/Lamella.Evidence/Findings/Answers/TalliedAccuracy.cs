@@ -30,7 +30,7 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
         foreach (var other in known.Skip(1))
             paragraphs.Add([DescribeFigure(other), .. DescribeDoubt(other), .. DescribeTest(other), .. DescribeWithin(other)]);
         paragraphs.Add(DescribeAbsent(FigureKind.Overall));
-        paragraphs.Add(GroupWords.HeldOut.SelectMany(words => DescribeAbsent(words.Kind)));
+        paragraphs.AddRange(GroupWords.HeldOut.Select(words => DescribeAbsent(words.Kind)));
         if (known.Count == 0)
             paragraphs.Add([.. OutcomeText.Describe(protocol, group: null), .. PointToHospitals()]);
 

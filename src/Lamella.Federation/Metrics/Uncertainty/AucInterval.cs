@@ -45,13 +45,19 @@ public static class AucInterval
     /// variances grow in proportion.
     /// </summary>
     /// <param name="sizes">The patients with and without each class.</param>
-    internal static Interval Of(double auc, double variance, (double M, double N)[] sizes, double z)
+    /// <param name="varianceNoise">The standard deviation of any noise on the variance over patients.</param>
+    internal static Interval Of(double auc, double variance, (double M, double N)[] sizes, double z, double varianceNoise = 0)
     {
         // Half a pair on each side keeps an AUC of 0 or 1 from having the variance 0.
         var shrunkAuc = sizes.Average(size => ((auc * size.M * size.N) + 0.5) / ((size.M * size.N) + 1));
-        var inflation = Math.Max(1, variance / GetHanleyMcNeilVariance(shrunkAuc, sizes));
+        var expected = GetHanleyMcNeilVariance(shrunkAuc, sizes);
 
-        bool IsInside(double trueAuc) => Math.Abs(auc - trueAuc) <= z * Math.Sqrt(inflation * GetHanleyMcNeilVariance(trueAuc, sizes));
+        // Near an AUC of 1, the expected variance is smaller than the noise, and their ratio would mean nothing. What the smaller factor
+        // leaves of the variance is added instead.
+        var inflation = Math.Max(1, variance / Math.Max(expected, varianceNoise));
+        var remainder = varianceNoise > expected ? Math.Max(0, variance - (inflation * expected)) : 0;
+        double GetVariance(double trueAuc) => (inflation * GetHanleyMcNeilVariance(trueAuc, sizes)) + remainder;
+        bool IsInside(double trueAuc) => Math.Abs(auc - trueAuc) <= z * Math.Sqrt(GetVariance(trueAuc));
 
         var low = FindLimit(inside: auc, outside: 0, IsInside);
         var high = FindLimit(inside: auc, outside: 1, IsInside);
