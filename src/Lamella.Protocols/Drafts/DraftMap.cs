@@ -21,10 +21,8 @@ internal static class DraftMap
                 + $"train: {YamlText.ListOf(SplitMarks.ListTraining(plan.Split))}, test: test}}\n");
         if (table.Slides.Length > 0)
             text.Append($"slides: {{file: {YamlText.Of(table.Slides)}, slide: slide, patient: patient}}\n");
-        else if (TableOfSlides.FindBagColumn(table, plan.PatientOf(table)) is { } slides
-            && PartWith(table, slides.Name, plan) is var (part, patient))
-            text.Append($"slides: {{file: {YamlText.Of(part.File)}, slide: {YamlText.Of(slides.Name)}, "
-                + $"patient: {YamlText.Of(patient)}}}   # CHECK: the bags are named after this column\n");
+        else if (TableOfSlides.FindBagColumn(table, plan.PatientOf(table)) is { } slides)
+            text.Append(WriteSlides(PartWith(table, slides.Name, plan), slides.Name));
         if (table.Bags.Length > 0)
             text.Append($"bags: {YamlText.Of(table.Bags)}\n");
         if (table.Declared is { } made)
@@ -51,6 +49,13 @@ internal static class DraftMap
     private static JoinedTable PartWith(DraftTable table, string column, DraftPlan plan) =>
         table.Joined.FirstOrDefault(joined => CommonColumns.Find(joined.Table, column) is not null)
             ?? new(table, plan.PatientOf(table).Name);
+
+    private static string WriteSlides(JoinedTable joined, string column)
+    {
+        var (table, patient) = joined;
+        return $"slides: {{file: {YamlText.Of(table.File)}, slide: {YamlText.Of(column)}, patient: {YamlText.Of(patient)}}}"
+            + "   # CHECK: the bags are named after this column\n";
+    }
 
     /// <param name="part">The table itself, or one that is joined to it.</param>
     private static string Entry(DraftTable part, string patient, DraftTable table, DraftPlan plan)

@@ -28,7 +28,8 @@ internal static partial class PolicyArchives
     /// <exception cref="LamellaException">The file is missing or invalid.</exception>
     public static ImmutableArray<SlideArchive> Read(string path)
     {
-        var (text, faults) = (SourceFile.ReadText(path, "policy", ErrorCodes.PolicyInvalid), new FaultList());
+        var text = SourceFile.ReadText(path, "policy", ErrorCodes.PolicyInvalid);
+        var faults = new FaultList();
         if (DocumentReader.Read(text, path, faults) is not { Entries: [{ Key: Key }] } root)
             return PolicyReader.ParseOrThrow(text, path).Archives;
         new GroupSchema(Field).Check(root, "", faults);

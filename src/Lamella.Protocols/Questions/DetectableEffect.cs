@@ -12,7 +12,8 @@ internal static class DetectableEffect
     {
         // A cross-validation tests everybody with twice the variance.
         const double Share = 0.5;
-        var (task, all) = (found.Question.Task, Share * found.Eligible);
+        var task = found.Question.Task;
+        var all = Share * found.Eligible;
         var rarer = Share * (task is SurvivalTask ? found.Outcomes[1] : found.Outcomes.Min());
         if (rarer < StratifiedFit.EventsPerTerm)
             return "These patients are too few to show any but a very large effect.";

@@ -36,7 +36,9 @@ public sealed class SiteBags
             throw new LamellaException(ErrorCodes.CohortEmpty, fault, "Check 'where' in the site's map, and the slides' rows.");
         }
 
-        return OpenSlides(cohort.Site, source, input, seed, patients.Count > 0 ? patients : null, used.Count > 0 ? used : null);
+        var wantedPatients = patients.Count > 0 ? patients : null;
+        var wantedSlides = used.Count > 0 ? used : null;
+        return OpenSlides(cohort.Site, source, input, seed, wantedPatients, wantedSlides);
     }
 
     /// <summary>Opens the bags of new patients, with the slides that a model's study would select.</summary>
