@@ -12,6 +12,20 @@ public sealed class EncoderPullTests : FolderTests
     private readonly string files = $"http://127.0.0.1:{Ports.FindFree()}/";
     private readonly List<string?> ranges = [];
 
+    public EncoderPullTests()
+    {
+        // No test may read the token of whoever runs it.
+        Environment.SetEnvironmentVariable("HF_TOKEN_PATH", null);
+        Environment.SetEnvironmentVariable("HF_HOME", Folder);
+        Environment.SetEnvironmentVariable("HF_TOKEN", "of-the-test");
+        PublishedModel.Timm().Save(PathOf("remote"));
+    }
+
+    private Queue<string> Waits { get; } = [];
+
+    /// <summary>Gets or sets the header that has the hashes in place of the listing.</summary>
+    private string? HashHeader { get; set; }
+
     private int Breaks { get; set; }
 
     private bool IsChanged { get; set; }
@@ -19,14 +33,11 @@ public sealed class EncoderPullTests : FolderTests
     [Fact]
     public async Task A_gated_download_that_breaks_is_continued_checked_and_added_with_its_licence()
     {
-        PublishedModel.Timm().Save(PathOf("remote"));
-        using var server = new HttpListener { Prefixes = { address } };
-        server.Start();
-        _ = ServeAsync(server);
+        using var server = Serve();
 
         Environment.SetEnvironmentVariable("HF_TOKEN", null);
         await Assert.ThrowsCodeAsync(ErrorCodes.DownloadFailed, PullAsync, "HF_TOKEN is not set");
-        Environment.SetEnvironmentVariable("HF_TOKEN", "of-the-test");
+        File.WriteAllText(PathOf("token"), "of-the-test\n");
         IsChanged = true;
         await Assert.ThrowsCodeAsync(ErrorCodes.EncoderRefused, PullAsync, "SHA-256");
         (IsChanged, Breaks) = (false, 1);
@@ -43,18 +54,55 @@ public sealed class EncoderPullTests : FolderTests
     [Fact]
     public async Task The_token_follows_the_hub_to_a_new_name_and_not_to_the_server_of_its_files()
     {
-        PublishedModel.Timm().Save(PathOf("remote"));
-        using var server = new HttpListener { Prefixes = { address, files } };
-        server.Start();
-        _ = ServeAsync(server);
-        Environment.SetEnvironmentVariable("HF_TOKEN", "of-the-test");
+        using var server = Serve();
 
         Assert.Contains("Added.", await PullAsync("lab/old"));
     }
 
     [Fact]
     public void A_token_is_not_sent_without_encryption() =>
-        Assert.ThrowsCode(ErrorCodes.UsageWrong, () => new ModelDownloader("http://mirror.example.org"));
+        Assert.ThrowsCode(ErrorCodes.UsageWrong, () => new HubClient("http://mirror.example.org", TextWriter.Null));
+
+    [Theory]
+    [InlineData("X-Linked-Etag")]
+    [InlineData("ETag")]
+    public async Task Hash_and_size_come_from_the_headers_where_the_listing_has_none(string header)
+    {
+        using var server = Serve();
+        HashHeader = header;
+        IsChanged = true;
+        Breaks = 1;
+
+        await Assert.ThrowsCodeAsync(ErrorCodes.DownloadFailed, PullAsync, "ends early");
+        await Assert.ThrowsCodeAsync(ErrorCodes.EncoderRefused, PullAsync, "SHA-256");
+
+        Assert.Equal([null, "bytes=1000-"], ranges);
+        Assert.Empty(Directory.GetFiles(PathOf("encoders"), "model.safetensors*", SearchOption.AllDirectories));
+    }
+
+    [Fact]
+    public async Task A_busy_mirror_is_waited_for_within_limits_and_weights_without_any_hash_get_a_warning()
+    {
+        using var server = Serve();
+        HashHeader = "X-Unknown";
+        Waits.Enqueue("86400");
+        Waits.Enqueue("0");
+        Waits.Enqueue("Sat, 01 Jan 2000 00:00:00 GMT");
+
+        await Assert.ThrowsCodeAsync(ErrorCodes.DownloadFailed, PullAsync, "asks to wait another 86,400 seconds");
+        var said = await PullAsync();
+
+        Assert.Equal(2, said.AsSpan().Count("is busy. Waiting 0 seconds."));
+        Assert.Contains("states no hash of model.safetensors", said);
+    }
+
+    private HttpListener Serve()
+    {
+        var server = new HttpListener { Prefixes = { address, files } };
+        server.Start();
+        _ = ServeAsync(server);
+        return server;
+    }
 
     private Task<string> PullAsync() => PullAsync("lab/tiny");
 
@@ -73,6 +121,24 @@ public sealed class EncoderPullTests : FolderTests
         while (server.IsListening)
         {
             var context = await server.GetContextAsync();
+            if (Waits.TryDequeue(out var wait))
+            {
+                context.Response.StatusCode = 429;
+                context.Response.Headers["Retry-After"] = wait;
+                context.Response.Close();
+                continue;
+            }
+
+            if (context.Request.HttpMethod == "HEAD")
+            {
+                var name = context.Request.Url!.Segments[^1];
+                context.Response.Headers[HashHeader ?? "ETag"] = $"\"{HashOf(name)}\"";
+                context.Response.ContentLength64 = new FileInfo(PathOf("remote", name)).Length;
+                context.Response.KeepAlive = false;
+                context.Response.Close();
+                continue;
+            }
+
             var (status, body) = Answer(context.Request);
             context.Response.StatusCode = status;
             context.Response.RedirectLocation = status == 307 ? System.Text.Encoding.UTF8.GetString(body) : null;
@@ -96,8 +162,9 @@ public sealed class EncoderPullTests : FolderTests
                 siblings = new DirectoryInfo(PathOf("remote")).GetFiles().Select(file => new
                 {
                     rfilename = file.Name,
-                    size = file.Length,
-                    lfs = file.Extension == ".json" ? null : new { sha256 = HashOf(file.Name), size = file.Length },
+                    size = HashHeader is null ? file.Length : (long?)null,
+                    lfs = file.Extension == ".json" || HashHeader is not null ? null
+                        : new { sha256 = HashOf(file.Name), size = file.Length },
                 }),
             }));
         }

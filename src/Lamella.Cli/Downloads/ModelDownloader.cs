@@ -1,29 +1,15 @@
 using System.Net;
-using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Text.RegularExpressions;
 
 namespace Lamella.Cli;
 
 /// <summary>Downloads models from huggingface.co or a mirror. Only the command line has it: a site never downloads.</summary>
-internal sealed partial class ModelDownloader : IDisposable
+internal sealed partial class ModelDownloader(HubClient hub)
 {
-    private const int Megabyte = 1_000_000, MaxRedirects = 10;
+    private const int Megabyte = 1_000_000;
 
     private static readonly TimeSpan Silence = TimeSpan.FromMinutes(2);
-
-    private readonly HttpClient client = new(new SocketsHttpHandler { AllowAutoRedirect = false });
-    private readonly Uri address;
-
-    /// <param name="endpoint">The server's address; null: that of the environment.</param>
-    /// <exception cref="LamellaException">The address is invalid.</exception>
-    public ModelDownloader(string? endpoint)
-    {
-        endpoint ??= Variable("HF_ENDPOINT") ?? "https://huggingface.co";
-        address = Uri.TryCreate(endpoint.TrimEnd('/') + "/", UriKind.Absolute, out var parsed) && IsSafe(parsed) ? parsed
-            : throw new LamellaException(ErrorCodes.UsageWrong, $"Invalid address: '{endpoint}'.", "Give one that starts with https://");
-
-    }
 
     /// <summary>Gets the files that an import needs, at one commit.</summary>
     /// <exception cref="LamellaException">The server refuses or does not answer, or the model has no weights.</exception>
@@ -31,18 +17,24 @@ internal sealed partial class ModelDownloader : IDisposable
     {
         if (!RepositoryName().IsMatch(repository))
             throw new LamellaException(ErrorCodes.UsageWrong, $"Invalid name of a model: '{repository}'.", "Write it as OWNER/NAME.");
-        var page = new Uri(address, repository);
-        using var answer = await GetAsync(
-                new Uri(address, $"api/models/{repository}/revision/{Uri.EscapeDataString(revision)}?blobs=true"), null, cancellation);
-        var listing = await Require(answer, page).Content.ReadFromJsonAsync<Listing>(cancellation);
+        var page = new Uri(hub.Address, repository);
+        var query = new Uri(hub.Address, $"api/models/{repository}/revision/{Uri.EscapeDataString(revision)}?blobs=true");
+        using var answer = await hub.GetAsync(query, page, offset: 0, cancellation);
+        var listing = await answer.Content.ReadFromJsonAsync<Listing>(cancellation);
         if (listing is not { Sha: { } commit, Siblings: { } files } || !commit.All(char.IsAsciiHexDigit))
             throw new JsonException("its answer lists no files");
         var needed = EncoderImport.ChooseFiles([.. files.Select(file => file.Rfilename).Where(name => FileName().IsMatch(name ?? ""))!]);
-        return needed.Count > 0
-            ? new RemoteModel(page, commit, LicenceOf(listing.CardData), [.. needed.Select(name => files.First(f => f.Rfilename == name))
-                .Select(file => new RemoteFile(file.Rfilename!, file.Lfs?.Size ?? file.Size, file.Lfs?.Sha256))])
-            : throw new LamellaException(ErrorCodes.FileMissing, $"{page} has neither model.safetensors nor pytorch_model.bin.",
+        if (needed.Count == 0)
+        {
+            throw new LamellaException(ErrorCodes.FileMissing, $"{page} has neither model.safetensors nor pytorch_model.bin.",
                 "Download its weights by hand, then: ./lamella encoder add FILE --license TEXT");
+        }
+
+        var model = new RemoteModel(page, commit, LicenceOf(listing.CardData), []);
+        var described = new List<RemoteFile>();
+        foreach (var name in needed)
+            described.Add(await DescribeAsync(model, files.First(file => file.Rfilename == name), cancellation));
+        return model with { Files = [.. described] };
     }, cancellation);
 
     /// <summary>Downloads a file into a folder, continues a partial one, and compares it with the server's hash.</summary>
@@ -67,43 +59,30 @@ internal sealed partial class ModelDownloader : IDisposable
         {
             File.Delete(part);
             throw new LamellaException(ErrorCodes.EncoderRefused, $"The download of {file.Name} has the SHA-256 {sha256}, and "
-                + $"{address.Host} states another. It was deleted.", "Repeat the command.");
+                + $"{hub.Address.Host} states another. It was deleted.", "Repeat the command.");
         }
 
         File.Move(part, path, overwrite: true);
         return sha256;
     }, cancellation);
 
-    public void Dispose() => client.Dispose();
+    private static Uri GetAddress(RemoteModel model, RemoteFile file) => new($"{model.Page}/resolve/{model.Commit}/{file.Name}");
 
-    private static bool IsSafe(Uri uri) => uri.Scheme == Uri.UriSchemeHttps || (uri.Scheme == Uri.UriSchemeHttp && uri.IsLoopback);
-
-    /// <summary>
-    /// Follows redirects. The server itself gets the token, as for a renamed model; the servers that hold the files do not.
-    /// </summary>
-    private async Task<HttpResponseMessage> GetAsync(Uri uri, RangeHeaderValue? range, CancellationToken cancellation)
+    private async Task<RemoteFile> DescribeAsync(RemoteModel model, Sibling listed, CancellationToken cancellation)
     {
-        for (var redirects = 0; redirects <= MaxRedirects && IsSafe(uri); redirects++)
-        {
-            using var request = new HttpRequestMessage(HttpMethod.Get, uri) { Headers = { Range = range } };
-            if (Variable("HF_TOKEN") is { } token && uri.GetLeftPart(UriPartial.Authority) == address.GetLeftPart(UriPartial.Authority))
-                request.Headers.TryAddWithoutValidation("Authorization", $"Bearer {token}");
-            var answer = await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellation);
-            if ((int)answer.StatusCode / 100 != 3 || answer.Headers.Location is not { } next)
-                return answer;
-            answer.Dispose();
-            uri = new Uri(uri, next);
-        }
-
-        throw new HttpRequestException("it redirects in a circle, or to an address without encryption");
+        var file = new RemoteFile(listed.Rfilename!, listed.Lfs?.Size ?? listed.Size ?? 0, listed.Lfs?.Sha256);
+        if (file is { Bytes: > 0, Sha256: not null })
+            return file;
+        using var head = await hub.HeadAsync(GetAddress(model, file), cancellation);
+        return file.Complete(head);
     }
 
     private async Task ContinueAsync(RemoteModel model, RemoteFile file, FileStream stream, Action<JobProgress> progress,
         CancellationToken cancellation)
     {
-        using var answer = await GetAsync(new Uri($"{model.Page}/resolve/{model.Commit}/{file.Name}"),
-            stream.Length > 0 && stream.Length < file.Bytes ? new RangeHeaderValue(stream.Length, null) : null, cancellation);
-        stream.SetLength(Require(answer, model.Page).StatusCode == HttpStatusCode.PartialContent ? stream.Length : 0);
+        var offset = stream.Length < file.Bytes ? stream.Length : 0;
+        using var answer = await hub.GetAsync(GetAddress(model, file), model.Page, offset, cancellation);
+        stream.SetLength(answer.StatusCode == HttpStatusCode.PartialContent ? offset : 0);
         stream.Position = stream.Length;
         await using var content = await answer.Content.ReadAsStreamAsync(cancellation);
         using var silent = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
@@ -127,20 +106,11 @@ internal sealed partial class ModelDownloader : IDisposable
         catch (Exception fault) when (fault is HttpRequestException or IOException or JsonException or OperationCanceledException
             && !cancellation.IsCancellationRequested)
         {
-            throw new LamellaException(ErrorCodes.DownloadFailed, $"The download from {address.Host} failed: {fault.Message.TrimEnd('.')}.",
+            throw new LamellaException(ErrorCodes.DownloadFailed,
+                $"The download from {hub.Address.Host} failed: {fault.Message.TrimEnd('.')}.",
                 "Check the network, HTTPS_PROXY and the disk, then repeat the command; it continues where it stopped.", fault);
         }
     }
-
-    private static HttpResponseMessage Require(HttpResponseMessage answer, Uri page) => answer.StatusCode switch
-    {
-        HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden => throw new LamellaException(ErrorCodes.DownloadFailed,
-            $"{page} is gated, private or misspelled{(Variable("HF_TOKEN") is null ? ", and HF_TOKEN is not set" : "")}.",
-            "Accept its terms on that page, create a token for reading in your account, and set it: export HF_TOKEN=TOKEN"),
-        HttpStatusCode.NotFound =>
-            throw new LamellaException(ErrorCodes.DownloadFailed, $"{page} does not exist.", "Check the name and --revision."),
-        _ => answer.EnsureSuccessStatusCode(),
-    };
 
     private static string LicenceOf(JsonElement card) => ((string[])["license_name", "license"])
         .Select(key => card.ValueKind == JsonValueKind.Object && card.TryGetProperty(key, out var value) ? $"{value}" : "")
@@ -152,8 +122,6 @@ internal sealed partial class ModelDownloader : IDisposable
         return Convert.ToHexStringLower(await SHA256.HashDataAsync(file, cancellation));
     }
 
-    private static string? Variable(string name) => Environment.GetEnvironmentVariable(name)?.Trim() is [_, ..] value ? value : null;
-
     [GeneratedRegex(@"^\w[\w.-]*/\w[\w.-]*\z")]
     private static partial Regex RepositoryName();
 
@@ -162,7 +130,7 @@ internal sealed partial class ModelDownloader : IDisposable
 
     private sealed record Listing(string? Sha, JsonElement CardData, Sibling[]? Siblings);
 
-    private sealed record Sibling(string? Rfilename, long Size, Stored? Lfs);
+    private sealed record Sibling(string? Rfilename, long? Size, Stored? Lfs);
 
     private sealed record Stored(string? Sha256, long Size);
 }

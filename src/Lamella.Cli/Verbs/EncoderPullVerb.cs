@@ -18,25 +18,29 @@ internal static class EncoderPullVerb
         };
         var name = new Option<string?>("--name") { Description = "Name on this machine. Default: that of the model." };
         var endpoint = new Option<string?>("--endpoint") { Description = "Address of a mirror. Default: HF_ENDPOINT, or huggingface.co." };
-        var command = new Command("pull", "Download an encoder from huggingface.co, and add it. The token is read from HF_TOKEN. "
-            + "Repeating the command resumes it.") { model, revision, output, name, endpoint };
+        var command = new Command("pull", "Download an encoder from huggingface.co, and add it. The token is read from HF_TOKEN, "
+            + "or else from where hf auth login stores it. Repeating the command resumes it.") { model, revision, output, name, endpoint };
         command.SetAction(async (parsed, cancellation) =>
         {
             var (known, repository) = Find(parsed.GetRequiredValue(model));
             var (registry, said) = (new EncoderRegistry(folder), parsed.InvocationConfiguration.Output);
-            using var downloader = new ModelDownloader(parsed.GetValue(endpoint));
+            using var hub = new HubClient(parsed.GetValue(endpoint), said);
+            var downloader = new ModelDownloader(hub);
             var listed = await downloader.ListAsync(repository, parsed.GetRequiredValue(revision), cancellation);
             said.WriteLine($"{repository} at {listed.Commit}, {Readable.Bytes(listed.Files.Sum(file => file.Bytes))}");
-            said.WriteLine($"Licence: {listed.Licence}. Its terms: {listed.Page}");
+            var licence = known?.Licence ?? listed.Licence;
+            said.WriteLine($"Licence: {licence}. Its terms: {listed.Page}");
             var target = parsed.GetValue(output) ?? Path.Combine(registry.Folder, "downloads", Path.GetFileName(repository));
             foreach (var file in listed.Files)
             {
                 var sha256 = await JobProgressBar.ShowAsync($"MB of {file.Name}",
                     progress => downloader.DownloadAsync(listed, file, target, progress, cancellation));
                 said.WriteLine($"{sha256}  {file.Name}");
+                if (file is { HasWeights: true, Sha256: null })
+                    said.WriteLine($"Warning: {hub.Address.Host} states no hash of {file.Name}. Compare this one with the publisher's.");
             }
 
-            var request = new EncoderAddVerb.Request(target, listed.Licence, parsed.GetValue(name), new EncoderChoices(null, known),
+            var request = new EncoderAddVerb.Request(target, licence, parsed.GetValue(name), new EncoderChoices(null, known),
                 IsUnconfined: false);
             EncoderAddVerb.Print(said, EncoderAddVerb.Add(registry, request, cancellation), asJson: false);
             if (parsed.GetValue(output) is null)

@@ -1,0 +1,133 @@
+using System.Net;
+using System.Net.Http.Headers;
+
+namespace Lamella.Cli;
+
+/// <summary>Sends requests to huggingface.co or a mirror. It follows redirects, and waits while the server is busy.</summary>
+internal sealed class HubClient : IDisposable
+{
+    private const int MaxRedirects = 10;
+    private const int MaxWaits = 5;
+
+    private static readonly TimeSpan UsualWait = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(10);
+
+    private readonly HttpClient client = new(new SocketsHttpHandler { AllowAutoRedirect = false });
+    private readonly string? token = HubToken.Find();
+    private readonly TextWriter said;
+
+    /// <param name="endpoint">The server's address; null: that of the environment.</param>
+    /// <param name="said">Where the user reads why it waits.</param>
+    /// <exception cref="LamellaException">The address is invalid.</exception>
+    public HubClient(string? endpoint, TextWriter said)
+    {
+        endpoint ??= Environment.GetEnvironmentVariable("HF_ENDPOINT");
+        if (string.IsNullOrWhiteSpace(endpoint))
+            endpoint = "https://huggingface.co";
+        if (!Uri.TryCreate(endpoint.Trim().TrimEnd('/') + "/", UriKind.Absolute, out var address) || !IsSafe(address))
+            throw new LamellaException(ErrorCodes.UsageWrong, $"Invalid address: '{endpoint}'.", "Give one that starts with https://");
+        Address = address;
+        this.said = said;
+    }
+
+    public Uri Address { get; }
+
+    /// <summary>Gets a successful answer, whose content is yet to be read.</summary>
+    /// <param name="page">The model's page, for messages.</param>
+    /// <param name="offset">The first byte that is wanted; a server may send all.</param>
+    /// <exception cref="LamellaException">The server refuses.</exception>
+    public async Task<HttpResponseMessage> GetAsync(Uri uri, Uri page, long offset, CancellationToken cancellation)
+    {
+        var answer = await FollowAsync(HttpMethod.Get, uri, offset, cancellation);
+        if (answer.IsSuccessStatusCode)
+            return answer;
+        using (answer)
+            throw Explain(answer.StatusCode, page);
+    }
+
+    /// <summary>
+    /// Gets the headers that the server itself has for a file. It may send the client on to a store of files, whose tags are no SHA-256.
+    /// </summary>
+    public Task<HttpResponseMessage> HeadAsync(Uri uri, CancellationToken cancellation) =>
+        FollowAsync(HttpMethod.Head, uri, offset: 0, cancellation);
+
+    public void Dispose() => client.Dispose();
+
+    private static bool IsSafe(Uri uri) => uri.Scheme == Uri.UriSchemeHttps || (uri.Scheme == Uri.UriSchemeHttp && uri.IsLoopback);
+
+    /// <summary>Gets how long a busy server wants to be left alone; null for any other answer.</summary>
+    private static TimeSpan? FindWait(HttpResponseMessage answer)
+    {
+        var asked = answer.Headers.RetryAfter;
+        if (answer.StatusCode is not (HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable))
+            return null;
+        if (asked?.Date is not { } date)
+            return asked?.Delta ?? UsualWait;
+
+        // A date is meant by the server's clock.
+        var now = answer.Headers.Date ?? TimeProvider.System.GetUtcNow();
+        return date > now ? date - now : TimeSpan.Zero;
+    }
+
+    private bool IsOwn(Uri uri) => uri.GetLeftPart(UriPartial.Authority) == Address.GetLeftPart(UriPartial.Authority);
+
+    private async Task<HttpResponseMessage> FollowAsync(HttpMethod method, Uri uri, long offset, CancellationToken cancellation)
+    {
+        for (var redirects = 0; redirects <= MaxRedirects && IsSafe(uri); redirects++)
+        {
+            var answer = await SendPatientlyAsync(method, uri, offset, cancellation);
+            var isRedirect = (int)answer.StatusCode / 100 == 3;
+            if (!isRedirect || answer.Headers.Location is not { } next)
+                return answer;
+            uri = new Uri(uri, next);
+            if (method == HttpMethod.Head && (!IsOwn(uri) || answer.Headers.Contains(RemoteFile.LinkedTag)))
+                return answer;
+            answer.Dispose();
+        }
+
+        throw new HttpRequestException("it redirects in a circle, or to an address without encryption");
+    }
+
+    private async Task<HttpResponseMessage> SendPatientlyAsync(HttpMethod method, Uri uri, long offset, CancellationToken cancellation)
+    {
+        for (var waits = 0; ; waits++)
+        {
+            var answer = await SendAsync(method, uri, offset, cancellation);
+            if (FindWait(answer) is not { } wait)
+                return answer;
+            answer.Dispose();
+            var seconds = Readable.Counted((int)Math.Ceiling(wait.TotalSeconds), "second");
+            if (waits == MaxWaits || wait > LongestWait)
+            {
+                throw new LamellaException(ErrorCodes.DownloadFailed, $"{uri.Host} is busy, and asks to wait another {seconds}.",
+                    "Repeat the command later; it continues where it stopped.");
+            }
+
+            said.WriteLine($"{uri.Host} is busy. Waiting {seconds}.");
+            await Task.Delay(wait, TimeProvider.System, cancellation);
+        }
+    }
+
+    private async Task<HttpResponseMessage> SendAsync(HttpMethod method, Uri uri, long offset, CancellationToken cancellation)
+    {
+        using var request = new HttpRequestMessage(method, uri);
+        if (offset > 0)
+            request.Headers.Range = new RangeHeaderValue(offset, null);
+
+        // The server itself gets the token, as for a renamed model; the servers that hold the files do not.
+        if (token is not null && IsOwn(uri))
+            request.Headers.TryAddWithoutValidation("Authorization", $"Bearer {token}");
+        return await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellation);
+    }
+
+    private Exception Explain(HttpStatusCode status, Uri page)
+    {
+        if (status == HttpStatusCode.NotFound)
+            return new LamellaException(ErrorCodes.DownloadFailed, $"{page} does not exist.", "Check the name and --revision.");
+        if (status is not (HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden))
+            return new HttpRequestException($"it answers with status {(int)status}");
+        var absence = token is null ? " HF_TOKEN is not set, and no token is stored." : "";
+        return new LamellaException(ErrorCodes.DownloadFailed, $"{page} is gated, private or misspelled.{absence}",
+            "Accept its terms on that page, create a token for reading in your account, and set it: export HF_TOKEN=TOKEN");
+    }
+}
