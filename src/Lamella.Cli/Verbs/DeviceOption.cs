@@ -8,4 +8,29 @@ internal static class DeviceOption
         Description = "Where an ONNX encoder runs: cpu, cuda (an NVIDIA GPU), webgpu (a GPU of any maker), or auto: the NVIDIA GPU if "
             + "its runtime is installed. See docs/guides/administrator/gpu.md."
     };
+
+    /// <summary>Gives a job its card, unless the contract's encoder would not run there. That is said.</summary>
+    /// <param name="runtime">The card's runtime; null for the processor.</param>
+    /// <exception cref="LamellaException">The contract is invalid.</exception>
+    public static SlidesJob Apply(SlidesJob job, EncoderDevice device, string? runtime, TextWriter notes)
+    {
+        if (runtime is null)
+            return job;
+        var contract = SlidesHandler.ContractOf(job);
+        if (contract.Encoder == BuiltInEncoder.Id)
+        {
+            notes.WriteLine("The GPU is not used: the built-in encoder runs on the processor.");
+            return job;
+        }
+
+        // ONNX Runtime would hand every 8-bit layer back to the processor, and copy the tokens there and back.
+        if (contract.Precision != EncoderPrecision.Float32)
+        {
+            notes.WriteLine("The GPU is not used: this contract's 8-bit arithmetic runs on the processor. For a GPU, the study needs a "
+                + "contract in float32, which all its hospitals must then use.");
+            return job;
+        }
+
+        return device == EncoderDevice.WebGpu ? job with { WebGpuRuntime = runtime } : job with { CudaRuntime = runtime };
+    }
 }

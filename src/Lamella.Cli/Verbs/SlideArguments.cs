@@ -69,8 +69,7 @@ internal sealed class SlideArguments
         if (parsed.GetValue(truth) is not null && parsed.GetValue(regions) is null)
             throw new LamellaException(ErrorCodes.UsageWrong, "--truth-class requires --regions.",
                 "Add --regions FOLDER with the annotations.");
-        var (card, runtime) = (parsed.GetValue(device), EncoderRuntime.Find(parsed.GetValue(device)));
-        return new SlidesJob
+        var job = new SlidesJob
         {
             Slides = slides,
             Store = FullPath(store),
@@ -86,9 +85,9 @@ internal sealed class SlideArguments
             TruthClass = parsed.GetValue(truth),
             Readers = parsed.GetValue(readers),
             Threads = parsed.GetValue(threads),
-            CudaRuntime = card == EncoderDevice.WebGpu ? null : runtime,
-            WebGpuRuntime = card == EncoderDevice.WebGpu ? runtime : null,
         };
+        var card = parsed.GetValue(device);
+        return DeviceOption.Apply(job, card, EncoderRuntime.Find(card), parsed.InvocationConfiguration.Error);
     }
 
     /// <summary>Returns true if a path names a DICOMDIR. Linux may show the names on a disc in lower case.</summary>

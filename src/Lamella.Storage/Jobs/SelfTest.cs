@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Storage;
 
 /// <summary>Reports which of the worker's libraries load.</summary>
@@ -7,4 +9,8 @@ public sealed record SelfTest(string? EngineFault, string? OpenSlide)
 {
     /// <summary>Gets why NVIDIA's driver finds no card; null if it does, or was not tried.</summary>
     public string? CardFault { get; init; }
+
+    /// <summary>Gets the cards that the driver shows to a worker.</summary>
+    [JsonInclude]
+    internal ImmutableArray<NvidiaCard> Cards { get; init; } = [];
 }
