@@ -38,6 +38,7 @@ internal static class ModelCard
                                 r.Withheld is { } why ? "withheld: " + why : ReportFormat.Value(r.Value),
                                 ReportFormat.Range(r.Low, r.High), r.N.ToString("N0")]))),
                     Section("limits", "What cannot be concluded", El("ul", passport.Limits.Select(l => El("li", l)))),
+                    ExtractionSection.Build(protocol),
                     Section("training", "Who trained it", Table($"{ReportFormat.Count(passport.Rounds.Length, "round")} of training.",
                         ["Hospital", "Part", "Rounds", "Training patients"], passport.Hospitals.Select(h => (object?[])[
                             h.Name.Length > 0 ? h.Name : h.Site, h.Role,
@@ -72,7 +73,7 @@ internal static class ModelCard
         yield return $"Protocol (SHA-256): {passport.ProtocolSha256}";
         if (protocol.Inputs.Bags is { ContractSha256: { Length: > 0 } contract })
             yield return $"Feature contract (SHA-256): {contract}";
-        if (passport.Features is { } features)
+        if (passport.Features is { } features && protocol.Inputs.Bags?.Extraction is null)
             yield return $"Encoder{(features.Declared ? ", as the hospitals declare it" : "")}: {features.EncoderSha256}";
         yield return $"Strategy {passport.Strategy}, seed {passport.Seed}";
         if (!passport.IsSimulated)

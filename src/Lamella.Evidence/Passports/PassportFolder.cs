@@ -17,6 +17,9 @@ public sealed class PassportFolder
     /// <summary>Name of the signed file.</summary>
     public const string Facts = "passport.json";
 
+    /// <summary>Name of the contract with which new slides are extracted; missing unless the study sets it.</summary>
+    internal const string Extraction = "extraction.json";
+
     private const string Signature = "signature.json", ProtocolName = "protocol.json",
         Weights = StartSpec.ModelName, Totals = StartSpec.ScalingName;
 
@@ -38,7 +41,7 @@ public sealed class PassportFolder
         (this.folder, Passport, Key, ProvesIdentity) = (folder, passport, signature.PublicKey, provesIdentity);
 
     /// <summary>Gets the names of all files that a passport can have.</summary>
-    public static ImmutableArray<string> FileNames { get; } = [Facts, Signature, ProtocolName, Weights, Totals, Onnx, Card];
+    public static ImmutableArray<string> FileNames { get; } = [Facts, Signature, ProtocolName, Weights, Totals, Onnx, Card, Extraction];
 
     public ModelPassport Passport { get; }
 
@@ -71,6 +74,8 @@ public sealed class PassportFolder
 
         Add(ProtocolName, stream => stream.Write(ProtocolEncoding.Encode(protocol)));
         protocol = protocol.ForModel(passport.Strategy);
+        if (protocol.Inputs.Bags?.Extraction is { } extraction)
+            Add(Extraction, stream => stream.Write(Encoding.UTF8.GetBytes(ContractText.Write(extraction))));
         Add(Weights, weights.CopyTo);
         if (totals is { } exact && protocol.Training.KeepLocal.IsEmpty)
         {

@@ -23,12 +23,19 @@ internal static class ModelBags
 
         var bags = SiteBags.OpenForPrediction(model.Protocol, new SiteSource(map, mapFile, Folder: "/"), notes);
         if (input.GetContractFault(bags.Contract) is { } fault)
-            throw new LamellaException(ErrorCodes.ContractMismatch, fault, DescribeRemedy(model.Features, bags.Contract));
+            throw new LamellaException(ErrorCodes.ContractMismatch, fault, DescribeRemedy(model, bags.Contract));
         return bags;
     }
 
-    private static string DescribeRemedy(FeatureContract? study, FeatureContract found)
+    private static string DescribeRemedy(TrainedModel model, FeatureContract found)
     {
+        if (model.Protocol.Inputs.Bags!.Extraction is not null)
+        {
+            return $"Extract the slides as the passport's {PassportFolder.Card} says: "
+                + $"./lamella slides extract SLIDES --contract PASSPORT/{PassportFolder.Extraction} --out STORE";
+        }
+
+        var study = model.Features;
         if (study is { Declared: true })
             return "The model fits only features like those of its study. Extract them in that way, and then write into the map:\n"
                 + MapWriter.Declare(study);

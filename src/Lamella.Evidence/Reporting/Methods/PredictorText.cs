@@ -24,7 +24,8 @@ internal static class PredictorText
             ? [$"{bags.Dimension:#,0} features of each {(bags.Kind == BagKind.Slide ? "slide" : "tile of the slides")}"] : [];
         string[] clinical = p.Inputs.Clinical.Length > MaxNamed ? [$"{p.Inputs.Clinical.Length:#,0} clinical variables"]
             : [.. p.Inputs.Clinical];
-        return $"It was predicted from {ReportFormat.List([.. clinical, .. slides])}.";
+        var encoder = p.Inputs.Bags?.Extraction is { } extraction ? $" The features came from the {extraction.Encoder} encoder." : "";
+        return $"It was predicted from {ReportFormat.List([.. clinical, .. slides])}.{encoder}";
     }
 
     /// <summary>Lists the clinical predictors; those with a common meaning share a line.</summary>
@@ -112,7 +113,9 @@ internal static class PredictorText
             yield return $"Each slide was represented by an embedding of {bags.Dimension:#,0} features.";
         else
             yield return $"Slides were represented by tiles with {bags.Dimension:#,0} features each{limit}.";
-        if (view.Model.Features is { } features)
+        if (bags.Extraction is { } extraction)
+            yield return $"Encoder: {extraction.Describe()}. Its hash is {extraction.EncoderSha256}.";
+        else if (view.Model.Features is { } features)
             yield return DescribeEncoder(features);
         if (bags.Pool is { } pool)
             yield return $"All tiles of a patient were summarised by these values of each feature: {string.Join(", ", pool.Select(Name))}.";

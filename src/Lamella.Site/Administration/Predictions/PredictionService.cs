@@ -26,7 +26,9 @@ internal sealed class PredictionService(ResultArchives archives, ExtractionServi
         var which = protocol.Models is null ? "the model" : $"model '{model}'";
         var job = predictions.Create($"Predict {patients} with {which} of study {protocol.Study}", account);
         var place = predictions.PlaceOf(study.State.Study, job.Id);
-        var (extraction, passport) = (PlanExtraction(request, map, place), Path.Combine(place, ResultsPassport.FolderName));
+        var passport = Path.Combine(place, ResultsPassport.FolderName);
+        var contract = protocol.Inputs.Bags?.Extraction is null ? null : Path.Combine(passport, PassportFolder.Extraction);
+        var extraction = PlanExtraction(request, map, place, contract);
         var viewing = new ViewerJob
         {
             Study = new StudyUse(CohortService.JsonOf(protocol), identity.Site, Secret: null, TriesLeak: false) { Model = model },
@@ -62,13 +64,14 @@ internal sealed class PredictionService(ResultArchives archives, ExtractionServi
     private SiteMap ReadMap(FinishedStudy study) =>
         new CohortStore(folder).Require(new StudyCohorts(folder).Find(study.State.Study)!.Cohort).ToMap();
 
-    private SlidesJob? PlanExtraction(PredictionRequest request, SiteMap map, string place)
+    /// <param name="contract">The contract in the model's passport; null if the study sets none.</param>
+    private SlidesJob? PlanExtraction(PredictionRequest request, SiteMap map, string place, string? contract)
     {
         if (request.Slides is not { } slides || data.List().Bags.Contains(slides))
             return null;
         var job = extractions.Plan(new ExtractionRequest(slides, Store: "", request.Table, request.Contract, map.Tables[0].Patient,
             request.SlideColumn, request.MicronsPerPixel));
-        return job with { Store = Path.Combine(place, "store"), Contract = job.Contract ?? RequireContract(map) };
+        return job with { Store = Path.Combine(place, "store"), Contract = job.Contract ?? contract ?? RequireContract(map) };
     }
 
     /// <summary>Keeps the study's columns, codes and units, and replaces its files and its choice of patients.</summary>
