@@ -9,7 +9,8 @@ internal static class HospitalRoutes
     {
         var staff = app.MapGroup("").Allow(Staff);
         staff.MapPage<PatientsPage>("/patients");
-        staff.MapPage<JobsPage>("/jobs");
+        app.MapPage<JobsPage>("/jobs").Allow(Kind.Everyone);
+        app.MapStores();
         staff.MapLive<RunningJobs>("/jobs/live");
         staff.MapPage<EgressPage>("/egress");
         staff.MapPage<RollCallPage>("/roll-call");

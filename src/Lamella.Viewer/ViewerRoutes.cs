@@ -20,6 +20,7 @@ internal static class ViewerRoutes
         app.MapGet("/", (HttpContext call) => Results.Redirect(call.User.FindFirstValue(ConsoleClaim)!))
             .Allow(ViewerVisit.Pathologist, ViewerVisit.Steward);
         app.MapGroup("/studies/{study}").Allow(ViewerVisit.Steward).MapRoster();
+        app.MapGet("/stores/{store}/report", ShowSlideReportAsync).Allow(ViewerVisit.Pathologist, ViewerVisit.Steward);
         var inside = app.MapGroup("").Allow(ViewerVisit.Pathologist);
         inside.MapGroup("/predictions/{prediction}").MapPrediction();
         var study = inside.MapGroup("/studies/{study}");
@@ -57,8 +58,18 @@ internal static class ViewerRoutes
         {
             var cohort = call.GetValue("cohort");
             var request = new RosterRequest(call.GetValue("study"), cohort.Length > 0 ? cohort : null);
-            return await workers.ListAsync(await call.GetClient().GetRosterWorkAsync(request, call.RequestAborted), call.RequestAborted);
+            var work = await call.GetClient().GetRosterWorkAsync(request, call.RequestAborted);
+            return await workers.RunOnceAsync(work, RosterJob.Answer, call.RequestAborted);
         }
+    }
+
+    private static async Task<IResult> ShowSlideReportAsync(string store, HttpContext call, ViewerWorkers workers)
+    {
+        var work = await call.GetClient().GetSlideReportWorkAsync(store, call.RequestAborted);
+        var job = work.Job with { ShowsTissue = call.User.IsInRole(ViewerVisit.Pathologist) };
+        var report = await workers.RunOnceAsync(work with { Job = job }, SlideReportJob.Answer, call.RequestAborted);
+        var page = Html.Read(new MemoryStream(Encoding.UTF8.GetBytes(report.Html)));
+        return new DocumentResult(page, back: "/") { BackTo = "the console" };
     }
 
     private static void MapCases(this RouteGroupBuilder cases)

@@ -65,13 +65,15 @@ internal sealed class ViewerWorkers : IAsyncDisposable
         }
     }
 
-    /// <summary>Lists a roster in a worker of its own, whose files are deleted afterwards.</summary>
-    /// <exception cref="LamellaException">The data do not fit the study, or the worker crashed.</exception>
-    public async Task<RosterList> ListAsync(RosterWork work, CancellationToken cancellation)
+    /// <summary>Runs a job in a worker of its own, whose files are deleted afterwards.</summary>
+    /// <exception cref="LamellaException">The worker refused the job, or crashed.</exception>
+    public async Task<T> RunOnceAsync<TJob, T>(ViewerErrand<TJob> work, JobAnswer<T> answer, CancellationToken cancellation)
+        where TJob : JobSpec
+        where T : class
     {
         var lane = new Lane(sandbox, Path.GetFullPath(site.Host), time) { AllowsUnconfinedWork = work.AllowsUnconfinedWork };
         await using var executor = lane.Executor;
-        return await new WorkerQuestions(executor, work.Folder).AskAsync(work.Job, RosterJob.Answer.Read, progress: null, cancellation);
+        return await new WorkerQuestions(executor, work.Folder).AskAsync(work.Job, answer.Read, progress: null, cancellation);
     }
 
     public async ValueTask DisposeAsync()

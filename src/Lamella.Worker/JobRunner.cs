@@ -32,6 +32,7 @@ public sealed class JobRunner : IDisposable
                     Applied = ExplainHandler.Run(cases as ExplainJob ?? ExplainJobBuilder.From(cases).Build(), progress, cancellation),
                 },
                 TilesJob tiles => new JobResult(job) { Tiles = TilesHandler.Run(tiles, progress, cancellation) },
+                SlideReportJob report => SlideReportJob.Answer.Write(job, SlideReport.Run(report)),
                 TableJob table => JobAnswers.Table.Write(job, TableOutliner.Outline(table)),
                 ViewerJob { Question: SaveLists save } asked =>
                     PredictionCounts.Answer.Write(job, ViewerFor(asked).Save(save.Folder, progress, cancellation)),
@@ -84,8 +85,15 @@ public sealed class JobRunner : IDisposable
         return viewer = new ViewerSession(job);
     }
 
-    private static SelfTest Test(SelfTestJob job) =>
-        new(EngineFault(job), OpenSlideLibrary.Version?.ToString()) { CardFault = job.TriesCard ? CudaDriver.FindFault() : null };
+    private static SelfTest Test(SelfTestJob job)
+    {
+        var libraries = new SelfTest(EngineFault(job), OpenSlideLibrary.Version?.ToString());
+        if (!job.TriesCard)
+            return libraries;
+        if (CudaDriver.FindFault() is { } fault)
+            return libraries with { CardFault = fault };
+        return libraries with { Cards = [.. CudaDriver.ListCards()] };
+    }
 
     private static string? EngineFault(JobSpec spec)
     {

@@ -54,6 +54,8 @@ internal static class ConsoleServices
             service.CountAsync(study, LocalCaller.AccountOf(call), call.RequestAborted));
         routes.MapPost("/studies/{study}/tissue/release", (string study, TileCounts seen, TissueService service, HttpContext call) =>
             service.SendAsync(study, seen, LocalCaller.AccountOf(call)));
+        routes.MapGet("/stores", (StoreService stores) => stores.ListAsync());
+        routes.MapPost("/stores/deletion", ([FromBody] string store, StoreService stores) => stores.DeleteAsync(store));
         routes.MapGet("/policy", (HospitalService service) => Results.Json(service.ReadPolicy()));
         routes.MapPost("/policy", (PolicyChange change, HospitalService service) => service.ReplacePolicy(change));
         routes.MapGet("/protection", (HospitalService service) => service.ShowProtection());
@@ -72,6 +74,7 @@ internal static class ConsoleServices
         routes.MapGet("/viewer/studies/{study}/tiles", (string study, ViewerJobs jobs, CancellationToken cancellation) =>
             jobs.CreateTilesJobAsync(study, cancellation));
         routes.MapPost("/viewer/rosters", (RosterRequest request, RosterService rosters) => rosters.CreateAsync(request));
+        routes.MapPost("/viewer/slide-reports", ([FromBody] string store, StoreService stores) => stores.CreateReport(store));
         routes.MapGet("/viewer/predictions/{id}", (string id, PredictionJobs jobs, ViewerFetchers fetchers) =>
             fetchers.ServeAsync(jobs.GetWork(id)));
     }

@@ -83,8 +83,17 @@ internal static class SiteRequests
     public static Task<ViewerVisit> RedeemTicketAsync(this LocalClient client, string ticket, CancellationToken cancellation) =>
         client.PostAsync<ViewerVisit>("viewer/visits", ticket, cancellation);
 
-    public static Task<RosterWork> GetRosterWorkAsync(this LocalClient client, RosterRequest request, CancellationToken cancellation) =>
-        client.PostAsync<RosterWork>("viewer/rosters", request, cancellation);
+    public static Task<ViewerErrand<RosterJob>> GetRosterWorkAsync(this LocalClient client, RosterRequest request,
+        CancellationToken cancellation) => client.PostAsync<ViewerErrand<RosterJob>>("viewer/rosters", request, cancellation);
+
+    public static Task<ViewerErrand<SlideReportJob>> GetSlideReportWorkAsync(this LocalClient client, string store,
+        CancellationToken cancellation) => client.PostAsync<ViewerErrand<SlideReportJob>>("viewer/slide-reports", store, cancellation);
+
+    public static Task<List<ExtractedStore>> GetStoresAsync(this LocalClient client, CancellationToken cancellation) =>
+        client.GetAsync<List<ExtractedStore>>("stores", cancellation);
+
+    public static Task<bool> DeleteStoreAsync(this LocalClient client, string store, CancellationToken cancellation) =>
+        client.PostAsync<bool>("stores/deletion", store, cancellation);
 
     public static Task<ViewerWork> GetViewerWorkAsync(this LocalClient client, string study, CancellationToken cancellation) =>
         client.GetAsync<ViewerWork>("viewer/" + RouteOf(study), cancellation);

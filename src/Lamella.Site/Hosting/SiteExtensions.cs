@@ -28,6 +28,7 @@ public static class SiteExtensions
             .AddSingleton(s => s.GetRequiredService<SiteHost>().StudyPurger);
         services.AddSingleton<SiteDossiers>().AddSingleton<MatchedCohorts>().AddSingleton<QuestionService>().AddConsoleServices();
         services.AddSingleton<RosterService>();
+        services.AddSingleton<StoreService>();
         services.AddHealthChecks().AddCheck<SiteHealthCheck>("site");
         return services;
     }

@@ -11,6 +11,7 @@ namespace Lamella.Storage;
 [JsonDerivedType(typeof(CheckJob), "check")]
 [JsonDerivedType(typeof(CountJob), "count")]
 [JsonDerivedType(typeof(RosterJob), "roster")]
+[JsonDerivedType(typeof(SlideReportJob), "slide-report")]
 [JsonDerivedType(typeof(SlidesJob), "slides")]
 [JsonDerivedType(typeof(InspectJob), "inspect")]
 [JsonDerivedType(typeof(BagsJob), "bags")]

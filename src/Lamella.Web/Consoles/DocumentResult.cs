@@ -10,6 +10,9 @@ namespace Lamella.Web;
 /// <param name="back">The address of the page to return to.</param>
 public sealed class DocumentResult(XElement page, string back) : IResult
 {
+    /// <summary>Gets what the link calls the page to return to.</summary>
+    public string BackTo { get; init; } = "the study";
+
     /// <summary>Reads a document that this program has written.</summary>
     public static DocumentResult Read(string file, string back) => new(Html.Read(File.OpenRead(file)), back);
 
@@ -30,7 +33,7 @@ public sealed class DocumentResult(XElement page, string back) : IResult
         style.AddAfterSelf(Html.El("link", Html.At("rel", "icon"), Html.At("href", "/assets/icon.svg")));
         style.Value += "@media print{.back{display:none}}";
         page.Element("body")!.Element("header")?.AddFirst(
-            Html.El("p", Html.Class("back small"), Html.El("a", Html.At("href", back), "\u2190 Back to the study")));
+            Html.El("p", Html.Class("back small"), Html.El("a", Html.At("href", back), $"\u2190 Back to {BackTo}")));
         using var bytes = new MemoryStream();
         Html.Write(bytes, page);
         SecurityHeaders.SetPolicy(httpContext.Response, style.Value);

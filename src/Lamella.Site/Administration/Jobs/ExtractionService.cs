@@ -24,6 +24,14 @@ internal sealed class ExtractionService(DataFolder data, SiteFolder folder, Site
     /// <summary>Lists the last extraction of each store, and resumes those that were interrupted.</summary>
     public void Resume() => saved.List().ForEach(extraction => Add(extraction));
 
+    /// <summary>Stops the extraction into a store, and forgets it.</summary>
+    public async Task RemoveAsync(string store)
+    {
+        foreach (var extraction in saved.List(store))
+            await jobs.RemoveAsync(extraction.Job.Id);
+        saved.Delete(store);
+    }
+
     /// <summary>Creates the job of a request; the caller adds the store.</summary>
     /// <exception cref="LamellaException">A choice is not in the data folder.</exception>
     public SlidesJob Plan(ExtractionRequest request) => new()

@@ -6,7 +6,7 @@ internal sealed class RosterService(SiteHost host, SiteIdentity identity, SiteFo
 {
     /// <summary>Creates the job that lists a roster.</summary>
     /// <exception cref="LamellaException">The study or its cohort does not exist, or its data were deleted.</exception>
-    public async Task<RosterWork> CreateAsync(RosterRequest request)
+    public async Task<ViewerErrand<RosterJob>> CreateAsync(RosterRequest request)
     {
         var study = await host.RunAsync(agent => SiteStudy.Find(agent.View, identity.Site, request.Study));
         var name = study.Protocol.Study;
@@ -21,7 +21,7 @@ internal sealed class RosterService(SiteHost host, SiteIdentity identity, SiteFo
         var place = new StudyRosters(folder).ListFolderOf(study.Study);
         DurableFile.CreatePrivateFolder(folder.ViewerOf(study.Study));
         DurableFile.CreatePrivateFolder(place);
-        return new RosterWork(new RosterJob(use, map), place, policies.AllowsUnconfinedWork());
+        return new ViewerErrand<RosterJob>(new RosterJob(use, map), place, policies.AllowsUnconfinedWork());
     }
 
     /// <summary>Has a roster written as a table.</summary>
@@ -39,8 +39,5 @@ internal sealed class RosterService(SiteHost host, SiteIdentity identity, SiteFo
 /// <param name="Study">The study's hash, or its first digits.</param>
 /// <param name="Cohort">The cohort with which the study would be approved now; null for the roster that the study has.</param>
 internal sealed record RosterRequest(string Study, string? Cohort);
-
-/// <param name="Folder">The folder for files with patients' ids. A withdrawal or a purge deletes it.</param>
-internal sealed record RosterWork(RosterJob Job, string Folder, bool AllowsUnconfinedWork);
 
 internal sealed record WrittenRoster(string File, ImmutableArray<string> Summary);

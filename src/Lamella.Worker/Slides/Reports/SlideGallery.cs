@@ -11,6 +11,8 @@ internal static class SlideGallery
 
     public static XElement Build(SlideStore store, IReadOnlyList<SlideRecord> slides, SlideReportOptions options)
     {
+        if (options.MaxPictures == 0)
+            return Section("pictures", "Images", El("p", "This page has no images. In the console, a pathologist can see them."));
         var shown = slides.OrderByDescending(slide => slide.Verdict).ThenBy(slide => slide.Slide, StringComparer.Ordinal)
             .Take(options.MaxPictures).ToArray();
         var rest = slides.Count - shown.Length;

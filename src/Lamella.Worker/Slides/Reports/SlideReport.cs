@@ -4,7 +4,6 @@ using Verdict = Lamella.Pathology.SlideVerdict;
 
 namespace Lamella.Worker;
 
-
 /// <summary>Options for a store's report.</summary>
 public sealed record SlideReportOptions
 {
@@ -35,6 +34,17 @@ public static class SlideReport
     {
         var page = Page(store, store.Catalogue.Slides(), options ?? new SlideReportOptions());
         DurableFile.Replace(path, stream => Html.Write(stream, page));
+    }
+
+    internal static SlideReportText Run(SlideReportJob job)
+    {
+        var options = new SlideReportOptions { IncludesNames = true };
+        if (!job.ShowsTissue)
+            options = options with { MaxPictures = 0 };
+        using var store = SlideStore.OpenForReading(job.Store);
+        using var page = new MemoryStream();
+        Html.Write(page, Page(store, store.Catalogue.Slides(), options));
+        return new SlideReportText(Encoding.UTF8.GetString(page.ToArray()));
     }
 
     /// <summary>Formats the number of tiles in a slide's bag, and the number found if it is larger.</summary>
