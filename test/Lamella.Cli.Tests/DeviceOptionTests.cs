@@ -1,3 +1,5 @@
+using Lamella.Storage;
+
 namespace Lamella.Cli.Tests;
 
 public sealed class DeviceOptionTests : FolderTests

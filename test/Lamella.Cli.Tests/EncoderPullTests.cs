@@ -61,7 +61,7 @@ public sealed class EncoderPullTests : FolderTests
 
     [Fact]
     public void A_token_is_not_sent_without_encryption() =>
-        Assert.ThrowsCode(ErrorCodes.UsageWrong, () => new HubClient("http://mirror.example.org", TextWriter.Null));
+        Assert.ThrowsCode(ErrorCodes.UsageWrong, () => new MirrorClient("http://mirror.example.org", TextWriter.Null));
 
     [Theory]
     [InlineData("X-Linked-Etag")]

@@ -39,7 +39,7 @@ public sealed class StoreTests : ConsoleTests
         Assert.Contains("Study tiles still reads", await DeleteAsync("first"));
         await Terminal.DoAsync("site", "revoke", Site.FullName, "tiles", "--by", "Steward", "--reason", "a test");
         Assert.Contains("No slides were extracted here yet", await DeleteAsync("first"));
-        Assert.Empty(Directory.GetFileSystemEntries(Site.Stores));
+        Assert.Empty(Directory.GetFileSystemEntries(PathOf("north", "stores")));
         await Terminal.DoAsync("site", "cohort", "exclude", Site.FullName, "all", "PAT-0001", "--by", "Steward");
     }
 
@@ -66,8 +66,10 @@ public sealed class StoreTests : ConsoleTests
         await File.WriteAllTextAsync(PathOf("map.yaml"), "tables: [{file: data/cases.csv, patient: patient}]");
         await Terminal.DoAsync("study", "propose", PathOf("tiles.yaml"), "--at", CoordinatorFolder, "--purpose", "a test", "--by", "test");
         await Eventually.HoldsAsync(async () => (await SiteHost.GetStatusAsync()).Studies.Count == 2);
-        var store = Path.Combine(Site.Stores, "first");
+        var store = PathOf("north", "stores", "first");
         await Terminal.DoAsync("site", "cohort", "add", Site.FullName, "all", "--map", PathOf("map.yaml"), "--store", store);
-        await Terminal.DoAsync("site", "approve", Site.FullName, "tiles", "--cohort", "all", "--by", "Test", "--role", "steward", "--yes");
+        var review = await Terminal.DoAsync("site", "review", Site.FullName, "tiles", "--cohort", "all", "--out", PathOf("dossier"));
+        await Terminal.DoAsync("site", "approve", Site.FullName, "tiles", "--cohort", "all", "--by", "Test", "--role", "steward", "--yes",
+            "--dossier", review.Split('\n')[0]);
     }
 }

@@ -5,7 +5,7 @@ using System.Text.RegularExpressions;
 namespace Lamella.Cli;
 
 /// <summary>Downloads models from huggingface.co or a mirror. Only the command line has it: a site never downloads.</summary>
-internal sealed partial class ModelDownloader(HubClient hub)
+internal sealed partial class ModelDownloader(MirrorClient mirror)
 {
     private const int Megabyte = 1_000_000;
 
@@ -17,9 +17,9 @@ internal sealed partial class ModelDownloader(HubClient hub)
     {
         if (!RepositoryName().IsMatch(repository))
             throw new LamellaException(ErrorCodes.UsageWrong, $"Invalid name of a model: '{repository}'.", "Write it as OWNER/NAME.");
-        var page = new Uri(hub.Address, repository);
-        var query = new Uri(hub.Address, $"api/models/{repository}/revision/{Uri.EscapeDataString(revision)}?blobs=true");
-        using var answer = await hub.GetAsync(query, page, offset: 0, cancellation);
+        var page = new Uri(mirror.Address, repository);
+        var query = new Uri(mirror.Address, $"api/models/{repository}/revision/{Uri.EscapeDataString(revision)}?blobs=true");
+        using var answer = await mirror.GetAsync(query, page, offset: 0, cancellation);
         var listing = await answer.Content.ReadFromJsonAsync<Listing>(cancellation);
         if (listing is not { Sha: { } commit, Siblings: { } files } || !commit.All(char.IsAsciiHexDigit))
             throw new JsonException("its answer lists no files");
@@ -59,7 +59,7 @@ internal sealed partial class ModelDownloader(HubClient hub)
         {
             File.Delete(part);
             throw new LamellaException(ErrorCodes.EncoderRefused, $"The download of {file.Name} has the SHA-256 {sha256}, and "
-                + $"{hub.Address.Host} states another. It was deleted.", "Repeat the command.");
+                + $"{mirror.Address.Host} states another. It was deleted.", "Repeat the command.");
         }
 
         File.Move(part, path, overwrite: true);
@@ -73,7 +73,7 @@ internal sealed partial class ModelDownloader(HubClient hub)
         var file = new RemoteFile(listed.Rfilename!, listed.Lfs?.Size ?? listed.Size ?? 0, listed.Lfs?.Sha256);
         if (file is { Bytes: > 0, Sha256: not null })
             return file;
-        using var head = await hub.HeadAsync(GetAddress(model, file), cancellation);
+        using var head = await mirror.HeadAsync(GetAddress(model, file), cancellation);
         return file.Complete(head);
     }
 
@@ -81,7 +81,7 @@ internal sealed partial class ModelDownloader(HubClient hub)
         CancellationToken cancellation)
     {
         var offset = stream.Length < file.Bytes ? stream.Length : 0;
-        using var answer = await hub.GetAsync(GetAddress(model, file), model.Page, offset, cancellation);
+        using var answer = await mirror.GetAsync(GetAddress(model, file), model.Page, offset, cancellation);
         stream.SetLength(answer.StatusCode == HttpStatusCode.PartialContent ? offset : 0);
         stream.Position = stream.Length;
         await using var content = await answer.Content.ReadAsStreamAsync(cancellation);
@@ -107,7 +107,7 @@ internal sealed partial class ModelDownloader(HubClient hub)
             && !cancellation.IsCancellationRequested)
         {
             throw new LamellaException(ErrorCodes.DownloadFailed,
-                $"The download from {hub.Address.Host} failed: {fault.Message.TrimEnd('.')}.",
+                $"The download from {mirror.Address.Host} failed: {fault.Message.TrimEnd('.')}.",
                 "Check the network, HTTPS_PROXY and the disk, then repeat the command; it continues where it stopped.", fault);
         }
     }

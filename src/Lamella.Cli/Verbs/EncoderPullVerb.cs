@@ -24,8 +24,8 @@ internal static class EncoderPullVerb
         {
             var (known, repository) = Find(parsed.GetRequiredValue(model));
             var (registry, said) = (new EncoderRegistry(folder), parsed.InvocationConfiguration.Output);
-            using var hub = new HubClient(parsed.GetValue(endpoint), said);
-            var downloader = new ModelDownloader(hub);
+            using var mirror = new MirrorClient(parsed.GetValue(endpoint), said);
+            var downloader = new ModelDownloader(mirror);
             var listed = await downloader.ListAsync(repository, parsed.GetRequiredValue(revision), cancellation);
             said.WriteLine($"{repository} at {listed.Commit}, {Readable.Bytes(listed.Files.Sum(file => file.Bytes))}");
             var licence = known?.Licence ?? listed.Licence;
@@ -37,7 +37,7 @@ internal static class EncoderPullVerb
                     progress => downloader.DownloadAsync(listed, file, target, progress, cancellation));
                 said.WriteLine($"{sha256}  {file.Name}");
                 if (file is { HasWeights: true, Sha256: null })
-                    said.WriteLine($"Warning: {hub.Address.Host} states no hash of {file.Name}. Compare this one with the publisher's.");
+                    said.WriteLine($"Warning: {mirror.Address.Host} states no hash of {file.Name}. Compare this one with the publisher's.");
             }
 
             var request = new EncoderAddVerb.Request(target, licence, parsed.GetValue(name), new EncoderChoices(null, known),

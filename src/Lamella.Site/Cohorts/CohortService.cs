@@ -52,7 +52,7 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
         };
         // Data can be corrected in place, but the map is stored: an invalid one must not replace the cohort.
         _ = cohort.ToMap();
-        var (found, fault) = await TryDescribeAsync(cohort, cancellation);
+        var (found, fault) = await TryAsync(DescribeAsync(cohort, cohort.NameKey, null, cancellation));
         // Exclusions apply to the whole hospital, whatever the cohort's name.
         var others = store.List().Where(c => c.Name != request.Name).SelectMany(c => c.Exclusions).DistinctBy(e => e.Patient);
         cohort = cohort with
@@ -64,13 +64,12 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
         return new AddedCohort(cohort, found?.Fingerprint, fault is null ? "" : $"{fault.Fault} {fault.Remedy}");
     }
 
-    /// <summary>Describes a cohort with its patients' pseudonyms, or gets the error of its data.</summary>
-    private async Task<(CohortDescription? Found, LamellaException? Fault)> TryDescribeAsync(SiteCohort cohort,
-        CancellationToken cancellation)
+    /// <summary>Waits for the description of a cohort, or gets the error of its data.</summary>
+    private static async Task<(CohortDescription? Found, LamellaException? Fault)> TryAsync(Task<CohortDescription> description)
     {
         try
         {
-            return (await DescribeAsync(cohort, cohort.NameKey, null, cancellation), null);
+            return (await description, null);
         }
         catch (LamellaException fault) when (fault.Code != ErrorCodes.ConfinementMissing)
         {
@@ -115,12 +114,30 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
         var all = new List<(SiteCohort, bool?, LamellaException?)>();
         foreach (var cohort in store.List().Where(c => c.Exclusions.All(e => e.Patient != patient)))
         {
-            var (found, fault) = await TryDescribeAsync(cohort, cancellation);
+            var (found, fault) = await TryAsync(DescribeTableAsync(cohort, cancellation));
             all.Add((cohort, Contains(cohort, found, patient), fault));
         }
 
         return all;
     }
+
+    /// <summary>Describes only a cohort's first table, so that a patient can withdraw even if the slides' store is gone.</summary>
+    private async Task<CohortDescription> DescribeTableAsync(SiteCohort cohort, CancellationToken cancellation)
+    {
+        var map = cohort.ToMap();
+        var job = new DescribeJob
+        {
+            Map = map with { Tables = [map.Tables[0]], Slides = null, Bags = "" },
+            MapText = cohort.MapText,
+            MapFile = cohort.MapFile,
+            Salt = cohort.Salt,
+            NameKey = cohort.NameKey,
+        };
+        return await AskAsync(job, cancellation);
+    }
+
+    private Task<CohortDescription> AskAsync(DescribeJob job, CancellationToken cancellation) => Questions.AskAsync(job,
+        result => result.Cohort is { } c && WorkerResultValidator.IsValid(c, job.Study?.ReadProtocol()) ? c : null, null, cancellation);
 
     /// <summary>Gets whether a patient is in a cohort's table, or was when a study used it; null if the table is unreadable.</summary>
     private bool? Contains(SiteCohort cohort, CohortDescription? found, string patient)
@@ -151,8 +168,7 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
         var question = stamp + Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(asked)));
         if ((use is { TriesLeak: true } ? reviewed : described) is { } before && before.Question == question)
             return before.Description;
-        var found = await Questions.AskAsync(asked,
-            result => result.Cohort is { } c && WorkerResultValidator.IsValid(c, use?.ReadProtocol()) ? c : null, null, cancellation);
+        var found = await AskAsync(asked, cancellation);
         fingerprints[cohort.Name] = (stamp, found.Fingerprint);
         if (use is { TriesLeak: true })
             reviewed = new Review(question, found);

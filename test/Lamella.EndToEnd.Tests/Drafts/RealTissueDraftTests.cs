@@ -38,5 +38,21 @@ public sealed class RealTissueDraftTests : DraftTests
 
         Assert.InRange(Model(outcome, "network").Federated!.Mean!.Value, 0.6, 1);
         Assert.True(File.Exists(PathOf("cases", CasesJob.Page)));
+        await AssertPassportPreparesSlideAsync(outcome.Folder);
+    }
+
+    private async Task AssertPassportPreparesSlideAsync(string results)
+    {
+        const string Extraction = @"Encoder: built-in \(licence: Apache-2.0\) in float32; up to 10,000 tiles.*224\spx at 0.5";
+        var passport = Path.Combine(results, "passport");
+        Assert.Matches(Extraction, await File.ReadAllTextAsync(Path.Combine(results, "report.html")));
+        Assert.Matches(Extraction, await File.ReadAllTextAsync(Path.Combine(passport, "card.html")));
+        Directory.CreateDirectory(PathOf("new"));
+        File.Copy(Directory.GetFiles(PathOf("h", "slides")).Min()!, PathOf("new", "patient.tif"));
+
+        await DoAsync("slides", "extract", PathOf("new"), "--contract", Path.Combine(passport, "extraction.json"), "--out", PathOf("own"));
+        await DoAsync("predict", passport, "--bags", PathOf("own"), LamellaCommand.Unconfined, "--out", PathOf("predicted"));
+
+        Assert.Equal(2, File.ReadLines(PathOf("predicted", "predictions.csv")).Count());
     }
 }

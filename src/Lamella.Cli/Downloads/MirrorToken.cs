@@ -1,7 +1,7 @@
 namespace Lamella.Cli;
 
 /// <summary>Finds the user's token for huggingface.co where that site's own tools look for it.</summary>
-internal static class HubToken
+internal static class MirrorToken
 {
     /// <summary>Gets the token of <c>HF_TOKEN</c>, or else the one that <c>hf auth login</c> has stored; null without any.</summary>
     public static string? Find()

@@ -4,22 +4,22 @@ using System.Net.Http.Headers;
 namespace Lamella.Cli;
 
 /// <summary>Sends requests to huggingface.co or a mirror. It follows redirects, and waits while the server is busy.</summary>
-internal sealed class HubClient : IDisposable
+internal sealed class MirrorClient : IDisposable
 {
     private const int MaxRedirects = 10;
-    private const int MaxWaits = 5;
+    private const int MaxRetries = 5;
 
     private static readonly TimeSpan UsualWait = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(10);
 
     private readonly HttpClient client = new(new SocketsHttpHandler { AllowAutoRedirect = false });
-    private readonly string? token = HubToken.Find();
+    private readonly string? token = MirrorToken.Find();
     private readonly TextWriter said;
 
     /// <param name="endpoint">The server's address; null: that of the environment.</param>
     /// <param name="said">Where the user reads why it waits.</param>
     /// <exception cref="LamellaException">The address is invalid.</exception>
-    public HubClient(string? endpoint, TextWriter said)
+    public MirrorClient(string? endpoint, TextWriter said)
     {
         endpoint ??= Environment.GetEnvironmentVariable("HF_ENDPOINT");
         if (string.IsNullOrWhiteSpace(endpoint))
@@ -97,7 +97,7 @@ internal sealed class HubClient : IDisposable
                 return answer;
             answer.Dispose();
             var seconds = Readable.Counted((int)Math.Ceiling(wait.TotalSeconds), "second");
-            if (waits == MaxWaits || wait > LongestWait)
+            if (waits == MaxRetries || wait > MaxWait)
             {
                 throw new LamellaException(ErrorCodes.DownloadFailed, $"{uri.Host} is busy, and asks to wait another {seconds}.",
                     "Repeat the command later; it continues where it stopped.");
