@@ -16,8 +16,8 @@ internal static class DeviceOption
     {
         if (runtime is null)
             return job;
-        var contract = SlidesHandler.ContractOf(job);
-        if (contract.Encoder == BuiltInEncoder.Id)
+        var contract = job.ContractFile is { } file ? ExtractionContract.Read(file) : null;
+        if (contract is null || contract.Encoder == BuiltInEncoder.Id)
         {
             notes.WriteLine("The GPU is not used: the built-in encoder runs on the processor.");
             return job;
