@@ -45,10 +45,13 @@ internal static class HospitalRoutes
                 ? "New work is paused. Running work continues." : "New work has resumed.")).Allow(Administrator);
     }
 
+    /// <summary>Reads a form with the fields of <see cref="SlideSource"/>.</summary>
+    public static ExtractionRequest ReadExtraction(Act act) => new(act["slides"], act["store"], act.Find("table"), act.Find("contract"),
+        act.Find("patient"), act.Find("slide"), act.Parse<double>("mpp", "a number, such as 0.5"));
+
     private static async Task<Done> ExtractAsync(Act act)
     {
-        await act.Client.StartExtractionAsync(new ExtractionRequest(act["slides"], act["store"], act.Find("table"), act.Find("contract"),
-            act.Find("patient"), act.Find("slide"), act.Parse<double>("mpp", "a number, such as 0.5")), CancellationToken.None);
+        await act.Client.StartExtractionAsync(ReadExtraction(act), CancellationToken.None);
         act.Call.RequestServices.GetRequiredService<SavedForms>().Keep(SavedForms.Extraction, act.Form);
         return new Done("/jobs", "The extraction has started. It continues when you close this page.") { IsPassing = true };
     }

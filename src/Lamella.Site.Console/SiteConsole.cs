@@ -46,6 +46,7 @@ public static class SiteConsole
         var app = builder.BuildConsole(typeof(SiteConsole).Assembly);
         app.MapQuestions();
         app.MapStudies();
+        app.MapSlides();
         app.MapHospital();
         app.MapResults();
         app.MapHospitalApi();

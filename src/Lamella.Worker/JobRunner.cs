@@ -27,6 +27,7 @@ public sealed class JobRunner : IDisposable
                     WorkerAnswers.Inspection.Write(job, SlideInspection.Of(slide.Slide, slide.MicronsPerPixel, cancellation)),
                 BagsJob bags => WorkerAnswers.Bags.Write(job, BagsHandler.Run(bags, progress, cancellation)),
                 EncoderJob encoder => WorkerAnswers.Encoder.Write(job, Import(encoder)),
+                WeightsJob weights => WeightsJob.Answer.Write(job, WeightsHandler.Run(weights)),
                 CasesJob cases => new JobResult(job)
                 {
                     Applied = ExplainHandler.Run(cases as ExplainJob ?? ExplainJobBuilder.From(cases).Build(), progress, cancellation),

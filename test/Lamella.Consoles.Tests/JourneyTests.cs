@@ -237,6 +237,11 @@ public sealed partial class JourneyTests : Journey
     {
         var viewer = await StartWebAsync("site", "viewer", "birch");
         Assert.Contains("keeps this process from opening network connections", viewer.Output);
+        foreach (var step in new[] { "Studies", Title, "Roster of patients" })
+            await Birch.ClickAsync(step);
+        await Birch.SeeAsync("30 slides of 30 patients");
+        await Birch.InspectAsync("roster");
+        await Birch.ClickAsync("Console");
         await Birch.ClickAsync("Studies");
         await Birch.ClickAsync("Open the cases");
         await Birch.SeeAsync("30 cases");

@@ -3,7 +3,10 @@ using static Lamella.Consoles.Tests.BrowserPerson;
 
 namespace Lamella.Consoles.Tests;
 
-/// <summary>The journey of a researcher who has no table and writes no YAML. Alder's outcome column is empty.</summary>
+/// <summary>
+/// The journey of a researcher who has no table and writes no YAML, with hospitals that have only slides and tables. The encoder is
+/// DINOv2-S, or a tiny one where its weights are absent. Alder's outcome column is empty, and Alder is later asked for a validation.
+/// </summary>
 [Trait("Tier", "long")]
 public sealed class QuestionJourneyTests : Journey
 {
@@ -12,13 +15,13 @@ public sealed class QuestionJourneyTests : Journey
     [Fact]
     public async Task A_question_becomes_a_study_and_a_model_in_use()
     {
-        var hospitals = SyntheticConsortium.Write(PathOf("data"), new SyntheticOptions { PatientsPerSite = 30, SlideWidth = 800 });
+        var hospitals = SyntheticConsortium.Write(PathOf("data"), new SyntheticOptions { PatientsPerSite = 30, SlideWidth = 512 });
         var answering = hospitals.Where(h => h.Id != "alder").ToList();
         await FoundAsync();
         foreach (var hospital in hospitals)
             await AdmitAsync(hospital.Id);
 
-        await AskAsync();
+        await AskAsync(await ShareEncoderAsync());
         await AnswerWithoutOutcomeAsync();
         foreach (var hospital in answering)
             await AnswerAsync(hospital);
@@ -37,6 +40,8 @@ public sealed class QuestionJourneyTests : Journey
         await Operator.ClickAsync("Read the report");
         await Operator.SeeAsync("90 patients");
         await OpenNewHeatmapAsync();
+        await ReadSlideReportAsync();
+        await AskForValidationAsync();
         await LeaveAsync();
     }
 
@@ -57,7 +62,7 @@ public sealed class QuestionJourneyTests : Journey
 
     private async Task OpenNewHeatmapAsync()
     {
-        var later = SyntheticConsortium.Write(PathOf("later"), new SyntheticOptions { Seed = 2, PatientsPerSite = 3, SlideWidth = 800 })
+        var later = SyntheticConsortium.Write(PathOf("later"), new SyntheticOptions { Seed = 2, PatientsPerSite = 3, SlideWidth = 512 })
             .Single(hospital => hospital.Id == "birch");
         Directory.Move(later.SlideFolder, PathOf("data", "birch", "new-slides"));
         File.Move(Path.Combine(later.Folder, MapReader.ReadOrThrow(Path.Combine(later.Folder, "map.yaml")).Tables[0].File),
@@ -79,13 +84,50 @@ public sealed class QuestionJourneyTests : Journey
         await Birch.Page.Locator("#views[aria-busy=false] figure:not(.missing) canvas.map").WaitForAsync();
     }
 
-    private async Task AskAsync()
+    private async Task ReadSlideReportAsync()
+    {
+        await Birch.ClickAsync("Console");
+        await Birch.ClickAsync("Slides and jobs");
+        await Birch.SeeAsync("Used by: response");
+        await Birch.InspectAsync("stores");
+        await Birch.ClickAsync("Slide report");
+        await Birch.SeeAsync("Slide quality report");
+        await Birch.InspectAsync("slide-report");
+    }
+
+    private async Task AskForValidationAsync()
+    {
+        foreach (var step in new[] { "Back to the study", "Start an external validation", "Propose to these hospitals" })
+            await Operator.ClickAsync(step);
+        var alder = People["alder"] = await OpenConsoleAsync("alder");
+        await alder.ClickAsync("Test of a finished model");
+        await alder.SeeAsync("I accept the weights");
+        await alder.InspectAsync("validation-slides");
+    }
+
+    /// <returns>The encoder's name.</returns>
+    private async Task<string> ShareEncoderAsync()
+    {
+        var published = Path.Combine(SharedData.Folder, "dinov2-small");
+        if (Directory.Exists(published))
+        {
+            await Terminal.ShareAsync(PathOf("registry"), published, PathOf("c"), "--like", "DINOv2-S");
+            return "DINOv2-S";
+        }
+
+        await Terminal.ShareAsync(PathOf("registry"), PublishedModel.Dinov2().Save(PathOf("tiny")), PathOf("c"), "--license", Markup);
+        return "tiny";
+    }
+
+    private async Task AskAsync(string encoder)
     {
         await Operator.ClickAsync("Ask");
         await Operator.ClickAsync("Response to therapy");
         await Operator.TypeAsync("Title", Title);
         await Operator.TypeAsync("Purpose", $"To predict response {Markup}");
         await Operator.TypeAsync("Meaning", $"Response {Markup}");
+        await Operator.Page.GetByRole(AriaRole.Radio, new() { NameRegex = new($"^{encoder}") }).CheckAsync();
+        await Operator.ClickAsync("Make H0-mini available");
         await Operator.InspectAsync("ask");
         await Operator.ClickAsync("Send the question");
         await Operator.SeeAsync("Waiting for the hospitals");
@@ -105,13 +147,22 @@ public sealed class QuestionJourneyTests : Journey
 
     private async Task AnswerAsync(SyntheticSite hospital)
     {
-        DemoHospital.Extract(hospital, CancellationToken.None);
         var steward = People[hospital.Id];
         Task InspectAsync(string name) => steward == Birch ? steward.InspectAsync(name) : Task.CompletedTask;
         await steward.SeeAsync("Needs an answer");
         await InspectAsync("question-inbox");
         await steward.ClickAsync(Title);
+        await steward.ChooseAsync("Folder of slides", "slides");
+        await steward.TypeAsync("Column with the patient's id", hospital.PatientColumn);
+        await steward.TypeAsync("Column with the slide's file", hospital.SlideColumn);
+        await steward.Page.GetByLabel("I accept the weights").CheckAsync();
         await InspectAsync("question");
+        await steward.ClickAsync("Estimate the time");
+        await steward.SeeAsync("on this computer");
+        await InspectAsync("question-estimate");
+        await steward.ClickAsync("Extract for this study");
+        await steward.SeeAsync("30 slides ready");
+        await InspectAsync("question-extracted");
         await steward.ClickAsync("Match its columns");
         await steward.ChooseAsync("Patient", hospital.PatientColumn);
         var own = MapReader.ReadOrThrow(Path.Combine(hospital.Folder, "map.yaml"));

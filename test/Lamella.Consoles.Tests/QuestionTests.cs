@@ -85,6 +85,30 @@ public sealed class QuestionTests : ConsoleTests
     }
 
     [Fact]
+    public async Task Slides_of_another_contract_are_refused_and_an_encoder_in_words_gets_a_warning_at_each_step()
+    {
+        var contract = StudyExtraction.BuiltIn.ToFeatureContract();
+        foreach (var i in Enumerable.Range(1, 48))
+        {
+            float[] features = [.. Enumerable.Range(i, contract.Dimension).Select(value => MathF.Sin(value * i))];
+            BagFile.Write(PathOf("data", "bags", $"F-{i:000}.h5"), new FeatureBag($"F-{i:000}", 1, features, contract));
+        }
+
+        await PutQuestionAsync(Question + "\nencoder: Virchow 2");
+        await PutQuestionAsync(Question.Replace("first", "second") + "\nencoder: built-in\nbudget: overnight");
+        await AddCohortAsync(Map + "\nbags: bags");
+
+        Assert.Contains("another contract", (await Assert.ThrowsAsync<InvalidOperationException>(() => AnswerAsync("second"))).Message);
+        Assert.Equal(0, Spent);
+        Assert.Contains("'Virchow 2', but these slides were extracted with the built-in encoder", await AnswerAsync("first"));
+        await ReadAnswerAsync("first");
+        Assert.Contains("asks for Virchow2, but", await Terminal.DoAsync("study", "answers", "first", "--at", CoordinatorFolder));
+        Assert.Contains("asks for Virchow2, but",
+            await Terminal.DoAsync("study", "new", "--answers", "first", "--at", CoordinatorFolder, "--out", PathOf("draft.yaml")));
+        Assert.Equal("built-in", ProtocolReader.ReadOrThrow(PathOf("draft.yaml")).Inputs.Bags!.Extraction?.Encoder);
+    }
+
+    [Fact]
     public async Task The_form_settles_another_unit_and_two_stewards_sign_one_answer()
     {
         await File.WriteAllTextAsync(Site.Policy, (await File.ReadAllTextAsync(Site.Policy)).Replace("{names:", "{persons: 2, names:"));

@@ -15,8 +15,8 @@ internal static class AskingRoutes
         researchers.MapPage<AskPage>("/ask");
         researchers.MapAct<AskPage>("/ask", "Ask question {study}", async act =>
         {
-            var asked = await act.Client.AskAsync(new QuestionRequest(QuestionForm.Read(act), act["purpose"], act.By),
-                CancellationToken.None);
+            var question = QuestionForm.Read(act, await SlidesChoice.ReadAsync(act));
+            var asked = await act.Client.AskAsync(new QuestionRequest(question, act["purpose"], act.By), CancellationToken.None);
             return new Done(AddressOf(asked.Hash),
                 asked.Answers.IsEmpty ? "The question is sent. Each hospital's data steward decides on it."
                 : "This question was asked already. These are its answers.");

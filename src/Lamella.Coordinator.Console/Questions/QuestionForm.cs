@@ -40,7 +40,7 @@ internal static partial class QuestionForm
     }
 
     /// <exception cref="LamellaException">Something is missing or invalid; the message names the variable.</exception>
-    public static string Read(Act act)
+    public static string Read(Act act, SlidesChoice slides)
     {
         var outcome = VariableForm.Read(act, Outcome, isNumber: act["task"] is "survival" or "regression", isLater: true);
         var task = ReadTask(act, outcome.Variable);
@@ -58,8 +58,9 @@ internal static partial class QuestionForm
             Dictionary = [.. variables.Select(v => v.Variable)],
             Include = variables.Select(v => v.Criterion).OfType<Criterion>().ToImmutableArray() is [_, ..] criteria ? criteria : null,
             Task = task,
-            Encoder = act.Find("encoder"),
-            Stain = act.Find("encoder") is null ? null : act.Find("stain") ?? Stains.Routine,
+            Encoder = slides.Encoder,
+            Extraction = slides.Extraction,
+            Stain = slides.Encoder is null ? null : act.Find("stain") ?? Stains.Routine,
         };
         var (text, faults) = (QuestionFile.Write(question), new FaultList());
         return question.Sites.IsEmpty ? throw Refuse("No hospital is chosen.")

@@ -8,7 +8,7 @@ namespace Lamella.Coordinator;
 /// <param name="views">Shows studies.</param>
 internal sealed class CoordinatorAdministration(
     CoordinatorHost host, EnrolmentHandler enrolment, FederationViews views, SiteConnections connections, CoordinatorFolder folder,
-    CoordinatorKeys keys, FileBlobStore blobs, KnownPrograms programs, ILogger<CoordinatorAdministration> log)
+    CoordinatorKeys keys, FileBlobStore blobs, KnownPrograms programs, SharedEncoders encoders, ILogger<CoordinatorAdministration> log)
 {
     /// <summary>Writes one passport at a time: each reads the whole ledger, and all sites may ask at once.</summary>
     private readonly TaskFactory passports = new(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler);
@@ -101,6 +101,7 @@ internal sealed class CoordinatorAdministration(
             if (!coordinator.State.Studies.ContainsKey(study))
             {
                 StartModel.Require(protocol, blobs);
+                encoders.RequireWeights(protocol.Inputs.Bags?.Extraction);
                 coordinator.Propose(protocol, purpose, by);
                 log.StudyProposed(protocol.Study, by, account);
             }

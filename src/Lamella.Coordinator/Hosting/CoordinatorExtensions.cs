@@ -44,6 +44,7 @@ public static class CoordinatorExtensions
     private static void MapShared(this IEndpointRouteBuilder routes)
     {
         routes.MapQuestions();
+        routes.MapEncoders();
         routes.MapGet("/name", (CoordinatorSettings settings) => Results.Json(settings.Federation));
         routes.MapGet("/studies/{study}/progress", (string study, FederationViews views) => views.ShowProgressAsync(study));
         routes.MapGet("/ledger/entries", (string study, string site, long before, FederationViews views) =>
@@ -84,6 +85,7 @@ public static class CoordinatorExtensions
             s.GetRequiredService<CoordinatorSettings>().Database is { } database ? new PostgresEventStore(database)
                 : new SqliteEventStore(s.GetRequiredService<CoordinatorFolder>().Ledger),
             s.GetRequiredService<CoordinatorMetrics>(), s.GetRequiredService<TimeProvider>()));
+        services.AddSingleton<SharedEncoders>();
         services.AddSingleton<CoordinatorKeys>().AddSingleton<CoordinatorFaults>().AddSingleton<BackgroundJobRunner>();
         services.AddListener<CoordinatorMetrics>().AddListener<RoundSpans>().AddListener<LedgerLog>().AddListener<SiteConnections>()
             .AddListener<ArrivedFiles>().AddListener<SmallModels>().AddListener<FormatGuard>().AddListener<RoundHistory>();
@@ -117,6 +119,7 @@ public static class CoordinatorExtensions
                 s.GetRequiredService<CoordinatorMetrics>(), s.GetRequiredService<TimeProvider>())
             {
                 ExportPassport = s.GetRequiredService<CoordinatorAdministration>().ExportPassportAsync,
+                Encoders = s.GetRequiredService<SharedEncoders>(),
             };
         });
     }

@@ -18,6 +18,9 @@ public sealed class CoordinatorFolder
     /// <summary>Gets the folder of updates that are being received.</summary>
     public string Incoming => PathOf("uploads");
 
+    /// <summary>Gets the folder of the encoders that researchers have shared.</summary>
+    internal string Encoders => PathOf("encoders");
+
     public string Invitations => PathOf("invitations.json");
 
     /// <summary>Gets the file with what is known about the sites' programs.</summary>

@@ -80,6 +80,9 @@ internal static partial class CoordinatorLog
     [LoggerMessage(2035, LogLevel.Information, "Question {Question} was asked by {Person} (account {Account}).")]
     public static partial void QuestionAsked(this ILogger log, LogText question, LogText person, LogText account);
 
+    [LoggerMessage(2036, LogLevel.Information, "The encoder {Encoder} was shared by account {Account}.")]
+    public static partial void EncoderShared(this ILogger log, LogText encoder, LogText account);
+
     [LoggerMessage(2040, LogLevel.Information, "Study {Study}: {Run} started.")]
     public static partial void RunOpened(this ILogger log, LogText study, LogText run);
 

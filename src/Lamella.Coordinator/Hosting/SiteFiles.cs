@@ -4,7 +4,7 @@ namespace Lamella.Coordinator;
 
 /// <summary>
 /// Decides which files a site may download and upload: files of its rounds, models of ended runs that it may score, their passports,
-/// and its own updates.
+/// the weights of its questions and studies, and its own updates.
 /// </summary>
 /// <param name="state">Gets the current state of the federation.</param>
 /// <param name="incoming">Updates that are being received.</param>
@@ -18,13 +18,20 @@ internal sealed class SiteFiles(Func<FederationState> state, FileBlobStore blobs
     /// <summary>Gets the function that exports the passport of a study's model; null: sites get no passports.</summary>
     public Func<string, string?, Task<Stream>>? ExportPassport { get; init; }
 
+    /// <summary>Gets the encoders whose weights sites get; null for none.</summary>
+    public SharedEncoders? Encoders { get; init; }
+
     public Task<Stream> OpenAsync(SiteId site, string sha256)
     {
         var mayRead = RunsOf(site).SelectMany(run => PublishedFor(site, run))
             .Concat(ScoredBy(site).SelectMany(ToScore))
             .Contains(sha256);
         // The site checks the file's hash; the coordinator need not hash it for each site.
-        return mayRead ? Task.Run(() => blobs.OpenUnchecked(sha256)) : OpenPassport(site, sha256) ?? throw NotForSite(site);
+        if (mayRead)
+            return Task.Run(() => blobs.OpenUnchecked(sha256));
+        if (Encoders?.Open(state(), site, sha256) is { } weights)
+            return Task.FromResult(weights);
+        return OpenPassport(site, sha256) ?? throw NotForSite(site);
     }
 
     public void RecordSent(int bytes) => meters.Sent(bytes);

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Logging;
 namespace Lamella.Coordinator;
 
 /// <summary>Puts researchers' questions to the hospitals, and drafts studies from the answers.</summary>
-internal sealed class QuestionAdministration(CoordinatorHost host, ILogger<QuestionAdministration> log)
+internal sealed class QuestionAdministration(CoordinatorHost host, SharedEncoders encoders, ILogger<QuestionAdministration> log)
 {
     /// <summary>Lists the questions, the newest first.</summary>
     public List<QuestionState> List() => [.. host.State.Questions.Values.OrderByDescending(asked => asked.Time)];
@@ -15,7 +15,8 @@ internal sealed class QuestionAdministration(CoordinatorHost host, ILogger<Quest
     /// <exception cref="LamellaException">It is invalid, or names a hospital that is no member.</exception>
     public Task<QuestionState> AskAsync(QuestionRequest request, string account) => host.AskAsync(coordinator =>
     {
-        var question = QuestionFile.Parse(request.Question, "the question");
+        var question = QuestionFile.Parse(request.Question, "the question", encoders.List());
+        encoders.RequireWeights(question.Extraction);
         var members = ListMembers(coordinator.State);
         if (question.Sites.Select(site => site.Id).Except(members).ToList() is [_, ..] unknown)
             throw new LamellaException(ErrorCodes.RequestRefused, $"The federation has no hospital {string.Join(", ", unknown)}.",

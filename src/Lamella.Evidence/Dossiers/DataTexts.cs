@@ -24,6 +24,9 @@ internal static class DataTexts
                     ? $"the images: {Home}. {DescribeSums(protocol, bags)}" : Home));
         }
 
+        if (protocol.Inputs.Bags?.Extraction is { } extraction)
+            data.Add(new DossierData("encoder", extraction.Describe(), "computes these features", DescribeOrigin(extraction)));
+
         var onlyTests = protocol.IsEvaluation || HeldOutTexts.OnlyTallies(subject);
         var useOfIds = onlyTests ? "link tables and slides" : "link tables and slides, and assign patients to training and test sets";
         var results = onlyTests ? "test results" : "model weights and metrics";
@@ -44,6 +47,16 @@ internal static class DataTexts
             + "in its copy of the ledger."),
         new("researchers", "names of those who propose or cancel the study. Every site keeps them in its copy of the ledger."),
     ];
+
+    private static string DescribeOrigin(StudyExtraction extraction) => extraction switch
+    {
+        { IsBuiltIn: true } => "part of Lamella",
+        { Weights: { Travels: true } weights } => $"its weights ({Readable.Bytes(weights.Bytes)}) come from the coordinator when a data "
+            + "steward has accepted them and their licence. They contain no code, are checked by hash, and only the worker reads them",
+        { Weights.DownloadFrom: { } page } => $"a data steward downloads its weights from {page}, and accepts their licence. They are "
+            + "checked by hash, and only the worker reads them",
+        _ => "the hospital's administrator registers it; it is checked by hash",
+    };
 
     private static string Masked(StudyProtocol protocol) => protocol.Plan.Sum.IsMasked ? ", masked but without noise" : "";
 

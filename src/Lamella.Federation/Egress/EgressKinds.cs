@@ -32,9 +32,9 @@ public static class EgressKinds
         1 << 10,
         true);
 
-    /// <summary>Requests a file of a round.</summary>
+    /// <summary>Requests a file of a round, or of an encoder.</summary>
     public static EgressKind Request { get; } =
-        new("request", [new("blob", "hash of a model or update"), new("offset", "first byte")], 128, true);
+        new("request", [new("blob", "hash of a model, update or encoder"), new("offset", "first byte")], 128, true);
 
     /// <summary>Adds a signed statement to the ledger.</summary>
     public static EgressKind Statement { get; } = new(

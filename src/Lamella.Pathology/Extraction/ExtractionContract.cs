@@ -131,7 +131,8 @@ public sealed record ExtractionContract
     }
 
     /// <summary>Creates the contract of the resulting bags, for a number of features per tile.</summary>
-    public FeatureContract ToFeatureContract(int dimension) => (this with { ReferenceFeatures = [] }).ToStudy(dimension).ToFeatureContract();
+    public FeatureContract ToFeatureContract(int dimension) =>
+        (this with { ReferenceFeatures = [] }).ToStudy(dimension).ToFeatureContract();
 
     /// <summary>Gets the contract as a question or study carries it. The caller adds the encoder's name, licence and weights.</summary>
     internal StudyExtraction ToStudy(int dimension) => ContractText.Read(JsonSerializer.Serialize(this, Json), dimension);

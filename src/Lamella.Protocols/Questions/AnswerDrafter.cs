@@ -21,6 +21,7 @@ internal static class AnswerDrafter
             Head = choices.Head ?? "",
             BagDimension = found.Slides?.Dimension ?? 0,
             BagContract = found.Slides?.Contract,
+            Extraction = question.Extraction ?? RecogniseBuiltIn(found.Slides),
             HasTiles = found.Slides?.HasTiles ?? false,
         });
         var text = new DraftText(basis, sizes).Write();
@@ -28,7 +29,7 @@ internal static class AnswerDrafter
         var protocol = reading.Protocol ?? throw new LamellaException(ErrorCodes.UsageWrong,
             string.Join('\n', reading.Faults.Select(fault => $"{fault.Path}: {fault.Wrong} {fault.Allowed}")), "Change these choices.");
         return new AnsweredDraft(text,
-            [.. ListLeftOut(asked, found, basis, choices), .. WarnOfOpenCodes(question),
+            [.. ListLeftOut(asked, found, basis, choices), .. WarnOfOpenCodes(question), .. WarnOfEncoder(question, found),
                 .. sizes.Notes.Union(DraftSizes.ListObjections(protocol))]);
     }
 
@@ -81,6 +82,19 @@ internal static class AnswerDrafter
             var patients = found.Usable.Sum(hospital => hospital.Counts.Outcomes[outcome]);
             return $"{YamlText.OneLine(question.Outcomes[outcome])} (about {QuestionWords.Show(patients)})";
         }
+    }
+
+    /// <summary>Answers have only a contract's hash, by which the built-in encoder's usual settings can be recognised.</summary>
+    private static StudyExtraction? RecogniseBuiltIn(ExtractedSlides? slides) => TileBudget.All
+        .Select(StudyExtraction.BuiltIn.WithBudget).Append(StudyExtraction.BuiltIn)
+        .FirstOrDefault(usual => usual.ContractSha256 == slides?.Contract);
+
+    private static IEnumerable<string> WarnOfEncoder(StudyQuestion question, Feasibility found)
+    {
+        if (AskedEncoder.WarnResearcher(question, found.Slides) is { } warning)
+            yield return $"Warning: {warning} The draft uses these features.";
+        else if (question is { Extraction: null, Encoder: { } words } && !AskedEncoder.IsBuiltIn(words))
+            yield return $"The question names its encoder only in words. Ask the hospitals whether they used '{words}'.";
     }
 
     private static IEnumerable<string> WarnOfOpenCodes(StudyQuestion question)

@@ -11,6 +11,7 @@ internal static class DraftWords
             + (study.Sites.Select(site => site.Id).Except(study.MainSites).ToList() is [_, ..] external
                 ? $" External validation: {Join(external)}." : "")),
         ("Variables", Join(study.Inputs.Clinical.DefaultIfEmpty("None"))),
+        ("Slides", DescribeSlides(study.Inputs.Bags)),
         ("Models", string.Join(' ', study.EachModel().Select(DescribeModel))
             + (study.Models is null ? "" : study.ChoosesPrimary() ? " The better model on slides answers the study."
                 : $" The {study.Primary} on slides answers the study.")),
@@ -30,6 +31,13 @@ internal static class DraftWords
         1 => "Only one hospital trains, so masks cannot hide its updates from the coordinator.",
         2 => "Two hospitals train. Masks hide each one's updates from the coordinator, but not from the other hospital.",
         _ => "Masks hide each hospital's updates, so that only their sum can be read.",
+    };
+
+    private static string DescribeSlides(BagInput? bags) => bags switch
+    {
+        null => "None",
+        { Extraction: { } extraction } => $"Encoder: {extraction.Describe()}.",
+        _ => $"{bags.Dimension} features, as the hospitals have extracted them.",
     };
 
     private static string DescribeModel(StudyProtocol model) =>

@@ -16,9 +16,7 @@ internal sealed class Feasibility
                                                                     let counts = asked.AnswerOf(site.Id)?.Counts
                                                                     where counts is not null && !LacksOutcome(counts)
                                                                     select (site, counts)];
-        var common = answered.Where(h => h.Counts.Slides is not null).GroupBy(h => h.Counts.Slides!.Contract, h => h.Counts)
-            .MaxBy(same => same.Sum(counts => counts.Eligible));
-        Slides = common?.Select(counts => counts.Slides!).MaxBy(slides => slides.HasTiles);
+        Slides = ChooseSlides(answered.Select(hospital => hospital.Counts));
         Usable = answered.FindAll(h => !HasOtherContract(h.Counts));
     }
 
@@ -27,7 +25,7 @@ internal sealed class Feasibility
     /// <summary>Gets the hospitals that a draft takes.</summary>
     public List<(SiteSpec Site, QuestionCounts Counts)> Usable { get; }
 
-    /// <summary>Gets how the slides of most patients were extracted; null if no hospital has extracted any.</summary>
+    /// <summary>Gets the slides that the question sets, or else those of most patients; null if neither is known.</summary>
     public ExtractedSlides? Slides { get; }
 
     /// <summary>Gets their eligible patients by outcome.</summary>
@@ -56,8 +54,11 @@ internal sealed class Feasibility
             yield return $"Nearly all patients are excluded: {Question.Reasons[counts.Excluded.IndexOf(most)]}. The values may be missing.";
         else if (MayBeEmpty(counts))
             yield return "Too few patients to tell from the noise.";
+        var standard = Question.Extraction is null ? "most" : "the question sets";
         if (HasOtherContract(counts))
-            yield return "Its slides were extracted with another encoder or other settings than most, so a draft leaves it out.";
+            yield return $"Its slides were extracted with another encoder or other settings than {standard}, so a draft leaves it out.";
+        if (AskedEncoder.WarnResearcher(Question, counts.Slides) is { } warning)
+            yield return warning;
         if (Question.Encoder is not null && counts.Slides is null)
             yield return "Its slides are not extracted yet, so patients without a slide are counted too.";
         var lacking = Question.Predictors
@@ -81,6 +82,15 @@ internal sealed class Feasibility
     /// <summary>A wrong finding would cost the study a hospital, so it takes one more standard deviation.</summary>
     private static bool LacksOutcome(QuestionCounts counts) => counts.WithoutOutcome > (Certain + 1) * QuestionCounts.Noise
         && counts.Eligible < Math.Min(counts.WithoutOutcome / 2.0, AnswerDrafter.MinAnswered);
+
+    private ExtractedSlides? ChooseSlides(IEnumerable<QuestionCounts> answers)
+    {
+        if (Question.Extraction is { } set)
+            return new ExtractedSlides(set.ContractSha256, set.Dimension, HasTiles: set.MaxTiles != 1);
+        var common = answers.Where(counts => counts.Slides is not null).GroupBy(counts => counts.Slides!.Contract)
+            .MaxBy(same => same.Sum(counts => counts.Eligible));
+        return common?.Select(counts => counts.Slides!).MaxBy(slides => slides.HasTiles);
+    }
 
     private bool HasOtherContract(QuestionCounts counts) => counts.Slides is { } own && Slides is { } most && own.Contract != most.Contract;
 }

@@ -60,6 +60,10 @@ internal static class QuestionFile
         return faults.Count > 0 ? null : question;
     }
 
+    /// <summary>Finds the built-in encoder or a shared one by its name; null for neither.</summary>
+    public static StudyExtraction? FindEncoder(string name, IEnumerable<StudyExtraction> shared) =>
+        shared.Prepend(StudyExtraction.BuiltIn).FirstOrDefault(offer => offer.Encoder.Equals(name, StringComparison.OrdinalIgnoreCase));
+
     public static string Write(StudyQuestion question) => string.Join('\n',
     [
         $"study: {YamlText.Of(question.Study)}", $"title: {YamlText.Of(question.Title)}", $"question: {YamlText.Of(question.Question)}",
@@ -69,8 +73,9 @@ internal static class QuestionFile
         .. WriteSlides(question), "",
     ]);
 
-    private static IEnumerable<string> WriteSlides(StudyQuestion question) =>
-        question is { Extraction: null, Encoder: { } words } ? [$"encoder: {YamlText.Of(words)}"] : ExtractionLines.Write(question.Extraction);
+    private static IEnumerable<string> WriteSlides(StudyQuestion question) => question is { Extraction: null, Encoder: { } words }
+        ? [$"encoder: {YamlText.Of(words)}", "# budget: overnight   # or thorough; with it, the question sets how hospitals extract"]
+        : ExtractionLines.Write(question.Extraction);
 
     /// <summary>Reads the extraction that a question spells out, or that its encoder and budget stand for; null for neither.</summary>
     private static StudyExtraction? ReadExtraction(DocumentNode root, IReadOnlyList<StudyExtraction> shared, FaultList faults)
@@ -85,11 +90,11 @@ internal static class QuestionFile
         if (root["budget"] is not { } chosen || TileBudget.Find(chosen.Text) is not { } budget)
             return null;
         var name = root["encoder"]?.Text ?? "";
-        var available = shared.Prepend(StudyExtraction.BuiltIn).ToList();
-        if (available.Find(offer => offer.Encoder.Equals(name, StringComparison.OrdinalIgnoreCase)) is { } found)
+        if (FindEncoder(name, shared) is { } found)
             return found.WithBudget(budget);
+        var available = shared.Select(offer => offer.Encoder).Prepend(StudyExtraction.BuiltInName);
         faults.Add(root["encoder"] ?? chosen, "encoder", $"The coordinator has no encoder '{name}'.",
-            $"Allowed: {string.Join(", ", available.Select(offer => offer.Encoder))}. To add another: ./lamella encoder share --help");
+            $"Allowed: {string.Join(", ", available)}. To add another: ./lamella encoder share --help");
         return null;
     }
 

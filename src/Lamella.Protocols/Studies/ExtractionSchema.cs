@@ -71,12 +71,16 @@ internal static class ExtractionSchema
             yield return ("Two files of the weights have the same name.", "each name once");
         if (weights.Travels && weights.Files.FirstOrDefault(file => !file.IsPlain) is { } other)
             yield return ($"'{other.Name}' could contain code, so it is not sent to hospitals.", "safetensors and JSON");
+        if (weights is { Travels: true, Like: { } like } && EncoderCatalogue.Find(like) is { CanTravel: false } named)
+            yield return ($"The terms of {named.Name} do not let a coordinator pass it on.", $"downloadFrom: {named.DownloadPage}");
     }
 
     private static IEnumerable<(string Wrong, string Allowed)> FindConflicts(StudyExtraction extraction)
     {
         if (extraction.ReferenceFeatures is { } features && !AreFeatures(features, extraction.Dimension))
             yield return ("The reference features are damaged.", $"{extraction.Dimension} finite float32 numbers in base64");
+        if (extraction.IsBuiltIn != extraction.Encoder.Equals(StudyExtraction.BuiltInName, StringComparison.OrdinalIgnoreCase))
+            yield return ("The encoder's name contradicts its hash.", $"'{StudyExtraction.BuiltInName}' for the built-in encoder only");
         if (extraction.Weights is not { } weights)
             yield break;
         if (extraction.IsBuiltIn)
@@ -87,8 +91,8 @@ internal static class ExtractionSchema
             yield return conflict;
     }
 
-    private static bool AreFeatures(string base64, int dimension) =>
-        Base64.IsValid(base64, out var bytes) && bytes == dimension * sizeof(float) && ContractText.ReadFeatures(base64).All(float.IsFinite);
+    private static bool AreFeatures(string base64, int dimension) => Base64.IsValid(base64, out var bytes)
+        && bytes == dimension * sizeof(float) && ContractText.ReadFeatures(base64).All(float.IsFinite);
 
     private static GroupSchema StainSchema()
     {

@@ -133,7 +133,7 @@ public sealed class EgressGate : ICoordinatorConnection, IDisposable
         void StillAllowed() => Require(EgressKinds.Update, about, GetBlockingReason(statement));
     }
 
-    /// <summary>Downloads a file of a round, up to the maximum size of its study; only the file's name leaves the site.</summary>
+    /// <summary>Downloads a file of a round or encoder, up to its maximum size; only the file's name leaves the site.</summary>
     public Task DownloadAsync(string sha256, string path, long maxBytes, CancellationToken cancellation) =>
         blobs.DownloadAsync(sha256, path, maxBytes, cancellation);
 

@@ -29,6 +29,7 @@ public static class SiteExtensions
         services.AddSingleton<SiteDossiers>().AddSingleton<MatchedCohorts>().AddSingleton<QuestionService>().AddConsoleServices();
         services.AddSingleton<RosterService>();
         services.AddSingleton<StoreService>();
+        services.AddSingleton<StudySlidesService>().AddSingleton<StudyEncoders>().AddSingleton<StudyStores>();
         services.AddHealthChecks().AddCheck<SiteHealthCheck>("site");
         return services;
     }
@@ -45,6 +46,7 @@ public static class SiteExtensions
         var console = routes.MapForGuest(GuestSocket.Console);
         console.MapConsoleServices();
         console.MapSiteQuestions();
+        console.MapStudySlides();
         routes.MapForGuest(GuestSocket.Viewer).MapViewer();
         console.MapGet("/status", (SiteHost site) => site.GetStatusAsync());
         routes.MapGet("/ledger", async (SiteHost site) => Results.Stream(await site.ExportLedgerAsync()));

@@ -101,6 +101,16 @@ public sealed class SiteFolder
     /// <summary>Gets the folder of the slide stores that were extracted from the console.</summary>
     internal string Stores => Path.Combine(folder, "stores");
 
+    /// <summary>Gets the folder of the encoders that came with questions and studies.</summary>
+    internal string Encoders => Path.Combine(folder, "encoders");
+
+    /// <summary>Finds the registry of such an encoder by its hash; null for any other encoder.</summary>
+    internal string? FindRegistry(string encoderSha256)
+    {
+        var registry = Path.Combine(Encoders, encoderSha256);
+        return BlobName.IsValid(encoderSha256) && Directory.Exists(registry) ? registry : null;
+    }
+
     /// <summary>Gets the folder in which the viewer has everything of a study.</summary>
     internal string ViewerOf(string protocolSha256) =>
         Path.Combine(new GuestSocket(GuestSocket.Viewer, folder).Folder, JobNameOf(protocolSha256));

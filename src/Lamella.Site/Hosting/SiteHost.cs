@@ -131,6 +131,10 @@ public sealed class SiteHost : BackgroundService, ISiteAccess, ISiteConnectionEv
     internal Task DownloadPassportAsync(StudyState study, string? model, string path, CancellationToken cancellation) =>
         gate.DownloadPassportAsync(study, model, path, cancellation);
 
+    /// <summary>Downloads a file of an encoder, or the rest of it, and checks its hash.</summary>
+    internal Task DownloadWeightsAsync(WeightsFile file, string path, CancellationToken cancellation) =>
+        gate.DownloadAsync(file.Sha256, path, file.Bytes, cancellation);
+
     public Task<Head> GetHeadAsync() => mailbox.RunAsync(() => agent.Head);
 
     public void OnConnected()

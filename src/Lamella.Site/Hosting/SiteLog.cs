@@ -65,6 +65,9 @@ internal static partial class SiteLog
     [LoggerMessage(1027, LogLevel.Information, "Account {Account} applied the models of {Study} to cohort {Cohort}, into {Output}.")]
     public static partial void ModelApplied(this ILogger log, LogText account, LogText study, LogText cohort, LogText output);
 
+    [LoggerMessage(1045, LogLevel.Information, "Account {Account} accepts the encoder {Encoder} ({Hash}) with the licence {Licence}.")]
+    public static partial void EncoderAccepted(this ILogger log, LogText account, LogText encoder, string hash, LogText licence);
+
     [LoggerMessage(1040, LogLevel.Information, "Account {Account} applies a model of study {Study} to new patients, as job {Job}.")]
     public static partial void PredictionStarted(this ILogger log, LogText account, LogText study, string job);
 

@@ -54,6 +54,8 @@ internal static class SiteQuestionVerbs
                 var found = await CountAsync(client, asked, parsed.GetRequiredValue(folder), parsed.GetValue(cohort), cancellation);
                 reply = reply with { Cohort = found.Cohort };
                 Show("The exact counts, which stay at the hospital:", found.Counts, QuestionWords.Protection);
+                if (found.Warning is { } warning)
+                    output.WriteLine(Plain($"Warning: {warning}"));
                 SiteVerb.WarnOfLostRecords(await client.GetSiteAsync(cancellation), output);
             }
 

@@ -12,4 +12,5 @@ internal sealed record CountJob(string Question, SiteId Site, SiteMap Map) : Job
 }
 
 /// <param name="Counts">The exact counts, which stay at the hospital.</param>
-internal sealed record CountResult(QuestionCounts Counts, ImmutableArray<DataDoubt> Doubts);
+/// <param name="Warning">A doubt whether the slides have the encoder that is asked for; null for none.</param>
+internal sealed record CountResult(QuestionCounts Counts, ImmutableArray<DataDoubt> Doubts, string? Warning = null);

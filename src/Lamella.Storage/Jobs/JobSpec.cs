@@ -16,6 +16,7 @@ namespace Lamella.Storage;
 [JsonDerivedType(typeof(InspectJob), "inspect")]
 [JsonDerivedType(typeof(BagsJob), "bags")]
 [JsonDerivedType(typeof(EncoderJob), "encoder")]
+[JsonDerivedType(typeof(WeightsJob), "weights")]
 [JsonDerivedType(typeof(ExplainJob), "explain")]
 [JsonDerivedType(typeof(ModelJob), "model")]
 [JsonDerivedType(typeof(ArmsJob), "arms")]

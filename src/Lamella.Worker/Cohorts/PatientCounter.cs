@@ -9,20 +9,25 @@ internal static class PatientCounter
         var question = StudyQuestion.Decode(job.Question)!;
         var hasSlides = question.Encoder is not null && job.Map.Bags.Length > 0;
         var cohort = CohortReader.ReadEligible(question.ToProtocol() with { RequireSlides = hasSlides }, job.Site, job.Map, "/");
+        var (slides, encoder) = hasSlides ? DescribeSlides(job.Map, question.Extraction) : default;
         long CountWith(Func<CohortPatient, bool> has) => cohort.Train.Count(has);
         return new(new QuestionCounts(
             [.. question.Reasons.Select(reason => cohort.Excluded.Where(e => e.Reason == reason).Sum(e => (long)e.Patients))],
             [.. question.Outcomes.Select((_, outcome) => CountWith(p => question.Task is RegressionTask || p.OutcomeValue == outcome))],
             [.. question.Predictors.Select(ImmutableArray<long> (variable, i) =>
                 [CountWith(p => double.IsNaN(p.Values[i])), .. variable.Codes.Select((_, code) => CountWith(p => p.Values[i] == code))])],
-            hasSlides ? DescribeSlides(job.Map) : null), cohort.Doubts);
+            slides), cohort.Doubts, AskedEncoder.WarnSteward(question, encoder));
     }
 
     /// <summary>This leaves without noise, so it is read from the whole folder and does not depend on who is eligible.</summary>
-    private static ExtractedSlides DescribeSlides(SiteMap map)
+    private static (ExtractedSlides? Slides, string? Encoder) DescribeSlides(SiteMap map, StudyExtraction? asked)
     {
         var store = BagStore.Open(map.Bags, new BagStoreOptions { Reading = BagReadOptions.Of(map) });
         var contract = store.RequireOneContract([.. store.Patients.Take(1)]);
-        return new(contract.Hash(), contract.Dimension, store.HasTiles());
+        if (asked?.ToFeatureContract().FirstDifference(contract) is { } field)
+            throw new LamellaException(ErrorCodes.ContractMismatch,
+                $"These slides have another contract than the question: the {field} differs. It sets the encoder {asked.Describe()}.",
+                "Open the question in the hospital's console, and choose 'Extract for this study'. Or answer without slides.");
+        return (new ExtractedSlides(contract.Hash(), contract.Dimension, store.HasTiles()), contract.EncoderSha256);
     }
 }

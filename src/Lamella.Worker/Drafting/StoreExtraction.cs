@@ -5,15 +5,16 @@ internal static class StoreExtraction
 {
     /// <param name="folder">A slide store, or its folder of bags.</param>
     /// <param name="bags">The contract that its bags state.</param>
+    /// <param name="registry">The registry's folder; null for that of this machine.</param>
     /// <returns>Null if the bags were not extracted into a store.</returns>
-    public static StudyExtraction? Find(string folder, FeatureContract bags)
+    public static StudyExtraction? Find(string folder, FeatureContract bags, string? registry = null)
     {
         var store = SlideStoreFolder.IsStore(folder) ? folder : Path.Combine(folder, "..");
         if (SlideStoreFolder.ReadExtraction(store, bags.Dimension) is not { } extraction)
             return null;
         if (extraction.ContractSha256 != bags.Hash())
             return null;
-        var named = extraction.IsBuiltIn ? extraction : AddEncoder(extraction);
+        var named = extraction.IsBuiltIn ? extraction : AddEncoder(extraction, new EncoderRegistry(registry));
         return ExtractionSchema.FindFault(named) is null ? named : null;
     }
 
@@ -21,9 +22,8 @@ internal static class StoreExtraction
     public static void RememberShared(EncoderRegistry registry, StudyExtraction shared) =>
         DurableFile.ReplaceText(GetSharedFile(registry, shared), ProtocolEncoding.EncodeText(shared));
 
-    private static StudyExtraction AddEncoder(StudyExtraction extraction)
+    private static StudyExtraction AddEncoder(StudyExtraction extraction, EncoderRegistry registry)
     {
-        var registry = new EncoderRegistry();
         var file = GetSharedFile(registry, extraction);
         if (File.Exists(file) && ProtocolEncoding.DecodeExactly<StudyExtraction>(File.ReadAllText(file)) is { } shared)
             return extraction with { Encoder = shared.Encoder, Licence = shared.Licence, Weights = shared.Weights };

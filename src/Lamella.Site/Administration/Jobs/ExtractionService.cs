@@ -16,9 +16,23 @@ internal sealed class ExtractionService(DataFolder data, SiteFolder folder, Site
         if (!SiteId.IsValid(request.Store))
             throw new LamellaException(ErrorCodes.UsageWrong, $"Invalid name: '{request.Store}'.",
                 "Use lower-case letters, digits and hyphens.");
-        var slides = Plan(request) with { Store = Path.Combine(folder.Stores, request.Store) };
-        var source = slides.Archive is { } archive ? $"from the archive '{archive}'" : $"the folder '{request.Slides}'";
-        return Add(new SavedExtraction(jobs.Create($"Extract {source} as '{request.Store}'", account), slides));
+        return Start(Plan(request) with { Store = Path.Combine(folder.Stores, request.Store) }, account, isTried: false);
+    }
+
+    /// <summary>Starts a planned extraction into a store of the site.</summary>
+    /// <param name="isTried">Whether it has just passed <see cref="TryAsync"/>.</param>
+    public SiteJob Start(SlidesJob slides, string account, bool isTried)
+    {
+        var source = slides.Archive is { } archive ? $"from the archive '{archive}'" : $"the folder '{Path.GetFileName(slides.Slides)}'";
+        var job = jobs.Create($"Extract {source} as '{Path.GetFileName(slides.Store)}'", account);
+        return Add(new SavedExtraction(job, slides), isTried);
+    }
+
+    /// <summary>Lists the last extraction of each store, with its progress.</summary>
+    public List<SavedExtraction> List()
+    {
+        var current = jobs.List();
+        return saved.List().ConvertAll(last => last with { Job = current.Find(job => job.Id == last.Job.Id) ?? last.Job });
     }
 
     /// <summary>Lists the last extraction of each store, and resumes those that were interrupted.</summary>
@@ -48,21 +62,38 @@ internal sealed class ExtractionService(DataFolder data, SiteFolder folder, Site
     /// <summary>Creates workers on this machine, as confined as the policy demands.</summary>
     public ConfinedJobs CreateWorkers() => new(WorkerSandbox.Detect(), policies.AllowsUnconfinedWork(), null, time);
 
+    /// <inheritdoc cref="SlideExtraction.TryAsync"/>
+    public Task<ExtractionTrial> TryAsync(SlidesJob job, CancellationToken cancellation) =>
+        new SlideExtraction(CreateWorkers(), 1, null, time) { Policy = folder.Policy }.TryAsync(Equip(job), cancellation);
+
     /// <summary>Extracts slides, and returns a sentence about the outcome.</summary>
-    public async Task<string> RunAsync(SlidesJob job, Action<JobProgress> progress, CancellationToken cancellation)
+    public async Task<string> RunAsync(SlidesJob job, Action<JobProgress> progress, bool skipsTrial, CancellationToken cancellation)
     {
-        var extraction = new SlideExtraction(CreateWorkers(), 1, null, time) { OnProgress = progress, Policy = folder.Policy };
-        var cores = policies.GetMaxCores();
-        var done = (await extraction.ExtractAsync(job with { Readers = cores, Threads = cores }, cancellation)).Summary;
+        var extraction = new SlideExtraction(CreateWorkers(), 1, null, time)
+        {
+            OnProgress = progress,
+            Policy = folder.Policy,
+            SkipsTrial = skipsTrial,
+        };
+        var done = (await extraction.ExtractAsync(Equip(job), cancellation)).Summary;
         return $"{Counted(done.Made + done.Kept, "slide")} ready ({done.Made:N0} new), {done.Refused:N0} refused."
             + (done.Unreachable > 0 ? $" Start it again for {Counted(done.Unreachable, "unreachable slide")}." : "");
     }
 
-    private SiteJob Add(SavedExtraction extraction)
+    /// <summary>Gives a job the cores that the policy allows, and its encoder if that came with a study.</summary>
+    private SlidesJob Equip(SlidesJob job)
+    {
+        var contract = job.ContractFile is { } file ? SlideStoreFolder.ReadContract(file, dimension: 0) : null;
+        var registry = contract is null ? null : folder.FindRegistry(contract.EncoderSha256);
+        var cores = policies.GetMaxCores();
+        return job with { Readers = cores, Threads = cores, Encoders = registry ?? job.Encoders };
+    }
+
+    private SiteJob Add(SavedExtraction extraction, bool isTried = false)
     {
         var store = Path.GetFileName(extraction.Slides.Store)!;
         return jobs.Add($"store {store}", extraction.Job,
-            async (progress, stop) => (await RunAsync(extraction.Slides, progress, stop), null),
+            async (progress, stop) => (await RunAsync(extraction.Slides, progress, skipsTrial: isTried, stop), null),
             job => saved.Save(store, extraction with { Job = job }));
     }
 }

@@ -82,7 +82,7 @@ internal sealed class PredictionJobs(SiteJobs jobs, ExtractionService extraction
             if (prediction.Extraction is { } extraction)
             {
                 jobs.Begin(prediction.Job.Id, "Step 1 of 2: extracting slides");
-                slides = await extractions.RunAsync(extraction, progress, cancellation) + " ";
+                slides = await extractions.RunAsync(extraction, progress, skipsTrial: true, cancellation) + " ";
                 jobs.Begin(prediction.Job.Id, "Step 2 of 2: predictions and heatmaps");
             }
 

@@ -34,9 +34,9 @@ internal sealed class QuestionService(ISiteAccess site, SiteIdentity identity, S
     {
         var asked = QuestionState.Find(await ReadAsync(), name);
         counted.TryRemove(asked.Hash, out _);
-        var (counts, doubts) =
+        var (counts, doubts, warning) =
             await cohorts.CountAsync(asked.Question, identity.Site, new CohortStore(folder).Require(cohort), cancellation);
-        var found = counted[asked.Hash] = new CountedCohort(cohort, counts, doubts);
+        var found = counted[asked.Hash] = new CountedCohort(cohort, counts, doubts, warning);
         return doubts.IsEmpty ? found : throw DataDoubt.ToException(doubts);
     }
 

@@ -19,7 +19,8 @@ internal sealed record SiteQuestion(
 }
 
 /// <param name="Counts">The exact counts, which stay at the hospital.</param>
-internal sealed record CountedCohort(string Cohort, QuestionCounts Counts, ImmutableArray<DataDoubt> Doubts);
+/// <param name="Warning">A doubt whether the slides have the encoder that is asked for; null for none.</param>
+internal sealed record CountedCohort(string Cohort, QuestionCounts Counts, ImmutableArray<DataDoubt> Doubts, string? Warning = null);
 
 /// <summary>A person's decision on a question: new counts of a cohort, a reason to decline, or else the stored answer.</summary>
 internal sealed record QuestionReply(string Question, string By, string? Cohort = null, string? Reason = null)

@@ -48,8 +48,15 @@ internal sealed class DataFolder
         ? throw new LamellaException(ErrorCodes.FileMissing, $"The data folder has no '{name}'.",
             kind(List()) is [_, ..] names ? $"Choose one of: {string.Join(", ", names)}."
                 : "Ask the administrator to put it into the folder that the site was started with (--data).")
-        : name.StartsWith(Extracted, StringComparison.Ordinal) ? Path.Combine(site.Stores, name[Extracted.Length..])
-            : ArchivedSlide.IsArchived(name) ? name : Path.Combine(Root!, name);
+        : PathOf(name);
+
+    /// <summary>Gets the full path of a name that <see cref="List"/> has returned.</summary>
+    public string PathOf(string name)
+    {
+        if (name.StartsWith(Extracted, StringComparison.Ordinal))
+            return Path.Combine(site.Stores, name[Extracted.Length..]);
+        return ArchivedSlide.IsArchived(name) ? name : Path.Combine(Root!, name);
+    }
 
     private static List<string> NamesIn(string? folder, Func<string, IEnumerable<string>> list) => !Directory.Exists(folder) ? []
         : [.. list(folder).Select(path => Path.GetFileName(path)).Where(name => name[0] != '.').Order(StringComparer.Ordinal)];

@@ -26,7 +26,17 @@ internal sealed class MatchedCohorts(SiteAdministration administration, DataFold
          orderby asked.Time descending
          let cohort = new StudyCohorts(folder).Find(asked.Hash) is { } bound ? new CohortStore(folder).Find(bound.Cohort) : null
          where cohort is not null
-         select new EarlierMatch(asked.Question.Title, cohort.Name, cohort.ToMap().Bags.Length > 0)).FirstOrDefault();
+         select new EarlierMatch(asked.Question.Title, cohort.Name, HasBagsFor(cohort, study))).FirstOrDefault();
+
+    /// <summary>Gets whether a cohort has bags, unless their store is deleted or has another contract than the study sets.</summary>
+    private static bool HasBagsFor(SiteCohort cohort, StudyProtocol study)
+    {
+        if (cohort.Store is not null && !Directory.Exists(cohort.Store))
+            return false;
+        if (study.Inputs.Bags?.Extraction is { } extraction && cohort.Store is { } store && SlideStoreFolder.IsStore(store))
+            return StudyStores.HasContract(store, extraction);
+        return cohort.ToMap().Bags.Length > 0;
+    }
 
     /// <summary>Each gets a name of its own, because changing a cohort ends the approvals of all studies with it.</summary>
     private static string NameOf(string name, string hash) =>

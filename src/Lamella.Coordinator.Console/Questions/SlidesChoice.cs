@@ -1,0 +1,39 @@
+namespace Lamella.Coordinator.Console;
+
+/// <summary>What the form for a question says about slides.</summary>
+/// <param name="Encoder">The encoder in words; null for a study without slides.</param>
+internal sealed record SlidesChoice(string? Encoder, StudyExtraction? Extraction)
+{
+    /// <summary>The choice that keeps the slides of the copied question or study. No encoder has a space in its name.</summary>
+    public const string Copied = "as copied";
+
+    /// <summary>The field that names that question or study.</summary>
+    public const string CopyField = "copy";
+
+    /// <summary>The choice for features that hospitals have made themselves, and the field that names their encoder.</summary>
+    public const string InWords = "in words", WordsField = "encoder-words";
+
+    /// <exception cref="LamellaException">The coordinator has no such encoder.</exception>
+    public static async Task<SlidesChoice> ReadAsync(Act act)
+    {
+        if (act.Find("encoder") is not { } name)
+            return new(null, null);
+        if (name == InWords)
+            return new(act.Find(WordsField) ?? throw Refuse("The features' encoder has no name.", "Enter it").InField(WordsField), null);
+        if (name == Copied)
+        {
+            var earlier = await act.Client.CopyQuestionAsync(act[CopyField], CancellationToken.None);
+            return new(earlier.Encoder, earlier.Extraction);
+        }
+
+        // Without a budget, the encoder is named only in words, as in a question's file.
+        if (TileBudget.Find(act["budget"]) is not { } budget)
+            return new(name, null);
+        var chosen = QuestionFile.FindEncoder(name, await act.Client.ListEncodersAsync(CancellationToken.None))
+            ?? throw Refuse($"The coordinator does not have the encoder {name} yet.", "Make it available or choose another");
+        return new(chosen.Encoder, chosen.WithBudget(budget));
+    }
+
+    private static LamellaException Refuse(string fault, string step) =>
+        new(ErrorCodes.UsageWrong, fault, $"Nothing was sent. {step} under 'Slides' below.");
+}

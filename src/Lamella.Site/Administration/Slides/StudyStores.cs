@@ -1,0 +1,52 @@
+namespace Lamella.Site;
+
+/// <summary>Finds the slide stores that have a study's contract, and names new ones.</summary>
+internal sealed class StudyStores(DataFolder data, SiteFolder folder, ExtractionService extractions)
+{
+    private const int MaxNameLetters = 24, NameDigits = 8;
+
+    /// <summary>Gets whether a store was extracted as a study sets it.</summary>
+    public static bool HasContract(string store, StudyExtraction extraction) =>
+        SlideStoreFolder.ReadExtraction(store, extraction.Dimension)?.ContractSha256 == extraction.ContractSha256;
+
+    /// <summary>Lists all stores and folders of bags.</summary>
+    public IReadOnlyList<string> ListAll() => data.List().Bags;
+
+    /// <summary>Lists the folders of bags that are no stores. Only a worker can tell their contract.</summary>
+    public IEnumerable<string> ListPlainFolders() => ListAll().Where(name => !SlideStoreFolder.IsStore(data.PathOf(name)));
+
+    /// <summary>Lists the stores with the contract whose extraction has ended with some bags, the newest first.</summary>
+    public List<string> ListFinished(StudyExtraction extraction)
+    {
+        var unfinished = extractions.List().Where(saved => saved.Job.State != SiteJobState.Done)
+            .Select(saved => saved.Slides.Store).ToList();
+        return [.. from name in ListAll()
+                   let store = data.PathOf(name)
+                   let table = new FileInfo(Path.Combine(store, SlideStoreFolder.SlidesName))
+                   where table.Exists && !unfinished.Contains(store) && HasContract(store, extraction) && HasBags(store)
+                   orderby table.LastWriteTimeUtc descending
+                   select name];
+    }
+
+    /// <summary>Finds the last extraction that was planned here with the contract; null for none.</summary>
+    public SiteJob? FindLastJob(StudyExtraction extraction) => extractions.List()
+        .Where(saved => saved.Slides.Contract == GetContractFile(extraction)).Select(saved => saved.Job).MaxBy(job => job.Started);
+
+    /// <summary>Writes the contract's file, and adds it and a store to a job.</summary>
+    public SlidesJob Plan(StudyExtraction extraction, SlidesJob source)
+    {
+        var contract = GetContractFile(extraction);
+        DurableFile.ReplaceText(contract, ContractText.Write(extraction));
+
+        // The same slides resume their store. Others get their own, because an approved study may read the first.
+        var origin = ProtocolEncoding.HashText($"{extraction.ContractSha256}\n{source.Slides}\n{source.Table}");
+        var letters = extraction.Encoder.ToLowerInvariant().Replace('.', '-').Take(MaxNameLetters);
+        var name = $"{string.Concat(letters)}-{origin[..NameDigits]}".TrimStart('-', '_');
+        return source with { Contract = contract, Store = Path.Combine(folder.Stores, name) };
+    }
+
+    private static bool HasBags(string store) =>
+        new DirectoryInfo(SlideStoreFolder.BagsIn(store)) is { Exists: true } bags && bags.EnumerateFiles().Any();
+
+    private string GetContractFile(StudyExtraction extraction) => Path.Combine(folder.Stores, $"{extraction.ContractSha256}.contract");
+}
