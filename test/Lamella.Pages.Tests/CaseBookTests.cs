@@ -29,6 +29,30 @@ public sealed class CaseBookTests(CaseBookPages pages) : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Tissue_that_was_not_read_is_hatched()
+    {
+        var page = await pages.OpenAsync();
+        await Expect(page.Browser.Locator("#unread")).ToBeHiddenAsync();
+        using var folder = new TemporaryFolder();
+        using var painted = new PaintedPatients(folder.FullName, 1, maxTiles: 4);
+        var book = new CaseBook(painted.Protocol, painted.Models[..1], painted.Store, folder.File("cases"), new PageChoices())
+        {
+            Archive = painted.All,
+            Patients = "",
+        };
+
+        await page.Browser.GotoAsync(new Uri(book.Write(painted.All, _ => { }, CancellationToken.None)).AbsoluteUri);
+        await page.WaitForSlidesAsync();
+
+        var found = painted.Store.Catalogue.Slides()[0].Measures.TilesFound;
+        await Expect(page.Browser.Locator("#unread")).ToContainTextAsync($"The model read 4 of {found} tiles.");
+        await page.Browser.Keyboard.PressAsync("t");
+        Assert.True(await page.CountPixelsAsync("canvas:not(.map)") > await page.CountPixelsAsync(".map"));
+        await page.Browser.Keyboard.PressAsync("m");
+        Assert.Equal(0, await page.CountPixelsAsync("canvas:not(.map)"));
+    }
+
+    [Fact]
     public async Task A_telephone_shows_the_slide_first()
     {
         var page = await pages.OpenAsync(390);

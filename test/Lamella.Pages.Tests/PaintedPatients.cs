@@ -5,13 +5,13 @@ internal sealed class PaintedPatients : IDisposable
 {
     /// <summary>Paints the slides and extracts their features.</summary>
     /// <param name="hasFolders">Whether each patient has a folder, in which the slide is called <c>A1.tif</c>.</param>
-    public PaintedPatients(string folder, int count, bool hasFolders = false)
+    public PaintedPatients(string folder, int count, bool hasFolders = false, int maxTiles = 10_000)
     {
         var painted = Path.Combine(folder, "painted");
         Slides = PaintedSlideBuilder.Build(new PaintedSlideOptions { OutputFolder = painted, Slides = count, Width = 1536 });
         if (hasFolders)
             Slides = [.. Slides.Select(s => s with { File = Move(s.File, s.Patient), TruthFile = Move(s.TruthFile, s.Patient) })];
-        var contract = new ExtractionContract();
+        var contract = new ExtractionContract { MaxTiles = maxTiles, Sampling = TileSampling.Spread };
         using var encoder = new BuiltInEncoder(contract.TileSize, contract.MicronsPerPixel);
         Store = SlideStore.OpenForWriting(Path.Combine(folder, "store"), contract);
         Extractor.Run(new ExtractionJob

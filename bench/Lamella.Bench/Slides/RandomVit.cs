@@ -2,12 +2,13 @@ using System.Runtime.InteropServices;
 
 namespace Lamella.Bench;
 
-/// <summary>Writes a ViT-B/16 with random weights as timm publishes it.</summary>
-internal static class RandomVit
+/// <summary>Writes a ViT with patches of 16 px and random weights, as timm publishes it.</summary>
+/// <param name="Size">timm's name for its width.</param>
+internal sealed record RandomVit(string Size, int Width)
 {
-    private const int Blocks = 12, Width = 768, Patch = 16, Tokens = 197;
+    private const int Blocks = 12, Patch = 16, Tokens = 197;
 
-    public static void Write(string folder)
+    public void Write(string folder)
     {
         (string Name, ImmutableArray<int> Shape)[] tensors =
         [
@@ -15,7 +16,7 @@ internal static class RandomVit
             .. Enumerable.Range(0, Blocks).SelectMany(i => Block($"blocks.{i}.")), .. Layer("norm", Width),
         ];
         Directory.CreateDirectory(folder);
-        File.WriteAllText(Path.Combine(folder, "config.json"), """{"architecture": "vit_base_patch16_224"}""");
+        File.WriteAllText(Path.Combine(folder, "config.json"), $$"""{"architecture": "vit_{{Size}}_patch16_224"}""");
         using var file = File.Create(Path.Combine(folder, "model.safetensors"));
         file.Write(SafetensorsHeader.Encode(tensors));
         var draws = new RandomStream(1, "", Purposes.Synthetic, 0);
@@ -29,7 +30,7 @@ internal static class RandomVit
         }
     }
 
-    private static (string, ImmutableArray<int>)[] Block(string block) =>
+    private (string, ImmutableArray<int>)[] Block(string block) =>
     [
         .. Layer(block + "norm1", Width), .. Layer(block + "attn.qkv", 3 * Width, Width), .. Layer(block + "attn.proj", Width, Width),
         .. Layer(block + "norm2", Width), .. Layer(block + "mlp.fc1", 4 * Width, Width), .. Layer(block + "mlp.fc2", Width, 4 * Width),

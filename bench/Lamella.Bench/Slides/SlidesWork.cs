@@ -45,13 +45,12 @@ internal sealed class SlidesWork : IDisposable
         return new SlidesWork(scratch, slides, contract, new BuiltInEncoder(contract.TileSize, contract.MicronsPerPixel));
     }
 
-    /// <param name="maxTiles">Maximum number of tiles, because these encoders are slower.</param>
-    public static SlidesWork WithOnnx(string scratch, string slides, string file, int maxTiles = MaxTiles,
-        InputScaling scaling = InputScaling.Raw)
+    /// <summary>Reads only some of the tiles, because these encoders are slower.</summary>
+    public static SlidesWork WithOnnx(string scratch, string slides, string file)
     {
-        var contract = new ExtractionContract { Encoder = PlainDigest(file), MaxTiles = maxTiles / SlideCount };
+        var contract = new ExtractionContract { Encoder = PlainDigest(file), MaxTiles = MaxTiles / SlideCount };
         return new SlidesWork(scratch, slides, contract,
-            new OnnxEncoder(file, new() { TileSize = contract.TileSize, MicronsPerPixel = contract.MicronsPerPixel, Scaling = scaling }));
+            new OnnxEncoder(file, new() { TileSize = contract.TileSize, MicronsPerPixel = contract.MicronsPerPixel }));
     }
 
     /// <summary>Slides to bags on disk; returns the tiles.</summary>

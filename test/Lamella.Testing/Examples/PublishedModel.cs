@@ -34,6 +34,23 @@ public sealed class PublishedModel
         return model;
     }
 
+    /// <summary>Creates a vision transformer of timm for 224 px, with one block and without a configuration.</summary>
+    /// <param name="isGated">Whether it has SwiGLU and LayerScale.</param>
+    public static PublishedModel TimmBlock(int width, int patch, int registers, bool isGated)
+    {
+        var model = new PublishedModel();
+        var grid = 224 / patch;
+        model.Tensors["cls_token"] = [1, 1, width];
+        model.Tensors["pos_embed"] = [1, (grid * grid) + (registers == 0 ? 1 : 0), width];
+        if (registers > 0)
+            model.Tensors["reg_token"] = [1, registers, width];
+        if (isGated)
+            model.Tensors["blocks.0.ls1.gamma"] = model.Tensors["blocks.0.ls2.gamma"] = [width];
+        return model.Layer("patch_embed.proj", width, 3, patch, patch).Layer("norm", width).Layer("blocks.0.norm1", width)
+            .Layer("blocks.0.attn.qkv", 3 * width, width).Layer("blocks.0.attn.proj", width, width).Layer("blocks.0.norm2", width)
+            .Layer("blocks.0.mlp.fc1", isGated ? 512 : 256, width).Layer("blocks.0.mlp.fc2", width, 256);
+    }
+
     /// <summary>Creates a DINOv2 of transformers.</summary>
     public static PublishedModel Dinov2(int width = 64, int blocks = 2, int patches = 4)
     {

@@ -1,0 +1,24 @@
+namespace Lamella.Bench;
+
+/// <summary>A registered encoder that reads no slides.</summary>
+internal static class BareEncoder
+{
+    public static ITileEncoder Open(EncoderRegistry registry, RegisteredEncoder added, EncoderPrecision precision, int tileSize = 224)
+    {
+        var contract = new ExtractionContract
+        {
+            Encoder = added.Sha256,
+            Scaling = added.Scaling,
+            Precision = precision,
+            TileSize = tileSize,
+        };
+        return ContractEncoder.Open(contract, threads: null, cardRuntime: null, registry.Folder);
+    }
+
+    /// <summary>Measures its tiles a second, from memory.</summary>
+    public static double MeasureRate(ITileEncoder encoder, int tiles)
+    {
+        var tile = ReferenceTile.Pixels(encoder.InputSize);
+        return Alternated.Rate(() => encoder.EncodeAll(Enumerable.Repeat(tile, tiles)).Count);
+    }
+}

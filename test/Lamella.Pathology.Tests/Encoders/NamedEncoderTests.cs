@@ -1,0 +1,91 @@
+namespace Lamella.Pathology.Tests;
+
+/// <summary>The small named encoders give the features of their makers' libraries.</summary>
+public sealed class NamedEncoderTests : FolderTests
+{
+    private const int Side = 224;
+
+    /// <summary>The expected features are those of timm 1.0, with one block and the publisher's scaling.</summary>
+    [Theory]
+    [InlineData("H0-mini", 0.69619, 1.64888, -1.04035)]
+    [InlineData("GigaPath-Flash", -0.66730, -0.67081, 0.48132)]
+    [InlineData("Kaiko-S", -0.65079, -1.05366, 0.99869)]
+    [InlineData("Lunit-S", -0.91195, -0.67193, 0.68880)]
+    public void A_name_gives_the_features_of_timm(string name, double first, double second, double last)
+    {
+        var model = name == "H0-mini" ? PublishedModel.TimmBlock(768, patch: 14, registers: 4, isGated: true)
+            : PublishedModel.TimmBlock(384, patch: 16, registers: 0, isGated: name == "GigaPath-Flash");
+        model.Config = """{"architecture": "unknown", "pretrained_cfg": {"mean": [0.5, 0.5, 0.5], "std": [0.5, 0.5, 0.5]}}""";
+        byte[] tile = [.. Enumerable.Range(0, Side * Side * 3).Select(i => (byte)((long)i * i % 251))];
+
+        var features = Encode(model.Save(PathOf("model")), name, EncoderPrecision.Float32, [tile])[0];
+
+        Assert.Equal([first, second, last], [features[0], features[1], features[^1]], (one, other) => Math.Abs(one - other) < 1e-4);
+    }
+
+    [Theory]
+    [InlineData(8)]
+    [InlineData(1, Explicit = true)]
+    public void The_real_weights_of_DINOv2_give_the_reference_features(int stride)
+    {
+        var weights = SharedData.Require("dinov2-small");
+        var rows = File.ReadLines(Path.Combine(weights, "reference", "features.csv")).Skip(1).Where((_, i) => i % stride == 0)
+            .Select(line => line.Split(',')).ToList();
+        var reference = rows.ConvertAll(row => Array.ConvertAll(row[1..], cell => float.Parse(cell, CultureInfo.InvariantCulture)));
+        var tiles = rows.ConvertAll(row => ReadTile(row[0]));
+
+        var exact = Encode(weights, "DINOv2-S", EncoderPrecision.Float32, tiles);
+        var fast = Encode(weights, "DINOv2-S", EncoderPrecision.Fast8, tiles);
+
+        var distance = exact.Zip(reference, ReferenceCheck.Distance).Max();
+        var cosine = CentredCosine.Mean(fast, exact)!.Value;
+        TestContext.Current.TestOutputHelper!.WriteLine($"{tiles.Count} tiles: distance {distance:G2}, centred cosine {cosine:F4}");
+        Assert.InRange(distance, 0, 1e-4);
+        Assert.InRange(cosine, 0.97, 1);
+    }
+
+    [Fact]
+    public void The_catalogue_has_every_architecture_and_lets_only_open_weights_travel()
+    {
+        Assert.Equal(KnownEncoder.All.Select(known => (known.Name, known.Settings is null)).Order(),
+            EncoderCatalogue.All.Select(named => (named.Name, named.NeedsOnnx)).Order());
+        Assert.Equal(["DINOv2-S", "Midnight", "ResNet-50", "ResNet-50-TRIDENT"],
+            EncoderCatalogue.All.Where(named => named.CanTravel).Select(named => named.Name));
+        Assert.True(EncoderCatalogue.Recommended.IsTrainedOnPathology);
+    }
+
+    [Fact]
+    public void A_record_that_only_refers_to_the_publisher_shows_the_licence()
+    {
+        var registry = new EncoderRegistry(PathOf("encoders"));
+        File.WriteAllBytes(PathOf("model.onnx"), OnnxExamples.Zeros(Side, 1536));
+        registry.Add(PathOf("model.onnx"), "that of Midnight's publisher", like: KnownEncoder.Find("Midnight"));
+
+        Assert.Equal("MIT", registry.Find("model").Licence);
+    }
+
+    [Fact]
+    public void A_copy_of_Lunits_model_without_its_name_gets_a_warning()
+    {
+        var added = new EncoderRegistry(PathOf("encoders")).Add(PublishedModel.Timm(isGated: true).Save(PathOf("vit.lunit_dino")), "MIT");
+
+        Assert.Contains("--scaling lunit", Assert.Single(added.Encoder.ListWarnings()));
+    }
+
+    private static byte[] ReadTile(string file)
+    {
+        SharedData.Require(file);
+        var side = TileDecoder.CommonSize(SharedData.Folder, [new TileRecord(file, null, null, null)]);
+        var pixels = new byte[side * side * 3];
+        new TileDecoder(SharedData.Folder, side, side).Decode(file, pixels);
+        return new TileResizer(TileFilter.Bicubic, side, Side).Resize(pixels).ToArray();
+    }
+
+    private List<float[]> Encode(string weights, string name, EncoderPrecision precision, List<byte[]> tiles)
+    {
+        var written = PublishedEncoder.Write(PublishedFiles.Find(weights), new(null, KnownEncoder.Find(name)), precision, Folder);
+        using var encoder = new OnnxEncoder(written.Model, PathOf("model.onnx"),
+            new() { TileSize = Side, MicronsPerPixel = 0.5, Scaling = written.Scaling, Batch = 1, Threads = 1 });
+        return encoder.EncodeAll(tiles);
+    }
+}
