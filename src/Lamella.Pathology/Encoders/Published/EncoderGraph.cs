@@ -36,7 +36,7 @@ internal sealed class EncoderGraph(FileStream weights, EncoderPrecision precisio
         return Graph.AddTensor<T>(shape, Path.GetFileName(weights.Name), offset, bytes);
     }
 
-    /// <summary>Applies a linear layer to the last axis.</summary>
+    /// <summary>Applies a linear layer to tokens [n, tokens, inputs].</summary>
     /// <param name="weight">[outputs, inputs], as PyTorch has it.</param>
     public OnnxValue Linear(OnnxValue x, ReadOnlySpan<float> weight, float[] bias)
     {
@@ -56,9 +56,13 @@ internal sealed class EncoderGraph(FileStream weights, EncoderPrecision precisio
             TensorPrimitives.ConvertSaturating<float, sbyte>(row, whole.AsSpan(i * inputs, inputs));
         }
 
-        var (tokens, step) = quantised.TryGetValue(x, out var known) ? known : quantised[x] = Quantise(x);
-        var sums = tokens.Apply("MatMulInteger", Add(Transpose<sbyte>(whole, outputs), inputs, outputs), Scalar(Zero)).To<float>();
-        return (sums * Add(steps, outputs) * step) + Add(bias, outputs);
+        var (tokens, step) = quantised.TryGetValue(x, out var known) ? known : quantised[x] = Quantise(x, inputs);
+        var sums = tokens.Apply("MatMulInteger", Add(Transpose<sbyte>(whole, outputs), inputs, outputs), Scalar(Zero));
+        if (precision == EncoderPrecision.Int8)
+            return (sums.To<float>() * Add(steps, outputs) * step) + Add(bias, outputs);
+        var rows = Graph.Apply("DequantizeLinear", [sums, step], ("axis", 0L)) * Add(steps, outputs);
+        var shape = x.CountRows().Above(Numbers(-1, outputs));
+        return rows.Apply("Reshape", shape) + Add(bias, outputs);
     }
 
     /// <summary>Applies a linear layer to tokens [n, tokens, inputs] in which a few channels are far larger than the rest.</summary>
@@ -88,10 +92,16 @@ internal sealed class EncoderGraph(FileStream weights, EncoderPrecision precisio
     private OnnxValue Scalar<T>(T value)
         where T : unmanaged => Graph.AddTensor<T>([], [value]);
 
-    private (OnnxValue, OnnxValue) Quantise(OnnxValue x)
+    private (OnnxValue, OnnxValue) Quantise(OnnxValue x, int channels)
     {
         var step = (x.Apply("Abs").Apply("ReduceMax", Numbers(-1)) * (1 / Levels)) + Tiny;
-        return ((x / step).Apply("QuantizeLinear", Scalar(1f), Scalar(Zero)), step);
+        if (precision == EncoderPrecision.Int8)
+            return ((x / step).Apply("QuantizeLinear", Scalar(1f), Scalar(Zero)), step);
+
+        // With the tokens of all tiles as the rows of one matrix, the conversions apply the steps, which saves two passes over the values.
+        var rowSteps = step.Reshape(-1);
+        var zeros = Scalar(Zero).Apply("Expand", rowSteps.CountRows());
+        return (Graph.Apply("QuantizeLinear", [x.Reshape(-1, channels), rowSteps, zeros], ("axis", 0L)), rowSteps);
     }
 
     private static T[] Transpose<T>(ReadOnlySpan<T> matrix, int rows)
