@@ -24,8 +24,10 @@ public sealed class PublishedEncoderTests : FolderTests
     private async Task<FeatureBag> ExtractAsync(string precision)
     {
         var (contract, folder) = (PathOf(precision + ".json"), PathOf(precision));
-        await RunAsync("encoder", "contract", "tiny", "--precision", precision, "--out", contract);
-        await RunAsync("slides", "extract", PathOf("built", "slides"), "--contract", contract, "--out", folder, LamellaCommand.Unconfined);
+        await RunAsync("encoder", "contract", "tiny", "--precision", precision, "--budget", "overnight", "--out", contract);
+        var said = await RunAsync("slides", "extract", PathOf("built", "slides"), "--contract", contract, "--out", folder,
+            LamellaCommand.Unconfined);
+        Assert.Contains("Extracting 2 slides with about", said);
         using var store = SlideStore.OpenForReading(folder);
         return BagFile.Read(store.BagOf(store.Catalogue.Slides().MinBy(slide => slide.File)!.Slide));
     }
@@ -34,6 +36,6 @@ public sealed class PublishedEncoderTests : FolderTests
     {
         var (exit, output, errors) = await LamellaProcess.RunAsAsync(["env", $"{LamellaHome.Variable}={PathOf("home")}"], arguments);
         Assert.True(exit == 0, errors);
-        return output;
+        return output + errors;
     }
 }

@@ -39,6 +39,45 @@ public sealed class TrialTests : ExtractionTests
     }
 
     [Fact]
+    public async Task An_archive_delivers_four_slides_and_no_excluded_one()
+    {
+        var slide = zoo.Good();
+        var tiles = Extract().Tiles;
+        File.WriteAllLines(PathOf("table.csv"), ["patient,accession", .. Enumerable.Range(1, 9).Select(i => $"P{i},A{i}")]);
+        File.WriteAllLines(PathOf("overrides.csv"), ["slide,exclude", "A2,yes"]);
+        var fetch = new FetchFolder(PathOf("scratch"));
+        Directory.CreateDirectory(fetch.Wanted);
+        Directory.CreateDirectory(fetch.Fetched);
+        var delivered = new List<string>();
+
+        var trial = Task.Run(() => Try(job => job with
+        {
+            Slides = "archive:pacs",
+            Scratch = fetch.FullName,
+            Table = PathOf("table.csv"),
+            SlideColumn = "accession",
+            Overrides = PathOf("overrides.csv"),
+        }));
+        while (await Task.WhenAny(trial, Task.Delay(FetchFolder.Interval, TimeProvider.System)) != trial)
+        {
+            if (fetch.List().Find(other => fetch.FindAnswer(other) is null) is not { } name || fetch.FindRequest(name) is not { } request)
+                continue;
+            if (request.Kind == FetchKind.Hold)
+            {
+                delivered.Add(request.Slide.Id);
+                File.Copy(slide, Path.Combine(Directory.CreateDirectory(fetch.FilesOf(name)).FullName, "slide.tif"));
+            }
+
+            fetch.Answer(name, new FetchAnswer([""], null));
+        }
+
+        var found = await trial;
+        Assert.Equal((8, 8 * tiles), (found.Slides, found.Tiles));
+        Assert.Equal(["A3", "A5", "A7", "A9"], delivered);
+        Assert.Empty(fetch.List());
+    }
+
+    [Fact]
     public void Fast8_is_refused_where_rounding_hides_the_differences_between_tiles()
     {
         PaintedSlideBuilder.Build(new PaintedSlideOptions { OutputFolder = PathOf("built"), Slides = 3, Width = 1024 });
@@ -68,10 +107,11 @@ public sealed class TrialTests : ExtractionTests
         Contract = ContractEncoder.AddReference(contract, PathOf("encoders"));
     }
 
-    private ExtractionTrial Try()
+    private ExtractionTrial Try(Func<SlidesJob, SlidesJob>? change = null)
     {
         Contract.Write(PathOf("contract.json"));
         var job = new SlidesJob { Slides = Slides, Store = Store, Contract = PathOf("contract.json"), Encoders = PathOf("encoders") };
+        job = change?.Invoke(job) ?? job;
         return JobAnswers.Trial.Read(SlidesHandler.Run("", job with { IsTrial = true }, _ => { }, CancellationToken.None))!;
     }
 }
