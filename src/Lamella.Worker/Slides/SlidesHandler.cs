@@ -9,6 +9,7 @@ internal static class SlidesHandler
     public static JobResult Run(string id, SlidesJob asked, Action<JobProgress> progress, CancellationToken cancellation)
     {
         var contract = asked.ContractFile is { } file ? ExtractionContract.Read(file) : ExtractionContract.Usual;
+        var started = TimeProvider.System.GetTimestamp();
         using var encoder = ContractEncoder.Open(contract, asked.Threads, asked.CardRuntime, asked.Encoders);
         var job = new ExtractionJob
         {
@@ -31,7 +32,7 @@ internal static class SlidesHandler
         else if (asked.Worker is null)
             job.RequirePatients(SlideSearch.List(asked.Slides, asked.Store, job.Retry, cancellation).Slides);
         if (asked.IsTrial)
-            return JobAnswers.Trial.Write(id, TrialHandler.Run(asked, job, cancellation));
+            return JobAnswers.Trial.Write(id, TrialHandler.Run(asked, job, job.Time.GetElapsedTime(started), cancellation));
         if (asked.Store is null)
             return WorkerAnswers.Scan.Write(id, SlideScanner.Run(job, cancellation));
         if (asked is { Queue: { } shared, Worker: { } worker })

@@ -6,8 +6,9 @@ internal static class TrialHandler
     /// <summary>The tiles of fewer slides can be so alike that even small errors give a low centred cosine.</summary>
     private const int MinSlidesToJudge = 3;
 
+    /// <param name="opening">The time that it took to open encoder and tables, which the extraction needs again.</param>
     /// <exception cref="LamellaException">The slides or the store are unusable, or the cosine is too low.</exception>
-    public static ExtractionTrial Run(SlidesJob asked, ExtractionJob job, CancellationToken cancellation)
+    public static ExtractionTrial Run(SlidesJob asked, ExtractionJob job, TimeSpan opening, CancellationToken cancellation)
     {
         using var store = asked.Store is { } folder && SlideStore.HasCatalogue(folder) ? SlideStore.OpenForReading(folder) : null;
 
@@ -21,7 +22,7 @@ internal static class TrialHandler
                 "In fast8, this encoder changes the features of these slides too much: their mean centred cosine to float32 is "
                 + $"{trial.Cosine:F3}, and at least {ExtractionTrial.MinCosine} is needed.",
                 "Ask the study's researcher for the precision float32. All hospitals of the study must then use it.");
-        return trial;
+        return trial.Slides == 0 ? trial : trial with { Time = opening + trial.Time };
 
         ITileEncoder OpenExact() => ContractEncoder.Open(job.Contract with { Precision = EncoderPrecision.Float32 }, asked.Threads,
             asked.CardRuntime, asked.Encoders);

@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace Lamella.Site;
 
 /// <summary>Extracts slides with one worker, or with several that share them, on this machine or on the hospital's cluster.</summary>
@@ -65,19 +63,10 @@ public sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetting
     {
         if (SkipsTrial || job.ContractFile is not { } file)
             return false;
-        try
-        {
-            var contract = JsonNode.Parse(File.ReadAllText(file));
-            var isRegistered = (string?)contract?["encoder"] is { Length: 2 * SHA256.HashSizeInBytes };
-            var isFast8 = "fast8".Equals((string?)contract?["precision"], StringComparison.OrdinalIgnoreCase);
-            return isFast8 || (isRegistered && OnTrial is not null);
-        }
-        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or JsonException or InvalidOperationException
-            or ArgumentException)
-        {
-            // The worker explains what is wrong with the contract.
-            return false;
-        }
+
+        // The user's own file may be a link. If the contract is invalid, the extraction's worker says why.
+        var contract = SlideStoreFolder.ReadContract(job.Contract is null ? file : RealPath.Of(file), dimension: 1);
+        return contract is { IsBuiltIn: false } && (contract.Precision == "fast8" || OnTrial is not null);
     }
 
     private async Task TryFirstAsync(SlidesJob job, CancellationToken cancellation)
