@@ -1,6 +1,3 @@
-using System.Xml.Linq;
-using static Lamella.Evidence.Html;
-
 namespace Lamella.Evidence;
 
 /// <summary>Tells the reader of a model card how to prepare a new slide as those of the study were.</summary>
