@@ -56,7 +56,7 @@ public sealed class Fast8Tests : FolderTests
         Assert.True(again.WasCompleted);
         Assert.Equal(old.ToJson(), (Registry.Find("old") with { Fast8 = null }).ToJson());
         Assert.InRange(Registry.FindVariant("old", EncoderPrecision.Fast8).Variant.Cosine, 0.999, 0.999999);
-        Assert.Equal("d1c6e901bd680ba5", FileDigest.Sha256(Registry.FindVariant("old", EncoderPrecision.Fast8).File)[..16]);
+        Assert.Equal("2d84f879f59b8661", FileDigest.Sha256(Registry.FindVariant("old", EncoderPrecision.Fast8).File)[..16]);
     }
 
     private float[] ApplyLayer(EncoderPrecision precision)
