@@ -173,10 +173,11 @@ public sealed class StudyDataDeletion(SiteFolder folder, WorkerIncidentLog log, 
         }
     }
 
-    /// <summary>Lists the hospital's tables and bags in the site's folder, which belong to no study.</summary>
+    /// <summary>Lists the hospital's tables, bags and encoders in the site's folder, which belong to no study.</summary>
     private IEnumerable<string> DataOf()
     {
         yield return folder.Stores;
+        yield return folder.Encoders;
         foreach (var cohort in new CohortStore(folder).List())
         {
             var map = cohort.ToMap();

@@ -84,7 +84,7 @@ internal sealed class StoreService(SiteHost host, SiteIdentity identity, SiteFol
         if (!Directory.Exists(folder.Stores))
             return [];
         var names = new DirectoryInfo(folder.Stores).GetDirectories().Select(store => store.Name);
-        return [.. names.Where(SiteId.IsValid).Order(StringComparer.Ordinal)];
+        return [.. names.Where(name => !name.StartsWith('.')).Order(StringComparer.Ordinal)];
     }
 
     private string PathOf(string name) => Path.GetFullPath(Path.Combine(folder.Stores, name));
