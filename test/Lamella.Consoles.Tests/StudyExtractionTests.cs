@@ -86,6 +86,15 @@ public sealed class StudyExtractionTests : FolderTests
         Assert.Equal(ProtocolEncoding.EncodeText(Shared), ProtocolEncoding.EncodeText(StudyQuestion.Of(draft.Read()).Extraction));
     }
 
+    [Fact]
+    public void A_draft_is_not_sent_to_a_coordinator_that_would_drop_its_extraction()
+    {
+        var protocol = Draft(Shared).Read();
+
+        StudyProposeVerb.RequireKnownKeys(protocol, LedgerFormat.Current);
+        Assert.Contains("bags.extraction", Assert.Throws<LamellaException>(() => StudyProposeVerb.RequireKnownKeys(protocol, null)).Fault);
+    }
+
     /// <summary>North has not extracted its slides yet, and South has used another contract.</summary>
     private static AnsweredDraft Draft(StudyExtraction extraction)
     {

@@ -7,7 +7,7 @@ public sealed class StudySlidesTests : ConsoleTests
 {
     private const string Asked = "/questions/first", Tensors = "model.safetensors";
 
-    /// <summary>Weights that are only moved, and never built. They begin as safetensors do.</summary>
+    /// <summary>Weights that are only moved. They begin as safetensors do.</summary>
     private static readonly byte[] Content = [.. new byte[8], .. Enumerable.Repeat((byte)'{', 992)];
 
     private LocalClient Hub => field ??= Keep(new LocalClient(PathOf("c", "admin.sock"), ""));
@@ -33,7 +33,12 @@ public sealed class StudySlidesTests : ConsoleTests
         DurableFile.Replace(part, file => file.Write(bytes, 0, half));
         Array.Clear(bytes, 0, half);
         await File.WriteAllBytesAsync(FindSharedTensors(), bytes);
-        Assert.Contains("on this computer", await EstimateAsync(steward, study, extraction, "scans"));
+        await RestartCoordinatorAsync(meanwhile: async () =>
+        {
+            await steward.SendAsync(study, $"{study}/slides/estimate", ("slides", "scans"), ("accepted", extraction.EncoderSha256));
+            await Eventually.HoldsAsync(async () => (await steward.ReadAsync(study)).Contains("0 of 1"));
+        });
+        Assert.Contains("on this computer", await WaitAsync(steward, study));
         await steward.SendAsync(study, $"{study}/slides/extraction");
 
         Assert.Contains("2 slides ready", await WaitAsync(steward, study));
@@ -92,6 +97,9 @@ public sealed class StudySlidesTests : ConsoleTests
         }
 
         Assert.Contains("I accept the weights", await UploadAsync(steward, Content));
+
+        // These weights cannot be built, and the steward need not add them again.
+        Assert.Matches("(?s)LML\\d.*I accept the weights", await EstimateAsync(steward, Asked, extraction, "slides"));
     }
 
     [Fact]

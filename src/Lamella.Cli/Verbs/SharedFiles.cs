@@ -34,7 +34,7 @@ internal sealed class SharedFiles
     public EncoderWeights Weights { get; }
 
     /// <summary>Opens a file that the coordinator asks for.</summary>
-    /// <exception cref="LamellaException">It is none of those that travel.</exception>
+    /// <exception cref="LamellaException">The file must not travel, or is unknown.</exception>
     public Stream Open(WeightsFile file)
     {
         if (!Weights.Travels || !paths.TryGetValue(file, out var path))

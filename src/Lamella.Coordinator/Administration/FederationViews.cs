@@ -44,6 +44,7 @@ internal sealed class FederationViews(CoordinatorHost host, EnrolmentHandler enr
             studies)
         {
             Paused = paused is null ? null : $"{paused.Code}: {paused.Fault}",
+            LedgerFormat = LedgerFormat.Current,
         };
     }
 

@@ -52,7 +52,7 @@ public abstract class ConsoleTests : FolderTests, IAsyncLifetime
     {
         var address = $"127.0.0.1:{Ports.FindFree()}";
         await Terminal.DoAsync("coordinator", "init", CoordinatorFolder, "--federation", "test", "--address", address, "--listen", address);
-        hosts.Push(Coordinator = await RunningCoordinator.StartAsync(Lamella.Coordinator.CoordinatorFolder.Open(CoordinatorFolder)));
+        await StartCoordinatorAsync();
         var north = new SiteId("north");
         await Coordinator.AdmitAsync(north, await Terminal.JoinAsync(Site.FullName, Coordinator.Invite(north).Code));
         OpenPolicy.Write(Site.Policy);
@@ -73,9 +73,17 @@ public abstract class ConsoleTests : FolderTests, IAsyncLifetime
         kept.ForEach(part => part.Dispose());
         foreach (var host in hosts)
             await host.DisposeAsync();
+        await Coordinator.DisposeAsync();
         Dispose();
         GC.SuppressFinalize(this);
         Assert.DoesNotContain(Log.Messages, message => message.Level >= LogLevel.Error);
+    }
+
+    protected async Task RestartCoordinatorAsync(Func<Task> meanwhile)
+    {
+        await Coordinator.DisposeAsync();
+        await meanwhile();
+        await StartCoordinatorAsync();
     }
 
     protected async Task StartSiteAsync()
@@ -149,6 +157,9 @@ public abstract class ConsoleTests : FolderTests, IAsyncLifetime
             ("column training or test", "Gruppe"), ("code 0 5 training or test", "=train"), ("code 1 5 training or test", "=test")]);
         await Eventually.HoldsAsync(async () => !(await steward.ReadAsync(Study)).Contains("continues by itself"));
     }
+
+    private async Task StartCoordinatorAsync() =>
+        Coordinator = await RunningCoordinator.StartAsync(Lamella.Coordinator.CoordinatorFolder.Open(CoordinatorFolder));
 
     protected sealed record RunningConsole(WebApplication App, ConsoleOptions Options, Dictionary<string, Uri> Links,
         Func<ConsoleVisitor, ConsoleVisitor> Keep)

@@ -18,6 +18,10 @@ public sealed class LedgerFormatTests
     /// <summary>Texts that come from a closed set, although they are not enums.</summary>
     private static readonly Dictionary<string, IEnumerable<string>> Choices = new()
     {
+        ["extraction.leaveOut"] = ContractWords.Defects,
+        ["extraction.precision"] = ContractWords.Precisions,
+        ["extraction.scaling"] = ContractWords.Scalings.Keys,
+        ["extraction.tissue"] = ContractWords.TissueMethods,
         ["metrics.name"] = MetricNames.All,
         ["model.head"] = HeadPresets.Names,
         ["model-scored.arm"] = ConstantsOf(typeof(ArmNames)).Where(ArmNames.IsScoredBySites),

@@ -48,7 +48,10 @@ internal sealed class StudyEncoders(SiteHost host, SiteFolder folder, TimeProvid
         }
     }
 
-    /// <summary>Downloads accepted weights and builds their encoder. An interrupted download is kept; a failure deletes all.</summary>
+    /// <summary>
+    /// Downloads accepted weights and builds their encoder. A download waits for a coordinator that is away, and is kept when the job is
+    /// stopped. A failure deletes it, but keeps the files that a steward has added.
+    /// </summary>
     /// <param name="begin">Receives the name of each step.</param>
     /// <exception cref="LamellaException">The weights are missing or refused, or give another encoder.</exception>
     public async Task InstallAsync(StudyExtraction extraction, ConfinedJobs workers, Action<string> begin, Action<JobProgress> progress,
@@ -69,11 +72,13 @@ internal sealed class StudyEncoders(SiteHost host, SiteFolder folder, TimeProvid
                 begin("Building the encoder");
                 await BuildAsync(extraction, place, workers, cancellation);
             }
-            finally
+            catch (Exception) when (extraction.Weights!.Travels && !cancellation.IsCancellationRequested)
             {
-                if (!cancellation.IsCancellationRequested)
-                    place.Delete();
+                place.Delete();
+                throw;
             }
+
+            place.Delete();
         }
         finally
         {
@@ -102,7 +107,7 @@ internal sealed class StudyEncoders(SiteHost host, SiteFolder folder, TimeProvid
         while (await Task.WhenAny(download, Task.Delay(ProgressInterval, time, CancellationToken.None)) != download)
         {
             if (new FileInfo(place.PartOf(file)) is { Exists: true } part)
-                progress(new JobProgress((int)(part.Length / Megabyte), (int)(file.Bytes / Megabyte)));
+                progress(new JobProgress((int)(part.Length / Megabyte), Math.Max(1, (int)(file.Bytes / Megabyte))));
         }
 
         try
