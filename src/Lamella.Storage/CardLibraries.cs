@@ -9,6 +9,10 @@ namespace Lamella.Storage;
 /// <param name="GetInstallation">Gets how to install them into a folder, as the end of a remedy.</param>
 public sealed record CardLibraries(string Name, string Folder, string Library, Func<string, string> GetInstallation)
 {
+    /// <summary>Gets the runtime of encoders on NVIDIA cards.</summary>
+    internal static CardLibraries CudaEncoders { get; } = new("The runtime for NVIDIA GPUs", "cuda", "libonnxruntime.so",
+        _ => " as docs/guides/administrator/gpu.md describes.");
+
     /// <summary>Gets whether this machine has an NVIDIA card with its driver.</summary>
     public static bool HasNvidiaCard => File.Exists("/dev/nvidiactl");
 

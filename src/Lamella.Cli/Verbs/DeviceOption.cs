@@ -16,15 +16,14 @@ internal static class DeviceOption
     {
         if (runtime is null)
             return job;
-        var contract = job.ContractFile is { } file ? ExtractionContract.Read(file) : null;
-        if (contract is null || contract.Encoder == BuiltInEncoder.Id)
+        var contract = job.ContractFile is { } file ? ExtractionContract.Read(file).ToStudy(dimension: 0) : StudyExtraction.BuiltIn;
+        if (contract.IsBuiltIn)
         {
             notes.WriteLine("The GPU is not used: the built-in encoder runs on the processor.");
             return job;
         }
 
-        // ONNX Runtime would hand every 8-bit layer back to the processor, and copy the tokens there and back.
-        if (contract.Precision != EncoderPrecision.Float32)
+        if (!contract.CanUseGpu)
         {
             notes.WriteLine("The GPU is not used: this contract's 8-bit arithmetic runs on the processor. For a GPU, the study needs a "
                 + "contract in float32, which all its hospitals must then use.");

@@ -10,7 +10,7 @@ namespace Lamella.Pathology;
 internal static class CudaRuntime
 {
     /// <summary>The runtime's file.</summary>
-    internal const string Library = "libonnxruntime.so";
+    internal static readonly string Library = CardLibraries.CudaEncoders.Library;
 
     private const string Provider = "CUDAExecutionProvider";
     private static readonly Lock Loading = new();

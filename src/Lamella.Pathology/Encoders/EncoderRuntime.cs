@@ -3,9 +3,6 @@ namespace Lamella.Pathology;
 /// <summary>Finds the runtime of ONNX encoders for a device.</summary>
 public static class EncoderRuntime
 {
-    private static readonly CardLibraries Cuda = new("The runtime for NVIDIA GPUs", "cuda", CudaRuntime.Library,
-        _ => " as docs/guides/administrator/gpu.md describes.");
-
     private static readonly CardLibraries WebGpu = new("The runtime for WebGPU", "webgpu", WebGpuRuntime.Library,
         folder => $": dotnet package download {WebGpuRuntime.Package} --output /tmp/webgpu && install -Dt '{folder}' "
             + "/tmp/webgpu/*/*/runtimes/linux-x64/native/*.so");
@@ -16,9 +13,9 @@ public static class EncoderRuntime
 
     internal static string? Find(EncoderDevice device, string home, bool hasNvidiaCard) => device switch
     {
-        EncoderDevice.Cuda => Cuda.Require(home),
+        EncoderDevice.Cuda => CardLibraries.CudaEncoders.Require(home),
         EncoderDevice.WebGpu => WebGpu.Require(home),
-        EncoderDevice.Auto when hasNvidiaCard => Cuda.Find(home),
+        EncoderDevice.Auto when hasNvidiaCard => CardLibraries.CudaEncoders.Find(home),
         _ => null,
     };
 }

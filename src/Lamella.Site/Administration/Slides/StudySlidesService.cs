@@ -25,7 +25,8 @@ internal sealed class StudySlidesService(SiteHost host, QuestionService question
         };
         if (FindEstimate(extraction) is not { } estimate || slides.Job?.Started >= estimate.Job.Started)
             return slides;
-        return slides with { Job = estimate.Job, Estimate = estimate.Result?.Trial };
+        var usesGpu = estimate.Result is { Slides.UsesCard: true };
+        return slides with { Job = estimate.Job, Estimate = estimate.Result?.Trial, UsesGpu = usesGpu };
     }
 
     /// <inheritdoc cref="StudyEncoders.ReceiveAsync"/>
