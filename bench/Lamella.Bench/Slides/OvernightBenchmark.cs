@@ -6,7 +6,7 @@ namespace Lamella.Bench;
 /// <summary>Runs <c>slides extract</c> as a hospital does, with DINOv2-S in fast8 and the budget "overnight".</summary>
 internal sealed class OvernightBenchmark : IBenchmark
 {
-    private const int SlideCount = 3, Width = 24_000, BareTiles = 320;
+    private const int SlideCount = 3, Width = 24_000, BareTiles = 960;
 
     public string Name => "overnight";
 

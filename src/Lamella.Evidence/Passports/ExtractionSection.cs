@@ -29,13 +29,11 @@ internal static class ExtractionSection
 
     private static IEnumerable<string> ListWordsOfAddition(StudyExtraction extraction)
     {
-        yield return "./lamella encoder add WEIGHTS";
+        yield return $"./lamella encoder add WEIGHTS --license {ShellWord.Quote(extraction.Licence ?? "unknown")}";
         var weights = extraction.Weights;
         var like = weights is null ? EncoderCatalogue.Find(extraction.Encoder)?.Name : weights.Like;
         if (like is not null)
             yield return $"--like {ShellWord.Quote(like)}";
-        else
-            yield return $"--license {ShellWord.Quote(extraction.Licence ?? "TEXT")}";
         if (weights?.InputSize is { } side)
             yield return $"--input-size {side}";
         if (weights?.Scaling is { } scaling)
