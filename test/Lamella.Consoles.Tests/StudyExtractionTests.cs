@@ -67,6 +67,7 @@ public sealed class StudyExtractionTests : FolderTests
     [InlineData("model.safetensors", "pytorch_model.bin", "could contain code")]
     [InlineData("config.json", "model.safetensors", "the same name")]
     [InlineData("bytes: 77", "bytes: 3000000000", "at most 5.0 GB")]
+    [InlineData("encoder: own", "encoder: H0-mini", "its weights are Midnight's")]
     [InlineData("Midnight", "UNI", "do not let a coordinator pass it on")]
     [InlineData("referenceFeatures: \"", "referenceFeatures: \"AAAA", "damaged")]
     public void An_edited_draft_is_checked(string part, string replacement, string fault)

@@ -17,8 +17,12 @@ public sealed class StudySlidesTests : ConsoleTests
     {
         var painted = SyntheticConsortium.Write(PathOf("painted"), new SyntheticOptions { PatientsPerSite = 2, SlideWidth = 600 })[0];
         Directory.Move(painted.SlideFolder, PathOf("data", "scans"));
+        var late = new DirectoryInfo(PathOf("data", "scans")).GetFiles()[0];
+        late.MoveTo(PathOf("data", "slides", late.Name));
         await Terminal.ShareAsync(PathOf("registry"), PublishedModel.Dinov2().Save(PathOf("tiny")), CoordinatorFolder, "--license", "MIT");
         var extraction = Assert.Single(await Hub.ListEncodersAsync(default)).WithBudget(TileBudget.Overnight);
+        Assert.Contains("were shared as tiny", await FaultOfAsync(ProposeAsync(extraction with { Encoder = "H0-mini" })));
+        Assert.Contains("those of tileSize 224", await FaultOfAsync(ProposeAsync(extraction with { TileSize = 112 })));
         var study = await ProposeAsync(extraction);
         var console = await StartAsync(SiteConsole.Kind);
         var steward = await console.EnterAsync("steward");
@@ -41,11 +45,15 @@ public sealed class StudySlidesTests : ConsoleTests
         Assert.Contains("on this computer", await WaitAsync(steward, study));
         await steward.SendAsync(study, $"{study}/slides/extraction");
 
-        Assert.Contains("2 slides ready", await WaitAsync(steward, study));
+        Assert.Contains("1 slide ready", await WaitAsync(steward, study));
+        await EstimateAsync(steward, study, extraction, "slides");
+        await steward.SendAsync(study, $"{study}/slides/extraction");
+        await WaitAsync(steward, study);
         Assert.Contains("are accepted, with their licence: MIT", console.ReadActs());
         Assert.Equal(Site.FindRegistry(extraction.EncoderSha256), Assert.Single(Directory.GetFileSystemEntries(Site.Encoders)));
         var folder = SlideStoreFolder.BagsIn(Assert.Single(Directory.GetDirectories(Site.Stores)));
         var bags = BagStore.Open(folder);
+        Assert.Equal(2, SlideStoreFolder.ListBags(folder).Count);
         var forDrafts = Worker.StoreExtraction.Find(folder, bags.RequireOneContract([.. bags.Patients]), PathOf("registry"));
         Assert.Equal(ProtocolEncoding.EncodeText(extraction), ProtocolEncoding.EncodeText(forDrafts));
 

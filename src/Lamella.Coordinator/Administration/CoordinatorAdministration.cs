@@ -101,7 +101,7 @@ internal sealed class CoordinatorAdministration(
             if (!coordinator.State.Studies.ContainsKey(study))
             {
                 StartModel.Require(protocol, blobs);
-                encoders.RequireWeights(protocol.Inputs.Bags?.Extraction);
+                encoders.RequireShared(protocol.Inputs.Bags?.Extraction);
                 coordinator.Propose(protocol, purpose, by);
                 log.StudyProposed(protocol.Study, by, account);
             }

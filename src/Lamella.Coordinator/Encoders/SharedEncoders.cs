@@ -57,17 +57,20 @@ internal sealed class SharedEncoders(CoordinatorFolder folder, ILogger<SharedEnc
         }
     }
 
-    /// <summary>Checks that hospitals can get the weights that a question or study promises them.</summary>
-    /// <exception cref="LamellaException">The extraction is invalid, or its weights are missing.</exception>
-    public void RequireWeights(StudyExtraction? extraction)
+    /// <summary>Checks that hospitals can get the encoder of a new question or study, and that it is described as it was shared.</summary>
+    /// <exception cref="LamellaException">The extraction is invalid or was edited, or its weights are missing.</exception>
+    public void RequireShared(StudyExtraction? extraction)
     {
         if (extraction is null)
             return;
-        if (ExtractionSchema.FindFault(extraction) is { } fault)
-            throw new LamellaException(ErrorCodes.ProtocolInvalid, fault, "Correct the key 'extraction'.");
-        if (extraction.Weights is { } weights && ListMissing(weights).Count > 0)
-            throw new LamellaException(ErrorCodes.RequestRefused, $"The coordinator lacks the weights of the encoder {extraction.Encoder}.",
-                "The researcher must share them: ./lamella encoder share --help");
+        RequireWeights(extraction);
+        var faults = ReadAll().Where(shared => shared.EncoderSha256 == extraction.EncoderSha256)
+            .Select(shared => FindEdit(extraction, shared)).ToList();
+        if (faults.Count > 0 && !faults.Contains(null))
+        {
+            throw new LamellaException(ErrorCodes.ProtocolInvalid, $"The key 'extraction' contradicts its encoder. {faults[0]}",
+                "Restore these lines. For another encoder, share it and ask again: ./lamella encoder share --help");
+        }
     }
 
     /// <summary>Opens a file of weights for a site; null unless a question or study that names the site has it.</summary>
@@ -92,6 +95,27 @@ internal sealed class SharedEncoders(CoordinatorFolder folder, ILogger<SharedEnc
     }
 
     public void Dispose() => receiving.Dispose();
+
+    private static string? FindEdit(StudyExtraction stated, StudyExtraction shared)
+    {
+        if (stated.Weights is not null && (stated.Encoder != shared.Encoder || stated.Licence != shared.Licence))
+            return $"These weights were shared as {shared.Encoder}, with the licence '{shared.Licence}'.";
+
+        // Every hospital would fail to reproduce reference features that were made with other settings.
+        var hasItsReference = stated.ReferenceFeatures is not null && stated.ReferenceFeatures == shared.ReferenceFeatures;
+        if (hasItsReference && (stated.TileSize != shared.TileSize || stated.Scaling != shared.Scaling))
+            return $"Its reference features are those of tileSize {shared.TileSize} and scaling {shared.Scaling}.";
+        return null;
+    }
+
+    private void RequireWeights(StudyExtraction extraction)
+    {
+        if (ExtractionSchema.FindFault(extraction) is { } fault)
+            throw new LamellaException(ErrorCodes.ProtocolInvalid, fault, "Correct the key 'extraction'.");
+        if (extraction.Weights is { } weights && ListMissing(weights).Count > 0)
+            throw new LamellaException(ErrorCodes.RequestRefused, $"The coordinator lacks the weights of the encoder {extraction.Encoder}.",
+                "The researcher must share them: ./lamella encoder share --help");
+    }
 
     private WeightsFolder Locate(EncoderWeights weights) => new(folder.Encoders, weights);
 

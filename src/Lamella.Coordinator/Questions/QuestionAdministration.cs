@@ -16,7 +16,7 @@ internal sealed class QuestionAdministration(CoordinatorHost host, SharedEncoder
     public Task<QuestionState> AskAsync(QuestionRequest request, string account) => host.AskAsync(coordinator =>
     {
         var question = QuestionFile.Parse(request.Question, "the question", encoders.List());
-        encoders.RequireWeights(question.Extraction);
+        encoders.RequireShared(question.Extraction);
         var members = ListMembers(coordinator.State);
         if (question.Sites.Select(site => site.Id).Except(members).ToList() is [_, ..] unknown)
             throw new LamellaException(ErrorCodes.RequestRefused, $"The federation has no hospital {string.Join(", ", unknown)}.",

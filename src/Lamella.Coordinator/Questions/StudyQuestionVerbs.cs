@@ -40,6 +40,11 @@ internal static class StudyQuestionVerbs
             var asked = await client.AskAsync(new QuestionRequest(SourceFile.ReadText(parsed.GetRequiredValue(file), "question"),
                 parsed.GetRequiredValue(purpose), StudyVerbOptions.RequireName(parsed.GetValue(by), place)), cancellation);
             WriteAnswers(asked, place, parsed.InvocationConfiguration.Output);
+            if (asked.Question is { Encoder: not null, Extraction: null })
+            {
+                parsed.InvocationConfiguration.Output.WriteLine("Note: the question has no budget, so hospitals must extract their slides "
+                    + $"on their own. To give them weights and settings, add 'budget: {TileBudget.Overnight.Name}' and ask again.");
+            }
         });
         return command;
     }

@@ -7,13 +7,16 @@ internal static class ExtractionSection
     {
         if (protocol.Inputs.Bags?.Extraction is not { } extraction)
             return null;
-        var extract = $"./lamella slides extract SLIDES --contract FOLDER/{PassportFolder.Extraction} --out STORE";
+        var extract = $"./lamella slides extract SLIDES --table TABLE --contract FOLDER/{PassportFolder.Extraction} --out STORE";
+        var predict = protocol.Inputs.Clinical.IsEmpty ? "./lamella predict FOLDER --bags STORE --out RESULT"
+            : "./lamella predict FOLDER --map MAP --out RESULT";
         return Section(
             "slides",
             "How to prepare a new slide",
             El("p", $"Encoder: {extraction.Describe()}."),
             extraction.IsBuiltIn ? null : DescribeWeights(extraction),
-            El("p", "The passport\u2019s folder has all settings of the extraction: ", El("code", extract)));
+            El("p", "FOLDER is this passport, and TABLE has the columns patient and slide. Extract the slides: ", El("code", extract)),
+            El("p", "Then apply the model (docs/guides/researcher/evaluate.md): ", El("code", predict)));
     }
 
     private static IEnumerable<XElement> DescribeWeights(StudyExtraction extraction)
@@ -23,17 +26,23 @@ internal static class ExtractionSection
             yield return El("ul", weights.Files.Select(file => El("li", $"{file.Name} (SHA-256): {file.Sha256}")));
 
         var command = El("code", string.Join(' ', ListWordsOfAddition(extraction)));
-        yield return El("p", "Get them from their publisher or from the study, and add them: ", command);
+        var source = extraction.Weights?.DownloadFrom ?? FindNamed(extraction)?.DownloadPage ?? "the study\u2019s researcher";
+        yield return El("p", $"Get them from {source}, and add them: ", command);
         yield return El("p", $"That must give the encoder {extraction.EncoderSha256}.");
+    }
+
+    private static NamedEncoder? FindNamed(StudyExtraction extraction)
+    {
+        var name = extraction.Weights is { } weights ? weights.Like : extraction.Encoder;
+        return name is null ? null : EncoderCatalogue.Find(name);
     }
 
     private static IEnumerable<string> ListWordsOfAddition(StudyExtraction extraction)
     {
         yield return $"./lamella encoder add WEIGHTS --license {ShellWord.Quote(extraction.Licence ?? "unknown")}";
         var weights = extraction.Weights;
-        var like = weights is null ? EncoderCatalogue.Find(extraction.Encoder)?.Name : weights.Like;
-        if (like is not null)
-            yield return $"--like {ShellWord.Quote(like)}";
+        if (FindNamed(extraction) is { } named)
+            yield return $"--like {named.Name}";
         if (weights?.InputSize is { } side)
             yield return $"--input-size {side}";
         if (weights?.Scaling is { } scaling)

@@ -9,7 +9,8 @@ internal static class ExtractionLines
     {
         if (extraction is null)
             return [];
-        return ["extraction:   # how every hospital extracts its slides", .. Indent(WriteKeys(extraction))];
+        return ["extraction:   # how every hospital extracts its slides; to change it, ask or draft again",
+            .. Indent(WriteKeys(extraction))];
     }
 
     private static IEnumerable<string> WriteKeys(StudyExtraction extraction)

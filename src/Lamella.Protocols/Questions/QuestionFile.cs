@@ -93,7 +93,8 @@ internal static class QuestionFile
         if (FindEncoder(name, shared) is { } found)
             return found.WithBudget(budget);
         var available = shared.Select(offer => offer.Encoder).Prepend(StudyExtraction.BuiltInName);
-        faults.Add(root["encoder"] ?? chosen, "encoder", $"The coordinator has no encoder '{name}'.",
+        var fault = name.Length == 0 ? "A budget needs an encoder." : $"The coordinator has no encoder '{name}'.";
+        faults.Add(root["encoder"] ?? chosen, "encoder", fault,
             $"Allowed: {string.Join(", ", available)}. To add another: ./lamella encoder share --help");
         return null;
     }

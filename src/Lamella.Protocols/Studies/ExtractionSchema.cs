@@ -87,6 +87,8 @@ internal static class ExtractionSchema
             yield return ("The built-in encoder has no weights.", "an extraction without 'weights'");
         if (extraction.Licence is null)
             yield return ("The licence of the weights is missing.", "'licence' with one line");
+        if (weights.Like is { } like && EncoderCatalogue.Find(extraction.Encoder) is { } named && named != EncoderCatalogue.Find(like))
+            yield return ($"The encoder is called {named.Name}, but its weights are {like}'s.", $"{like}; another needs a new draft");
         foreach (var conflict in FindConflicts(weights))
             yield return conflict;
     }

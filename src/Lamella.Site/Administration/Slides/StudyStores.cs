@@ -38,8 +38,8 @@ internal sealed class StudyStores(DataFolder data, SiteFolder folder, Extraction
         var contract = GetContractFile(extraction);
         DurableFile.ReplaceText(contract, ContractText.Write(extraction));
 
-        // The same slides resume their store. Others get their own, because an approved study may read the first.
-        var origin = ProtocolEncoding.HashText($"{extraction.ContractSha256}\n{source.Slides}\n{source.Table}");
+        // All folders of one table share a store. Another table gets its own, because an approved study may read the first.
+        var origin = ProtocolEncoding.HashText($"{extraction.ContractSha256}\n{source.Table}");
         var letters = extraction.Encoder.ToLowerInvariant().Replace('.', '-').Take(MaxNameLetters);
         var name = $"{string.Concat(letters)}-{origin[..NameDigits]}".TrimStart('-', '_');
         return source with { Contract = contract, Store = Path.Combine(folder.Stores, name), CudaRuntime = FindGpu(extraction) };

@@ -28,6 +28,9 @@ public static class SlideReport
     /// <summary>Title of the page, which identifies earlier reports.</summary>
     public const string Title = "Lamella: slides of a store";
 
+    /// <summary>Each tile that is drawn takes about 30 bytes, and a worker's answer has a limited size.</summary>
+    private const int MaxServedTiles = 500_000;
+
     /// <summary>Writes the page atomically.</summary>
     /// <param name="path">The file; an existing one is replaced.</param>
     public static void Write(string path, SlideStore store, SlideReportOptions? options = null)
@@ -38,12 +41,13 @@ public static class SlideReport
 
     internal static SlideReportText Run(SlideReportJob job)
     {
-        var options = new SlideReportOptions { IncludesNames = true };
-        if (!job.ShowsTissue)
-            options = options with { MaxPictures = 0 };
         using var store = SlideStore.OpenForReading(job.Store);
+        var slides = store.Catalogue.Slides();
+        var options = new SlideReportOptions { IncludesNames = true };
+        var largestBag = slides.Select(slide => slide.TilesInBag).Append(1).Max();
+        var pictures = job.ShowsTissue ? Math.Clamp(MaxServedTiles / largestBag, 1, options.MaxPictures) : 0;
         using var page = new MemoryStream();
-        Html.Write(page, Page(store, store.Catalogue.Slides(), options));
+        Html.Write(page, Page(store, slides, options with { MaxPictures = pictures }));
         return new SlideReportText(Encoding.UTF8.GetString(page.ToArray()));
     }
 
@@ -117,8 +121,8 @@ public static class SlideReport
                 Figure("bad tiles left out", BadTiles.Sum(slides.Select(s => s.Measures.BadTiles)).LeftOut.ToString("N0"), ""),
                 Figure("patients with a bag", slides.Where(s => s.BagSha256.Length > 0 && s.PatientPseudonym.Length > 0)
                     .DistinctBy(s => s.PatientPseudonym).Count().ToString(), "linked by the clinical table")),
-            reasons.Length == 0
-                ? El("p", "No problems found.")
+            reasons.Length == 0 ? null : El("p", "Some remedies change the contract. If a study sets it, only its researcher can do that."),
+            reasons.Length == 0 ? El("p", "No problems found.")
                 : Table("Findings, most frequent first", ["Finding", "Slides", "Verdict"], reasons.Select(
                     r => new object?[] { r.Key.Code, r.Value, El("td", Class(Style(r.Key.Verdict)), Words(r.Key.Verdict)) })));
     }
