@@ -9,7 +9,7 @@ internal sealed record TallyErrors(double Auc, double Roc, double Calibration, d
     {
         static ScoredPatients Join(IEnumerable<PredictionRow> some) =>
             new([.. some.Select(r => r.Outcome)], [.. some.Select(r => r.Scores[0])]);
-        var hospitals = rows.GroupBy(row => row.Site).Select(own => new TalliedPatients(Join(own))).ToList();
+        var hospitals = rows.GroupBy(row => row.Site).Select(own => Describe(Join(own))).ToList();
         var (all, auc) = (Join(rows), PairMetric.Compute(rows)!.Value);
         var errors = Enumerable.Range(1, draws).Select(draw => Compare(TallyTrial.Run(TallyTrial.Binary, hospitals, draw), all, auc))
             .ToList();
@@ -32,4 +32,8 @@ internal sealed record TallyErrors(double Auc, double Roc, double Calibration, d
         return new(Math.Abs(figures.Overall!.Value - auc), roc.Max(), calibration.Max(),
             Math.Abs((calls[3] / (calls[2] + calls[3])) - sensitivity));
     }
+
+    /// <summary>The curves take the sizes of the classes from the patients' table, so it needs their outcomes.</summary>
+    private static TalliedPatients Describe(ScoredPatients patients) =>
+        new(patients) { Rows = [.. patients.Outcome.Select(outcome => new double[] { outcome })] };
 }
