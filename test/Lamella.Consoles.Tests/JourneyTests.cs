@@ -128,7 +128,7 @@ public sealed partial class JourneyTests : Journey
             await Birch.TypeAsync("Column with the slide's file", birch.SlideColumn);
             await Birch.ClickAsync("Start extraction");
             if (isCancelled)
-                await Birch.Page.EvaluateAsync("document.querySelector('button.danger')?.click()");
+                await Birch.Page.EvaluateAsync("document.querySelector('form[action*=cancellation] button')?.click()");
             await Birch.SeeAsync(isCancelled ? "by console:sso%3Abirch" : "30 slides ready");
         }
 

@@ -59,7 +59,7 @@ internal sealed class BrowserPerson
     {
         Clicks++;
         await ExplainAsync(Page.Locator("a:visible, button:visible, summary:visible", new() { HasText = words }).First.ClickAsync());
-        await Page.WaitForLoadStateAsync();
+        await Eventually.HoldsAsync(IsLoadedAsync);
     }
 
     /// <summary>Signs in on the page of an identity provider.</summary>
@@ -125,6 +125,20 @@ internal sealed class BrowserPerson
     {
         await Page.Context.CloseAsync();
         return complaints;
+    }
+
+    /// <summary>Asks the page itself, because on a busy machine Playwright's wait for the load event can miss it.</summary>
+    private async Task<bool> IsLoadedAsync()
+    {
+        try
+        {
+            return await Page.EvaluateAsync<bool>("document.readyState === 'complete'");
+        }
+        catch (PlaywrightException) when (!Page.IsClosed)
+        {
+            // Another page has just replaced this one.
+            return false;
+        }
     }
 
     private async Task ExplainAsync(Task step)
