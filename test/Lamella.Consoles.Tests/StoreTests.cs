@@ -17,6 +17,7 @@ public sealed class StoreTests : ConsoleTests
         """;
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task A_store_is_listed_with_its_encoder_and_report_and_is_deleted_unless_a_study_reads_it()
     {
         var console = await StartAsync(SiteConsole.Kind);

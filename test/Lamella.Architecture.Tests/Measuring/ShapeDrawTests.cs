@@ -41,10 +41,16 @@ public sealed class ShapeDrawTests
         Assert.Contains("usage: ", Assert.Throws<ArgumentException>(() => new ShapesOptions(line.Split(' '))).Message);
 
     [Fact]
-    public async Task A_sample_of_seeds_breaks_no_rule()
+    public Task A_sample_of_seeds_breaks_no_rule() => RunAsync(firstSeed: 301, count: 4);
+
+    [Fact]
+    [Trait("Tier", "long")]
+    public Task Further_seeds_break_no_rule() => RunAsync(firstSeed: 305, count: 8);
+
+    private static async Task RunAsync(int firstSeed, int count)
     {
         using var folder = new TemporaryFolder();
-        string[] arguments = ["shapes", "--from", "301", "--fresh", "12", "--out", folder.FullName];
+        string[] arguments = ["shapes", "--from", $"{firstSeed}", "--fresh", $"{count}", "--out", folder.FullName];
         using var bench = LamellaProcess.StartAs([], arguments, "Lamella.Bench");
 
         var run = await bench.WaitAsync();

@@ -21,6 +21,7 @@ public sealed class SlidePrivacyTests : FolderTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task Label_macro_date_ids_and_names_reach_no_output_with_either_encoder()
     {
         var said = new StringBuilder();

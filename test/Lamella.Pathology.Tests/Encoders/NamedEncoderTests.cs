@@ -24,6 +24,7 @@ public sealed class NamedEncoderTests : FolderTests
     }
 
     [Theory]
+    [Trait("Tier", "long")]
     [InlineData(8)]
     [InlineData(1, Explicit = true)]
     public void The_real_weights_of_DINOv2_give_the_reference_features(int stride)
