@@ -29,7 +29,7 @@ public sealed class QuestionJourneyTests : Journey
         foreach (var steward in answering.Select(hospital => People[hospital.Id]))
         {
             await steward.ClickAsync("Studies");
-            await steward.SeeAsync("Waiting for a decision");
+            await steward.SeeAsync("needs a decision");
             await steward.ClickAsync(Title);
             if (steward == Birch)
                 await steward.InspectAsync("reuse");

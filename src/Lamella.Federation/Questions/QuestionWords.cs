@@ -35,9 +35,11 @@ internal static class QuestionWords
         ("Eligible", $"{Show(counts.Eligible)} ({List(question.Outcomes, counts.Outcomes)})"),
         ("Excluded", List(question.Reasons, counts.Excluded)),
         .. question.Predictors.Zip(counts.Values, (variable, cells) => (variable.Name, List(["missing", .. variable.Codes], cells))),
-        .. question.Encoder is null ? Array.Empty<(string, string)>() : [("Slides", counts.Slides is { } slides
-            ? $"{slides.Dimension} features, contract {Readable.Hash(slides.Contract)}" : "Not extracted yet, and so not counted")],
+        .. question.Encoder is null ? Array.Empty<(string, string)>() : [("Slides", DescribeSlides(counts))],
     ];
+
+    public static string DescribeSlides(QuestionCounts counts) => counts.Slides is { } slides
+        ? $"{slides.Dimension} features, contract {Readable.Hash(slides.Contract)}" : "Not extracted yet, and so not counted";
 
     public static string Show(long count) => $"{Math.Max(0, count):N0}";
 

@@ -113,7 +113,7 @@ public sealed record FederationState
             SiteReturned returned => WithSite(SiteOf(returned.Site) with { SuspicionReason = null }),
             StatementRefused or StorageRecovered => this,
             SkippedEvent skipped => Skip(skipped.Study),
-            StudyProposed proposed => Propose(proposed),
+            StudyProposed proposed => Propose(proposed, time),
             QuestionAsked asked => Ask(asked, time),
             StudyCancelled cancelled => WithStudy(StudyNamed(cancelled.Study) is { Cancellation: null } study
                 ? study with { Cancellation = cancelled } : throw Broken("The study is already cancelled.")),
@@ -269,7 +269,7 @@ public sealed record FederationState
             ? WithQuestion(new QuestionState(asked.Study, question, asked.Purpose, asked.AskedBy, time, []))
             : throw Broken("The question is invalid, or was asked already.");
 
-    private FederationState Propose(StudyProposed proposed)
+    private FederationState Propose(StudyProposed proposed, long time)
     {
         if (ProtocolEncoding.GetReadError(proposed.Protocol) is { } unreadable)
             throw Broken(unreadable);
@@ -298,7 +298,7 @@ public sealed record FederationState
             && !proposed.Metrics.SequenceEqual(SiteMetrics.AskedInRounds(protocol)))
             throw Broken("The proposal does not ask for the figures that its protocol needs.");
         return Studies.ContainsKey(proposed.Study) ? throw Broken("The study is already proposed.")
-            : WithStudy(new StudyState(proposed.Study, protocol, proposed) { ModelRuns = FindRuns(protocol.Start) });
+            : WithStudy(new StudyState(proposed.Study, protocol, proposed) { ModelRuns = FindRuns(protocol.Start), ProposedAt = time });
     }
 
     /// <summary>Finds the runs that ended with a model, and those that trained the models from which they started.</summary>

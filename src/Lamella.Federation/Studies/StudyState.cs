@@ -36,6 +36,9 @@ public sealed record StudyState(string Study, StudyProtocol Protocol, StudyPropo
     /// <summary>Gets when a site last answered a masked study, milliseconds since 1970 UTC.</summary>
     internal long AnsweredAt { get; init; }
 
+    /// <summary>Gets when the study was proposed, milliseconds since 1970 UTC.</summary>
+    internal long ProposedAt { get; init; }
+
     /// <summary>Gets the last change of a key among its sites; null for none.</summary>
     internal KeyChange? KeyChange { get; init; }
 

@@ -29,6 +29,9 @@ public sealed record SiteStudy(
 
     public string Title { get; init; } = "";
 
+    /// <summary>Gets when the study was proposed.</summary>
+    public DateTimeOffset Proposed { get; init; }
+
     /// <summary>Gets whether the hospital tests the study's models without training them.</summary>
     public bool OnlyTests { get; init; }
 
@@ -78,6 +81,7 @@ public sealed record SiteStudy(
             ?? (!new LostRecords(site.Folder, site.Identity.Site).HasLostSplit(agent.View, study) ? null
                 : "sends no further accuracy figures, because its folder no longer knows which patients the model has learned from"),
         Title = study.Protocol.Title,
+        Proposed = DateTimeOffset.FromUnixTimeMilliseconds(study.ProposedAt),
         OnlyTests = !study.TrainingSites.Contains(site.Identity.Site),
         Failure = study.Failures.GetValueOrDefault(site.Identity.Site),
         Answer = study.Answers.GetValueOrDefault(site.Identity.Site) switch

@@ -86,7 +86,10 @@ internal sealed class QuestionService(ISiteAccess site, SiteIdentity identity, S
         agent.View.Questions.Values.Where(asked => asked.Question.Names(identity.Site)).OrderByDescending(asked => asked.Time).ToList());
 
     private SiteQuestion Describe(QuestionState asked) =>
-        new(asked.Hash, asked.Question, asked.Purpose, asked.AskedBy, asked.AnswerOf(identity.Site), policies.GetBlockingReason(asked));
+        new(asked.Hash, asked.Question, asked.Purpose, asked.AskedBy, asked.AnswerOf(identity.Site), policies.GetBlockingReason(asked))
+        {
+            Asked = DateTimeOffset.FromUnixTimeMilliseconds(asked.Time),
+        };
 
     /// <summary>The ledger is the store, so a restored site still finds its answers.</summary>
     private QuestionAnswered? FindStored(List<QuestionState> all, QuestionState asked) =>

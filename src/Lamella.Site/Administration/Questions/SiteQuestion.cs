@@ -8,6 +8,8 @@ internal sealed record SiteQuestion(
 {
     internal string Standing => Answer is null ? "needs an answer" : Answer.Counts is null ? "declined" : "answered";
 
+    public DateTimeOffset Asked { get; init; }
+
     /// <summary>Gets the noisy counts that have left for this question or an equal one; null for none.</summary>
     public QuestionCounts? Stored { get; init; }
 

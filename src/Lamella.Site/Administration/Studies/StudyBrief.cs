@@ -9,6 +9,9 @@ internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, StudyRevie
     /// <summary>Number of variables up to which they are named.</summary>
     private const int MaxNames = 5;
 
+    /// <summary>The share of recognised patients from which the risk is grave.</summary>
+    private const int GravePercent = 50;
+
     private readonly TrainingPlan plan = protocol.Plan;
     private readonly bool trains = !protocol.IsEvaluation && protocol.MainSites.Contains(site);
 
@@ -21,7 +24,6 @@ internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, StudyRevie
         new("What leaves", (trains ? "Model updates, and sums, counts" : "Sums, counts")
             + " and the model's accuracy over groups of patients. Slides, tables and patients' ids stay here."),
         new("Who sees it", DescribeReaders()),
-        new("Main risk", DescribeRisk()),
     ];
 
     private string DescribeRequest()
@@ -45,24 +47,28 @@ internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, StudyRevie
         + $"All members see {(trains && plan.CoversTests ? "the results, with noise" : "this hospital's results")}.";
 
     /// <summary>Names the gravest risk that applies: patients' values, then their outcomes, then who took part.</summary>
-    private string DescribeRisk() => review switch
+    public MainRisk FindRisk() => review switch
     {
-        _ when !trains => TallyTexts.SummariseRisk(protocol, site),
-        { Leak: { Rebuilt: > 0 } leak } =>
+        _ when !trains => new(TallyTexts.SummariseRisk(protocol, site)),
+        { Leak: { Rebuilt: > 0 } leak } => new(
             $"A trial attack computed the data of {leak.Rebuilt:N0} of {leak.Patients:N0} patients from this hospital's updates."
-            + (IsHidden ? " Only the sum with other hospitals hides them." : ""),
-        _ when plan.Guarantee is { } privacy =>
-            $"Whoever holds patients' data may tell who took part. Differential privacy limits this (epsilon {privacy.Epsilon:0.##}).",
-        _ when !IsHidden =>
-            "Whoever reads this hospital's updates may compute patients' data from them, or tell who took part.",
-        { MinPatients: < TallyRules.MinOwnPatients } =>
-            "So few patients are hidden only by those of the other hospitals, which must not cooperate with the coordinator.",
-        { Membership.Outcomes: { } read } when AuditTexts.IsRevealing(read) =>
+            + (IsHidden ? " Only the sum with other hospitals hides them." : ""), IsGrave: true),
+        _ when plan.Guarantee is { } privacy => new(
+            $"Whoever holds patients' data may tell who took part. Differential privacy limits this (epsilon {privacy.Epsilon:0.##})."),
+        { Membership.Outcomes: { } read } when AuditTexts.IsRevealing(read) => new(
             $"Whoever holds a patient's other data may read the outcome from the sums. A trial attack was right for {read.OfMembers} % "
             + $"of the training patients, and for {read.OfOthers} % of others. To limit this, ask for differential privacy.",
-        { Membership: { FromSums: { } sums, FromModel: { } model } } =>
+            IsGrave: true),
+        _ when !IsHidden => new("Whoever reads this hospital's updates may compute patients' data from them, or tell who took part."),
+        { MinPatients: < TallyRules.MinOwnPatients } =>
+            new("So few patients are hidden only by those of the other hospitals, which must not cooperate with the coordinator."),
+        { Membership: { FromSums: { } sums, FromModel: { } model } } => new(
             $"Whoever holds patients' data may tell who took part. A trial attack{(plan.HasNetwork ? " on the regressions" : "")} "
             + $"recognised {Math.Max(sums, model)} %; guessing finds {100 * PrivacyAccountant.FalseAlarms:0} %.",
-        _ => "Assume that whoever holds patients' data can tell who took part.",
+            IsGrave: Math.Max(sums, model) >= GravePercent),
+        _ => new("Assume that whoever holds patients' data can tell who took part."),
     };
 }
+
+/// <param name="IsGrave">Whether a trial attack on this hospital's own data has succeeded.</param>
+internal sealed record MainRisk(string Words, bool IsGrave = false);

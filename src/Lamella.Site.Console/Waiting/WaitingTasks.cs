@@ -1,0 +1,34 @@
+using static Lamella.Site.Console.SiteConsole;
+
+namespace Lamella.Site.Console;
+
+/// <summary>Decides what waits for whom at a hospital.</summary>
+internal static class WaitingTasks
+{
+    /// <summary>Lists the tasks of a person: problems of the site first, then the newest.</summary>
+    public static List<WaitingTask> List(IReadOnlyCollection<string> roles, SiteStatus status, IEnumerable<SiteQuestion> questions)
+    {
+        var problems = ListFindings(status, HealthVerdict.Fail);
+        var requests = status.Studies.SelectMany(ListOfStudy).Concat(questions.SelectMany(ListOfQuestion));
+        var warnings = ListFindings(status, HealthVerdict.Warn);
+        var all = problems.Concat(requests.OrderByDescending(task => task.Entry.Time)).Concat(warnings);
+        return [.. all.Where(task => roles.Contains(task.Role))];
+    }
+
+    private static IEnumerable<WaitingTask> ListOfStudy(SiteStudy study)
+    {
+        var address = StudyRoutes.AddressOf(study.Study);
+        if (StudyTurn.Of(study).NeedsDecision)
+            yield return new WaitingTask(Steward, "Read and decide", address, InboxEntry.Of(study));
+    }
+
+    private static IEnumerable<WaitingTask> ListOfQuestion(SiteQuestion asked)
+    {
+        if (asked.Answer is null)
+            yield return new WaitingTask(Steward, "Count and answer", QuestionRoutes.AddressOf(asked.Hash), InboxEntry.Of(asked));
+    }
+
+    private static IEnumerable<WaitingTask> ListFindings(SiteStatus status, HealthVerdict verdict) =>
+        status.Health.Where(finding => finding.Verdict == verdict).Select(InboxEntry.Of)
+            .Select(entry => new WaitingTask(Administrator, "See what to do", entry.Address, entry));
+}
