@@ -36,6 +36,7 @@ internal static class CoordinatorApi
         foreach (var status in new[] { 400, 401, 403, 404, 429, 503 })
             api.WithMetadata(new ProducesResponseTypeMetadata(status, typeof(LocalFault), ["application/json"]));
         api.MapQuestionApi();
+        api.MapUpdateApi();
         api.MapEncoderApi();
         MapReading(api.MapGroup("").Allow(Kind.Everyone));
         api.MapPost("/invitations", (InviteRequest request, HttpContext call) =>

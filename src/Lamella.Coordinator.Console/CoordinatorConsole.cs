@@ -48,8 +48,9 @@ public static class CoordinatorConsole
     /// <summary>Builds the console from a host of <see cref="ConsoleProgram.CreateBuilder"/>.</summary>
     public static WebApplication Build(WebApplicationBuilder builder)
     {
-        builder.Services.AddSingleton<FetchedResults>().AddSingleton<Rehearsals>().AddCoordinatorApi();
+        builder.Services.AddSingleton<FetchedResults>().AddSingleton<StudyFigures>().AddSingleton<Rehearsals>().AddCoordinatorApi();
         var app = builder.BuildConsole(typeof(CoordinatorConsole).Assembly);
+        app.MapUpdatePages();
         app.MapHospitals();
         app.MapQuestionPages();
         app.MapStudies();
@@ -101,6 +102,7 @@ public static class CoordinatorConsole
         app.MapAct<ValidationPage>("/studies/{study}/validation", "Propose a validation of study {study}", ExternalValidation.ProposeAsync)
             .Allow(Researcher);
         var everyone = app.MapGroup("").Allow(Kind.Everyone);
+        everyone.MapPage<ComparePage>("/compare");
         everyone.MapPage<StudyPage>("/studies/{study}");
         everyone.MapLive<StudyCourse>("/studies/{study}/live");
         everyone.MapGet("/studies/{study}/dossier", async (string study, HttpContext call, TimeProvider time) => new DocumentResult(

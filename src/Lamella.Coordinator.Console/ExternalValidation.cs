@@ -5,13 +5,21 @@ internal static class ExternalValidation
 {
     public static async Task<Done> ProposeAsync(Act act)
     {
-        var study = await ProposeAsync(act.Call, act["study"], new(act.GetAll("sites"), act["purpose"], act.Find("model")));
-        return new Done(StudyPage.AddressOf(study.Study), $"Study {study.Name} is proposed. Each hospital now decides for itself.");
+        var request = new ValidationRequest(act.GetAll("sites"), act["purpose"], act.Find("model"), OnlyNewPatients: act["new"] != "");
+        return await ProposalForm.ProposeAsync(act, await PrepareAsync(act.Call, act["study"], request));
     }
 
     /// <param name="study">The study that trained the model.</param>
     /// <exception cref="LamellaException">It has no such model, or a hospital is unknown.</exception>
     public static async Task<StudyView> ProposeAsync(HttpContext call, string study, ValidationRequest request)
+    {
+        var protocol = await PrepareAsync(call, study, request);
+        return await call.GetClient().ProposeAsync(protocol, request.Purpose, call.GetName(), CancellationToken.None);
+    }
+
+    /// <summary>Drafts the validation, and gives the coordinator its model.</summary>
+    /// <exception cref="LamellaException">The study has no such model, or a hospital is unknown.</exception>
+    public static async Task<StudyProtocol> PrepareAsync(HttpContext call, string study, ValidationRequest request)
     {
         var client = call.GetClient();
         var results = await call.RequestServices.GetRequiredService<FetchedResults>().RequireAsync(call, study);
@@ -19,10 +27,12 @@ internal static class ExternalValidation
         RequireMembers(request.Sites, ListMembers(federation));
         var folder = Path.Combine(results.Folder, results.FindPassport(request.Model) ?? throw new LamellaException(
             ErrorCodes.RequestRefused, $"Study {results.Study.Name} has no such model.", "Choose a model that the study's page lists."));
-        var protocol = Draft(PassportFolder.Open(folder), ChooseName(results.Study.Name, federation), request.Sites);
+        var suffix = request.OnlyNewPatients ? "-new-patients" : "-validation";
+        var name = FreeName.Choose(results.Study.Name, suffix, federation.Studies.Select(other => other.Name));
+        var protocol = Draft(PassportFolder.Open(folder), results.Study.Study, name, request);
         foreach (var file in new[] { StartSpec.ModelName, StartSpec.ScalingName }.Select(n => Path.Combine(folder, n)).Where(File.Exists))
             await client.ImportModelAsync(File.OpenRead(file), CancellationToken.None);
-        return await client.ProposeAsync(protocol, request.Purpose, call.GetName(), CancellationToken.None);
+        return protocol;
     }
 
     /// <summary>Lists the hospitals that can be asked.</summary>
@@ -37,11 +47,7 @@ internal static class ExternalValidation
                 $"Nothing was proposed. Choose among: {string.Join(", ", members)}.");
     }
 
-    private static string ChooseName(string trained, FederationView federation) => Enumerable.Range(1, federation.Studies.Count + 1)
-        .Select(number => $"{trained}-validation{(number == 1 ? "" : $"-{number}")}")
-        .Except(federation.Studies.Select(s => s.Name)).First();
-
-    private static StudyProtocol Draft(PassportFolder model, string name, IReadOnlyList<string> sites)
+    private static StudyProtocol Draft(PassportFolder model, string study, string name, ValidationRequest request)
     {
         var (trained, passport) = (model.ReadProtocol(), model.Passport);
         _ = PassportFolder.RequireShared(trained);
@@ -49,7 +55,9 @@ internal static class ExternalValidation
         {
             Origin = passport.TrainedSha256,
         };
-        var protocol = EvaluationProtocol.Create(trained, passport.Strategy, name, sites, start);
+        var protocol = EvaluationProtocol.Create(trained, passport.Strategy, name, request.Sites, start);
+        if (request.OnlyNewPatients)
+            protocol = EvaluationProtocol.ForNewPatients(protocol, trained, study);
 
         // The reader refuses what cannot be tested.
         return ProtocolReader.ParseOrThrow(ProtocolYaml.Write(protocol, protocol.Seeds), "the validation's protocol");
@@ -59,4 +67,5 @@ internal static class ExternalValidation
 /// <summary>Requests an external validation.</summary>
 /// <param name="Sites">The hospitals that test the model.</param>
 /// <param name="Model">One of the study's models; null for the primary one.</param>
-internal sealed record ValidationRequest(IReadOnlyList<string> Sites, string Purpose, string? Model = null);
+/// <param name="OnlyNewPatients">Whether those who tested the model in its study are left out too, like those who trained it.</param>
+internal sealed record ValidationRequest(IReadOnlyList<string> Sites, string Purpose, string? Model = null, bool OnlyNewPatients = false);

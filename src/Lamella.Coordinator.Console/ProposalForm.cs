@@ -7,7 +7,11 @@ internal static class ProposalForm
     public const string Early = "early", EarlyLabel = "Include hospitals that are not invited yet";
 
     /// <exception cref="LamellaException">The protocol is invalid, its name is in use, or a hospital is unknown.</exception>
-    public static async Task<Done> ProposeAsync(Act act)
+    public static async Task<Done> ProposeAsync(Act act) => await ProposeAsync(act, await ReadAsync(act));
+
+    /// <summary>Reads and checks the form's protocol.</summary>
+    /// <exception cref="LamellaException">It is invalid, its name is in use, or a hospital is unknown.</exception>
+    public static async Task<StudyProtocol> ReadAsync(Act act)
     {
         var reading = ProtocolReader.Read(act.GetText("protocol"));
         var protocol = reading.Protocol ?? throw new LamellaException(ErrorCodes.ProtocolInvalid,
@@ -17,6 +21,11 @@ internal static class ProposalForm
         RequireNew(protocol, federation);
         if (act[Early] == "")
             RequireKnownSites(protocol, federation);
+        return protocol;
+    }
+
+    public static async Task<Done> ProposeAsync(Act act, StudyProtocol protocol)
+    {
         var study = await act.Client.ProposeAsync(protocol, act["purpose"], act.By, CancellationToken.None);
         return new Done(StudyPage.AddressOf(study.Study), $"Study {study.Name} is proposed. Each hospital now decides for itself.");
     }

@@ -13,6 +13,11 @@ internal static class QuestionRoutes
         var stewards = app.MapGroup("").Allow(Steward);
         stewards.MapPage<MapPage>("/questions/{question}/map").AddEndpointFilter(StudyRoutes.RequireTableAsync);
         stewards.MapAct<MapPage>("/questions/{question}/map", "Match table {table} to question {question}", MapAsync);
+        stewards.MapAct<QuestionPage>("/questions/{question}/count", "Count cohort {cohort} for question {question}", async act =>
+        {
+            await act.Client.CountAsync(new ReviewRequest(act["question"], act["cohort"]), CancellationToken.None);
+            return Counted(act["question"]);
+        });
         stewards.MapAct<QuestionPage>("/questions/{question}/answer", "Answer question {question}",
             act => ReplyAsync(act, new QuestionReply(act["question"], act.By, act.Find("cohort")))).RequireSignature(GetTitleAsync);
         stewards.MapAct<QuestionPage>("/questions/{question}/rejection", "Decline question {question}",
@@ -39,6 +44,8 @@ internal static class QuestionRoutes
         }).Allow(Steward);
     }
 
+    private static Done Counted(string question) => new(AddressOf(question), "The patients are counted. Nothing has left the hospital.");
+
     private static async Task<string> GetTitleAsync(Act act) =>
         (await act.Client.GetSiteQuestionAsync(act["question"], CancellationToken.None)).Question.Title;
 
@@ -51,7 +58,7 @@ internal static class QuestionRoutes
         try
         {
             await act.Client.CountAsync(request, CancellationToken.None);
-            return new Done(AddressOf(asked.Hash), "The patients are counted. Nothing has left the hospital.");
+            return Counted(asked.Hash);
         }
         catch (LamellaException fault) when (fault.Code == ErrorCodes.DataDoubtful)
         {

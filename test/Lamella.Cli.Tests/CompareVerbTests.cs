@@ -16,6 +16,7 @@ public sealed class CompareVerbTests : FolderTests
 
         Assert.Matches(@"federated \(FedAvg\) +0\.900 \(0\.850\.\.0\.950\) +0\.800 \(0\.750\.\.0\.850\)", text);
         Assert.Matches("verdict +better +better", text);
+        Assert.Contains("[2]: It is lower than [1] by more than chance: -0.100 (-0.171 to -0.029).", text);
         Assert.EndsWith("Differences between the protocols:\n  strategies.FedProx.mu: 0.1 | 0.5\n  training.rounds: 20 | 5\n", text);
         Assert.All(text.Split('\n'), line => Assert.True(line.Length <= 100 || line.Contains(Folder, StringComparison.Ordinal), line));
     }

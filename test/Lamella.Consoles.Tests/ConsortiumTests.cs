@@ -59,13 +59,13 @@ public sealed partial class ConsortiumTests : ConsoleTests
     {
         var researcher = await (await StartAsync(CoordinatorConsole.Kind)).EnterAsync("researcher");
         var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");
-        Assert.Contains("Waiting for", await researcher.ReadAsync("/"));
+        Assert.Contains("Waiting for hospitals", await researcher.ReadAsync("/"));
 
         await steward.SendAsync(Study, $"{Study}/rejection", ("reason", "No ethics vote"));
         await Eventually.HoldsAsync(() => Coordinator.State.Studies.Values.Single().Answers.Count == 1);
 
         Assert.Matches("(?s)0 of 1 hospitals have approved, 1 declined.*No ethics vote", await researcher.ReadAsync(Study));
-        Assert.DoesNotContain("Waiting for", await researcher.ReadAsync("/"));
+        Assert.DoesNotContain("Waiting for hospitals", await researcher.ReadAsync("/"));
     }
 
     [Theory]

@@ -47,6 +47,30 @@ public sealed class QuestionTests : ConsoleTests
         Assert.Equal(PrivacyAccountant.GetEpsilon(2 * QuestionCounts.Cost, PrivacySpec.Delta), Spent, 1e-9);
     }
 
+    [Fact]
+    public async Task A_stored_answer_keeps_its_date_and_is_not_offered_once_the_table_has_grown()
+    {
+        foreach (var name in new[] { "first", "second", "third" })
+            await PutQuestionAsync(Question.Replace("first", name));
+        await AddCohortAsync(Map);
+        await AnswerAsync("first");
+        await ReadAnswerAsync("first");
+        var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");
+        await steward.SendAsync("/questions/second", "/questions/second/answer");
+        await ReadAnswerAsync("second");
+        var date = Assert.Single(Coordinator.State.Questions.Values.SelectMany(asked => asked.CountedAt.Values).Distinct());
+        const string Page = "/questions/third";
+        Assert.Contains($"same question on {DateTimeOffset.FromUnixTimeMilliseconds(date):d MMM yyyy}", await steward.ReadAsync(Page));
+        var stored = await steward.ReadFormAsync(Page, $"{Page}/answer");
+
+        await File.AppendAllLinesAsync(PathOf("data", "export.csv"), ["F-049;Name 49;50;1;ja;A"]);
+
+        Assert.DoesNotContain("Send the stored answer", await steward.ReadAsync(Page));
+        Assert.Contains("Count the patients again", (await steward.PostAsync($"{Page}/answer", stored)).Page);
+        Assert.Contains("41 eligible patients", (await steward.SendAsync(Page, $"{Page}/count")).Page);
+        Assert.Equal(QuestionCounts.Epsilon, Spent, 1e-9);
+    }
+
     [Theory]
     [InlineData(", feasibility", "", "metrics: feasibility is not in the list")]
     [InlineData("names: [\"*\"]", "names: [other]", "approval.names")]

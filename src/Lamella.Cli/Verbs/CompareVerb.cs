@@ -32,19 +32,24 @@ internal static class CompareVerb
         if (Array.Find(studies, s => s.Metric != studies[0].Metric) is { } other)
             throw new LamellaException(ErrorCodes.UsageWrong,
                 $"'{folders[0]}' is measured by {studies[0].Metric}, '{folders[Array.IndexOf(studies, other)]}' by {other.Metric}.",
-                "Compare studies with the same metric.");
+                "Their difference means nothing. Compare studies with the same metric.");
 
         for (var i = 0; i < folders.Length; i++)
             output.WriteLine($"[{i + 1}] {folders[i]}");
         output.WriteLine();
         var protocols = Array.ConvertAll(folders, folder => ResultsProtocol.Read(folder));
-        ResultText.Write(output, folders.Zip(protocols, ReportFindings.Read).ToList());
+        var compared = folders.Select((folder, i) => ComparedStudy.Read($"[{i + 1}]", folder, protocols[i])).ToList();
+        WriteLikeModels(new TerminalTable(output), compared);
+
+        // The table of arms is about each study's primary model, so it needs these to be alike.
+        if (compared.DistinctBy(study => study.Primary.Kind).Count() == 1)
+            ResultText.Write(output, folders.Zip(protocols, ReportFindings.Read).ToList());
         var differences = Differences("", [.. protocols.Select(protocol => JsonNode.Parse(ProtocolEncoding.Encode(protocol)))]).ToList();
         var seeds = Array.ConvertAll(finished, f => string.Join(", ", f.Results.Runs.Select(r => r.Seed).Distinct().Order()));
         if (seeds.Distinct().Count() > 1)
             output.WriteLine($"The studies ran with other seeds, and may have tested other patients: {string.Join(" | ", seeds)}");
         if (studies.Select(s => s.Model).Distinct().Count() > 1)
-            output.WriteLine($"The results are of different models: {string.Join(" | ", studies.Select(s => s.Model ?? "the only one"))}");
+            output.WriteLine($"The primary models differ: {string.Join(" | ", studies.Select(s => s.Model ?? "the only one"))}");
         output.WriteLine(differences.Count == 0 ? "The protocols are the same." : "Differences between the protocols:");
         foreach (var (key, values) in differences)
         {
@@ -54,6 +59,22 @@ internal static class CompareVerb
             else
                 output.WriteLine($"  {key}:\n{string.Join('\n', all.Select((v, i) => $"    [{i + 1}] {v}"))}");
         }
+    }
+
+    private static void WriteLikeModels(TerminalTable terminal, List<ComparedStudy> studies)
+    {
+        foreach (var like in LikeModels.Compare(studies))
+        {
+            terminal.WriteLine($"{like.Heading}:");
+            foreach (var row in like.Rows)
+                terminal.WriteLine($"  {row.Study.Name} {row.DescribeValue()}   {row.DescribeBasis()}".TrimEnd());
+            foreach (var row in like.Rows.Where(row => like.Describe(row).Length > 0))
+                terminal.WriteParagraph($"{row.Study.Name}: {like.Describe(row)}");
+            terminal.WriteLine();
+        }
+
+        terminal.WriteParagraph(StudyDifference.Method);
+        terminal.WriteLine();
     }
 
     /// <summary>Gets the keys at which documents differ, as <c>--set</c> writes them, with the value of each document.</summary>

@@ -101,6 +101,8 @@ internal sealed class CoordinatorAdministration(
             if (!coordinator.State.Studies.ContainsKey(study))
             {
                 StartModel.Require(protocol, blobs);
+                if (protocol.Updates is { } earlier)
+                    _ = FederationViews.Find(coordinator.State, earlier);
                 encoders.RequireShared(protocol.Inputs.Bags?.Extraction);
                 coordinator.Propose(protocol, purpose, by);
                 log.StudyProposed(protocol.Study, by, account);
@@ -111,7 +113,7 @@ internal sealed class CoordinatorAdministration(
                 throw new LamellaException(ErrorCodes.RequestRefused,
                     $"This protocol was proposed before, and its study {(end == StudyStatus.Failed ? "has failed" : "was cancelled")}.",
                     new NextStep("Correct the protocol. To repeat the study as it is, add this to the command: --set study="
-                        + FindFreeName(coordinator.State, protocol.Study))
+                        + FreeName.Choose(protocol.Study, "", coordinator.State.Studies.Values.Select(s => s.Protocol.Study)))
                     {
                         OnPage = "Correct the protocol, or give the study another short name.",
                     });
@@ -189,9 +191,6 @@ internal sealed class CoordinatorAdministration(
         return true;
     });
 
-    private static string FindFreeName(FederationState state, string name) => Enumerable.Range(2, state.Studies.Count)
-        .Select(number => $"{name}-{number}").First(free => state.Studies.Values.All(s => s.Protocol.Study != free));
-
     private static string? DescribeReplacement(FederationState state, SiteId site)
     {
         var open = string.Join(", ", state.OpenRuns.Select(state.StudyOf).Where(s => s.Protocol.Sites.Any(named => named.Id == site))
@@ -215,7 +214,7 @@ internal sealed class CoordinatorAdministration(
         }
     }
 
-    private static SiteId RequireSite(string name) =>
+    internal static SiteId RequireSite(string name) =>
         SiteId.IsValid(name) ? new SiteId(name) : throw new LamellaException(ErrorCodes.UsageWrong, $"Invalid site name: '{name}'.",
             "Use lower-case letters, digits and hyphens, as in the protocol.");
 

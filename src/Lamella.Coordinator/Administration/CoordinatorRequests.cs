@@ -28,6 +28,10 @@ internal static class CoordinatorRequests
     public static Task<StudyView> GetStudyAsync(this LocalClient client, string study, CancellationToken cancellation) =>
         client.GetAsync<StudyView>(RouteOf(study), cancellation);
 
+    /// <summary>Lists the studies, the oldest first.</summary>
+    public static Task<List<ListedStudy>> ListStudiesAsync(this LocalClient client, CancellationToken cancellation) =>
+        client.GetAsync<List<ListedStudy>>("studies", cancellation);
+
     public static Task<StudyProposal> GetProposalAsync(this LocalClient client, string study, CancellationToken cancellation) =>
         client.GetAsync<StudyProposal>(RouteOf(study, "/proposal"), cancellation);
 

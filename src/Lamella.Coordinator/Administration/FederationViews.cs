@@ -55,6 +55,15 @@ internal sealed class FederationViews(CoordinatorHost host, EnrolmentHandler enr
     public Task<StudyProgress> ShowProgressAsync(string study) =>
         host.AskAsync(c => history.Describe(c.State, ViewsOf(c, [Find(c.State, study)])[0], time.GetUtcNow().ToUnixTimeMilliseconds()));
 
+    /// <summary>Lists the studies, the oldest first.</summary>
+    public Task<List<ListedStudy>> ListStudiesAsync() => host.AskAsync(coordinator =>
+    {
+        var state = coordinator.State;
+        var now = time.GetUtcNow().ToUnixTimeMilliseconds();
+        var views = ViewsOf(coordinator, state.Studies.Values.OrderBy(study => study.ProposedAt));
+        return views.ConvertAll(view => ListedStudy.Of(state.Studies[view.Study], history.Describe(state, view, now)));
+    });
+
     /// <summary>Gets the newest entries before an index; an empty study or site selects all.</summary>
     public Task<LedgerExcerpt> SearchLedgerAsync(string study, string site, long before) => LedgerExcerpt.FindAsync(host.ReadLedgerAsync,
         Math.Min(before, host.State.Head.Index + 1), study.Length > 0 ? study : null, site.Length > 0 ? site : null);

@@ -11,6 +11,12 @@ internal sealed record StudyProgress(StudyView Study, string Title, IReadOnlyLis
 
     /// <summary>Gets whether it has ended, and further scores are not worth waiting for.</summary>
     public bool IsSettled { get; init; }
+
+    /// <summary>Gets whether its report can be written.</summary>
+    internal bool HasResults => IsSettled && Study.HasModel;
+
+    /// <summary>Gets whether it has trained its models to the end.</summary>
+    internal bool CanBeUpdated => TrainingSites.Count > 0 && Study.Status is StudyStatus.Completed or StudyStatus.CompletedDegraded;
 }
 
 /// <summary>Lists a run's rounds: the latest ones, and fewer of the earlier ones.</summary>

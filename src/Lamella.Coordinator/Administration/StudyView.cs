@@ -24,6 +24,9 @@ public sealed record StudyView(string Study, string Name, string Purpose, string
     /// <summary>Gets whether every run has ended.</summary>
     public bool IsOver => !Status.IsOpen();
 
+    /// <summary>Gets whether a run has ended with a model.</summary>
+    internal bool HasModel => Runs.Any(run => run.Status is RunStatus.Completed or RunStatus.CompletedDegraded);
+
     /// <summary>Gets whether every connected site has sent its scores.</summary>
     public bool IsScored => Sites.All(s => !s.IsConnected || s.ScoresDue == 0);
 }

@@ -50,6 +50,7 @@ public static class CoordinatorExtensions
         routes.MapGet("/ledger/entries", (string study, string site, long before, FederationViews views) =>
             views.SearchLedgerAsync(study, site, before));
         routes.MapGet("/status", (FederationViews views) => views.ShowAsync());
+        routes.MapGet("/studies", (FederationViews views) => views.ListStudiesAsync());
         routes.MapGet("/studies/{study}", (string study, FederationViews views) => views.ShowStudyAsync(study));
         routes.MapGet("/studies/{study}/proposal", (string study, FederationViews views) => views.ShowProposal(study));
         routes.MapGet("/studies/{study}/changes", (string study, FederationViews views, HttpContext call) =>

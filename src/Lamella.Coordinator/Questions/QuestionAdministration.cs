@@ -16,31 +16,27 @@ internal sealed class QuestionAdministration(CoordinatorHost host, SharedEncoder
     public Task<QuestionState> AskAsync(QuestionRequest request, string account) => host.AskAsync(coordinator =>
     {
         var question = QuestionFile.Parse(request.Question, "the question", encoders.List());
-        encoders.RequireShared(question.Extraction);
-        var members = ListMembers(coordinator.State);
-        if (question.Sites.Select(site => site.Id).Except(members).ToList() is [_, ..] unknown)
-            throw new LamellaException(ErrorCodes.RequestRefused, $"The federation has no hospital {string.Join(", ", unknown)}.",
-                members.Count == 0 ? "Invite the hospitals first." : $"Under 'sites', choose from: {string.Join(", ", members)}.");
-        var text = question.Encode();
-        var asked = new QuestionAsked(ProtocolEncoding.HashText(text), text,
-            CoordinatorAdministration.RequireText(request.Purpose, "purpose"),
-            CoordinatorAdministration.RequireText(request.By, "name"));
-        if (!coordinator.State.Questions.ContainsKey(asked.Study))
-        {
-            coordinator.Ask(asked);
-            log.QuestionAsked(question.Study, asked.AskedBy, account);
-        }
+        return Ask(coordinator, question, request.Purpose, request.By, account);
+    });
 
-        return coordinator.State.Questions[asked.Study];
+    /// <summary>Asks how many patients are new since a study.</summary>
+    /// <exception cref="LamellaException">The study has no finished model, or a hospital is no member.</exception>
+    public Task<QuestionState> AskForUpdateAsync(string study, UpdateRequest request, string account) => host.AskAsync(coordinator =>
+    {
+        var question = StudyUpdates.CreateQuestion(coordinator.State, FederationViews.Find(coordinator.State, study), request.Sites);
+        return Ask(coordinator, question, request.Purpose, request.By, account);
     });
 
     /// <summary>Drafts a protocol from a question's answers; unless it is chosen, its name is one that no study has.</summary>
     /// <exception cref="LamellaException">The answers allow no study yet, or a choice is invalid.</exception>
     public AnsweredDraft Draft(string name, DraftChoices choices)
     {
-        var (asked, used) = (Find(name), host.State.Studies.Values.Select(study => study.Protocol.Study).ToList());
-        var names = Enumerable.Range(2, used.Count).Select(number => $"{asked.Question.Study}-{number}").Prepend(asked.Question.Study);
-        return AnswerDrafter.Draft(asked, choices with { Study = choices.Study ?? names.Except(used).First() });
+        var asked = Find(name);
+        var used = host.State.Studies.Values.Select(study => study.Protocol.Study);
+        choices = choices with { Study = choices.Study ?? FreeName.Choose(asked.Question.Study, "", used) };
+        if (asked.Question.Updates is { } earlier)
+            return StudyUpdates.Draft(FederationViews.Find(host.State, earlier).Protocol, asked, choices);
+        return AnswerDrafter.Draft(asked, choices);
     }
 
     /// <summary>Gets a question to start from: an earlier one, that of a study, or else an example for all members.</summary>
@@ -48,11 +44,31 @@ internal sealed class QuestionAdministration(CoordinatorHost host, SharedEncoder
     public StudyQuestion Copy(string name)
     {
         if (List().Exists(asked => asked.Question.Study == name || Readable.Hash(asked.Hash) == Readable.Hash(name)))
-            return Find(name).Question;
+            return Find(name).Question with { Updates = null, Clinical = null };
         var examples = QuestionFile.Examples.ExceptBy(host.State.Studies.Values.Select(study => study.Protocol.Study), e => e.Study);
         return examples.FirstOrDefault(e => e.Study == name) is { } example
             ? example with { Sites = [.. ListMembers(host.State).Select(site => new SiteSpec(site, SiteRole.Train))] }
             : StudyQuestion.Of(FederationViews.Find(host.State, name).Protocol);
+    }
+
+    private QuestionState Ask(FederationCoordinator coordinator, StudyQuestion question, string purpose, string by, string account)
+    {
+        encoders.RequireShared(question.Extraction);
+        var members = ListMembers(coordinator.State);
+        if (question.Sites.Select(site => site.Id).Except(members).ToList() is [_, ..] unknown)
+            throw new LamellaException(ErrorCodes.RequestRefused, $"The federation has no hospital {string.Join(", ", unknown)}.",
+                members.Count == 0 ? "Invite the hospitals first." : $"Under 'sites', choose from: {string.Join(", ", members)}.");
+        var text = question.Encode();
+        var asked = new QuestionAsked(ProtocolEncoding.HashText(text), text,
+            CoordinatorAdministration.RequireText(purpose, "purpose"),
+            CoordinatorAdministration.RequireText(by, "name"));
+        if (!coordinator.State.Questions.ContainsKey(asked.Study))
+        {
+            coordinator.Ask(asked);
+            log.QuestionAsked(question.Study, asked.AskedBy, account);
+        }
+
+        return coordinator.State.Questions[asked.Study];
     }
 
     private static List<SiteId> ListMembers(FederationState state) => [.. state.Sites.Values.Where(s => !s.IsRemoved).Select(s => s.Site)];

@@ -12,6 +12,9 @@ internal static class QuestionRequests
         routes.MapGet("/questions", (QuestionAdministration questions) => questions.List());
         routes.MapPost("/questions", (QuestionRequest request, QuestionAdministration questions, HttpContext call) =>
             questions.AskAsync(request, LocalCaller.AccountOf(call)));
+        routes.MapPost("/studies/{study}/update",
+            (string study, UpdateRequest request, QuestionAdministration questions, HttpContext call) =>
+            questions.AskForUpdateAsync(study, request, LocalCaller.AccountOf(call)));
         routes.MapGet("/questions/{name}", (string name, QuestionAdministration questions) => questions.Find(name));
         routes.MapGet("/questions/{name}/copy", (string name, QuestionAdministration questions) => questions.Copy(name));
         routes.MapPost("/questions/{name}/draft", (string name, DraftChoices choices, QuestionAdministration questions) =>
@@ -23,6 +26,10 @@ internal static class QuestionRequests
 
     public static Task<QuestionState> AskAsync(this LocalClient client, QuestionRequest request, CancellationToken cancellation) =>
         client.PostAsync<QuestionState>("questions", request, cancellation);
+
+    public static Task<QuestionState> AskForUpdateAsync(this LocalClient client, string study, UpdateRequest request,
+        CancellationToken cancellation) =>
+        client.PostAsync<QuestionState>($"studies/{Uri.EscapeDataString(study)}/update", request, cancellation);
 
     public static Task<QuestionState> GetQuestionAsync(this LocalClient client, string name, CancellationToken cancellation) =>
         client.GetAsync<QuestionState>(RouteOf(name), cancellation);

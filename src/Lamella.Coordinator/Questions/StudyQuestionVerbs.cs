@@ -75,7 +75,7 @@ internal static class StudyQuestionVerbs
             null => "no answer yet",
             { Counts: { } counts } => string.Join(' ', found.ListFindings(site.Id).Prepend(
                 $"about {QuestionWords.Show(counts.Eligible)} eligible ({QuestionWords.List(question.Outcomes, counts.Outcomes)}). "
-                + $"Excluded: {found.DescribeExcluded(counts)}.")),
+                + $"Excluded: {found.DescribeExcluded(counts)}. Counted on {asked.DateOf(site.Id):d MMM yyyy}.")),
             var declined => $"declined: {declined.Reason}",
         }))));
         output.WriteLine(found.Usable.Count == 0 ? $"See the answers: ./lamella study answers {hash} --at {ShellWord.Quote(at)}" : $"""

@@ -30,6 +30,8 @@ internal static class RiskTexts
             new("Network traffic reveals activity", "Someone who observes the network sees when a hospital trains "
                 + "and how large the model is."),
         ];
+        if (UpdateWords.Describe(protocol) is { } update)
+            risks.Add(new DossierLine("The study follows an earlier one", update));
         risks.AddRange(
         [
             new("Names of staff are shared", "The ledger permanently records the names and roles of those who approve, reject or revoke."),

@@ -28,6 +28,18 @@ internal static class EvaluationProtocol
         return MaskRequirements.FindConflicts(tallied).Any() ? plain : tallied;
     }
 
+    /// <summary>Limits a test to the patients who were not in the model's study.</summary>
+    /// <param name="trained">The protocol of that study.</param>
+    /// <param name="study">Its hash.</param>
+    public static StudyProtocol ForNewPatients(StudyProtocol test, StudyProtocol trained, string study) => test with
+    {
+        Title = $"Test on new patients: {trained.Title}",
+        Question = $"How well does the model of study {trained.Study} work for patients who were not in that study?",
+        Updates = Readable.Hash(study),
+        // A hospital without new patients may well reject the test, which then runs as long as the masks still hide the others.
+        Quorum = new QuorumSpec { Sites = Math.Min(test.Sites.Length, SecureAggregationSpec.UsualMinSites) },
+    };
+
     /// <summary>Keeps what describes the model and its patients, and leaves out what trained it.</summary>
     private static StudyProtocol Strip(StudyProtocol trained, string strategy, string name, IEnumerable<string> sites,
         StartSpec start) => trained with
@@ -54,5 +66,6 @@ internal static class EvaluationProtocol
             NormFactor = null,
             Reporting = trained.Reporting with { Verdict = null, TileCategories = null },
             Start = start,
+            Updates = null,
         };
 }

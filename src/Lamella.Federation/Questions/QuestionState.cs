@@ -10,6 +10,12 @@ internal sealed record QuestionState(
     public CountLabels Labels => new(Question.Reasons, Question.Outcomes, [.. Question.Predictors.Select(
         ImmutableArray<string> (variable) => [.. variable.Codes.Prepend("missing").Select(cell => $"{variable.Name}: {cell}")])]);
 
+    /// <summary>
+    /// Gets when each hospital's last counts first left it, milliseconds since 1970 UTC. A stored answer keeps its first date.
+    /// </summary>
+    public ImmutableSortedDictionary<string, long> CountedAt { get; init; } =
+        ImmutableSortedDictionary.Create<string, long>(StringComparer.Ordinal);
+
     /// <summary>Finds a question by the first digits of its hash, or the newest one with a short name.</summary>
     /// <exception cref="LamellaException">There is no such question.</exception>
     public static QuestionState Find(IReadOnlyCollection<QuestionState> all, string name) =>
@@ -19,6 +25,25 @@ internal sealed record QuestionState(
                 : $"Choose from: {string.Join(", ", all.Select(asked => asked.Question.Study).Distinct())}.");
 
     public QuestionAnswered? AnswerOf(SiteId site) => Answers.LastOrDefault(answer => answer.Site == site);
+
+    /// <summary>Gets the date of the counts of a hospital that has sent some.</summary>
+    public DateTimeOffset DateOf(SiteId site) => DateTimeOffset.FromUnixTimeMilliseconds(CountedAt.GetValueOrDefault(site.Value, Time));
+
+    /// <param name="all">The ledger's questions, to one of which the hospital may have sent the same counts.</param>
+    public QuestionState Add(QuestionAnswered answer, long time, IEnumerable<QuestionState> all)
+    {
+        var answered = this with { Answers = Answers.Add(answer) };
+        if (answer.Counts is null)
+            return answered;
+        var counts = ProtocolEncoding.EncodeText(answer.Counts);
+        var repeated = all.Where(other => other.FindCounts(answer.Site) is { } sent && ProtocolEncoding.EncodeText(sent.Counts) == counts)
+            .Where(other => other.Question.CountsSameAs(Question));
+        var first = repeated.Select(other => other.CountedAt[answer.Site.Value]).Append(time).Min();
+        return answered with { CountedAt = CountedAt.SetItem(answer.Site.Value, first) };
+    }
+
+    /// <summary>Finds a hospital's last answer with counts, even if it has declined since.</summary>
+    public QuestionAnswered? FindCounts(SiteId site) => Answers.LastOrDefault(answer => answer.Site == site && answer.Counts is not null);
 
     public int CountAnswered() => Answers.DistinctBy(answer => answer.Site).Count();
 

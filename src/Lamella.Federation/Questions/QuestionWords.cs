@@ -12,7 +12,7 @@ internal static class QuestionWords
     [
         ("Outcome", DescribeOutcome(question)),
         ("Patients", DescribePatients(question)),
-        ("Variables", string.Join(", ", question.Predictors.Select(variable => variable.Name).DefaultIfEmpty("None"))),
+        ("Variables", string.Join(", ", question.Inputs.DefaultIfEmpty("None"))),
         ("Slides", question.Encoder is { } encoder ? $"Yes. Encoder: {question.Extraction?.Describe() ?? encoder}" : "None"),
         ("Hospitals", string.Join(", ", question.Sites.Select(site => site.Id))),
     ];
@@ -27,7 +27,8 @@ internal static class QuestionWords
 
     public static string DescribePatients(StudyQuestion question) => "All with a known outcome"
         + DescribeSlide(question)
-        + (question.Include is { } criteria ? $", and with {string.Join(" and ", criteria.Select(c => c.Describe()))}" : "");
+        + (question.Include is { } criteria ? $", and with {string.Join(" and ", criteria.Select(c => c.Describe()))}" : "")
+        + (question.Updates is { } earlier ? $". Only those who were not in the study {earlier} are counted" : "");
 
     /// <summary>Lists every count. One that noise has made negative is shown as 0.</summary>
     public static IEnumerable<(string What, string Words)> Describe(StudyQuestion question, QuestionCounts counts) =>

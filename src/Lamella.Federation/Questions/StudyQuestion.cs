@@ -34,9 +34,20 @@ internal sealed record StudyQuestion
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public StudyExtraction? Extraction { get; init; }
 
-    /// <summary>Gets the variables that may predict: those known at diagnosis, unless a criterion leaves only one code.</summary>
-    internal ImmutableArray<Variable> Predictors => Dictionary.RemoveAll(v => v.KnownAt != KnownAt.Diagnosis
+    /// <summary>Gets the study whose patients are not counted, as <see cref="StudyProtocol.Updates"/> names it; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Updates { get; init; }
+
+    /// <summary>Gets the predictors if they are chosen already, so that their values need no counts; else null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<string>? Clinical { get; init; }
+
+    /// <summary>Gets the variables to choose predictors from: those known at diagnosis, unless a criterion leaves only one code.</summary>
+    internal ImmutableArray<Variable> Predictors => Clinical is not null ? [] : Dictionary.RemoveAll(v => v.KnownAt != KnownAt.Diagnosis
         || v.Type == VariableType.Text || Task.OutcomeVariables.Contains(v.Name) || ListIncludedCodes(v).Count == 1);
+
+    /// <summary>Gets the clinical variables that a table must have.</summary>
+    internal ImmutableArray<string> Inputs => Clinical ?? [.. Predictors.Select(variable => variable.Name)];
 
     /// <summary>Gets the reasons for which a patient is not eligible, in the order in which they apply.</summary>
     internal ImmutableArray<string> Reasons => [.. ExclusionReasons.ListCriteria(Include, Encoder is not null), ExclusionReasons.NoOutcome];
@@ -93,7 +104,7 @@ internal sealed record StudyQuestion
         Include = Include,
         Stain = Stain,
         Task = Task,
-        Inputs = new InputSpec { Clinical = [.. Predictors.Select(variable => variable.Name)] },
+        Inputs = new InputSpec { Clinical = Inputs },
         Split = new CrossValidation(),
         Seeds = [],
         Strategies = [],
@@ -103,13 +114,20 @@ internal sealed record StudyQuestion
     };
 
     private string DescribeCounted() =>
-        ProtocolEncoding.EncodeText(new { Task, Include, Stain, Encoder, Extraction?.ContractSha256, Dictionary });
+        ProtocolEncoding.EncodeText(new { Task, Include, Stain, Encoder, Extraction?.ContractSha256, Dictionary, Updates, Clinical });
 
     /// <summary>A site does not rely on the checks of the coordinator.</summary>
     private bool IsComplete() =>
         this is { Title: not null, Question: not null, Task: not (null or MulticlassTask { Classes.IsEmpty: true }) }
         && (Extraction is null || Encoder is not null) && SiteId.IsValid(Study) && Sites.All(site => site is not null)
-        && Dictionary.Length <= MaxVariables && Dictionary.All(v => v is { Name: not null, Codes.Length: <= MaxCodes })
+        && Dictionary.All(v => v is { Name: not null }) && HasShortAnswer()
         && Dictionary.DistinctBy(v => v.Name).Count() == Dictionary.Length
-        && !Task.OutcomeVariables.Concat((Include ?? []).Select(c => c?.Variable)).Except(Dictionary.Select(v => v.Name)).Any();
+        && !Task.OutcomeVariables.Concat((Include ?? []).Select(c => c?.Variable)).Concat(Clinical ?? [])
+            .Except(Dictionary.Select(v => v.Name)).Any();
+
+    private bool HasShortAnswer()
+    {
+        var counted = Clinical is null ? Dictionary : Dictionary.RemoveAll(v => !Task.OutcomeVariables.Contains(v.Name));
+        return counted.Length <= MaxVariables && counted.All(v => v.Codes.Length <= MaxCodes);
+    }
 }

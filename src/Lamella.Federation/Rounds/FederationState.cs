@@ -180,7 +180,7 @@ public sealed record FederationState
                 return WithStudy(AttemptReducer.Offer(StudyNamed(key.Study), key, SiteOf(key.Site).PublicKey));
             case QuestionAnswered answer:
                 return Questions.GetValueOrDefault(answer.Study) is { } question && question.Accepts(answer)
-                    ? WithQuestion(question with { Answers = question.Answers.Add(answer) })
+                    ? WithQuestion(question.Add(answer, time, Questions.Values))
                     : throw Invalid($"{answer.Site}'s answer fits no question that names it.");
             case DataChecked tried:
                 var study = StudyNamed(tried.Study);
@@ -297,8 +297,14 @@ public sealed record FederationState
         if (!proposed.Metrics.SequenceEqual(SiteMetrics.AskedBy(protocol))
             && !proposed.Metrics.SequenceEqual(SiteMetrics.AskedInRounds(protocol)))
             throw Broken("The proposal does not ask for the figures that its protocol needs.");
-        return Studies.ContainsKey(proposed.Study) ? throw Broken("The study is already proposed.")
-            : WithStudy(new StudyState(proposed.Study, protocol, proposed) { ModelRuns = FindRuns(protocol.Start), ProposedAt = time });
+        if (Studies.ContainsKey(proposed.Study))
+            throw Broken("The study is already proposed.");
+        return WithStudy(new StudyState(proposed.Study, protocol, proposed)
+        {
+            ModelRuns = FindRuns(protocol.Start),
+            Updated = UpdatedStudy.Find(this, protocol.Updates),
+            ProposedAt = time,
+        });
     }
 
     /// <summary>Finds the runs that ended with a model, and those that trained the models from which they started.</summary>

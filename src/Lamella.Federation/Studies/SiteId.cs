@@ -10,6 +10,8 @@ namespace Lamella.Federation;
 [JsonConverter(typeof(SiteIdJsonConverter))]
 public readonly partial record struct SiteId : IComparable<SiteId>
 {
+    internal const int MaxLength = 40;
+
     private readonly string? value;
 
     /// <summary>Creates a site id; throws <see cref="ArgumentException"/> if it is invalid.</summary>

@@ -101,6 +101,12 @@ public sealed record StudyProtocol
     /// <summary>Gets the model that runs start from; null: its weights are drawn.</summary>
     public StartSpec? Start { get; init; }
 
+    /// <summary>
+    /// Gets the first digits of the hash of the study that this one updates; null for none. A test of a finished model then has only
+    /// the patients who were not in that study.
+    /// </summary>
+    public string? Updates { get; init; }
+
     /// <summary>Gets how the study trains, and what leaves its hospitals.</summary>
     internal TrainingPlan Plan => TrainingPlan.Of(this);
 

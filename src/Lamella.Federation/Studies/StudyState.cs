@@ -25,6 +25,9 @@ public sealed record StudyState(string Study, StudyProtocol Protocol, StudyPropo
     /// </summary>
     public ImmutableArray<RunId> ModelRuns { get; init; } = [];
 
+    /// <summary>Gets the study that this one updates; null for none.</summary>
+    internal UpdatedStudy? Updated { get; init; }
+
     public StudyCancelled? Cancellation { get; init; }
 
     /// <summary>Gets the current attempt; null before the first, and without masks.</summary>

@@ -27,6 +27,8 @@ public static class CohortReader
         MapValidator.Check(protocol, map, problems);
         var joined = new JoinedTables(folder, map, problems, notes);                                   // (1)
         var candidates = joined.Patients.Where(known.IsCandidate).ToList();
+        if (known.Earlier is { } earlier)
+            candidates = UpdateCandidates.Select(protocol, candidates, earlier, () => ListEligible(protocol, site, map, folder), notes);
         var selected = new SelectedPatients(protocol, map, folder, joined, candidates, problems, notes); // (2)
         var patients = selected.Patients;
         var withdrawn = Withdrawals.List(map, selected.FirstIds);
@@ -53,7 +55,9 @@ public static class CohortReader
         if (withOutcome == 0 && !selected.Doubts.IsEmpty)
             throw DataDoubt.ToException(selected.Doubts);
         var unseen = known.WithoutTrained(test, selected.Slides, notes);
-        if (external && unseen.IsEmpty && !test.IsEmpty)
+        // A hospital without new patients still adds its masks and noise, so that the others' test can run.
+        var testsNewPatients = protocol.IsEvaluation && known.Earlier is not null;
+        if (external && unseen.IsEmpty && !test.IsEmpty && !testsNewPatients)
         {
             throw new LamellaException(ErrorCodes.CohortEmpty, $"Site '{site}' has no test patients. {notes[^1]}",
                 "Test new patients at this hospital, or leave it out of the study.");
@@ -95,7 +99,7 @@ public static class CohortReader
 
         // A hospital that is too small to train may have nobody who is marked for the test set.
         var mayBeEmpty = external && withOutcome > 0 && protocol.Split is CrossValidation { TestSet: true };
-        if (!mayBeEmpty)
+        if (!mayBeEmpty && !testsNewPatients)
             RequirePatients(site, external, cohort.Train, [.. cohort.Test, .. heldOut], notes);
 
         // Where the report rests on totals, a small hospital counts like any other.
@@ -143,12 +147,14 @@ public static class CohortReader
     /// Reads the patients whom a study would have, as its training set, which may be empty. Those who withdrew consent are counted nowhere.
     /// </summary>
     /// <exception cref="LamellaException">The tables or the map are invalid. The message lists all errors.</exception>
-    internal static Cohort ReadEligible(StudyProtocol protocol, SiteId site, SiteMap map, string folder)
+    internal static Cohort ReadEligible(StudyProtocol protocol, SiteId site, SiteMap map, string folder, EarlierPatients? earlier = null)
     {
         var problems = new CohortProblems(site);
         MapValidator.Check(protocol, map, problems);
         var joined = new JoinedTables(folder, map, problems, []);
         var consenting = joined.Patients.Except(map.Without, ComposedText.Comparer).ToList();
+        if (earlier is not null)
+            consenting.RemoveAll(earlier.Contains);
         var selected = new SelectedPatients(protocol, map, folder, joined, consenting, problems, []);
         problems.ThrowIfAny();
         return new Cohort(site, [.. selected.Patients], [], [])
@@ -160,6 +166,10 @@ public static class CohortReader
             Excluded = [.. selected.Excluded],
         };
     }
+
+    /// <summary>Includes those who withdrew consent, because a withdrawal must move no other patient.</summary>
+    private static IEnumerable<string> ListEligible(StudyProtocol protocol, SiteId site, SiteMap map, string folder) =>
+        ReadEligible(protocol, site, map with { Without = [] }, folder).Train.Select(patient => patient.Id);
 
     private static (ImmutableArray<CohortPatient> Train, ImmutableArray<CohortPatient> Test) Split(
         OuterSplit split, StudyProtocol protocol, DrawSource draws, SiteMap map, bool external, List<CohortPatient> patients,

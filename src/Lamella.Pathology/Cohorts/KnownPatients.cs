@@ -12,6 +12,9 @@ internal sealed record KnownPatients
     /// <summary>Gets the signatures of that model's training slides.</summary>
     public ImmutableHashSet<string> TrainedSlides { get; init; } = [];
 
+    /// <inheritdoc cref="TrainedPatients.Earlier"/>
+    public EarlierPatients? Earlier { get; init; }
+
     /// <summary>Removes the test patients whom the model has seen, under their own id or under another.</summary>
     public ImmutableArray<CohortPatient> WithoutTrained(ImmutableArray<CohortPatient> test, List<StudySlide> slides, List<string> notes)
     {

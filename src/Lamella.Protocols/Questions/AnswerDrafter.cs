@@ -25,12 +25,18 @@ internal static class AnswerDrafter
             HasTiles = found.Slides?.HasTiles ?? false,
         });
         var text = new DraftText(basis, sizes).Write();
-        var reading = ProtocolReader.Read(text);
-        var protocol = reading.Protocol ?? throw new LamellaException(ErrorCodes.UsageWrong,
-            string.Join('\n', reading.Faults.Select(fault => $"{fault.Path}: {fault.Wrong} {fault.Allowed}")), "Change these choices.");
+        var protocol = Read(text);
         return new AnsweredDraft(text,
             [.. ListLeftOut(asked, found, basis, choices), .. WarnOfOpenCodes(question), .. WarnOfEncoder(question, found),
                 .. sizes.Notes.Union(DraftSizes.ListObjections(protocol))]);
+    }
+
+    /// <exception cref="LamellaException">The researcher's choices have made the draft invalid.</exception>
+    public static StudyProtocol Read(string draft)
+    {
+        var reading = ProtocolReader.Read(draft);
+        return reading.Protocol ?? throw new LamellaException(ErrorCodes.UsageWrong,
+            string.Join('\n', reading.Faults.Select(fault => $"{fault.Path}: {fault.Wrong} {fault.Allowed}")), "Change these choices.");
     }
 
     private static DraftBasis ReadBasis(QuestionState asked, Feasibility found, DraftChoices choices)
@@ -141,7 +147,7 @@ internal static class AnswerDrafter
                 "Use lower-case letters, digits and hyphens.");
     }
 
-    private static void RequireKnown(IEnumerable<string>? chosen, IEnumerable<string> known, string what)
+    public static void RequireKnown(IEnumerable<string>? chosen, IEnumerable<string> known, string what)
     {
         if (chosen?.Except(known).ToList() is [var unknown, ..])
             throw new LamellaException(ErrorCodes.UsageWrong, $"The question has no {what} '{unknown}'.",

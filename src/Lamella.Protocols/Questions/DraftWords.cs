@@ -15,9 +15,7 @@ internal static class DraftWords
         ("Models", string.Join(' ', study.EachModel().Select(DescribeModel))
             + (study.Models is null ? "" : study.ChoosesPrimary() ? " The better model on slides answers the study."
                 : $" The {study.Primary} on slides answers the study.")),
-        ("Testing", study.Split is CrossValidation folds
-            ? $"Cross-validation in {folds.Folds} folds: at the training hospitals, every patient trains and is tested."
-            : $"Each hospital sets {100 * NoiseSettings.TestShare} % of its patients aside for testing."),
+        ("Testing", DescribeTesting(study.Split)),
         ("Analyses", string.Join(' ', ListAnalyses(study))),
         ("Protection", DescribeMasks(study)
             + (study.Privacy is { } privacy ? $" It uses differential privacy with epsilon {privacy.Epsilon}."
@@ -28,9 +26,19 @@ internal static class DraftWords
 
     public static string DescribeMasks(StudyProtocol study) => study.MainSites.Length switch
     {
+        _ when !study.Plan.Sum.IsMasked => "There are no masks, so the coordinator sees each hospital's updates.",
         1 => "Only one hospital trains, so masks cannot hide its updates from the coordinator.",
         2 => "Two hospitals train. Masks hide each one's updates from the coordinator, but not from the other hospital.",
         _ => "Masks hide each hospital's updates, so that only their sum can be read.",
+    };
+
+    private static string DescribeTesting(SplitSpec split) => split switch
+    {
+        CrossValidation { TestSet: true } marked => $"Cross-validation in {marked.Folds} folds, and a test set that the tables mark.",
+        CrossValidation all => $"Cross-validation in {all.Folds} folds: at the training hospitals, every patient trains and is tested.",
+        FoldSplit runs => $"Cross-validation in {runs.Folds} folds, with a run for each.",
+        SeededSplit drawn => $"Each hospital sets {100 * drawn.TestShare:0.#} % of its patients aside for testing.",
+        _ => "The hospitals' tables mark each patient for training or testing.",
     };
 
     private static string DescribeSlides(BagInput? bags) => bags switch

@@ -22,6 +22,9 @@ internal sealed class Feasibility
 
     public StudyQuestion Question => asked.Question;
 
+    /// <summary>Gets whether only new patients are counted. Those whom the earlier study excluded may then outnumber them.</summary>
+    public bool IsUpdate => Question.Updates is not null;
+
     /// <summary>Gets the hospitals that a draft takes.</summary>
     public List<(SiteSpec Site, QuestionCounts Counts)> Usable { get; }
 
@@ -50,7 +53,7 @@ internal sealed class Feasibility
             yield break;
         if (LacksOutcome(counts))
             yield return "The outcome is missing for all or nearly all patients, so a draft leaves this hospital out.";
-        else if (MayBeEmpty(counts) && counts.Excluded.Max() is var most and >= Tally.MinGroup)
+        else if (!IsUpdate && MayBeEmpty(counts) && counts.Excluded.Max() is var most and >= Tally.MinGroup)
             yield return $"Nearly all patients are excluded: {Question.Reasons[counts.Excluded.IndexOf(most)]}. The values may be missing.";
         else if (MayBeEmpty(counts))
             yield return "Too few patients to tell from the noise.";
@@ -80,7 +83,7 @@ internal sealed class Feasibility
     private static bool IsMost(long some, long all, double margin) => 2 * some > all && some > margin;
 
     /// <summary>A wrong finding would cost the study a hospital, so it takes one more standard deviation.</summary>
-    private static bool LacksOutcome(QuestionCounts counts) => counts.WithoutOutcome > (Certain + 1) * QuestionCounts.Noise
+    private bool LacksOutcome(QuestionCounts counts) => !IsUpdate && counts.WithoutOutcome > (Certain + 1) * QuestionCounts.Noise
         && counts.Eligible < Math.Min(counts.WithoutOutcome / 2.0, AnswerDrafter.MinAnswered);
 
     private ExtractedSlides? ChooseSlides(IEnumerable<QuestionCounts> answers)

@@ -12,6 +12,9 @@ internal static class SharedSchemas
     /// <summary>The SHA-256 of a file or contract.</summary>
     public static readonly SchemaNode Sha256 = new TextSchema("^[0-9a-f]{64}$", "64 lower-case hex digits");
 
+    /// <summary>The first digits of a study's hash, as pages and commands show them.</summary>
+    public static readonly SchemaNode ShortHash = new TextSchema("^[0-9a-f]{12}$", "12 lower-case hex digits");
+
     /// <summary>True or false.</summary>
     public static readonly SchemaNode Flag = new FlagSchema();
 

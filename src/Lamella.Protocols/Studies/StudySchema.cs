@@ -24,6 +24,8 @@ internal static class StudySchema
         new("inputs", InputSchema(), "What the outcome is predicted from.", true),
         new("split", SplitSchema(), "How patients are split into training and test sets; always by patient.", true),
         new("model", ModelSchemas.Model, "The head: a preset by name, or composed from blocks.", true) { Unless = "models" },
+        new("updates", ShortHash, "The earlier study that this one updates, by the first digits of its hash. Hospitals repeat its sums. "
+            + "A study that only tests a model leaves out the earlier study's patients."),
         new("start", StartSchema(),
             "A finished model whose weights the study starts from. By default, training starts from random weights."),
         new("training", TrainingSchemas.Training, "Rounds, batches and optimiser of the federated arms.", true) { Unless = "models" },

@@ -57,7 +57,7 @@ public sealed class SiteAdministration(
     {
         var study = await site.RunAsync(agent => approvals.Find(agent, request.Study));
         var cohort = new CohortStore(folder).Require(request.Cohort);
-        var found = await cohorts.CheckAsync(study.Protocol, id, cohort, cohorts.GetTrained(study), cancellation);
+        var found = await cohorts.CheckAsync(study.Protocol, id, cohort, cohorts.GetTrained(study, id), cancellation);
         if (found.Faults.IsEmpty && await approvals.FindReleaseConflictAsync(study, cohort, cancellation) is { } conflict)
             found = found with { Faults = [conflict] };
         var (code, patients) = (found.Faults.Select(f => f.Code).FirstOrDefault(""),

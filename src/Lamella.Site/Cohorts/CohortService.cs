@@ -200,8 +200,9 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
 
     /// <summary>Counts a cohort's patients for a question, exactly.</summary>
     /// <exception cref="LamellaException">The data are invalid, or the worker cannot run.</exception>
-    internal Task<CountResult> CountAsync(StudyQuestion question, SiteId site, SiteCohort cohort, CancellationToken cancellation) =>
-        Questions.AskAsync(new CountJob(question.Encode(), site, cohort.ToMap()),
+    internal Task<CountResult> CountAsync(StudyQuestion question, SiteId site, SiteCohort cohort, EarlierPatients? earlier,
+        CancellationToken cancellation) =>
+        Questions.AskAsync(new CountJob(question.Encode(), site, cohort.ToMap(), earlier),
             result => JobAnswers.Count.Read(result) is { Counts: not null, Doubts.IsDefault: false } found
                 && found.Counts.Fits(question) ? found : null, null, cancellation);
 
@@ -248,6 +249,27 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
             return null;
         var slides = study.ModelRuns.SelectMany(run => rosters.Find(run.ProtocolSha256)?.Roster.ListTrainedSlides(run.Seed) ?? []);
         return new TrainedPatients([.. store.List().Select(c => c.NameKey)], names) { Slides = [.. slides] };
+    }
+
+    /// <summary>Gets those patients, and all of the study that is being updated; null if there are neither.</summary>
+    internal TrainedPatients? GetTrained(StudyState study, SiteId site)
+    {
+        var trained = GetTrained(study);
+        if (FindEarlier(study.Updated, site) is not { } earlier)
+            return trained;
+        return (trained ?? new TrainedPatients([], [])) with { Earlier = earlier };
+    }
+
+    /// <summary>Finds the hospital's patients in a study that is being updated; null if it took no part.</summary>
+    internal EarlierPatients? FindEarlier(UpdatedStudy? updated, SiteId site)
+    {
+        if (updated is null)
+            return null;
+        var drawn = new UpdateOrigins(folder).DrawnOf(updated.Study);
+        if (drawn.Count == 0)
+            return updated.Sites.Contains(site) ? new EarlierPatients(Recorded: null) : null;
+        var names = drawn.SelectMany(draw => draw.Train.Union(draw.Test));
+        return new EarlierPatients(new TrainedPatients([.. store.List().Select(cohort => cohort.NameKey)], [.. names]));
     }
 
     /// <summary>Gets the current fingerprint of a cohort; files are hashed again only after a change.</summary>
@@ -333,7 +355,7 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
 
     /// <summary>Gets a study with the site's own draws, for a job.</summary>
     internal StudyUse UseOf(StudyState study, SiteId site) =>
-        new(JsonOf(study.Protocol), site, new StudySecrets(folder).Of(study.Study), TriesLeak: false) { Trained = GetTrained(study) };
+        new(JsonOf(study.Protocol), site, new StudySecrets(folder).Of(study.Study), TriesLeak: false) { Trained = GetTrained(study, site) };
 
     /// <summary>Gets a study with the patients who took part in it, for a job after its training.</summary>
     internal StudyUse RecordedUseOf(StudyState study, SiteId site)

@@ -139,6 +139,8 @@ public sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
         if (before.Count == 0)
             return (asked, numbers, null);
         // A scale need not be that of exactly these patients, and repeating an answer reveals nothing new.
+        if (protocol.Updates is not null && FindForUpdate(before, numbers) is { } repeated)
+            return (asked, numbers, repeated);
         var serving = protocol.Inputs.Bags?.Standardise == Standardisation.Reusable ? before
             : before is [var same] && asked.IsSubsetOf(same.Patients) && same.Patients.Except(asked).IsSubsetOf(withdrawn) ? before
             : [];
@@ -150,6 +152,23 @@ public sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
             + "variables. Together with new sums, others could compute single patients' values.",
             $"Ask the researcher to propose the study with {string.Join(" and ", SettingsWithoutSums(protocol, map, before))}, which needs "
             + "no new sums.");
+    }
+
+    /// <summary>Finds the sums of the updated study. A grown table can have its slides in another store, so that is ignored.</summary>
+    private static ColumnSums? FindForUpdate(List<ReleasedSums> before, List<string> numbers)
+    {
+        var wanted = numbers.ConvertAll(WithoutStore);
+        foreach (var release in before.OrderByDescending(r => r.Patients.Count))
+        {
+            var columns = release.Columns.ToDictionary(column => WithoutStore(column.Key), column => column.Value);
+            if (wanted.TrueForAll(columns.ContainsKey))
+                return Join(wanted.ConvertAll(name => columns[name]));
+        }
+
+        return null;
+
+        static string WithoutStore(string column) =>
+            column[Math.Max(0, column.LastIndexOf($": {CovariateLayout.TilePrefix}", StringComparison.Ordinal))..];
     }
 
     /// <summary>Gets the settings with which a study runs after earlier releases.</summary>

@@ -45,13 +45,17 @@ internal static class SiteQuestionVerbs
             var reply = new QuestionReply(asked.Hash, parsed.GetRequiredValue(by), Reason: parsed.GetValue(decline));
             if (reply.Reason is null && asked.Stored is { } stored && !parsed.GetValue(again))
             {
-                Show("This hospital's stored answer, with its noise:", stored, "It spends no further budget. For new data, add --again.");
+                Show($"This hospital's stored answer of {asked.StoredAt:d MMM yyyy}, with its noise:", stored,
+                    "It spends no further budget. For new data, add --again.");
                 if (asked.Answer?.Counts is not null)
                     return 0;
             }
             else if (reply.Reason is null)
             {
-                var found = await CountAsync(client, asked, parsed.GetRequiredValue(folder), parsed.GetValue(cohort), cancellation);
+                if (asked.Change is { } change)
+                    output.WriteLine(change);
+                var chosen = parsed.GetValue(cohort) ?? asked.EarlierCohort;
+                var found = await CountAsync(client, asked, parsed.GetRequiredValue(folder), chosen, cancellation);
                 reply = reply with { Cohort = found.Cohort };
                 Show("The exact counts, which stay at the hospital:", found.Counts, QuestionWords.Protection);
                 if (found.Warning is { } warning)

@@ -11,5 +11,10 @@ public sealed record TrainedPatients(ImmutableArray<byte[]> NameKeys, ImmutableH
     [JsonInclude]
     internal ImmutableHashSet<string>? Slides { get; init; }
 
+    /// <summary>Gets all patients of the study that is being updated; null if the hospital had none in such a study.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal EarlierPatients? Earlier { get; init; }
+
     public bool Contains(string patient) => NameKeys.Any(key => Names.Contains(PatientPseudonym.Of(key, patient)));
 }

@@ -36,6 +36,7 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
             IsCandidate = id => source.Members?.Contains(id) ?? true,
             IsTrained = source.Trained is { } trained ? trained.Contains : null,
             TrainedSlides = source.Trained?.Slides ?? [],
+            Earlier = source.Trained?.Earlier,
         };
         return CohortReader.ReadWith(protocol, site.Id, source.Map, source.Folder, seed, draws, known);
     }

@@ -86,16 +86,17 @@ public abstract class ConsoleTests : FolderTests, IAsyncLifetime
         await StartCoordinatorAsync();
     }
 
-    protected async Task StartSiteAsync()
+    protected async Task StartSiteAsync() => site = await StartSiteAsync(Site, PathOf("data"));
+
+    /// <summary>Admits and starts a further hospital. It keeps the starting policy, except that its worker needs no sandbox.</summary>
+    protected async Task AddSiteAsync(string name, string data)
     {
-        var builder = LocalServer.CreateBuilder(Site.Socket);
-        builder.Services.AddSingleton<IExecutor>(new InProcessExecutor()).AddSite(o =>
-            (o.Folder, o.Data) = (Site.FullName, PathOf("data")));
-        site = builder.Build();
-        site.UseLocalFaults();
-        site.MapSite();
-        await site.StartLocalAsync(Site.Socket, CancellationToken.None);
-        hosts.Push(new Running(site));
+        var id = new SiteId(name);
+        var folder = new SiteFolder(PathOf(name));
+        await Coordinator.AdmitAsync(id, await Terminal.JoinAsync(folder.FullName, Coordinator.Invite(id).Code));
+        await File.WriteAllTextAsync(folder.Policy, (await File.ReadAllTextAsync(folder.Policy)).Replace("required", "optional"));
+        await StartSiteAsync(folder, data);
+        await Eventually.HoldsAsync(() => Coordinator.Connected.Contains(id));
     }
 
     protected ValueTask StopSiteAsync() => StopAsync(site);
@@ -156,6 +157,22 @@ public abstract class ConsoleTests : FolderTests, IAsyncLifetime
             ("column response", "Ansprechen"), ("code 0 4 response", "=yes"), ("code 1 4 response", "=no"),
             ("column training or test", "Gruppe"), ("code 0 5 training or test", "=train"), ("code 1 5 training or test", "=test")]);
         await Eventually.HoldsAsync(async () => !(await steward.ReadAsync(Study)).Contains("continues by itself"));
+    }
+
+    private async Task<WebApplication> StartSiteAsync(SiteFolder folder, string data)
+    {
+        var builder = LocalServer.CreateBuilder(folder.Socket);
+        builder.Services.AddSingleton<IExecutor>(new InProcessExecutor()).AddSite(options =>
+        {
+            options.Folder = folder.FullName;
+            options.Data = data;
+        });
+        var app = builder.Build();
+        app.UseLocalFaults();
+        app.MapSite();
+        await app.StartLocalAsync(folder.Socket, CancellationToken.None);
+        hosts.Push(new Running(app));
+        return app;
     }
 
     private async Task StartCoordinatorAsync() =>

@@ -38,6 +38,9 @@ public static class StudyLimits
 
         if (new StudyWords(protocol).CompetingEvents is { } competing)
             limits.Add(competing);
+        // A simulation has no records of the earlier study, and takes all patients.
+        if (results.Model.Deployment is not null && UpdateWords.Describe(protocol) is { } update)
+            limits.Add(update);
         limits.AddRange(MeasuredLimits.OfHospitals(results));
         if (protocol.Stain is not null && protocol.Sites.Length > 1)
         {

@@ -41,7 +41,9 @@ internal static class MethodsSection
 
         if (protocol.IsEvaluation)
         {
-            yield return "Each hospital tested the model on all its patients.";
+            yield return protocol.Updates is null
+                ? "Each hospital tested the model on all its patients."
+                : "Each hospital tested the model on the patients who, by its records, were not in the model's study.";
             yield break;
         }
 

@@ -16,13 +16,21 @@ internal sealed class QuestionService(ISiteAccess site, SiteIdentity identity, S
     public async Task<List<SiteQuestion>> ListAsync() => (await ReadAsync()).ConvertAll(Describe);
 
     /// <exception cref="LamellaException">The question does not exist.</exception>
+    public async Task<SiteQuestion> FindAsync(string name) => Describe(QuestionState.Find(await ReadAsync(), name));
+
+    /// <summary>Gets a question with all that its answer can start from.</summary>
+    /// <exception cref="LamellaException">The question does not exist.</exception>
     public async Task<SiteQuestion> ShowAsync(string name)
     {
         var all = await ReadAsync();
         var asked = QuestionState.Find(all, name);
+        var stored = await FindStoredAsync(all, asked);
+        var updated = await FindUpdatedAsync(asked);
         return Describe(asked) with
         {
-            Stored = FindStored(all, asked)?.Counts,
+            Stored = stored is { IsCurrent: true } ? stored.Counts : null,
+            StoredAt = stored?.Date,
+            EarlierCohort = (stored?.Cohort ?? FindBinding(updated?.Study))?.Cohort,
             Counted = counted.GetValueOrDefault(asked.Hash),
             FirstSigner = approvals.FindFirst(asked.Hash)?.By,
         };
@@ -34,8 +42,11 @@ internal sealed class QuestionService(ISiteAccess site, SiteIdentity identity, S
     {
         var asked = QuestionState.Find(await ReadAsync(), name);
         counted.TryRemove(asked.Hash, out _);
+        var earlier = cohorts.FindEarlier(await FindUpdatedAsync(asked), identity.Site);
         var (counts, doubts, warning) =
-            await cohorts.CountAsync(asked.Question, identity.Site, new CohortStore(folder).Require(cohort), cancellation);
+            await cohorts.CountAsync(asked.Question, identity.Site, new CohortStore(folder).Require(cohort), earlier, cancellation);
+        if (earlier is { Recorded: null })
+            warning = EarlierPatients.Unknown;
         var found = counted[asked.Hash] = new CountedCohort(cohort, counts, doubts, warning);
         return doubts.IsEmpty ? found : throw DataDoubt.ToException(doubts);
     }
@@ -48,8 +59,7 @@ internal sealed class QuestionService(ISiteAccess site, SiteIdentity identity, S
         var asked = QuestionState.Find(all, reply.Question);
         var (counts, cohort, patients) = reply.Reason is not null ? new Release(null, null, null)
             : reply.Cohort is { } name ? await DrawAsync(asked, name, cancellation)
-            : FindStored(all, asked) is { } stored ? new Release(stored.Counts, new StudyCohorts(folder).Find(stored.Study), null)
-            : throw new LamellaException(ErrorCodes.UsageWrong, "This hospital has not answered such a question yet.", "Choose a cohort.");
+            : Repeat(await FindStoredAsync(all, asked));
         var decision = new StudyAnswer
         {
             Study = asked.Hash,
@@ -73,6 +83,15 @@ internal sealed class QuestionService(ISiteAccess site, SiteIdentity identity, S
         }));
     }
 
+    private static Release Repeat(StoredAnswer? stored)
+    {
+        if (stored is null)
+            throw new LamellaException(ErrorCodes.UsageWrong, "This hospital has not answered such a question yet.", "Choose a cohort.");
+        if (!stored.IsCurrent)
+            throw new LamellaException(ErrorCodes.UsageWrong, SiteQuestion.DescribeChange(stored.Date), "Count the patients again.");
+        return new Release(stored.Counts, stored.Cohort, Patients: null);
+    }
+
     private async Task<Release> DrawAsync(QuestionState asked, string cohort, CancellationToken cancellation)
     {
         var exact = await CountAsync(asked.Hash, cohort, cancellation);
@@ -92,9 +111,39 @@ internal sealed class QuestionService(ISiteAccess site, SiteIdentity identity, S
         };
 
     /// <summary>The ledger is the store, so a restored site still finds its answers.</summary>
-    private QuestionAnswered? FindStored(List<QuestionState> all, QuestionState asked) =>
-        all.Where(other => other.Question.CountsSameAs(asked.Question)).SelectMany(other => other.Answers)
-            .Where(answer => answer.Site == identity.Site && answer.Counts is not null).MaxBy(answer => answer.Number);
+    private async Task<StoredAnswer?> FindStoredAsync(List<QuestionState> all, QuestionState asked)
+    {
+        var last = all.Where(other => other.Question.CountsSameAs(asked.Question)).MaxBy(other => other.FindCounts(identity.Site)?.Number);
+        if (last?.FindCounts(identity.Site)?.Counts is not { } counts)
+            return null;
+        var binding = FindBinding(last.Hash);
+        var isCurrent = binding is null || await IsUnchangedAsync(binding);
+        return new StoredAnswer(counts, last.DateOf(identity.Site), binding, isCurrent);
+    }
+
+    /// <summary>Compares files and never counts. Otherwise a new answer would reveal that a withdrawn patient was eligible.</summary>
+    private async Task<bool> IsUnchangedAsync(CohortBinding binding)
+    {
+        try
+        {
+            var cohort = new CohortStore(folder).Require(binding.Cohort);
+            return await cohorts.FingerprintAsync(cohort, CancellationToken.None) == binding.Fingerprint;
+        }
+        catch (LamellaException)
+        {
+            // The files are gone or unreadable. Counting them again names the reason.
+            return false;
+        }
+    }
+
+    private CohortBinding? FindBinding(string? hash) => hash is null ? null : new StudyCohorts(folder).Find(hash);
+
+    private Task<UpdatedStudy?> FindUpdatedAsync(QuestionState asked) =>
+        site.RunAsync(agent => UpdatedStudy.Find(agent.View, asked.Question.Updates));
+
+    /// <param name="Cohort">What was counted; null if the site's folder does not know it.</param>
+    /// <param name="IsCurrent">False if the cohort's files have changed since.</param>
+    private sealed record StoredAnswer(QuestionCounts Counts, DateTimeOffset Date, CohortBinding? Cohort, bool IsCurrent);
 
     /// <param name="Patients">The pseudonyms of those who pay for new counts; null if nothing new leaves.</param>
     private sealed record Release(QuestionCounts? Counts, CohortBinding? Cohort, ImmutableArray<string>? Patients);

@@ -10,14 +10,26 @@ internal sealed record SiteQuestion(
 
     public DateTimeOffset Asked { get; init; }
 
-    /// <summary>Gets the noisy counts that have left for this question or an equal one; null for none.</summary>
+    /// <summary>Gets the noisy counts that have left for this question or an equal one; null for none, or if the data changed.</summary>
     public QuestionCounts? Stored { get; init; }
+
+    /// <summary>Gets when such counts first left, even if the data have changed since; null if none have.</summary>
+    public DateTimeOffset? StoredAt { get; init; }
+
+    /// <summary>Gets the cohort of those counts, or else of the study that the question updates; null for none.</summary>
+    public string? EarlierCohort { get; init; }
+
+    /// <summary>Says that the stored answer is out of date; null unless it is.</summary>
+    internal string? Change => Stored is null && StoredAt is { } date ? DescribeChange(date) : null;
 
     /// <summary>Gets the exact counts that wait for a decision; null for none.</summary>
     public CountedCohort? Counted { get; init; }
 
     /// <summary>Gets who has signed an answer that waits for a second person; null for nobody.</summary>
     public string? FirstSigner { get; init; }
+
+    public static string DescribeChange(DateTimeOffset answered) =>
+        $"The table or the slides have changed since this hospital's answer of {answered:d MMM yyyy}.";
 }
 
 /// <param name="Counts">The exact counts, which stay at the hospital.</param>

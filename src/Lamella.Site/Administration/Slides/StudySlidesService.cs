@@ -109,7 +109,7 @@ internal sealed class StudySlidesService(SiteHost host, QuestionService question
     {
         if (subject.Kind == SlidesSubject.Questions)
         {
-            var asked = await questions.ShowAsync(subject.Name);
+            var asked = await questions.FindAsync(subject.Name);
             return (asked.Question.Extraction, asked.Against);
         }
 

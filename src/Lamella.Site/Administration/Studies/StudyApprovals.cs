@@ -40,8 +40,9 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
 
         // Under differential privacy the sizes of the sets, and their noise, depend on the site's secret.
         var secret = study.Plan.Guarantee is null ? null : new StudySecrets(folder).Of(study.Study);
+        var trained = cohortService.GetTrained(study, site);
         var use = await cohortService.DescribeAsync(own, null,
-            new StudyUse(CohortService.JsonOf(study.Protocol), site, secret, TriesLeak: true) { Trained = cohortService.GetTrained(study) },
+            new StudyUse(CohortService.JsonOf(study.Protocol), site, secret, TriesLeak: true) { Trained = trained },
             cancellation);
         return new StudyReview
         {

@@ -1,0 +1,69 @@
+namespace Lamella.Coordinator.Console;
+
+/// <summary>Finds what waits for the people of the consortium, and what waits for hospitals.</summary>
+/// <param name="questions">The questions, the newest first.</param>
+internal sealed class ConsortiumTasks(FederationView view, List<ListedStudy> studies, List<QuestionState> questions, DateTimeOffset now)
+{
+    /// <summary>After so long, a researcher has evidently decided against a study.</summary>
+    private static readonly TimeSpan DraftPatience = TimeSpan.FromDays(30);
+
+    public IEnumerable<ConsortiumTask> ListForOperators()
+    {
+        foreach (var finding in view.Health.Where(finding => finding.Verdict == HealthVerdict.Fail))
+            yield return new ConsortiumTask("The coordinator has a problem", finding.Describe(), "See what to do", "#health");
+        foreach (var site in view.Waiting)
+            yield return new ConsortiumTask(site, "It has joined, and waits for admission.", "Admit it", "/hospitals");
+    }
+
+    public IEnumerable<ConsortiumTask> ListForResearchers()
+    {
+        foreach (var study in view.Studies.Where(study => study.Status is StudyStatus.Proposed or StudyStatus.Approved))
+        {
+            var declined = string.Join(", ", study.Sites.Where(site => site.DeclinedBecause is not null).Select(site => site.Site));
+            if (declined.Length > 0)
+                yield return new ConsortiumTask(study.Name, $"The study has not started, and was declined by {declined}.", "Read why",
+                    StudyPage.AddressOf(study.Study));
+        }
+
+        foreach (var asked in questions.DistinctBy(asked => asked.Question.Study).Where(AwaitsDraft))
+        {
+            var replies = $"{asked.CountAnswered()} of {asked.Question.Sites.Length} hospitals have replied to {asked.AskedBy}.";
+            yield return new ConsortiumTask(asked.Question.Title, $"{replies} You can draft the study.", "Read the answers",
+                AskingRoutes.AddressOf(asked.Hash));
+        }
+    }
+
+    public IEnumerable<(string Hospital, string What, string Address)> ListAwaitedHospitals()
+    {
+        foreach (var site in view.Invited)
+            yield return (site, "to join with its code", "/hospitals");
+        foreach (var study in view.Studies.Where(study => !study.IsOver))
+        {
+            foreach (var site in study.Sites.Where(site => IsAwaited(study, site)))
+                yield return (site.Site, $"{site.WhyNot ?? "is not connected"}: {study.Name}", StudyPage.AddressOf(study.Study));
+        }
+    }
+
+    private bool IsAwaited(StudyView study, StudySiteView site)
+    {
+        if (view.Sites.Any(member => member.Site == site.Site && member.Removal is not null))
+            return false;
+        if (site.WhyNot is null)
+            return !site.IsConnected;
+        return site.NeedsNewApproval || (site.DeclinedBecause is null && study.Status != StudyStatus.Running);
+    }
+
+    /// <summary>A draft keeps its question's title or name, by which its study is recognised.</summary>
+    private bool AwaitsDraft(QuestionState asked)
+    {
+        if (asked.CountedAt.IsEmpty)
+            return false;
+        var lastNews = DateTimeOffset.FromUnixTimeMilliseconds(asked.CountedAt.Values.Append(asked.Time).Max());
+        var later = studies.Where(listed => listed.Proposed.ToUnixTimeMilliseconds() >= asked.Time);
+        var isProposed = later.Any(listed => listed.Progress.Title == asked.Question.Title || listed.Study.Name == asked.Question.Study);
+        return !isProposed && now - lastNews < DraftPatience;
+    }
+}
+
+/// <param name="Action">The words of the button that leads to it.</param>
+internal sealed record ConsortiumTask(string Subject, string Reason, string Action, string Address);

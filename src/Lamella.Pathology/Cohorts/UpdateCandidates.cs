@@ -1,0 +1,35 @@
+namespace Lamella.Pathology;
+
+/// <summary>Decides which patients of a grown table take part in an update, and in the test of the earlier model (ADR 56).</summary>
+internal static class UpdateCandidates
+{
+    /// <param name="listEligible">Lists those of the candidates whom the study would take.</param>
+    public static List<string> Select(StudyProtocol protocol, List<string> candidates, EarlierPatients earlier,
+        Func<IEnumerable<string>> listEligible, List<string> notes)
+    {
+        if (earlier.Recorded is null)
+            notes.Add(EarlierPatients.Unknown);
+        if (protocol.IsEvaluation)
+        {
+            var others = candidates.FindAll(patient => !earlier.Contains(patient));
+            notes.Add($"Not tested, because they are not new: {Readable.Counted(candidates.Count - others.Count, "patient")}.");
+            return others;
+        }
+
+        // Differential privacy covers the difference between two studies, but only if no patient decides whether others take part.
+        if (protocol.Plan.Guarantee is not null)
+            return candidates;
+
+        var added = listEligible().Where(patient => !earlier.Contains(patient)).ToHashSet();
+        var count = $"New since the earlier study: {Readable.Counted(added.Count, "patient")}.";
+        if (added.Count == 0 || added.Count >= protocol.Reporting.MinimumCell)
+        {
+            notes.Add(count);
+            return candidates;
+        }
+
+        notes.Add($"{count} Fewer than {protocol.Reporting.MinimumCell} wait for a later update, because the difference between the "
+            + "two studies' results would describe them.");
+        return candidates.FindAll(patient => !added.Contains(patient));
+    }
+}
