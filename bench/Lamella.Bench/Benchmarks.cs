@@ -17,6 +17,7 @@ internal static class Benchmarks
         new CopiesBenchmark(), new TinyHospitalsBenchmark(),
         new PoisoningBenchmark(), new VerdictBenchmark(10_000), new TallyBenchmark(), new AnalysesBenchmark(), new ClaimsBenchmark(),
             new MapsBenchmark(),
+        new TissueBenchmark(),
             .. Rounds(new RealSizeOptions()),
         new SlowLineBenchmark(), new HundredSitesBenchmark(), new HostileFramesBenchmark(), new StrangersBenchmark(),
         new PageBenchmark(), new ConsolesBenchmark(), new RealSizeBenchmark(new RealSizeOptions()),

@@ -61,6 +61,10 @@ internal static class CoordinatorApi
             $"Cancel study {Readable.Hash(study)}", client =>
                 client.CancelAsync(study, request with { By = call.GetName() }, CancellationToken.None)))
             .Allow(Cancellers).WithSummary("Cancel a study.");
+        api.MapPost(TissueRoutes.Question, (string study, TissueRequest request, HttpContext call) => ActAsync(call,
+            $"Ask which tissue matters in study {Readable.Hash(study)}", client =>
+                client.AskTissueAsync(study, request with { By = call.GetName() }, CancellationToken.None)))
+            .Allow(Researcher).WithSummary("Ask the hospitals which tissue a study's model relies on.");
         api.MapPost("/studies/{study}/validation", (string study, ValidationRequest request, HttpContext call) => ActAsync(call,
             $"Propose a validation of study {Readable.Hash(study)}", _ => ExternalValidation.ProposeAsync(call, study, request),
             proposed => $"Study {proposed.Name} is proposed."))

@@ -52,6 +52,7 @@ public static class CoordinatorConsole
         var app = builder.BuildConsole(typeof(CoordinatorConsole).Assembly);
         app.MapUpdatePages();
         app.MapHospitals();
+        app.MapTissue();
         app.MapQuestionPages();
         app.MapStudies();
         app.MapCoordinatorApi();

@@ -45,30 +45,9 @@ internal static class StudyRoutes
         stewards.MapTissue();
     }
 
-    private static void MapTissue(this RouteGroupBuilder stewards)
-    {
-        stewards.MapPage<TissuePage>("/studies/{study}/tissue");
-        stewards.MapLive<TissueStanding>("/studies/{study}/tissue/live");
-        stewards.MapAct<TissuePage>("/studies/{study}/tissue", "Count the tissue of study {study}", async act =>
-        {
-            await act.Client.CountTissueAsync((await FindAsync(act)).Study, CancellationToken.None);
-            return new Done(AddressOf(act["study"]) + "/tissue", "Counting has started.") { IsPassing = true };
-        });
-        stewards.MapAct<TissuePage>("/studies/{study}/tissue/release", "Send the tissue counts of study {study}", async act =>
-        {
-            var study = await FindAsync(act);
-            var counted = await act.Client.GetTissueAsync(study.Study, CancellationToken.None);
-            if (counted is not { Job.Id: var id, Release.Counts: var counts } || id != act["job"])
-                throw new LamellaException(ErrorCodes.ReviewOutdated, "Nothing was signed: the tiles were counted again.",
-                    "Read the new counts.");
-            await act.Client.SendTissueAsync(study.Study, counts, CancellationToken.None);
-            return new Done(AddressOf(study.Study), $"The tissue counts of {study.Name} are signed and sent.");
-        }).RequireSignature(GetTitleAsync);
-    }
-
     private static async Task<SiteStudy> FindAsync(Act act) => (await act.Client.GetStudyAsync(act["study"], CancellationToken.None)).Study;
 
-    private static async Task<string> GetTitleAsync(Act act) => (await FindAsync(act)).ReadProtocol().Title;
+    public static async Task<string> GetTitleAsync(Act act) => (await FindAsync(act)).ReadProtocol().Title;
 
     private static async Task<Done> MapAsync(Act act)
     {

@@ -9,7 +9,7 @@ internal sealed record StudyTurn(string Words, string Tone, bool NeedsDecision =
 
     /// <summary>Gets whether a study asks for counts of tissue that the hospital's approval does not let leave.</summary>
     public static bool WithholdsTissue(StudyDetails details) =>
-        details.Study.Metrics.Contains(SiteMetrics.TileCounts) && details.Signed?.Metrics.Contains(SiteMetrics.TileCounts) is false;
+        details.Study.Tissue?.Obstacle?.Code == ErrorCodes.NotApproved;
 
     public static StudyTurn Of(SiteStudy study) => study switch
     {

@@ -98,13 +98,29 @@ public sealed class SiteAgent
     /// <exception cref="LamellaException">Approval or policy do not allow it.</exception>
     public void SubmitTileCounts(RunId run, TileCounts counts, Action register) => Answer((number, seen) =>
     {
-        var statement = new TilesReviewed(setup.Site, number, seen, run, counts);
-        if (rules.GetBlockingReason(View, statement) is var (code, reason))
-            throw new LamellaException(code, $"The counts of tiles were not sent: {reason}.",
-                "To allow it, list tile-counts under metrics in the site's policy.yaml, and approve the study with it.");
+        RequireTileCountsAllowed(run);
         register();
-        return statement;
+        return new TilesReviewed(setup.Site, number, seen, run, counts);
     });
+
+    /// <summary>Checks that counts about a run may leave. That does not depend on their numbers, so it is known before a review.</summary>
+    /// <exception cref="LamellaException">Approval or policy do not allow it.</exception>
+    internal void RequireTileCountsAllowed(RunId run)
+    {
+        var statement = new TilesReviewed(setup.Site, Number: 0, Head, run, new TileCounts(0, 0, null, []));
+        if (rules.GetBlockingReason(View, statement) is not { } refusal)
+            return;
+        var allow = new NextStep("Change the site's policy.yaml; it must list tile-counts under metrics.")
+        {
+            OnPage = "An administrator can allow them on the page Policy.",
+        };
+        var approve = new NextStep("Approve the study again, with these counts", "site approve", "--help")
+        {
+            OnPage = "A data steward can choose 'Decide again' on the study's page.",
+        };
+        throw new LamellaException(refusal.Code, $"Counts of tissue cannot be sent: {refusal.Reason}.",
+            refusal.Code == ErrorCodes.PolicyRefused ? allow : approve);
+    }
 
     /// <summary>Answers a question with noisy counts, or declines it with a reason.</summary>
     /// <param name="book">Books the counts against the privacy budget, before they can leave.</param>

@@ -3,6 +3,8 @@ namespace Lamella.Viewer;
 /// <summary>Draws a study's tiles once for all readers, and stores each reader's answers beside the key, which they never get.</summary>
 internal sealed class BlindReviews(ViewerWorkers workers, LocalClient site)
 {
+    private const string Reload = "Reload the page.";
+
     private readonly Preparations<TileReviewFolder> drawn = new(maxCount: 100);
     private readonly Lock saving = new();
 
@@ -10,11 +12,8 @@ internal sealed class BlindReviews(ViewerWorkers workers, LocalClient site)
     public Preparation<TileReviewFolder> Prepare(ViewerWork work) => drawn.Get(work.Study, async progress =>
     {
         var review = FolderOf(work);
-        if (File.Exists(Path.Combine(review.Readers, TileReviewFolder.Index)))
-            return review;
-        var job = await site.GetTilesJobAsync(work.Study, CancellationToken.None) with { Scratch = work.Job.Scratch };
-        DurableFile.CreatePrivateFolder(job.Output);
-        await workers.RunAsync(work, "tiles", job, result => result.Tiles, progress, CancellationToken.None);
+        if (!review.IsDrawn)
+            await DrawAsync(work, progress);
         return review;
     });
 
@@ -24,7 +23,9 @@ internal sealed class BlindReviews(ViewerWorkers workers, LocalClient site)
         using var file = OpenFile(review, TileReviewFolder.Index);
         var script = new StreamReader(file).ReadToEnd();
         var tiles = JsonElement.Parse(script[(script.IndexOf('(') + 1)..script.LastIndexOf(')')]);
-        return new { tiles, reader, answers = review.Find(reader)?.Answers.TakeWhile(answer => answer is not null) ?? [] };
+        var own = review.Find(reader);
+        var answers = own?.Answers.TakeWhile(answer => answer is not null) ?? [];
+        return new { tiles, reader, answers, isUnblinded = own?.Proposals is not null };
     }
 
     /// <exception cref="LamellaException">The review has no such picture.</exception>
@@ -33,14 +34,61 @@ internal sealed class BlindReviews(ViewerWorkers workers, LocalClient site)
             : throw Problems.CreateNotFound();
 
     /// <summary>Stores a reader's answers durably.</summary>
-    /// <exception cref="LamellaException">They belong to other tiles.</exception>
-    public void Save(ViewerWork work, TileAnswers answers)
+    /// <param name="expected">The numbers of answers of which the page believes one to be stored; null if it does not say.</param>
+    /// <exception cref="LamellaException">They belong to other tiles, are final, or would replace those of another page.</exception>
+    public void Save(ViewerWork work, TileAnswers answers, string[]? expected)
     {
         lock (saving)
+        {
+            var stored = FolderOf(work).Find(answers.Reader);
+            if (stored?.Proposals is not null)
+                throw new LamellaException(ErrorCodes.RequestRefused, "Your answers are final, because you have seen the galleries.",
+                    Reload);
+            if (expected is not null && !expected.Contains($"{stored?.Named ?? 0}"))
+                throw new LamellaException(ErrorCodes.ReviewOutdated, "You have continued this review in another window.", Reload);
             FolderOf(work).Save(answers);
+        }
     }
 
-    private static TileReviewFolder FolderOf(ViewerWork work) => new(ViewerWork.ReviewIn(work.Job.Output));
+    /// <summary>Makes a reader's answers final, so that the galleries cannot sway them, and stores the proposed patterns.</summary>
+    /// <param name="patterns">Null keeps the stored ones.</param>
+    /// <exception cref="LamellaException">The reader has not named all tiles, or a pattern is invalid.</exception>
+    public void Unblind(ViewerWork work, string reader, ImmutableArray<string>? patterns)
+    {
+        if (!TissueKinds.AreProposals(patterns))
+            throw new LamellaException(ErrorCodes.UsageWrong, "A proposal is invalid.",
+                $"Give at most {TissueKinds.MaxCount} names. Each has {TissueKinds.NameRule}.");
+        lock (saving)
+        {
+            var stored = FolderOf(work).Find(reader);
+            if (stored is null || stored.Named < stored.Answers.Length)
+                throw CreateUnfinished();
+            FolderOf(work).Save(stored with { Proposals = patterns ?? stored.Proposals ?? [] });
+        }
+    }
+
+    public static LamellaException CreateUnfinished() => new(ErrorCodes.RequestRefused,
+        "The galleries show which tiles are decisive, so they follow the blinded review.",
+            "Name all tiles, then choose 'See the galleries'.");
+
+    public static TileReviewFolder FolderOf(ViewerWork work) => new(ViewerWork.ReviewIn(work.Job.Output));
+
+    private async Task DrawAsync(ViewerWork work, Action<JobProgress> progress)
+    {
+        var place = ViewerWork.ReviewIn(work.Job.Output);
+        DurableFile.CreatePrivateFolder(place);
+        try
+        {
+            var job = await site.GetTilesJobAsync(work.Study, CancellationToken.None) with { Scratch = work.Job.Scratch };
+            await workers.RunAsync(work, "tiles", job, result => result.Tiles, progress, CancellationToken.None);
+        }
+        catch (LamellaException fault) when (fault.Code is ErrorCodes.CohortEmpty or ErrorCodes.UsageWrong)
+        {
+            // The hospital lacks the patients or the slides. The console then says so, and stops asking pathologists.
+            JsonFile.Replace(TissueTask.FailureIn(place), LocalFault.Of(fault));
+            throw;
+        }
+    }
 
     /// <summary>Opens a file that a worker wrote, unless a link leads out of the readers' folder.</summary>
     private static FileStream OpenFile(TileReviewFolder review, string name) =>

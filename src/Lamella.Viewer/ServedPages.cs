@@ -12,7 +12,7 @@ internal static partial class ServedPages
 
     public static string Cases { get; } = Read(CasesJob.Page, CaseBookFiles.Index, "served.js", "region-drawing.js", "served-cases.js");
 
-    public static string Review { get; } = Read("review.html", TileReviewFolder.Index, "served.js", "served-review.js");
+    public static string Review { get; } = Read("review.html", TileReviewFolder.Index, "served.js", "answer-saver.js", "served-review.js");
 
     public static IResult Show(HttpContext call, string page)
     {

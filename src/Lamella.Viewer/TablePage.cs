@@ -3,7 +3,7 @@ using static Lamella.Evidence.Html;
 
 namespace Lamella.Viewer;
 
-/// <summary>Frames a page of the viewer that needs no script.</summary>
+/// <summary>Frames a page that the viewer writes itself.</summary>
 internal static class TablePage
 {
     public static byte[] Write(string title, XElement main)

@@ -9,7 +9,9 @@ namespace Lamella.Viewer;
 /// </summary>
 internal static class ViewerRoutes
 {
-    private const string ConsoleClaim = "console", Jpeg = "image/jpeg";
+    public const string Jpeg = "image/jpeg";
+
+    private const string ConsoleClaim = "console";
 
     /// <summary>Maximum number of coordinates in a region's outline.</summary>
     private const int MaxOutline = 4000;
@@ -25,17 +27,7 @@ internal static class ViewerRoutes
         inside.MapGroup("/predictions/{prediction}").MapPrediction();
         var study = inside.MapGroup("/studies/{study}");
         study.MapCases();
-        study.MapGet("/review", (HttpContext call) => ServedPages.Show(call, ServedPages.Review));
-        study.MapGet("/review.json", async (HttpContext call, BlindReviews reviews) =>
-            await AnswerAsync(reviews.Prepare(await FindAsync(call)), review =>
-                Results.Json(BlindReviews.Describe(review, call.GetName()))));
-        study.MapGet("/tiles/{name}.jpg", async (HttpContext call, string name) =>
-            Results.Stream(BlindReviews.OpenPicture(await FindAsync(call), name), Jpeg));
-        study.MapPost("/answers", async (HttpContext call, TileAnswers answers, BlindReviews reviews) =>
-        {
-            reviews.Save(await FindAsync(call), answers with { Reader = call.GetName() });
-            return true;
-        });
+        study.MapReview();
     }
 
     private static void MapPrediction(this RouteGroupBuilder prediction)
@@ -96,7 +88,7 @@ internal static class ViewerRoutes
         return Results.LocalRedirect(visit.Page);
     }
 
-    private static Task<ViewerWork> FindAsync(HttpContext call) => call.GetRouteValue("prediction") is string id
+    public static Task<ViewerWork> FindAsync(HttpContext call) => call.GetRouteValue("prediction") is string id
         ? call.GetClient().GetPredictionWorkAsync(id, call.RequestAborted)
         : call.GetClient().GetViewerWorkAsync(call.GetValue("study"), call.RequestAborted);
 
@@ -122,7 +114,7 @@ internal static class ViewerRoutes
     }
 
     /// <summary>Answers with the result of work; while it runs, with 202 and how far it is.</summary>
-    private static async Task<IResult> AnswerAsync<T>(Preparation<T> preparation, Func<T, IResult> answer) =>
+    public static async Task<IResult> AnswerAsync<T>(Preparation<T> preparation, Func<T, IResult> answer) =>
         await Task.WhenAny(preparation.Work, Task.Delay(TimeSpan.FromMilliseconds(400))) == preparation.Work
             ? answer(await preparation.Work)
             : Results.Accepted(value: preparation.Progress ?? new JobProgress(0, 1));

@@ -74,8 +74,7 @@ internal sealed class DemoFederation : IAsyncDisposable
         var read = (await type(cancellation, ["site", "review", place, study.Study, "--cohort", Cohort, "--out",
             Path.Combine(folder.Dossiers, site.Value, study.Study == protocol.Study ? "" : study.Study)])).Split('\n')[0];
         await type(cancellation,
-            ["site", "approve", place, study.Study, "--cohort", Cohort, "--by", by, "--role", role, "--yes", "--dossier", read,
-                .. asked.Metrics.Intersect([SiteMetrics.TileCounts]).SelectMany(m => new[] { "--without", m })]);
+            ["site", "approve", place, study.Study, "--cohort", Cohort, "--by", by, "--role", role, "--yes", "--dossier", read]);
         if (!IsFirst(site))
             terminal.Show($"{site}: same steps: cohort added, study checked, dossier written, study approved");
     }

@@ -30,30 +30,36 @@ internal static class DemoVerb
         CancellationToken cancellation, bool staysOpen = false)
     {
         var terminal = new DemoTerminal(isVerbose ? TextWriter.Synchronized(output) : TextWriter.Null);
-        output.WriteLine("1/6  Painting slides for four fictional hospitals (all data are synthetic)");
+        output.WriteLine("1/7  Painting slides for four fictional hospitals (all data are synthetic)");
         var hospitals = SyntheticConsortium.Write(folder.Data, data, cancellationToken: cancellation);
 
-        output.WriteLine("2/6  Extracting feature bags from the slides at each hospital, with the built-in encoder");
+        output.WriteLine("2/7  Extracting feature bags from the slides at each hospital, with the built-in encoder");
         await Task.WhenAll(hospitals.Select(h => Task.Run(() => terminal.Show(DemoHospital.Extract(h, cancellation)), cancellation)));
 
-        output.WriteLine("3/6  Starting a coordinator and four sites, each in its own process, connected by mutual TLS");
+        output.WriteLine("3/7  Starting a coordinator and four sites, each in its own process, connected by mutual TLS");
         var protocol = folder.ReadProtocol();
         await using var federation = await DemoFederation.StartAsync(folder, protocol, terminal, cancellation);
         if (ConfinedWorker.DescribeLack("The demo continues without it, because its data are synthetic.") is { } lack)
             output.WriteLine($"     {lack}");
 
-        output.WriteLine("4/6  Proposing the study; each hospital checks it against its starting policy, and approves it");
+        output.WriteLine("4/7  Proposing the study; each hospital checks it against its starting policy, and approves it");
         terminal.Show("(Birch's table uses Windows-1252, semicolons, decimal commas, and its own columns and codes; its map.yaml "
             + "translates them)");
         await federation.ProposeAsync(folder.Protocol, Purpose, People, cancellation);
         await ApproveAsync(protocol, hospitals);
 
-        output.WriteLine("5/6  Training together: a model on clinical data, a regression on pooled tiles, an attention network");
+        output.WriteLine("5/7  Training together: a model on clinical data, a regression on pooled tiles, an attention network");
         await federation.FollowAsync(cancellation);
+
+        output.WriteLine("6/7  Naming the tissue of decisive tiles, from the painter's own labels; no person reads them");
+
+        // In the consoles, the last hospital's review is left to the visitor.
+        var reviewing = staysOpen ? hospitals.SkipLast(1) : hospitals;
+        await new DemoTissue(folder, federation, data, terminal).ReviewAsync([.. reviewing], cancellation);
 
         if (staysOpen)
         {
-            output.WriteLine("6/6  Proposing a second study, asking a question, and starting the consoles");
+            output.WriteLine("7/7  Proposing a second study, asking a question, and starting the consoles");
             var file = folder.WriteWaitingStudy();
             var second = ProtocolReader.ReadOrThrow(file);
             await federation.ProposeAsync(file, "To try an approval in the browser.", People, cancellation);
@@ -63,7 +69,7 @@ internal static class DemoVerb
             return;
         }
 
-        output.WriteLine("6/6  Verifying the ledger and each hospital's egress log, and drawing maps");
+        output.WriteLine("7/7  Verifying the ledger and each hospital's egress log, and drawing maps");
         await federation.EndAsync(cancellation);
         Prove(folder, federation.CheckEgress(), terminal);
         var shown = hospitals[^1].Id;
@@ -103,7 +109,7 @@ internal static class DemoVerb
         terminal.Show("Refute a map: draw a region in QuPath, export it as GeoJSON into a folder, and add --without FOLDER to this:");
         terminal.Show($"  ./lamella explain {results} --data {data} --site {shown} --out cases");
         terminal.Show(
-            $"Name the tissue that decides: ./lamella review-tiles make {results} --data {data} --site {hospital.Id} --out tiles");
+            $"Name the tissue yourself: ./lamella review-tiles make {results} --data {data} --site {hospital.Id} --out tiles");
         terminal.Show(
             $"Ledger: {Path.Combine(folder.FullName, StudyDownload.Ledger)}; egress logs: {folder.Egress}; dossiers: {folder.Dossiers}");
         terminal.Show($"Slides: {DemoHospital.PageOf(hospital)} (each hospital has such a page)");

@@ -22,12 +22,12 @@ internal static class ReviewTilesVerb
             Description = "Empty folder for the readers' page and its key. It has tissue and stays at the hospital.",
             Required = true
         };
-        var patients = Number("--patients", "Maximum number of patients, drawn at random.", TilesJob.UsualPatients);
+        var patients = Number("--patients", "Maximum number of patients, from both ends of the predictions.", TilesJob.DefaultPatients);
         var tiles = Number("--tiles",
-            "Maximum number of a patient's tiles that raise, and that lower, the result most; as many are random.",
-            TilesJob.UsualTiles);
+            "Maximum number of a patient's decisive tiles; as many are random.",
+            TilesJob.DefaultTiles);
         var (unconfined, policy) = (ConfinedWorker.CreateOption(), new PolicyOption());
-        var command = new Command("make", "Draw tiles, and write the page on which readers name their tissue.")
+        var command = new Command("make", $"Draw {TissueQuestion.Tiles} tiles, and write the page on which readers name their tissue.")
         {
             results, data, site, deployed, output, patients, tiles, unconfined, policy
         };
@@ -54,6 +54,7 @@ internal static class ReviewTilesVerb
             text.WriteLine($"Page: {page}");
             text.WriteLine($"Give readers the folder {Path.GetDirectoryName(page)} only: key.json beside it tells which tile is which.");
             text.WriteLine($"Add the files that the page saves: ./lamella review-tiles import {ShellWord.Quote(place)} FILE");
+            text.WriteLine($"Only after that, show readers the galleries of decisive tiles: {new TileReviewFolder(place).GalleriesPage}");
 
             string? FullPath(Option<string?> option) => parsed.GetValue(option) is { } path ? Path.GetFullPath(path) : null;
         }, cancellation));
@@ -80,7 +81,7 @@ internal static class ReviewTilesVerb
             foreach (var imported in new TileReviewFolder(place).Import(parsed.GetRequiredValue(answers)))
             {
                 parsed.InvocationConfiguration.Output.WriteLine($"{EventDescriber.Plain(imported.Reader)}: "
-                    + $"{imported.Answers.Count(a => a is not null)} of {imported.Answers.Length} tiles");
+                    + $"{imported.Named} of {imported.Answers.Length} tiles");
             }
 
             var job = await StudyTiles.Read(place).CreateJobAsync(place, cancellation);

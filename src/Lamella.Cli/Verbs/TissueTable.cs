@@ -21,21 +21,9 @@ internal static class TissueTable
         {
             output.WriteLine($"{reading.Key.Site}: {reading.Tiles.Count} of {reading.Key.Tiles.Length} tiles of {counts.Patients} patients,"
                 + $" {reading.Readers.Length} {(reading.Readers.Length == 1 ? "reader" : "readers")}{Describe(reading.Agreement)}");
-            var table = new Table().AddColumns("tissue", "raise", "lower", "random", "raise : random", "p", "lower : random", "p");
+            var table = new Table().AddColumns("tissue", "raise", "lower", "random");
             foreach (var category in counts.Categories)
-                table.AddRow([category.Name, Number(category.For), Number(category.Against), Number(category.Random),
-                    .. Compare(counts.TableOf(category.Name, isHigh: true)!), .. Compare(counts.TableOf(category.Name, isHigh: false)!)]);
-
-            Write(table, output);
-        }
-
-        if (readings.Count > 1)
-        {
-            output.WriteLine($"All {readings.Count} hospitals:");
-            var table = new Table().AddColumns("tissue", "raise", "lower", "random", "raise : random", "lower : random");
-            foreach (var tissue in TissueResult.Of(key.Categories, hospitals))
-                table.AddRow(tissue.Category, Percent(tissue.High.Share), Percent(tissue.Low.Share), Percent(tissue.Random),
-                    Describe(tissue.High.Odds), Describe(tissue.Low.Odds));
+                table.AddRow(category.Name, Number(category.For), Number(category.Against), Number(category.Random));
             Write(table, output);
         }
 
@@ -52,14 +40,24 @@ internal static class TissueTable
             output.WriteLine("change without tissue that says nothing itself.");
         }
 
-        output.WriteLine("raise, lower: tiles that raise or lower the result most. raise : random: odds ratio with 95 % interval.");
-        output.WriteLine("Above 1, these tiles show the tissue more often than random ones. Intervals are wider where tiles of a");
-        output.WriteLine("patient are alike, and p, by Fisher's exact test, is larger there.");
-        output.WriteLine(TissueChance.Describe(TissueResult.Of(key.Categories, hospitals).Count));
+        if (readings.Count > 1)
+            output.WriteLine($"All {readings.Count} hospitals:");
+        var reviews = readings.Zip(hospitals, (reading, counts) => new SiteTiles(reading.Key.Site, counts));
+        WriteConclusion(TissueRanking.Rank(key.Categories, [.. reviews]), output);
     }
 
-    private static string[] Compare(TwoByTwo table) => OddsRatio.Of(table) is not { } odds ? ["-", "-"]
-        : [Describe(odds), TissueChance.GetProbability(table) is var p and >= 0.0001 ? p.ToString("0.0000") : "< .0001"];
+    private static void WriteConclusion(ImmutableArray<TissueEffect> effects, TextWriter output)
+    {
+        var table = new Table().AddColumns("tissue", "direction", "more of 100 decisive tiles than expected", "verdict");
+        foreach (var effect in effects)
+        {
+            var verdict = effect.IsShown ? "shown" : "not shown";
+            table.AddRow(effect.Tissue, effect.Raises ? "raises" : "lowers", TissueAnswer.Show(effect.Excess), verdict);
+        }
+
+        Write(table, output);
+        output.WriteLine(TissueAnswer.Conclude(effects, "the prediction"));
+    }
 
     private static string Percent(double share) => double.IsNaN(share) ? "-" : $"{100 * share:0} %";
 
@@ -69,9 +67,6 @@ internal static class TissueTable
         : $", kappa {known.Kappa:0.00} ({known.Interval.Low:0.00} to {known.Interval.High:0.00})";
 
     private static string Describe(MeanInterval change) => $"{change.Mean:0.00} ({change.Low:0.00} to {change.High:0.00})";
-
-    private static string Describe(OddsRatio? odds) => odds is not { } known ? "-"
-        : $"{known.Value:0.##} ({known.Interval.Low:0.##} to {known.Interval.High:0.##})";
 
     private static void Write(Table table, TextWriter output)
     {

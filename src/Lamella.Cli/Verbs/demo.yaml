@@ -6,7 +6,7 @@ question: >-
   Can four hospitals tell at diagnosis, from a slide and a small clinical table, who will respond to treatment, better together than each alone?
 caution: >-
   Slides, tables and outcomes are generated: painted tissue with planted lesions, in which responders have a small focus of lymphocytes.
-  The figures show how the product works and say nothing about patients.
+  The tissue review uses the painter's own labels. The figures show how the product works and say nothing about patients.
 runs: deployed
 seeds: [1]
 sites:

@@ -143,6 +143,21 @@ internal sealed class CoordinatorAdministration(
         log.StudyCancelled(found.Protocol.Study, by, account, reason);
     });
 
+    /// <summary>Asks the hospitals of a study which tissue its model relies on.</summary>
+    /// <exception cref="LamellaException">The study cannot get the question, or the kinds of tissue are invalid.</exception>
+    internal Task<bool> AskTissueAsync(string study, TissueRequest request, string account) => DoAsync(coordinator =>
+    {
+        var found = FederationViews.Find(coordinator.State, study);
+        if (TileReviewRules.GetBlockingReason(coordinator.State, found) is { } obstacle)
+            throw new LamellaException(ErrorCodes.RequestRefused, obstacle, "Choose another study with slides.");
+        var kinds = request.Kinds ?? TissueKinds.Offer(found.Protocol);
+        var asked = new TissueAsked(found.Study, kinds, RequireText(request.By, "name")) { Class = request.Class };
+        if (TileReviewRules.GetRejectionReason(coordinator.State, found, asked) is { } fault)
+            throw new LamellaException(ErrorCodes.UsageWrong, fault, "Correct that, then ask again.");
+        coordinator.Ask(asked);
+        log.TissueAsked(found.Protocol.Study, asked.AskedBy, account);
+    });
+
     /// <summary>Exports the ledger as text; the caller disposes the stream, which deletes its file.</summary>
     public Task<Stream> ExportLedgerAsync() => LedgerText.ExportAsync(folder.NewExport(), host.ReadLedgerAsync);
 

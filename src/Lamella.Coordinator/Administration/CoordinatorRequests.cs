@@ -22,6 +22,9 @@ internal static class CoordinatorRequests
     public static Task<StudyView> ProposeAsync(this LocalClient client, ProposalRequest request, CancellationToken cancellation) =>
         client.PostAsync<StudyView>("studies", request, cancellation);
 
+    public static Task<bool> AskTissueAsync(this LocalClient client, string study, TissueRequest request, CancellationToken cancellation) =>
+        client.PostAsync<bool>(RouteOf(study, "/tissue"), request, cancellation);
+
     public static Task<bool> CancelAsync(this LocalClient client, string study, CancelRequest request, CancellationToken cancellation) =>
         client.PostAsync<bool>(RouteOf(study, "/cancellation"), request, cancellation);
 

@@ -40,6 +40,7 @@ internal sealed class RoundHistory(IBlobStore blobs) : ILedgerListener
         var isMoving = view.Status == StudyStatus.Running && study.Runs.All(run => state.RunOf(run).Phase != RunPhase.Waiting);
         return new StudyProgress(view, study.Protocol.Title, recorded, isMoving ? EstimateSecondsLeft(view, recorded) : null, edition)
         {
+            Tissue = TissueView.Of(state, study),
             TrainingSites = [.. study.TrainingSites.Select(site => site.Value)],
             IsSettled = view.IsOver && (view.IsScored
                 || now - recorded.Select(run =>

@@ -6,6 +6,9 @@ namespace Lamella.Coordinator;
 /// <param name="Edition">Changes whenever the study's report would.</param>
 internal sealed record StudyProgress(StudyView Study, string Title, IReadOnlyList<RunProgress> Runs, double? SecondsLeft, string Edition)
 {
+    /// <summary>Gets the study's question about tissue; null if it cannot have one.</summary>
+    public TissueView? Tissue { get; init; }
+
     /// <summary>Gets the hospitals that train; the others only test.</summary>
     public IReadOnlyList<string> TrainingSites { get; init; } = [];
 

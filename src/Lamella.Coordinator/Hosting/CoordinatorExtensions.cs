@@ -66,6 +66,9 @@ public static class CoordinatorExtensions
         routes.MapPost("/studies/{study}/cancellation",
             (string study, CancelRequest request, CoordinatorAdministration people, HttpContext call) =>
             people.CancelAsync(study, request, LocalCaller.AccountOf(call)));
+        routes.MapPost("/studies/{study}/tissue",
+            (string study, TissueRequest request, CoordinatorAdministration people, HttpContext call) =>
+            people.AskTissueAsync(study, request, LocalCaller.AccountOf(call)));
         routes.MapGet("/ledger",
             async (CoordinatorAdministration people) => Results.Stream(await people.ExportLedgerAsync()));
         routes.MapGet("/studies/{study}/passport",

@@ -80,6 +80,9 @@ internal static partial class CoordinatorLog
     [LoggerMessage(2035, LogLevel.Information, "Question {Question} was asked by {Person} (account {Account}).")]
     public static partial void QuestionAsked(this ILogger log, LogText question, LogText person, LogText account);
 
+    [LoggerMessage(2039, LogLevel.Information, "Study {Study}: {Person} asked which tissue matters (account {Account}).")]
+    public static partial void TissueAsked(this ILogger log, LogText study, LogText person, LogText account);
+
     [LoggerMessage(2036, LogLevel.Information, "The encoder {Encoder} was shared by account {Account}.")]
     public static partial void EncoderShared(this ILogger log, LogText encoder, LogText account);
 

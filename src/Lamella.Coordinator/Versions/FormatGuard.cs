@@ -63,7 +63,7 @@ internal sealed class FormatGuard(KnownPrograms programs, CoordinatorFolder fold
     {
         var names = format.Names.Where(n => outdated.Exists(s => n.Value > s.Program.Format && !HasMet(s.Program, n.Value, format.Study)))
             .Select(n => n.Key);
-        var request = e switch { StudyProposed => "The proposal", QuestionAsked => "The question", _ => null };
+        var request = e switch { StudyProposed => "The proposal", QuestionAsked or TissueAsked => "The question", _ => null };
         var assumption = outdated.Where(s => !s.Program.CanSkip && format.Number <= KnownProgram.MaxUnreportedFormat)
             .Select(s => " A site whose './lamella site --help' lists review-tiles needs no upgrade for this; any other would stop. Ask, "
                 + "and record each such site, for example: "

@@ -50,6 +50,24 @@ public static class SyntheticConsortium
         return sites;
     }
 
+    /// <summary>Gets the plans from which a hospital's slides are painted, by the patient's id.</summary>
+    internal static Dictionary<string, TissuePlan> ListPlans(SyntheticOptions options, string site)
+    {
+        var hospital = HospitalProfile.All.First(profile => profile.Id == site);
+        var patients = Enumerable.Range(0, options.PatientsPerSite).Select(number => SyntheticPatient.Draw(options, hospital, number));
+        return patients.Index().ToDictionary(entry => entry.Item.Id, entry => Plan(options, hospital, entry.Item, entry.Index, out _));
+    }
+
+    /// <param name="stream">The slide's random stream, after the draws of the plan.</param>
+    private static TissuePlan Plan(SyntheticOptions options, HospitalProfile hospital, SyntheticPatient patient, int number,
+        out RandomStream stream)
+    {
+        stream = new RandomStream(options.Seed, hospital.Id + "/slides", Purposes.Synthetic, (ulong)number);
+        var width = (int)(options.SlideWidth * (0.85 + (0.3 * stream.NextDouble())));
+        var plan = TissuePlan.Draw(ref stream, width, width * 4 / 5, TissueShare, patient.LesionShare);
+        return options.HasFocalPattern ? plan.WithFocalPattern(patient.HasFocus) : plan;
+    }
+
     private static void WriteSite(HospitalProfile hospital, SyntheticSite site, SyntheticOptions options, Action slideDone,
         CancellationToken cancellationToken)
     {
@@ -72,16 +90,12 @@ public static class SyntheticConsortium
     private static void PaintSlide(SyntheticSite site, SyntheticOptions options, HospitalProfile hospital, SyntheticPatient patient,
         int number, CancellationToken cancellationToken)
     {
-        var stream = new RandomStream(options.Seed, hospital.Id + "/slides", Purposes.Synthetic, (ulong)number);
-        var width = (int)(options.SlideWidth * (0.85 + (0.3 * stream.NextDouble())));
-        var plan = TissuePlan.Draw(ref stream, width, width * 4 / 5, TissueShare, patient.LesionShare);
-        if (options.HasFocalPattern)
-            plan = plan.WithFocalPattern(patient.HasFocus);
+        var plan = Plan(options, hospital, patient, number, out var stream);
         var slide = new BuiltSlide(Path.Combine(site.SlideFolder, patient.Slide + ".tif"),
             Path.Combine(site.TruthFolder, patient.Slide + ".geojson"), patient.Id, Positive: true);
 
         PaintedSlideBuilder.Paint(slide, hospital.WithStainOf(ref stream, options.StainVariation, patient.Response), plan,
-            new PyramidOptions { MicronsPerPixel = MicronsPerPixel, Levels = LevelsOf(width) }, MicronsPerPixel, cancellationToken);
+            new PyramidOptions { MicronsPerPixel = MicronsPerPixel, Levels = LevelsOf(plan.Width) }, MicronsPerPixel, cancellationToken);
     }
 
     /// <summary>Gets the number of levels; small slides need one only, which makes them faster to write and to check.</summary>

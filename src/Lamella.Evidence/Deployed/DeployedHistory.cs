@@ -25,8 +25,7 @@ internal sealed class DeployedHistory
         answered = whole.answered;
         proposed = whole.proposed;
         Runs = [.. whole.Runs.Where(r => model.Strategies.Any(s => s.Name == r.Strategy))];
-        var others = whole.Study.TileReviews.Where(t => Runs.All(r => r.State.Run != t.Value.Run)).Select(t => t.Key);
-        Study = whole.Study with { Protocol = model, TileReviews = whole.Study.TileReviews.RemoveRange(others) };
+        Study = whole.Study with { Protocol = model };
     }
 
     /// <summary>Gets the federation's state at the end of the ledger.</summary>

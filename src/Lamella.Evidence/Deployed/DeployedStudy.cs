@@ -47,9 +47,32 @@ public static class DeployedStudy
     /// <summary>Gets a name that changes whenever the study's report would.</summary>
     internal static string EditionOf(FederationState state, StudyState study) =>
         $"{study.Runs.Max(run => state.RunOf(run).EndIndex)}-{study.Runs.Sum(run => state.RunOf(run).Scores.Length)}-"
-        + $"{study.TileReviews.Count}-{study.Answers.Values.Sum(answer => answer.Number)}";
+        + $"{study.TileReviews.Count + (study.AskedTissue is null ? 0 : 1)}-{study.Answers.Values.Sum(answer => answer.Number)}";
 
-    private static IReadOnlyList<ModelReport> DescribeModels(DeployedHistory whole, string command, bool provesIdentity) =>
+    private static List<ModelReport> DescribeModels(DeployedHistory whole, string command, bool provesIdentity) =>
+        [.. CompareModels(whole, command, provesIdentity).Select(model => AddTissue(whole, model))];
+
+    /// <summary>Adds the tile review to the report of the reviewed model, and to the study's main report.</summary>
+    private static ModelReport AddTissue(DeployedHistory whole, ModelReport model)
+    {
+        var study = whole.Study;
+        if (TissueQuestion.FindRun(whole.State, study)?.Run is not { } run)
+            return model;
+        var isReviewed = model.Report.Protocol.Strategies.Any(strategy => strategy.Name == run.Strategy);
+        if (!isReviewed && !model.IsPrimary)
+            return model;
+        var reviews = study.TileReviews.Values.Where(review => review.Run == run);
+        var report = model.Report with
+        {
+            TileReviews = [.. reviews.Select(review => new SiteTiles(review.Site, review.Counts))],
+            CanAskTissue = study.Cancellation is null && TissueQuestion.ReadsTiles(study.Protocol.ForModel(run.Strategy)),
+            TissueQuestion = TissueQuestion.Of(study),
+            ReviewedModel = isReviewed ? null : run.Strategy,
+        };
+        return model with { Report = report };
+    }
+
+    private static IReadOnlyList<ModelReport> CompareModels(DeployedHistory whole, string command, bool provesIdentity) =>
         ModelComparer.Compare(whole.Study.Protocol,
         [
             .. whole.EachModel().Select(history => new ModelReport(Describe(history, command, provesIdentity), RunsOf(history))
@@ -78,7 +101,6 @@ public static class DeployedStudy
             Sites = [.. history.Study.Protocol.Sites.OrderBy(s => s.Id).Select(s => Site(history, s))],
             Curves = [.. history.Runs.SelectMany(r => r.Rounds.Where(o => o.Round > 0)
                 .Select(o => new LearningCurvePoint(ArmNames.Federated, r.Strategy, r.Seed, o.Round, o.Loss, o.HoldoutLoss)))],
-            TileReviews = [.. history.Study.TileReviews.Values.Select(r => new SiteTiles(r.Site, r.Counts))],
             RerunCommand = command,
             DroppedColumns = [.. history.Runs.SelectMany(r => r.State.Masks?.Dropped ?? []).Distinct()],
             SummedPatients = history.Study.Runs.Select(run => history.State.RunOf(run).Masks?.Patients ?? [])

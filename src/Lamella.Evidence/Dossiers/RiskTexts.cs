@@ -42,8 +42,8 @@ internal static class RiskTexts
         ]);
         if (protocol.Reporting.TileCategories is not null)
             risks.Add(new DossierLine("Counts of tissue are shared", "If pathologists at the hospital name the tissue of tiles, counts "
-                + "leave, and means of how results change without a tissue. Counts of fewer patients than the smallest cell are "
-                + "rounded, and means of so few stay at the hospital. Together with those of a second study, counts could tell one "
+                + "leave once a data steward has signed them. Counts of fewer patients than the smallest cell are "
+                + "rounded. Together with those of a second study, counts could tell one "
                 + "patient's tissue, so each patient is counted for one study only. All stay in every copy of the ledger."));
         risks.Add(new DossierLine("The number of test patients is shared", "Each result states on how many patients it rests, whatever the "
             + "hospital's policy says about counts."));

@@ -16,6 +16,7 @@ public static class EventDescriber
         StudyProposed x => $"{x.ProposedBy} proposes study {Short(x.Study)} for: "
             + $"{x.Purpose.TrimEnd('.')}.{(x.Metrics.IsEmpty ? "" : $" Metrics requested: {List(x.Metrics)}.")}",
         QuestionAsked x => $"{x.AskedBy} asks question {Short(x.Study)} for: {x.Purpose.TrimEnd('.')}.",
+        TissueAsked x => $"{x.AskedBy} asks which tissue the model of study {Short(x.Study)} relies on: {string.Join(", ", x.Kinds)}",
         StudyCancelled x => $"{x.CancelledBy} cancels study {Short(x.Study)}: {x.Reason}",
         SiteStatement x => Statement(x),
         RunQueued or RunOpened or RunWaiting or RunContinued or RunEnded => Run(e),

@@ -7,7 +7,7 @@ internal sealed record ReportAnswers(IReadOnlyList<ReportAnswer> Answers, IReadO
     public static ReportAnswers Read(ReadOnlySpan<byte> json)
     {
         var findings = ResultsFile.Parse<ReportFindings>(ReportFindings.FileName, json);
-        ReportAnswer?[] answers = [findings.Accuracy, findings.Together, findings.Slides];
+        ReportAnswer?[] answers = [findings.Accuracy, findings.Together, findings.Slides, findings.Tissue?.Answer];
         return new ReportAnswers([.. answers.OfType<ReportAnswer>()], [.. findings.Warnings.Select(warning => warning.ToString())]);
     }
 }

@@ -33,6 +33,10 @@ internal sealed record ReportFindings
     /// <summary>Gets whether the slides add to the clinical data; null if the study does not ask.</summary>
     public required ReportAnswer? Slides { get; init; }
 
+    /// <summary>Gets which tissue the model relies on; null if the study cannot ask that.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public TissueFindings? Tissue { get; init; }
+
     /// <summary>Gets further sentences about single hospitals and other ways of training.</summary>
     public ImmutableArray<string> Remarks { get; init; } = [];
 

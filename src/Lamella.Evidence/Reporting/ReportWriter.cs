@@ -44,7 +44,6 @@ public static class ReportWriter
         }
 
         yield return ("By hospital", SitesSection.Build(view));
-        yield return ("What drives the model", TissueSection.Build(view));
         if (!view.Protocol.IsEvaluation)
         {
             yield return ("Disease or hospital?", view.Layout.BuildShortcuts(view));

@@ -55,6 +55,9 @@ public static class ResultText
             WriteSlides(terminal, protocol, findings);
         }
 
+        if (findings.Tissue is { Effects.IsEmpty: false } tissue)
+            terminal.WriteParagraph(string.Join(' ', tissue.Answer.Sentences.Prepend(tissue.Answer.Headline)));
+
         // Whoever runs the command knows its origin, and has seen the doubts about the data before the training.
         foreach (var warning in findings.Warnings.Where(warning => warning.Kind is not (WarningKind.Origin or WarningKind.Data)))
             terminal.WriteParagraph(warning.Text);

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Evidence;
 
 /// <summary>A reader's answers, as the page saves them.</summary>
@@ -8,7 +10,19 @@ namespace Lamella.Evidence;
 /// </param>
 public sealed record TileAnswers(string Reading, string Reader, ImmutableArray<int?> Answers)
 {
+    /// <summary>Gets the patterns that the reader proposes; null until the reader has seen which tiles are decisive.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<string>? Proposals { get; init; }
+
+    /// <summary>Gets whether the reader is a program.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsAutomatic { get; init; }
+
+    /// <summary>Gets the number of tiles that have an answer.</summary>
+    internal int Named => Answers.Count(answer => answer is not null);
+
     /// <summary>Gets whether the answers are about the tiles of a key.</summary>
     public bool Fits(TileKey key) => Reading == key.Id && !Answers.IsDefault && Answers.Length == key.Tiles.Length
-        && !string.IsNullOrWhiteSpace(Reader) && Answers.All(a => a is null || (a >= 0 && a <= key.Categories.Length));
+        && !string.IsNullOrWhiteSpace(Reader) && Answers.All(a => a is null || (a >= 0 && a <= key.Categories.Length))
+        && TissueKinds.AreProposals(Proposals);
 }

@@ -23,9 +23,19 @@ public sealed record TileReading(TileKey Key, ImmutableArray<TileAnswers> Reader
     /// <summary>Counts the tiles by category.</summary>
     /// <param name="minimumCell">The fewest patients that a count may rest on.</param>
     /// <returns>Null if there are too few patients for any count.</returns>
-    public TileCounts? Count(int minimumCell) =>
-        TileCounts.Of(Tiles, Key.Categories, Readers.Length, Agreement?.Kappa, minimumCell) is not { } counts ? null
-            : GetNeeds(counts, Math.Max(2, minimumCell)) is { IsEmpty: false } needs ? counts with { Needs = needs } : counts;
+    public TileCounts? Count(int minimumCell)
+    {
+        if (TileCounts.Of(Tiles, Key.Categories, Readers.Length, Agreement?.Kappa, minimumCell) is not { } counts)
+            return null;
+        var needs = GetNeeds(counts, Math.Max(2, minimumCell));
+        var proposals = Readers.SelectMany(reader => reader.Proposals ?? []).Distinct(StringComparer.OrdinalIgnoreCase).ToList();
+        return counts with
+        {
+            Needs = needs.IsEmpty ? null : needs,
+            Proposals = proposals.Count == 0 ? null : [.. proposals.Take(TissueKinds.MaxCount)],
+            IsAutomatic = Readers.All(reader => reader.IsAutomatic) ? true : null,
+        };
+    }
 
     /// <summary>Gets the category that most readers give to a tile; null if there is a tie or no answer.</summary>
     public int? CategoryOf(int tile)

@@ -15,7 +15,8 @@ public sealed partial class TileReviewFolder(string folder)
     public const string SourceName = "source.json";
 
     private const string ReadersName = "readers", PageName = "review.html", KeyName = "key.json", FeaturesName = "features.json",
-        TissuesName = "tissues.json", AnswersName = "answers.json";
+        TissuesName = "tissues.json", AnswersName = "answers.json", PlacesName = "places.json", GalleriesName = "galleries.json",
+        GalleriesPageName = "galleries.html";
 
     private static readonly JsonSerializerOptions Json = new()
     {
@@ -34,6 +35,12 @@ public sealed partial class TileReviewFolder(string folder)
 
     /// <summary>Gets whether a reader has answered.</summary>
     public bool HasAnswers => File.Exists(AnswersFile);
+
+    /// <summary>Gets whether all tiles are drawn: their list is written last.</summary>
+    internal bool IsDrawn => File.Exists(Path.Combine(Readers, Index));
+
+    /// <summary>Gets the path of the page with the galleries, which unblinds a reader.</summary>
+    internal string GalleriesPage => Path.Combine(folder, GalleriesPageName);
 
     private string KeyFile => Path.Combine(folder, KeyName);
 
@@ -125,11 +132,26 @@ public sealed partial class TileReviewFolder(string folder)
         if (key is null)
             return [.. pictures];
         string[] others = [.. Viewer.Add(Index).Select(name => $"{ReadersName}/{name}"), FeaturesName, TissuesName, AnswersName,
-            SourceName, KeyName];
+            PlacesName, GalleriesName, GalleriesPageName, SourceName, KeyName];
         return ReadKey().Study == study ? [.. pictures, .. PageFiles.Find(folder, others)] : [];
     }
 
-    private List<TileAnswers> ReadAnswers() => JsonFile.Read<List<TileAnswers>>(AnswersFile, Json) ?? [];
+    /// <summary>Gets the name of a tile's picture in the readers' folder, or that of its surroundings.</summary>
+    internal static string PictureOf(int tile, bool isAround) => $"tiles/{tile + 1:0000}{(isAround ? "-around" : "")}.jpg";
+
+    internal void SavePlaces(IEnumerable<TilePlace> places) => JsonFile.Replace(Path.Combine(folder, PlacesName), places, Json);
+
+    internal List<TilePlace> ReadPlaces() => JsonFile.Read<List<TilePlace>>(Path.Combine(folder, PlacesName), Json) ?? [];
+
+    internal void SaveGalleries(List<TileGallery> galleries)
+    {
+        JsonFile.Replace(Path.Combine(folder, GalleriesName), galleries, Json);
+        DurableFile.Replace(GalleriesPage, file => GalleryView.WritePage(file, galleries, ReadersName));
+    }
+
+    internal List<TileGallery> ReadGalleries() => JsonFile.Read<List<TileGallery>>(Path.Combine(folder, GalleriesName), Json) ?? [];
+
+    internal List<TileAnswers> ReadAnswers() => JsonFile.Read<List<TileAnswers>>(AnswersFile, Json) ?? [];
 
     [GeneratedRegex(@"\Areaders/tiles/\d{4,}(-around)?\.jpg(\.part)?\z")]
     private static partial Regex Picture();

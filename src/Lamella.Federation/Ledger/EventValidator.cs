@@ -35,6 +35,7 @@ public static class EventValidator
         StorageRecovered x => Text(x.Code) ?? Number(x.Since, 0, MaxTime),
         StudyProposed x => Hash(x.Study) ?? Text(x.Protocol) ?? Text(x.Purpose) ?? Each(x.Metrics, m => Text(m)) ?? Text(x.ProposedBy),
         QuestionAsked x => Hash(x.Study) ?? Text(x.Protocol) ?? Text(x.Purpose) ?? Text(x.AskedBy),
+        TissueAsked x => Hash(x.Study) ?? Text(x.AskedBy) ?? Each(x.Kinds, kind => Text(kind)) ?? Whole(x.Class ?? ""),
         StudyCancelled x => Hash(x.Study) ?? Text(x.CancelledBy) ?? Whole(x.Reason),
         RunQueued x => Run(x.Run) ?? Text(x.QueuedBy),
         RunOpened x => Run(x.Run) ?? Hash(x.Model) ?? Each(x.ServerState, s => Hash(s)),
@@ -172,6 +173,7 @@ public static class EventValidator
     private static string? Tiles(TileCounts x) => Number(x.Patients) ?? Number(x.Readers) ?? Finite(x.Kappa ?? 0)
         ?? Each(x.Categories, c => Present(c) ?? Text(c.Name) ?? Number(c.For) ?? Number(c.Against) ?? Number(c.Random)
             ?? Norm(c.DesignEffect))
+        ?? Each(x.Proposals ?? [], pattern => Text(pattern))
         ?? Each(x.Needs ?? [], n => Present(n) ?? Text(n.Name) ?? Number(n.Patients) ?? Norm(n.Found) ?? Norm(n.Mistaken)
             ?? Each(n.Changes, c => Present(c) ?? Finite(c.Mean) ?? Norm(c.Deviation)));
 

@@ -117,6 +117,7 @@ public sealed record FederationState
             QuestionAsked asked => Ask(asked, time),
             StudyCancelled cancelled => WithStudy(StudyNamed(cancelled.Study) is { Cancellation: null } study
                 ? study with { Cancellation = cancelled } : throw Broken("The study is already cancelled.")),
+            TissueAsked asked => AskTissue(asked),
             RunQueued queued => Queue(queued),
             AttemptOpened attempt => WithStudy(AttemptReducer.Open(StudyNamed(attempt.Study), attempt, this, time)),
             _ => FoldRun(e, time, head),
@@ -212,11 +213,7 @@ public sealed record FederationState
                     throw Invalid($"{scored.Site}'s score is invalid: {why}.");
                 return WithRun(over with { Scores = over.Scores.Add(scored) });
             case TilesReviewed reviewed:
-                var (read, asked) = (Runs.GetValueOrDefault(reviewed.Run) ?? throw Invalid($"Unknown run: {reviewed.Run.ToText()}."),
-                    StudyOf(reviewed.Run));
-                return TileReviewRules.GetRejectionReason(read, asked, SiteOf(reviewed.Site), reviewed, time) is { } wrong
-                    ? throw Invalid($"{reviewed.Site}'s counts of tiles are invalid: {wrong}.")
-                    : WithStudy(asked with { TileReviews = asked.TileReviews.SetItem(reviewed.Site, reviewed) });
+                return AddTileCounts(reviewed, time);
             default:
                 throw Broken($"A {statement.GetType().Name} is not allowed here.");
         }
@@ -268,6 +265,24 @@ public sealed record FederationState
         && ProtocolEncoding.HashText(asked.Protocol) == asked.Study && StudyQuestion.Decode(asked.Protocol) is { } question
             ? WithQuestion(new QuestionState(asked.Study, question, asked.Purpose, asked.AskedBy, time, []))
             : throw Broken("The question is invalid, or was asked already.");
+
+    private FederationState AskTissue(TissueAsked asked)
+    {
+        var study = StudyNamed(asked.Study);
+        if (TileReviewRules.GetRejectionReason(this, study, asked) is { } reason)
+            throw Broken(reason);
+        return WithStudy(TileReviewRules.Ask(this, study, asked));
+    }
+
+    private FederationState AddTileCounts(TilesReviewed reviewed, long time)
+    {
+        if (!Runs.ContainsKey(reviewed.Run))
+            throw Invalid($"Unknown run: {reviewed.Run.ToText()}.");
+        if (TileReviewRules.GetRejectionReason(this, SiteOf(reviewed.Site), reviewed, time) is { } reason)
+            throw Invalid($"{reviewed.Site}'s counts of tiles are invalid: {reason}.");
+        var study = StudyOf(reviewed.Run);
+        return WithStudy(study with { TileReviews = study.TileReviews.SetItem(reviewed.Site, reviewed) });
+    }
 
     private FederationState Propose(StudyProposed proposed, long time)
     {

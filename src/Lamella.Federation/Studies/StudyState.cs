@@ -17,6 +17,9 @@ public sealed record StudyState(string Study, StudyProtocol Protocol, StudyPropo
     public ImmutableSortedDictionary<SiteId, TilesReviewed> TileReviews { get; init; } =
         ImmutableSortedDictionary<SiteId, TilesReviewed>.Empty;
 
+    /// <summary>Gets the question about tissue that a researcher has added to the study; null for none.</summary>
+    internal TissueQuestion? AskedTissue { get; init; }
+
     /// <summary>Gets its runs, in the order of their requests.</summary>
     public ImmutableArray<RunId> Runs { get; init; } = [];
 
@@ -120,10 +123,17 @@ public sealed record StudyState(string Study, StudyProtocol Protocol, StudyPropo
     /// <summary>Gets the reason why a site may not send counts of tiles at a time; null if it may.</summary>
     /// <param name="site">Its state in the federation; null if it never joined.</param>
     /// <param name="time">Milliseconds since 1970 UTC.</param>
-    public string? GetTileReviewBlockingReason(SiteState? site, long time) =>
-        Cancellation is not null ? "is not asked any more: the study was cancelled"
-        : Proposal.Metrics.Contains(SiteMetrics.TileCounts) ? GetApprovalBlockingReason(site, [SiteMetrics.TileCounts], time)
-        : $"is not asked: the study does not ask for {SiteMetrics.TileCounts}";
+    public string? GetTileReviewBlockingReason(SiteState? site, long time)
+    {
+        if (Cancellation is not null)
+            return "is not asked any more: the study was cancelled";
+        if (Proposal.Metrics.Contains(SiteMetrics.TileCounts))
+            return GetApprovalBlockingReason(site, [SiteMetrics.TileCounts], time);
+
+        // An approval cannot list what is asked later. The data steward consents by signing the counts themselves.
+        return AskedTissue is null ? $"is not asked: the study does not ask for {SiteMetrics.TileCounts}"
+            : GetApprovalBlockingReason(site, needed: [], time);
+    }
 
     private ImmutableArray<string> ListNeededMetrics(SiteState? site) =>
         site is not null && IsTester(site.Site) ? [SiteMetrics.TestMetrics] : SiteMetrics.NeededBy(Protocol);

@@ -17,6 +17,12 @@ public sealed record TileCounts(long Patients, int Readers, double? Kappa, Immut
     /// <summary>Gets which of the named categories the model's results need, where that was tested; null: none.</summary>
     public ImmutableArray<TissueNeed>? Needs { get; init; }
 
+    /// <summary>Gets the patterns that readers proposed after they had seen the decisive tiles; null for none.</summary>
+    public ImmutableArray<string>? Proposals { get; init; }
+
+    /// <summary>Gets true if a program named the tiles, and no person; otherwise null.</summary>
+    public bool? IsAutomatic { get; init; }
+
     /// <summary>The category of tiles that fit none of the study's.</summary>
     public const string Other = "other";
 
@@ -64,11 +70,22 @@ public sealed record TileCounts(long Patients, int Readers, double? Kappa, Immut
     }
 
     /// <summary>Gets whether the numbers are possible, and no more than a study asks for.</summary>
-    public bool Fits(StudyProtocol protocol)
+    public bool Fits(StudyProtocol protocol) =>
+        protocol.Reporting.TileCategories is { } asked && Fits(asked, protocol.Reporting.MinimumCell);
+
+    /// <summary>Gets the counts with only some of their proposals.</summary>
+    internal TileCounts KeepProposals(IEnumerable<string> chosen)
     {
-        if (protocol.Reporting.TileCategories is not { } asked || Categories.IsDefaultOrEmpty)
+        ImmutableArray<string> kept = [.. (Proposals ?? []).Intersect(chosen)];
+        return this with { Proposals = kept.IsEmpty ? null : kept };
+    }
+
+    internal bool Fits(ImmutableArray<string> asked, int minimumCell)
+    {
+        if (Categories.IsDefaultOrEmpty || !TissueKinds.AreProposals(Proposals))
             return false;
-        var (names, cell) = (Categories.Select(c => c.Name).ToList(), Math.Max(1, protocol.Reporting.MinimumCell));
+        var names = Categories.Select(c => c.Name).ToList();
+        var cell = Math.Max(1, minimumCell);
         return names.SequenceEqual(asked.Append(Other).Where(names.Contains)) && names[^1] == Other
             && Categories.SelectMany(c => new[] { c.For, c.Against, c.Random }).All(n => n == 0 || (n >= cell && n <= MaxTiles))
             && Categories.All(c => c.DesignEffect >= 1)

@@ -205,8 +205,8 @@ internal static class StudySchema
         new("probabilityBins", new IntegerSchema(2, 50),
             "Binary tasks: sites sign the calibration of the federated model, and count their test patients in so many ranges of "
                 + "predicted probability."),
-        new("tileCategories", new ListSchema(new TextSchema("^(?!other$)[A-Za-z][A-Za-z0-9 ,()/-]{0,39}$",
-            "1 to 40 letters, digits and spaces, starting with a letter, not 'other'"), 2, 9),
+        new("tileCategories",
+            new ListSchema(new TextSchema(TissueKinds.NamePattern, TissueKinds.NameRule), TissueKinds.MinCount, TissueKinds.MaxCount),
             "The kinds of tissue among which pathologists choose in a blinded tile review, such as tumour, stroma and fat."),
         new("permuteOutcome", Flag, "Test only: outcomes are permuted within each site before training, as a negative control."));
 }

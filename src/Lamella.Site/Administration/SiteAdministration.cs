@@ -123,7 +123,7 @@ public sealed class SiteAdministration(
     /// <summary>Creates the job that draws or tests the tiles of a blinded reading. It contains the study's secret.</summary>
     /// <exception cref="LamellaException">The site has no data of the study, or its tiles cannot be reviewed.</exception>
     public Task<TilesJob> CreateTilesJobAsync(TileReviewRequest request) =>
-        site.RunAsync(agent => reviews.CreateJob(agent.View.Studies.GetValueOrDefault(request.Study), request));
+        site.RunAsync(agent => reviews.CreateJob(agent, request));
 
     /// <summary>Gets the counts of decisive tiles that a study would get.</summary>
     /// <exception cref="LamellaException">The study is unknown, or the answers are about other tiles.</exception>

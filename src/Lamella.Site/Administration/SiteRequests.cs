@@ -58,9 +58,6 @@ internal static class SiteRequests
     public static Task<TissueCount> GetTissueAsync(this LocalClient client, string study, CancellationToken cancellation) =>
         client.GetAsync<TissueCount>(RouteOf(study, "/tissue"), cancellation);
 
-    public static Task<SiteJob> CountTissueAsync(this LocalClient client, string study, CancellationToken cancellation) =>
-        client.PostAsync<SiteJob>(RouteOf(study, "/tissue"), true, cancellation);
-
     public static Task<TileRelease> SendTissueAsync(this LocalClient client, string study, TileCounts seen,
         CancellationToken cancellation) =>
         client.PostAsync<TileRelease>(RouteOf(study, "/tissue/release"), seen, cancellation);

@@ -112,6 +112,9 @@ public sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
         records.Replace(GetTilesFile(study), counts);
     }
 
+    /// <summary>Lists the pseudonyms of the patients whose tiles a study has counted.</summary>
+    internal IEnumerable<string> ListCounted() => Read().Tissues.SelectMany(release => release.Take(1)).SelectMany(patients => patients);
+
     /// <summary>Checks that counts are about other patients than all earlier ones.</summary>
     /// <param name="groups">The patients of each kind of count, as <see cref="PatientPseudonym"/> names them under
     /// <see cref="NameKey"/>.</param>

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Site;
 
 /// <summary>Describes a study to one of its sites.</summary>
@@ -47,6 +49,10 @@ public sealed record SiteStudy(
     /// <summary>Gets whether the study has ended with a model that the hospital has worked on, and was not purged.</summary>
     public bool HasResult { get; init; }
 
+    /// <summary>Gets how far the hospital is with the study's question about tissue; null if there is none to answer.</summary>
+    [JsonInclude]
+    internal TissueTask? Tissue { get; init; }
+
     internal StudyProtocol ReadProtocol() => ProtocolEncoding.Decode(Encoding.UTF8.GetBytes(Protocol));
 
     /// <summary>Lists the studies that name a site.</summary>
@@ -93,6 +99,7 @@ public sealed record SiteStudy(
             _ => null,
         },
         HasCases = ViewerJobs.FindRun(agent.View, study, site.Folder) is not null,
+        Tissue = TissueTask.Of(agent, study, site.Folder, site.Identity.Site),
         HasResult = FinishedStudy.IsFinished(agent.View, study, site.Folder),
         NeedsNewApproval = AttemptRules.GetUncoveredReason(study, site.Identity.Site) is not null
             || Reapprovals.IsDue(agent.View, study, site.Identity.Site),

@@ -20,7 +20,7 @@ internal static class SiteReviewTilesVerb
             var (place, output) = (parsed.GetRequiredValue(folder), parsed.InvocationConfiguration.Output);
             var (hash, name) = await SiteVerb.FindStudyAsync(place, parsed.GetRequiredValue(study), cancellation);
             var reading = new TileReviewFolder(parsed.GetRequiredValue(tiles)).Read();
-            var request = new TileCountsRequest(hash, reading.Key, reading.Readers) { Tissues = reading.Tissues };
+            var request = new TileCountsRequest(hash, reading.Key, reading.Readers);
             var release = await SiteVerb.DoAsync(place, "tile-counts", request, people => people.GetTileCountsAsync(request), cancellation);
             Write(release.Counts, output);
             if (release.IsSent)
@@ -57,12 +57,7 @@ internal static class SiteReviewTilesVerb
         foreach (var category in counts.Categories)
             output.WriteLine($"  {category.Name.PadRight(width)}  {category.For,7}  {category.Against,7}  {category.Random,7}");
         output.WriteLine("Counts that rest on few patients are rounded, so they can differ from those of 'review-tiles stats'.");
-        if (counts.Needs is not { } needs)
-            return;
-        output.WriteLine("Change of the result without a quarter, half and all of the tissue: mean (standard deviation) over patients");
-        foreach (var need in needs)
-            output.WriteLine($"  {need.Name.PadRight(width)}  {(need.IsHigh ? "high" : "low"),4} results of {need.Patients} patients:  "
-                + string.Join("  ", need.Changes.Select(c => $"{c.Mean} ({c.Deviation})"))
-                + $"  recognised {need.Found:0.0}, mistaken {need.Mistaken:0.0}");
+        if (counts.Proposals is { } proposals)
+            output.WriteLine($"Proposed patterns: {string.Join("; ", proposals)}");
     }
 }

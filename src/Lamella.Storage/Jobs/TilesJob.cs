@@ -8,8 +8,11 @@ namespace Lamella.Storage;
 /// </summary>
 public sealed record TilesJob : PatientsJob
 {
-    /// <summary>The usual values of <see cref="Patients"/> and <see cref="TilesPerPatient"/>.</summary>
+    /// <summary>Values of <see cref="Patients"/> and <see cref="TilesPerPatient"/> for a small review.</summary>
     public const int UsualPatients = 30, UsualTiles = 3;
+
+    /// <summary>Values that fill a review at a hospital of any size.</summary>
+    internal const int DefaultPatients = 60, DefaultTiles = TissueQuestion.Tiles / 4;
 
     /// <summary>Gets the hospital's part in the model's study, whose test patients are used.</summary>
     public required StudyUse Study { get; init; }
@@ -32,11 +35,22 @@ public sealed record TilesJob : PatientsJob
     /// <summary>Gets whether readers have named the tiles; if not, they are drawn.</summary>
     public bool HasAnswers { get; init; }
 
-    /// <summary>Gets the maximum number of patients, drawn at random.</summary>
+    /// <summary>Gets the maximum number of patients: those with the highest and the lowest predictions.</summary>
     public int Patients { get; init; }
 
-    /// <summary>Gets the maximum number of a patient's tiles that raise, and that lower, the result most.</summary>
+    /// <summary>Gets the maximum number of a patient's decisive tiles.</summary>
     public int TilesPerPatient { get; init; }
+
+    /// <summary>Gets what the study asks; null in a simulation, which takes the protocol's kinds of tissue or the ready ones.</summary>
+    [JsonInclude]
+    internal TissueQuestion? Question { get; init; }
+
+    /// <summary>Gets the pseudonyms of the patients whom other studies count; null if this review's counts will not be sent.</summary>
+    [JsonInclude]
+    internal ImmutableHashSet<string>? Counted { get; init; }
+
+    /// <summary>Gets the model's output that is explained.</summary>
+    internal int GetOutput() => Study.ReadProtocol().Task is MulticlassTask task ? task.Classes.IndexOf(Question!.Class!) : 0;
 
     [JsonIgnore]
     public override IEnumerable<string> Reads => [.. base.Reads, Model, .. ScaledBy.SelectMany(h => h.Reads)];
@@ -45,7 +59,7 @@ public sealed record TilesJob : PatientsJob
     /// <exception cref="LamellaException">The model has several results, or the tiles come without slides.</exception>
     public TilesJob RequireReviewable()
     {
-        if (Study.ReadProtocol().Task is MulticlassTask)
+        if (Study.ReadProtocol().Task is MulticlassTask && Question?.Class is null)
             throw new LamellaException(ErrorCodes.UsageWrong, "Tiles are reviewed for one result, and this model has one for each class.",
                 "Choose a study that predicts one class against the others.");
         return Store is not null ? this : throw new LamellaException(ErrorCodes.UsageWrong,

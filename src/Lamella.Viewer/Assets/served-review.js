@@ -1,13 +1,25 @@
 /// <reference path="pages.d.ts" />
 'use strict';
-/* global review, Served */
-Served.start('review.json', ({ tiles, reader, answers }) => {
-  // Answers are saved one after the other, so that an earlier state never replaces a later one.
-  /** @type {Promise<unknown>} */
-  let saving = Promise.resolve();
-  review.open(tiles, {
-    reader,
-    answers,
-    save: all => saving = saving.catch(() => null).then(() => Served.ask('answers', { reading: tiles.reading, reader, answers: all })),
+/* global AnswerSaver, review, Served */
+Served.start('review.json', ({ tiles, reader, answers, isUnblinded }) => {
+  if (isUnblinded) {
+    location.replace('galleries');
+    return;
+  }
+  const saver = new AnswerSaver(tiles.reading, reader, answers.length);
+  review.open(tiles, { reader, answers, save: all => saver.save(all) });
+
+  const hint = document.createElement('p');
+  hint.textContent = 'Next, you can see similar decisive tiles side by side, and propose a pattern that nobody listed. Your answers are then final.';
+  const button = Object.assign(document.createElement('button'), { id: 'galleries', className: 'main', textContent: 'See the galleries' });
+  document.getElementById('last')?.after(hint, button);
+  button.addEventListener('click', async () => {
+    try {
+      await saver.flush();
+      await Served.ask('proposals', {});
+      location.assign('galleries');
+    } catch (error) {
+      Served.say(/** @type {Error} */ (error).message);
+    }
   });
 });

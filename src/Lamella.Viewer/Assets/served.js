@@ -14,7 +14,7 @@ class Served {
     for (;;) {
       const response = await fetch(address, request).catch(() => { throw new Error('The viewer does not answer. Try again in a moment.'); });
       const answer = await response.json();
-      if (!response.ok) throw new Error(`${answer.fault} ${answer.remedy}`);
+      if (!response.ok) throw new Error(`${answer.fault} ${answer.remedy}`, { cause: response });
       if (response.status !== 202) return answer;
       if (answer.isFetching) Served.say('Fetching the slide from the archive …');
       else Served.say(`Preparing, once for this study${answer.steps > 1 ? `: ${Math.floor(100 * answer.done / answer.steps)} %` : ' …'}`);

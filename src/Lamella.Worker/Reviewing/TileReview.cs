@@ -16,6 +16,15 @@ public sealed class TileReview(StudyProtocol protocol, ExplainedModel model, Sli
     /// <summary>Gets what finds the slides' files.</summary>
     internal SlideLocator Locator { get; init; } = SlideLocator.OnDisk;
 
+    /// <summary>Gets the kinds of tissue among which readers choose.</summary>
+    internal ImmutableArray<string> Kinds { get; init; } = TissueKinds.Offer(protocol);
+
+    /// <summary>Gets the model's output that is explained.</summary>
+    internal int Output { get; init; }
+
+    /// <inheritdoc cref="TilesJob.Counted"/>
+    internal ImmutableHashSet<string>? Counted { get; init; }
+
     /// <summary>Pixels on each side of a picture.</summary>
     private const int Pixels = 512;
 
@@ -27,64 +36,67 @@ public sealed class TileReview(StudyProtocol protocol, ExplainedModel model, Sli
     /// <summary>Writes the folder.</summary>
     /// <param name="modelSha256">SHA-256 of the model's file.</param>
     /// <param name="patients">The site's test patients.</param>
-    /// <param name="maxPatients">Maximum number of patients, drawn at random.</param>
-    /// <param name="tilesPerPatient">Maximum number of a patient's tiles that raise, and that lower, the result most; as many are
-    /// random.</param>
+    /// <param name="maxPatients">Maximum number of patients: those with the highest and the lowest predictions.</param>
+    /// <param name="tilesPerPatient">Maximum number of a patient's decisive tiles; as many are random.</param>
     /// <param name="seed">Seed of all draws.</param>
     /// <param name="progress">Receives the number of finished patients.</param>
     /// <returns>The path of the page.</returns>
-    /// <exception cref="LamellaException">The study has no categories, or a slide is missing.</exception>
+    /// <exception cref="LamellaException">The patients are too few, or a slide is missing.</exception>
     public string Write(SiteId site, string modelSha256, IReadOnlyList<Example> patients, int maxPatients, int tilesPerPatient, ulong seed,
         Action<int> progress, CancellationToken cancellation)
     {
-        if (protocol.Reporting.TileCategories is not { } categories)
-            throw new LamellaException(ErrorCodes.UsageWrong, "The study's protocol has no kinds of tissue to choose from.",
-                "Add them when you run the study: ./lamella simulate ... --set \"reporting.tileCategories=[tumour, stroma, fat]\"");
-        Example[] drawn = [.. patients.OrderBy(p => p.PatientId, StringComparer.Ordinal)];
-        new RandomStream(seed, site, "tile-review", 0).Shuffle(drawn.AsSpan());
         var shape = UpdateLayout.ShapeOf(protocol);
         using var bags = new BagCache(0);
         using var trainer = new LocalTrainer(shape, protocol.Task, protocol.Training, bags: bags);
-        var explainer = new PatientExplainer(shape, trainer, model.Weights);
-        var tiles = drawn.Take(maxPatients).SelectMany((patient, i) =>
+        var draw = new TileDraw(new PatientExplainer(shape, trainer, model.Weights, Output), maxPatients, tilesPerPatient);
+        var uncounted = patients.Where(patient => Counted?.Contains(PatientPseudonym.Of(nameKey, patient.PatientId)) is not true).ToList();
+        var chosen = draw.Choose(uncounted, new RandomStream(seed, site, "tile-review", 0), done =>
         {
             cancellation.ThrowIfCancellationRequested();
-            var own = Draw(i, patient, explainer.ContributionsOf(patient), tilesPerPatient, new RandomStream(seed, site, "tile-review",
-                (ulong)i + 1));
-            progress(i + 1);
-            return own;
-        }).ToArray();
+            progress(done);
+        });
+        RequireEnough(chosen, counted: patients.Count - uncounted.Count);
+
+        DrawnTile[] tiles = [.. chosen.SelectMany(Locate)];
         new RandomStream(seed, site, "tile-review-order", 0).Shuffle(tiles.AsSpan());
 
         var marks = WritePictures(tiles, cancellation);
-        var key = new TileKey(Study, modelSha256, site, categories,
+        var key = new TileKey(Study, modelSha256, site, Kinds,
             [.. tiles.Select(t => new KeyedTile(t.Patient, t.Kind))])
         {
-            Patients = [.. drawn.Take(maxPatients).Select(p => PatientPseudonym.Of(nameKey, p.PatientId))],
+            Patients = [.. chosen.Select(own => PatientPseudonym.Of(nameKey, own.Patient.PatientId))],
             Nonce = RandomNumberGenerator.GetHexString(32),
         };
         folder.Save(key);
         folder.Save(tiles.Select(t => t.Features));
-        var script = JsonSerializer.Serialize(new ReviewPage(key.Id, protocol.Title, categories, marks), ReviewPage.Format);
+        folder.SavePlaces(tiles.Select(t => new TilePlace(t.Slide.Slide, t.X, t.Y, t.Side)));
+        folder.SaveGalleries(TileClusters.Group(key.Tiles, [.. tiles.Select(t => t.Features)]));
+        var script = JsonSerializer.Serialize(new ReviewPage(key.Id, protocol.Title, Kinds, marks), ReviewPage.Format);
         DurableFile.ReplaceText(Path.Combine(folder.Readers, TileReviewFolder.Index), $"review.open({script});\n");
         ViewerFiles.WriteTo(folder.Readers, TileReviewFolder.Viewer);
         return folder.Page;
     }
 
-    /// <summary>
-    /// Draws a patient's tiles: those that raise and lower the result most, and as many of the others. Few tiles give fewer.
-    /// </summary>
-    private IEnumerable<DrawnTile> Draw(int number, Example patient, float[] contributions, int count, RandomStream draw)
+    /// <summary>Refuses a review whose counts could not leave, before a pathologist spends time on it.</summary>
+    /// <param name="counted">The number of patients who were left out because other studies count them.</param>
+    private void RequireEnough(List<ChosenTiles> chosen, int counted)
     {
-        var tiles = PatientBag.Load(patient);
-        count = Math.Min(count, tiles.Count / 4);
-        int[] ranked = [.. Enumerable.Range(0, tiles.Count).OrderByDescending(t => contributions[t])];
-        List<int> most = [.. ranked.Take(count).Where(t => contributions[t] > 0)],
-            least = [.. ranked.TakeLast(count).Where(t => contributions[t] < 0)];
-        int[] others = [.. ranked.Except(most).Except(least).Order()];
-        draw.Shuffle(others.AsSpan());
-        return [.. most.Select(t => Tile(t, TileKind.For)), .. least.Select(t => Tile(t, TileKind.Against)),
-            .. others.Take(most.Count + least.Count).Select(t => Tile(t, TileKind.Random))];
+        // The counts of each direction must rest on the smallest cell.
+        var needed = Counted is null ? 1 : 2 * Math.Max(1, protocol.Reporting.MinimumCell);
+        if (chosen.Count >= needed)
+            return;
+        var fault = $"A tile review needs {Readable.Counted(needed, "test patient")} with several tiles, and this one has {chosen.Count}.";
+        if (counted > 0)
+            fault += $" The review of another study has {Readable.Counted(counted, "further patient")}, and nobody is counted twice.";
+        throw new LamellaException(ErrorCodes.CohortEmpty, fault, "The other hospitals can answer without this one.");
+    }
+
+    /// <summary>Finds a patient's tiles on their slides.</summary>
+    /// <param name="number">The patient's number in the key.</param>
+    private IEnumerable<DrawnTile> Locate(ChosenTiles chosen, int number)
+    {
+        var tiles = PatientBag.Load(chosen.Patient);
+        return [.. chosen.Decisive.Select(t => Tile(t, chosen.Kind)), .. chosen.Random.Select(t => Tile(t, TileKind.Random))];
 
         DrawnTile Tile(int tile, TileKind kind)
         {
@@ -113,8 +125,8 @@ public sealed class TileReview(StudyProtocol protocol, ExplainedModel model, Sli
                 cancellation.ThrowIfCancellationRequested();
                 var side = Math.Min(tile.Side * Surroundings, Math.Min(slide.Info.Width, slide.Info.Height));
                 var (left, top) = (Start(tile.X, slide.Info.Width), Start(tile.Y, slide.Info.Height));
-                Write(i, "", tile.X, tile.Y, tile.Side);
-                Write(i, "-around", left, top, side);
+                Write(i, isAround: false, tile.X, tile.Y, tile.Side);
+                Write(i, isAround: true, left, top, side);
                 marks[i] = [Share(tile.X - left), Share(tile.Y - top), Share(tile.Side)];
 
                 // The tile is in the middle, except at the slide's edge.
@@ -122,9 +134,9 @@ public sealed class TileReview(StudyProtocol protocol, ExplainedModel model, Sli
                 double Share(double length) => Math.Round(length / side, 4);
             }
 
-            void Write(int tile, string kind, double x, double y, double side)
+            void Write(int tile, bool isAround, double x, double y, double side)
             {
-                var path = Path.Combine(folder.Readers, "tiles", $"{tile + 1:0000}{kind}.jpg");
+                var path = Path.Combine(folder.Readers, TileReviewFolder.PictureOf(tile, isAround));
                 SlidePyramid.WriteSquare(slide, x, y, side, Pixels, path);
                 File.SetLastWriteTimeUtc(path, DateTime.UnixEpoch);
             }

@@ -14,11 +14,11 @@ internal static class TilesHandler
         var changes = new List<string>();
         var patients = StudyPatients.Read(job, job.Study, protocol, job.Seed, totals, changes).Test;
         var weights = ModelFile.Read(UpdateLayout.ShapeOf(protocol), job.Model, isShared: true, job.Seed);
-        var count = Math.Min(job.HasAnswers ? MaxTested : job.Patients, patients.Count);
+        var count = job.HasAnswers ? Math.Min(MaxTested, patients.Count) : patients.Count;
         void Report(int done) => progress(new JobProgress(done, count));
         if (job.HasAnswers)
         {
-            folder.Save(Test(folder, protocol, weights, [.. Draw(patients, job).Take(count)], job.NameKey, Report, cancellation));
+            folder.Save(Test(folder, protocol, weights, [.. Draw(patients, job).Take(count)], job, Report, cancellation));
             return new TilesRead(count) { Cautions = [.. changes] };
         }
 
@@ -28,11 +28,14 @@ internal static class TilesHandler
         {
             Study = ProtocolEncoding.Hash(job.Study.ReadProtocol()),
             Locator = locator,
+            Kinds = job.Question?.Kinds ?? TissueKinds.Offer(protocol),
+            Output = job.GetOutput(),
+            Counted = job.Counted,
         };
         review.Write(job.Study.Site,
             Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(job.Model))), patients, job.Patients, job.TilesPerPatient,
             BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))), Report, cancellation);
-        return new TilesRead(count) { Cautions = [.. changes] };
+        return new TilesRead(folder.ReadKey().Patients.Length) { Cautions = [.. changes] };
     }
 
     private static Example[] Draw(IReadOnlyList<Example> patients, TilesJob job)
@@ -43,7 +46,7 @@ internal static class TilesHandler
     }
 
     private static ImmutableArray<TestedTissue> Test(TileReviewFolder folder, StudyProtocol protocol, float[] weights, Example[] patients,
-        byte[] nameKey, Action<int> progress, CancellationToken cancellation)
+        TilesJob job, Action<int> progress, CancellationToken cancellation)
     {
         var (reading, shape) = (folder.Read(), UpdateLayout.ShapeOf(protocol));
         NamedTile[] named = [.. folder.ReadFeatures().Index().Where(t => reading.CategoryOf(t.Index) is not null)
@@ -52,9 +55,10 @@ internal static class TilesHandler
             return [];
         using var bags = new BagCache(0);
         using var trainer = new LocalTrainer(shape, protocol.Task, protocol.Training, bags: bags);
-        var model = new PatientExplainer(shape, trainer, weights);
+        var model = new PatientExplainer(shape, trainer, weights, job.GetOutput());
         return [.. new TissueTester(new TissueFinder(named), (patient, tiles) => model.ScoreOf(patients[patient], tiles), seed: 1)
-            .Run([.. patients.Select(p => (PatientPseudonym.Of(nameKey, p.PatientId), ((PatientBag)p.Bag!).Tiles))], progress, cancellation)
+            .Run([.. patients.Select(p => (PatientPseudonym.Of(job.NameKey, p.PatientId), ((PatientBag)p.Bag!).Tiles))], progress,
+                cancellation)
             .Where(t => t.Category < reading.Key.Categories.Length)];
     }
 }

@@ -65,7 +65,7 @@ public sealed class ReviewTilesTests : FolderTests
         await Eventually.HoldsAsync(async () =>
         {
             await consortium.FetchAsync();
-            return Report().Contains("At 2 hospitals, readers named");
+            return Report().Contains("patients, at 2 of the study");
         });
         Assert.DoesNotContain(Canary, Report());
         Assert.DoesNotContain(Canary, await File.ReadAllTextAsync(consortium.PathOf("fetched", "ledger.txt")));

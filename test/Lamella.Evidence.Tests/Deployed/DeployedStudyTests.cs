@@ -81,21 +81,22 @@ public sealed class DeployedStudyTests : FolderTests
     [Fact]
     public void The_tissue_that_drives_the_model_is_there_where_hospitals_have_sent_it()
     {
-        Assert.DoesNotContain(Write(new DeployedExample().Score(All)).Descendants("section"), s => s.Attribute("id")?.Value == "tissue");
+        Assert.DoesNotContain(Write(new DeployedExample().Score(All)).Descendants(), s => s.Attribute("id")?.Value == "tissue");
 
         var example = new DeployedExample(tileCategories: ["tumour", "stroma", "fat"]).Score(All);
         void Send(SiteId site, params ImmutableArray<TileCategory> categories) => example.Ledger.AppendStatement(site, (number, seen) =>
             new TilesReviewed(site, number, seen, example.Runs.First(), new TileCounts(10, 2, 0.8, categories)));
         Send(DeployedExample.North, new("tumour", 30, 10, 20), new("stroma", 10, 10, 20), new("fat", 0, 0, 20), new("other", 0, 0, 0));
         Send(DeployedExample.Port, new("tumour", 20, 10, 10), new("other", 10, 20, 50));
-        var section = Write(example).Descendants("section").Single(s => s.Attribute("id")?.Value == "tissue");
+        var summary = Write(example).Descendants("section").Single(s => s.Attribute("id")?.Value == "summary");
 
-        // Tumour in tiles that raise results: (30 * 40 / 100 + 20 * 50 / 90) / (10 * 20 / 100 + 10 * 10 / 90).
-        Assert.Equal((12 + (100 / 9.0)) / (2 + (10 / 9.0)), OddsRatio.Of(new(30, 10, 20, 40), new(20, 10, 10, 50))!.Value.Value, 12);
-        Assert.Contains("tumour 7.43 (", section.Descendants("desc").First().Value);
-        var shares = section.Descendants("tr").Skip(1).Select(r => string.Join(' ', r.Elements().Select(c => c.Value)));
-        Assert.Equal(["tumour 71 % 40 % 25 % 2", "stroma 25 % 50 % 33 % 1", "fat 0 % 0 % 33 % 1"], shares);
-        Assert.True(File.Exists(PathOf("out", "figures", "tissue-odds.svg")));
+        // Tumour in tiles that raise results: (24 * (30/40 - 20/60) + 20 * (20/30 - 10/60)) / 44.
+        Assert.Contains("Which tissue does the model rely on?The model relies most on tumour, whose tiles raise", summary.Value);
+        Assert.Contains("45 more show this tissue", summary.Value);
+        Assert.Contains("both hospitals agree", summary.Value);
+        Assert.Contains("fixed before the results", summary.Value);
+        Assert.True(File.Exists(PathOf("out", "figures", "tissue-excess.svg")));
+        Assert.True(ReportFindings.Read(PathOf("out"), example.Protocol).Tissue!.Effects[0].IsShown);
     }
 
     [Fact]
@@ -134,18 +135,6 @@ public sealed class DeployedStudyTests : FolderTests
         var caption = page.Descendants("figure").First().Element("figcaption")!.Value;
         Assert.Contains("Hospital A (better), Hospital B (better).", caption);
         Assert.DoesNotContain("Hospital C", caption);
-    }
-
-    [Fact]
-    public void The_change_without_a_tissue_is_not_called_a_need()
-    {
-        var example = new DeployedExample(tileCategories: ["tumour"]).Score(All);
-        var need = new TissueNeed("tumour", true, 10, 0.9, 0, [.. TissueNeed.Shares.Select(_ => new TissueChange(1, 0.5))]);
-        example.Ledger.AppendStatement(DeployedExample.North, (number, seen) => new TilesReviewed(DeployedExample.North, number, seen,
-            example.Runs.First(), new TileCounts(10, 2, 0.8, [new("tumour", 30, 10, 20), new("other", 10, 10, 20)]) { Needs = [need] }));
-        var section = Write(example).Descendants("section").Single(s => s.Attribute("id")?.Value == "tissue");
-        Assert.Equal(2, section.Descendants("figure").Count());
-        Assert.DoesNotContain("need", section.Value);
     }
 
     [Fact]

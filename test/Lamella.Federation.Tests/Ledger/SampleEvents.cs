@@ -41,6 +41,7 @@ internal static class SampleEvents
             {
                 Needs = [new TissueNeed("stroma", true, 6, 0.9, 0.1, [new(0.1, 0.2), new(0.25, 0.2), new(-0.5, 0)])],
             }),
+        new TissueAsked(Run.ProtocolSha256, ["tumour", "stroma"], "a researcher") { Class = "lobular" },
         new UpdateAccepted(Run, 1, North, Blob, 1.5),
         new UpdateRejected(Run, 1, North, Blob, "LML8006", "why"),
         new UpdateLate(Run, 1, North, Blob, LateUse.NextRound, 1.5, "why"),

@@ -59,6 +59,37 @@ public sealed class TileReviewTests
         told.Tell(Said(told, A) with { Counts = Counts with { Kappa = null, Categories = Counts.Categories[1..] } });
     }
 
+    [Fact]
+    public void A_finished_study_can_ask_once_and_needs_no_new_approval()
+    {
+        var told = Ended(isAsked: false);
+        foreach (var wrong in new[] { "tumour", "tumour,Tumour", "tumour,Other", "tumour,<b>", "a,b,c,d,e,f,g,h,i,j" })
+            told.Refuses(Ask(told, wrong));
+        told.Refuses(Ask(told) with { Class = "yes" });
+
+        told.Tell(Ask(told));
+
+        told.Refuses(Ask(told));
+        Assert.False(TissueQuestion.Of(told.State.Studies[told.Study])!.IsPrespecified);
+        told.Refuses(Said(told, Tester));
+        told.Refuses(Said(told, A) with { Counts = Counts with { Proposals = ["<b>"] } });
+        told.Tell(Said(told, A) with { Counts = Counts with { Proposals = ["apocrine change"] } });
+    }
+
+    [Fact]
+    public void Kinds_that_precede_the_first_model_are_prespecified()
+    {
+        var running = Begun(isAsked: false);
+        running.Tell(Ask(running));
+        Assert.True(TissueQuestion.Of(running.State.Studies[running.Study])!.IsPrespecified);
+
+        var listed = Ended();
+        listed.Refuses(Ask(listed));
+    }
+
+    private static TissueAsked Ask(ToldFederation told, string kinds = "tumour,nécrose,fat") =>
+        new(told.Study, [.. kinds.Split(',')], "a researcher");
+
     private static TilesReviewed Said(ToldFederation told, SiteId site) => new(site, told.Next(site), Head.Empty, told.Run, Counts);
 
     private static ToldFederation Ended(bool isAsked = true)
@@ -78,6 +109,7 @@ public sealed class TileReviewTests
             Protocol = told.Protocol with
             {
                 Seeds = [1, 2],
+                Inputs = told.Protocol.Inputs with { Bags = new BagInput { Dimension = 2 } },
                 Reporting = new ReportingSpec { MinimumCell = 5, TileCategories = isAsked ? ["tumour", "stroma", "fat"] : null },
             },
         };

@@ -81,6 +81,7 @@ public sealed class TileReleaseTests : FolderTests
         Send(Find().Counts);
         var register = new ReleaseRegister(new SiteFolder(PathOf("site")));
         string[] all = [.. Enumerable.Range(0, 7).Select(NameOf)];
+        Assert.Equal(all.Order(), register.ListCounted().Order());
         register.RequireUncounted([[NameOf(7), NameOf(8)], []]);
         Assert.ThrowsCode(ErrorCodes.SumsReleased, () => register.RequireUncounted([all[1..], []]));
 
@@ -92,19 +93,14 @@ public sealed class TileReleaseTests : FolderTests
     public void From_the_readers_answers_to_the_studys_report()
     {
         Read("Dr Canary", tile => tile % 4 == 0 ? 0 : 1);
-        tiles.Save([new TestedTissue(0, 0.9, 0.1, [.. Enumerable.Range(0, 6)
-            .Select(p => new PatientChange(true, [0, 1, 1.5 + (p % 2)]))])]);
         Send(Find().Counts);
         var said = (TilesReviewed)agent.Unsent.Single(s => s.Statement is TilesReviewed).Statement;
         ledger.AppendStatement(Me, (number, seen) => said with { Number = number, Seen = seen });
         DeployedStudy.Write(ledger.Entries, study, PathOf("report"), "again");
         var report = File.ReadAllText(PathOf("report", ReportWriter.FileName));
 
-        // Tumour in all 6 tiles that raise results and in 0 of 12 random ones: (6.5 * 12.5) / (.5 * .5).
-        Assert.Contains("tumour 325 (", report);
-
-        // Without tumour, the logit of higher results falls by 2 on average: exp(2).
-        Assert.Contains("tumour 7.39 (", report);
+        // Tumour is in all 6 tiles that raise results, and in none of 12 random ones.
+        Assert.Contains("tumour 100 (", report);
         Assert.DoesNotContain("Canary", report);
     }
 
@@ -124,6 +120,7 @@ public sealed class TileReleaseTests : FolderTests
         ledger.AppendStatement(Me, (number, seen) => new StudyApproved(Me, number, seen, study, "research", [SiteMetrics.TestMetrics],
             "Dr North", "data steward", null, 1, 1000));
         agent.Receive(ledger.Entries.Skip((int)agent.Head.Index + 1).ToList());
+        Assert.ThrowsCode(ErrorCodes.NotApproved, () => releases.RequireSendable(agent, agent.RequireStudy(study)));
         Read("Dr A", _ => 0);
         Assert.Equal(ErrorCodes.NotApproved, Assert.Throws<LamellaException>(() => Send(Find().Counts)).Code);
         Read("Dr A", _ => 1);

@@ -3,7 +3,10 @@ namespace Lamella.Demo;
 /// <summary>Places nuclei on a slide. Each small square draws its own from a random stream keyed by its position. Thread-safe.</summary>
 internal sealed class NucleusField
 {
-    private const float SquareMicrons = 16, ReachMicrons = 13, FocusMicrons = 28;
+    private const float SquareMicrons = 16, ReachMicrons = 13;
+
+    /// <summary>The radius of a focus of lymphocytes.</summary>
+    public const float FocusMicrons = 28;
     private readonly TissuePlan plan;
     private readonly float scale;
     private readonly int square, reach;

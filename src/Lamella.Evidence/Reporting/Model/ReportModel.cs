@@ -48,6 +48,15 @@ public sealed record ReportModel
     /// <summary>Gets the tissue of decisive tiles at each hospital that has sent it, in site-id order; empty in a simulation.</summary>
     public ImmutableArray<SiteTiles> TileReviews { get; init; } = [];
 
+    /// <summary>Gets whether hospitals can send, or have sent, counts of tiles for this report.</summary>
+    internal bool CanAskTissue { get; init; }
+
+    /// <summary>Gets what the pathologists are asked; null if they are not.</summary>
+    internal TissueQuestion? TissueQuestion { get; init; }
+
+    /// <summary>Gets the model that <see cref="TileReviews"/> are about, if it is not the one of this report.</summary>
+    internal string? ReviewedModel { get; init; }
+
     /// <summary>Gets the command that repeats a simulated study, or recreates the report of a deployed one.</summary>
     public required string RerunCommand { get; init; }
 

@@ -14,6 +14,9 @@ internal sealed class ForestPlot(string id, string title, string unit, double re
     /// <summary>Gets the heads of the columns beside the names, and of the numbers; null for none.</summary>
     public (string Notes, string Numbers)? Heads { get; init; }
 
+    /// <summary>Gets the values beyond which an axis without ratios does not reach.</summary>
+    public Interval Limits { get; init; } = new(0, 1);
+
     private bool IsRatio => reference == 1;
 
     public XElement Draw(IReadOnlyList<ForestGroup> groups)
@@ -30,7 +33,7 @@ internal sealed class ForestPlot(string id, string title, string unit, double re
         var ends = groups.SelectMany(g => g.Rows).Select(r => r.Estimate).OfType<MeanInterval>()
             .SelectMany(e => new[] { e.Low!.Value, e.High!.Value });
         var axis = IsRatio ? Axis.Around(ends.Append(0.5).Append(2).Select(Scale), left, right)
-            : Axis.Around(ends.Append(reference), left, right, floor: 0, ceiling: 1);
+            : Axis.Around(ends.Append(reference), left, right, floor: Limits.Low, ceiling: Limits.High);
         var ticks = !IsRatio ? axis.Ticks.Select(t => (At: axis[t], Label: axis.Label(t)))
             : (axis.Low > Math.Log(0.1) && axis.High < Math.Log(20) ? Near : Far).Where(t => Scale(t) >= axis.Low && Scale(t) <= axis.High)
                 .Select(t => (At: axis[Scale(t)], Label: $"{t}"));

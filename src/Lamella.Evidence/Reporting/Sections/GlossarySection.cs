@@ -36,8 +36,7 @@ internal static class GlossarySection
                 + $"{(view.Protocol.Task is SurvivalTask ? "rate of events" : "odds of the outcome")}; 1 means no association. Adjusted: "
                 + "among patients who are alike in the other terms.");
         if (!view.Model.TileReviews.IsEmpty)
-            yield return ("Odds ratio", "How much more often tiles that decide results show a tissue than random tiles. 1 is as often; 4 "
-                + "means that the odds are four times as high.");
+            yield return ("Decisive tile", "A small square of a slide that raises a high prediction most, or lowers a low one most.");
         if (view.Protocol.Reporting.MinimumCell > 1)
             yield return ("Withheld", "Hidden because the result covers so few patients that one of them might be identified.");
     }

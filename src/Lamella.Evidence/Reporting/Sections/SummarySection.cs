@@ -16,6 +16,8 @@ internal static class SummarySection
         BuildVerdict(view.Findings.Together),
         BuildWarnings(view, WarningKind.Model),
         BuildVerdict(view.Findings.Slides),
+        BuildAnswer(view.Findings.Tissue?.Answer, boxStyle: "overall", headlineStyle: "lead"),
+        TissueSection.Build(view),
         view.Layout.BuildOverview(view),
         view.Findings.Remarks.Select(remark => El("p", remark)),
         El("h3", "What cannot be concluded"),

@@ -1,74 +1,88 @@
 namespace Lamella.Evidence;
 
-/// <summary>Shows what tissue pathologists saw in the tiles that decide the model's results.</summary>
+/// <summary>Shows the figure under the summary's answer about tissue, and describes its method.</summary>
 internal static class TissueSection
 {
-    /// <summary>Builds the section; null if no hospital has sent counts.</summary>
+    /// <summary>Builds what follows the answer; null if no hospital has sent counts.</summary>
     public static XElement? Build(ReportView view)
     {
-        var reviews = view.Model.TileReviews;
-        if (reviews.IsEmpty)
+        if (view.Model.TileReviews.IsEmpty || view.Findings.Tissue is not { } findings)
             return null;
-        var tissues = TissueResult.Of(view.Protocol.Reporting.TileCategories ?? [], [.. reviews.Select(r => r.Counts)]);
-        return Section(
-            "tissue",
-            "What drives the model",
-            El("p", $"At {ReportFormat.Count(reviews.Length, "hospital")}, readers named the tissue of tiles, small parts of slides, "
-                + $"from {ReportFormat.Count((int)reviews.Sum(r => r.Counts.Patients), "test patient")}. Half of the tiles raise or lower "
-                + "the model\u2019s result most, the others are random. The page on which they read did not tell which. Hospitals "
-                + "vouch for their readers."),
-            Figure(PlotOdds(tissues), El("b", "Tissue of decisive tiles."), " Above 1, tiles that raise results, or lower them, show the "
-                + "tissue more often than random ones. Odds ratios over hospitals (Mantel\u2013Haenszel); lines: 95 % intervals, wider "
-                + "where tiles of one patient are alike. Tiles are compared within a patient: if one tissue lowers results, the rest "
-                + $"raises them, even if it says nothing itself. {TissueChance.Describe(tissues.Count)}"),
-            Table("Share of tiles with each tissue, over the hospitals that name it. Hospitals count rare tissue as \u201Cother\u201D, "
-                    + $"and round counts of fewer than {view.Protocol.Reporting.MinimumCell} patients.",
-                ["Tissue", "Raise the result", "Lower it", "Random", "Hospitals"],
-                tissues.Select(t => (object?[])[t.Category, Percent(t.High.Share), Percent(t.Low.Share), Percent(t.Random), t.Hospitals])),
-            ShowNeeds(view, NeedResult.Of(view.Protocol.Reporting.TileCategories ?? [], [.. reviews.Select(r => r.Counts)])),
-            El("p", Class("note"), $"Agreement of the readers beyond chance (kappa): {string.Join(", ", reviews.Select(r =>
-                $"{view.SiteName(r.Site.Value)} {(r.Counts.Kappa is { } kappa ? kappa.ToString("0.00") : "one reader")}"))}."));
+        var figure = findings.Effects.IsEmpty ? null : Figure(
+            Plot(view, findings.Effects),
+            El("b", "Tissue of the decisive tiles."),
+            " A tissue is shown if its whole line is right of 0. The lines over all hospitals allow for the number of kinds, and for "
+            + "the room that the tissues above take. A second tissue may just be what looks least like the first. The figure says what "
+            + $"the model uses, not what causes the outcome.{DescribeUncounted(findings)}");
+        return El("div", At("id", "tissue"), figure, ListProposals(view));
     }
 
-    private static XElement PlotOdds(IReadOnlyList<TissueResult> tissues) =>
-        new ForestPlot("tissue-odds", "Odds ratio of each tissue in decisive tiles, over hospitals",
-            "Odds ratio, decisive tiles to random ones", 1).Draw(
-        [
-            new("Tiles that raise results", [.. tissues.Select(t => ForestRow.Of(t.Category, t.High.Odds, ""))]),
-            new("Tiles that lower results", [.. tissues.Select(t => ForestRow.Of(t.Category, t.Low.Odds, ""))]),
-        ]);
-
-    /// <summary>Shows how results change without each tissue; nothing if no hospital has tested it.</summary>
-    private static IEnumerable<XElement> ShowNeeds(ReportView view, IReadOnlyList<NeedResult> needs)
+    /// <summary>Describes the review and its statistics; nothing if no hospital has sent counts.</summary>
+    public static IEnumerable<string> DescribeMethod(ReportModel model)
     {
-        if (needs.Count == 0)
+        if (model.TileReviews.IsEmpty)
             yield break;
-        var isRatio = view.Protocol.Task is not RegressionTask;
-        var odds = view.Protocol.Task is SurvivalTask ? "hazard" : "odds";
-        yield return El("p", "How do results change without a tissue? Each tile of a patient got the tissue of the named tile that it "
-            + "looks most like. Then all tiles with one tissue were taken away, and, for comparison, as many at random.");
-        if (isRatio)
-            yield return Figure(
-                new ForestPlot("tissue-needs", "Change of the result without the tissue, over hospitals",
-                    $"Ratio of {odds}, with the tissue to without it", 1)
-                    .Draw([.. needs.GroupBy(n => n.IsHigh).Select(side => new ForestGroup(side.Key ? "Higher results" : "Lower results",
-                        [.. side.Select(n => ForestRow.Of(n.Category, RatioOf(n.Changes[^1])))]))]),
-                El("b", "Change of the result without the tissue."), $" Above 1, the {odds} of the model\u2019s answer fall more without "
-                    + "the tissue than without as many random tiles; below 1, they fall less, or rise. Without a tissue, the others weigh "
-                    + "more. So results can also change without tissue that says nothing itself. Lines: 95 % intervals over patients of "
-                    + "these hospitals.");
-        yield return Table("Change of the results towards the opposite answer, "
-                + $"{(isRatio ? $"as a ratio of {odds}" : "in the outcome\u2019s unit")}, with 95 % intervals. Recognised: share of the "
-                + "tissue\u2019s tiles that count as such; mistaken: share of others that do.",
-            ["Tissue", "Results", "Patients", "Half taken", "All taken", "Recognised", "Mistaken"],
-            needs.Select(n => (object?[])[n.Category, n.IsHigh ? "higher" : "lower", n.Patients, Change(n.Changes[1]),
-                Change(n.Changes[^1]), Percent(n.Found), Percent(n.Mistaken)]));
-
-        string Change(MeanInterval change) => isRatio ? ReportFormat.Ratio(RatioOf(change))
-            : $"{change.Mean:0.###} ({change.Low:0.###} to {change.High:0.###})";
-        static OddsRatio RatioOf(MeanInterval change) =>
-            new(Math.Exp(change.Mean), new Interval(Math.Exp(change.Low!.Value), Math.Exp(change.High!.Value)));
+        var readers = model.TileReviews.Select(review => $"{review.Site}, {DescribeReaders(review.Counts)}");
+        yield return "For the tissue review, each hospital drew the tiles that raised or lowered predictions most, from patients on whom "
+            + "the model was not trained, and as many random tiles of the same patients. Readers named the tissue without knowing which "
+            + $"tile was which ({string.Join("; ", readers)}). Counts that rested on fewer than {model.Protocol.Reporting.MinimumCell} "
+            + "patients were rounded, or counted as other tissue. The difference between a tissue\u2019s shares of decisive and random "
+            + "tiles was pooled with Mantel\u2013Haenszel weights. Its interval allows for tiles of one patient being alike, and for all "
+            + "kinds in both directions (Bonferroni). A further tissue had to stand out both with and without the stronger ones. "
+            + "Differences between hospitals were tested with Cochran\u2019s Q.";
     }
 
-    private static string Percent(double share) => double.IsNaN(share) ? "\u2013" : $"{100 * share:0} %";
+    private static string DescribeReaders(TileCounts counts)
+    {
+        if (counts.IsAutomatic is true)
+            return "a program";
+        var readers = ReportFormat.Count(counts.Readers, "reader");
+        return counts.Kappa is { } kappa ? $"{readers} with a kappa of {kappa:0.00}" : readers;
+    }
+
+    private static XElement Plot(ReportView view, ImmutableArray<TissueEffect> effects)
+    {
+        var groups = effects.GroupBy(effect => effect.IsShown)
+            .Select(same => new ForestGroup(same.Key ? "Shown, over all hospitals" : "Not shown", [.. same.Select(ToRow)])).ToList();
+        if (effects[0] is { IsShown: true, Hospitals.Length: > 1 } first)
+        {
+            var rows = first.Hospitals.Select(hospital => ToRow(view.SiteName(hospital.Site.Value), hospital.Excess));
+            groups.Add(new ForestGroup($"{ReportFormat.Capital(first.Tissue)}, by hospital", [.. rows]));
+        }
+
+        var plot = new ForestPlot("tissue-excess", "Excess of each tissue among decisive tiles", "More of 100 tiles than expected", 0)
+        {
+            Limits = new Interval(-100, 100),
+        };
+        return plot.Draw(groups);
+    }
+
+    private static ForestRow ToRow(TissueEffect effect) => ToRow(effect.Tissue, effect.Excess) with
+    {
+        Note = effect.Raises ? "raises" : "lowers",
+        Kind = effect.IsShown ? ArmNames.Federated : ArmNames.Pooled,
+    };
+
+    private static ForestRow ToRow(string name, MeanInterval? excess)
+    {
+        if (excess is not { } known)
+            return new ForestRow(name, Estimate: null, "too few patients");
+        return new ForestRow(name, new MeanInterval(100 * known.Mean, 100 * known.Low, 100 * known.High), TissueAnswer.Show(known));
+    }
+
+    private static string DescribeUncounted(TissueFindings findings)
+    {
+        var uncounted = findings.Question!.Kinds.Except(findings.Effects.Select(effect => effect.Tissue)).ToList();
+        return uncounted.Count == 0 ? "" : $" Too few patients had {ReportFormat.List(uncounted)} for a count.";
+    }
+
+    private static XElement? ListProposals(ReportView view)
+    {
+        var proposals = view.Model.TileReviews.SelectMany(review => (review.Counts.Proposals ?? [])
+            .Select(pattern => $"{ReportFormat.Quote(pattern)} ({view.SiteName(review.Site.Value)})")).ToList();
+        if (proposals.Count == 0)
+            return null;
+        return El("p", "After the blinded part, pathologists saw similar decisive tiles side by side, and proposed "
+            + $"{ReportFormat.List(proposals)}. This study has not tested that; a later one can list it among its kinds of tissue.");
+    }
 }

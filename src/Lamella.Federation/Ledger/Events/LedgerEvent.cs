@@ -33,6 +33,7 @@ namespace Lamella.Federation;
 [JsonDerivedType(typeof(WorkFailed), "work-failed")]
 [JsonDerivedType(typeof(ModelScored), "model-scored")]
 [JsonDerivedType(typeof(TilesReviewed), "tiles-reviewed")]
+[JsonDerivedType(typeof(TissueAsked), "tissue-asked")]
 [JsonDerivedType(typeof(UpdateAccepted), "update-accepted")]
 [JsonDerivedType(typeof(UpdateRejected), "update-rejected")]
 [JsonDerivedType(typeof(UpdateLate), "update-late")]

@@ -20,7 +20,7 @@ public sealed class TileReleases(SiteFolder folder, SiteId site)
             return new TileRelease(released, false);
         var (key, reading) = (request.Key, ReadingOf(request));
         if ((key.Study, key.Site, key.Model) != (request.Study, site, FindRun(agent, study).Model)
-            || !key.Categories.SequenceEqual(study.Protocol.Reporting.TileCategories!.Value) || !request.Readers.All(r => r.Fits(key))
+            || !key.Categories.SequenceEqual(TissueQuestion.Of(study)!.Kinds) || !request.Readers.All(r => r.Fits(key))
             || !request.Tissues.All(t => t.Fits(key)) || key.Tiles.Any(t => t.Patient >= key.Patients.Length))
         {
             throw new LamellaException(ErrorCodes.RequestRefused,
@@ -31,12 +31,13 @@ public sealed class TileReleases(SiteFolder folder, SiteId site)
         var minimum = study.Protocol.Reporting.MinimumCell;
         if (reading.Tiles.Count == 0 || reading.Count(minimum) is not { } counts)
             throw new LamellaException(ErrorCodes.RequestRefused, $"There is nothing to send: no count rests on {minimum} patients.",
-                new NextStep("Name more of the tiles. If all are named, draw tiles of more patients, with --patients.")
-                {
-                    OnPage = "Name more of the tiles.",
-                });
+                "Name more of the tiles.");
         new LostRecords(folder, site).RequireTissueKnown(agent.View);
         releases.RequireUncounted(PatientsOf(reading));
+
+        // A study that 0.3.0 can read may have such a hospital, which these keys would stop.
+        if (study.AskedTissue is null && !study.Plan.HasFullTally)
+            counts = counts with { Proposals = null, IsAutomatic = null };
         return new TileRelease(counts, false);
     }
 
@@ -47,12 +48,24 @@ public sealed class TileReleases(SiteFolder folder, SiteId site)
         var release = Find(agent, request);
         if (release.IsSent)
             return release;
+        release = release with { Counts = release.Counts.KeepProposals(request.Seen?.Proposals ?? []) };
         if (JsonSerializer.Serialize(release.Counts) != JsonSerializer.Serialize(request.Seen))
             throw new LamellaException(ErrorCodes.ReviewOutdated,
                 "Nothing was signed: the readers' answers have changed since you saw the counts.", "Try again.");
         agent.SubmitTileCounts(FindRun(agent, agent.RequireStudy(request.Study)).Run, release.Counts,
             () => releases.Record(request.Study, release.Counts, PatientsOf(ReadingOf(request))));
         return release with { IsSent = true };
+    }
+
+    /// <summary>Checks all that could refuse a study's counts and does not depend on the patients.</summary>
+    /// <returns>The run whose tiles the study asks for.</returns>
+    /// <exception cref="LamellaException">The study does not ask, or approval, policy or lost records forbid an answer.</exception>
+    internal RunState RequireSendable(SiteAgent agent, StudyState study)
+    {
+        var run = FindRun(agent, study);
+        agent.RequireTileCountsAllowed(run.Run);
+        new LostRecords(folder, site).RequireTissueKnown(agent.View);
+        return run;
     }
 
     private TileReading ReadingOf(TileCountsRequest request) => new(request.Key, request.Readers)
@@ -69,10 +82,17 @@ public sealed class TileReleases(SiteFolder folder, SiteId site)
     ];
 
     /// <summary>Gets the finished run whose tiles a study asks for.</summary>
-    private static RunState FindRun(SiteAgent agent, StudyState study) =>
-        study.Runs.Select(r => agent.View.Runs[r]).FirstOrDefault(r => TileCounts.IsAsked(study.Protocol, r.Run) && r.IsScorable
-            && (study.Protocol.Models is null || r.Run.Strategy == StudyModels.FindPrimary(agent.View, study)))
-        ?? throw new LamellaException(ErrorCodes.RequestRefused,
-            $"Study {study.Protocol.Study} does not ask for tiles, or its model is not finished.",
-            new NextStep("Check the study's status", "site status"));
+    private static RunState FindRun(SiteAgent agent, StudyState study)
+    {
+        var name = study.Protocol.Study;
+        var run = TissueQuestion.FindRun(agent.View, study) ?? throw new LamellaException(ErrorCodes.RequestRefused,
+            $"Study {name} has no finished model.", new NextStep("Check the study's status", "site status"));
+        if (TissueQuestion.Of(study) is not null && TileReviewRules.IsAsked(agent.View, study, run.Run))
+            return run;
+        throw new LamellaException(ErrorCodes.RequestRefused, $"Study {name} has not asked which tissue its model relies on.",
+            new NextStep("Its researcher can ask", "study tissue", $"{name} --at COORDINATOR --by NAME")
+            {
+                OnPage = "Its researcher can ask on the study's page in the consortium's console.",
+            });
+    }
 }

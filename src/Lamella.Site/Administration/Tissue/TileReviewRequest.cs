@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Site;
 
 /// <summary>Requests the job that draws or tests the tiles of a study at this hospital. Paths are in full.</summary>
@@ -8,6 +10,10 @@ namespace Lamella.Site;
 /// <param name="Output">The folder of the reading.</param>
 public sealed record TileReviewRequest(string Study, string? Model, string ModelFile, ColumnSums? Totals, string Output)
 {
+    /// <summary>Gets whether the tiles are drawn already, so that the job only tests them.</summary>
+    [JsonInclude]
+    internal bool IsDrawn { get; init; }
+
     /// <summary>Reads the request from a study's results, which the site's service may be unable to see.</summary>
     /// <param name="results">The output folder of <c>study fetch</c>.</param>
     /// <param name="study">Its protocol.</param>
@@ -23,6 +29,9 @@ public sealed record TileReviewRequest(string Study, string? Model, string Model
         var totals = ResultsModels.ReadTotals(results, protocol);
         return totals is null && protocol.Inputs.UsesSums
             ? throw new LamellaException(ErrorCodes.FileMissing, $"The model's {StartSpec.ScalingName} is missing in '{results}'.", remedy)
-            : new TileReviewRequest(ProtocolEncoding.Hash(study), model, file, totals, Path.GetFullPath(output));
+            : new TileReviewRequest(ProtocolEncoding.Hash(study), model, file, totals, Path.GetFullPath(output))
+            {
+                IsDrawn = new TileReviewFolder(output).IsDrawn,
+            };
     }
 }

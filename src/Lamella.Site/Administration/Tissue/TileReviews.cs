@@ -3,12 +3,15 @@ namespace Lamella.Site;
 /// <summary>Creates the jobs of a hospital's blinded tile reviews, from the site's own records of a study.</summary>
 internal sealed class TileReviews(SiteFolder folder, SiteId site, CohortService cohorts)
 {
+    private readonly ReleaseRegister releases = new(folder);
+    private readonly PageRecords pages = new(folder);
+
     /// <summary>Creates the job on the study's test patients, without those excluded since, and records its folder for the purge.</summary>
-    /// <param name="study">The study; null if the site does not know it.</param>
-    /// <exception cref="LamellaException">The site has no data of the study, or its tiles cannot be reviewed.</exception>
-    public TilesJob CreateJob(StudyState? study, TileReviewRequest request)
+    /// <exception cref="LamellaException">The site has no data of the study, or would refuse to send the review's counts.</exception>
+    public TilesJob CreateJob(SiteAgent agent, TileReviewRequest request)
     {
         // A site that has not worked for the study has no secret, and a new one would draw other test patients.
+        var study = agent.View.Studies.GetValueOrDefault(request.Study);
         if (study is null || !Directory.Exists(folder.JobsOf(study.Study)) || new PurgeRecords(folder).Contains(study.Study)
             || new StudyCohorts(folder).Find(study.Study) is not { } binding)
         {
@@ -27,10 +30,38 @@ internal sealed class TileReviews(SiteFolder folder, SiteId site, CohortService 
             Model = request.ModelFile,
             Seed = study.Protocol.Seeds[0],
             Totals = request.Totals,
-            NameKey = new ReleaseRegister(folder).NameKey,
+            NameKey = releases.NameKey,
             Output = request.Output,
-        }.RequireReviewable();
-        new PageRecords(folder).Add(study.Study, new TissuePage(request.Output, TissuePageKind.TileReview));
+            Question = TissueQuestion.Of(study),
+        };
+        if (!request.IsDrawn && releases.TilesOf(study.Study) is null)
+        {
+            RequireAskedModel(new TileReleases(folder, site).RequireSendable(agent, study), request);
+            job = job with { Counted = [.. releases.ListCounted(), .. ListReserved(agent.View, study)] };
+        }
+
+        job.RequireReviewable();
+        pages.Add(study.Study, new TissuePage(request.Output, TissuePageKind.TileReview));
         return job;
     }
+
+    private static void RequireAskedModel(RunState run, TileReviewRequest request)
+    {
+        var asked = run.Run.Strategy;
+        if (request.Model is not null && request.Model != asked)
+            throw new LamellaException(ErrorCodes.RequestRefused, $"The study asks for the tiles of its model '{asked}'.",
+                $"Name the folder {StudyFiles.ByModelName}/{asked} inside the results.");
+    }
+
+    /// <summary>
+    /// Lists the patients of other studies' reviews. Whichever review was sent first would make the site refuse the other.
+    /// </summary>
+    private IEnumerable<string> ListReserved(FederationState view, StudyState study) =>
+        from other in SiteStudy.List(view, site)
+        where other.Study != study.Study && !other.TileReviews.ContainsKey(site)
+        from page in pages.List(other.Study)
+        let review = new TileReviewFolder(page.Folder)
+        where page.Kind == TissuePageKind.TileReview && review.IsDrawn
+        from patient in review.ReadKey().Patients
+        select patient;
 }

@@ -14,10 +14,8 @@ internal sealed class ViewerJobs(SiteHost host, SiteIdentity identity, SiteFolde
     {
         if (!FinishedStudy.IsFinished(view, study, folder))
             return null;
-        var primary = StudyModels.FindPrimary(view, study);
-        return study.Runs.Select(view.RunOf).Where(run => run.IsScorable && run.Run.Seed == study.Protocol.Seeds[0]
-            && study.Protocol.ForModel(run.Run.Strategy).Inputs.Bags is { Kind: BagKind.Tiles })
-            .OrderByDescending(run => run.Run.Strategy == primary).FirstOrDefault();
+        var run = TissueQuestion.FindRun(view, study);
+        return run is not null && TissueQuestion.ReadsTiles(study.Protocol.ForModel(run.Run.Strategy)) ? run : null;
     }
 
     /// <summary>Creates the job for a study's cases, without the patients who have withdrawn consent until now.</summary>
@@ -25,10 +23,10 @@ internal sealed class ViewerJobs(SiteHost host, SiteIdentity identity, SiteFolde
     /// <exception cref="LamellaException">The study has no finished model of tiles here, or the model cannot be downloaded.</exception>
     public async Task<ViewerWork> CreateAsync(string name, CancellationToken cancellation)
     {
-        var (study, run) = await host.RunAsync(agent =>
+        var (study, run, tissue) = await host.RunAsync(agent =>
         {
             var found = SiteStudy.Find(agent.View, identity.Site, name);
-            return (found, FindRun(agent.View, found, folder));
+            return (found, FindRun(agent.View, found, folder), TissueTask.Of(agent, found, folder, identity.Site));
         });
         if (run is null || new StudyCohorts(folder).Find(study.Study) is not { } binding)
             throw new LamellaException(ErrorCodes.RequestRefused, $"Study {study.Protocol.Study} has no cases to show at this hospital.",
@@ -48,7 +46,7 @@ internal sealed class ViewerJobs(SiteHost host, SiteIdentity identity, SiteFolde
                 : await PlaceAsync(place, JobFolder.Aggregates, to => host.DownloadAsync(totals, to, study.Protocol, cancellation)),
             OwnModel = File.Exists(own) ? await PlaceAsync(place, "own.safetensors", to => Task.Run(() => Copy(own, to))) : null,
         };
-        return new ViewerWork(study.Study, job, policies.AllowsUnconfinedWork());
+        return new ViewerWork(study.Study, job, policies.AllowsUnconfinedWork()) { Tissue = tissue };
     }
 
     /// <summary>Creates the job that draws or tests the tiles of a study's blinded review.</summary>
@@ -59,7 +57,7 @@ internal sealed class ViewerJobs(SiteHost host, SiteIdentity identity, SiteFolde
         await using var totals = cases.Totals is { } file ? File.OpenRead(file) : null;
         var job = await administration.CreateTilesJobAsync(new TileReviewRequest(study, cases.Study.Model, cases.Model,
             totals is null ? null : ColumnSums.Read(totals, cases.Study.ReadModelProtocol(), "The totals"), ReviewOf(study)));
-        return job with { Slides = cases.Slides, Patients = TilesJob.UsualPatients, TilesPerPatient = TilesJob.UsualTiles };
+        return job with { Slides = cases.Slides, Patients = TilesJob.DefaultPatients, TilesPerPatient = TilesJob.DefaultTiles };
     }
 
     /// <summary>Gets the folder of a study's blinded review.</summary>

@@ -1,0 +1,109 @@
+namespace Lamella.Evidence;
+
+/// <summary>Answers which tissue a model relies on.</summary>
+internal static class TissueAnswer
+{
+    private const string Question = "Which tissue does the model rely on?";
+
+    /// <param name="isAtChance">Whether the model may predict no better than chance.</param>
+    /// <returns>Null if the report has no model on tiles to answer for.</returns>
+    public static TissueFindings? Read(ReportModel model, bool isAtChance)
+    {
+        var question = model.TissueQuestion ?? TissueQuestion.Of(model.Protocol);
+        if (model.TileReviews.IsEmpty || question is null)
+            return model.CanAskTissue ? DescribeOpen(model.TissueQuestion) : null;
+
+        var effects = TissueRanking.Rank(question.Kinds, model.TileReviews);
+        var sentences = new List<string>();
+        if (model.ReviewedModel is { } other)
+            sentences.Add($"This answer is about the model {ReportFormat.Quote(other)}, which reads tiles.");
+        else if (isAtChance)
+            sentences.Add("The model may predict no better than chance, so what it relies on says nothing about the disease.");
+        sentences.AddRange(DescribeReading(model, question));
+        var headline = Conclude(effects, NamePrediction(model.Protocol, question));
+        return new TissueFindings(new ReportAnswer(Question, headline, sentences, Verdict: null), question, effects);
+    }
+
+    /// <summary>Gets the conclusion in one sentence: direction, strength, interval, and whether the hospitals agree.</summary>
+    /// <param name="prediction">What the tissue raises or lowers.</param>
+    public static string Conclude(ImmutableArray<TissueEffect> effects, string prediction)
+    {
+        if (effects.IsEmpty)
+            return "Not shown: each kind of tissue was seen in too few patients to be counted.";
+        var first = effects[0];
+        if (!first.IsShown)
+            return "Not shown: no kind of tissue is more frequent among the decisive tiles than chance explains.";
+
+        var direction = first.Raises ? "raise" : "lower";
+        var isTwoWay = effects.Count(effect => effect.Tissue == first.Tissue) > 1;
+        var opposite = isTwoWay ? " in some patients and do the opposite in others" : "";
+        var interval = $"{InPoints(first.Excess.Low)} to {InPoints(first.Excess.High)}";
+        return $"The model relies most on {first.Tissue}, whose tiles {direction} {prediction}{opposite}: of 100 decisive tiles, "
+            + $"{InPoints(first.Excess.Mean)} more show this tissue than of 100 random ones (95 % interval {interval}), "
+            + $"{DescribeAgreement(first)}.";
+    }
+
+    /// <summary>Formats an excess with its interval, in tiles of 100.</summary>
+    public static string Show(MeanInterval excess) => $"{InPoints(excess.Mean)} ({InPoints(excess.Low)} to {InPoints(excess.High)})";
+
+    private static string InPoints(double? share) => $"{(int)Math.Round(100 * share!.Value)}".Replace('-', '\u2212');
+
+    private static TissueFindings DescribeOpen(TissueQuestion? question)
+    {
+        var reason = question is null
+            ? "The researcher can ask the hospitals\u2019 pathologists, on the study\u2019s page. Nothing is trained again."
+            : "The hospitals\u2019 pathologists are asked, and no hospital has sent its counts.";
+        return new TissueFindings(new ReportAnswer(Question, "Not known yet.", [reason], Verdict: null), question, Effects: []);
+    }
+
+    private static string NamePrediction(StudyProtocol protocol, TissueQuestion question)
+    {
+        var words = new StudyWords(protocol);
+        return protocol.Task switch
+        {
+            BinaryTask => $"the predicted probability of {words.Outcome}",
+            MulticlassTask when question.Class is { } chosen => $"the predicted probability of {ReportFormat.Quote(chosen)}",
+            SurvivalTask => "the predicted risk of the event",
+            _ => $"the predicted {words.Outcome}",
+        };
+    }
+
+    private static string DescribeAgreement(TissueEffect effect)
+    {
+        var hospitals = effect.Hospitals.Length;
+        if (hospitals == 1)
+            return "at the one hospital that has answered";
+        var alone = effect.Hospitals.Count(hospital => hospital.Excess?.Low > 0);
+        if (effect.IsHeterogeneous && alone < hospitals)
+            return $"but the hospitals differ, and it is clear at only {alone} of the {hospitals}";
+
+        var alike = effect.Hospitals.Count(hospital => hospital.Excess?.Mean > 0);
+        if (alike < hospitals)
+            return $"and it is seen at {alike} of the {hospitals} hospitals";
+        var all = hospitals == 2 ? "both hospitals" : $"all {hospitals} hospitals";
+        return effect.IsHeterogeneous ? $"and {all} agree on the direction, though not on the strength" : $"and {all} agree";
+    }
+
+    private static IEnumerable<string> DescribeReading(ReportModel model, TissueQuestion question)
+    {
+        var counts = model.TileReviews.Select(review => review.Counts).ToList();
+        var tiles = counts.SelectMany(hospital => hospital.Categories).Sum(kind => kind.Total);
+        yield return $"This rests on {tiles:N0} tiles of {counts.Sum(hospital => hospital.Patients):N0} patients, "
+            + $"at {counts.Count} of the study\u2019s {ReportFormat.Count(model.Protocol.Sites.Length, "hospital")}.";
+
+        var automatic = counts.Count(hospital => hospital.IsAutomatic is true);
+        if (automatic == counts.Count)
+            yield return "No person read the tiles: a program named them.";
+        else if (automatic > 0)
+            yield return $"At {ReportFormat.Count(automatic, "hospital")}, no person read the tiles: a program named them.";
+
+        yield return question.IsPrespecified
+            ? "The kinds of tissue were fixed before the results."
+            : "The kinds of tissue were chosen after the results were known, so the answer is exploratory.";
+    }
+}
+
+/// <summary>What a study found about the tissue that its model relies on.</summary>
+/// <param name="Question">What pathologists are asked; null if they are not.</param>
+/// <param name="Effects">The result of <see cref="TissueRanking"/>.</param>
+internal sealed record TissueFindings(ReportAnswer Answer, TissueQuestion? Question, ImmutableArray<TissueEffect> Effects);

@@ -1,0 +1,36 @@
+using System.Security.Cryptography;
+using System.Text.Json;
+
+namespace Lamella.Site.Console;
+
+/// <summary>Maps the page on which a data steward signs the counts of a tile review.</summary>
+internal static class TissueRoutes
+{
+    public const string Page = "/studies/{study}/tissue", Release = Page + "/release";
+
+    public static void MapTissue(this RouteGroupBuilder stewards)
+    {
+        stewards.MapPage<TissuePage>(Page);
+        stewards.MapLive<TissueStanding>(Page + "/live");
+
+        // The page counts whenever it is opened, so the act only leads there.
+        stewards.MapAct<TissuePage>(Page, "Count the tissue of study {study}",
+            act => Task.FromResult(new Done(StudyRoutes.AddressOf(act["study"]) + "/tissue", "The counts include all answers so far.")));
+        stewards.MapAct<TissuePage>(Release, "Send the tissue counts of study {study}", SendAsync)
+            .RequireSignature(StudyRoutes.GetTitleAsync);
+    }
+
+    /// <summary>Gets a name that changes with any count, so that a steward signs what the page has shown.</summary>
+    public static string FingerprintOf(TileCounts counts) =>
+        Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(counts)));
+
+    private static async Task<Done> SendAsync(Act act)
+    {
+        var study = (await act.Client.GetStudyAsync(act["study"], CancellationToken.None)).Study;
+        var counted = await act.Client.GetTissueAsync(study.Study, CancellationToken.None);
+        if (counted.Release?.Counts is not { } counts || FingerprintOf(counts) != act["counts"])
+            throw new LamellaException(ErrorCodes.ReviewOutdated, "Nothing was signed: the answers have changed.", "Read the new counts.");
+        await act.Client.SendTissueAsync(study.Study, counts.KeepProposals(act.GetAll("proposals")), CancellationToken.None);
+        return new Done(StudyRoutes.AddressOf(study.Study), $"The tissue counts of {study.Name} are signed and sent.");
+    }
+}
