@@ -6,10 +6,12 @@ namespace Lamella.Site.Console;
 internal static class WaitingTasks
 {
     /// <summary>Lists the tasks of a person: problems of the site first, then the newest.</summary>
-    public static List<WaitingTask> List(IReadOnlyCollection<string> roles, SiteStatus status, IEnumerable<SiteQuestion> questions)
+    public static List<WaitingTask> List(string person, IReadOnlyCollection<string> roles, SiteStatus status,
+        IEnumerable<SiteQuestion> questions)
     {
         var problems = ListFindings(status, HealthVerdict.Fail);
-        var requests = status.Studies.SelectMany(ListOfStudy).Concat(questions.SelectMany(ListOfQuestion));
+        var reviews = status.Studies.SelectMany(study => ListOfTissue(study, person));
+        var requests = status.Studies.SelectMany(ListOfStudy).Concat(reviews).Concat(questions.SelectMany(ListOfQuestion));
         var warnings = ListFindings(status, HealthVerdict.Warn);
         var all = problems.Concat(requests.OrderByDescending(task => task.Entry.Time)).Concat(warnings);
         return [.. all.Where(task => roles.Contains(task.Role))];
@@ -20,6 +22,21 @@ internal static class WaitingTasks
         var address = StudyRoutes.AddressOf(study.Study);
         if (StudyTurn.Of(study).NeedsDecision)
             yield return new WaitingTask(Steward, "Read and decide", address, InboxEntry.Of(study));
+    }
+
+    private static IEnumerable<WaitingTask> ListOfTissue(SiteStudy study, string person)
+    {
+        if (study.Tissue is not { } task)
+            yield break;
+        var address = StudyRoutes.AddressOf(study.Study);
+        var entry = InboxEntry.Of(study) with { Standing = "asks which tissue matters", Tone = "warn" };
+        var unnamed = task.Tiles - task.CountNamedBy(person);
+        if (task.Stage is TissueStage.Naming or TissueStage.Signing && unnamed > 0)
+            yield return new WaitingTask(Pathologist, $"Name {Readable.Counted(unnamed, "tile")}", $"{address}/tiles", entry);
+        if (task.Stage == TissueStage.Signing)
+            yield return new WaitingTask(Steward, "Sign the tissue counts", $"{address}/tissue", entry);
+        if (task.Obstacle?.Code == ErrorCodes.PolicyRefused)
+            yield return new WaitingTask(Administrator, "See what the policy forbids", address, entry);
     }
 
     private static IEnumerable<WaitingTask> ListOfQuestion(SiteQuestion asked)

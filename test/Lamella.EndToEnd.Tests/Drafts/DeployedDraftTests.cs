@@ -122,6 +122,7 @@ public sealed class DeployedDraftTests : DraftTests
 
         Assert.InRange(output.ToString().Split('\n').Length, 20, 48);
         Assert.Contains("the slide score is associated with the outcome beyond", output.ToString());
+        Assert.Contains("No person read the tiles", File.ReadAllText(PathOf(ReportWriter.FileName)));
         Assert.NotNull(Model(StudyFiles.Read(Folder)!, "network").OverOwn);
         Assert.True(File.Exists(PathOf("cases", CasesJob.Page)));
     }
