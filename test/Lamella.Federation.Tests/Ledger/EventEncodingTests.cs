@@ -11,7 +11,8 @@ public sealed partial class EventEncodingTests
 
     private static readonly string[] Optional =
     [
-        "expires", "loss", "holdoutLoss", "aggregates", "trainingPatients", "cohort", "kappa", "needs", "totals", "dropped", "isConverged",
+        "expires", "loss", "holdoutLoss", "aggregates", "trainingPatients", "cohort", "kappa", "class", "needs", "totals", "dropped",
+            "isConverged",
         "slides",
     ];
 
