@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using System.Text.Json;
-
 namespace Lamella.Site.Console;
 
 /// <summary>Maps the page on which a data steward signs the counts of a tile review.</summary>
