@@ -14,7 +14,7 @@ internal static class HospitalRoutes
         staff.MapLive<RunningJobs>("/jobs/live");
         staff.MapPage<EgressPage>("/egress");
         staff.MapPage<RollCallPage>("/roll-call");
-        staff.MapPage<PolicyPage>("/policy");
+        app.MapPolicy();
         staff.MapPage<HealthPage>("/health");
         staff.MapLive<SiteCondition>("/health/live");
         staff.MapAct<JobsPage>("/jobs/extraction", "Extract {slides} into {store}", ExtractAsync);
@@ -34,12 +34,6 @@ internal static class HospitalRoutes
             await act.Client.WithdrawAsync(new Withdrawal(act["patient"], act.By, act["reason"]), CancellationToken.None);
             return new Done("/patients", "The patient is excluded from the next round on, in every study and from the viewer's cases.");
         }).Allow(Steward).RequireSignature();
-        app.MapAct<PolicyPage>("/policy", "Change the policy", async act =>
-        {
-            await act.Client.ReplacePolicyAsync(new PolicyChange(act.GetText("policy"), act["before"]), CancellationToken.None);
-            return new Done("/policy",
-                $"The policy is saved and in force (SHA-256 {Readable.Hash(PolicyChange.HashOf(act.GetText("policy")))}).");
-        }).Allow(Administrator);
         app.MapAct<HealthPage>("/health/pause", "Set work to {state}", async act => new Done("/health",
             await act.Client.PauseAsync(new PauseRequest(act["state"] == "paused"), CancellationToken.None)
                 ? "New work is paused. Running work continues." : "New work has resumed.")).Allow(Administrator);

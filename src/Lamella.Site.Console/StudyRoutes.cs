@@ -85,7 +85,10 @@ internal static class StudyRoutes
         }
         catch (LamellaException fault) when (fault.Code == ErrorCodes.ReviewOutdated)
         {
-            throw new LamellaException(fault.Code, fault.Fault, "Choose 'Check again', and read the new dossier.", fault);
+            // The page follows a changed policy by itself. If it would show the same dossier, only a new check finds what has changed.
+            if (details.Checked?.Dossier?.Review.Hash == answer.Dossier)
+                await act.Client.StartCheckAsync(new ReviewRequest(study.Study, answer.Cohort), CancellationToken.None);
+            throw new LamellaException(fault.Code, fault.Fault, "Read this page again, then decide.", fault);
         }
     }
 

@@ -89,11 +89,11 @@ public sealed class HospitalTests : ConsoleTests
         async Task<string> ApproveAsync(ConsoleVisitor person) =>
             (await person.SendAsync(Study, $"{Study}/approval", ("metrics", "test-metrics"))).Page;
         await MatchAsync(first);
+        var stale = await first.ReadFormAsync(Study, $"{Study}/approval");
         await manager.SendAsync("/policy", "/policy",
             ("policy", File.ReadAllText(Site.Policy).Replace("accounts: [\"*\"]", "accounts: [\"console:*\"], persons: 2")));
 
-        Assert.Contains("Choose 'Check again'", await ApproveAsync(first));
-        await MatchAsync(first);
+        Assert.Contains(ErrorCodes.ReviewOutdated, (await first.PostAsync($"{Study}/approval", stale)).Page);
         Assert.Contains("requires two data stewards", await second.ReadAsync(Study));
         await second.SendAsync(Study, $"{Study}/approval", ("until", "2999-01-31"));
         Assert.Contains("It replaces that of Test second", await ApproveAsync(first));
@@ -102,6 +102,27 @@ public sealed class HospitalTests : ConsoleTests
         await Eventually.HoldsAsync(() => Coordinator.State.Studies.Values.Single().Answers.Count == 1);
         var signed = Assert.IsType<StudyApproved>(Coordinator.State.Studies.Values.Single().Answers.Values.Single());
         Assert.Equal(("Test steward; Test second", "test-metrics"), (signed.Approver, string.Join(' ', signed.Metrics)));
+    }
+
+    [Fact]
+    public async Task A_steward_decides_again_at_once_when_the_policy_allows_more()
+    {
+        var console = await StartAsync(SiteConsole.Kind);
+        var steward = await console.EnterAsync("steward");
+        var manager = await console.EnterAsync("administrator");
+        var open = PolicyReader.ReadOrThrow(Site.Policy);
+        Task SaveAsync(SitePolicy policy) => manager.SendAsync("/policy", "/policy/choices",
+            [.. PolicyFormTests.Fill(policy).SelectMany(field => field.Value.Select(value => (field.Key, value!)))]);
+        await SaveAsync(open with { Metrics = open.Metrics.Remove("test-metrics") });
+        await manager.SendAsync("/health", "/health/pause");
+        await MatchAsync(steward);
+        Assert.DoesNotContain("value=\"test-metrics\"", await steward.ReadAsync(Study));
+        await steward.SendAsync(Study, $"{Study}/approval");
+
+        await SaveAsync(open);
+
+        Assert.Matches("(?s)Decide again.*value=\"test-metrics\"", await steward.ReadAsync(Study));
+        Assert.Contains("Approved and signed", (await steward.SendAsync(Study, $"{Study}/approval", ("metrics", "test-metrics"))).Page);
     }
 
     [Fact]

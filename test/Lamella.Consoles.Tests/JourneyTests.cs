@@ -309,27 +309,6 @@ public sealed partial class JourneyTests : Journey
         await Birch.SeeAsync("are signed and sent");
     }
 
-    /// <summary>The starting policy withholds counts of tissue, so the hospital follows the page's advice.</summary>
-    private async Task AllowTissueAsync()
-    {
-        await Birch.ClickAsync("Send tissue counts");
-        await Birch.SeeAsync("approval withholds these counts");
-        await Birch.ClickAsync("Policy");
-        await Birch.TypeAsync("policy.yaml",
-            File.ReadAllText(PathOf("birch", "policy.yaml")).Replace("metrics: [", "metrics: [tile-counts, "));
-        await Birch.ClickAsync("Save");
-        await Birch.SeeAsync("The policy is saved");
-        await Birch.InspectAsync("policy");
-        foreach (var step in new[] { "Studies", Title, "Decide again", "Check again" })
-            await Birch.ClickAsync(step);
-        await Birch.Page.GetByRole(AriaRole.Button, new() { Name = "Check again" }).ClickAsync();
-        await Birch.Page.GetByLabel("Counts of the tissue").CheckAsync();
-        await Birch.ClickAsync("all risks in detail");
-        await Birch.InspectAsync("decide-again");
-        await Birch.SignAsync("Approve and sign as");
-        await Birch.SeeAsync("Approved and signed");
-    }
-
     private async Task LookAroundAndRevokeAsync()
     {
         await Birch.ClickAsync("Roll call");

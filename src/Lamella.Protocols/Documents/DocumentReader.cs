@@ -20,8 +20,7 @@ internal static class DocumentReader
             return null;
         }
 
-        var root = text.AsSpan().TrimStart("\uFEFF \t\r\n").StartsWith("{") ? JsonDocumentReader.Read(text, faults)
-            : YamlDocumentReader.Read(text, faults);
+        var root = IsJson(text) ? JsonDocumentReader.Read(text, faults) : YamlDocumentReader.Read(text, faults);
         if (root is null)
             return null;
         if (root.Kind == NodeKind.Map)
@@ -30,6 +29,8 @@ internal static class DocumentReader
             faults.Add(root, "", "The file holds no keys and values.", "Write 'key: value' lines.");
         return null;
     }
+
+    public static bool IsJson(string text) => text.AsSpan().TrimStart("\uFEFF \t\r\n").StartsWith("{");
 
     private static DocumentNode WithoutVersion(DocumentNode root, string source)
     {

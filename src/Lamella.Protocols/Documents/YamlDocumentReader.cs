@@ -11,11 +11,14 @@ namespace Lamella.Protocols;
 internal static partial class YamlDocumentReader
 {
     /// <summary>The root of the one document, or null when it is not YAML.</summary>
-    public static DocumentNode? Read(string text, FaultList faults)
+    public static DocumentNode? Read(string text, FaultList faults) => Parse(WithPlainSpaces(text), faults);
+
+    /// <summary>Gets the text as it is parsed. Every character keeps its position.</summary>
+    public static string WithPlainSpaces(string text)
     {
         // Text that was copied from a web page or a letter has no-break spaces. Within a value they stay.
         var plain = NoBreakSpace().Replace(text, m => m.Value[0] is '"' or '\'' ? m.Value : new string(' ', m.Length));
-        return Parse(plain != text && Parse(plain, new FaultList()) is not null ? plain : text, faults);
+        return plain != text && Parse(plain, new FaultList()) is not null ? plain : text;
     }
 
     /// <summary>Matches quoted text, and no-break spaces beside the signs of YAML or other spaces.</summary>

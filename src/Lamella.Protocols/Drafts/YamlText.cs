@@ -8,7 +8,11 @@ internal static partial class YamlText
     /// <summary>Plain where that is safe inside a flow list, double-quoted otherwise.</summary>
     public static string Of(string text) => Plain().IsMatch(text) && text is not ("null" or "Null" or "NULL")
         ? text
-        : $"\"{text.Replace("\\", "\\\\").Replace("\"", "\\\"").Replace("\n", "\\n").Replace("\r", "\\r").Replace("\t", "\\t")}\"";
+        : Quote(text);
+
+    /// <summary>Double-quoted, as JSON also reads it.</summary>
+    public static string Quote(string text) =>
+        $"\"{text.Replace("\\", "\\\\").Replace("\"", "\\\"").Replace("\n", "\\n").Replace("\r", "\\r").Replace("\t", "\\t")}\"";
 
     /// <summary>A choice as protocols spell it.</summary>
     public static string Of(Enum choice) => JsonNamingPolicy.CamelCase.ConvertName(choice.ToString());

@@ -12,14 +12,20 @@ internal static class PolicySchema
 
     private static readonly SchemaNode Time = new TextSchema("^([01][0-9]|2[0-3]):[0-5][0-9]$", "a time of day, hh:mm");
 
+    /// <summary>The figures that a policy can let leave.</summary>
+    public static readonly string[] Metrics =
+    [
+        SiteMetrics.TrainingLoss, SiteMetrics.HoldoutLoss, SiteMetrics.ColumnSums, SiteMetrics.TestMetrics, SiteMetrics.TestCalibration,
+        SiteMetrics.TileCounts, SiteMetrics.Analyses, QuestionCounts.Metric,
+    ];
+
     /// <summary>The whole file.</summary>
     public static readonly GroupSchema Root = new(
         new("coordinators", Texts, "The allowed coordinators, as host:port.", true),
         new("studies", Texts, "The allowed studies, by short name or hash. An asterisk matches any text.", true),
         new("purposes", Texts, "The allowed purposes. An asterisk matches any text.", true),
         new("approval", ApprovalSchema(), "Who may approve.", true),
-        new("metrics", new ListSchema(new ChoiceSchema(SiteMetrics.TrainingLoss, SiteMetrics.HoldoutLoss, SiteMetrics.ColumnSums,
-            SiteMetrics.TestMetrics, SiteMetrics.TestCalibration, SiteMetrics.TileCounts, SiteMetrics.Analyses, QuestionCounts.Metric)),
+        new("metrics", new ListSchema(new ChoiceSchema(Metrics)),
             "The figures about patients that may leave besides the model's updates. Default: none."),
         new("smallestCell", Count(1_000_000), "The minimum number of patients of each class behind a figure. A study's "
             + "reporting.minimumCell must be at least this. Default: 5."),

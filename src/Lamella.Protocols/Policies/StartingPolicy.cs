@@ -19,9 +19,11 @@ internal static class StartingPolicy
           accounts: ["*"]           # accounts on this machine that may approve
           persons: 1                # 2: two people must approve, each with their own account
 
+        # The figures that may leave, besides weights.
         # analyses: noisy totals for curves, adjusted ratios and subgroups. They can reveal a patient to whoever knows all others.
         # feasibility: noisy counts of patients, when a steward answers a researcher's question.
-        metrics: [training-loss, holdout-loss, column-sums, test-metrics, analyses, feasibility]   # figures that may leave, besides weights
+        # tile-counts: counts of the tissue that pathologists name. A steward reads and signs them before they leave.
+        metrics: [training-loss, holdout-loss, column-sums, test-metrics, analyses, feasibility, tile-counts]
         smallestCell: 5             # minimum number of patients of each class behind a reported number
         tellCounts: false           # true: the coordinator gets the number of patients from 'site check'
 

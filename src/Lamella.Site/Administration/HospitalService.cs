@@ -26,7 +26,7 @@ internal sealed class HospitalService(SiteFolder folder, SitePolicies policies)
                     $"Keep 'confinement: required', or ask the administrator of this machine to edit {SiteFolder.PolicyName}.");
             if (change.Before != PolicyChange.HashOf(ReadPolicy()))
                 throw new LamellaException(ErrorCodes.RequestRefused, "The policy has changed since you opened it. Nothing was saved.",
-                    "Copy your text, open the page again, and repeat your change.");
+                    "Note what you entered, open the page again, and repeat your change.");
             DurableFile.ReplaceText(folder.Policy, change.Text);
             return true;
         }

@@ -2,7 +2,7 @@ namespace Lamella.Site;
 
 /// <summary>Leads a data steward from a proposed study to its approval: matches a table, checks the study and writes its dossier.</summary>
 internal sealed class StudyService(SiteHost host, SiteAdministration administration, SiteDossiers dossiers, SiteJobs jobs,
-    MatchedCohorts matched, SiteFolder folder, SiteIdentity identity)
+    MatchedCohorts matched, SiteFolder folder, SiteIdentity identity, SitePolicies policies)
 {
     /// <param name="study">The study's hash, or its first digits.</param>
     /// <exception cref="LamellaException">The study does not exist.</exception>
@@ -17,7 +17,7 @@ internal sealed class StudyService(SiteHost host, SiteAdministration administrat
         {
             Matched = answer is null ? matched.Find(view, view.Studies[found.Study].Protocol) : null,
             CheckJob = check?.Job,
-            Checked = found.Purged is null ? check?.Result : null,
+            Checked = found.Purged is null ? Update(check?.Result, found, answer) : null,
             FirstApproval = administration.FindFirstApproval(found.Study),
             Signed = answer is StudyApproved signed ? new SignedTerms(signed.Approver, signed.Metrics) : null,
             IsCheckCurrent = check?.Result?.Dossier is { } read && read.Review.LastAnswer == answer?.Number,
@@ -28,7 +28,7 @@ internal sealed class StudyService(SiteHost host, SiteAdministration administrat
     /// <exception cref="LamellaException">The study has neither, or its data do not fit any more.</exception>
     public async Task<SiteDossier> GetDossierAsync(string study, CancellationToken cancellation) => await ShowAsync(study) switch
     {
-        { Checked.Dossier: { } dossier } details => dossier with { Study = details.Study },
+        { Checked.Dossier: { } dossier } => dossier,
         { Cohort: { } cohort } details => await dossiers.CreateAsync(new ReviewRequest(details.Study.Study, cohort), cancellation),
         _ => throw new LamellaException(ErrorCodes.RequestRefused, "The study has no dossier yet.", "Check it with your data first."),
     };
@@ -70,6 +70,28 @@ internal sealed class StudyService(SiteHost host, SiteAdministration administrat
     }
 
     private static string SubjectOf(string study) => $"check {study}";
+
+    /// <summary>Puts the current policy and answer into a check's dossier. What was found in the data depends on neither.</summary>
+    private CheckedStudy? Update(CheckedStudy? check, SiteStudy study, SiteStatement? answer)
+    {
+        if (check?.Dossier is not { } dossier)
+            return check;
+        var review = dossier.Review with { Policy = FindPolicy() ?? dossier.Review.Policy, LastAnswer = answer?.Number };
+        return check with { Dossier = dossier with { Study = study, Review = review } };
+    }
+
+    /// <summary>Gets the policy's text; null if it is invalid, which <see cref="SiteStudy.Against"/> reports.</summary>
+    private string? FindPolicy()
+    {
+        try
+        {
+            return policies.ReadText();
+        }
+        catch (LamellaException)
+        {
+            return null;
+        }
+    }
 }
 
 /// <summary>Describes a study to the person who decides on it.</summary>
