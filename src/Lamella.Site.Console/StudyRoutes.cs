@@ -39,6 +39,8 @@ internal static class StudyRoutes
         var signed = stewards.MapGroup("").RequireSignature(GetTitleAsync);
         signed.MapAct<StudyPage>("/studies/{study}/approval", "Approve study {study}", ApproveAsync);
         signed.MapAct<StudyPage>("/studies/{study}/rejection", "Reject study {study}", act => DeclineAsync(act, StudyAnswerKind.Refuse));
+        signed.MapAct<StudyPage>("/studies/{study}/change-request", "Ask for a change to study {study}",
+            act => DeclineAsync(act, StudyAnswerKind.RequestChange));
         signed.MapAct<StudyPage>("/studies/{study}/revocation", "Revoke the approval of study {study}",
             act => DeclineAsync(act, StudyAnswerKind.Revoke));
         signed.MapAct<StudyPage>("/studies/{study}/purge", "Delete the data of study {study}", PurgeAsync);
@@ -97,8 +99,12 @@ internal static class StudyRoutes
         var study = await FindAsync(act);
         await act.Client.AnswerAsync(new StudyAnswer { Study = study.Study, Kind = kind, By = act.By, Reason = act["reason"] },
             CancellationToken.None);
-        return new Done(AddressOf(study.Study), kind == StudyAnswerKind.Refuse
-            ? $"Rejected: this hospital does not take part in {study.Name}." : $"Revoked: all work for {study.Name} has stopped here.");
+        return new Done(AddressOf(study.Study), kind switch
+        {
+            StudyAnswerKind.Refuse => $"Rejected: this hospital does not take part in {study.Name}.",
+            StudyAnswerKind.RequestChange => $"Your request is signed. You can still approve or reject {study.Name}.",
+            _ => $"Revoked: all work for {study.Name} has stopped here.",
+        });
     }
 
     private static async Task<Done> PurgeAsync(Act act)

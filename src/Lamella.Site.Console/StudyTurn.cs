@@ -2,7 +2,7 @@ namespace Lamella.Site.Console;
 
 /// <summary>Says in a few words where a study stands at this hospital.</summary>
 /// <param name="Tone">The colour of its badge.</param>
-/// <param name="NeedsDecision">Whether a data steward is waited for.</param>
+/// <param name="NeedsDecision">Whether a data steward has yet to decide.</param>
 internal sealed record StudyTurn(string Words, string Tone, bool NeedsDecision = false)
 {
     public static bool IsOpen(SiteStudy study) => study.Purged is null && study.Status.IsOpen();
@@ -18,6 +18,7 @@ internal sealed record StudyTurn(string Words, string Tone, bool NeedsDecision =
         { Answer: StudyAnswerKind.Revoke } => new("revoked", ""),
         _ when !IsOpen(study) =>
             new(StatusText.Of(study.Status), study is { Status: StudyStatus.Failed or StudyStatus.Cancelled } ? "" : "good"),
+        { RequestedChange: not null } => new("change requested", "", NeedsDecision: true),
         { Answer: null, NeedsNewApproval: false } => new("needs a decision", "warn", NeedsDecision: true),
         { WhyNot: not null } or { NeedsNewApproval: true } => new("needs a new approval", "warn", NeedsDecision: true),
         { Status: not StudyStatus.Running } or { Restriction: not null } => new("approved", "good"),

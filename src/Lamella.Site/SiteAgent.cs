@@ -84,6 +84,12 @@ public sealed class SiteAgent
     public void Reject(string study, string person, string reason) =>
         Answer((number, seen) => new StudyRefused(setup.Site, number, seen, study, person, reason));
 
+    internal void RequestChange(string study, string person, string reason) =>
+        Answer((number, seen) => new ChangeRequested(setup.Site, number, seen, study, person, reason));
+
+    /// <summary>Gets whether the coordinator has rejected the site's last request for a change, which was about a study.</summary>
+    internal bool IsRequestRejected(string study) => statements.Rejected is ChangeRequested request && request.Study == study;
+
     /// <summary>Reports the result of checking a study with the site's data.</summary>
     /// <param name="code">Code of the first error; empty when there are no problems.</param>
     /// <param name="patients">Number of training patients in the smallest split; null to keep it secret.</param>

@@ -300,7 +300,6 @@ public sealed partial class JourneyTests : Journey
             await Birch.Page.Keyboard.PressAsync("1");
         await Birch.SeeAsync("Saved.");
         await Birch.ClickAsync("Console");
-        await AllowTissueAsync();
         foreach (var step in new[] { "Send tissue counts", "Count the tiles" })
             await Birch.ClickAsync(step);
         await Birch.SeeAsync("1 reader");

@@ -8,6 +8,9 @@ public sealed record StudySiteView(string Site, bool IsConnected, string? WhyNot
     /// <summary>Gets the reason that the hospital gave for rejecting the study or revoking its approval; null if it did neither.</summary>
     public string? DeclinedBecause { get; init; }
 
+    /// <summary>Gets the change that the hospital asks for; null for none, and after its decision.</summary>
+    public string? RequestedChange { get; init; }
+
     /// <summary>Gets why a site that has approved does not train; null if it does.</summary>
     public string? LeftOut { get; init; }
 

@@ -29,4 +29,7 @@ public sealed record StudyView(string Study, string Name, string Purpose, string
 
     /// <summary>Gets whether every connected site has sent its scores.</summary>
     public bool IsScored => Sites.All(s => !s.IsConnected || s.ScoresDue == 0);
+
+    /// <summary>Lists the hospitals that wait for a change to the study.</summary>
+    internal List<StudySiteView> ListAskingSites() => IsOver ? [] : [.. Sites.Where(site => site.RequestedChange is not null)];
 }

@@ -38,6 +38,7 @@ internal sealed class StudyViewFactory(
             Failure = study.Failures.GetValueOrDefault(site),
             LeftOut = study.DescribeLeftOut(state.Sites.GetValueOrDefault(site), now),
             NeedsNewApproval = Reapprovals.IsDue(state, study, site),
+            RequestedChange = study.ChangeRequests.GetValueOrDefault(site)?.Reason,
             DeclinedBecause = study.Answers.GetValueOrDefault(site) switch
             {
                 StudyRefused refused => refused.Reason,

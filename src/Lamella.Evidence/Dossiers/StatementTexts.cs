@@ -22,6 +22,8 @@ internal static class StatementTexts
             ("cohort", "salted hash of the cohort; it reveals nothing without the salt, which stays at the hospital"))),
         ("study-refused", "A person at the hospital rejects the study.", Fields(("study", Study),
             ("refusedBy", $"name of the person ({Free})"), ("reason", $"the reason, if the hospital gives one ({Free})"))),
+        ("change-requested", "A person at the hospital asks for a change to the study, before deciding on it.", Fields(("study", Study),
+            ("requestedBy", $"name of the person ({Free})"), ("reason", $"what should change, and why ({Free})"))),
         ("approval-revoked", "A person at the hospital revokes "
             + "its approval of the study.", Fields(("study", Study), ("revokedBy", $"name of the person ({Free})"),
                 ("reason", $"the reason, if the hospital gives one ({Free})"))),

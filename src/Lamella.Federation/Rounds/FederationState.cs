@@ -175,6 +175,8 @@ public sealed record FederationState
                 return Answer(approved.Study, approved, time);
             case StudyRefused refused:
                 return Answer(refused.Study, refused, time);
+            case ChangeRequested request:
+                return RecordRequest(request);
             case ApprovalRevoked revoked:
                 return Answer(revoked.Study, revoked, time);
             case MaskKeyOffered key:
@@ -350,6 +352,14 @@ public sealed record FederationState
         if (state.Plan.Sum.IsMasked)
             state = AttemptReducer.Answer(state, answer, time);
         return WithStudy(Reapprovals.Answer(state, answer));
+    }
+
+    private FederationState RecordRequest(ChangeRequested request)
+    {
+        var study = StudyNamed(request.Study);
+        if (study.Protocol.Sites.All(s => s.Id != request.Site))
+            throw Invalid($"The study does not name {request.Site}.");
+        return WithStudy(study with { ChangeRequests = study.ChangeRequests.SetItem(request.Site, request) });
     }
 
     private StudyState StudyNamed(string study) => Studies.GetValueOrDefault(study) ?? throw Invalid($"Unknown study: {study}.");

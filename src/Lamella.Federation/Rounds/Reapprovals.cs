@@ -37,6 +37,7 @@ internal static class Reapprovals
     public static StudyState Answer(StudyState study, SiteStatement answer) => study with
     {
         Answers = study.Answers.SetItem(answer.Site, answer),
+        ChangeRequests = study.ChangeRequests.Remove(answer.Site),
         Lapsed = study.KeyChange is { } change
             && (IsAutomatic(answer) || (answer is StudyApproved && answer.Site != change.Site && answer.Seen.Index < change.Index))
             ? study.Lapsed.Add(answer.Site) : study.Lapsed.Remove(answer.Site),

@@ -29,13 +29,14 @@ public static class StatementRules
 
     /// <summary>Gets whether a site can repeat such a statement without limit, so that only a rate limit helps.</summary>
     public static bool IsRepeatable(SiteStatement e) =>
-        e is StudyApproved or StudyRefused or ApprovalRevoked or DataChecked or WorkFailed or QuestionAnswered;
+        e is StudyApproved or StudyRefused or ApprovalRevoked or DataChecked or WorkFailed or QuestionAnswered or ChangeRequested;
 
     /// <summary>Gets what is wrong with a statement whenever it arrives; null for nothing.</summary>
     private static string? GetBreach(FederationState state, SiteStatement e) => e switch
     {
         StudyApproved x => TooLong(x.Approver, x.Role) ?? ValidateMetrics(state, x),
         StudyRefused x => TooLong(x.RefusedBy, x.Reason),
+        ChangeRequested x => TooLong(x.RequestedBy, x.Reason),
         ApprovalRevoked x => TooLong(x.RevokedBy, x.Reason),
         QuestionAnswered x => TooLong(x.AnsweredBy, x.Reason),
         DataChecked x => TooLong(x.Code),
@@ -53,6 +54,7 @@ public static class StatementRules
         StudyRefused x => Answer(state, x.Study, x.Site) is StudyRefused or ApprovalRevoked
             ? "the site has already rejected the study" : null,
         ApprovalRevoked x => Answer(state, x.Study, x.Site) is StudyApproved ? null : "there is no approval to revoke",
+        ChangeRequested x => ValidateRequest(state, x),
         DataChecked x => state.Studies.GetValueOrDefault(x.Study)?.Checks.GetValueOrDefault(x.Site) is { } last
             && (last.Code, last.TrainingPatients) == (x.Code, x.TrainingPatients) ? "the last check found the same" : null,
         QuestionAnswered x => state.Questions.GetValueOrDefault(x.Study)?.AnswerOf(x.Site) is { } given
@@ -76,6 +78,18 @@ public static class StatementRules
             return null;
         return run.LastLateRounds.TryGetValue(site, out var last) && round <= last
             ? "the site has already made a statement about that round" : null;
+    }
+
+    private static string? ValidateRequest(FederationState state, ChangeRequested request)
+    {
+        if (state.Studies.GetValueOrDefault(request.Study) is not { } study)
+            return null;
+        if (!state.StatusOf(study).IsOpen())
+            return "the study has ended";
+        if (study.Answers.GetValueOrDefault(request.Site) is { } answer && !Reapprovals.IsAutomatic(answer))
+            return "the site has already decided on the study";
+        var last = study.ChangeRequests.GetValueOrDefault(request.Site);
+        return last?.Reason == request.Reason ? "the site has already asked for this change" : null;
     }
 
     private static string? ValidateMetrics(FederationState state, StudyApproved e) =>

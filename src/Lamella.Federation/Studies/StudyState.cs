@@ -10,6 +10,9 @@ public sealed record StudyState(string Study, StudyProtocol Protocol, StudyPropo
     /// <summary>Gets the result of each site's last check on its own data.</summary>
     public ImmutableSortedDictionary<SiteId, DataChecked> Checks { get; init; } = ImmutableSortedDictionary<SiteId, DataChecked>.Empty;
 
+    /// <summary>Gets each site's last request for a change, unless the site has answered since.</summary>
+    internal ImmutableDictionary<SiteId, ChangeRequested> ChangeRequests { get; init; } = [];
+
     /// <summary>Gets the error code of each site whose last work for the study failed.</summary>
     public ImmutableSortedDictionary<SiteId, string> Failures { get; init; } = ImmutableSortedDictionary<SiteId, string>.Empty;
 

@@ -20,7 +20,7 @@ internal static class WaitingTasks
     private static IEnumerable<WaitingTask> ListOfStudy(SiteStudy study)
     {
         var address = StudyRoutes.AddressOf(study.Study);
-        if (StudyTurn.Of(study).NeedsDecision)
+        if (StudyTurn.Of(study).NeedsDecision && study.RequestedChange is null)
             yield return new WaitingTask(Steward, "Read and decide", address, InboxEntry.Of(study));
     }
 

@@ -43,6 +43,9 @@ public sealed record SiteStudy(
     /// <summary>Gets the hospital's last answer; null before the first.</summary>
     public StudyAnswerKind? Answer { get; init; }
 
+    /// <summary>Gets the change that the hospital has asked for; null for none, and after its decision.</summary>
+    public string? RequestedChange { get; init; }
+
     /// <summary>Gets whether the viewer can show the hospital's cases with a finished model of the study.</summary>
     public bool HasCases { get; init; }
 
@@ -90,6 +93,7 @@ public sealed record SiteStudy(
         Proposed = DateTimeOffset.FromUnixTimeMilliseconds(study.ProposedAt),
         OnlyTests = !study.TrainingSites.Contains(site.Identity.Site),
         Failure = study.Failures.GetValueOrDefault(site.Identity.Site),
+        RequestedChange = study.ChangeRequests.GetValueOrDefault(site.Identity.Site)?.Reason,
         Answer = study.Answers.GetValueOrDefault(site.Identity.Site) switch
         {
             StudyApproved => StudyAnswerKind.Approve,

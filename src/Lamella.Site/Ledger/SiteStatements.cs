@@ -5,7 +5,6 @@ internal sealed class SiteStatements(SiteAgentDependencies setup, LedgerCopy cop
 {
     private ImmutableList<SignedStatement> unsent = [.. setup.Outbox.Load()];
     private FederationState? view;
-    private SiteStatement? rejected;
 
     /// <summary>Gets the state of the federation, as if the unsent statements were already in the ledger.</summary>
     public FederationState View => view ??= unsent.Aggregate(copy.State, ApplyUnsent);
@@ -15,6 +14,9 @@ internal sealed class SiteStatements(SiteAgentDependencies setup, LedgerCopy cop
 
     /// <summary>Gets the coordinator's last rejection, until the site makes another statement of the same kind; null for none.</summary>
     public LamellaException? LastRejection { get; private set; }
+
+    /// <summary>Gets the statement of <see cref="LastRejection"/>.</summary>
+    public SiteStatement? Rejected { get; private set; }
 
     /// <summary>Updates the view after a change of the ledger.</summary>
     public void Refresh() => view = null;
@@ -32,15 +34,20 @@ internal sealed class SiteStatements(SiteAgentDependencies setup, LedgerCopy cop
         copy.Commit();
         // A4 sign and store
         Save(unsent.Add(SignedStatement.Sign(statement, setup.Signer)));
-        if (rejected?.GetType() == statement.GetType())
-            (rejected, LastRejection) = (null, null);
+        var settlesRequest = Rejected is ChangeRequested && statement is StudyApproved or StudyRefused;
+        if (settlesRequest || Rejected?.GetType() == statement.GetType())
+        {
+            Rejected = null;
+            LastRejection = null;
+        }
+
         return null;
     }
 
     /// <summary>Remembers that the coordinator rejected a statement, so that people learn of it.</summary>
     public void RecordRejection(SiteStatement statement, string reason)
     {
-        rejected = statement;
+        Rejected = statement;
         LastRejection = new LamellaException(ErrorCodes.StatementInvalid,
             $"The coordinator rejected a statement of this site ({EventDescriber.Of(statement)}): {new LogText(reason)}.",
             "Repeat it. If it is rejected again, ask the coordinator's administrator.");

@@ -3,7 +3,7 @@ using System.CommandLine;
 namespace Lamella.Site;
 
 /// <summary>
-/// <c>site reject|revoke FOLDER STUDY --by NAME --reason WHY</c>: rejects a study or revokes its approval; the site may be stopped.
+/// <c>site reject|revoke|request-change FOLDER STUDY --by NAME --reason WHY</c>: signs an answer; the site may be stopped.
 /// </summary>
 internal static class SiteAnswerVerb
 {
@@ -16,7 +16,12 @@ internal static class SiteAnswerVerb
         var command = new Command(verb, words) { folder, study, by, reason };
         if (alias is not null)
             command.Aliases.Add(alias);
-        var now = kind == StudyAnswerKind.Refuse ? "does not take part" : "no longer takes part";
+        var now = kind switch
+        {
+            StudyAnswerKind.Refuse => "does not take part",
+            StudyAnswerKind.RequestChange => "asks for a change",
+            _ => "no longer takes part",
+        };
         command.SetAction(async (parsed, cancellation) =>
         {
             var place = parsed.GetRequiredValue(folder);

@@ -28,6 +28,7 @@ public static class SiteVerb
         SiteRosterVerb.Create(),
         SiteApproveVerb.Create(),
         SiteAnswerVerb.Create("reject", "Reject a study.", StudyAnswerKind.Refuse, alias: "refuse"),
+        SiteAnswerVerb.Create("request-change", "Ask for a change to a study, without rejecting it.", StudyAnswerKind.RequestChange),
         SiteAnswerVerb.Create("revoke",
             "Revoke the approval of a study. Its work stops at once, even without a connection.", StudyAnswerKind.Revoke),
         SitePauseVerb.Create("pause", "Pause new work until 'resume'. Running work continues.", pause: true),

@@ -9,6 +9,7 @@ internal static class StudyStatusWriter
             ? $" by {study.Sites.Count(s => s.WhyNot is null)} of {Readable.Counted(study.Sites.Count, "hospital")}, not started" : "";
         output.WriteLine($"Study {study.Name} ({Readable.Hash(study.Study)}): {StatusText.Of(study.Status)}{approvals}. "
             + $"Proposed by {EventDescriber.Plain(study.By)}. Purpose: {EventDescriber.Plain(study.Purpose)}");
+        WriteRequests(study, output);
         if (study.Runs.Any(r => r.Rounds > 0))
             output.WriteLine($"  {study.Disclosure}");
         if (study is { IsOver: false, Attempt: { } attempt })
@@ -35,6 +36,7 @@ internal static class StudyStatusWriter
     public static string Describe(StudySiteView site) => site switch
     {
         { AwaitsAdmission: true, IsConnected: false } => "has joined, and waits for the coordinator's administrator to admit it",
+        { RequestedChange: not null } => "has asked for a change",
         { WhyNot: { } why } => why,
         { Failure: { } code } => $"its last work failed: {EventDescriber.Plain(code)}; the hospital's log says more",
         { LeftOut: { } why } => why,
@@ -44,4 +46,13 @@ internal static class StudyStatusWriter
         { ScoresDue: > 0 } => $"approved; {site.ScoresDue} models to score",
         _ => "approved",
     };
+
+    private static void WriteRequests(StudyView study, TextWriter output)
+    {
+        var asking = study.ListAskingSites();
+        foreach (var site in asking)
+            output.WriteLine($"  CHANGE REQUESTED by {site.Site}: {EventDescriber.Plain(site.RequestedChange!)}");
+        if (asking.Count > 0)
+            output.WriteLine("  Edit the protocol, give it another short name, and send it with 'study propose'. Then cancel this study.");
+    }
 }

@@ -15,6 +15,7 @@ namespace Lamella.Federation;
 [JsonDerivedType(typeof(StudyCancelled), "study-cancelled")]
 [JsonDerivedType(typeof(StudyApproved), "study-approved")]
 [JsonDerivedType(typeof(StudyRefused), "study-refused")]
+[JsonDerivedType(typeof(ChangeRequested), "change-requested")]
 [JsonDerivedType(typeof(ApprovalRevoked), "approval-revoked")]
 [JsonDerivedType(typeof(DataChecked), "data-checked")]
 [JsonDerivedType(typeof(HeadSeen), "head-seen")]

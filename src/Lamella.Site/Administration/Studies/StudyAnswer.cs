@@ -11,7 +11,7 @@ public sealed record StudyAnswer
     /// <summary>Gets the name of the person who answers.</summary>
     public required string By { get; init; }
 
-    /// <summary>Gets the reason for rejecting or revoking; empty for an approval.</summary>
+    /// <summary>Gets the reason for rejecting or revoking, or the requested change; empty for an approval.</summary>
     public string Reason { get; init; } = "";
 
     /// <summary>Gets the approver's role at the hospital.</summary>

@@ -10,4 +10,7 @@ public enum StudyAnswerKind
 
     /// <summary>Revokes an approval; work stops at once.</summary>
     Revoke,
+
+    /// <summary>Asks the researcher for a change; the hospital can still approve or reject the study.</summary>
+    RequestChange,
 }

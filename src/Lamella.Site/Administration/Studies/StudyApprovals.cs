@@ -117,11 +117,15 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
             case StudyAnswerKind.Refuse:
                 agent.Reject(agent.RequireStudy(answer.Study).Study, answer.By, answer.Reason);
                 break;
+            case StudyAnswerKind.RequestChange:
+                agent.RequestChange(Find(agent, answer.Study).Study, answer.By, answer.Reason);
+                break;
             case StudyAnswerKind.Revoke:
                 agent.Revoke(agent.RequireStudy(answer.Study).Study, answer.By, answer.Reason);
                 break;
             default:
-                throw new LamellaException(ErrorCodes.UsageWrong, "Invalid answer to a study.", "Allowed: approve, refuse, revoke.");
+                throw new LamellaException(ErrorCodes.UsageWrong, "Invalid answer to a study.",
+                    "Approve, reject or revoke it, or ask for a change.");
         }
 
         Forget(answer.Study);

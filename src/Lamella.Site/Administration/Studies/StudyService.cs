@@ -17,6 +17,7 @@ internal sealed class StudyService(SiteHost host, SiteAdministration administrat
         {
             Matched = answer is null ? matched.Find(view, view.Studies[found.Study].Protocol) : null,
             CheckJob = check?.Job,
+            IsRequestRejected = await host.RunAsync(agent => agent.IsRequestRejected(found.Study)),
             Checked = found.Purged is null ? Update(check?.Result, found, answer) : null,
             FirstApproval = administration.FindFirstApproval(found.Study),
             Signed = answer is StudyApproved signed ? new SignedTerms(signed.Approver, signed.Metrics) : null,
@@ -113,6 +114,9 @@ internal sealed record StudyDetails(string Site, string Federation, SiteStudy St
 
     /// <summary>Gets whether the check was made after the hospital's last answer.</summary>
     public bool IsCheckCurrent { get; init; }
+
+    /// <summary>Gets whether the coordinator has rejected the hospital's request for a change.</summary>
+    public bool IsRequestRejected { get; init; }
 
     /// <summary>Gets the hospital's approval; null unless that is its last answer.</summary>
     public SignedTerms? Signed { get; init; }

@@ -91,6 +91,27 @@ public sealed class MixedVersionTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_request_for_a_change_that_a_partner_cannot_read_holds_back_no_later_answer()
+    {
+        await federation.StartAsync("alpha");
+        await StartAsync("beta", OneBehind);
+        await ProposeAsync(Study(2, "alpha", "beta"));
+        var alpha = federation.HostOf("alpha");
+        var study = federation.Coordinator.State.Studies.Keys.Single();
+        await Eventually.HoldsAsync(async () => (await alpha.GetStatusAsync()).Studies.Count == 1);
+
+        await alpha.RunAsync(agent =>
+        {
+            agent.RequestChange(study, "Steward", "Add noise.");
+            agent.Reject(study, "Steward", "No noise.");
+            return true;
+        });
+
+        await Eventually.HoldsAsync(() => federation.Coordinator.State.Studies[study].Answers.Count == 1);
+        Assert.Contains("another hospital must upgrade", (await alpha.GetStatusAsync()).Of("statements").Found);
+    }
+
+    [Fact]
     public async Task A_site_that_the_ledger_would_stop_is_told_to_upgrade_and_receives_no_entry()
     {
         await federation.StartCoordinatorAsync();

@@ -1,0 +1,54 @@
+using Microsoft.AspNetCore.Http.Extensions;
+
+namespace Lamella.Coordinator.Console;
+
+/// <summary>A proposed study under a free short name, from which a researcher makes a changed one.</summary>
+internal sealed record StudyCopy(StudyProtocol Protocol, string Purpose)
+{
+    /// <exception cref="LamellaException">The study does not exist.</exception>
+    public static async Task<StudyCopy> ReadAsync(LocalClient client, string study, CancellationToken cancellation)
+    {
+        var proposal = await client.GetProposalAsync(study, cancellation);
+        var federation = await client.GetFederationAsync(cancellation);
+        var protocol = ProtocolEncoding.Decode(Encoding.UTF8.GetBytes(proposal.Protocol));
+        var name = FreeName.Choose(protocol.Study, "-changed", federation.Studies.Select(other => other.Name));
+        return new StudyCopy(protocol with { Study = name }, proposal.Purpose);
+    }
+
+    public string ToYaml() => ProtocolYaml.Write(Protocol, Protocol.Seeds);
+
+    /// <summary>Gets the address of the form for a draft, filled with the study's choices; null if no question fits the study.</summary>
+    public string? FindDraftAddress(IEnumerable<QuestionState> questions)
+    {
+        var asked = questions.Where(asked => asked.CountAnswered() > 0 && IsDraftedFrom(asked.Question)).MaxBy(asked => asked.Time);
+        if (asked is null || Protocol.IsEvaluation)
+            return null;
+        var query = new QueryBuilder { { "study", Protocol.Study }, { "purpose", Purpose }, { "predictor", Protocol.Inputs.Clinical } };
+        foreach (var site in new Feasibility(asked).Usable.Select(hospital => hospital.Site.Id))
+            query.Add(DraftForm.Role + site, RoleOf(site));
+        if (Protocol.Analyses?.AdjustFor is { } factors)
+            query.Add("adjust", factors.DefaultIfEmpty(""));
+        if (Protocol.Plan.Guarantee is { } privacy)
+            query.Add("epsilon", $"{privacy.Epsilon}");
+        if (Protocol.Inputs.Bags is not null)
+            query.Add("head", NetworkRecipe.Heads.FirstOrDefault(HasHead, "linear"));
+        return $"{AskingRoutes.AddressOf(asked.Hash)}/draft{query}";
+    }
+
+    private static bool AreEqual<T>(T one, T other) => ProtocolEncoding.EncodeText(one) == ProtocolEncoding.EncodeText(other);
+
+    private bool IsDraftedFrom(StudyQuestion question) => question.Title == Protocol.Title
+        && AreEqual(question.Dictionary, Protocol.Dictionary)
+        && AreEqual(question.Include, Protocol.Include)
+        && AreEqual(question.Task.OutcomeVariables, Protocol.Task.OutcomeVariables)
+        && AreEqual(question.Extraction, Protocol.Inputs.Bags?.Extraction);
+
+    private bool HasHead(string head) => Protocol.EachModel().Any(model => model.Model.Head == head);
+
+    private string RoleOf(SiteId site)
+    {
+        if (Protocol.Sites.All(named => named.Id != site))
+            return DraftForm.LeftOut;
+        return Protocol.MainSites.Contains(site) ? DraftForm.Trains : DraftForm.Tests;
+    }
+}
