@@ -22,7 +22,7 @@ public static class CoordinatorConsole
             ("/tokens", "Tokens"),
         ])
     {
-        PagesOfVerbs = [("invite", "/hospitals"), ("admit", "/hospitals"), ("status", "/")],
+        PagesOfVerbs = [("invite", "/hospitals"), ("admit", "/hospitals"), ("status", "/"), ("ledger show", "/ledger")],
         TokenExamples =
         [
             "./lamella study propose study.yaml --at ADDRESS --purpose TEXT", "./lamella study watch STUDY --at ADDRESS",
@@ -73,7 +73,7 @@ public static class CoordinatorConsole
         {
             var made = await act.Client.InviteAsync(new InviteRequest(act["site"], act["replace"] != ""), CancellationToken.None);
             return new Done("/hospitals", $"Send this join code to the administrator of {made.Site} like a password. It works once, for "
-                + $"{made.Hours:0} hours, with the command 'site join'. The hospital then appears here for admission. {made.Warning}")
+                + $"{made.Hours:0} hours. The hospital then appears here for admission. {made.Warning}")
             {
                 Secret = made.Code,
             };

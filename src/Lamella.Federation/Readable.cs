@@ -8,6 +8,9 @@ public static class Readable
     /// <summary>Gets a number with its noun in singular or plural.</summary>
     public static string Counted(long number, string what) => $"{number:N0} {what}{(number == 1 ? "" : "s")}";
 
+    /// <summary>Gets a number with the words that agree with it.</summary>
+    internal static string Counted(long number, string ofOne, string ofSeveral) => $"{number} {(number == 1 ? ofOne : ofSeveral)}";
+
     /// <summary>Gets bytes in decimal units.</summary>
     public static string Bytes(long bytes) => bytes switch
     {

@@ -1,3 +1,4 @@
+using Microsoft.AspNetCore.Http.HttpResults;
 using static Lamella.Site.Console.SiteConsole;
 
 namespace Lamella.Site.Console;
@@ -11,6 +12,8 @@ internal static class HospitalRoutes
         staff.MapPage<PatientsPage>("/patients");
         app.MapPage<JobsPage>("/jobs").Allow(Kind.Everyone);
         app.MapStores();
+        app.MapGet(ChosenColumns.Route, (string? table, bool patient = false) =>
+            new RazorComponentResult<ColumnFields>(new { Table = table, AsksPatient = patient })).Allow(Kind.Everyone);
         staff.MapLive<RunningJobs>("/jobs/live");
         staff.MapPage<EgressPage>("/egress");
         staff.MapPage<RollCallPage>("/roll-call");
@@ -40,12 +43,16 @@ internal static class HospitalRoutes
     }
 
     /// <summary>Reads a form with the fields of <see cref="SlideSource"/>.</summary>
-    public static ExtractionRequest ReadExtraction(Act act) => new(act["slides"], act["store"], act.Find("table"), act.Find("contract"),
-        act.Find("patient"), act.Find("slide"), act.Parse<double>("mpp", "a number, such as 0.5"));
+    public static async Task<ExtractionRequest> ReadExtractionAsync(Act act)
+    {
+        var columns = await ChosenColumns.ReadAsync(act);
+        return new ExtractionRequest(act["slides"], act["store"], act.Find("table"), act.Find("contract"), columns.Patient, columns.Slide,
+            act.Parse<double>("mpp", "a number, such as 0.5"));
+    }
 
     private static async Task<Done> ExtractAsync(Act act)
     {
-        await act.Client.StartExtractionAsync(ReadExtraction(act), CancellationToken.None);
+        await act.Client.StartExtractionAsync(await ReadExtractionAsync(act), CancellationToken.None);
         act.Call.RequestServices.GetRequiredService<SavedForms>().Keep(SavedForms.Extraction, act.Form);
         return new Done("/jobs", "The extraction has started. It continues when you close this page.") { IsPassing = true };
     }

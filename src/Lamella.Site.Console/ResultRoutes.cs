@@ -60,12 +60,13 @@ internal static class ResultRoutes
 
     private static async Task<Done> PredictAsync(Act act)
     {
+        var columns = act.Find("slides") is null ? TableColumns.None : await ChosenColumns.ReadAsync(act);
         var request = new PredictionRequest(act["study"])
         {
             Model = act.Find("model"),
             Table = act.Find("table"),
             Slides = act.Find("slides"),
-            SlideColumn = act.Find("slide"),
+            SlideColumn = columns.Slide,
             Contract = act.Find("contract"),
             MicronsPerPixel = act.Parse<double>("mpp", "a number, such as 0.5"),
         };

@@ -25,7 +25,8 @@ public static class SiteConsole
         PagesOfVerbs =
         [
             ("approve", "/"), ("review", "/"), ("revoke", "/"), ("purge", "/"), ("roll-call", "/roll-call"), ("policy", "/policy"),
-            ("status", "/health"), ("health", "/health"), ("resume", "/health"), ("predictions", "/predictions"),
+            ("status", "/"), ("health", "/health"), ("resume", "/health"), ("predictions", "/predictions"),
+            ("cohort add", "/"), ("cohort exclude", "/patients"), ("slides extract", "/jobs"), ("slides report", "/jobs"),
         ],
         TokenExamples = [$"curl -H \"Authorization: Bearer $LAMELLA_TOKEN\" \\\n  ADDRESS{HospitalApi.Prefix}/studies/STUDY/result"],
     };

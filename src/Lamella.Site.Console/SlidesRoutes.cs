@@ -58,7 +58,7 @@ internal static class SlidesRoutes
     {
         var subject = SubjectOf(act.Call);
         var before = await act.Client.GetSlidesAsync(subject, CancellationToken.None);
-        var request = new EstimateRequest(HospitalRoutes.ReadExtraction(act), act.Find("accepted"));
+        var request = new EstimateRequest(await HospitalRoutes.ReadExtractionAsync(act), act.Find("accepted"));
         await act.Client.EstimateAsync(subject, request, CancellationToken.None);
         act.Call.RequestServices.GetRequiredService<SavedForms>().Keep(SavedForms.Extraction, act.Form);
         var message = before is { LacksEncoder: true, Extraction: { } accepted }

@@ -69,7 +69,7 @@ public sealed partial class ConsortiumTests : ConsoleTests
     }
 
     [Theory]
-    [InlineData("site resume", "Do it: open the page “Health”.", null)]
+    [InlineData("site resume", "Do it: open the page “Health”.", $"{step}")]
     [InlineData("coordinator invite", null, "Do it: open the page “Hospitals”.")]
     [InlineData("site join", null, null)]
     public void A_remedy_names_the_page_of_its_own_console_and_keeps_any_other_command(string verb, string? site, string? coordinator)

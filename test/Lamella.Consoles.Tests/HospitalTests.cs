@@ -173,7 +173,8 @@ public sealed class HospitalTests : ConsoleTests
     {
         var steward = await (await StartAsync(SiteConsole.Kind)).EnterAsync("steward");
 
-        Assert.Contains($"lamella site status {Site.FullName}", await steward.ReadAsync("/studies/unknown/passport"));
+        Assert.Matches($"(?s)Ask the administrator to start it\\..*In a terminal.*lamella site viewer {Site.FullName}",
+            await steward.ReadAsync($"{Study}/roster"));
         Assert.Equal("./lamella coordinator invite FOLDER north, then ./lamella site egress verify '/a $1'",
             SiteConsole.Kind.FillFolder("./lamella coordinator invite FOLDER north, then ./lamella site egress verify FOLDER", "/a $1"));
     }

@@ -124,8 +124,8 @@ public sealed partial class JourneyTests : Journey
         {
             await Birch.ChooseAsync("Folder of slides", "slides");
             await Birch.ChooseAsync("The study's extraction contract", "contract.json");
-            await Birch.TypeAsync("Column with the patient's id", birch.PatientColumn);
-            await Birch.TypeAsync("Column with the slide's file", birch.SlideColumn);
+            await Birch.ChooseAsync("Column with the patient's id", birch.PatientColumn);
+            await Birch.ChooseAsync("Column with the slide's file", birch.SlideColumn);
             await Birch.ClickAsync("Start extraction");
             if (isCancelled)
                 await Birch.Page.EvaluateAsync("document.querySelector('form[action*=cancellation] button')?.click()");

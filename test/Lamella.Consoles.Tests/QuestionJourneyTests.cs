@@ -78,7 +78,7 @@ public sealed class QuestionJourneyTests : Journey
         await Birch.ClickAsync(Title);
         await Birch.ChooseAsync("Folder of slides", "new-slides");
         await Birch.ChooseAsync("Table of patients", "new.csv");
-        await Birch.TypeAsync("Column with the slide's file", later.SlideColumn);
+        await Birch.ChooseAsync("Column with the slide's file", later.SlideColumn);
         foreach (var step in new[] { "Start the prediction", "Open the results", "Heatmap" })
             await Birch.ClickAsync(step);
         await Birch.Page.Locator("#views[aria-busy=false] figure:not(.missing) canvas.map").WaitForAsync();
@@ -153,8 +153,8 @@ public sealed class QuestionJourneyTests : Journey
         await InspectAsync("question-inbox");
         await steward.ClickAsync(Title);
         await steward.ChooseAsync("Folder of slides", "slides");
-        await steward.TypeAsync("Column with the patient's id", hospital.PatientColumn);
-        await steward.TypeAsync("Column with the slide's file", hospital.SlideColumn);
+        await steward.ChooseAsync("Column with the patient's id", hospital.PatientColumn);
+        await steward.ChooseAsync("Column with the slide's file", hospital.SlideColumn);
         await steward.Page.GetByLabel("I accept the weights").CheckAsync();
         await InspectAsync("question");
         await steward.ClickAsync("Estimate the time");

@@ -190,6 +190,27 @@ public sealed class QuestionTests : ConsoleTests
         Assert.Contains("The rehearsal has finished", await researcher.ReadAsync("/questions/first/rehearsal"));
     }
 
+    [Fact]
+    public async Task A_request_for_a_change_leads_to_the_draft_with_the_choices_of_the_study()
+    {
+        await PutQuestionAsync(Question);
+        await AddCohortAsync(Map);
+        await AnswerAsync("first");
+        await ReadAnswerAsync("first");
+        var researcher = await (await StartAsync(CoordinatorConsole.Kind)).EnterAsync("researcher");
+        await researcher.SendAsync("/questions/first/draft?study=chosen&predictor=age&adjust=", "/questions/first/proposal");
+        await Eventually.HoldsAsync(async () => (await SiteHost.GetStatusAsync()).Studies.Count == 2);
+        await Terminal.DoAsync("site", "request-change", Site.FullName, "chosen", "--by", "Steward", "--reason", "Add noise.");
+        await Eventually.HoldsAsync(async () => (await researcher.ReadAsync("/studies/chosen")).Contains("Add noise."));
+
+        var link = (await researcher.ReadAsync("/studies/chosen")).Split("\">Draft a changed study")[0].Split('"')[^1];
+        var form = await researcher.ReadFormAsync(link, link.Split("/draft")[0] + "/proposal");
+
+        var copy = Protocols.ProtocolReader.Read(form["protocol"]).Protocol!;
+        Assert.Equal("chosen-changed", copy.Study);
+        Assert.Contains(ProtocolEncoding.Hash(copy with { Study = "chosen" }), Coordinator.State.Studies.Keys);
+    }
+
     private async Task AddCohortAsync(string map)
     {
         await File.WriteAllTextAsync(PathOf("data", "map.yaml"), map);

@@ -36,6 +36,10 @@ public sealed class StoreTests : ConsoleTests
         Assert.Contains("ACC-0008", withoutTissue);
         Assert.DoesNotContain("data:image/jpeg", withoutTissue);
 
+        // A prediction with a later export starts from the extraction's column.
+        File.Copy(PathOf("data", "cases.csv"), PathOf("data", "later.csv"));
+        Assert.Contains("value=\"accession\" selected", await pathologist.ReadAsync("/columns?table=later.csv"));
+
         Assert.Contains("has no store", await DeleteAsync(".."));
         Assert.Contains("Study tiles still reads", await DeleteAsync("first"));
         await Terminal.DoAsync("site", "revoke", Site.FullName, "tiles", "--by", "Steward", "--reason", "a test");
@@ -55,7 +59,8 @@ public sealed class StoreTests : ConsoleTests
 
         await File.WriteAllLinesAsync(PathOf("data", "cases.csv"), rows);
         OpenPolicy.Write(Site.Policy, ArchiveServer.NameCommand("/bin/sh", "-c", $"cp {PathOf("pacs")}/$1/* .", "sh", "{id}"));
-        await steward.SendAsync("/jobs", "/jobs/extraction", ("slides", "archive:pacs"), ("table", "cases.csv"), ("store", "first"));
+        await steward.SendAsync("/jobs", "/jobs/extraction", ("slides", "archive:pacs"), ("table", "cases.csv"), ("store", "first"),
+            ("slide", "accession"));
         await Eventually.HoldsAsync(async () => !(await steward.ReadAsync("/jobs")).Contains("Cancel: "));
     }
 

@@ -21,7 +21,8 @@ internal sealed class EligiblePatients
                 Doubts.Add(doubt);
             reader.Report(problems, notes);
             if (removed > 0)
-                notes.Add($"{removed} patients do not meet the criterion on '{criterion.Variable}', or lack its value.");
+                notes.Add(Readable.Counted(removed, $"patient does not meet the criterion on '{criterion.Variable}', or lacks its value.",
+                    $"patients do not meet the criterion on '{criterion.Variable}', or lack its value."));
         }
     }
 

@@ -184,9 +184,11 @@ internal sealed class JoinedTables
         var grouped = table.Rows.GroupBy(row => table.Cell(row, table.Map.Patient), ids)
             .ToDictionary(g => g.Select(row => table.Cell(row, table.Map.Patient)).Min(StringComparer.Ordinal)!, g => g.ToList(), ids);
         if (grouped.Remove("", out var nameless))
-            notes.Add($"{nameless.Count} rows of {table.Map.File} have no patient id and are excluded.");
+            notes.Add(Readable.Counted(nameless.Count, $"row of {table.Map.File} has no patient id and is excluded.",
+                $"rows of {table.Map.File} have no patient id and are excluded."));
         if (rowsOf.Count > 0 && !table.Map.IsLiteral && MatchIds(grouped, rowsOf[0].Keys) is > 0 and var matched)
-            notes.Add($"{matched} ids of {table.Map.File} are matched without leading zeros and letter case.");
+            notes.Add(Readable.Counted(matched, $"id of {table.Map.File} is", $"ids of {table.Map.File} are")
+                + " matched without leading zeros and letter case.");
         return grouped;
     }
 
@@ -235,9 +237,11 @@ internal sealed class JoinedTables
         {
             var (first, other) = (rowsOf[0].Keys, rowsOf[i]);
             if (first.Count(p => !other.ContainsKey(p)) is var absent and > 0)
-                notes.Add($"{absent} patients of {tables[0].Map.File} are not in {tables[i].Map.File}.");
+                notes.Add(Readable.Counted(absent, $"patient of {tables[0].Map.File} is", $"patients of {tables[0].Map.File} are")
+                    + $" not in {tables[i].Map.File}.");
             if (other.Keys.Count(p => !rowsOf[0].ContainsKey(p)) is var extra and > 0)
-                notes.Add($"{extra} patients of {tables[i].Map.File} are not in {tables[0].Map.File} and are excluded.");
+                notes.Add(Readable.Counted(extra, $"patient of {tables[i].Map.File} is not in {tables[0].Map.File} and is excluded.",
+                    $"patients of {tables[i].Map.File} are not in {tables[0].Map.File} and are excluded."));
         }
 
         if (!map.Where.IsEmpty)

@@ -57,7 +57,8 @@ internal sealed class OutcomeReader
         notes.AddRange(unsure?.ListWarnings() ?? []);
         if (wrongEvents > 0)
             problems.Add(ErrorCodes.CodeUnknown, $"Variable '{columns[1].Variable.Name}' is not 0 or 1 "
-                + $"for {wrongEvents} patients.", $"In the site's map, translate events to 1 and censored patients to 0, for example: "
+                + $"for {Readable.Counted(wrongEvents, "patient")}.",
+                $"In the site's map, translate events to 1 and censored patients to 0, for example: "
                 + $"codes: {{{columns[1].Variable.Name}: {{2: 1, 1: 0}}}}");
         foreach (var lines in negativeTimes.GroupBy(t => t.Column))
             problems.Add(ErrorCodes.CodeUnknown, $"{lines.Key.Place} is negative for {Readable.Counted(lines.Count(), "patient")}; first "

@@ -80,11 +80,13 @@ internal static class PatientSplit
         }
 
         if (both.Count > 0)
-            problems.Add(ErrorCodes.PatientInTwoSplits, $"Column '{split.Column}' assigns {both.Count} patients to both the training and "
+            problems.Add(ErrorCodes.PatientInTwoSplits,
+                $"Column '{split.Column}' assigns {Readable.Counted(both.Count, "patient")} to both the training and "
                 + $"the test set; first in lines {string.Join(", ", both.Take(5))} of {table.Map.File}.", "Correct the column, so that "
                 + "each patient is in one set.");
         if (outside.Count > 0)
-            notes.Add($"{outside.Values.Sum()} patients are in neither set by column '{split.Column}' and are excluded "
+            notes.Add(Readable.Counted(outside.Values.Sum(), $"patient is in neither set by column '{split.Column}' and is excluded ",
+                    $"patients are in neither set by column '{split.Column}' and are excluded ")
                 + $"({string.Join(", ", outside.OrderBy(o => o.Key, StringComparer.Ordinal).Take(5).Select(o => $"'{o.Key}': {o.Value}"))}"
                 + ").");
         return (train, test);

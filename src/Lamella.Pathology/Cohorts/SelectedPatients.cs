@@ -30,7 +30,7 @@ internal sealed class SelectedPatients
         var outcomes = Patients.ToDictionary(patient => patient.Id, patient => patient.OutcomeValue);
         var withoutOutcome = eligible.Exclude(ExclusionReasons.NoOutcome, id => !outcomes.ContainsKey(id));
         if (withoutOutcome > 0)
-            notes.Add($"{withoutOutcome} patients have no outcome and are excluded.");
+            notes.Add(DescribeExcluded(withoutOutcome, "no outcome"));
         Slides = Slides.ConvertAll(MarkIfExcluded);
         if (protocol.Stain is not null && Slides.Count > 0)
         {
@@ -60,6 +60,9 @@ internal sealed class SelectedPatients
     public IEnumerable<(string Reason, int Patients)> Excluded =>
         eligible.Excluded.GroupBy(group => group.Reason, (reason, same) => (reason, same.Sum(group => group.Patients)));
 
+    private static string DescribeExcluded(int count, string lack) =>
+        Readable.Counted(count, $"patient has {lack} and is excluded.", $"patients have {lack} and are excluded.");
+
     private StudySlide MarkIfExcluded(StudySlide slide)
     {
         if (!eligible.Reasons.TryGetValue(slide.Patient, out var reason) || reason == ExclusionReasons.NoSlide)
@@ -82,8 +85,9 @@ internal sealed class SelectedPatients
         notes.AddRange(SlideSelection.DescribeLeftOut(Slides));
         var without = eligible.Reasons.Values.Count(reason => reason == ExclusionReasons.NoSlide) - FirstIds.Count;
         if (FirstIds.Count > 0)
-            notes.Add($"{FirstIds.Count} ids repeat another patient's slide and outcome, and are excluded.");
+            notes.Add(Readable.Counted(FirstIds.Count, "id repeats another patient's slide and outcome, and is excluded.",
+                "ids repeat another patient's slide and outcome, and are excluded."));
         if (without > 0)
-            notes.Add($"{without} patients have {ExclusionReasons.Describe(protocol, ExclusionReasons.NoSlide)} and are excluded.");
+            notes.Add(DescribeExcluded(without, ExclusionReasons.Describe(protocol, ExclusionReasons.NoSlide)));
     }
 }

@@ -35,8 +35,8 @@ internal sealed record InboxEntry(string Title, string Address, string Standing,
     }
 
     public static InboxEntry Of(HealthFinding finding) => finding.Verdict == HealthVerdict.Fail
-        ? new InboxEntry(finding.Found, "/health", "problem", "bad")
-        : new InboxEntry(finding.Found, "/health", "warning", "warn");
+        ? new InboxEntry(PageWording.Reword(finding.Found), "/health", "problem", "bad")
+        : new InboxEntry(PageWording.Reword(finding.Found), "/health", "warning", "warn");
 
     private static IEnumerable<string> Identify(string name, string hash, string? encoder)
     {

@@ -24,7 +24,7 @@ internal static class ConsoleServices
         services.AddSingleton<SiteJobs>().AddSingleton<StudyService>().AddSingleton<HospitalService>().AddSingleton<ExtractionService>()
             .AddSingleton<TissueService>().AddSingleton<ViewerJobs>().AddSingleton<ViewerTickets>().AddSingleton<TableOutlines>();
         services.AddSingleton<ResultArchives>().AddSingleton<ResultService>().AddSingleton<PredictionService>()
-            .AddSingleton<PredictionJobs>().AddSingleton<ViewerFetchers>().AddHostedService<JobResumer>();
+            .AddSingleton<PredictionJobs>().AddSingleton<ViewerFetchers>().AddSingleton<TableHistory>().AddHostedService<JobResumer>();
     }
 
     public static void MapConsoleServices(this IEndpointRouteBuilder routes)
@@ -34,6 +34,7 @@ internal static class ConsoleServices
         routes.MapGet("/studies/{study}/dossier", (string study, StudyService service, CancellationToken cancellation) =>
             service.GetDossierAsync(study, cancellation));
         routes.MapGet("/data", (DataFolder data) => data.List());
+        routes.MapTables();
         routes.MapGet("/data/outline", (string table, TableOutlines outlines, CancellationToken cancellation) =>
             outlines.GetAsync(table, cancellation));
         routes.MapPost("/data/outline", (TableOutlines outlines) =>

@@ -45,14 +45,14 @@ internal sealed class SiteRollCalls(
     {
         var own = state.Sites.GetValueOrDefault(identity.Site)
             ?? throw new LamellaException(ErrorCodes.NotAdmitted, $"{identity.Site} is missing from this site's copy of the ledger.",
-                new NextStep("Start the site, and check that it is admitted and connected", "site status"));
+                new NextStep("Start the site, and check that it is admitted and connected", "site health"));
         if (own.IsRemoved)
             throw new LamellaException(ErrorCodes.CallerRefused, $"{identity.Site} was revoked, so it is no longer a member.",
                 "Ask the coordinator's administrator for a new join code, then run: ./lamella site rejoin FOLDER");
         if (own.PublicKey != EcdsaP256.SignerOf(identity.Key).PublicKey)
             throw new LamellaException(ErrorCodes.SiteReplaced, $"The ledger lists {identity.Site} with another key than this site's own.",
                 new NextStep("Tell the other hospitals to confirm nothing. If this site has just rejoined, wait until it is connected; "
-                    + "otherwise call the coordinator's administrator. Check the connection", "site status"));
+                    + "otherwise call the coordinator's administrator. Check the connection", "site health"));
     }
 
     private void Confirm(FederationState state, RollCallRequest request, string account)

@@ -4,7 +4,7 @@ namespace Lamella.Site;
 internal static class MissingMetrics
 {
     /// <summary>Warns of the figures that a study requests and can run without; null if the policy allows them all.</summary>
-    public static string? GetWarning(SitePolicy policy, StudyProtocol protocol, SiteId site)
+    public static string? GetWarning(SitePolicy policy, StudyProtocol protocol, SiteId site, bool isOnPage = false)
     {
         var missing = SiteMetrics.AskedBy(protocol).Except(SiteMetrics.NeededBy(protocol)).Except(policy.Metrics).ToList();
         if (missing.Count == 0)
@@ -13,6 +13,8 @@ internal static class MissingMetrics
         var warning = $"The policy's metrics lack {string.Join(" and ", names)}, which an approval must therefore leave out.";
         if (missing.Contains(SiteMetrics.Analyses))
             warning += " " + WithheldAnalyses.DescribeLoss(protocol, [site]);
+        if (isOnPage)
+            return $"{warning} To allow these figures, an administrator ticks them on the page “Policy” before you approve.";
         return $"{warning} To allow these figures, change the policy ({SiteFolder.PolicyName}) before you approve. The new line is "
             + FormatLine(policy, missing);
     }

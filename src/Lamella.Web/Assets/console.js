@@ -82,8 +82,29 @@
     };
   };
 
+  /** Keeps the lists of columns in step with the table that their form has chosen. @param {Element} lists */
+  const offerColumns = lists => {
+    const table = /** @type {HTMLSelectElement} */ (lists.closest('form')?.elements.namedItem('table'));
+    /** @param {string} words */
+    const say = words => lists.replaceChildren(Object.assign(document.createElement('p'), { className: 'soft', role: 'status', textContent: words }));
+    const update = async () => {
+      const chosen = table.value;
+      if (lists.querySelector('input')?.value === chosen) return;
+      say('Reading the columns …');
+      const address = lists.getAttribute('data-columns') + encodeURIComponent(chosen);
+      const markup = await fetch(address).then(response => response.text()).catch(() => '');
+      if (table.value !== chosen) return;
+      const next = new DOMParser().parseFromString(markup, 'text/html').querySelector('[data-columns]');
+      if (next) lists.replaceChildren(...next.childNodes);
+      else say('Reading the columns failed. Reload the page.');
+    };
+    table.addEventListener('change', update);
+    update();
+  };
+
   /** @param {ParentNode} page */
   const enhance = page => {
+    page.querySelectorAll('[data-columns]').forEach(offerColumns);
     page.querySelectorAll('[data-copy]').forEach(offerCopy);
     page.querySelectorAll('input').forEach(input => input.dataset.into && offerFile(input));
   };

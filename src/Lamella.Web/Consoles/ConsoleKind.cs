@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace Lamella.Web;
 
 /// <summary>Describes the console of a coordinator or of a hospital.</summary>
@@ -14,7 +16,7 @@ public sealed record ConsoleKind(string Host, string Title, IReadOnlyList<Consol
     /// <summary>Gets the names of all roles.</summary>
     public IReadOnlyList<string> Everyone { get; } = [.. Roles.Select(role => role.Name)];
 
-    /// <summary>Gets the routes of the pages that do what verbs of <see cref="Host"/> do.</summary>
+    /// <summary>Gets the routes of the pages that do what verbs do. A verb of <see cref="Host"/> is written without it.</summary>
     public IReadOnlyList<(string Verb, string Route)> PagesOfVerbs { get; init; } = [];
 
     /// <summary>Gets the lines that show how a token is used; <c>ADDRESS</c> stands for the console's.</summary>
@@ -23,10 +25,17 @@ public sealed record ConsoleKind(string Host, string Title, IReadOnlyList<Consol
     /// <summary>Gets the route of the API's OpenAPI document; null for none.</summary>
     public string? ApiDescription { get; init; }
 
-    /// <summary>Puts a remedy in this console's words; null if it needs a terminal.</summary>
-    internal string? Advise(NextStep step) => step.OnPage
-        ?? (Pages.FirstOrDefault(page => PagesOfVerbs.Any(p => p.Route == page.Route && $"{Host} {p.Verb}" == step.Verb)).Label is { } label
-            ? $"{step.Advice}: open the page “{label}”." : null);
+    /// <summary>Replaces each command that ends a sentence by the page that does the same, if this console has one.</summary>
+    internal string NamePages(string text)
+    {
+        foreach (var (verb, route) in PagesOfVerbs)
+        {
+            var label = Pages.First(page => page.Route == route).Label;
+            text = Regex.Replace(text, $@": \./lamella ({Host} )?{verb} [^()\n]*?(\.(?= [A-Z])|$)", $": open the page “{label}”.");
+        }
+
+        return text;
+    }
 
     /// <summary>Puts the folder of this console's coordinator or site into commands. Those for another machine stay as they are.</summary>
     internal string FillFolder(string remedy, string folder) => CommandFolder.Fill(remedy, Host, Path.GetFullPath(folder));

@@ -27,16 +27,17 @@ public abstract class ConsolePart : ComponentBase
     /// <summary>Makes the first letter of a text a capital.</summary>
     protected static string Capital(string text) => text.Length == 0 ? text : char.ToUpperInvariant(text[0]) + text[1..];
 
-    /// <summary>Words a remedy for this console.</summary>
-    protected string Advise(string remedy) => Advise(remedy, null);
-
-    /// <param name="step">The remedy as data; null if it is only a text.</param>
-    private protected string Advise(string remedy, NextStep? step)
+    /// <summary>Completes the commands of a remedy, so that they work when pasted on this console's machine.</summary>
+    protected string Advise(string remedy)
     {
         var kind = Call.RequestServices.GetService<ConsoleKind>();
-        return (step is null ? null : kind?.Advise(step))
-            ?? CommandName.Rename(kind?.FillFolder(remedy, Call.RequestServices.GetRequiredService<ConsoleOptions>().Host) ?? remedy);
+        return CommandName.Rename(kind?.FillFolder(remedy, Call.RequestServices.GetRequiredService<ConsoleOptions>().Host) ?? remedy);
     }
+
+    /// <summary>Words a note or warning with this console's fields and pages.</summary>
+    private protected string Reword(string text) => PageWording.Reword(NamePages(text));
+
+    private protected string NamePages(string text) => Call.RequestServices.GetService<ConsoleKind>()?.NamePages(text) ?? text;
 
     /// <summary>Reads what the part shows.</summary>
     /// <exception cref="LamellaException">It does not exist, or the program does not answer.</exception>

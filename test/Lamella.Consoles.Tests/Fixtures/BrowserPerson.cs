@@ -46,6 +46,14 @@ internal sealed class BrowserPerson
 
     public int Clicks { get; private set; }
 
+    public static Task<IBrowser> LaunchAsync(IPlaywright playwright)
+    {
+        var chromium = Chromium.FindHeadless() ?? throw new SkipTestException("needs Chromium (Debian's package chromium)");
+
+        // Chromium would otherwise draw each page on a GPU that the processor emulates.
+        return playwright.Chromium.LaunchAsync(new() { ExecutablePath = chromium, Args = ["--disable-gpu"] });
+    }
+
     public static async Task<BrowserPerson> OpenAsync(IBrowser browser, string address)
     {
         var options = new BrowserNewPageOptions { ViewportSize = new() { Width = 1280, Height = 800 }, IgnoreHTTPSErrors = true };

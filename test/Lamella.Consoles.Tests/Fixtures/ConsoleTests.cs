@@ -181,8 +181,12 @@ public abstract class ConsoleTests : FolderTests, IAsyncLifetime
     protected sealed record RunningConsole(WebApplication App, ConsoleOptions Options, Dictionary<string, Uri> Links,
         Func<ConsoleVisitor, ConsoleVisitor> Keep)
     {
-        public async Task<ConsoleVisitor> EnterAsync(string account, bool followsRedirects = true) =>
-            Keep(await ConsoleVisitor.EnterAsync(Links[account], followsRedirects));
+        public async Task<ConsoleVisitor> EnterAsync(string account, bool followsRedirects = true)
+        {
+            var person = Keep(await ConsoleVisitor.EnterAsync(Links[account], followsRedirects));
+            person.Inspect = TerminalWords.RequireNone;
+            return person;
+        }
 
         public ConsoleVisitor Visit(bool followsRedirects = true) => Keep(new ConsoleVisitor(Options.Address.Url, followsRedirects));
 

@@ -23,11 +23,8 @@ public abstract partial class Journey : FolderTests, IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        var chromium = Chromium.FindHeadless() ?? throw new SkipTestException("needs Chromium (Debian's package chromium)");
         playwright = await Playwright.CreateAsync();
-
-        // Chromium would otherwise draw each page on a GPU that the processor emulates.
-        Browser = await playwright.Chromium.LaunchAsync(new() { ExecutablePath = chromium, Args = ["--disable-gpu"] });
+        Browser = await LaunchAsync(playwright);
     }
 
     public async ValueTask DisposeAsync()

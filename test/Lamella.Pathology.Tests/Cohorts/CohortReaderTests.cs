@@ -109,9 +109,9 @@ public sealed class CohortReaderTests : CohortTests
         var cohort = Read();
 
         Assert.Equal(["a", "b"], cohort.Train.Concat(cohort.Test).Select(p => p.Id).Order());
-        Assert.Equal(2, cohort.Notes.Count(n => n.StartsWith("1 patients", StringComparison.Ordinal) && n.Contains("centres.csv")));
+        Assert.Equal(2, cohort.Notes.Count(n => n.StartsWith("1 patient ", StringComparison.Ordinal) && n.Contains("centres.csv")));
         Assert.Contains(cohort.Notes, n => n.Contains("2 of 4"));
-        Assert.Contains(cohort.Notes, n => n.StartsWith("1 rows of patients.csv", StringComparison.Ordinal));
+        Assert.Contains(cohort.Notes, n => n.StartsWith("1 row of patients.csv", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -135,7 +135,7 @@ public sealed class CohortReaderTests : CohortTests
         Map = Map with { Split = new SplitColumn("fold", ["train"], ["test"]) };
         Write("patients.csv", "id,age,grade,relapse,fold\na,50,G1,no,train\nb,60,G2,yes,test\na,50,G1,no,test\n");
 
-        Assert.ThrowsCode(ErrorCodes.PatientInTwoSplits, () => Read(), "1 patients");
+        Assert.ThrowsCode(ErrorCodes.PatientInTwoSplits, () => Read(), "1 patient ");
     }
 
     [Fact]

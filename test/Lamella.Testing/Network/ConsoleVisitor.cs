@@ -25,6 +25,9 @@ public sealed partial class ConsoleVisitor : IDisposable
 
     public CookieContainer Cookies { get; } = new();
 
+    /// <summary>Gets or sets a check of the markup of every page that it reads.</summary>
+    public Action<string>? Inspect { get; set; }
+
     /// <summary>Signs in by a demo's link.</summary>
     public static async Task<ConsoleVisitor> EnterAsync(Uri link, bool followsRedirects = true)
     {
@@ -58,10 +61,12 @@ public sealed partial class ConsoleVisitor : IDisposable
 
     public void Dispose() => Http.Dispose();
 
-    private static async Task<(int Status, string Page)> DescribeAsync(Task<HttpResponseMessage> sending)
+    private async Task<(int Status, string Page)> DescribeAsync(Task<HttpResponseMessage> sending)
     {
         using var response = await sending;
-        return ((int)response.StatusCode, WebUtility.HtmlDecode(await response.Content.ReadAsStringAsync()));
+        var markup = await response.Content.ReadAsStringAsync();
+        Inspect?.Invoke(markup);
+        return ((int)response.StatusCode, WebUtility.HtmlDecode(markup));
     }
 
     [GeneratedRegex("<input type=\"hidden\" name=\"([^\"]+)\" value=\"([^\"]*)\"")]

@@ -14,6 +14,10 @@ internal sealed class PredictionJobs(SiteJobs jobs, ExtractionService extraction
     /// <summary>Lists the predictions, newest first.</summary>
     public List<SiteJob> List() => [.. saved.List().Select(GetCurrent).OrderByDescending(job => job.Started)];
 
+    /// <summary>Lists the extractions that belong to predictions.</summary>
+    public IEnumerable<SavedExtraction> ListExtractions() => saved.List().Where(prediction => prediction.Extraction is not null)
+        .Select(prediction => new SavedExtraction(prediction.Job, prediction.Extraction!));
+
     /// <inheritdoc cref="SiteJobs.Create"/>
     public SiteJob Create(string title, string account) => jobs.Create(title, account);
 

@@ -39,7 +39,7 @@ internal sealed class MatchedCohorts(SiteAdministration administration, DataFold
     }
 
     /// <summary>Each gets a name of its own, because changing a cohort ends the approvals of all studies with it.</summary>
-    private static string NameOf(string name, string hash) =>
+    public static string NameOf(string name, string hash) =>
         $"{string.Concat(name.ToLowerInvariant().Where(char.IsAsciiLetterOrDigit).Take(40).DefaultIfEmpty('s'))}-{hash[..6]}";
 
     private string? FindBags(string? choice) => choice is null ? null

@@ -39,7 +39,7 @@ public sealed record SiteDossier(SiteId Site, SiteStudy Study, StudyReview Revie
     public IEnumerable<string> ListForbiddenMetrics() => Study.Metrics.Except(ReadPolicy().Metrics);
 
     /// <inheritdoc cref="MissingMetrics.GetWarning"/>
-    internal string? GetWarning() => MissingMetrics.GetWarning(ReadPolicy(), ReadProtocol(), Site);
+    internal string? GetWarning(bool isOnPage = false) => MissingMetrics.GetWarning(ReadPolicy(), ReadProtocol(), Site, isOnPage);
 
     private IEnumerable<PolicyObjection> ListOwnObjections() =>
         PolicyLimits.OfHospital(ReadPolicy(), ReadProtocol(), Site, Review.MinTrained ?? Review.MinPatients, Review.Leak?.Rebuilt)

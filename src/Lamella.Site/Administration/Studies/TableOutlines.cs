@@ -1,7 +1,7 @@
 namespace Lamella.Site;
 
 /// <summary>
-/// Has a worker outline a table of the data folder, and keeps the last outline until the file changes, because its form is usually sent
+/// Has a worker outline a table of the data folder, and keeps its outline until the file changes, because its form is usually sent
 /// several times. Thread-safe.
 /// </summary>
 internal sealed class TableOutlines(DataFolder data, SiteFolder folder, IExecutor executor) : IAsyncDisposable
@@ -19,6 +19,16 @@ internal sealed class TableOutlines(DataFolder data, SiteFolder folder, IExecuto
     /// <exception cref="LamellaException">The table is not in the data folder, or is unreadable.</exception>
     public Task<TableOutline> GetAsync(string table, CancellationToken cancellation) =>
         Start(Describe(data.Require(table, choices => choices.Tables)), repeatsFailure: true).WaitAsync(cancellation);
+
+    /// <summary>Gets a table's outline if a worker has made it already; otherwise null.</summary>
+    public TableOutline? FindReady(string table)
+    {
+        if (!data.List().Tables.Contains(table))
+            return null;
+        var file = Describe(data.PathOf(table));
+        lock (started)
+            return started.Find(one => one.Table == file && one.Work.IsCompletedSuccessfully)?.Work.Result;
+    }
 
     public async ValueTask DisposeAsync()
     {
@@ -43,7 +53,7 @@ internal sealed class TableOutlines(DataFolder data, SiteFolder folder, IExecuto
         {
             if (started.Find(one => one.Table == table && !(repeatsFailure && one.Work.IsFaulted)) is { } known)
                 return known.Work;
-            started.RemoveAll(one => one.Work.IsCompleted);
+            started.RemoveAll(one => one.Work.IsCompleted && (one.Table.Path == table.Path || !File.Exists(one.Table.Path)));
             var stop = closing.Token;
             started.Add(new Outlining(table, Task.Run(() => new WorkerQuestions(executor, folder.RequirePrivateJobs())
                 .AskAsync(new TableJob(table.Path), JobAnswers.Table.Read, null, stop))));

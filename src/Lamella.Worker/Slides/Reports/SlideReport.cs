@@ -42,7 +42,7 @@ public static class SlideReport
     internal static SlideReportText Run(SlideReportJob job)
     {
         using var store = SlideStore.OpenForReading(job.Store);
-        var slides = store.Catalogue.Slides();
+        var slides = store.Catalogue.Slides().Select(WordForConsole).ToList();
         var options = new SlideReportOptions { IncludesNames = true };
         var largestBag = slides.Select(slide => slide.TilesInBag).Append(1).Max();
         var pictures = job.ShowsTissue ? Math.Clamp(MaxServedTiles / largestBag, 1, options.MaxPictures) : 0;
@@ -70,6 +70,9 @@ public static class SlideReport
         Verdict.Warning => "warned",
         _ => "worse",
     };
+
+    private static SlideRecord WordForConsole(SlideRecord slide) =>
+        slide with { Findings = [.. slide.Findings.Select(finding => finding with { Words = PageWording.Reword(finding.Words) })] };
 
     private static XElement Page(SlideStore store, IReadOnlyList<SlideRecord> slides, SlideReportOptions options) => El(
         "html",

@@ -33,9 +33,13 @@ internal sealed class MapForm(StudyProtocol protocol, TableOutline table, IFormC
     public IReadOnlyList<Variable> Variables { get; } =
         [.. protocol.Dictionary, .. protocol.Split.ReadsMarks ? [Split] : Array.Empty<Variable>()];
 
-    /// <summary>Gets the column with the patients' ids; null without an answer or suggestion.</summary>
-    public string? Patient => Read("patient") ?? Columns.FirstOrDefault(PatientColumnName.IsUsual)
-        ?? (table.Columns is [{ IsUnique: true } first, ..] ? first.Name : null);
+    /// <summary>Gets what the form starts from.</summary>
+    public EarlierAnswers Earlier { get; init; } = EarlierAnswers.None;
+
+    /// <summary>Gets whether the form shows answers of an earlier matching.</summary>
+    public bool IsRecalled => sent is null && Variables.Any(variable => RecallColumn(variable) is not null);
+
+    public string? MoreLines => sent is null ? Earlier.FindMoreLines(protocol.Dictionary) : Read("more");
 
     /// <summary>Gets the name of the field for a variable's column.</summary>
     public static string FieldOf(Variable variable) => $"column {variable.Name}";
@@ -51,9 +55,21 @@ internal sealed class MapForm(StudyProtocol protocol, TableOutline table, IFormC
     /// </summary>
     public IReadOnlyList<string> AnswersOf(Variable variable, DataDoubt? doubt)
     {
-        string?[] answers = [doubt?.Conversion is { } c ? $"{c.MultiplyBy}/{c.DivideBy}" : doubt?.Key == "codes" ? Reversed : null,
-            Read(DoubtFieldOf(variable))];
+        var reversal = doubt?.Key == "codes" ? Reversed : null;
+        string?[] answers = [doubt?.Conversion is { } conversion ? WriteConversion(conversion) : reversal, DoubtAnswerOf(variable)];
         return doubt is null && answers[1] is null ? [] : [.. answers.OfType<string>().Append(Confirmed).Distinct()];
+    }
+
+    /// <summary>Gets the answer to a doubt about a variable; null for none.</summary>
+    public string? DoubtAnswerOf(Variable variable)
+    {
+        if (sent is not null || Earlier.FindMap(variable) is not { } map)
+            return Read(DoubtFieldOf(variable));
+        if (map.Convert.TryGetValue(variable.Name, out var conversion))
+            return WriteConversion(conversion);
+        if (variable.Type != VariableType.Code && map.Codes.GetValueOrDefault(variable.Name)?.GetValueOrDefault("1") == "0")
+            return Reversed;
+        return map.Confirmed.Contains(variable.Name) ? Confirmed : null;
     }
 
     public static string DescribeAnswer(string answer) => answer == Reversed ? "1 means censored, and 0 the event"
@@ -67,15 +83,19 @@ internal sealed class MapForm(StudyProtocol protocol, TableOutline table, IFormC
 
     /// <summary>Gets a variable's column; null without an answer or suggestion.</summary>
     public string? ColumnOf(Variable variable) => sent is not null ? Read(FieldOf(variable))
-        : TableMatching.SuggestColumn(variable, Columns) ?? FindByCodes(variable);
+        : RecallColumn(variable) ?? TableMatching.SuggestColumn(variable, Columns) ?? FindByCodes(variable);
 
     /// <summary>Lists the cells of a variable's column that need an answer: its codes, or the words among its numbers.</summary>
     public ImmutableArray<string> CellsOf(Variable variable) =>
         table.Columns.FirstOrDefault(c => c.Name == ColumnOf(variable)) is not { } column ? []
         : variable.Type switch { VariableType.Code => column.Codes, VariableType.Number => column.Words, _ => [] };
 
+    /// <summary>Gets the answer that a cell's field shows; null for none.</summary>
+    public string? AnswerOf(Variable variable, int index, string cell) =>
+        Read(FieldOf(variable, index)) ?? RecallCell(variable, cell) ?? Suggest(variable, cell);
+
     /// <summary>Gets the suggested answer for a cell; null for none.</summary>
-    public string? Suggest(Variable variable, string cell) => TableMatching.SuggestCode(variable, cell, CellsOf(variable)) switch
+    private string? Suggest(Variable variable, string cell) => TableMatching.SuggestCode(variable, cell, CellsOf(variable)) switch
     {
         null => null,
         "" => Unknown,
@@ -140,7 +160,36 @@ internal sealed class MapForm(StudyProtocol protocol, TableOutline table, IFormC
     }
 
     /// <summary>Gets a field's answer; null for none.</summary>
-    public string? Read(string field) => sent?[field].FirstOrDefault() is { Length: > 0 } value ? value : null;
+    private string? Read(string field) => sent?[field].FirstOrDefault() is { Length: > 0 } value ? value : null;
+
+    private string? RecallColumn(Variable variable)
+    {
+        if (ReferenceEquals(variable, Split))
+            return Earlier.Split?.Column;
+        if (Earlier.FindMap(variable) is not { } map)
+            return null;
+        return map.Absent.Contains(variable.Name) ? NotRecorded : map.Columns.GetValueOrDefault(variable.Name, variable.Name);
+    }
+
+    /// <summary>Finds an earlier answer by the cell's text, because a table that has grown may have further cells before it.</summary>
+    private string? RecallCell(Variable variable, string cell)
+    {
+        if (RecallColumn(variable) != ColumnOf(variable))
+            return null;
+        if (ReferenceEquals(variable, Split))
+        {
+            if (Earlier.Split!.Train.Contains(cell))
+                return Sign + "train";
+            return Earlier.Split.Test.Contains(cell) ? Sign + "test" : null;
+        }
+
+        var map = Earlier.FindMap(variable)!;
+        if (map.MissingIn.GetValueOrDefault(variable.Name, []).Contains(cell))
+            return Unknown;
+        return map.Codes.GetValueOrDefault(variable.Name)?.GetValueOrDefault(cell) is { } code ? Sign + code : null;
+    }
+
+    private static string WriteConversion(UnitConversion conversion) => $"{conversion.MultiplyBy}/{conversion.DivideBy}";
 
     private static UnitConversion? ReadConversion(string answer) =>
         answer.Split('/') is [var above, var below] && double.TryParse(above, out var factor) && double.TryParse(below, out var divisor)

@@ -1,0 +1,93 @@
+using Microsoft.Playwright;
+
+namespace Lamella.Consoles.Tests;
+
+/// <summary>What the hospital's pages do only in a browser. Nothing is trained or extracted.</summary>
+[Trait("Tier", "long")]
+public sealed class HospitalBrowserTests : ConsoleTests
+{
+    [Fact]
+    public async Task The_menu_and_the_forms_work_on_a_phone_and_have_no_barrier()
+    {
+        var console = await StartAsync(SiteConsole.Kind);
+        await MatchAsync(await console.EnterAsync("steward"));
+        await PutQuestionAsync(QuestionTests.Question);
+        using var playwright = await Playwright.CreateAsync();
+        await using var browser = await BrowserPerson.LaunchAsync(playwright);
+        var link = DemoAccounts.Create(console.Options, "all", "Staff with all roles", [.. SiteConsole.Kind.Everyone]);
+        var person = await BrowserPerson.OpenAsync(browser, $"{link}");
+        await person.ClickAsync("Continue");
+        await person.InspectAsync("waiting");
+
+        await OpenJobsByKeyboardAsync(person.Page);
+        await ChooseColumnsAsync(person);
+        await ChangePolicyAsync(person);
+        await CountAsync(person);
+        await AskForChangeAsync(person);
+
+        Assert.Empty(await person.LeaveAsync());
+    }
+
+    private static async Task OpenJobsByKeyboardAsync(IPage page)
+    {
+        await page.SetViewportSizeAsync(390, 800);
+        Assert.InRange((await page.Locator("header").BoundingBoxAsync())!.Height, 40, 60);
+        foreach (var key in "Tab Tab Tab Enter Escape Enter Tab Tab Tab Tab Enter".Split(' '))
+            await page.Keyboard.PressAsync(key);
+        await Assertions.Expect(page.Locator("h1")).ToHaveTextAsync("Slides and jobs");
+    }
+
+    private async Task ChooseColumnsAsync(BrowserPerson person)
+    {
+        await File.WriteAllLinesAsync(PathOf("data", "scans.csv"), ["Schnitt,Fallnummer", "a.svs,F-001", "b.svs,F-002"]);
+        await person.Page.ReloadAsync();
+        await person.ChooseAsync("Table that links slides to patients", "scans.csv");
+        await person.ChooseAsync("Column with the slide's file", "Schnitt");
+        await Assertions.Expect(person.Page.Locator("[name=patient]")).ToHaveValueAsync("Fallnummer");
+        await person.ClickAsync("Menu");
+        await person.InspectAsync("columns-and-menu");
+    }
+
+    private async Task ChangePolicyAsync(BrowserPerson person)
+    {
+        var before = await File.ReadAllTextAsync(Site.Policy);
+        await person.ClickAsync("Policy");
+        await person.TypeAsync("Days until an ended study is deleted", BrowserPerson.Markup);
+        await person.ClickAsync("Save the choices");
+        await person.InspectAsync("policy");
+        await person.TypeAsync("Days until an ended study is deleted", "90");
+        await person.ClickAsync("Save the choices");
+        await person.SeeAsync("The policy is saved");
+        Assert.Equal($"{before.TrimEnd()}\nretention: 90", (await File.ReadAllTextAsync(Site.Policy)).TrimEnd());
+    }
+
+    private static async Task CountAsync(BrowserPerson person)
+    {
+        foreach (var step in new[] { "Studies", "Count and answer", "Match its columns" })
+            await person.ClickAsync(step);
+        await person.ChooseAsync("size", MapForm.NotRecorded);
+        await person.InspectAsync("matched-before");
+        await person.ClickAsync("Save and count");
+        await Assertions.Expect(person.Page.GetByRole(AriaRole.Row, new() { Name = "Total 40" })).ToBeVisibleAsync();
+        await person.InspectAsync("counts");
+    }
+
+    private async Task AskForChangeAsync(BrowserPerson person)
+    {
+        foreach (var step in new[] { "Studies", "Read and decide", "Ask for a change" })
+            await person.ClickAsync(step);
+        await person.TypeAsync("What should change, and why", $"Please add differential privacy. {BrowserPerson.Markup}");
+        await person.ClickAsync("Sign and send the request");
+        await person.ClickAsync("Ask for a change");
+        await person.InspectAsync("change-requested");
+
+        var consortium = await StartAsync(CoordinatorConsole.Kind);
+        await person.Page.GotoAsync($"{consortium.Links["researcher"]}");
+        await person.ClickAsync("Continue");
+        await person.ClickAsync("asked for a change");
+        await person.InspectAsync("change-request");
+        await person.ClickAsync("Edit a copy of the protocol");
+        await person.ClickAsync("Propose to the hospitals");
+        await person.SeeAsync("small-changed is proposed");
+    }
+}
