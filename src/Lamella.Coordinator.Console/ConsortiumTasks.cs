@@ -10,13 +10,21 @@ internal sealed class ConsortiumTasks(FederationView view, List<ListedStudy> stu
     public IEnumerable<ConsortiumTask> ListForOperators()
     {
         foreach (var finding in view.Health.Where(finding => finding.Verdict == HealthVerdict.Fail))
-            yield return new ConsortiumTask("The coordinator has a problem", finding.Describe(), "See what to do", "#health");
+            yield return new ConsortiumTask("The coordinator has a problem", PageWording.Reword(finding.Found), "See what to do",
+                "#health");
         foreach (var site in view.Waiting)
             yield return new ConsortiumTask(site, "It has joined, and waits for admission.", "Admit it", "/hospitals");
     }
 
     public IEnumerable<ConsortiumTask> ListForResearchers()
     {
+        foreach (var study in view.Studies)
+        {
+            foreach (var site in study.ListAskingSites())
+                yield return new ConsortiumTask(study.Name, $"{site.Site} has asked for a change: {site.RequestedChange}",
+                    "Read the request", StudyPage.AddressOf(study.Study));
+        }
+
         foreach (var study in view.Studies.Where(study => study.Status is StudyStatus.Proposed or StudyStatus.Approved))
         {
             var declined = string.Join(", ", study.Sites.Where(site => site.DeclinedBecause is not null).Select(site => site.Site));
@@ -47,6 +55,8 @@ internal sealed class ConsortiumTasks(FederationView view, List<ListedStudy> stu
     private bool IsAwaited(StudyView study, StudySiteView site)
     {
         if (view.Sites.Any(member => member.Site == site.Site && member.Removal is not null))
+            return false;
+        if (site.RequestedChange is not null)
             return false;
         if (site.WhyNot is null)
             return !site.IsConnected;

@@ -21,13 +21,14 @@ internal sealed record StudyCopy(StudyProtocol Protocol, string Purpose)
     public string? FindDraftAddress(IEnumerable<QuestionState> questions)
     {
         var asked = questions.Where(asked => asked.CountAnswered() > 0 && IsDraftedFrom(asked.Question)).MaxBy(asked => asked.Time);
-        if (asked is null || Protocol.IsEvaluation)
+        // The form cannot change how a validation or an update is trained or protected.
+        if (asked is null || Protocol.IsEvaluation || Protocol.Updates is not null)
             return null;
         var query = new QueryBuilder { { "study", Protocol.Study }, { "purpose", Purpose }, { "predictor", Protocol.Inputs.Clinical } };
         foreach (var site in new Feasibility(asked).Usable.Select(hospital => hospital.Site.Id))
             query.Add(DraftForm.Role + site, RoleOf(site));
-        if (Protocol.Analyses?.AdjustFor is { } factors)
-            query.Add("adjust", factors.DefaultIfEmpty(""));
+        var factors = Protocol.Analyses?.AdjustFor ?? [];
+        query.Add("adjust", factors.DefaultIfEmpty(""));
         if (Protocol.Plan.Guarantee is { } privacy)
             query.Add("epsilon", $"{privacy.Epsilon}");
         if (Protocol.Inputs.Bags is not null)
@@ -38,6 +39,7 @@ internal sealed record StudyCopy(StudyProtocol Protocol, string Purpose)
     private static bool AreEqual<T>(T one, T other) => ProtocolEncoding.EncodeText(one) == ProtocolEncoding.EncodeText(other);
 
     private bool IsDraftedFrom(StudyQuestion question) => question.Title == Protocol.Title
+        && question.Updates is null
         && AreEqual(question.Dictionary, Protocol.Dictionary)
         && AreEqual(question.Include, Protocol.Include)
         && AreEqual(question.Task.OutcomeVariables, Protocol.Task.OutcomeVariables)

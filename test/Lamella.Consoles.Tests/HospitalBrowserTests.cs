@@ -9,12 +9,13 @@ public sealed class HospitalBrowserTests : ConsoleTests
     [Fact]
     public async Task The_menu_and_the_forms_work_on_a_phone_and_have_no_barrier()
     {
-        var console = await StartAsync(SiteConsole.Kind);
+        var options = new ConsoleOptions(Site.FullName, Terminal.ChooseAddress());
+        var link = DemoAccounts.Create(options, "all", "Staff with all roles", [.. SiteConsole.Kind.Everyone]);
+        var console = await StartAsync(SiteConsole.Kind, _ => options);
         await MatchAsync(await console.EnterAsync("steward"));
         await PutQuestionAsync(QuestionTests.Question);
         using var playwright = await Playwright.CreateAsync();
         await using var browser = await BrowserPerson.LaunchAsync(playwright);
-        var link = DemoAccounts.Create(console.Options, "all", "Staff with all roles", [.. SiteConsole.Kind.Everyone]);
         var person = await BrowserPerson.OpenAsync(browser, $"{link}");
         await person.ClickAsync("Continue");
         await person.InspectAsync("waiting");
@@ -84,7 +85,7 @@ public sealed class HospitalBrowserTests : ConsoleTests
         var consortium = await StartAsync(CoordinatorConsole.Kind);
         await person.Page.GotoAsync($"{consortium.Links["researcher"]}");
         await person.ClickAsync("Continue");
-        await person.ClickAsync("asked for a change");
+        await person.ClickAsync("Read the request");
         await person.InspectAsync("change-request");
         await person.ClickAsync("Edit a copy of the protocol");
         await person.ClickAsync("Propose to the hospitals");

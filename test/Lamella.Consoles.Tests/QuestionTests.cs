@@ -208,7 +208,8 @@ public sealed class QuestionTests : ConsoleTests
 
         var copy = Protocols.ProtocolReader.Read(form["protocol"]).Protocol!;
         Assert.Equal("chosen-changed", copy.Study);
-        Assert.Contains(ProtocolEncoding.Hash(copy with { Study = "chosen" }), Coordinator.State.Studies.Keys);
+        var original = Coordinator.State.Studies.Values.Single(study => study.Protocol.Study == "chosen").Protocol;
+        Assert.Equal(ProtocolEncoding.EncodeText(original), ProtocolEncoding.EncodeText(copy with { Study = "chosen" }));
     }
 
     private async Task AddCohortAsync(string map)
