@@ -84,7 +84,8 @@ public sealed class SiteAgent
     public void Reject(string study, string person, string reason) =>
         Answer((number, seen) => new StudyRefused(setup.Site, number, seen, study, person, reason));
 
-    internal void RequestChange(string study, string person, string reason) =>
+    /// <summary>Asks for a change to a study, without deciding on it.</summary>
+    public void RequestChange(string study, string person, string reason) =>
         Answer((number, seen) => new ChangeRequested(setup.Site, number, seen, study, person, reason));
 
     /// <summary>Gets whether the coordinator has rejected the site's last request for a change, which was about a study.</summary>

@@ -24,6 +24,7 @@ public sealed class HospitalBrowserTests : ConsoleTests
         await ChooseColumnsAsync(person);
         await ChangePolicyAsync(person);
         await CountAsync(person);
+        await ReadGraveRiskAsync(person);
         await AskForChangeAsync(person);
 
         Assert.Empty(await person.LeaveAsync());
@@ -73,10 +74,29 @@ public sealed class HospitalBrowserTests : ConsoleTests
         await person.InspectAsync("counts");
     }
 
+    /// <summary>A wide network that learns from two patients at a time copies their values into its updates.</summary>
+    private async Task ReadGraveRiskAsync(BrowserPerson person)
+    {
+        var wide = Protocol.Replace("small", "wide").Replace("logistic", "mlp, hidden: [64]").Replace("2, batch: 16", "1, batch: 2");
+        await File.WriteAllTextAsync(PathOf("wide.yaml"), wide);
+        await Terminal.DoAsync("study", "propose", PathOf("wide.yaml"), "--at", CoordinatorFolder, "--purpose", "a test", "--by", "test");
+        await person.ClickAsync("Studies");
+        await person.SeeAsync("Study wide");
+        foreach (var step in new[] { "Read and decide", "Match its columns", "Save and check" })
+            await person.ClickAsync(step);
+        await person.SeeAsync("Your data fit");
+        Assert.Matches("(?s)Grave risk.*A trial attack computed.*What is asked", await person.Page.InnerTextAsync("main"));
+
+        // No viewer runs, and only a command starts one.
+        await person.ClickAsync("Read the roster");
+        await person.ClickAsync("In a terminal");
+        await person.InspectAsync("terminal");
+        await person.Page.GoBackAsync();
+    }
+
     private async Task AskForChangeAsync(BrowserPerson person)
     {
-        foreach (var step in new[] { "Studies", "Read and decide", "Ask for a change" })
-            await person.ClickAsync(step);
+        await person.ClickAsync("Ask for a change");
         await person.TypeAsync("What should change, and why", $"Please add differential privacy. {BrowserPerson.Markup}");
         await person.ClickAsync("Sign and send the request");
         await person.ClickAsync("Ask for a change");
@@ -89,6 +109,6 @@ public sealed class HospitalBrowserTests : ConsoleTests
         await person.InspectAsync("change-request");
         await person.ClickAsync("Edit a copy of the protocol");
         await person.ClickAsync("Propose to the hospitals");
-        await person.SeeAsync("small-changed is proposed");
+        await person.SeeAsync("wide-changed is proposed");
     }
 }

@@ -34,6 +34,7 @@ public sealed class StoreTests : ConsoleTests
         Assert.Contains("data:image/jpeg", await pathologist.ReadAsync("/stores/first/report"));
         var withoutTissue = await steward.ReadAsync("/stores/first/report");
         Assert.Contains("ACC-0008", withoutTissue);
+        Assert.Contains("a contract that requires less tissue in a tile.", withoutTissue);
         Assert.DoesNotContain("data:image/jpeg", withoutTissue);
 
         // A prediction with a later export starts from the extraction's column.

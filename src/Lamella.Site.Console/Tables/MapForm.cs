@@ -33,6 +33,9 @@ internal sealed class MapForm(StudyProtocol protocol, TableOutline table, IFormC
     public IReadOnlyList<Variable> Variables { get; } =
         [.. protocol.Dictionary, .. protocol.Split.ReadsMarks ? [Split] : Array.Empty<Variable>()];
 
+    /// <summary>Gets the first column if it differs in every row, as ids do; otherwise null.</summary>
+    public string? UniqueFirstColumn => table.Columns is [{ IsUnique: true } first, ..] ? first.Name : null;
+
     /// <summary>Gets what the form starts from.</summary>
     public EarlierAnswers Earlier { get; init; } = EarlierAnswers.None;
 

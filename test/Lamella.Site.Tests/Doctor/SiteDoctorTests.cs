@@ -98,7 +98,8 @@ public sealed class SiteDoctorTests : FolderTests
         Assert.Equal(HealthVerdict.Warn, found.Verdict);
         await File.AppendAllTextAsync(path, found.Remedy[found.Remedy.IndexOf('\n')..]);
 
-        Assert.Equal(JsonSerializer.Serialize(DefaultPolicy.Starting with { MinOwnPatients = null }),
+        var metrics = DefaultPolicy.Starting.Metrics.Remove(SiteMetrics.TileCounts);
+        Assert.Equal(JsonSerializer.Serialize(DefaultPolicy.Starting with { MinOwnPatients = null, Metrics = metrics }),
             JsonSerializer.Serialize(Protocols.PolicyReader.ReadOrThrow(path)));
         Assert.Equal(HealthVerdict.Pass, (await LookAsync(new PolicyCheck(path, "hub:1"))).Verdict);
     }

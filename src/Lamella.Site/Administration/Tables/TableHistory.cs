@@ -39,8 +39,7 @@ internal sealed class TableHistory(ISiteAccess site, SiteFolder folder, DataFold
         var uses = all.OrderByDescending(use => use.Table == table).ToList();
         var patient = uses.Select(use => use.Patient).OfType<string>().FirstOrDefault(names.Contains);
         var slide = uses.Select(use => use.Slide).OfType<string>().FirstOrDefault(names.Contains);
-        var first = outline.Columns is [{ IsUnique: true } unique, ..] ? unique.Name : null;
-        return new TableColumns(names, patient ?? names.Find(PatientColumnName.IsUsual) ?? first, slide);
+        return new TableColumns(names, patient ?? names.Find(PatientColumnName.IsUsual), slide);
     }
 
     private async Task<List<TableUse>> ListUsesAsync(IEnumerable<SavedExtraction> jobs)
