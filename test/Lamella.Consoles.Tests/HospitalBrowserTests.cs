@@ -77,7 +77,13 @@ public sealed class HospitalBrowserTests : ConsoleTests
     /// <summary>A wide network that learns from two patients at a time copies their values into its updates.</summary>
     private async Task ReadGraveRiskAsync(BrowserPerson person)
     {
-        var wide = Protocol.Replace("small", "wide").Replace("logistic", "mlp, hidden: [64]").Replace("2, batch: 16", "1, batch: 2");
+        // With fewer numbers, the attack could not tell a patient's row from a chance match.
+        var table = PathOf("data", "export.csv");
+        var rows = await File.ReadAllLinesAsync(table);
+        await File.WriteAllLinesAsync(table, rows.Select((row, i) => i == 0 ? $"{row};a;b" : $"{row};{i * i % 97};{i * i * i % 101}"));
+        var wide = Protocol.Replace("small", "wide").Replace("logistic", "mlp, hidden: [64]")
+            .Replace("3, roundSteps: 2, batch: 16", "40, roundSteps: 1, batch: 2").Replace("[age, grade]", "[age, grade, a, b]")
+            .Replace("dictionary:", "dictionary:\n  - {names: [a, b], type: number, typical: 50, spread: 30, knownAt: diagnosis}");
         await File.WriteAllTextAsync(PathOf("wide.yaml"), wide);
         await Terminal.DoAsync("study", "propose", PathOf("wide.yaml"), "--at", CoordinatorFolder, "--purpose", "a test", "--by", "test");
         await person.ClickAsync("Studies");
