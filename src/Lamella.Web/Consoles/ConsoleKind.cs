@@ -30,7 +30,9 @@ public sealed record ConsoleKind(string Host, string Title, IReadOnlyList<Consol
     {
         foreach (var (verb, route) in PagesOfVerbs)
         {
-            var label = Pages.First(page => page.Route == route).Label;
+            var label = Pages.FirstOrDefault(page => page.Route == route).Label;
+            if (label is null)
+                continue;
             text = Regex.Replace(text, $@": \./lamella ({Host} )?{verb} [^()\n]*?(\.(?= [A-Z])|$)", $": open the page “{label}”.");
         }
 
