@@ -5,43 +5,49 @@ namespace Lamella.Consoles.Tests;
 
 /// <summary>
 /// The journey of a researcher who has no table and writes no YAML, with hospitals that have only slides and tables. The encoder is
-/// DINOv2-S, or a tiny one where its weights are absent. Alder's outcome column is empty, and Alder is later asked for a validation.
+/// DINOv2-S, or a tiny one where its weights are absent. Birch and Cedar train, and Alder and Elm only test. Birch later gains patients.
 /// </summary>
 [Trait("Tier", "long")]
-public sealed class QuestionJourneyTests : Journey
+public sealed partial class QuestionJourneyTests : Journey
 {
+    private const int LaterPatients = 30;
+
+    /// <summary>With 36 patients, noise hardly ever makes a hospital seem too small to train.</summary>
+    private static readonly Dictionary<string, int> FirstPatients = new() { ["alder"] = 20, ["birch"] = 36, ["cedar"] = 36, ["elm"] = 20 };
+
     private readonly Dictionary<string, WebAddress> addresses = [];
 
     [Fact]
-    public async Task A_question_becomes_a_study_and_a_model_in_use()
+    public async Task A_question_becomes_a_study_a_conclusion_about_tissue_and_an_update()
     {
-        var hospitals = SyntheticConsortium.Write(PathOf("data"), new SyntheticOptions { PatientsPerSite = 30, SlideWidth = 512 });
-        var answering = hospitals.Where(h => h.Id != "alder").ToList();
+        var options = new SyntheticOptions { PatientsPerSite = FirstPatients["birch"] + LaterPatients, SlideWidth = 512 };
+        var hospitals = SyntheticConsortium.Write(PathOf("painted"), options with { HasFocalPattern = true });
         await FoundAsync();
         foreach (var hospital in hospitals)
-            await AdmitAsync(hospital.Id);
-
-        await AskAsync(await ShareEncoderAsync());
-        await AnswerWithoutOutcomeAsync();
-        foreach (var hospital in answering)
-            await AnswerAsync(hospital);
-        await DraftAsync();
-        foreach (var steward in answering.Select(hospital => People[hospital.Id]))
         {
-            await steward.ClickAsync("Studies");
-            await steward.SeeAsync("needs a decision");
-            await steward.ClickAsync(Title);
-            if (steward == Birch)
-                await steward.InspectAsync("reuse");
-            await steward.ClickAsync("Check with the same data");
-            await steward.ClickAsync("Approve and sign");
+            Export(hospital, FirstPatients[hospital.Id]);
+            await AdmitAsync(hospital.Id);
         }
 
+        People["alder"] = await OpenConsoleAsync("alder");
+        await StartWebAsync("site", "viewer", "birch");
+        await StartWebAsync("site", "viewer", "elm");
+        var encoder = await ShareEncoderAsync();
+
+        // From here on, nobody uses a terminal.
+        await AskAsync(encoder);
+        await Task.WhenAll(hospitals.Select(AnswerAsync));
+        await DraftAsync();
+        await Task.WhenAll(hospitals.Select(hospital => ApproveAsync(People[hospital.Id], Title)));
         await Operator.ClickAsync("Read the report");
-        await Operator.SeeAsync("90 patients");
+        await Operator.SeeAsync("72 patients");
+        await Operator.SeeAsync("External hospitals");
+        await Operator.ClickAsync("Back to the study");
         await OpenNewHeatmapAsync();
         await ReadSlideReportAsync();
-        await AskForValidationAsync();
+        await ReviewTissueAsync();
+        await UpdateAsync(hospitals.Single(hospital => hospital.Id == "birch"));
+        await CompareAsync(encoder);
         await LeaveAsync();
     }
 
@@ -67,7 +73,6 @@ public sealed class QuestionJourneyTests : Journey
         Directory.Move(later.SlideFolder, PathOf("data", "birch", "new-slides"));
         File.Move(Path.Combine(later.Folder, MapReader.ReadOrThrow(Path.Combine(later.Folder, "map.yaml")).Tables[0].File),
             PathOf("data", "birch", "new.csv"));
-        await StartWebAsync("site", "viewer", "birch");
         await Birch.SeeAsync("Read the report");
         await Birch.ClickAsync("Open the cases");
         await Birch.SeeAsync("which never saw them");
@@ -93,16 +98,30 @@ public sealed class QuestionJourneyTests : Journey
         await Birch.ClickAsync("Slide report");
         await Birch.SeeAsync("Slide quality report");
         await Birch.InspectAsync("slide-report");
+        await Birch.Page.GoBackAsync();
     }
 
-    private async Task AskForValidationAsync()
+    /// <summary>Puts the table and the slides of a hospital's first patients into its data folder.</summary>
+    private void Export(SyntheticSite hospital, int patients)
     {
-        foreach (var step in new[] { "Back to the study", "Start an external validation", "Propose to these hospitals" })
-            await Operator.ClickAsync(step);
-        var alder = People["alder"] = await OpenConsoleAsync("alder");
-        await alder.ClickAsync("Test of a finished model");
-        await alder.SeeAsync("I accept the weights");
-        await alder.InspectAsync("validation-slides");
+        // Latin-1 keeps the bytes of each hospital's own encoding.
+        var rows = Encoding.Latin1.GetString(File.ReadAllBytes(hospital.ClinicalFile)).Split('\n').Take(1 + patients);
+        var table = string.Join('\n', rows);
+        var slides = Directory.CreateDirectory(PathOf("data", hospital.Id, "slides")).FullName;
+        File.WriteAllBytes(PathOf("data", hospital.Id, "clinical.csv"), Encoding.Latin1.GetBytes(table));
+        foreach (var slide in Directory.GetFiles(hospital.SlideFolder).Where(f => table.Contains(Path.GetFileNameWithoutExtension(f))))
+            File.Move(slide, Path.Combine(slides, Path.GetFileName(slide)));
+    }
+
+    private async Task ApproveAsync(BrowserPerson steward, string title)
+    {
+        await steward.ClickAsync("Studies");
+        await steward.Page.Locator("a[href^='/studies/']", new() { HasText = title }).First.ClickAsync();
+        await steward.SeeAsync("Check with the same data");
+        if (steward == Birch && title == Title)
+            await steward.InspectAsync("reuse");
+        await steward.ClickAsync("Check with the same data");
+        await steward.ClickAsync("Approve and sign");
     }
 
     /// <returns>The encoder's name.</returns>
@@ -133,18 +152,6 @@ public sealed class QuestionJourneyTests : Journey
         await Operator.SeeAsync("Waiting for the hospitals");
     }
 
-    private async Task AnswerWithoutOutcomeAsync()
-    {
-        await File.WriteAllLinesAsync(PathOf("data", "empty.csv"),
-            Enumerable.Range(1, 200).Select(i => $"P{i},{40 + (i % 40)},{i % 60},negative,,biopsy,before treatment")
-                .Prepend("patient,age,ki67,node,response,specimen,timepoint"));
-        await File.WriteAllTextAsync(PathOf("data", "empty.yaml"), "tables: [{file: empty.csv, patient: patient}]");
-        await Terminal.DoAsync("site", "cohort", "add", PathOf("alder"), "all", "--map", PathOf("data", "empty.yaml"));
-        await Eventually.HoldsAsync(async () => (await Terminal.DoAsync("site", "questions", PathOf("alder"))).Contains("needs an answer"));
-        await Terminal.DoAsync("site", "answer", PathOf("alder"), "response", "--cohort", "all", "--by", "Staff of alder", "--yes");
-        await Operator.SeeAsync("The outcome is missing for all or nearly all patients");
-    }
-
     private async Task AnswerAsync(SyntheticSite hospital)
     {
         var steward = People[hospital.Id];
@@ -161,7 +168,7 @@ public sealed class QuestionJourneyTests : Journey
         await steward.SeeAsync("on this computer");
         await InspectAsync("question-estimate");
         await steward.ClickAsync("Extract for this study");
-        await steward.SeeAsync("30 slides ready");
+        await steward.SeeAsync($"{FirstPatients[hospital.Id]} slides ready");
         await InspectAsync("question-extracted");
         await steward.ClickAsync("Match its columns");
         await steward.ChooseAsync("Patient", hospital.PatientColumn);
@@ -177,7 +184,7 @@ public sealed class QuestionJourneyTests : Journey
             await steward.ClickAsync("Save and count");
         }
 
-        await steward.SeeAsync("30 eligible patients");
+        await steward.SeeAsync($"{FirstPatients[hospital.Id]} eligible patients");
         await InspectAsync("question-counted");
         await steward.ClickAsync("Send noisy counts");
         await steward.SeeAsync("What left, with its noise");
@@ -188,12 +195,15 @@ public sealed class QuestionJourneyTests : Journey
         await Operator.SeeAsync("4 of 4 have replied");
         await Operator.InspectAsync("answers");
         await Operator.ClickAsync("Draft the study");
-        await Operator.SeeAsync("Training: birch, cedar, elm.");
+        await Operator.SeeAsync("Training: alder, birch, cedar, elm.");
         await Operator.ClickAsync("Change the choices");
         await Operator.InspectAsync("draft");
         await Operator.ChooseAsync("Network on the slides", "none: one regression only");
+        await Operator.ChooseAsync("alder", DraftForm.Tests);
+        await Operator.ChooseAsync("elm", DraftForm.Tests);
         await Assertions.Expect(Operator.Page.GetByText("Propose to the hospitals")).ToBeHiddenAsync();
         await Operator.ClickAsync("Update the draft");
+        await Operator.SeeAsync("Training: birch, cedar. External validation: alder, elm.");
         await Operator.SeeAsync("This server cannot train");
         await Operator.InspectAsync("draft-ready");
         await Operator.ClickAsync("Propose to the hospitals");

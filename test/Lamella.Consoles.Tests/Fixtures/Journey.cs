@@ -99,7 +99,8 @@ public abstract partial class Journey : FolderTests, IAsyncLifetime
         StartAsync("Connected to the coordinator", "site", "run", site, "--data", PathOf("data", site));
 
     private protected async Task<LamellaProcess> StartWebAsync(string host, string verb, string place, params string[] more) =>
-        await StartAsync($"The {verb} is running", host, verb, place, [.. await PlaceAsync(verb == "viewer" ? verb : place), .. more]);
+        await StartAsync($"The {verb} is running", host, verb, place,
+            [.. await PlaceAsync(verb == "viewer" ? $"{place} {verb}" : place), .. more]);
 
     [GeneratedRegex(@"http\S+/welcome\S+")]
     private static partial Regex Link();

@@ -1,0 +1,117 @@
+using Microsoft.Playwright;
+using static Lamella.Consoles.Tests.BrowserPerson;
+
+namespace Lamella.Consoles.Tests;
+
+/// <summary>
+/// The tissue review at a training and an external hospital. A script names the tiles by the review's key, so these steps show that
+/// answers become a conclusion, and not that the model has found a tissue.
+/// </summary>
+public sealed partial class QuestionJourneyTests
+{
+    private const string Pattern = "apocrine change";
+
+    private const string PressKeys = "for (const key of keys) document.dispatchEvent(new KeyboardEvent('keydown', { key }));";
+
+    private async Task ReviewTissueAsync()
+    {
+        await Operator.ClickAsync("Ask which tissue matters");
+        await Operator.TypeAsync("Kinds of tissue", $"lymphocytes\n{Markup}");
+        await Operator.ClickAsync("Ask the pathologists");
+        await Operator.SeeAsync($"'{Markup}' is invalid");
+        await Operator.TypeAsync("Kinds of tissue", "lymphocytes\ntumour\nstroma");
+        await Operator.InspectAsync("tissue-ask");
+        await Operator.ClickAsync("Ask the pathologists");
+
+        await Task.WhenAll(ReviewAtBirchAsync(), ReviewAtElmAsync());
+
+        await Operator.SeeAsync("at 2 of the study");
+        await Operator.SeeAsync("The model relies most on lymphocytes");
+        await Operator.InspectAsync("tissue-conclusion");
+        await Operator.ClickAsync("Read the report");
+        await Operator.SeeAsync("chosen after the results");
+        await Operator.SeeAsync(Pattern);
+        await Operator.InspectAsync("tissue-report");
+        await Operator.ClickAsync("Back to the study");
+    }
+
+    private async Task ReviewAtBirchAsync()
+    {
+        await Birch.ClickAsync("Studies");
+        await Birch.SeeAsync("asks which tissue matters");
+        await Birch.InspectAsync("tissue-task");
+        await Birch.ClickAsync(Title);
+        await Birch.InspectAsync("tissue-card");
+        var keys = await StartReviewAsync("birch");
+        Assert.False(await Birch.Page.EvaluateAsync<bool>("fetch('galleries').then(response => response.ok)"));
+
+        await AnswerAndLeaveAsync(keys[..^3]);
+        await Birch.Page.ReloadAsync();
+        await Birch.ClickAsync("Continue");
+        await Birch.SeeAsync($"you have named {keys.Length - 3} tiles");
+        await Birch.Page.WaitForFunctionAsync("() => document.getElementById('picture').naturalWidth > 0");
+        await Birch.InspectAsync("review");
+        Assert.Contains("in another window", await SendNoAnswersAsync());
+
+        await NameTilesAsync(Birch, keys[^3..]);
+        await Birch.InspectAsync("review-end");
+        await Birch.ClickAsync("See the galleries");
+        await Birch.Page.WaitForURLAsync("**/galleries");
+        await Birch.TypeAsync("Patterns that you noticed", Pattern);
+        await Birch.ClickAsync("Save the proposals");
+        await Birch.SeeAsync("Saved.");
+        await Birch.InspectAsync("galleries");
+        Assert.Contains("answers are final", await SendNoAnswersAsync());
+        await SignCountsAsync(Birch);
+    }
+
+    private async Task ReviewAtElmAsync()
+    {
+        await NameTilesAsync(People["elm"], await StartReviewAsync("elm"));
+        await SignCountsAsync(People["elm"]);
+    }
+
+    /// <returns>The key to press for each tile: lymphocytes for those that raise predictions, and the other kinds in turn.</returns>
+    private async Task<string> StartReviewAsync(string site)
+    {
+        foreach (var step in new[] { "Studies", $"Name {TissueQuestion.Tiles} tiles", "Start" })
+            await People[site].ClickAsync(step);
+        var key = Directory.GetFiles(PathOf(site, "viewer"), "key.json", SearchOption.AllDirectories).Single();
+        var tiles = new TileReviewFolder(Path.GetDirectoryName(key)!).ReadKey().Tiles;
+        return string.Concat(tiles.Select((tile, i) => tile.Kind == TileKind.For ? 1 : 2 + (i % 2)));
+    }
+
+    /// <summary>Leaves in the script that answers, when nothing can be saved yet. The page must warn, and the reader stays.</summary>
+    private async Task AnswerAndLeaveAsync(string keys)
+    {
+        var warning = new TaskCompletionSource<IDialog>(TaskCreationOptions.RunContinuationsAsynchronously);
+        Birch.Page.Dialog += (_, shown) => warning.TrySetResult(shown);
+        var leaving = Birch.Page.EvaluateAsync($"keys => {{ {PressKeys} location.reload(); }}", keys);
+        var dialog = await warning.Task.WaitAsync(Eventually.Longest);
+        Assert.Equal(DialogType.BeforeUnload, dialog.Type);
+        await dialog.DismissAsync();
+        await leaving;
+        await Birch.SeeAsync(". Saved.");
+    }
+
+    private static async Task NameTilesAsync(BrowserPerson reader, string keys)
+    {
+        await reader.Page.EvaluateAsync($"keys => {{ {PressKeys} }}", keys);
+        await reader.SeeAsync(". Saved.");
+    }
+
+    /// <summary>Saves as a second window would that was opened before the first answer, and gets the refusal.</summary>
+    private Task<string> SendNoAnswersAsync() => Birch.Page.EvaluateAsync<string>(
+        "Served.ask('answers?saved=0', { reading: '', reader: '', answers: [] }).then(() => 'saved', error => error.message)");
+
+    private async Task SignCountsAsync(BrowserPerson steward)
+    {
+        foreach (var step in new[] { "Console", "Studies", "Sign the tissue counts" })
+            await steward.ClickAsync(step);
+        await steward.SeeAsync("1 reader");
+        if (steward == Birch)
+            await steward.InspectAsync("tissue-counts");
+        await steward.ClickAsync("Sign and send");
+        await steward.SeeAsync("has sent its counts");
+    }
+}
