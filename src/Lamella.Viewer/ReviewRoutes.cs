@@ -20,7 +20,8 @@ internal static class ReviewRoutes
             reviews.Unblind(await ViewerRoutes.FindAsync(call), call.GetName(), proposed.Patterns);
             return true;
         });
-        study.MapGet("/galleries", async (HttpContext call) =>
+        // With the context as its only parameter, this would be a RequestDelegate, whose result is discarded.
+        study.MapGet("/galleries", async (HttpContext call, CancellationToken _) =>
             Results.Bytes(GalleriesPage.Write(await ViewerRoutes.FindAsync(call), call.GetName()), "text/html; charset=utf-8"));
     }
 
