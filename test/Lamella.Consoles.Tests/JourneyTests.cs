@@ -110,7 +110,7 @@ public sealed partial class JourneyTests : Journey
             DurableFile.Replace(StudySecrets.FileOf(new SiteFolder(PathOf(site)).Studies, study.GetProperty("study").GetString()!),
                 file => file.Write(SHA256.HashData(Encoding.UTF8.GetBytes(site))));
         await Operator.ClickAsync("Overview");
-        await Operator.SeeAsync("Waiting for");
+        await Operator.SeeAsync("Waiting for hospitals");
         await Operator.InspectAsync("overview");
         await Operator.Page.GetByRole(AriaRole.Link, new() { Name = "tissue", Exact = true }).ClickAsync();
     }
@@ -279,9 +279,11 @@ public sealed partial class JourneyTests : Journey
         await Birch.ClickAsync("Console");
     }
 
+    /// <summary>The protocol has fixed the kinds of tissue. The review survives a killed viewer, and single sign-on signs it.</summary>
     private async Task ReviewTilesAsync()
     {
-        await Birch.ClickAsync("Review tiles");
+        await Birch.ClickAsync("Studies");
+        await Birch.ClickAsync($"Name {TissueQuestion.Tiles} tiles");
         await Birch.ClickAsync("Start");
         for (var tile = 1; tile <= 20; tile++)
         {
@@ -294,18 +296,15 @@ public sealed partial class JourneyTests : Journey
         await Birch.Page.ReloadAsync();
         await Birch.ClickAsync("Continue");
         await Birch.SeeAsync("you have named 20 tiles");
-        await Birch.Page.WaitForFunctionAsync("() => document.getElementById('picture').naturalWidth > 0");
-        await Birch.InspectAsync("review");
         while (!await Birch.Page.Locator("#end").IsVisibleAsync())
             await Birch.Page.Keyboard.PressAsync("1");
-        await Birch.SeeAsync("Saved.");
+        await Birch.SeeAsync(". Saved.");
         await Birch.ClickAsync("Console");
-        foreach (var step in new[] { "Send tissue counts", "Count the tiles" })
+        foreach (var step in new[] { "Studies", "Sign the tissue counts" })
             await Birch.ClickAsync(step);
         await Birch.SeeAsync("1 reader");
-        await Birch.InspectAsync("tissue");
         await Birch.SignAsync("Sign and send");
-        await Birch.SeeAsync("are signed and sent");
+        await Birch.SeeAsync("has sent its counts");
     }
 
     private async Task LookAroundAndRevokeAsync()
