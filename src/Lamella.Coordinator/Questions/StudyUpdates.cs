@@ -93,12 +93,14 @@ internal static class StudyUpdates
     private static IEnumerable<string> ListWarnings(StudyProtocol earlier, StudyProtocol copy, QuestionState asked)
     {
         var silent = copy.Sites.Select(site => site.Id).Where(site => asked.AnswerOf(site) is null).ToList();
-        var added = copy.Sites.Sum(site => asked.AnswerOf(site.Id)?.Counts?.Eligible ?? 0);
+        var answers = copy.Sites.Select(site => asked.AnswerOf(site.Id)?.Counts).OfType<QuestionCounts>().ToList();
+        var added = answers.Sum(counts => counts.Eligible);
+        var margin = Interval.Z95 * Math.Sqrt(answers.Sum(counts => counts.EligibleNoise * counts.EligibleNoise));
         if (silent.Count > 0)
             yield return $"Not answered yet, but in the study: {string.Join(", ", silent)}.";
         else if (added < Tally.MinGroup)
-            yield return $"There are only about {QuestionWords.Show(added)} new patients. The earlier model's test needs at least "
-                + $"{Tally.MinGroup}, and the new model will hardly differ. Consider waiting.";
+            yield return $"There are about {QuestionWords.Show(added)} new patients, and noise can hide {margin:0} more. The earlier "
+                + $"model's test gives no figure below {Tally.MinGroup}, so consider waiting.";
 
         var changed = earlier.MainSites.ToImmutableSortedSet().SymmetricExcept(copy.MainSites);
         if (!changed.IsEmpty && copy.Plan.Sum.HidesHospitals)

@@ -56,7 +56,9 @@ internal sealed record StudyDifference(DifferenceMeaning Meaning, double Value, 
     /// </summary>
     private static Interval? GetInterval(double difference, ReportedFigure first, ReportedFigure second, int count)
     {
-        if (first.Low is null || second.Low is null)
+        // A bootstrap of a few perfectly ordered patients gives an interval without width, which says nothing about chance.
+        var haveIntervals = first.Low < first.High && second.Low < second.High;
+        if (!haveIntervals)
             return null;
 
         // Bonferroni's correction, because one of many differences would stand out by chance.

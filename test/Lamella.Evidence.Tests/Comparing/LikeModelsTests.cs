@@ -28,6 +28,7 @@ public sealed class LikeModelsTests
         // The margins 0.04 and 0.03 give 0.05, and 0.05 and 0.12 give 0.13.
         Assert.Equal(0.1 - 0.05, range.Low, 1e-9);
         Assert.Equal(0.1 + 0.13, range.High, 1e-9);
+        Assert.Null(Subtract(Study(Model("m", 1, new(1, 1))), Study(Model("m", 0.8))).Range);
     }
 
     [Fact]
