@@ -14,6 +14,12 @@ internal static class NoiseShares
     /// <param name="sites">The training hospitals of the attempt.</param>
     public static int Count(StudyProtocol study, int sites) => EachAddsAll(study) ? 1 : sites;
 
+    /// <summary>
+    /// Counts the hospitals whose noise a guarantee relies on. Half of those that are named are taken to be honest, and all that an attempt
+    /// lacks may be among them.
+    /// </summary>
+    public static int CountHonest(int named, int present) => Math.Max(1, ((named + 1) / 2) - (named - present));
+
     /// <summary>Gets the standard deviation of a sum's noise, as a multiple of the declared one.</summary>
     public static double GetTotalFactor(StudyProtocol study) => EachAddsAll(study) ? Math.Sqrt(study.MainSites.Length) : 1;
 }

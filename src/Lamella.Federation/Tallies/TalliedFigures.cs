@@ -14,6 +14,15 @@ internal sealed class TalliedFigures
         if (Tally.Hospitals.IsEmpty)
             return;
 
+        if (Plan.Private is { } report)
+        {
+            Patients = (int)Math.Round(PrivateTally.ReadOutcomes(Totals).Sum());
+            Hospitals = Tally.Hospitals.Length;
+            Overall = WithVarianceFactor(report.ReadModel(Totals, group));
+            Clinical = WithVarianceFactor(report.ReadClinical(Totals, group));
+            return;
+        }
+
         Patients = CountPatients();
         Hospitals = IsHeldOut ? HeldOutTallies.ReadSize(Totals).Hospitals : Tally.Hospitals.Length;
         if (!IsMasked || HasOnlySize)
@@ -40,7 +49,7 @@ internal sealed class TalliedFigures
     public bool IsHeldOut => Group != PatientGroup.Development;
 
     /// <summary>Gets whether the group is too small for any other totals.</summary>
-    public bool HasOnlySize => IsHeldOut && Patients < Federation.Tally.MinGroup;
+    public bool HasOnlySize => IsHeldOut && IsCountExact && Patients < Federation.Tally.MinGroup;
 
     public StudyTally Tally { get; }
 
@@ -58,15 +67,20 @@ internal sealed class TalliedFigures
     public int Hospitals { get; }
 
     /// <summary>Gets the further patients of a held-out group whom too few hospitals would hide.</summary>
-    public int UnhiddenPatients => IsHeldOut ? HeldOutTallies.CountAll(Totals) - Patients : 0;
+    public int UnhiddenPatients => IsHeldOut && IsCountExact ? HeldOutTallies.CountAll(Totals) - Patients : 0;
 
     /// <summary>Gets whether their number has no noise. In a cross-validation, the hospitals have signed it.</summary>
-    public bool IsCountExact => IsHeldOut || model.Split is CrossValidation;
+    public bool IsCountExact => !model.Plan.CoversAll && (IsHeldOut || model.Split is CrossValidation);
 
     /// <summary>Gets the patients of each class, or without and with the event. They add up; null where that is unknown.</summary>
     public int[]? Outcomes => IsCountExact && model.Task is not RegressionTask ? Plan.Cohort.CountOutcomes(Totals, Patients) : null;
 
     public Estimate? Overall { get; }
+
+    /// <summary>
+    /// Gets the figure of a <see cref="PrivateRegression"/> on the clinical data alone. Other studies have a run for that.
+    /// </summary>
+    public Estimate? Clinical { get; }
 
     public PartEstimate? Within { get; }
 
@@ -93,8 +107,10 @@ internal sealed class TalliedFigures
             return TallyTotals.Add(Tally.Hospitals);
 
         // The variances of the hospitals' noise add up.
-        var noiseFactor = Math.Sqrt(Tally.Summed) * Plan.GetNoiseFactor(Tally.Summed);
+        var noiseFactor = Math.Sqrt(Tally.Summed) * Plan.GetNoiseFactor(Tally.Summed, Group);
         var totals = new TallyTotals(Tally.Totals, noiseFactor);
+        if (Plan.Private is not null)
+            return PrivateTally.Select(totals, Group);
         return IsHeldOut ? new HeldOutTallies(model, Group).Select(totals) : totals;
     }
 
@@ -111,9 +127,10 @@ internal sealed class TalliedFigures
     {
         if (HasRareOutcome())
             return null;
-        var overall = Plan.Overall.Read(Totals, reference: Totals, model.Reporting.MinimumCell);
-        return overall is null ? null : overall with { VarianceFactor = VarianceFactor };
+        return WithVarianceFactor(Plan.Overall.Read(Totals, reference: Totals, model.Reporting.MinimumCell));
     }
+
+    private Estimate? WithVarianceFactor(Estimate? figure) => figure is null ? null : figure with { VarianceFactor = VarianceFactor };
 
     /// <summary>The patients' table counts each outcome in one cell, so it has far less noise than a sum over the bins.</summary>
     private bool HasRareOutcome()

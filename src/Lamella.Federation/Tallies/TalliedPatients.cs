@@ -13,6 +13,9 @@ internal sealed record TalliedPatients(ScoredPatients Scored)
     /// <summary>Gets their scores by the federated model with all clinical values at 0; null unless the analyses need them.</summary>
     public float[]? OfSlides { get; init; }
 
+    /// <summary>Gets all that a <see cref="PrivateTally"/> reads of them.</summary>
+    public IReadOnlyList<ReportPatient> Standardised { get; init; } = [];
+
     /// <summary>Gets their values of the variables that the analyses read.</summary>
     public IReadOnlyList<ImmutableArray<double>> Analysed { get; init; } = [];
 

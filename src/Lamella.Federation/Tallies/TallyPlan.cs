@@ -18,7 +18,11 @@ internal sealed class TallyPlan
         Overall = ChooseOverallFigure();
         Stratified = new StratifiedMetrics(model, Bins);
         Effects = new EffectPlan(model, Stratified);
-        if (model.Plan.HasFullTally)
+        if (model.Plan.Methods[0] is PrivateRegression method)
+        {
+            Private = new PrivateTally(method);
+        }
+        else if (model.Plan.HasFullTally)
         {
             Slope = model.Task is BinaryTask ? new CalibrationSlope(Bins) : null;
             FollowUp = model.Task is SurvivalTask ? new MedianFollowUp(Bins) : null;
@@ -39,6 +43,9 @@ internal sealed class TallyPlan
     /// <summary>Gets the format of a hospital's file in every round; the cells of the other rounds are 0.</summary>
     public VectorFormat Format { get; }
 
+    /// <summary>Gets the tally that replaces all others where a guarantee covers all that leaves; otherwise null.</summary>
+    public PrivateTally? Private { get; }
+
     public CohortCounts Cohort { get; }
 
     public ScoreBins Bins { get; }
@@ -57,7 +64,7 @@ internal sealed class TallyPlan
 
     public SlideGain? SlideGain { get; }
 
-    public bool HasBrierScore => model.Plan.HasFullTally && model.Task is BinaryTask or MulticlassTask;
+    public bool HasBrierScore => Private is null && model.Plan.HasFullTally && model.Task is BinaryTask or MulticlassTask;
 
     /// <summary>Gets whether patients are scored again without their clinical values.</summary>
     public bool NeedsSlideScores => Effects.NeedsSlideScores || SlideGain is not null;
@@ -97,8 +104,10 @@ internal sealed class TallyPlan
     }
 
     /// <summary>Gets the factor on <see cref="Tally.Noise"/> with which each hospital of a masked sum adds its part.</summary>
-    public double GetNoiseFactor(int hospitals)
+    public double GetNoiseFactor(int hospitals, PatientGroup group = PatientGroup.Development)
     {
+        if (Private is not null)
+            return 1 / Math.Sqrt(NoiseShares.CountHonest(model.Plan.Groups.ListSites(group).Length, hospitals));
         if (Overall is PrivateCounts counts)
             return counts.GetNoise(hospitals);
 
@@ -123,7 +132,7 @@ internal sealed class TallyPlan
         var earlier = attempt.Tally!.Value;
         var earlierHash = Convert.ToHexString(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(earlier)));
         var hospitals = attempt.Members?.Count(model.Plan.Groups.ListSites(group).Contains) ?? attempt.Sites;
-        var noise = new NoiseSource(draws, GetNoiseFactor(hospitals), $"{subject}:{earlierHash}");
+        var noise = new NoiseSource(draws, GetNoiseFactor(hospitals, group), $"{subject}:{earlierHash}");
 
         var file = new List<float>();
         foreach (var tally in All)
@@ -196,7 +205,7 @@ internal sealed class TallyPlan
 
     private IOverallFigure ChooseOverallFigure()
     {
-        if (model.Plan.CoversTests)
+        if (model.Plan is { CoversTests: true, CoversAll: false })
             return new PrivateCounts(model, Bins);
         if (model.Task is RegressionTask)
             return new OverallRSquared(Bins);
@@ -205,6 +214,8 @@ internal sealed class TallyPlan
 
     private List<Tally> DeclareAllGroups()
     {
+        if (Private is not null)
+            return [.. model.Plan.Groups.HeldOut.Prepend(PatientGroup.Development).SelectMany(Private.Declare)];
         var tallies = model.IsEvaluation ? [] : Declare(PatientGroup.Development);
         foreach (var group in model.Plan.Groups.HeldOut)
             tallies.AddRange(new HeldOutTallies(model, group).Declare(Declare(group)));

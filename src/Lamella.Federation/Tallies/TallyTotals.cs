@@ -4,6 +4,8 @@ namespace Lamella.Federation;
 /// <param name="noiseFactor">By how much their noise exceeds the declared one.</param>
 internal sealed class TallyTotals(ImmutableArray<TallyTotal> totals, double noiseFactor = 1)
 {
+    public double NoiseFactor => noiseFactor;
+
     /// <summary>Gets the standard deviation of the noise on each count.</summary>
     public double CountNoise => noiseFactor * Tally.CountNoise;
 

@@ -22,6 +22,8 @@ public static class MaskRequirements
     private static List<(bool Applies, MaskConflict Conflict)> OfModel(StudyProtocol p, int models)
     {
         var rows = OfMasks(p).ToList();
+        if (p.Plan.CoversAll)
+            return [.. rows, .. OfMaskedTraining(p), .. OfVersion(p), .. OfTestSet(p), .. GuaranteeRequirements.Of(p, models)];
 
         // The masks of a validation cover only its totals, so it does not matter how the model was trained.
         var onlyTallies = p.IsEvaluation && p.Plan.HasFullTally;
@@ -105,7 +107,8 @@ public static class MaskRequirements
             "without tune and harmonised inputs; or split: {kind: folds, folds: 5}")),
         (p.Baselines.LeftOut is true && p.MainSites.Length < SecureAggregationSpec.UsualMinSites,
             new("baselines.leftOut", "Without one of two hospitals there is no masked sum.", "three training sites or more")),
-        (folds.Folds < 2 || (long)folds.Folds * p.Seeds.Length >= MaxFits,
+        (folds.Folds < 2, new("split.folds", "Only a study with a guarantee can test its patients without folds.", "2 or more")),
+        ((long)folds.Folds * p.Seeds.Length >= MaxFits,
             new("split", "Each further fit averages the noise away.", $"seeds times folds of at most {MaxFits - 1}")),
     ];
 

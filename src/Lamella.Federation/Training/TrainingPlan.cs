@@ -60,6 +60,11 @@ internal sealed class TrainingPlan
     /// <summary>Gets whether the guarantee also covers the test patients of the training hospitals, which then sign no figures.</summary>
     public bool CoversTests => Study.Analyses is not null && Guarantee is not null;
 
+    /// <summary>
+    /// Gets whether the guarantee covers all that leaves about any patient. The model is a <see cref="PrivateRegression"/>.
+    /// </summary>
+    public bool CoversAll => HasFullTally && Guarantee is not null && !Study.IsEvaluation;
+
     /// <summary>Gets the size from which one hospital's group keeps a column that is counted; null if none does.</summary>
     public int? CommonCode => Study.SecureAggregation?.CommonCode;
 
@@ -87,6 +92,9 @@ internal sealed class TrainingPlan
     public TrainingMethod this[string strategy] => Methods.First(m => m.Name == strategy);
 
     public static TrainingPlan Of(StudyProtocol study) => Compiled.GetValue(study, protocol => new TrainingPlan(protocol));
+
+    /// <summary>Gets whether the guarantee forbids a hospital to sign figures of its own.</summary>
+    public bool WithholdsScores(bool trains) => CoversAll || (CoversTests && trains);
 
     /// <summary>Gets whether the exact gradients determine all rows of a hospital: they do if there are as many as patients.</summary>
     public bool ExposesRows(long patients) => ExactGradients >= Math.Max(1, patients);
@@ -128,6 +136,7 @@ internal sealed class TrainingPlan
     private TrainingMethod ChooseMethod(StrategySpec spec) => (Protection, spec) switch
     {
         _ when Study.IsEvaluation && Sum.IsMasked => new FinishedModel(this, spec),
+        (Protection.DifferentialPrivacy, _) when CoversAll => new PrivateRegression(this, spec),
         (Protection.DifferentialPrivacy, _) => new PrivateGradient(this, spec),
         (Protection.Perturbation, LbfgsSpec) => new PerturbedGradient(this, spec),
         (Protection.None, LbfgsSpec) => new ExactGradient(this, spec),

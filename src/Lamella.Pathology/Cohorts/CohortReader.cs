@@ -67,6 +67,10 @@ public static class CohortReader
         var split = train.Union(test).Count();
         var folds = external ? 0 : FoldFits.FoldsOf(protocol);
         ImmutableArray<CohortPatient> summed = outer.Split.IsSameForAllSeeds && !protocol.Plan.CoversTests ? train : [.. patients];
+
+        // The budget books these patients, and a guarantee that covers all spends that of the test set too.
+        if (protocol.Plan.CoversAll)
+            summed = summed.AddRange(heldOut);
         train = Limit(train, map.Limit, site, draws, outer.Seed, notes);                                            // (4)
         (string Reason, int Patients)[] excluded = [
             .. selected.Excluded,

@@ -12,7 +12,15 @@ internal static class NoiseSettings
     /// <summary>
     /// Gets the protocol with masks, one seed, one split, fixed steps and no model without noise; a study without noise stays as it is.
     /// </summary>
-    public static StudyProtocol Apply(StudyProtocol study, DocumentNode root) => study.Privacy is not { } privacy ? study : study with
+    public static StudyProtocol Apply(StudyProtocol study, DocumentNode root)
+    {
+        if (study.Privacy is not { } privacy)
+            return study;
+        return study.Plan.CoversAll ? GuaranteeSettings.Apply(study) : WithNoisySteps(study, privacy, root);
+    }
+
+    /// <summary>Gets what <c>privacy</c> means in a protocol without <c>analyses.version</c>.</summary>
+    private static StudyProtocol WithNoisySteps(StudyProtocol study, PrivacySpec privacy, DocumentNode root) => study with
     {
         Privacy = privacy with
         {

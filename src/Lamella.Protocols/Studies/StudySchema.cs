@@ -181,7 +181,7 @@ internal static class StudySchema
         ]),
         ("cross-validation", "With masks: every patient trains and is tested, and one run trains the models of all folds.",
         [
-            new("folds", new IntegerSchema(2, MaskRequirements.MaxFits - 1), "Number of folds. Default: 5."),
+            new("folds", new IntegerSchema(1, MaskRequirements.MaxFits - 1), "Number of folds. Default: 5; with privacy, 1."),
             new("testSet", Flag, "Whether each hospital's map marks a test set. Its patients are in no fold, and test the released "
                 + "model. It needs analyses.version 2. Default: false."),
             new("outsideTestSet", new ListSchema(Id, 1, 1000), "With testSet: the external hospitals that are reported apart, with all "

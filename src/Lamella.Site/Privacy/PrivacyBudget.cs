@@ -65,7 +65,7 @@ public sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
     {
         var attempt = order.Attempt!;
         // The steps of a model have paid for its first tally, since no patient is in both. Only a repeated one costs more.
-        var isTally = order.Kind == RoundKind.Tally;
+        var isTally = order.Kind == RoundKind.Tally && !study.Plan.CoversAll;
         var key = isTally ? TallyKeyOf(study, order.Run.Strategy) : study.Study;
         Account Find(ImmutableDictionary<string, Account> accounts) =>
             isTally ? accounts.GetValueOrDefault(key) ?? OpenTallyAccount(study) : AccountOf(accounts, study);
@@ -77,9 +77,13 @@ public sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
             if (own.Steps.Contains(attempt.Context.Index))
                 return;
             own = own with { Attempt = attempt.Number, Patients = own.Patients.Union(patients) };
-            if (own.Steps.Count >= own.Paid)
-                Require(study, GetMaxCost(accounts.SetItem(key, own).Values, own.Patients), own.StepCost);
-            records.Replace(folder.Budget, accounts.SetItem(key, own with { Steps = own.Steps.Add(attempt.Context.Index) }));
+            var booked = own with { Steps = own.Steps.Add(attempt.Context.Index) };
+            if (study.Plan[order.Run.Strategy] is PrivateRegression method)
+                booked = booked.Add(method.GetShares(order.Round));
+            var added = booked.CountCharged() - own.CountCharged();
+            if (added > 0)
+                Require(study, GetMaxCost(accounts.SetItem(key, own).Values, own.Patients), added * own.StepCost);
+            records.Replace(folder.Budget, accounts.SetItem(key, booked));
         }
     }
 
@@ -96,8 +100,9 @@ public sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
                 var (accounts, sent) = (Read(), study.UseOf(site).Updates);
                 var steps = sent - study.Protocol.Strategies.Sum(s => accounts.GetValueOrDefault(TallyKeyOf(study, s.Name))?.Steps.Count
                     ?? 0);
-                if (AccountOf(accounts, study) is var own && steps > own.CountSteps())
-                    records.Replace(folder.Budget, accounts.SetItem(study.Study, own with { Forgotten = steps + 1 - own.Steps.Count }));
+                var own = AccountOf(accounts, study);
+                if (steps > own.CountSteps())
+                    records.Replace(folder.Budget, accounts.SetItem(study.Study, ChargeForgotten(own, study, steps)));
                 compared[study.Study] = sent;
             }
         }
@@ -117,14 +122,27 @@ public sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
         }
     }
 
+    private static Account ChargeForgotten(Account own, StudyState study, long steps)
+    {
+        var charged = own with { Forgotten = steps + 1 - own.Steps.Count };
+
+        // Rounds of unequal cost cannot be counted. No attempt costs more than the whole study.
+        return study.Plan.CoversAll ? charged with { ForgottenAttempts = study.Attempt!.Number } : charged;
+    }
+
     private static double GetMaxCost(IEnumerable<Account> accounts, IEnumerable<string> patients) => patients.Distinct()
         .Select(patient => accounts.Sum(a =>
-        a.StepCost * (a.Forgotten + (a.Patients.Contains(patient) ? Math.Max(0, a.Steps.Count - a.Paid) : 0))))
+        a.StepCost * ((a.ForgottenAttempts ?? a.Forgotten) + (a.Patients.Contains(patient) ? a.CountCharged() : 0))))
         .DefaultIfEmpty().Max();
 
     private static double GetRemainingCost(ImmutableDictionary<string, Account> accounts, params StudyState[] studies) =>
-        studies.Sum(study => AccountOf(accounts, study).StepCost
-            * Math.Max(0, ((long)PrivacySpec.Steps * study.Protocol.Strategies.Length) - AccountOf(accounts, study).CountSteps()));
+        studies.Sum(study => GetRemainingCost(AccountOf(accounts, study), study));
+
+    private static double GetRemainingCost(Account own, StudyState study)
+    {
+        var planned = study.Plan.CoversAll ? 1 : (long)PrivacySpec.Steps * study.Protocol.Strategies.Length;
+        return own.StepCost * Math.Max(0, planned - own.CountCharged() - (own.ForgottenAttempts ?? own.Forgotten));
+    }
 
     private static string KeyOf(QuestionCounts counts) => $"answer:{ProtocolEncoding.HashText(ProtocolEncoding.EncodeText(counts))}";
 
@@ -133,8 +151,12 @@ public sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
 
     private static string TallyKeyOf(StudyState study, string strategy) => $"{study.Study}:{strategy}";
 
-    private static Account AccountOf(ImmutableDictionary<string, Account> accounts, StudyState study) =>
-        accounts.GetValueOrDefault(study.Study) ?? new Account(study.Plan.Guarantee!.GetStepCost(), 0, [], [], 0);
+    private static Account AccountOf(ImmutableDictionary<string, Account> accounts, StudyState study)
+    {
+        var guarantee = study.Plan.Guarantee!;
+        return accounts.GetValueOrDefault(study.Study)
+            ?? new Account(study.Plan.CoversAll ? guarantee.GetCost() : guarantee.GetStepCost(), 0, [], [], 0);
+    }
 
     private void Require(StudyState study, double spent, double asked) => Require($"Study {study.Protocol.Study}", spent, asked,
         left => left > 0 ? $"Ask the researcher to propose it with privacy: {{epsilon: {left:0.#}}}, or raise" : "Raise");
@@ -165,6 +187,20 @@ public sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public int Paid { get; init; }
 
+        /// <summary>Gets what the steps add up to if their costs differ; <see cref="StepCost"/> is then that of the whole study.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public RoundShares? Shares { get; init; }
+
+        /// <summary>Gets how often such a study's forgotten steps are charged with its whole cost.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public int? ForgottenAttempts { get; init; }
+
         public long CountSteps() => Steps.Count + Forgotten;
+
+        /// <summary>Gets what a listed patient is charged, as a multiple of <see cref="StepCost"/>.</summary>
+        public double CountCharged() => Shares is null ? Math.Max(0, Steps.Count - Paid) : Math.Max(Shares.Training, Shares.HeldOut);
+
+        public Account Add(RoundShares round) =>
+            this with { Shares = new RoundShares(round.Training + (Shares?.Training ?? 0), round.HeldOut + (Shares?.HeldOut ?? 0)) };
     }
 }

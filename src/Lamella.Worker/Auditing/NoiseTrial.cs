@@ -15,6 +15,8 @@ internal static class NoiseTrial
         var unknown = new NoiseForecast(regression.Method.Name, metric.Name, regression.PatientCount, null, []);
         if (regression.PatientCount < MembershipRisk.MinPatients)
             return unknown;
+        if (regression.Method is PrivateRegression method)
+            return PrivateTrial.Forecast(regression, method, unknown);
         try
         {
             var values = Enumerable.Range(0, AuditedRegression.Parts).Select(part => TryPart(regression, parts, part, metric)).ToList();

@@ -3,6 +3,7 @@ namespace Lamella.Worker;
 /// <summary>
 /// Handles the models of one seed as one array of weights: the model of all training patients, then that of each fold of a
 /// <see cref="CrossValidation"/>. A model that is the mean of its folds lacks the first; without folds, the array is just the model.
+/// A private regression has its last state there, which begins with the model.
 /// </summary>
 public static class FoldModels
 {
@@ -23,6 +24,8 @@ public static class FoldModels
     /// <summary>Gets the model that leaves out a fold; with null, the finished model.</summary>
     public static float[] Select(StudyProtocol protocol, float[] models, int? fold)
     {
+        if (protocol.Plan.Methods[0] is PrivateRegression method)
+            return models[..method.Shape.Manifest.TotalCount];
         if (FoldFits.AveragesFolds(protocol))
             return fold is null ? models : models.Chunk(models.Length / FoldFits.FoldsOf(protocol)).ElementAt(fold.Value);
         var size = models.Length / (1 + FoldFits.FoldsOf(protocol));
@@ -34,14 +37,25 @@ public static class FoldModels
     {
         var plan = MaskedLayout.Of(protocol, run.Strategy)!.Fits!;
         var all = plan.Read(fits).Weights;
+        if (plan is PrivateFit)
+            return all;
         return Fit(protocol, fold =>
             [.. all.AsSpan((fold is null ? 0 : FoldFits.IndexOf(protocol, run.Seed, fold.Value)) * plan.Size, plan.Size)]);
+    }
+
+    /// <summary>Scores each patient [n, outputs] with a private regression's last state, without her own term.</summary>
+    internal static float[] Score(PrivateRegression method, float[] state, IEnumerable<FitPatient> patients)
+    {
+        var outputs = patients.SelectMany(method.Recipe.Model.OpenOutputs(Vectors.Widen(state)));
+        return OutputScores.Of(method.Model.Task, [.. outputs.Select(output => (float)output)]);
     }
 
     /// <summary>Scores each patient [n, outputs] with the model that was not trained on the patient's fold.</summary>
     public static float[] Score(StudyProtocol protocol, LocalTrainer trainer, float[] models, IReadOnlyList<Example> patients,
         CancellationToken cancellation)
     {
+        if (protocol.Plan.Methods[0] is PrivateRegression method)
+            return Score(method, models, PrivateRegressionWork.ReadRows(patients, trainer));
         if (FoldFits.AveragesFolds(protocol))
             return OutputScores.Of(protocol.Task, trainer.Predict(models, patients, cancellation));
         var width = protocol.Task.Outputs;

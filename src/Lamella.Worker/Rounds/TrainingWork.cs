@@ -7,6 +7,7 @@ internal static class TrainingWork
     /// <exception cref="NotSupportedException">The worker does not know the method, or its protection lacks the masks.</exception>
     public static IRoundWork Choose(LocalStatistics statistics, IFederatedStrategy strategy) => statistics.Method switch
     {
+        PrivateRegression { Plan.Sum.IsMasked: true } method => new PrivateRegressionWork(method, statistics),
         PrivateGradient { Plan.Sum.IsMasked: true } method => new PrivateGradientWork(method, statistics),
         PerturbedGradient { Plan.Sum.IsMasked: true } => new PerturbedGradientWork(statistics),
         ExactGradient { Plan.Sum.IsMasked: true } => new ExactGradientWork(statistics),

@@ -13,6 +13,8 @@ internal sealed class TalliedCurves(TalliedFigures figures)
     public PredictionCurves Read(StudyProtocol model)
     {
         var empty = new PredictionCurves(totals.CountNoise, IsWithinHospitals: !figures.IsMasked);
+        if (model.Plan.CoversAll)
+            return empty with { Absence = "There are no curves: within the privacy guarantee, they would be mostly noise." };
         if (figures.Patients < Tally.MinGroup || (figures.IsMasked && figures.Overall is null))
             return empty with { Absence = "Withheld: too few patients of an outcome were tested." };
 

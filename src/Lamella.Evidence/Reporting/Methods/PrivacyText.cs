@@ -39,6 +39,12 @@ internal static class PrivacyText
                 + "each time, other models continued.";
         if (p.Plan.Guarantee is not { } privacy)
             yield break;
+        if (p.Plan.CoversAll)
+        {
+            yield return Disclosure.DescribeGuarantee(p).Replace('\'', '\u2019');
+            yield break;
+        }
+
         yield return $"Training had differential privacy for each training patient (epsilon {privacy.Epsilon}, delta 1e-5"
             + $"{(privacy.SharedBy > 1 ? $", shared by {privacy.SharedBy} models" : "")}): {PrivacySpec.Steps} steps of gradient "
             + $"descent with momentum on all patients\u2019 gradients, each clipped to norm {PrivacySpec.Clip}, with Gaussian noise whose "

@@ -25,8 +25,7 @@ internal sealed class PrivateGradient(TrainingPlan plan, StrategySpec spec) : Tr
     public double GetNoise(int sites) => RequiredNoise / Math.Sqrt(CountHonest(Model, sites));
 
     /// <summary>Counts the hospitals of an attempt whose noise the guarantee relies on.</summary>
-    public static int CountHonest(StudyProtocol study, int sites) =>
-        Math.Max(1, ((study.MainSites.Length + 1) / 2) - (study.MainSites.Length - sites));
+    public static int CountHonest(StudyProtocol study, int sites) => NoiseShares.CountHonest(study.MainSites.Length, sites);
 
     public override FitPlan CreateFits() => new PrivateGradientDescent(this);
 }

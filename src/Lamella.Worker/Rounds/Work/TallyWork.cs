@@ -56,6 +56,14 @@ internal sealed class TallyWork(LocalStatistics statistics) : IRoundWork
         {
             var isTestSet = group == PatientGroup.TestSet && statistics.Data.Site.Role == SiteRole.Train;
             var patients = isTestSet ? round.Patients.HeldOut : round.Patients.Test;
+            if (statistics.Method is PrivateRegression method)
+            {
+                // Nothing else about these patients is in reach of the sums.
+                var standardised = ReportPatient.Score(method.Recipe, weights, PrivateRegressionWork.ReadRows(patients, round.Trainer));
+                groups[group] = new TalliedPatients(new ScoredPatients([], [])) { Standardised = standardised };
+                continue;
+            }
+
             var tested = TestScores.Predict(model, round.Trainer, weights, patients, round.Cancellation);
             predictions.Add(tested);
 

@@ -1,0 +1,119 @@
+namespace Lamella.Federation;
+
+/// <summary>
+/// Tallies the AUC, the mean AUC over several classes, or Harrell's C-index. The rough figure is that of a small noisy table, and a
+/// patient's influence is her residual against that table (<see cref="ReferenceTable"/>).
+/// </summary>
+internal sealed class PrivateConcordance(StudyProtocol model, bool isClinical) : PrivateFigure(isClinical)
+{
+    private const int Bins = 5;
+    private const double CentrePart = 0.03, TablePart = 0.19;
+
+    /// <summary>Scores count for their centre up to this size.</summary>
+    private const double MaxScore = 3;
+
+    /// <summary>The second-order errors of the table's noise, as a share of the influences' noise, and those of its wide bins.</summary>
+    private const double TableError = 0.35, BinError = 0.003;
+
+    private readonly int outputs = model.Task.Outputs;
+    private readonly int times = model.Task is SurvivalTask ? 2 : 1;
+
+    private int TableCells => times * 2 * Bins;
+
+    public override IEnumerable<ReportSum> Declare(double share)
+    {
+        yield return new ReportSum(CentreName, Round: 0, outputs, CentrePart * share, Words)
+        {
+            Open = _ => patient => Vectors.Multiply(ScoresOf(patient), 1 / MaxScore),
+        };
+
+        // A patient has 1 in the table of each output, so the sum shortens her vector by √outputs.
+        yield return new ReportSum(RoughName, Round: 1, outputs * TableCells, TablePart * share, Words)
+        {
+            Open = totals => patient =>
+                [.. Place(patient, totals).SelectMany(point => Vectors.Indicate(TableCells, PairTable.IndexOf(point, Bins)))],
+        };
+        yield return new ReportSum(InfluenceName, Round: 2, Cells: 1, (1 - CentrePart - TablePart) * share, Words)
+        {
+            Open = totals =>
+            {
+                var references = ReadReferences(totals);
+                var bound = GetMaxInfluence(references);
+                return patient => [references.Zip(Place(patient, totals), GetInfluence).Average() / bound];
+            },
+        };
+    }
+
+    public override Estimate Read(TallyTotals totals, Func<string, double> getNoise, double relativeCountNoise)
+    {
+        var references = ReadReferences(totals);
+        var bound = GetMaxInfluence(references);
+        var step = bound * totals[InfluenceName][0];
+        var value = references.Average(reference => reference.Concordance) + step;
+
+        // The influences are divided by a noisy number of pairs, which changes the step in proportion.
+        var noise = bound * getNoise(InfluenceName);
+        double[] errors = [noise, TableError * noise, step * relativeCountNoise, BinError];
+
+        // The interval takes the sampling variance from the sizes of the classes (Hanley and McNeil 1982).
+        return new Estimate(Math.Clamp(value, 0, 1), SamplingVariance: 0, NoiseVariance: Vectors.Dot(errors, errors))
+        {
+            ClassSizes = [.. references.Select(reference => reference.Table.GetClassSizes())],
+        };
+    }
+
+    private static double GetInfluence(ReferenceTable reference, PairPoint patient) =>
+        reference.GetResidual(reference.Table.CountPairsWith(patient)) * reference.MaxInfluence / reference.MaxResidual;
+
+    /// <summary>Finds the amount by which all counts must fall, though not below 0, to have a known total.</summary>
+    private static double FindExcess(IEnumerable<double> counts, double total)
+    {
+        var largestFirst = counts.OrderDescending().ToList();
+        return Enumerable.Range(1, largestFirst.Count).Max(kept => (largestFirst.Take(kept).Sum() - total) / kept);
+    }
+
+    private int ClassOf(int output) => outputs == 1 ? 1 : output;
+
+    private IEnumerable<PairPoint> Place(ReportPatient patient, TallyTotals totals)
+    {
+        // The typical follow-up divides the two intervals of time.
+        var time = times == 1 ? 0.5 : times * (1 - Math.Pow(2, -patient.Time / TallyPlan.ScaleOf(model).Typical!.Value));
+        foreach (var (output, score) in ScoresOf(patient).Index())
+        {
+            var scale = new BinScale(MaxScore * totals[CentreName][output] / CountPatients(totals), Deviation: 1, Bins);
+            yield return new PairPoint(Math.Clamp(time, 0, Math.BitDecrement(times)), patient.Outcome == ClassOf(output),
+                scale.PlaceOf(score));
+        }
+    }
+
+    private List<ReferenceTable> ReadReferences(TallyTotals totals)
+    {
+        var outcomes = PrivateTally.ReadOutcomes(totals);
+        var references = new List<ReferenceTable>();
+        foreach (var (output, counts) in totals[RoughName].Chunk(TableCells).Index())
+        {
+            var cells = new PairTable(Vectors.Multiply(counts, Math.Sqrt(outputs)), times, Bins).Cells.ToList();
+            var byOutcome = cells.ToLookup(cell => cell.Middle.IsEvent, cell => cell.Count);
+            var events = outcomes[ClassOf(output)];
+            var ofEvents = FindExcess(byOutcome[true], events);
+            var ofOthers = FindExcess(byOutcome[false], outcomes.Sum() - events);
+            var fitted = cells.Select(cell => Math.Max(0, cell.Count - (cell.Middle.IsEvent ? ofEvents : ofOthers)));
+            references.Add(new ReferenceTable(new PairTable([.. fitted], times, Bins)));
+        }
+
+        return references;
+    }
+
+    /// <summary>Gets the influence of a patient whom every output ranks as badly as possible, or as well.</summary>
+    private double GetMaxInfluence(List<ReferenceTable> references)
+    {
+        double GetExtreme(int ownClass, bool isRight) => references.Index().Average(entry =>
+        {
+            var isEvent = ownClass == ClassOf(entry.Index);
+            return GetInfluence(entry.Item, new PairPoint(isEvent ? 0.5 : times - 0.5, isEvent, Score: isEvent == isRight ? Bins : 0));
+        });
+
+        return Enumerable.Range(0, Math.Max(2, outputs))
+            .Max(own => Math.Max(GetExtreme(own, isRight: true), -GetExtreme(own, isRight: false)));
+    }
+}

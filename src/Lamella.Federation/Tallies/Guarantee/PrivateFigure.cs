@@ -1,0 +1,32 @@
+namespace Lamella.Federation;
+
+/// <summary>
+/// Tallies a model's first metric as a one-step estimator. Two cheap rounds give a rough figure, and the third adds each patient's
+/// influence on it. The errors of the rough figure then matter only in the second order.
+/// </summary>
+internal abstract class PrivateFigure(bool isClinical)
+{
+    protected string CentreName => Name("centre");
+
+    protected string RoughName => Name("rough");
+
+    protected string InfluenceName => Name("influence");
+
+    protected string Words => isClinical ? "the accuracy of the clinical data alone" : "the accuracy of the model";
+
+    public static PrivateFigure Create(StudyProtocol model, bool isClinical) =>
+        model.Task is RegressionTask ? new PrivateRSquared(model, isClinical) : new PrivateConcordance(model, isClinical);
+
+    /// <param name="share">What the sums cost together.</param>
+    public abstract IEnumerable<ReportSum> Declare(double share);
+
+    /// <param name="getNoise">Gets the standard deviation of the noise on a total, by its name.</param>
+    /// <param name="relativeCountNoise">That of the rarest outcome's count, over this count.</param>
+    public abstract Estimate Read(TallyTotals totals, Func<string, double> getNoise, double relativeCountNoise);
+
+    protected static double CountPatients(TallyTotals totals) => PrivateTally.ReadOutcomes(totals).Sum();
+
+    protected double[] ScoresOf(ReportPatient patient) => isClinical ? patient.Clinical : patient.Model;
+
+    private string Name(string sum) => isClinical ? $"clinical-{sum}" : sum;
+}

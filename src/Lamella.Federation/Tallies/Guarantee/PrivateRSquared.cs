@@ -1,0 +1,77 @@
+namespace Lamella.Federation;
+
+/// <summary>
+/// Tallies <c>R² = 1 - u</c>, with <c>u = sum(error²) / sum(deviation²)</c>. A patient's influence on a rough u is
+/// <c>error² - u deviation²</c>, over the second sum. Outcomes and predictions are in declared spreads.
+/// </summary>
+internal sealed class PrivateRSquared(StudyProtocol model, bool isClinical) : PrivateFigure(isClinical)
+{
+    private const double CentrePart = 0.1, RoughPart = 0.25;
+
+    /// <summary>The outcome, and the pair of squares, that a patient sends with the length 1.</summary>
+    private const double MaxOutcome = 3, MaxSquares = 6;
+
+    /// <summary>Influences are clipped at so many mean squared errors. They are about symmetric, so that hardly moves their mean.</summary>
+    private const double MaxInfluence = 3;
+
+    /// <summary>Noise must not bring the rough variance, or u, near 0.</summary>
+    private const double MinVariance = 0.2, MinUnexplained = 0.2;
+
+    private readonly Variable outcome = TallyPlan.ScaleOf(model);
+
+    public override IEnumerable<ReportSum> Declare(double share)
+    {
+        yield return new ReportSum(CentreName, Round: 0, Cells: 1, CentrePart * share, Words)
+        {
+            Open = _ => patient => [Scale(patient) / MaxOutcome],
+        };
+        yield return new ReportSum(RoughName, Round: 1, Cells: 2, RoughPart * share, Words)
+        {
+            Open = totals => patient => Vectors.Multiply(GetSquares(patient, totals), 1 / MaxSquares),
+        };
+        yield return new ReportSum(InfluenceName, Round: 2, Cells: 1, (1 - CentrePart - RoughPart) * share, Words)
+        {
+            Open = totals =>
+            {
+                var (variance, unexplained) = ReadRough(totals);
+                return patient => [Vectors.Dot(GetSquares(patient, totals), [-unexplained, 1]) / (MaxInfluence * unexplained * variance)];
+            },
+        };
+    }
+
+    public override Estimate Read(TallyTotals totals, Func<string, double> getNoise, double relativeCountNoise)
+    {
+        var patients = CountPatients(totals);
+        var (variance, rough) = ReadRough(totals);
+        var unit = MaxInfluence * rough / patients;
+        var step = unit * totals[InfluenceName][0];
+
+        // The noise on the mean adds its square to every squared deviation.
+        var inflation = Math.Pow(MaxOutcome * getNoise(CentreName) / patients, 2) / variance;
+        var unexplained = Math.Max(0, (rough + step) * (1 + inflation));
+
+        // The influences are divided by a noisy sum of squares, and they are no longer symmetric if the step is long.
+        var relativeNoise = MaxSquares * getNoise(RoughName) / (patients * variance);
+        double[] errors = [unit * getNoise(InfluenceName), step * (relativeNoise + 0.1), Math.Sqrt(2) * inflation * unexplained];
+
+        // The variance of R² for normal values is 4 R² u² / n (Olkin and Finn 1995). A useless model's R² varies too.
+        var sampling = 4 * Math.Max(0.1, Math.Abs(1 - unexplained)) * unexplained * unexplained / patients;
+        return new Estimate(1 - unexplained, sampling, NoiseVariance: Vectors.Dot(errors, errors));
+    }
+
+    private (double Variance, double Unexplained) ReadRough(TallyTotals totals)
+    {
+        var means = Vectors.Multiply(totals[RoughName].AsSpan(), MaxSquares / CountPatients(totals));
+        var variance = Math.Max(MinVariance, means[0]);
+        return (variance, Math.Max(MinUnexplained, means[1] / variance));
+    }
+
+    /// <summary>Gets the squares of a patient's deviation from the mean, and of her error.</summary>
+    private double[] GetSquares(ReportPatient patient, TallyTotals totals)
+    {
+        var mean = MaxOutcome * totals[CentreName][0] / CountPatients(totals);
+        return [Math.Pow(Scale(patient) - mean, 2), Math.Pow(Scale(patient) - ScoresOf(patient)[0], 2)];
+    }
+
+    private double Scale(ReportPatient patient) => (patient.Outcome - outcome.Typical!.Value) / outcome.Spread!.Value;
+}

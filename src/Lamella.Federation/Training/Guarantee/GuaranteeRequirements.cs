@@ -1,0 +1,41 @@
+namespace Lamella.Federation;
+
+/// <summary>Lists what a <see cref="PrivateRegression"/> needs of a protocol. Each site checks it, whoever wrote the protocol.</summary>
+internal static class GuaranteeRequirements
+{
+    public static IEnumerable<(bool Applies, MaskConflict Conflict)> Of(StudyProtocol study, int models)
+    {
+        var privacy = study.Privacy!;
+        yield return (privacy.Epsilon is not (> 0 and <= 1000) || privacy != new PrivacySpec { Epsilon = privacy.Epsilon },
+            new("privacy", "The private regression has no setting but epsilon.", "privacy: {epsilon: 5}"));
+        yield return (study.Tune is not null, new("tune", "The guarantee covers one model with fixed settings.", "without tune"));
+        yield return (models > 1 || !IsOneRegression(study) || !ReleasesNothingElse(study),
+            new("privacy", "The guarantee covers one regression and its report.", "the settings that a protocol's file gets"));
+
+        var scaled = CovariateLayout.Numbers(study);
+        var undeclared = study.Dictionary.Where(v => scaled.Contains(v.Name) && v is not { Typical: not null, Spread: > 0 }).ToList();
+        if (study.Task is RegressionTask or SurvivalTask && !TallyPlan.HasScale(study))
+            undeclared.Add(TallyPlan.ScaleOf(study));
+        yield return (undeclared.Count > 0, new("dictionary",
+            $"The guarantee needs the size of these numbers: {string.Join(", ", undeclared.Select(variable => variable.Name))}.",
+            "each with 'typical' and 'spread', from general knowledge"));
+    }
+
+    private static bool IsOneRegression(StudyProtocol study)
+    {
+        var readsMeans = study.Inputs.Bags is null or { Kind: BagKind.Slide, Pool: null } or { Pool: [TileStatistic.Mean] };
+        return readsMeans
+            && study.Model is { Blocks.IsEmpty: true, Members: null }
+            && study.Strategies is [LbfgsSpec { ChooseRidge: null, Rounds: null }]
+            && study.Training is { Rounds: PrivateRegression.Rounds, EarlyStopping: null, KeepLocal.IsEmpty: true }
+            && study.Split is CrossValidation { Folds: 1, ValidationShare: null }
+            && study.Seeds.Length == 1;
+    }
+
+    /// <summary>Any other scale would be an exact sum, or let one patient change the rows of others.</summary>
+    private static bool ReleasesNothingElse(StudyProtocol study) =>
+        study.Inputs is { Standardise: Standardisation.Declared, SmallestGroup: null, Bags: null or { Standardise: null } }
+        && study.SecureAggregation is { Blur: false }
+        && study.Analyses == new AnalysesSpec { Version = study.Analyses!.Version }
+        && study.Baselines is { Local: false, Pooled: false, FineTuned: not true, LeftOut: not true };
+}

@@ -1,0 +1,60 @@
+namespace Lamella.Federation;
+
+/// <summary>Runs a <see cref="PrivateRecipe"/> in rounds. A round's file has its sums one after the other, and then zeros.</summary>
+internal sealed class PrivateFit(PrivateRegression method)
+    : FitPlan(method.Shape, fits: 1, outcome: null, extra: method.Recipe.StateSize - method.Shape.Manifest.TotalCount, vectors: 1)
+{
+    /// <summary>Gets the file of some patients for a round.</summary>
+    /// <param name="published">The state that the coordinator has published. Any values are safe.</param>
+    /// <param name="getNoise">Gets the standard deviation of the noise to add to a sum.</param>
+    public double[] Sum(int round, float[] published, IReadOnlyList<FitPatient> patients, Func<FitSum, double> getNoise, RandomStream noise)
+    {
+        var state = Vectors.Widen(published);
+        var file = new double[Size];
+        var next = 0;
+        foreach (var sum in method.Recipe.Sums.Where(sum => sum.Round == round))
+        {
+            var deviation = getNoise(sum);
+            foreach (var cell in BoundedSum.Add(sum.Cells, patients.Select(sum.Open(state))))
+                file[next++] = cell + (deviation * noise.NextGaussian());
+        }
+
+        return file;
+    }
+
+    /// <summary>Takes all rounds in one place, with the noise of all hospitals from a public seed. It serves trials.</summary>
+    /// <param name="observe">Receives each round's number, its published state, and its noisy sums.</param>
+    /// <returns>The last state, which begins with the model.</returns>
+    public float[] Try(IReadOnlyList<FitPatient> patients, ulong seed, Action<int, float[], double[]>? observe = null)
+    {
+        var state = Start(seed);
+        for (var round = 1; round <= PrivateRegression.Rounds; round++)
+        {
+            var noise = new RandomStream(seed, method.Name, Purposes.Audit, (ulong)round);
+            var sums = Sum(round, state.Weights, patients, method.GetTotalNoise, noise);
+            observe?.Invoke(round, state.Weights, sums);
+            Step(state, sums, round, patients: 0, dropped: []);
+        }
+
+        return state.Weights;
+    }
+
+    private protected override float[] GetFirstWeights(ulong seed) => new float[Size];
+
+    private protected override bool TryStep(Span<float> current, SummedGradient gradient, Memory<float>[] remembered)
+    {
+        var state = Vectors.Widen(current);
+        var next = 0;
+        foreach (var sum in method.Recipe.Sums.Where(sum => sum.Round == gradient.Round))
+        {
+            sum.Apply(state, new NoisyTotal(gradient.Sums[next..(next + sum.Cells)], method.GetTotalNoise(sum)));
+            next += sum.Cells;
+        }
+
+        if (gradient.Round == PrivateRegression.Rounds)
+            method.Recipe.WriteModel(state);
+        for (var i = 0; i < state.Length; i++)
+            current[i] = (float)state[i];
+        return true;
+    }
+}

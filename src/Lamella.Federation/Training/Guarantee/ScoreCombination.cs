@@ -1,0 +1,109 @@
+namespace Lamella.Federation;
+
+/// <summary>Weighs and calibrates the scores of some blocks, by noisy gradient descent on the intercepts and one weight a block.</summary>
+internal sealed class ScoreCombination(ImmutableArray<BlockFit> blocks, PrivateOutcome outcome, StateLayout layout)
+{
+    private const int FirstRound = BlockFit.ScaleRound + 1, Steps = PrivateRegression.Rounds - BlockFit.ScaleRound;
+
+    /// <summary>The result is the mean of the last steps.</summary>
+    private const int AveragedSteps = 8;
+
+    /// <summary>
+    /// A useless score is slightly opposed to its own patient's outcome. A negative weight would turn that into accuracy.
+    /// </summary>
+    private const double MinWeight = 0.01;
+
+    /// <summary>How far the intercepts, and then the weights, have moved from their start.</summary>
+    private readonly Range moved = layout.Reserve(outcome.Outputs + blocks.Length);
+    private readonly Range averaged = layout.Reserve(outcome.Outputs + blocks.Length);
+
+    public IEnumerable<FitSum> Declare(double share) => Enumerable.Range(FirstRound, Steps).Select(round =>
+        new FitSum(round, outcome.Outputs + blocks.Length, share / Steps, "the calibration of the model")
+        {
+            Open = OpenGradient,
+            Apply = (state, total) => Step(state, total, round),
+        });
+
+    /// <summary>Gets the function that gives the raw outputs by which a patient is tested.</summary>
+    public Func<FitPatient, double[]> OpenOutputs(double[] state)
+    {
+        var score = OpenScores(state);
+        var parameters = ReadParameters(state);
+        return patient => Array.ConvertAll(Combine(parameters, score(patient)), outcome.ToOutput);
+    }
+
+    /// <summary>
+    /// Gets the function that gives a patient's scores as the report reads them (<see cref="PrivateOutcome.Standardise"/>).
+    /// </summary>
+    public Func<FitPatient, double[]> OpenStandardised(double[] state)
+    {
+        var score = OpenScores(state);
+        var parameters = ReadParameters(state);
+        var intercepts = parameters[..outcome.Outputs];
+        var deviation = Vectors.GetLength(parameters.AsSpan(outcome.Outputs));
+        return patient => outcome.Standardise(Combine(parameters, score(patient)), intercepts, deviation);
+    }
+
+    /// <summary>Adds the coefficients of an output to a linear model, and returns its bias.</summary>
+    public double AddCoefficients(double[] state, int output, double[] ofInputs)
+    {
+        var parameters = ReadParameters(state);
+        var bias = parameters[output];
+        foreach (var (index, block) in blocks.Index())
+            bias += block.AddCoefficients(state, output, parameters[outcome.Outputs + index], ofInputs);
+        return bias;
+    }
+
+    private Func<FitPatient, double[]> OpenGradient(double[] state)
+    {
+        var score = OpenScores(state);
+        var parameters = ReadParameters(state);
+        return patient =>
+        {
+            var scores = score(patient);
+            var residuals = outcome.GetResiduals(patient, Combine(parameters, scores));
+            double[] gradient = [.. residuals, .. scores.Select(ofBlock => Vectors.Dot(residuals, ofBlock))];
+
+            // Unlike clipping, this factor does not depend on the outcome, so it does not bias the calibration.
+            return Vectors.Multiply(gradient, 1 / Math.Sqrt(1 + scores.Sum(ofBlock => Vectors.Dot(ofBlock, ofBlock))));
+        };
+    }
+
+    private void Step(double[] state, NoisyTotal gradient, int round)
+    {
+        // This is about Newton's step, and shorter where the noise is large.
+        var rate = 2 / (outcome.GetInformation(state) + gradient.Noise);
+        var movement = state.AsSpan(moved);
+        Vectors.AddMultiple(rate, gradient.Cells, movement);
+        var parameters = ReadParameters(state);
+        for (var weight = outcome.Outputs; weight < parameters.Length; weight++)
+            movement[weight] += Math.Max(0, MinWeight - parameters[weight]);
+
+        if (round > PrivateRegression.Rounds - AveragedSteps)
+            Vectors.AddMultiple(1.0 / AveragedSteps, movement, state.AsSpan(averaged));
+        if (round == PrivateRegression.Rounds)
+            state.AsSpan(averaged).CopyTo(movement);
+    }
+
+    private double[] ReadParameters(double[] state)
+    {
+        var parts = blocks.Sum(block => block.Part);
+        double[] parameters = [.. outcome.ReadIntercepts(state), .. blocks.Select(block => outcome.FirstWeight * block.Part / parts)];
+        Vectors.AddMultiple(1, state.AsSpan(moved), parameters);
+        return parameters;
+    }
+
+    private Func<FitPatient, List<double[]>> OpenScores(double[] state)
+    {
+        var opened = blocks.Select(block => block.OpenScores(state)).ToList();
+        return patient => opened.ConvertAll(score => score(patient));
+    }
+
+    private double[] Combine(double[] parameters, List<double[]> scores)
+    {
+        var linear = parameters[..outcome.Outputs];
+        foreach (var (block, ofBlock) in scores.Index())
+            Vectors.AddMultiple(parameters[outcome.Outputs + block], ofBlock, linear);
+        return linear;
+    }
+}

@@ -1,0 +1,45 @@
+namespace Lamella.Protocols;
+
+/// <summary>Writes out what <c>privacy</c> implies in a draft: one <see cref="PrivateRegression"/>, and nothing else that leaves.</summary>
+internal static class GuaranteeSettings
+{
+    private const string ModelName = "regression";
+
+    public static StudyProtocol Apply(StudyProtocol study) => study with
+    {
+        Models = null,
+        Primary = null,
+        Model = HeadPresets.Create(study.Task is BinaryTask ? "logistic" : "linear"),
+        Strategies = [new LbfgsSpec { Name = ModelName }],
+        Training =
+            new TrainingSpec { Rounds = PrivateRegression.Rounds, RoundEpochs = 1, Batch = 1, Optimiser = new() { LearningRate = 1 } },
+        Inputs = ChooseInputs(study.Inputs),
+        Task = ChooseTask(study),
+        Split = ChooseSplit(study.Split),
+        Seeds = [study.Seeds[0]],
+        SecureAggregation = (study.SecureAggregation ?? new()) with { Blur = false, CommonCode = null },
+        Analyses = new AnalysesSpec { Version = study.Analyses!.Version },
+        Baselines = new BaselineSpec { Local = false, Ensemble = false, Pooled = false },
+        Reporting = study.Reporting with { Verdict = null, ProbabilityBins = null },
+    };
+
+    private static InputSpec ChooseInputs(InputSpec asked)
+    {
+        var inputs = new InputSpec { Clinical = asked.Clinical, Standardise = Standardisation.Declared };
+        if (asked.Bags is not { } bags)
+            return inputs;
+        return inputs with
+        {
+            Bags = bags with { Standardise = null, Pool = bags.Kind == BagKind.Tiles ? [TileStatistic.Mean] : null },
+            Fusion = asked.Clinical.IsEmpty ? inputs.Fusion : Fusion.Early,
+        };
+    }
+
+    private static TaskSpec ChooseTask(StudyProtocol study) =>
+        study.Task is SurvivalTask task
+            ? task with { Loss = CoxLoss.Exponential, TypicalTime = TallyPlan.ScaleOf(study).Typical } : study.Task;
+
+    /// <summary>All training patients are in one fold, and each is tested without her own term. A table's test set stays.</summary>
+    private static CrossValidation ChooseSplit(SplitSpec asked) =>
+        new(Folds: 1) { TestSet = asked.ReadsMarks ? true : null, OutsideTestSet = (asked as CrossValidation)?.OutsideTestSet };
+}
