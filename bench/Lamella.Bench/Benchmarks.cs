@@ -18,6 +18,8 @@ internal static class Benchmarks
         new PoisoningBenchmark(), new VerdictBenchmark(10_000), new TallyBenchmark(), new AnalysesBenchmark(), new ClaimsBenchmark(),
             new MapsBenchmark(),
         new TissueBenchmark(),
+        new GuaranteeBenchmark(),
+        new CoverageBenchmark(),
             .. Rounds(new RealSizeOptions()),
         new SlowLineBenchmark(), new HundredSitesBenchmark(), new HostileFramesBenchmark(), new StrangersBenchmark(),
         new PageBenchmark(), new ConsolesBenchmark(), new RealSizeBenchmark(new RealSizeOptions()),

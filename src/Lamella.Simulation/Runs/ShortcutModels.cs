@@ -12,7 +12,9 @@ internal sealed class ShortcutModels(StudyProtocol protocol, IReadOnlyDictionary
     public ImmutableArray<ArmSummary> Summarise()
     {
         var hospitals = data.Values.First().Training.Select(s => s.Site.Id).ToList();
-        if (hospitals.Count == 0)
+
+        // A private regression has no folds in which other models could be tested.
+        if (hospitals.Count == 0 || protocol.Plan.CoversAll)
             return [];
         var tables = new List<PredictionTable>();
         foreach (var (seed, sites) in data)

@@ -122,6 +122,33 @@ public sealed class PrivacyBudgetTests : FolderTests
         Assert.Equal(QuestionCounts.Epsilon, Budget.GetSpent(), 1e-9);
     }
 
+    [Fact]
+    public async Task A_private_regression_books_its_epsilon_and_a_round_that_is_published_again_costs_again()
+    {
+        var madeUp = new MadeUpPrivateStudy("binary", seed: 1);
+        var study = SampleStudy.StateOf(madeUp.Protocol);
+        Task BookRoundAsync(int round, long entry) => Budget.BookAsync(study,
+            new RoundOrder(new RunId(study.Study, madeUp.Method.Name, 1), round, madeUp.Method.KindOf(round), "", null, null, 1, [])
+            {
+                Attempt = new AttemptOrder(1, 1, [], false) { Context = new Head(entry, "") },
+            },
+            () => Task.FromResult(new SummedPatients(null!, ["ann"], 1)));
+        double GetSpentShare() => PrivacyAccountant.GetCost(Budget.GetSpent(), PrivacySpec.Delta) / madeUp.Method.Cost;
+
+        var rounds = Enumerable.Range(1, PrivateRegression.Rounds + madeUp.Method.Tally!.Rounds).ToList();
+        foreach (var round in rounds.Concat(rounds))
+            await BookRoundAsync(round, entry: round);
+        Assert.Equal(1, GetSpentShare(), 1e-6);
+
+        await BookRoundAsync(BlockFit.DirectionRound, entry: 100);
+        Assert.Equal(1.39, GetSpentShare(), 0.01);
+
+        // A test patient pays the whole epsilon for each report.
+        foreach (var round in rounds.Skip(PrivateRegression.Rounds))
+            await BookRoundAsync(round, entry: 200 + round);
+        Assert.Equal(2, GetSpentShare(), 1e-6);
+    }
+
     private static StudyState Study(string name, double epsilon = 5) =>
         SampleStudy.StateOf(SampleStudy.Of(name, [North], PrivacySpec.Steps) with
         {

@@ -141,7 +141,7 @@ internal sealed class BlockFit(InputBlock input, double part, PrivateOutcome out
             .MapEigenvalues(value => 1 / Math.Sqrt(1 + (Math.Max(0, value - (0.8 * edge)) / penalty)));
     }
 
-    private Func<FitPatient, double[]> OpenWhitening(double[] state)
+    public Func<FitPatient, double[]> OpenWhitening(double[] state)
     {
         var matrix = SymmetricMatrix.Unpack(state[whitening]);
         return patient => matrix.Apply(Centre(state, patient));
@@ -149,7 +149,7 @@ internal sealed class BlockFit(InputBlock input, double part, PrivateOutcome out
 
     private double GetDistance(double[] state) => input.IsTable ? 1 : state[distance];
 
-    private double[] Centre(double[] state, FitPatient patient)
+    public double[] Centre(double[] state, FitPatient patient)
     {
         var row = input.Read(patient);
         Vectors.AddMultiple(-1, state.AsSpan(centre), row);

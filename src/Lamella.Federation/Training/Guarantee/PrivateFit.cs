@@ -23,16 +23,16 @@ internal sealed class PrivateFit(PrivateRegression method)
     }
 
     /// <summary>Takes all rounds in one place, with the noise of all hospitals from a public seed. It serves trials.</summary>
-    /// <param name="observe">Receives each round's number, its published state, and its noisy sums.</param>
+    /// <param name="observe">Receives each round's number and its noisy sums.</param>
     /// <returns>The last state, which begins with the model.</returns>
-    public float[] Try(IReadOnlyList<FitPatient> patients, ulong seed, Action<int, float[], double[]>? observe = null)
+    public float[] Try(IReadOnlyList<FitPatient> patients, ulong seed, Action<int, double[]>? observe = null)
     {
         var state = Start(seed);
         for (var round = 1; round <= PrivateRegression.Rounds; round++)
         {
             var noise = new RandomStream(seed, method.Name, Purposes.Audit, (ulong)round);
             var sums = Sum(round, state.Weights, patients, method.GetTotalNoise, noise);
-            observe?.Invoke(round, state.Weights, sums);
+            observe?.Invoke(round, sums);
             Step(state, sums, round, patients: 0, dropped: []);
         }
 

@@ -24,11 +24,11 @@ internal sealed class PrivateRecipe
         var inputs = InputBlock.List(model);
         var tablePart = Math.Min(0.5, inputs[^1].Width / (inputs[^1].Width + ColumnsOfHalf));
         double[] parts = inputs.Count == 1 ? [1] : [1 - tablePart, tablePart];
-        ImmutableArray<BlockFit> blocks = [.. inputs.Zip(parts, (input, part) => new BlockFit(input, part, Outcome, layout))];
-        Model = new ScoreCombination(blocks, Outcome, layout);
-        Clinical = blocks.Length > 1 ? new ScoreCombination([blocks[^1]], Outcome, layout) : null;
+        Blocks = [.. inputs.Zip(parts, (input, part) => new BlockFit(input, part, Outcome, layout))];
+        Model = new ScoreCombination(Blocks, Outcome, layout);
+        Clinical = Blocks.Length > 1 ? new ScoreCombination([Blocks[^1]], Outcome, layout) : null;
 
-        List<FitSum> sums = [Outcome.Declare(), .. blocks.SelectMany(block => block.Declare()), .. Model.Declare(CombinationShare)];
+        List<FitSum> sums = [Outcome.Declare(), .. Blocks.SelectMany(block => block.Declare()), .. Model.Declare(CombinationShare)];
         sums.AddRange(Clinical?.Declare(ClinicalShare) ?? []);
         var shares = sums.Sum(sum => sum.Share);
         Sums = [.. sums.OrderBy(sum => sum.Round).Select(sum => sum with { Share = sum.Share / shares })];
@@ -42,6 +42,8 @@ internal sealed class PrivateRecipe
     public ImmutableArray<FitSum> Sums { get; }
 
     public int StateSize { get; }
+
+    public ImmutableArray<BlockFit> Blocks { get; }
 
     public PrivateOutcome Outcome { get; }
 

@@ -1,0 +1,120 @@
+namespace Lamella.Worker.Tests;
+
+public sealed class PrivateRegressionTests
+{
+    private static readonly double[] Extremes = [0, 1e-30, -1, 3, 1e6, -3e38, 3e38, double.PositiveInfinity, double.NaN];
+
+    private RandomStream random = new(1, "", "test", 0);
+
+    public static TheoryData<string> Tasks => [.. MadeUpPrivateStudy.Tasks];
+
+    [Theory]
+    [MemberData(nameof(Tasks))]
+    public void No_record_and_no_published_value_moves_a_sum_by_more_than_1(string task)
+    {
+        var study = new MadeUpPrivateStudy(task, seed: 1);
+        var fit = new PrivateFit(study.Method);
+        var others = study.Draw(4);
+        var honest = fit.Try(study.Draw(200), seed: 1);
+        var totals = study.Report(honest, study.Draw(200)).Tally.Totals;
+        var moves = new List<double>();
+        for (var trial = 0; trial < 60; trial++)
+        {
+            var spoilt = new[] { 0, 0.03, 0.5 }[trial % 3];
+            var state = Array.ConvertAll(honest, value => (float)Spoil(value, spoilt));
+            var usual = study.Draw(1)[0];
+            float[] row = [.. usual.Row.ToArray().Select(value => (float)Spoil(value, 0.15))];
+            List<FitPatient> all = [.. others, new FitPatient(row, Spoil(usual.Outcome, 0.2), Spoil(usual.Time, 0.2))];
+            foreach (var round in study.Method.Recipe.Sums.GroupBy(sum => sum.Round))
+            {
+                var change = Subtract(fit.Sum(round.Key, state, all, _ => 0, random), fit.Sum(round.Key, state, others, _ => 0, random));
+                foreach (var sum in round)
+                {
+                    moves.Add(Vectors.GetLength(change.AsSpan(0, sum.Cells)));
+                    change = change[sum.Cells..];
+                }
+
+                Assert.DoesNotContain(change, cell => cell != 0);
+            }
+
+            var earlier =
+                new TallyTotals([.. totals.Select(total => total with { Cells = [.. total.Cells.Select(c => Spoil(c, spoilt))] })]);
+            TalliedPatients Score(List<FitPatient> patients) =>
+                new(new ScoredPatients([], [])) { Standardised = ReportPatient.Score(study.Method.Recipe, state, patients) };
+            moves.AddRange(study.Method.Tally!.All.Select(tally =>
+                Vectors.GetLength(Subtract(tally.Sum(Score(all), earlier), tally.Sum(Score(others), earlier)))));
+        }
+
+        Assert.All(moves, move => Assert.InRange(move, 0, 1 + 1e-9));
+        Assert.Equal(1, moves.Max(), 6);
+    }
+
+    [Theory]
+    [InlineData(1, 1, 1)]
+    [InlineData(2, 2, 1)]
+    [InlineData(7, 7, 4)]
+    [InlineData(7, 5, 2)]
+    public void The_noise_of_the_honest_hospitals_adds_up_to_the_stated_epsilon(int hospitals, int present, int honest)
+    {
+        var method = new MadeUpPrivateStudy("binary", seed: 1, hospitals).Method;
+        var plan = method.Tally!;
+        var ofFit = method.Recipe.Sums.Select(sum => method.GetNoise(sum, present));
+        var ofReport = plan.All.Where(tally => tally.Group == PatientGroup.Development).Select(t => t.Noise * plan.GetNoiseFactor(present));
+        var training = ofFit.Concat(ofReport).Sum(noise => 1 / (honest * noise * noise)) + (TrainingPlan.CountShare * method.Cost);
+        var external = plan.All.Where(tally => tally.Group == PatientGroup.External)
+            .Sum(tally => Math.Pow(tally.Noise * plan.GetNoiseFactor(1, tally.Group), -2));
+
+        Assert.All([training, external], cost => Assert.Equal(5, PrivacyAccountant.GetEpsilon(cost, PrivacySpec.Delta), 6));
+    }
+
+    [Theory]
+    [InlineData("binary", 1, 0.78)]
+    [InlineData("binary", 0.002, 0.78)]
+    [InlineData("classes", 3000, 0.68)]
+    [InlineData("survival", 1, 0.65)]
+    [InlineData("number", 1, 0.36)]
+    public void The_released_model_is_the_tested_one_and_the_report_finds_its_figure(string task, double unit, double least)
+    {
+        var study = new MadeUpPrivateStudy(task, seed: 2) { Unit = unit };
+        var state = new PrivateFit(study.Method).Try(study.Draw(600), seed: 2);
+        var unseen = study.Draw(2000, isHeldOut: true);
+
+        var truth = PrivateTrial.Test(study.Method, state, unseen)!.Value;
+        var reported = study.Report(state, unseen);
+
+        Assert.InRange(truth, least, 1);
+        Assert.Equal(truth, reported.Overall!.Value, 0.015);
+        Assert.InRange(reported.Clinical!.Value, 0.05, truth - 0.05);
+        var row = Vectors.Widen(unseen[0].Row.Span);
+        var released = Vectors.Dot(row, Vectors.Widen(state)) + state[row.Length * study.Protocol.Task.Outputs];
+        Assert.Equal(study.Method.Recipe.Model.OpenOutputs(Vectors.Widen(state))(unseen[0])[0], released, 1e-4);
+    }
+
+    [Fact]
+    public void A_patients_own_outcome_does_not_lift_her_score()
+    {
+        var study = new MadeUpPrivateStudy("binary", seed: 3, epsilon: 100) { Strength = 0 };
+        var figures = Enumerable.Range(0, 20).Select(seed => PrivateTrial.Measure(study.Method, study.Draw(60), (ulong)seed));
+        Assert.InRange(figures.Average()!.Value, 0.4, 0.54);
+    }
+
+    [Fact]
+    public void A_figure_that_would_be_mostly_noise_is_withheld()
+    {
+        var study = new MadeUpPrivateStudy("binary", seed: 4);
+        var few = study.Draw(80);
+        Assert.Null(study.Report(new PrivateFit(study.Method).Try(few, seed: 4), few).Overall);
+    }
+
+    [Fact]
+    public void Eigenvalues_are_mapped_as_by_hand()
+    {
+        // [[1, 2], [2, 1]] has the eigenvalues 3 and -1, and the square [[5, 4], [4, 5]].
+        var square = SymmetricMatrix.Unpack([1, 2 * Math.Sqrt(2), 1]).MapEigenvalues(value => value * value);
+        Assert.Equal([5, 4], square.Apply([1, 0]).Select(cell => Math.Round(cell, 6)));
+    }
+
+    private static double[] Subtract(double[] first, double[] second) => [.. first.Zip(second, (a, b) => a - b)];
+
+    private double Spoil(double value, double share) => random.NextDouble() < share ? Extremes[random.NextInt(Extremes.Length)] : value;
+}
