@@ -10,9 +10,7 @@ internal static class TissueRoutes
         stewards.MapPage<TissuePage>(Page);
         stewards.MapLive<TissueStanding>(Page + "/live");
 
-        // The page counts whenever it is opened, so the act only leads there.
-        stewards.MapAct<TissuePage>(Page, "Count the tissue of study {study}",
-            act => Task.FromResult(new Done(StudyRoutes.AddressOf(act["study"]) + "/tissue", "The counts include all answers so far.")));
+        stewards.MapAct<TissuePage>(Page, "Count the tissue of study {study}", CountAsync);
         stewards.MapAct<TissuePage>(Release, "Send the tissue counts of study {study}", SendAsync)
             .RequireSignature(StudyRoutes.GetTitleAsync);
     }
@@ -20,6 +18,15 @@ internal static class TissueRoutes
     /// <summary>Gets a name that changes with any count, so that a steward signs what the page has shown.</summary>
     public static string FingerprintOf(TileCounts counts) =>
         Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(counts)));
+
+    /// <summary>The page counts whenever it is opened, so this only leads there.</summary>
+    private static async Task<Done> CountAsync(Act act)
+    {
+        var study = (await act.Client.GetStudyAsync(act["study"], CancellationToken.None)).Study;
+        if (study.Tissue is not { Readers.IsEmpty: false })
+            throw new LamellaException(ErrorCodes.RequestRefused, "No pathologist has named a tile yet.", "Ask one to do the review.");
+        return new Done(StudyRoutes.AddressOf(study.Study) + "/tissue", "The counts include all answers so far.");
+    }
 
     private static async Task<Done> SendAsync(Act act)
     {

@@ -6,7 +6,6 @@ internal sealed class ShapesLog(TextWriter output)
     private readonly List<StudyShape> shapes = [];
     private readonly List<double> seconds = [];
     private readonly List<ulong> failed = [];
-    private readonly List<string> knownReasons = [];
     private readonly List<NullAnswer> answers = [];
     private readonly List<SlideClaim> slideClaims = [];
 
@@ -31,17 +30,10 @@ internal sealed class ShapesLog(TextWriter output)
         if (SlideClaim.Read(trail) is { } slideClaim)
             slideClaims.Add(slideClaim);
 
-        var byReason = breaches.ToLookup(breach => KnownFailures.FindReason(shape, breach));
-        var hasFailed = byReason.Contains(null);
+        var hasFailed = breaches.Count > 0;
         output.WriteLine($"{shape.Seed} {(hasFailed ? "FAILED" : "ok")} {elapsedSeconds:0.0} s: {shape}");
-        foreach (var breach in byReason[null])
+        foreach (var breach in breaches)
             output.WriteLine($"  {breach}");
-        foreach (var known in byReason.Where(reason => reason.Key is not null))
-        {
-            output.WriteLine($"  known: {known.First()}");
-            knownReasons.Add(known.Key!);
-        }
-
         foreach (var claim in claims)
             output.WriteLine($"  false claim: {claim}");
         if (hasFailed)
@@ -53,8 +45,6 @@ internal sealed class ShapesLog(TextWriter output)
     {
         output.WriteLine();
         output.WriteLine(DescribeCoverage(shapes));
-        foreach (var (reason, count) in knownReasons.CountBy(reason => reason))
-            output.WriteLine($"Known, in {count} seeds: {reason}");
         foreach (var claim in answers.GroupBy(answer => answer.Claim))
             output.WriteLine($"False claims that {claim.Key}: {claim.Count(answer => answer.IsYes)} of {claim.Count()}");
         var rates = new SlideClaimRates(slideClaims);

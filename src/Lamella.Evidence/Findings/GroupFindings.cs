@@ -3,7 +3,7 @@ namespace Lamella.Evidence;
 /// <summary>What the totals say about one group of patients, besides its main figure and its ratios.</summary>
 internal sealed record GroupFindings(PatientGroup Group)
 {
-    /// <summary>Gets the figure within hospitals, and the difference from the clinical model, as far as they have a value.</summary>
+    /// <summary>Gets the figure within hospitals, and those about the clinical model, as far as they have a value.</summary>
     public ImmutableArray<ReportedFigure> Figures { get; init; } = [];
 
     /// <summary>Gets the clinical model's figure within hospitals, to which that difference adds up; null if unknown.</summary>

@@ -44,6 +44,7 @@ internal enum FigureKind
     SlideRatio,
     SlideSlope,
     TileCount,
+    ClinicalModel,
 }
 
 internal static class ReportedFigures

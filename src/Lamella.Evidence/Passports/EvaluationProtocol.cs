@@ -51,7 +51,7 @@ internal static class EvaluationProtocol
             Sites = [.. sites.Distinct().Select(id => new SiteId(id)).Order().Select(id =>
                 new SiteSpec(id, SiteRole.External, trained.Sites.FirstOrDefault(s => s.Id == id)?.Name ?? ""))],
             Split = ((trained.Split as FoldSplit)?.Folds ?? (trained.Split as CrossValidation)?.Folds) is { } folds
-                ? new SeededSplit(1.0 / folds) : trained.Split,
+                ? new SeededSplit(1.0 / Math.Max(2, folds)) : trained.Split,
             SecureAggregation = null,
             Privacy = null,
             Analyses = null,

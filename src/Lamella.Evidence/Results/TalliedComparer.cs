@@ -95,6 +95,8 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
     /// <summary>The figure that a single external hospital signs is about the same patients as its totals, and has no noise.</summary>
     private ArmSummary? FindExactFigure(string scope, ImmutableArray<TalliedHospital> hospitals)
     {
+        if (protocol.Plan.CoversAll)
+            return null;
         if (!figures.IsMasked || hospitals is not [var only] || protocol.Sites.Any(s => s.Id == only.Site && s.Role == SiteRole.Train))
             return null;
         var signed = model.Report.Comparisons.FindSummary(ArmNames.Federated, model.Name, ScopeNames.Site(only.Site));

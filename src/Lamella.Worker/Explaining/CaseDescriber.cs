@@ -78,7 +78,7 @@ internal sealed class CaseDescriber(SlideFiles files, ExplainedOutcome outcome, 
             if (files.Locator.CanLocate(record))
                 return book.AddSlide(record, slide, isFullSize, cancellation);
             if (record.IsArchived)
-                notice = "A slide has no picture, because it is in an archive. The policy must name that; 'explain' needs --policy.";
+                notice = "A slide has no picture, because it is in an archive. The policy in use must name that archive.";
             else
                 MissingSlides.Add(record.File);
         }

@@ -63,17 +63,6 @@ public sealed class ShapeJudgeTests
         Assert.Equal(isMet, rows[0].Met);
     }
 
-    [Fact]
-    public void A_failure_is_known_only_for_its_rule_and_its_kind_of_shape()
-    {
-        var byHospital = new StudyShape(1, [Trait.SplitByHospital, Trait.Privacy]);
-        var breach = new RuleBreach(nameof(HeadlineRule), "The first page has no figure for external patients.");
-
-        Assert.NotNull(KnownFailures.FindReason(byHospital, breach));
-        Assert.Null(KnownFailures.FindReason(new StudyShape(1, [Trait.SplitByHospital, Trait.NoPrivacy]), breach));
-        Assert.Null(KnownFailures.FindReason(byHospital, breach with { Rule = nameof(NoCrashRule) }));
-    }
-
     private static Type GetOutermost(Type type) => type.DeclaringType is { } outer ? GetOutermost(outer) : type;
 
     private static IEnumerable<Type> ListUsedTypes(Type type) =>

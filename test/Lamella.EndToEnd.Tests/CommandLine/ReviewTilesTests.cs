@@ -65,7 +65,7 @@ public sealed class ReviewTilesTests : FolderTests
         await Eventually.HoldsAsync(async () =>
         {
             await consortium.FetchAsync();
-            return Report().Contains("patients, at 2 of the study");
+            return Report().Contains("patients, at 2 hospitals");
         });
         Assert.DoesNotContain(Canary, Report());
         Assert.DoesNotContain(Canary, await File.ReadAllTextAsync(consortium.PathOf("fetched", "ledger.txt")));

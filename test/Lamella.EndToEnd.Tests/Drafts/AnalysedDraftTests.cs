@@ -93,7 +93,7 @@ public sealed class AnalysedDraftTests : DraftTests
     {
         var study = DraftTable([700, 500, 300, 100], isSurvival: false, "--external", "h3");
 
-        var outcome = await SimulateAsync(study, "privacy={epsilon: 5}");
+        var outcome = await SimulateAsync(study, "privacy={epsilon: 5}", "analyses.version=~");
 
         var all = outcome.Comparisons.Summaries.Single(s => s.Arm == ArmNames.Federated && s.Scope == ScopeNames.Pooled);
         Assert.Equal(Federated(outcome, MetricNames.Auc)!.Value, all.Mean!.Value, 0.06);
@@ -101,6 +101,18 @@ public sealed class AnalysedDraftTests : DraftTests
         Assert.False(File.Exists(Path.Combine(outcome.Folder, "effects.csv")));
         Assert.Contains("hospitals send no sums for adjusted ratios", File.ReadAllText(outcome.ReportFile));
         Assert.Contains("the hospitals that did not train send no totals", File.ReadAllText(outcome.ReportFile));
+    }
+
+    [Fact]
+    public async Task A_guarantee_gives_training_and_external_patients_a_figure_each_and_no_other_total()
+    {
+        var outcome = await SimulateAsync(DraftTable([400, 1, 200], isSurvival: true, "--external", "h2"), "privacy={epsilon: 5}");
+
+        var all = outcome.Comparisons.FindSummary(ArmNames.Federated, "regression", ScopeNames.Pooled)!;
+        Assert.InRange(Federated(outcome, MetricNames.CIndex)!.Value, all.Low!.Value, all.High!.Value);
+        Assert.Contains("that did not train, the released model reached", File.ReadAllText(outcome.ReportFile));
+        Assert.Equal(["outcomes", "centre", "rough", "influence"],
+            Read(outcome, "totals.csv").Select(row => row["tally"].Split(':')[^1]).Distinct());
     }
 
     [Fact]

@@ -31,10 +31,11 @@ public sealed class UnusualShapeTests : TableDraftTests
     [Theory]
     [InlineData("deployed")]
     [InlineData("simulated")]
-    public void One_remedy_covers_all_hospitals_that_privacy_leaves_without_training_patients(string runs)
+    public void Hospitals_of_one_patient_train_with_privacy_and_an_older_protocol_gets_one_remedy_for_all(string runs)
     {
         DraftFrom(Write(("hospital", i => i < 25 ? $"tiny{i}" : $"h{i % 3}"), ("outcome", Outcome)));
-        string[] settings = ["--set", "privacy.epsilon=5", $"runs={runs}"];
+        string[] settings = ["--set", "privacy.epsilon=5", $"runs={runs}", "analyses.version=~"];
+        AssertPasses(Drafted.Check(settings[..^1]));
 
         var advised = Regex.Match(Drafted.Check(settings).Output, @"add: --set (.* quorum\.sites=\d+)");
 

@@ -20,6 +20,9 @@ internal static class AllowedError
         return Math.Min(Misleading, Binning + (noise / informativePatients));
     }
 
+    /// <summary>Gets the error of a figure under the guarantee, whose noise is that of up to four patients.</summary>
+    public static double OfPrivateFigure(int informativePatients) => Math.Min(Misleading, Binning + (4 * 4.0 / informativePatients));
+
     /// <summary>Gets the error of a count from totals: about four standard deviations of a sum of a few noisy cells.</summary>
-    public static int OfNoisyCount(StudyShape shape) => shape.Has(Trait.Privacy) ? 30 : 12;
+    public static int OfNoisyCount(StudyShape shape) => shape.Has(Trait.Privacy) ? 75 : 12;
 }

@@ -3,7 +3,7 @@ namespace Lamella.Evidence;
 /// <summary>Answers whether the slides add to the clinical data: from the adjusted ratio, or else by comparing two models.</summary>
 internal sealed class SlidesAnswer(StudyProtocol study, StudyComparisons comparisons, ImmutableArray<ReportedFigure> figures)
 {
-    private const string Question = "Do the slides add to the clinical data?";
+    public const string Question = "Do the slides add to the clinical data?";
 
     private readonly string metric = ReportFormat.Metric(comparisons.Metric);
 

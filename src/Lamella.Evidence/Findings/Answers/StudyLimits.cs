@@ -60,6 +60,8 @@ public static class StudyLimits
             return limits;
         }
 
+        if (protocol.Plan.CoversAll)
+            return [.. limits, .. GuaranteeText.ListLimits(results.Model), .. MeasuredLimits.OfRuns(results)];
         if (DescribeOmittedAnalyses(protocol) is { } omitted)
             limits.Add(omitted);
         if (protocol.Split is CrossValidation && protocol.Plan.Groups.HeldOut.IsEmpty)

@@ -41,6 +41,8 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
     private string DescribeFigure(ReportedFigure figure)
     {
         var patients = ReportFormat.Count(figure.Patients, "patient");
+        if (protocol.Plan.CoversAll)
+            patients = $"roughly {patients}";
         var result = $"model reached {ReportFormat.Metric(metric)} {ReportFormat.ValueWithInterval(figure)}.";
         if (figure.Kind == FigureKind.TestSet)
             return $"On the test set of {patients} of {ReportFormat.Count(figure.Hospitals, "hospital")}, the released {result}";
@@ -49,6 +51,8 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
 
         var hospitals = new HospitalShare(figure.Hospitals, protocol);
         var article = hospitals.IsPart ? "the" : "all";
+        if (protocol.Plan.CoversAll)
+            return $"Over {article} training patients (about {figure.Patients:#,0}) of {hospitals}, the {result}";
         if (protocol.Split is CrossValidation { TestSet: true })
             return $"Over {article} {figure.Patients:#,0} training patients of {hospitals}, the {result}";
         if (protocol.Split is not CrossValidation && !protocol.IsEvaluation)
@@ -61,7 +65,9 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
 
     private IEnumerable<string> DescribeTest(ReportedFigure figure)
     {
-        if (figure.Kind == FigureKind.Overall && protocol.Split is CrossValidation)
+        if (figure.Kind == FigureKind.Overall && protocol.Plan.CoversAll)
+            yield return GuaranteeText.Testing;
+        else if (figure.Kind == FigureKind.Overall && protocol.Split is CrossValidation)
             yield return "In this cross-validation, each patient was tested by a model that had not seen them.";
         if (protocol.Plan.CoversTests)
             yield return "Differential privacy adds noise to this figure, so rely on its interval, which includes the noise.";

@@ -19,7 +19,7 @@ internal static class TissueAnswer
             sentences.Add($"This answer is about the model {ReportFormat.Quote(other)}, which reads tiles.");
         else if (isAtChance)
             sentences.Add("The model may predict no better than chance, so what it relies on says nothing about the disease.");
-        sentences.AddRange(DescribeReading(model, question));
+        sentences.Add(string.Join(' ', DescribeReading(model, question)));
         var headline = Conclude(effects, NamePrediction(model.Protocol, question));
         return new TissueFindings(new ReportAnswer(Question, headline, sentences, Verdict: null), question, effects);
     }
@@ -89,7 +89,7 @@ internal static class TissueAnswer
         var counts = model.TileReviews.Select(review => review.Counts).ToList();
         var tiles = counts.SelectMany(hospital => hospital.Categories).Sum(kind => kind.Total);
         yield return $"This rests on {tiles:N0} tiles of {counts.Sum(hospital => hospital.Patients):N0} patients, "
-            + $"at {counts.Count} of the study\u2019s {ReportFormat.Count(model.Protocol.Sites.Length, "hospital")}.";
+            + $"at {new HospitalShare(counts.Count, model.Protocol.Sites.Length)}.";
 
         var automatic = counts.Count(hospital => hospital.IsAutomatic is true);
         if (automatic == counts.Count)

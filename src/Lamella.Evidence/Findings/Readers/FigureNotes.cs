@@ -44,10 +44,11 @@ internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
         return kind switch
         {
             FigureKind.Overall => $"{Metric} of all tested patients together, {pooling}.",
-            FigureKind.External when IsTallied && hospitals == 1 =>
+            FigureKind.External when IsTallied && hospitals == 1 && !protocol.Plan.CoversAll =>
                 $"{Metric} at the hospital that did not train: its own figure if it has one, and else {pooling}.",
             FigureKind.External => $"{Metric} of the patients of the hospitals that did not train, {pooling}.",
             FigureKind.TestSet => $"{Metric} of the patients whom the tables mark for testing, {pooling}.",
+            FigureKind.ClinicalModel => $"{Metric} of the model on the clinical data alone, {pooling}.",
             FigureKind.WithinHospitals => $"Mean {Metric} over hospitals, {mean}.{centring}",
             FigureKind.MeanOfHospitals => $"Mean {Metric} over hospitals, {mean}.",
             FigureKind.Hospital when ScopeScores.JoinsFolds(protocol) =>
@@ -102,6 +103,8 @@ internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
             SurvivalTask => "patients with the event",
             _ => "patients of one of the classes",
         };
+        if (protocol.Plan.CoversAll)
+            return $"too few {group}. With this epsilon, the figure would be mostly noise. Each hospital sees its own exact result.";
         var noise = protocol.Plan.CoversTests ? "the noise of differential privacy" : "the noise that protects patients";
         var inAll = isHeldOut ? $" {Tally.MinGroup} patients in all," : "";
         return $"too few {group}. The figure needs at least {Math.Max(2, protocol.Reporting.MinimumCell)} of them,{inAll} and enough to "

@@ -78,7 +78,9 @@ internal abstract class FindingsReader(ResultIndex results)
             OverallInterval95 = totals?.Overall?.GetMetricInterval(),
             Accuracy = new AccuracyAnswer(Protocol, figures).Read(model.Source, groups),
             Together = together with { Sentences = [.. together.Sentences.Take(AnswerSentences)] },
-            Slides = new SlidesAnswer(study, model.Comparisons, figures) { Groups = groups, Dropped = model.DroppedColumns }.Read(),
+            Slides = Protocol.Plan.CoversAll
+                ? PrivateSlidesAnswer.Read(Protocol, groups)
+                : new SlidesAnswer(study, model.Comparisons, figures) { Groups = groups, Dropped = model.DroppedColumns }.Read(),
             Tissue = TissueAnswer.Read(model, IsAtChance),
             Remarks = [.. together.Sentences.Skip(AnswerSentences)],
             Warnings = [.. StudyWarnings.List(results, figures)],

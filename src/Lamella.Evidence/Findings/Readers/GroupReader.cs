@@ -12,6 +12,9 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
         var overall = studyFigures.Find(isMain ? FigureKind.Overall : GroupWords.Of(totals.Group).Kind);
         var curves = new TalliedCurves(totals).Read(protocol);
         var group = new GroupFindings(totals.Group) { Curves = curves with { Auc = AucOf(overall?.Value) } };
+        if (totals.Clinical is { } alone)
+            return group with { Figures =
+                [Describe(FigureKind.ClinicalModel, new PartEstimate(alone, totals.Hospitals, totals.Patients))!] };
         if (protocol.Plan.CoversTests || totals.HasOnlySize)
             return group;
 

@@ -69,7 +69,7 @@ internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) :
                 + "differences may be due to chance.";
         }
 
-        if (Protocol.Plan.HasFullTally)
+        if (Protocol.Plan is { HasFullTally: true, CoversAll: false })
         {
             yield return "Figures over several hospitals carry a little noise that protects patients. Their intervals include it, but "
                 + "they can differ from the hospitals\u2019 own figures in the second decimal.";

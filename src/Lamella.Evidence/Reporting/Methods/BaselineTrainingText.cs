@@ -67,6 +67,8 @@ internal sealed class BaselineTrainingText(StudyProtocol protocol, BaselineSpec 
 
     private string DescribeChance()
     {
+        if (protocol.Plan.CoversAll)
+            return "No other model was trained.";
         if (protocol.Plan.Guarantee is not null)
             return "Only the federated model was trained with noise.";
         if (protocol.Plan.HasNetwork)

@@ -10,6 +10,7 @@ internal static class DesignText
             $"{DescribeFolds(protocol, split.Folds)}, again for each seed, and tested each fold with a model of the others.",
         FoldSplit split =>
             $"{DescribeFolds(protocol, split.Folds)}, the same for every run; each run tested one fold with a model of the others.",
+        CrossValidation when protocol.Plan.CoversAll => GuaranteeText.DescribeSplit(protocol),
         CrossValidation split => DescribeCrossValidation(protocol, split.Folds),
         _ => "The hospitals\u2019 tables say who is in the test set; it is the same for every seed.",
     };

@@ -73,7 +73,7 @@ internal static class MethodsSection
         var patients = view.Findings.Patients is { } count ? $"{count:#,0} patients" : view.Basis.DescribePatients(view);
         var text = $"The study included {patients} of {ReportFormat.Count(protocol.Sites.Length, "hospital")}";
         var silent = protocol.Sites.Length - sites.Count(site => site.CountPatients(protocol) > 0);
-        if (silent > 0)
+        if (silent > 0 && !protocol.Plan.CoversAll)
             text += $" ({silent} of them reported none)";
         if (protocol.IsEvaluation || protocol.Split is FoldSplit or CrossValidation || protocol.Plan.RoundsCounts)
             return $"{text}.";

@@ -22,7 +22,7 @@ internal static class ModelText
             {
                 BinaryTask => "a logistic regression",
                 MulticlassTask => "a multinomial logistic regression",
-                SurvivalTask when p.Plan.Guarantee is not null => "a discrete-time hazard regression",
+                SurvivalTask when p.Plan.Guarantee?.Cuts is not null => "a discrete-time hazard regression",
                 SurvivalTask { Loss: CoxLoss.Exponential } => "an exponential proportional hazards regression",
                 SurvivalTask => "a Cox proportional hazards regression",
                 _ => "a linear regression",
@@ -68,7 +68,7 @@ internal static class ModelText
 
     private static string Loss(StudyProtocol p) => p.Task switch
     {
-        SurvivalTask when p.Plan.Guarantee is not null => "negative log likelihood of the discrete-time hazard",
+        SurvivalTask when p.Plan.Guarantee?.Cuts is not null => "negative log likelihood of the discrete-time hazard",
         SurvivalTask { Loss: CoxLoss.BatchMean } => "Cox partial likelihood over the rows of a batch, in the form of the TCGA-BRCA "
             + "benchmark",
         SurvivalTask { Loss: CoxLoss.Exponential } => "negative log likelihood of a constant hazard, with one baseline for all hospitals",

@@ -34,14 +34,14 @@ internal static class PrivacyText
                 + ", were left out of the federated model, as were columns that nearly repeat an earlier one or would reveal "
                 + "the rare ones: "
                 + (view.Model.DroppedColumns.IsEmpty ? "none" : string.Join("; ", view.Model.DroppedColumns)) + ".";
-        if (view.Model.Attempts > 1)
+        if (view.Model.Attempts > 1 && !p.Plan.CoversAll)
             yield return $"Training took {view.Model.Attempts} attempts, because hospitals or patients changed; regressions started again "
                 + "each time, other models continued.";
         if (p.Plan.Guarantee is not { } privacy)
             yield break;
         if (p.Plan.CoversAll)
         {
-            yield return Disclosure.DescribeGuarantee(p).Replace('\'', '\u2019');
+            yield return GuaranteeText.DescribeProtection(p);
             yield break;
         }
 

@@ -5,6 +5,8 @@ internal static class TallyText
 {
     public static string DescribeFigures(StudyProtocol protocol, TalliedFigures figures)
     {
+        if (protocol.Plan.CoversAll)
+            return GuaranteeText.DescribeFigures(protocol);
         if (protocol.Plan.CoversTests)
         {
             return "Figures and curves follow from masked counts of the test patients by outcome and range of score, with Gaussian noise "
@@ -36,9 +38,11 @@ internal static class TallyText
 
         var main = protocol.Plan.Groups.Further.IsEmpty
             ? $"The main result is the {metric} over the test patients of all training hospitals"
-            : $"The main result is the {metric} of the released model over the held-out patients. Verdicts rest on the training patients";
+            : $"The main result is the {metric} of the released model over the held-out patients";
         if (protocol.Plan.CoversTests)
             return $"{main}.";
+        if (!protocol.Plan.Groups.Further.IsEmpty)
+            main += ". Verdicts rest on the training patients";
 
         var seed = protocol.Seeds.Length > 1 ? $", under seed {protocol.Seeds.Min()}" : "";
         var text = $"{main}{seed}. Figures within hospitals, and differences between models, are means over hospitals, each weighted by "

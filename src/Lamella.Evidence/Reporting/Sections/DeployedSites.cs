@@ -7,7 +7,9 @@ internal static class DeployedSites
     {
         var caption = "Hospitals and their patients, as signed by each hospital. Training patients: in the last accepted update. Test "
             + "patients: largest number in any one run. Patients who withdraw consent are left out of later work but still counted.";
-        if (view.Protocol.Split is CrossValidation { TestSet: true })
+        if (view.Protocol.Plan.CoversAll)
+            caption = "Hospitals and their patients. Under the privacy guarantee, no hospital says how many it has tested.";
+        else if (view.Protocol.Split is CrossValidation { TestSet: true })
             caption += " Hospitals that train count only their cross-validated patients here; the test set is counted as a whole below.";
         else if (view.Protocol.Split is CrossValidation)
             caption += " In a cross-validation every patient trains and is tested.";

@@ -32,7 +32,7 @@ internal sealed class CurveRule : IShapeRule
 
     private static string[] ListCurves(StudyShape shape)
     {
-        // Differential privacy allows curves only for more test patients than any shape has.
+        // The guarantee pays for no curves.
         if (shape.Has(Trait.Privacy))
             return [];
         if (shape.Has(Trait.Survival))

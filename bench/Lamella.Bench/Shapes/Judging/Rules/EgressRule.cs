@@ -10,12 +10,10 @@ internal sealed class EgressRule : IShapeRule
         if (!Directory.Exists(trail.Audits) || trail.ReadResults() is not { } results)
             return [];
 
-        // Without differential privacy, a hospital that only tests sends its totals as masked updates.
-        var allSend = !trail.Shape.Has(Trait.Privacy);
-        return results.Trains.SelectMany(hospital => Judge(Path.Combine(trail.Audits, hospital.Key), hospital.Value || allSend));
+        return results.Trains.Keys.SelectMany(hospital => Judge(Path.Combine(trail.Audits, hospital)));
     }
 
-    private static IEnumerable<string> Judge(string folder, bool sendsUpdates)
+    private static IEnumerable<string> Judge(string folder)
     {
         var dossier = JsonNode.Parse(File.ReadAllText(Path.Combine(folder, "dossier.json")))!;
         var maxBytes = dossier["messages"]!.AsArray().ToDictionary(kind => $"{kind!["name"]}", kind => (long)kind!["mostBytes"]!);
@@ -37,7 +35,9 @@ internal sealed class EgressRule : IShapeRule
         var volume = dossier["volume"]!;
         if (updates.Count > (long)volume["updates"]! || updates.Sum(entry => (long)entry["bytes"]!) > (long)volume["bytesUp"]!)
             yield return $"The {updates.Count} updates exceed the declared number or volume.";
-        if (sendsUpdates != updates.Count > 0)
-            yield return $"A hospital that should send {(sendsUpdates ? "some" : "none")} has logged {updates.Count} updates.";
+
+        // A hospital that only tests sends its totals as masked updates.
+        if (updates.Count == 0)
+            yield return "A hospital has logged no update.";
     }
 }

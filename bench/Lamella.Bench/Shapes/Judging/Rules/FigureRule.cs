@@ -24,6 +24,8 @@ internal sealed class FigureRule : IShapeRule
         var overSeeds = parts.Average(part => part.GroupBy(row => row.Seed).Average(seed => results.Measure(seed, isWithin)));
         var overFolds = parts.Average(part => part.GroupBy(row => (row.Seed, row.Fold)).Average(fold => results.Measure(fold, isWithin)));
         var allowed = isNoisy ? AllowedError.OfNoisyFigure(results.CountInformative(rows), figure.Group) : AllowedError.Rounding;
+        if (isNoisy && shape.Has(Trait.Privacy))
+            allowed = AllowedError.OfPrivateFigure(results.CountInformative(rows));
         bool Agrees(double? value) => value is not null && Math.Abs(value.Value - figure.Value) <= allowed;
         if (!Agrees(overSeeds) && (isNoisy || shape.Has(Trait.Number) || !Agrees(overFolds)))
             yield return $"is {figure.Value:0.000}, but the predictions give {overSeeds:0.000} (allowed: {allowed:0.000}).";

@@ -9,6 +9,9 @@ internal sealed class HeadlineRule : IShapeRule
     /// <summary>The count of events has twice the noise. Below this many, a C-index may be withheld if the check has said so.</summary>
     private const int EnoughEvents = 35;
 
+    /// <summary>At epsilon 5, the noise is that of up to four patients, and the count that it is divided by errs by up to 30.</summary>
+    private const int EnoughUnderGuarantee = 130;
+
     public IEnumerable<string> Judge(StudyTrail trail)
     {
         foreach (var results in trail.ReadAllResults())
@@ -22,7 +25,7 @@ internal sealed class HeadlineRule : IShapeRule
                 if (group == StatedFigure.TestSet && WasTestSetWithheld(trail, results))
                     continue;
                 var tested = results.SelectGroup(group);
-                if (results.CountInformative(tested) >= GetNeeded(trail, group))
+                if (results.CountInformative(tested) >= GetNeeded(trail, results, group))
                     yield return $"The first page has no figure for {group} patients, although {tested.Count} were tested.";
             }
 
@@ -41,8 +44,15 @@ internal sealed class HeadlineRule : IShapeRule
         return wereWarned && results.Report.Text.Contains("So the test set has no figure");
     }
 
-    private static int GetNeeded(StudyTrail trail, string group)
+    private static int GetNeeded(StudyTrail trail, ResultFolder results, string group)
     {
+        if (trail.Shape.Has(Trait.Privacy) && results.Report.Text.Contains("the figure would be mostly noise"))
+        {
+            // A held-out group has less than half the noise, and R2 has three times that of an AUC.
+            var needed = group == StatedFigure.Overall ? EnoughUnderGuarantee : EnoughUnderGuarantee / 2;
+            return trail.Shape.Has(Trait.Number) ? 3 * needed : needed;
+        }
+
         var subject = group switch
         {
             StatedFigure.External => "for the external validation",

@@ -1,8 +1,6 @@
 namespace Lamella.Bench;
 
-/// <summary>
-/// Each eligible patient is tested once, in the group that the user meant. Only a study with differential privacy has no folds.
-/// </summary>
+/// <summary>Each eligible patient is tested once, in the group that the user meant.</summary>
 internal sealed class SplitRule : IShapeRule
 {
     public IEnumerable<string> Judge(StudyTrail trail)
@@ -18,20 +16,20 @@ internal sealed class SplitRule : IShapeRule
                 yield return "A held-out patient is in a fold.";
             foreach (var patient in trail.Patients.Where(patient => results.Trains.ContainsKey(patient.Hospital)))
             {
-                if (Judge(patient, tested.GetValueOrDefault(patient.Id), results, hasFolds: !trail.Shape.Has(Trait.Privacy)) is { } breach)
+                if (Judge(patient, tested.GetValueOrDefault(patient.Id), results) is { } breach)
                     yield return breach;
             }
         }
     }
 
     /// <param name="row">The patient's prediction; null without one.</param>
-    private static string? Judge(KnownPatient patient, TestedPatient? row, ResultFolder results, bool hasFolds)
+    private static string? Judge(KnownPatient patient, TestedPatient? row, ResultFolder results)
     {
         if (!patient.IsEligible)
             return row is null ? null : "A patient who is not eligible is tested.";
         if (row is null)
         {
-            var isMeant = patient.Mark == "test" || (results.Trains[patient.Hospital] ? hasFolds : patient.Mark.Length == 0);
+            var isMeant = patient.Mark == "test" || results.Trains[patient.Hospital] || patient.Mark.Length == 0;
             return isMeant ? "A patient who should be tested has no prediction." : null;
         }
 
@@ -39,7 +37,7 @@ internal sealed class SplitRule : IShapeRule
         return patient.Mark switch
         {
             "train" or "val" when !row.IsOutOfFold => $"A patient who is marked '{patient.Mark}' is tested.",
-            "test" when hasFolds && !isInTestSet => "A patient who is marked 'test' is not in the test set.",
+            "test" when !isInTestSet => "A patient who is marked 'test' is not in the test set.",
             "" when isInTestSet => "A patient of an external hospital is in the test set.",
             _ => null,
         };

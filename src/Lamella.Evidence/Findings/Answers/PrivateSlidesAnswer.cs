@@ -1,0 +1,26 @@
+namespace Lamella.Evidence;
+
+/// <summary>Gives the figure of the clinical data alone in a study whose guarantee pays for no paired test.</summary>
+internal static class PrivateSlidesAnswer
+{
+    /// <returns>Null unless the model reads both slides and clinical data.</returns>
+    public static ReportAnswer? Read(StudyProtocol protocol, ImmutableArray<GroupFindings> groups)
+    {
+        if (protocol.Inputs.Bags is null || protocol.Inputs.Clinical.IsEmpty)
+            return null;
+        var metric = ReportFormat.Metric(MetricSet.For(protocol.Task).Primary.Name);
+        var figures = new List<string>();
+        foreach (var group in groups)
+        {
+            if (group.Figures.Find(FigureKind.ClinicalModel) is { } figure)
+                figures.Add($"{ReportFormat.ValueWithInterval(figure)} on the {GroupWords.Of(group.Group).Name}");
+        }
+
+        var alone = figures.Count == 0
+            ? "The clinical data alone have no figure, because it would be mostly noise or has not arrived."
+            : $"The clinical data alone reached {metric} {ReportFormat.List(figures)}.";
+        const string Reason = "Intervals include the noise. The privacy guarantee pays for no test of the difference.";
+        return new ReportAnswer(SlidesAnswer.Question, "This study does not test whether the slides add.", [alone, Reason],
+            VerdictKind.Unknown);
+    }
+}

@@ -1,0 +1,50 @@
+namespace Lamella.Evidence;
+
+/// <summary>Describes a <see cref="PrivateRegression"/> and its report for a reader.</summary>
+internal static class GuaranteeText
+{
+    public const string Testing = "Each training patient was tested without her own contribution to the model\u2019s coefficients.";
+
+    public static string DescribeSplit(StudyProtocol protocol)
+    {
+        var marks = protocol.Split.ReadsMarks
+            ? "The hospitals\u2019 tables say who is in the test set, which took no part in training. " : "";
+        return $"{marks}{Testing} Her inputs remained in their centre and covariance, and her outcome in the calibration.";
+    }
+
+    public static string DescribeFit(StudyProtocol protocol)
+    {
+        var blocks = InputBlock.List(protocol).Count > 1 ? "Slides and clinical data each got a score: their" : "The";
+        return $"The model was fitted from sums with noise, in {PrivateRegression.Rounds} rounds. {blocks} inputs were centred, "
+            + "whitened with a ridge penalty, and weighted by their covariance with the outcome. Gradient descent on the loss then gave "
+            + "the intercept and the weight of each score.";
+    }
+
+    public static string DescribeProtection(StudyProtocol protocol) =>
+        $"The model and the figures over all hospitals have differential privacy (epsilon {protocol.Privacy!.Epsilon}, delta 1e-5): each "
+        + "patient added a vector of length at most 1 to each sum, the hospitals added Gaussian noise, and the sums were composed by "
+        + $"Gaussian differential privacy (Dong et al. 2022). {Disclosure.DescribeGuarantee(protocol).Replace('\'', '\u2019')}";
+
+    public static string DescribeFigures(StudyProtocol protocol)
+    {
+        var variance = protocol.Task is RegressionTask ? "that of normal outcomes" : "that of Hanley and McNeil (1982)";
+        return "Each figure is a one-step estimate: a rough value from noisy sums, plus the noisy sum of the patients\u2019 influences on "
+            + $"it. Its variance over patients is {variance}, doubled for training patients, and the variance of the noise was added. "
+            + $"The model\u2019s figure was withheld if its noise had a standard deviation above {OverallConcordance.MaxNoise}.";
+    }
+
+    public static IEnumerable<string> ListLimits(ReportModel report)
+    {
+        yield return "The privacy guarantee pays for few figures. The study has no curves, ratios or subgroups, and does not check "
+            + "whether its predictions are calibrated. Counts of patients over all hospitals have noise.";
+        if (report.Protocol.MainSites.Length > 1)
+            yield return "The model may partly recognise the hospital. Each hospital can compare the figure with its own exact one.";
+        if (report.Deployment is null)
+            yield return "This simulation also shows exact counts and results of single hospitals, which the guarantee does not cover.";
+        if (report.Attempts > 1)
+        {
+            yield return $"The study took {report.Attempts} attempts. Each round that was repeated spent its part of epsilon again, "
+                + "within the hospitals\u2019 budgets.";
+        }
+    }
+}
