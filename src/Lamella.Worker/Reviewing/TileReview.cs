@@ -103,7 +103,7 @@ public sealed class TileReview(StudyProtocol protocol, ExplainedModel model, Sli
             var name = tiles.SlideNames[tiles.SlideIndex?[tile] ?? 0];
             if (tiles.Coordinates is null || slides.Find(name) is not { } slide || !Locator.CanLocate(slide))
                 throw new LamellaException(ErrorCodes.FileMissing, "A slide of a patient is missing, so its tiles cannot be shown.",
-                    "Make the slides available where they were when their tiles were extracted. For an archive, use a policy that names it.");
+                    "Put the slides back where they were extracted. For an archive, use a policy that names it.");
             return new DrawnTile(number, kind, tiles.Row(tile).ToArray(), slide, tiles.Coordinates[2 * tile],
                 tiles.Coordinates[(2 * tile) + 1], slides.SideOf(name, tiles.Contract));
         }
