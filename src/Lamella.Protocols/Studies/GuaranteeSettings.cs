@@ -11,8 +11,7 @@ internal static class GuaranteeSettings
         Primary = null,
         Model = HeadPresets.Create(study.Task is BinaryTask ? "logistic" : "linear"),
         Strategies = [new LbfgsSpec { Name = ModelName }],
-        Training =
-            new TrainingSpec { Rounds = PrivateRegression.Rounds, RoundEpochs = 1, Batch = 1, Optimiser = new() { LearningRate = 1 } },
+        Training = ChooseTraining(study.Training),
         Inputs = ChooseInputs(study.Inputs),
         Task = ChooseTask(study),
         Split = ChooseSplit(study.Split),
@@ -23,9 +22,15 @@ internal static class GuaranteeSettings
         Reporting = study.Reporting with { Verdict = null, ProbabilityBins = null },
     };
 
+    /// <summary>Only the rounds matter, but every protocol has a batch and an optimiser.</summary>
+    private static TrainingSpec ChooseTraining(TrainingSpec asked) =>
+        new() { Rounds = PrivateRegression.Rounds, RoundEpochs = 1, Batch = asked.Batch, Optimiser = asked.Optimiser };
+
     private static InputSpec ChooseInputs(InputSpec asked)
     {
-        var inputs = new InputSpec { Clinical = asked.Clinical, Standardise = Standardisation.Declared };
+        var inputs = new InputSpec();
+        if (!asked.Clinical.IsEmpty)
+            inputs = inputs with { Clinical = asked.Clinical, Standardise = Standardisation.Declared };
         if (asked.Bags is not { } bags)
             return inputs;
         return inputs with

@@ -34,7 +34,8 @@ internal static class GuaranteeRequirements
 
     /// <summary>Any other scale would be an exact sum, or let one patient change the rows of others.</summary>
     private static bool ReleasesNothingElse(StudyProtocol study) =>
-        study.Inputs is { Standardise: Standardisation.Declared, SmallestGroup: null, Bags: null or { Standardise: null } }
+        study.Inputs is { SmallestGroup: null, Bags: null or { Standardise: null } }
+        && study.Inputs is { Standardise: Standardisation.Declared } or { Standardise: Standardisation.None, Clinical.IsEmpty: true }
         && study.SecureAggregation is { Blur: false }
         && study.Analyses == new AnalysesSpec { Version = study.Analyses!.Version }
         && study.Baselines is { Local: false, Pooled: false, FineTuned: not true, LeftOut: not true };
