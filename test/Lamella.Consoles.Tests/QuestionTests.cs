@@ -1,4 +1,5 @@
 using Lamella.Pathology;
+using Microsoft.Playwright;
 
 namespace Lamella.Consoles.Tests;
 
@@ -210,6 +211,57 @@ public sealed class QuestionTests : ConsoleTests
         Assert.Equal("chosen-changed", copy.Study);
         var original = Coordinator.State.Studies.Values.Single(study => study.Protocol.Study == "chosen").Protocol;
         Assert.Equal(ProtocolEncoding.EncodeText(original), ProtocolEncoding.EncodeText(copy with { Study = "chosen" }));
+    }
+
+    [Fact]
+    public async Task A_draft_offers_both_protections_and_a_hospital_can_approve_the_guarantee()
+    {
+        const string Draft = "/questions/first/draft?study=chosen&predictor=age", Proposal = "/questions/first/proposal";
+        await PutQuestionAsync(Question);
+        await AddCohortAsync(Map);
+        await AnswerAsync("first");
+        await ReadAnswerAsync("first");
+        var researcher = await (await StartAsync(CoordinatorConsole.Kind)).EnterAsync("researcher");
+
+        var usual = await researcher.ReadAsync($"{Draft}&epsilon=3&protection=masks");
+        Assert.Contains("Choose the guarantee", usual);
+        Assert.Contains("too few for this guarantee", usual);
+        await researcher.SendAsync($"{Draft}&protection=guarantee", Proposal);
+        await Eventually.HoldsAsync(async () => (await SiteHost.GetStatusAsync()).Studies.Count == 2);
+
+        var check = await Terminal.DoAsync("site", "check", Site.FullName, "chosen", "--cohort", "all");
+        var review = await Terminal.DoAsync("site", "review", Site.FullName, "chosen", "--cohort", "all", "--out", PathOf("dossier"));
+        var summary = await Terminal.DoAsync("site", "approve", Site.FullName, "chosen", "--cohort", "all", "--by", "test",
+            "--role", "steward", "--yes", "--dossier", review.Split('\n')[0]);
+        Assert.Contains("policy: allows this study", check);
+        Assert.Contains("The study has epsilon 5", summary);
+        Assert.DoesNotMatch("fit on others|trial split|cross-validation|exact", check + summary);
+    }
+
+    [Fact]
+    [Trait("Tier", "long")]
+    public async Task One_button_changes_the_protection_in_a_browser()
+    {
+        await PutQuestionAsync(Question);
+        await AddCohortAsync(Map);
+        await AnswerAsync("first");
+        await ReadAnswerAsync("first");
+        var options = new ConsoleOptions(CoordinatorFolder, Terminal.ChooseAddress());
+        var link = DemoAccounts.Create(options, "all", "Staff with all roles", [.. CoordinatorConsole.Kind.Everyone]);
+        await StartAsync(CoordinatorConsole.Kind, _ => options);
+        using var playwright = await Playwright.CreateAsync();
+        await using var browser = await BrowserPerson.LaunchAsync(playwright);
+        var person = await BrowserPerson.OpenAsync(browser, $"{link}");
+        await person.ClickAsync("Continue");
+        await person.Page.GotoAsync($"{new Uri(new Uri(person.Page.Url), "/questions/first/draft")}");
+
+        await person.ClickAsync("Choose the guarantee");
+        await person.SeeAsync("is tested without her own outcome");
+        await person.InspectAsync("draft-guarantee");
+        await person.ClickAsync("Choose masked sums");
+        await person.SeeAsync("Cross-validation in 5 folds");
+
+        Assert.Empty(await person.LeaveAsync());
     }
 
     private async Task AddCohortAsync(string map)

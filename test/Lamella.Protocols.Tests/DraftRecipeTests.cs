@@ -53,8 +53,7 @@ public sealed class DraftRecipeTests
         Assert.Equal(["train", "val"], MapReader.Read(draft.Maps["h1"]).Map!.Split!.Train);
 
         var withNoise = Read(draft, "privacy.epsilon=5").Protocol!;
-        Assert.Equal(new ColumnSplit(), withNoise.Split);
-        Assert.Null(withNoise.Analyses!.Version);
+        Assert.True(withNoise.Split is CrossValidation { Folds: 1, TestSet: true, OutsideTestSet: [{ Value: "h3" }] });
     }
 
     [Fact]

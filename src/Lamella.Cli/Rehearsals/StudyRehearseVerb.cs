@@ -12,7 +12,10 @@ internal static class StudyRehearseVerb
     {
         var study = new Argument<string>("study") { Description = "The study protocol, YAML or JSON." };
         var output = new Option<string>("--out") { Description = "Folder for the made-up data and the results.", Required = true };
-        var patients = new Option<int?>("--patients") { Description = $"Patients of each hospital. Default: {UsualPatients} in all." };
+        var patients = new Option<int?>("--patients")
+        {
+            Description = $"Patients of each hospital. Default: {UsualPatients} in all, or twice as many with a guarantee."
+        };
         var command = new Command("rehearse", "Run a protocol on made-up patients who follow its dictionary, to see its report.")
         {
             study, output, patients,
@@ -38,7 +41,9 @@ internal static class StudyRehearseVerb
             throw new LamellaException(ErrorCodes.UsageWrong, $"Invalid value: --patients {patients}.",
                 $"Choose a number from {MinPatients} to {MaxPatients}.");
         var protocol = ProtocolReader.ReadOrThrow(file);
-        var count = patients ?? Math.Max(MinPatients, UsualPatients / protocol.Sites.Length);
+        // With fewer patients, the noise of a guarantee could leave the report without its figures.
+        var inAll = protocol.Plan.CoversAll ? 2 * UsualPatients : UsualPatients;
+        var count = patients ?? Math.Max(MinPatients, inAll / protocol.Sites.Length);
 
         // An edited protocol can be rehearsed with the same command, and replaces nothing.
         var own = Path.Combine(folder, $"{Readable.Hash(ProtocolEncoding.Hash(protocol))}-{count}");

@@ -11,20 +11,17 @@ internal sealed class AnswerOptions
     private readonly Option<string[]> without = CreateList("--without", "hospitals to leave out");
     private readonly Option<string[]> predictors = CreateList("--predictors", "the variables to predict from");
     private readonly Option<string[]> terms = CreateList("--adjust-for", "the variables to adjust for");
-    private readonly Option<double?> epsilon = new("--epsilon")
-    {
-        Description = "With --answers: use differential privacy with this "
-        + "epsilon, for example 5."
-    };
+    private readonly Option<double?> epsilon;
     private readonly (Option<string> Output, Option<string[]> External, Option<string> Head, Option<bool> Force) shared;
 
     /// <summary>Adds the options to the command, which then takes either these or those about a table.</summary>
     public AnswerOptions(Command command, Option table, Option<string> output, Option<string[]> external, Option<string> head,
-        Option<bool> force)
+        Option<double?> epsilon, Option<bool> force)
     {
+        this.epsilon = epsilon;
         (at.Required, shared) = (false, (output, external, head, force));
-        List<Option> ofAnswers = [question, at, without, predictors, terms, epsilon];
-        var ofTables = command.Options.Except([output, external, head, force]).ToList();
+        List<Option> ofAnswers = [question, at, without, predictors, terms];
+        var ofTables = command.Options.Except([output, external, head, epsilon, force]).ToList();
         ofAnswers.ForEach(command.Add);
         command.Validators.Add(result =>
         {
@@ -60,7 +57,9 @@ internal sealed class AnswerOptions
             Head = parsed.GetValue(shared.Head),
             Epsilon = parsed.GetValue(epsilon),
         }, cancellation);
-        var (output, notes) = (parsed.InvocationConfiguration.Output, draft.Notes.Select(note => ("Note", note)));
+        var output = parsed.InvocationConfiguration.Output;
+        var forecast = ProtectionForecast.Of(new Feasibility(asked, Read(without) ?? []), draft.Read());
+        var notes = draft.Notes.Concat(forecast?.ListLines() ?? []).Select(note => ("Note", note.TrimStart()));
         if (file is null)
         {
             output.Write(draft.Protocol);

@@ -15,6 +15,8 @@ internal static class PrivacyFindingsWriter
             foreach (var warning in found.Reading.Warnings)
                 output.WriteLine(warning);
             WriteAccuracy(protocol, found, output);
+            if (found.Forecasts is [{ Attack: { } attack }])
+                WriteAttack(attack, output);
             return;
         }
 
@@ -36,9 +38,9 @@ internal static class PrivacyFindingsWriter
     private static void WriteGuarantee(StudyProtocol protocol, PrivacySpec privacy, TextWriter output)
     {
         output.WriteLine($"Guarantee: {Disclosure.DescribeGuarantee(protocol)}");
-        output.WriteLine("  'privacy' sets: masks, no perturbation, one seed, one split into training and test patients, "
-            + $"{PrivacySpec.Steps} steps on clipped gradients, no sums that scale inputs, no early stopping, "
-            + "no hospitals' own models and no verdict.");
+        output.WriteLine($"  {DescribeSettings(protocol)}");
+        if (protocol.Plan.CoversAll)
+            output.WriteLine($"  {CoveredTexts.Outside}");
         if (privacy.SharedBy > 1)
             output.WriteLine($"  {privacy.SharedBy} models share the epsilon; with fewer, each gets less noise.");
         if (privacy.Cuts is { } cuts)
@@ -48,10 +50,27 @@ internal static class PrivacyFindingsWriter
                 + "recognised. Try --set privacy.epsilon=5");
     }
 
+    private static string DescribeSettings(StudyProtocol protocol)
+    {
+        if (protocol.Plan.CoversAll)
+            return $"'privacy' replaces the file's models, training, folds and analyses by one regression in {PrivateRegression.Rounds} "
+                + "rounds, and its accuracy. There are no networks, curves, ratios, subgroups, hospitals' own models or verdict.";
+        return "'privacy' sets: masks, no perturbation, one seed, one split into training and test patients, "
+            + $"{PrivacySpec.Steps} steps on clipped gradients, no sums that scale inputs, no early stopping, "
+            + "no hospitals' own models and no verdict.";
+    }
+
+    private static void WriteAttack(MembershipRisk risk, TextWriter output)
+    {
+        output.WriteLine($"Who took part: in a trial, an attacker who holds patients' data recognised {risk.FromSums} % of the training "
+            + $"patients from the sums. Guessing finds {100 * PrivacyAccountant.FalseAlarms:0} %; a better attack may find more.");
+        output.WriteLine($"Outcomes: {AuditTexts.DescribeOutcomes(risk)}");
+    }
+
     private static void WriteAccuracy(StudyProtocol protocol, StudyFindings found, TextWriter output)
     {
         foreach (var forecast in found.Forecasts)
-            WriteForecast(forecast, protocol.Strategies.Length > 1 ? $" of {forecast.Strategy}" : "", output);
+            WriteForecast(protocol, forecast, output);
         if (found.Sites.Count == 0 && protocol.Plan.HasRegression)
             output.WriteLine("To measure what the noise costs in accuracy, add --data FOLDER.");
         if (protocol.Plan.Methods.Where(m => !m.IsRegression).Select(m => m.Name).ToList() is { Count: > 0 } networks)
@@ -59,8 +78,9 @@ internal static class PrivacyFindingsWriter
                 + "regressions (lbfgs) are tried here. Simulate the study first.");
     }
 
-    private static void WriteForecast(NoiseForecast forecast, string model, TextWriter output)
+    private static void WriteForecast(StudyProtocol protocol, NoiseForecast forecast, TextWriter output)
     {
+        var model = protocol.Strategies.Length > 1 ? $" of {forecast.Strategy}" : "";
         if (forecast.WithoutNoise is not { } plain)
         {
             output.WriteLine($"Accuracy{model}: a trial on {forecast.Patients:N0} training patients gave no figure. It needs "
@@ -72,7 +92,9 @@ internal static class PrivacyFindingsWriter
         var metric = forecast.Metric switch { MetricNames.CIndex => "C-index", var name => name.ToUpperInvariant() };
         output.WriteLine($"Accuracy{model} to expect: {metric} {noisy.Average():0.00} with noise ({noisy.Min():0.00} to {noisy.Max():0.00} "
             + $"in {noisy.Length} draws), {plain:0.00} with the same steps without noise.");
-        output.WriteLine($"  Measured by cross-validation within the {forecast.Patients:N0} training patients; no test patient was used.");
+        output.WriteLine(protocol.Plan.CoversAll
+            ? $"  Measured on the {forecast.Patients:N0} training patients, each without her own outcome."
+            : $"  Measured by cross-validation within the {forecast.Patients:N0} training patients; no test patient was used.");
         if (forecast.IsNearChance(noisy.Average()))
             output.WriteLine(forecast.IsNearChance(plain)
                 ? "  WARNING: these steps leave the model near chance even without noise. Use fewer or better predictors."

@@ -75,13 +75,18 @@ internal static class StudyDraftVerbs
         {
             Description = "With bags that do not name their encoder: its name and version, for every hospital's map."
         };
+        var epsilon = new Option<double?>("--epsilon")
+        {
+            Description = "Give each patient a privacy guarantee with this epsilon, for example 5. One regression then replaces "
+                + "all models and analyses. Default: masked sums, without a guarantee."
+        };
         var force = new Option<bool>("--force") { Description = "Replace an existing protocol and its maps." };
         var command = new Command("new", "Draft a commented protocol from a table, or from the hospitals' answers to a question.")
         {
             table, sheet, join, header, bags, output, outcome, positive, asNumber, time, start, seen, censored, patient, site, external,
-            include, head, encoder, force,
+            include, head, encoder, epsilon, force,
         };
-        var answers = new AnswerOptions(command, table, output, external, head, force);
+        var answers = new AnswerOptions(command, table, output, external, head, epsilon, force);
 
         // Reading a table takes no token, and only a synchronous action is interrupted without one.
         command.SetAction(parsed =>
@@ -107,6 +112,7 @@ internal static class StudyDraftVerbs
             Start = parsed.GetValue(start) ?? "",
             Sheet = parsed.GetValue(sheet) ?? "",
             HeaderRow = parsed.GetValue(header),
+            Epsilon = parsed.GetValue(epsilon),
         };
         return command;
     }
@@ -131,7 +137,7 @@ internal static class StudyDraftVerbs
         var protocol = request.Output;
         var (draft, data, maps, isEncoderUnnamed) = drafted;
         output.WriteLine($"Drafted {protocol}, with {draft.Maps.Count} site map{(draft.Maps.Count == 1 ? "" : "s")} in {maps}.");
-        foreach (var note in draft.ColumnNotes.Concat(draft.SiteNotes))
+        foreach (var note in draft.ColumnNotes.Concat(draft.SiteNotes).Concat(draft.Forecast?.ListLines() ?? []))
             output.WriteLine(note);
         OrderedOutcomeAdvice.Write(draft, parsed, output);
         if (isEncoderUnnamed)

@@ -60,7 +60,7 @@ internal static class StudyFindingsWriter
         var trainings = protocol.IsEvaluation ? 0 : protocol.Strategies.Sum(s => FoldFits.CountTrainedRuns(protocol, s.Name));
         output.WriteLine($"  trainings   {trainings:N0} federated" + (protocol.Tune is { } tune
             ? $", and {trainings * tune.Folds * (tune.Settings.Length + 1):N0} to choose among {tune.Settings.Length + 1} settings" : "")
-            + (protocol.Split is CrossValidation folds
+            + (protocol.Split is CrossValidation { Folds: > 1 } folds
                 ? FoldFits.AveragesFolds(protocol) ? $", each with the models of {folds.Folds} folds at once"
                     : $", with {FoldFits.Count(protocol)} fits at once: {folds.Folds} folds for each seed, and the final model"
                 : ""));
@@ -97,7 +97,9 @@ internal static class StudyFindingsWriter
     {
         var (sites, cohorts) = (found.Sites, found.Sites.Select(s => s.Cohort).OfType<Cohort>().ToList());
         var hasTable = SiteTable.Write(protocol, sites, isVerbose, output);
-        if (protocol.Split is CrossValidation { TestSet: true })
+        if (protocol.Plan.CoversAll)
+            output.WriteLine($"{cohorts.Sum(c => c.Train.Length):N0} patients train, and each is tested without her own outcome.");
+        else if (protocol.Split is CrossValidation { TestSet: true })
             output.WriteLine($"{cohorts.Sum(c => c.Train.Length):N0} training patients are cross-validated. The "
                 + $"{cohorts.Sum(c => c.Patients.Count() - c.Train.Length):N0} others are in no fold, and test the released model.");
         else if (hasTable && protocol.Split is CrossValidation)

@@ -13,6 +13,9 @@ internal static class DraftForm
     /// <summary>The start of the name of a hospital's field.</summary>
     public const string Role = "role-";
 
+    /// <summary>The buttons that change the protection, and their values.</summary>
+    public const string Protection = "protection", Masks = "masks", Guarantee = "guarantee";
+
     /// <summary>Reads the purpose; null if it is that of the question.</summary>
     public static string? ReadPurpose(string query) => QueryHelpers.ParseQuery(query).GetValueOrDefault("purpose").FirstOrDefault();
 
@@ -31,7 +34,12 @@ internal static class DraftForm
             Predictors = All("predictor"),
             AdjustFor = sent.ContainsKey("adjust") ? All("adjust") : null,
             Head = All("head").FirstOrDefault(),
-            Epsilon = VariableForm.ParseNumber(All("epsilon").FirstOrDefault(""), "epsilon"),
+            Epsilon = All(Protection) switch
+            {
+                [Masks] => null,
+                [Guarantee] => PrivacySpec.UsualEpsilon,
+                _ => VariableForm.ParseNumber(All("epsilon").FirstOrDefault(""), "epsilon"),
+            },
         };
     }
 }

@@ -22,7 +22,10 @@ public static class AuditTexts
         + "purpose, can reveal a test patient's outcome.";
 
     /// <summary>Describes what all members see of each hospital.</summary>
-    public static string DescribeUnmasked(StudyProtocol protocol) => protocol.Plan.CoversTests
+    public static string DescribeUnmasked(StudyProtocol protocol) =>
+        protocol.Plan.CoversAll ? CoveredTexts.UnderOwnName : DescribeSigned(protocol);
+
+    private static string DescribeSigned(StudyProtocol protocol) => protocol.Plan.CoversTests
         ? "Under each hospital's name: its number of training patients with noise, and the names and roles of those who approve. "
             + (protocol.MainSites.Length < protocol.Sites.Length ? "Only a hospital that does not train signs exact results. " : "")
             + "The ledger keeps these without time limit."

@@ -83,6 +83,8 @@ internal static class DataTexts
         var isPredictor = protocol.Inputs.Clinical.Contains(variable.Name);
         if (!isPredictor && !protocol.Task.OutcomeVariables.Contains(variable.Name))
             return IsAnalysed(protocol, variable) ? Summed : Home;
+        if (protocol.Plan.CoversAll)
+            return "at the hospital; sums over patients leave with the noise of the guarantee";
         if (HeldOutTexts.OnlyTallies(subject))
             return Summed;
         if (protocol.IsEvaluation)

@@ -40,6 +40,7 @@ internal static class DossierBuilder
             Summary = new DossierSummary(SummaryTexts.ListFacts(subject), SummaryTexts.LegalBases, RecipientTexts.Of(subject),
                 SummaryTexts.ListRisks(subject)),
             Releases = [.. MessageTexts.ListReleases(subject)],
+            Spending = EpsilonSpending.List(protocol),
         };
     }
 

@@ -31,7 +31,7 @@ internal static class DossierPage
                 Part("coordinator", El("p", Class("seen"), dossier.CoordinatorSees)),
                 Data(dossier),
                 Part("messages", El("p", "Nothing else leaves the hospital. No message is sent above its size limit. "
-                    + MessageTexts.Logging), Releases(dossier.Releases), Messages(dossier.Messages)),
+                    + MessageTexts.Logging), Releases(dossier.Releases), Spending(dossier.Spending), Messages(dossier.Messages)),
                 Statements(dossier.Statements),
                 Volume(dossier.Volume),
                 Part("sites", Table("Hospitals in the protocol.", ["Site", "Name", "Role"],
@@ -114,6 +114,21 @@ internal static class DossierPage
         releases.Select(r => (object?[])[r.Model, r.What,
             $"{Number(r.Files)} {(r.Files == 1 ? "file" : "files")} of {Bytes(r.MostBytes)}",
             $"{(r.Masked ? "masked" : "not masked")}; {r.Protection}"]));
+
+    private static XElement? Spending(IReadOnlyList<DossierShare>? shares)
+    {
+        if (shares is null)
+            return null;
+        var total = new DossierShare("The whole study", shares.Sum(share => share.Training), shares.Sum(share => share.HeldOut));
+        return Table(
+            "How epsilon is spent. The shares are of a training patient\u2019s privacy cost (\u03BC\u00B2), whose total gives the "
+                + "study\u2019s epsilon.",
+            ["Sums", "Share"],
+            shares.Append(total).Select(share => (object?[])[share.What, Describe(share)]));
+
+        static string Describe(DossierShare share) =>
+            $"{100 * share.Training:0.0} %" + (share.HeldOut > 0 ? $"; {100 * share.HeldOut:0.0} % for a patient who is only tested" : "");
+    }
 
     private static XElement Volume(DossierVolume volume) => Part(
         "volume",

@@ -23,6 +23,8 @@ internal static class MessageTexts
     public static IReadOnlyList<DossierMessage> Of(DossierSubject subject, StudyTraffic volume)
     {
         var update = DescribeUpdate(subject.Protocol, DescribeUpdateRetention(subject));
+        if (subject.Protocol.Plan.CoversAll)
+            update.WhatFor = "Sends one round's sums for the fit or the report. Each patient's part is bounded, and the site adds noise.";
         if (HeldOutTexts.OnlyTallies(subject))
         {
             var protection = HeldOutTexts.IsAlone(subject) ? "noise. All members can read them" : "noise and masks";
@@ -57,6 +59,8 @@ internal static class MessageTexts
         {
             RoundKind.Preparation => "sums that scale the inputs",
             RoundKind.Counting => method.Tally is null ? "counts of codes, and sums for the table of patients" : "counts of codes",
+            RoundKind.Tally when plan.CoversAll => "bounded sums for the model's accuracy",
+            RoundKind.Training when plan.CoversAll => "bounded sums over all training patients",
             RoundKind.Tally => "totals for the report's figures and tables",
             _ => method.UsesAllPatients ? "gradients over all training patients" : "changes of the weights",
         }, (release.Kind == RoundKind.Tally ? 1 : method.TrainedRuns) * release.Count, release.Bytes, plan.Sum.HidesHospitals,
@@ -101,7 +105,7 @@ internal static class MessageTexts
         var kind = EgressKinds.All.Single(k => k.Name == name);
         var most = kind == EgressKinds.Update ? volume.MaxUpdateBytes : kind.MaxBytes;
         var fields = kind.Fields.Select(f => new DossierField(f.Name, f.Words, FieldUse.Always));
-        if (kind == EgressKinds.Update && HeldOutTexts.OnlyTallies(subject))
+        if (kind == EgressKinds.Update && (HeldOutTexts.OnlyTallies(subject) || subject.Protocol.Plan.CoversAll))
             fields = fields.Select(f => f.Name == "data" ? new DossierField(f.Name, "counts and sums, with noise", FieldUse.Always) : f);
         return new DossierMessage(name, whatFor, most, recipient, retention, [.. fields]);
     }

@@ -26,8 +26,7 @@ internal static class ProtectionTexts
             new("Confined training", subject.Hospital is null ? ByHospital : subject.Hospital.IsConfined ? On : Off,
                 subject.Hospital?.Worker ?? "If bubblewrap is installed at the hospital, training runs without network access and cannot "
                     + "read keys. To check: site status."),
-            new("Smallest cell", cell > 1 ? On : Off, cell > 1 ? $"Results on fewer than {Number(cell)} patients "
-                + "of a class are withheld." : "The protocol does not withhold results on few patients."),
+            new("Smallest cell", cell > 1 ? On : Off, DescribeCell(protocol)),
             new("Two people approve", subject.Hospital is null ? ByHospital : subject.Hospital.Policy.RequiredApprovers > 1 ? On : Off,
                 "The hospital's policy can require that a second person approves."),
             new("Purging", subject.Hospital is null ? ByHospital : subject.Hospital.Policy.RetentionDays is null ? Off : On,
@@ -41,6 +40,14 @@ internal static class ProtectionTexts
                 + "system to encrypt the disks."),
         ];
     }
+
+    private static string DescribeCell(StudyProtocol protocol) => protocol.Reporting.MinimumCell switch
+    {
+        <= 1 => "The protocol does not withhold results on few patients.",
+        var cell when protocol.Plan.CoversAll => "The report withholds a figure unless the noisy count of each class, or of the events, "
+            + $"is clearly above {Number(cell)}. The sums leave however few the patients are; their noise protects them.",
+        var cell => $"Results on fewer than {Number(cell)} patients of a class are withheld.",
+    };
 
     private static DossierProtection KeptLayers(string[] kept) => new("Layers kept at the hospital", kept.Length == 0 ? Off : On,
         kept.Length == 0 ? "All layers of the model are exchanged." : $"These layers stay at the hospital: {string.Join(", ", kept)}.");

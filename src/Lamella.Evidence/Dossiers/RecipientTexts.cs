@@ -12,7 +12,9 @@ internal static class RecipientTexts
                 + "the results that they sign."
             : $"{DescribeMasks(subject)} {DescribeNoise(protocol)}";
         if (!protocol.IsEvaluation && HeldOutTexts.OnlyTallies(subject))
-            seen = "This hospital does not train. It tests the models of the others, and the coordinator sees the results that it signs.";
+            seen = protocol.Plan.CoversAll
+                ? "This hospital does not train. It tests the model of the others, and sends only sums with the noise of the guarantee."
+                : "This hospital does not train. It tests the models of the others, and the coordinator sees the results that it signs.";
         return $"{seen} {HeldOutTexts.DescribeMasks(subject)}".TrimEnd();
     }
 
@@ -53,6 +55,9 @@ internal static class RecipientTexts
 
     private static string DescribePartners(StudyProtocol protocol) => protocol.MainSites.Length switch
     {
+        <= 2 when protocol.Plan.CoversAll => "They may read this hospital's sums, which therefore have all the noise of the guarantee.",
+        _ when protocol.Plan.CoversAll => "The same sums. Hospitals that cooperate can subtract their own parts and their own noise. The "
+            + "guarantee allows for half of them doing so.",
         1 when protocol.Plan.HasFullTally => "The final model, and the training hospital's totals for the report, with noise.",
         1 => "The final model.",
         2 when protocol.Plan.HasFullTally => "Masks hide a hospital's sums from the server, but not from the other training hospital. "

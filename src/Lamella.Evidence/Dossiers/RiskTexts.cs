@@ -8,28 +8,7 @@ internal static class RiskTexts
     {
         var protocol = subject.Protocol;
         var training = protocol.Sites.Count(s => s.Role == SiteRole.Train);
-        List<DossierLine> risks = protocol.IsEvaluation || HeldOutTexts.OnlyTallies(subject) ?
-        [
-            new("Results can reveal a patient's outcome", "Someone who chooses the model can make its results depend on one patient whose "
-                + "values they know. The smallest cell counts patients of an outcome, and does not prevent this. Approve models of "
-                + "known origin, and ask for the passport."),
-            .. OfTotals(subject),
-        ] :
-        [
-            new("An update can contain a patient's values", DescribeRows(subject)),
-            new("The final model may reveal who it was trained on", DescribeMembership(subject)),
-            new("Updates may reveal a patient's outcome", DescribeOutcomes(subject)),
-            .. protocol.Plan.Sum.HidesHospitals ? OfMasks(protocol) : [],
-            .. OfSmallHospitals(subject),
-            .. OfTotals(subject),
-            new("Patient counts are shared",
-                $"Each update states its number of training patients{(protocol.Plan.RoundsCounts ? " (with noise)" : "")}, whatever the "
-                + "smallest cell and the hospital's policy say, because training needs that number. "
-                + "An approval states the number only if the hospital's policy shares counts; otherwise it states a rounded limit."),
-            new("The training program could hide data in weights", "The hospital can protect itself by building the program from source."),
-            new("Network traffic reveals activity", "Someone who observes the network sees when a hospital trains "
-                + "and how large the model is."),
-        ];
+        var risks = protocol.Plan.CoversAll ? CoveredTexts.ListRisks(subject) : OfFiles(subject);
         if (UpdateWords.Describe(protocol) is { } update)
             risks.Add(new DossierLine("The study follows an earlier one", update));
         risks.AddRange(
@@ -37,14 +16,17 @@ internal static class RiskTexts
             new("Names of staff are shared", "The ledger permanently records the names and roles of those who approve, reject or revoke."),
             new("A study can ask too much", "The coordinator proposes protocols and admits sites, and may run some sites itself. The "
                 + "hospital sees the purpose, the protocol and the sites' names, but cannot verify who runs a site."),
-            new("A withheld result may be calculated from others", "This is possible if the result over all hospitals and those of all "
-                + "other hospitals are known."),
         ]);
+        if (!protocol.Plan.CoversAll)
+            risks.Add(new DossierLine("A withheld result may be calculated from others", "This is possible if the result over all "
+                + "hospitals and those of all other hospitals are known."));
         if (protocol.Reporting.TileCategories is not null)
             risks.Add(new DossierLine("Counts of tissue are shared", "If pathologists at the hospital name the tissue of tiles, counts "
                 + "leave once a data steward has signed them. Counts of fewer patients than the smallest cell are "
                 + "rounded. Together with those of a second study, counts could tell one "
                 + "patient's tissue, so each patient is counted for one study only. All stay in every copy of the ledger."));
+        if (protocol.Plan.CoversAll)
+            return risks;
         risks.Add(new DossierLine("The number of test patients is shared", "Each result states on how many patients it rests, whatever the "
             + "hospital's policy says about counts."));
         if (training == 2 && !HeldOutTexts.OnlyTallies(subject))
@@ -91,6 +73,33 @@ internal static class RiskTexts
                 + "those hospitals must be real and must not cooperate with the coordinator, and the coordinator must not compare "
                 + "sums with and without the hospital."),
         ];
+
+    private static List<DossierLine> OfFiles(DossierSubject subject)
+    {
+        var protocol = subject.Protocol;
+        return protocol.IsEvaluation || HeldOutTexts.OnlyTallies(subject) ?
+        [
+            new("Results can reveal a patient's outcome", "Someone who chooses the model can make its results depend on one patient whose "
+                + "values they know. The smallest cell counts patients of an outcome, and does not prevent this. Approve models of "
+                + "known origin, and ask for the passport."),
+            .. OfTotals(subject),
+        ] :
+        [
+            new("An update can contain a patient's values", DescribeRows(subject)),
+            new("The final model may reveal who it was trained on", DescribeMembership(subject)),
+            new("Updates may reveal a patient's outcome", DescribeOutcomes(subject)),
+            .. protocol.Plan.Sum.HidesHospitals ? OfMasks(protocol) : [],
+            .. OfSmallHospitals(subject),
+            .. OfTotals(subject),
+            new("Patient counts are shared",
+                $"Each update states its number of training patients{(protocol.Plan.RoundsCounts ? " (with noise)" : "")}, whatever the "
+                + "smallest cell and the hospital's policy say, because training needs that number. "
+                + "An approval states the number only if the hospital's policy shares counts; otherwise it states a rounded limit."),
+            new("The training program could hide data in weights", "The hospital can protect itself by building the program from source."),
+            new("Network traffic reveals activity", "Someone who observes the network sees when a hospital trains "
+                + "and how large the model is."),
+        ];
+    }
 
     private static string DescribeRareCodes(StudyProtocol protocol) => protocol.Plan is { CountsCodes: true, CommonCode: not null }
         ? " A code stays in the model if it is common at the other hospital. If few patients have it here, the other hospital may read "

@@ -84,6 +84,7 @@ internal static class StatementTexts
         ("update-submitted", "loss" or "holdoutLoss" or "holdoutSamples") when HeldOutTexts.OnlyTallies(subject) => FieldUse.NotAsked,
         ("update-submitted", "loss") => Loss(subject, SiteMetrics.TrainingLoss),
         ("update-submitted", "holdoutLoss" or "holdoutSamples") => Loss(subject, SiteMetrics.HoldoutLoss),
+        ("model-scored", "patients" or "metrics") when subject.Protocol.Plan.CoversAll => FieldUse.NotAsked,
         ("model-scored", "calibration") => Figure(subject, SiteMetrics.TestCalibration),
         ("model-scored", "tally") when subject.Protocol.Plan.HasFullTally => FieldUse.NotAsked,
         ("model-scored", "tally") => subject.Protocol.Plan.HasTotals && subject.Protocol.MainSites.Length == subject.Protocol.Sites.Length

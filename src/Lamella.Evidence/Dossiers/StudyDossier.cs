@@ -31,7 +31,14 @@ internal sealed record StudyDossier(
     public required DossierSummary Summary { get; init; }
 
     public required IReadOnlyList<DossierRelease> Releases { get; init; }
+
+    /// <summary>Gets how epsilon is spent; null (and not written) unless a guarantee covers all that leaves.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<DossierShare>? Spending { get; init; }
 }
+
+/// <summary>What some sums cost a training patient and a held-out one, as shares of the study's guarantee.</summary>
+internal sealed record DossierShare(string What, double Training, double HeldOut);
 
 /// <summary>A kind of file that a training hospital sends for a model.</summary>
 /// <param name="Round">The kind of round, as the ledger names it.</param>

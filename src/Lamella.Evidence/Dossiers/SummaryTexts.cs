@@ -47,8 +47,13 @@ internal static class SummaryTexts
             new("Can an attacker tell who took part?", RiskTexts.DescribeMembership(subject)),
             new("Can an attacker read outcomes?", RiskTexts.DescribeOutcomes(subject)),
         ];
-        risks.Add(new("Can results reveal a patient?", $"Yes. {TallyTexts.SummariseRisk(protocol, hospital?.Site)}"));
-        if (trains && hospital?.History is { } history)
+        var isCovered = protocol.Plan.CoversAll;
+        if (isCovered && !trains)
+            risks.Add(new("Can an attacker tell who took part?", RiskTexts.DescribeMembership(subject)));
+        risks.Add(new("Can results reveal a patient?", (isCovered ? "" : "Yes. ") + TallyTexts.SummariseRisk(protocol, hospital?.Site)));
+        if (isCovered)
+            risks.Add(new("What is not covered?", CoveredTexts.Outside));
+        if ((trains || isCovered) && hospital?.History is { } history)
             risks.AddRange(DescribeHistory(protocol, hospital.Policy, history));
         if (hospital?.PolicyObjection is { } objection)
             risks.Add(new("The hospital's policy", $"It forbids this study: {objection}"));

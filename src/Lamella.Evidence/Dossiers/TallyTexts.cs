@@ -13,6 +13,8 @@ internal static class TallyTexts
     /// <param name="site">The hospital that reads it; null for a general dossier.</param>
     public static string SummariseRisk(StudyProtocol protocol, SiteId? site)
     {
+        if (protocol.Plan.CoversAll)
+            return CoveredTexts.Results;
         var special = $"In special cases, {AuditTexts.RevealingResults}";
         if (!AreRevealing(protocol))
             return special;
@@ -46,6 +48,8 @@ internal static class TallyTexts
     /// <summary>Names the ratios, subgroups and risk groups of a study.</summary>
     public static IEnumerable<string> ListAnalyses(StudyProtocol protocol)
     {
+        if (protocol.Plan.CoversAll)
+            yield break;
         var analyses = protocol.Analyses!;
         if (analyses.AdjustFor is { } terms && (terms.Length > 0 || protocol.Inputs.Bags is not null))
             yield return $"{(protocol.Task is SurvivalTask ? "hazard" : "odds")} ratios of "

@@ -15,6 +15,9 @@ public sealed record PrivacySpec
     /// <summary>The delta of every guarantee and budget.</summary>
     public const double Delta = 1e-5;
 
+    /// <summary>The epsilon that drafts offer.</summary>
+    internal const double UsualEpsilon = 5;
+
     public required double Epsilon { get; init; }
 
     /// <summary>Gets the times that divide the follow-up of a survival study into intervals; null for other tasks.</summary>

@@ -21,6 +21,8 @@ public static class Disclosure
         {
             1 when protocol.Plan.Guarantee is null => "only one hospital trains, so the coordinator sees its model updates and sums",
             1 => "the coordinator sees the one hospital's model updates, with noise",
+            2 when protocol.Plan.CoversAll =>
+                "the coordinator sees only sums over both hospitals; each can read the other's part, which therefore has the full noise",
             2 => "the coordinator sees only sums over both hospitals; each hospital can subtract its own part and read the other's updates",
             var sites => $"updates are masked: the coordinator and the hospitals see only sums over at least {sites} hospitals",
         };
@@ -52,12 +54,12 @@ public static class Disclosure
     /// <summary>Describes what the differential privacy of a study promises, and what it leaves out.</summary>
     public static string DescribeGuarantee(StudyProtocol protocol)
     {
-        // A changed record moves a clipped sum twice as far as an added one.
         var cost = protocol.Privacy!.GetCost();
+        if (protocol.Plan.CoversAll)
+            return DescribeFullGuarantee(protocol, cost);
         return $"Whoever holds patients' data can recognise at most {100 * PrivacyAccountant.GetMembersFound(cost):0} % of the training "
             + $"patients, at {100 * PrivacyAccountant.FalseAlarms:0} % false alarms, if half of the study's hospitals are real and honest. "
-            + "Epsilon compares the study with and without one patient; for a changed record of a known participant it is "
-            + $"{PrivacyAccountant.GetEpsilon(4 * cost, PrivacySpec.Delta):0.#}. "
+            + DescribeEpsilon(cost)
             + (!protocol.Plan.CoversTests ? "The guarantee does not cover the results on test patients"
                 : "The guarantee also covers the test patients of the training hospitals"
                     + (protocol.MainSites.Length < protocol.Sites.Length ? ", but not the patients of hospitals that only test" : ""))
@@ -75,6 +77,20 @@ public static class Disclosure
         return "The numbers of training patients are rounded up. The guarantee covers the number of a hospital only if it trained with "
             + "Lamella 0.3.0 or later, which also adds noise to it.";
     }
+
+    private static string DescribeFullGuarantee(StudyProtocol protocol, double cost)
+    {
+        var heldOut = protocol.Plan.Groups.HeldOut.IsEmpty ? ""
+            : " A patient who is only tested has the same guarantee, if half of the hospitals in her group are real and honest.";
+        return $"Whoever holds patients' data can recognise at most {100 * PrivacyAccountant.GetMembersFound(cost):0} % of the patients, "
+            + $"at {100 * PrivacyAccountant.FalseAlarms:0} % false alarms, if half of the training hospitals are real and honest. "
+            + $"{DescribeEpsilon(cost)}The guarantee covers the model, the report and the numbers of patients.{heldOut}";
+    }
+
+    /// <summary>A changed record moves a clipped sum twice as far as an added one.</summary>
+    private static string DescribeEpsilon(double cost) =>
+        "Epsilon compares the study with and without one patient; for a changed record of a known participant it is "
+        + $"{PrivacyAccountant.GetEpsilon(4 * cost, PrivacySpec.Delta):0.#}. ";
 
     private static string DescribeTesting(StudyProtocol protocol, SiteId site)
     {

@@ -38,9 +38,6 @@ internal sealed record DraftBasis
 
     public bool HasSplitColumn { get; init; }
 
-    /// <summary>Gets the epsilon of differential privacy; null for none.</summary>
-    public double? Epsilon { get; init; }
-
     public required IReadOnlyList<DraftHospital> Hospitals { get; init; }
 
     public required TermChooser ChooseTerms { get; init; }
@@ -58,6 +55,9 @@ internal sealed record DraftHospital(SiteId Id, string Name, int All, bool MayBe
 
     /// <summary>Gets the number of patients who are tested if the hospital cannot train: all, unless a column marks them.</summary>
     public int ForTesting { get; init; } = All;
+
+    /// <summary>Gets a table's patients who may train, in the order of <see cref="StudyQuestion.Outcomes"/>.</summary>
+    public ImmutableArray<long> Outcomes { get; init; } = [];
 }
 
 /// <summary>Chooses the variables to adjust for.</summary>

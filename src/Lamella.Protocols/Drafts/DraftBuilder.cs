@@ -40,9 +40,22 @@ internal sealed class DraftBuilder(DraftBasis basis, DraftOptions options)
             Reporting = new ReportingSpec { MinimumCell = StartingPolicy.Value.MinCellSize, Verdict = new VerdictSpec { Margin = Margin } },
         };
 
+        if (options.Epsilon is { } epsilon)
+            return AddGuarantee(study, epsilon);
         if (choice.IsSingle)
             return study with { Inputs = models[0].Select(study.Inputs) };
         return study with { Models = models, Primary = choice.Primary };
+    }
+
+    private static StudyProtocol AddGuarantee(StudyProtocol study, double epsilon)
+    {
+        if (epsilon is not (> 0 and <= 1000))
+            throw new LamellaException(ErrorCodes.UsageWrong, $"Invalid epsilon: {epsilon}.",
+                $"Choose a number above 0 and up to 1000, such as {PrivacySpec.UsualEpsilon}.");
+        if (!GuaranteeSettings.Suits(study))
+            throw new LamellaException(ErrorCodes.UsageWrong, "A guarantee needs training patients, predictors and an outcome that varies.",
+                "Draft the study without an epsilon, complete it, and then switch on its line 'privacy'.");
+        return GuaranteeSettings.Apply(study with { Privacy = new PrivacySpec { Epsilon = epsilon } });
     }
 
     private TaskSpec ChooseTask()

@@ -2,7 +2,7 @@ namespace Lamella.Protocols;
 
 /// <summary>
 /// Gives each hospital of a draft its role. A hospital trains unless the author or the table's marks hold it out, or the starting policy
-/// finds it too small. Among three or more that train, a single patient is enough.
+/// finds it too small. Among three or more that train, or with a guarantee, a single patient is enough.
 /// </summary>
 internal sealed class DraftSizes
 {
@@ -30,7 +30,7 @@ internal sealed class DraftSizes
         var largest = candidates.OrderByDescending(hospital => hospital.ForTraining).Take(FixedPoint.MaxSites).ToList();
         var study = builder.Build(ListSites(largest));
         var admitted = largest.FindAll(hospital => IsAdmitted(study, hospital));
-        CanDeploy = PolicyObjections.CheckSum(StartingPolicy.Value, admitted.Sum(hospital => hospital.ForTraining)) is null;
+        CanDeploy = PolicyObjections.CheckSum(StartingPolicy.Value, admitted.Sum(hospital => CountReported(study, hospital))) is null;
 
         // If the policy admits too few, all hospitals can still train in a simulation.
         training = CanDeploy ? admitted : largest;
@@ -70,8 +70,12 @@ internal sealed class DraftSizes
 
     private static string Names(IEnumerable<DraftHospital> some) => string.Join(", ", some.Select(h => h.Id));
 
+    /// <summary>With a guarantee, a policy judges the rounded number that the hospital reports.</summary>
+    private static long CountReported(StudyProtocol study, DraftHospital hospital) =>
+        study.Plan.RoundsCounts ? PrivacySpec.RoundUp(hospital.ForTraining) : hospital.ForTraining;
+
     private static bool IsAdmitted(StudyProtocol study, DraftHospital hospital) =>
-        PolicyObjections.CheckPatients(StartingPolicy.Value, study, hospital.ForTraining) is null;
+        PolicyObjections.CheckPatients(StartingPolicy.Value, study, CountReported(study, hospital)) is null;
 
     private ImmutableArray<SiteSpec> ListSites(List<DraftHospital> trainers)
     {

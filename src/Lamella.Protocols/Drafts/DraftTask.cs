@@ -54,6 +54,19 @@ internal sealed class DraftTask
     /// <summary>Gets the codes of the negative class; empty where <see cref="Positives"/> are.</summary>
     public string[] Negatives => Positives.Length == 0 ? [] : [.. Codes.Except(Positives)];
 
+    /// <summary>Counts the cells of the outcome or the event, in the order of <see cref="StudyQuestion.Outcomes"/>.</summary>
+    public ImmutableArray<long> Count(IEnumerable<string> cells)
+    {
+        var keys = cells.Select(cell => CodeNormaliser.KeyOf(cell)).ToList();
+        long CountCode(string code) => keys.Count(CodeNormaliser.KeyOf(code).Equals);
+        if (Spec is RegressionTask)
+            return [keys.Count];
+        if (Spec is MulticlassTask)
+            return [.. Codes.Select(CountCode)];
+        var positive = Spec is SurvivalTask ? CountCode("1") : Positives.Sum(CountCode);
+        return [keys.Count - positive, positive];
+    }
+
     private static SurvivalTask BuildSurvival(DraftPlan plan)
     {
         var competes = plan.Tables.Any(table => SurvivalColumns.CensorsFurtherStatus(table, plan.Event!));

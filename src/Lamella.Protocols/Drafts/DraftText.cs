@@ -5,12 +5,14 @@ namespace Lamella.Protocols;
 /// <summary>Prints a drafted protocol for its author: without the defaults, and with remarks on what to check.</summary>
 internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
 {
-    private const string RoundsRemark = "# lbfgs reads only the rounds; a fit ends earlier when it has converged";
-
     private readonly StudyProtocol study = sizes.Protocol;
 
+    private string RoundsRemark => study.Plan.CoversAll
+        ? "# stands for the private regression; 'privacy' fixes model, training and strategies"
+        : "# lbfgs reads only the rounds; a fit ends earlier when it has converged";
+
     public string Write() => string.Concat(Head().Concat(Patients()).Concat(Inputs()).Append(Split()).Concat(Models())
-        .Concat(Protection()).Select(line => line + "\n"));
+        .Concat(study.Plan.CoversAll ? Guarantee() : Protection()).Select(line => line + "\n"));
 
     private static string Pool(ImmutableArray<TileStatistic>? pool) => pool is null ? "" : $"pool: {ListOf(pool.Value.Select(s => Of(s)))}";
 
@@ -68,7 +70,7 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
         var predictors = isAll ? "all" : ListOf(inputs.Clinical);
         var clinical = inputs.Clinical.IsEmpty ? "" : $"clinical: {predictors}";
         var remark = inputs.Clinical.IsEmpty ? "" : "   # clinical: all, or a list of names";
-        var scale = inputs.Standardise == Standardisation.None ? "" : $"standardise: {Of(inputs.Standardise)}";
+        var scale = inputs.Clinical.IsEmpty ? "" : $"standardise: {Of(inputs.Standardise)}";
         if (inputs.Bags?.Extraction is null)
         {
             var bags = inputs.Bags is null ? "" : $"bags: {MapOf(Bags(inputs.Bags))}";
@@ -81,7 +83,7 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
 
     private static string[] Bags(BagInput bags) =>
     [
-        $"dimension: {bags.Dimension}", $"standardise: {Of(bags.Standardise!.Value)}", Pool(bags.Pool),
+        $"dimension: {bags.Dimension}", bags.Standardise is { } scale ? $"standardise: {Of(scale)}" : "", Pool(bags.Pool),
         bags.ContractSha256.Length > 0 ? $"contractSha256: \"{bags.ContractSha256}\"" : "",
     ];
 
@@ -89,11 +91,13 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
     {
         var split = (CrossValidation)study.Split;
         var folds = $"kind: cross-validation, folds: {split.Folds}";
+        var withoutOwn = study.Plan.CoversAll ? " without her own outcome" : "";
         if (!split.ReadsMarks)
-            return $"split: {MapOf(folds)}   # every patient trains and is tested";
+            return $"split: {MapOf(folds)}   # every patient trains and is tested{withoutOwn}";
+        var use = study.Plan.CoversAll ? "fit the model" : "are cross-validated";
 
         var outside = split.OutsideTestSet is { } sites ? $"outsideTestSet: {ListOf(sites.Select(site => site.Value))}" : "";
-        return $"split: {MapOf(folds, "testSet: true", outside)}   # patients marked train or val are cross-validated; those marked test "
+        return $"split: {MapOf(folds, "testSet: true", outside)}   # patients marked train or val {use}; those marked test "
             + "only test the released model";
     }
 
@@ -125,6 +129,21 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
         return ["analyses:   # figures and curves over all hospitals, from totals with noise", .. lines.OfType<string>()];
     }
 
+    private string[] Quorum() => study.Quorum.Sites > 0
+        ? [$"quorum: {{sites: {study.Quorum.Sites}}}   # after the deadline, the study runs if so many hospitals remain"]
+        : [];
+
+    private IEnumerable<string> Guarantee() =>
+    [
+        $"# {DraftWords.DescribeMasks(study)}",
+        $"secureAggregation: {{deadlineHours: {study.SecureAggregation!.DeadlineHours}, attempts: {study.SecureAggregation.Attempts}}}",
+        $"analyses: {{version: {study.Analyses!.Version}}}   # the model's accuracy, from sums that the guarantee covers",
+        .. Quorum(),
+        "# The guarantee takes the dictionary's codes, typical values and spreads to be public knowledge.",
+        $"privacy: {{epsilon: {study.Privacy!.Epsilon}}}   # a guarantee for each patient; smaller is safer, and costs more accuracy",
+        $"reporting: {{minimumCell: {study.Reporting.MinimumCell}}}",
+    ];
+
     private IEnumerable<string> Protection()
     {
         var masks = study.SecureAggregation!;
@@ -132,12 +151,10 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
         yield return $"# {DraftWords.DescribeMasks(study)}";
         yield return "secureAggregation: " + MapOf($"deadlineHours: {masks.DeadlineHours}, attempts: {masks.Attempts}", commonCode)
             + "   # regressions also get perturbation: secret weights and a little noise";
-        foreach (var line in Analyses(study.Analyses!))
+        foreach (var line in Analyses(study.Analyses!).Concat(Quorum()))
             yield return line;
-        if (study.Quorum.Sites > 0)
-            yield return $"quorum: {{sites: {study.Quorum.Sites}}}   # after the deadline, the study runs if so many hospitals remain";
-        yield return (basis.Epsilon is { } epsilon ? $"privacy: {{epsilon: {epsilon}}}" : "# privacy: {epsilon: 5}")
-            + "   # a guarantee for each patient, at a cost in accuracy that 'study check' states";
+        yield return $"# privacy: {{epsilon: {PrivacySpec.UsualEpsilon}}}   # a guarantee for each patient: one regression and its "
+            + "accuracy then replace the models, folds and analyses above";
         yield return $"reporting: {{minimumCell: {study.Reporting.MinimumCell}, verdict: {{margin: {study.Reporting.Verdict!.Margin}}}}}   "
             + "# margin: a difference that does not matter";
     }

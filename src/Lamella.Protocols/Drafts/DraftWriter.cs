@@ -17,6 +17,8 @@ public static class DraftWriter
         var plan = new DraftPlan(tables, options);
         var basis = TableBasis.Read(plan);
         var sizes = new DraftSizes(basis, options);
+        var canForecast = GuaranteeSettings.Suits(sizes.Protocol) && !plan.Task.LacksPositive;
+        var outcomes = basis.Hospitals.ToDictionary(hospital => hospital.Id, hospital => hospital.Outcomes);
         return new ProtocolDraft(new DraftText(basis, sizes).Write(),
             plan.Sites.IntersectBy(sizes.Protocol.Sites.Select(s => s.Id.Value), s => s.Id)
                 .ToImmutableSortedDictionary(s => s.Id, s => DraftMap.Write(s.Table, plan, s.Cell), StringComparer.Ordinal),
@@ -28,6 +30,7 @@ public static class DraftWriter
             SiteNotes = [.. sizes.Notes],
             CodesAboveCut = OrderedCodes.ListAboveCut(plan),
             Checked = sizes.Protocol,
+            Forecast = canForecast ? new ProtectionForecast(sizes.Protocol, outcomes) : null,
         };
     }
 }

@@ -11,6 +11,9 @@ public sealed record ProtocolDraft(string Protocol, ImmutableSortedDictionary<st
     /// <summary>Gets sentences that name the hospitals which only test, or are left out.</summary>
     public ImmutableArray<string> SiteNotes { get; init; } = [];
 
+    /// <summary>Gets what the protections are likely to cost and to reveal; null if the draft is too unfinished to tell.</summary>
+    internal ProtectionForecast? Forecast { get; init; }
+
     /// <inheritdoc cref="OrderedCodes.ListAboveCut"/>
     internal ImmutableArray<string> CodesAboveCut { get; init; } = [];
 

@@ -51,14 +51,17 @@ internal static class TableBasis
         var ids = plan.PatientOf(table).Cells;
         var eligible = Enumerable.Range(0, ids.Length).Where(IsAtHospital).Where(MayBeIncluded).Where(HasOutcome);
         var rows = eligible.DistinctBy(row => ids[row]).ToList();
+        var outcome = Own(plan.Outcome ?? plan.Event!);
+        ImmutableArray<long> CountOutcomes(IEnumerable<int> some) => plan.Task.Count(some.Select(row => outcome.Cells[row]));
         if (plan.Split is null)
-            return new DraftHospital(new SiteId(id), cell, rows.Count);
+            return new DraftHospital(new SiteId(id), cell, rows.Count) { Outcomes = CountOutcomes(rows) };
         var split = Own(plan.Split);
         var marks = rows.ConvertAll(row => split.Cells[row]);
         return new DraftHospital(new SiteId(id), cell, rows.Count)
         {
             ForTraining = marks.Count(SplitMarks.IsTraining),
             ForTesting = marks.Count(SplitMarks.IsTest),
+            Outcomes = CountOutcomes(rows.Where(row => SplitMarks.IsTraining(split.Cells[row]))),
         };
     }
 

@@ -140,7 +140,8 @@ internal static class PolicyObjections
             yield return new(
                 CheckMin("updates.minimumPatients", "an update can be based on at most", (long)seen, policy.MinPatients, "patients"),
                 largerBatch);
-        if (batch < policy.MinBatchSize)
+        // The private regression has no batches: every sum is over all patients.
+        if (batch < policy.MinBatchSize && !model.Plan.CoversAll)
             yield return new(CheckMin("updates.minBatch", "a training step uses", batch, policy.MinBatchSize.Value, "patients"),
                 largerBatch);
         if (training.ClassWeights is { IsDefaultOrEmpty: false } weights && weights.Max() > MaxWeightRatio * weights.Min())

@@ -19,6 +19,7 @@ internal static class AnswerDrafter
             Study = choices.Study ?? question.Study,
             External = choices.External ?? [.. found.Usable.Where(h => h.Site.Role == SiteRole.External).Select(h => h.Site.Id.Value)],
             Head = choices.Head ?? "",
+            Epsilon = choices.Epsilon,
             BagDimension = found.Slides?.Dimension ?? 0,
             BagContract = found.Slides?.Contract,
             Extraction = question.Extraction ?? RecogniseBuiltIn(found.Slides),
@@ -58,7 +59,6 @@ internal static class AnswerDrafter
             Task = question.Task,
             TaskRemark = DescribeClasses(question, found),
             OutcomeCodes = question.ListIncludedCodes(question.Find(question.Task.OutcomeVariables[0])).Count,
-            Epsilon = choices.Epsilon,
             Hospitals = found.Usable.ConvertAll(h =>
                 new DraftHospital(h.Site.Id, h.Site.Name, CountAtLeast(h.Counts), MayBeEmpty: Feasibility.MayBeEmpty(h.Counts))),
             ChooseTerms = (training, hasScore) => choices.AdjustFor?.Distinct().Select(question.Find).ToList()

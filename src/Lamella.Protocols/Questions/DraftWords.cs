@@ -18,7 +18,7 @@ internal static class DraftWords
         ("Testing", DescribeTesting(study.Split)),
         ("Analyses", string.Join(' ', ListAnalyses(study))),
         ("Protection", DescribeMasks(study)
-            + (study.Privacy is { } privacy ? $" It uses differential privacy with epsilon {privacy.Epsilon}."
+            + (study.Privacy is { } privacy ? $" The study has differential privacy with epsilon {privacy.Epsilon}."
                 : study.Inputs.Bags is not null ? " Without differential privacy, whoever holds a patient's slide can usually read the "
                     + "outcome from the regression's sums. Hospitals see this risk when they decide."
                 : " There is no guarantee of differential privacy.")),
@@ -34,6 +34,8 @@ internal static class DraftWords
 
     private static string DescribeTesting(SplitSpec split) => split switch
     {
+        CrossValidation { Folds: 1, TestSet: true } => "Each training patient without her own outcome, and the tables' test set.",
+        CrossValidation { Folds: 1 } => "At the training hospitals, every patient trains, and is tested without her own outcome.",
         CrossValidation { TestSet: true } marked => $"Cross-validation in {marked.Folds} folds, and a test set that the tables mark.",
         CrossValidation all => $"Cross-validation in {all.Folds} folds: at the training hospitals, every patient trains and is tested.",
         FoldSplit runs => $"Cross-validation in {runs.Folds} folds, with a run for each.",
@@ -58,6 +60,12 @@ internal static class DraftWords
 
     private static IEnumerable<string> ListAnalyses(StudyProtocol study)
     {
+        if (study.Plan.Methods is [PrivateRegression method])
+        {
+            yield return $"How well the model predicts{(method.Recipe.Clinical is null ? "" : ", and how well the variables do alone")}.";
+            yield break;
+        }
+
         yield return "How well each model predicts"
             + (study.Baselines.Local && study.MainSites.Length > 1 ? ", and whether training together helps." : ".");
         if (study.Analyses?.AdjustFor is [_, ..] terms)

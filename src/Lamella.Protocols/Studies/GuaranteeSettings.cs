@@ -5,6 +5,14 @@ internal static class GuaranteeSettings
 {
     private const string ModelName = "regression";
 
+    /// <summary>Gets whether a draft, which may be unfinished, has the hospitals, inputs and scale that the regression needs.</summary>
+    public static bool Suits(StudyProtocol draft)
+    {
+        var hasInputs = draft.Inputs.Bags is not null || !draft.Inputs.Clinical.IsEmpty;
+        var hasScale = draft.Task is BinaryTask or MulticlassTask || TallyPlan.HasScale(draft);
+        return hasInputs && hasScale && !draft.MainSites.IsEmpty;
+    }
+
     public static StudyProtocol Apply(StudyProtocol study) => study with
     {
         Models = null,

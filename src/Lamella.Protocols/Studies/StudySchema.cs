@@ -41,7 +41,8 @@ internal static class StudySchema
         new("quorum", RoundSchemas.Quorum, "The conditions for closing a round, all of which must hold."),
         new("secureAggregation", RoundSchemas.SecureAggregation, "Masks updates, so that only their sum can be read. Default: no masks."),
         new("privacy", RoundSchemas.Privacy,
-            "Differential privacy. It sets masks, the first seed, one split and 40 steps, whatever other keys say. Default: none."),
+            "Differential privacy, whatever other keys say. With analyses.version 2, one private regression replaces all models and "
+            + "analyses. Otherwise it sets masks, the first seed, one split and 40 steps. Default: none."),
         new("aggregation", RoundSchemas.Aggregation, "How the sites' updates become one. Default: the strategy's weighted mean."),
         new("late", RoundSchemas.Late, "Updates that come after their round count in the next one. By default, they are set aside."),
         new("normFactor", RoundSchemas.NormFactor,

@@ -11,9 +11,9 @@ internal static class OverallFigureWarning
         var tested = sites.Where(site => site.Site.Role == SiteRole.Train).SelectMany(site => site.Cohort!.Test).ToList();
         if (tested.Count == 0)
             return "The training hospitals have no test patients, so the report will have no figure over them and no verdict. "
-                + "To test them in folds, draft the study again with 'study new', without privacy.";
+                + "To test them, draft the study again with 'study new'.";
 
-        if (FigureShortage.Find(protocol, tested, protocol.MainSites.Length) is not { } shortage)
+        if (FigureShortage.Find(protocol, tested, PatientGroup.Development) is not { } shortage)
             return null;
         var remedy = protocol.Task is MulticlassTask ? "Add patients, or merge classes with 'study new --positive'." : "Add patients.";
         return $"The figure over all patients may be withheld, because the training hospitals test {shortage}. {remedy}";

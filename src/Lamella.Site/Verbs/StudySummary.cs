@@ -47,6 +47,8 @@ internal static class StudySummary
             Line("includes", EventDescriber.Plain(string.Join("; ", criteria.Select(c => c.Describe()))));
         Line("reads", string.Join(", ", protocol.Dictionary.Select(v => EventDescriber.Plain(v.Meaning.Length > 0
             ? $"{v.Name} ({v.Meaning})" : v.Name)).Concat(protocol.Inputs.Bags is null ? [] : ["features from slides"])));
+        if (protocol.Plan.CoversAll)
+            return [.. lines, .. DescribeGuarantee(protocol, new SiteId(site), review, metrics)];
         if (protocol.IsEvaluation)
         {
             Line("trains", $"nothing: it tests the finished model {Readable.Hash(protocol.Start!.Model)}, which the site checks");
@@ -99,8 +101,7 @@ internal static class StudySummary
         {
             Line("sees it", Disclosure.DescribeAt(protocol, new SiteId(site)));
         }
-        var unmasked = AuditTexts.DescribeUnmasked(protocol);
-        Line("", $"all members see, {char.ToLowerInvariant(unmasked[0])}{unmasked[1..]}");
+        Line("", DescribeUnmasked(protocol));
         IEnumerable<string?> ofTraining = review.MaxPatients == 0 ? [] : [AuditTexts.DescribeRebuilt(protocol, review.Leak),
             .. AuditTexts.DescribeMembership(protocol, review.Membership, isOneHospital: true),
             AuditTexts.DescribeOutcomes(review.Membership)];
@@ -126,9 +127,12 @@ internal static class StudySummary
         if (protocol.Split is CrossValidation { TestSet: true } && review.MaxPatients > 0)
         {
             // All patients are tested: those who train in their folds, and the others by the released model.
-            return $"{CountPatients(protocol, review)}: {Number(review.MaxPatients)} for training and cross-validation, and "
+            var use = protocol.Plan.CoversAll ? "training" : "training and cross-validation";
+            return $"{CountPatients(protocol, review)}: {Number(review.MaxPatients)} for {use}, and "
                 + $"{Number(most - review.MaxPatients)} in the test set";
         }
+        if (protocol.Plan.CoversAll && review.MaxPatients > 0)
+            return $"{Counted(review.MaxPatients, "patient")}: all for training, and each is tested without her own outcome";
         var isDrawnAgain = review.Patients.Length > 1 && protocol.Split is SeededSplit { Seed: null } or FoldSplit;
         var training = review.MaxPatients == 0 ? "" : $"{CountPatients(protocol, review)}: "
             + $"{Range(review.MinPatients, review.MaxPatients)} for training and ";
@@ -141,6 +145,40 @@ internal static class StudySummary
 
         static string Range(long least, long most) =>
             least == most ? Counted(most, "patient") : $"{Number(least)} to {Number(most)} patients";
+    }
+
+    /// <summary>Says what leaves, who sees it and which risks remain, where a guarantee covers all of it.</summary>
+    private static IEnumerable<(string What, string Words)> DescribeGuarantee(StudyProtocol protocol, SiteId site, StudyReview review,
+        ImmutableArray<string> metrics)
+    {
+        var forReport = metrics.Contains(SiteMetrics.Analyses)
+            ? $"sums for the model's accuracy, with the noise of the guarantee ({SiteMetrics.Analyses})"
+            : $"for the model's accuracy only noise, because '{SiteMetrics.Analyses}' is not approved";
+        if (protocol.MainSites.Contains(site))
+        {
+            yield return ("leaves", $"sums for one regression in {PrivateRegression.Rounds} rounds, with the noise of the guarantee; "
+                + $"{Readable.Bytes(RunLength.BytesOfSite(protocol))} in total");
+            yield return ("", forReport);
+            yield return ("", DescribeReportedPatients(protocol, review));
+        }
+        else
+        {
+            yield return ("trains", "nothing: it tests the model that the other hospitals have trained");
+            yield return ("leaves", forReport);
+        }
+
+        if (metrics.Contains(SiteMetrics.TileCounts))
+            yield return ("", $"{SiteMetrics.Describe(SiteMetrics.TileCounts)}, once a steward signs them ({SiteMetrics.TileCounts})");
+        yield return ("sees it", Disclosure.DescribeAt(protocol, site));
+        yield return ("", DescribeUnmasked(protocol));
+        yield return ("risks", $"The study has epsilon {protocol.Plan.Guarantee!.Epsilon}. {Disclosure.DescribeGuarantee(protocol)}");
+        yield return ("", CoveredTexts.Outside);
+    }
+
+    private static string DescribeUnmasked(StudyProtocol protocol)
+    {
+        var seen = AuditTexts.DescribeUnmasked(protocol);
+        return $"all members see, {char.ToLowerInvariant(seen[0])}{seen[1..]}";
     }
 
     /// <summary>Says what a hospital that only tests sends beside its results.</summary>

@@ -10,6 +10,9 @@ public sealed record NoiseForecast(string Strategy, string Metric, int Patients,
     /// <summary>The least by which a useful model exceeds guessing.</summary>
     private const double MinGain = 0.1;
 
+    /// <summary>Gets what <see cref="PrivateAttack"/> found; null if it was not run.</summary>
+    internal MembershipRisk? Attack { get; init; }
+
     /// <summary>Gets whether a value of the metric is hardly better than guessing.</summary>
     public bool IsNearChance(double value) => value < (Metric == MetricNames.R2 ? 0 : 0.5) + MinGain;
 }

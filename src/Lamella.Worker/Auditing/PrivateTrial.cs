@@ -5,6 +5,9 @@ internal static class PrivateTrial
 {
     private const int Draws = 3;
 
+    /// <summary>The attack's time grows with the cube of the patients.</summary>
+    private const int MaxAttacked = 1000;
+
     /// <summary>An epsilon whose noise changes no figure.</summary>
     private const double WithoutNoise = 1e5;
 
@@ -16,7 +19,8 @@ internal static class PrivateTrial
         if (Measure(method.WithEpsilon(WithoutNoise), patients, seed: 0) is not { } exact)
             return unknown;
         var noisy = Enumerable.Range(1, Draws).Select(draw => Measure(method, patients, (ulong)draw));
-        return unknown with { WithoutNoise = exact, WithNoise = [.. noisy.OfType<double>()] };
+        var attack = patients.Count <= MaxAttacked ? new PrivateAttack(method, patients).Measure(seed: 0) : null;
+        return unknown with { WithoutNoise = exact, WithNoise = [.. noisy.OfType<double>()], Attack = attack };
     }
 
     /// <summary>Gets the exact figure of one draw: on the held-out patients if there are any, and else on all.</summary>

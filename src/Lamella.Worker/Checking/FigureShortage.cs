@@ -10,14 +10,10 @@ internal static class FigureShortage
     private const int UsualMargin = 8, NoisyMargin = 25;
 
     /// <summary>Says what some tested patients lack, as in "fewer than 30 patients with the event"; null if they suffice.</summary>
-    public static string? Find(StudyProtocol protocol, IReadOnlyList<CohortPatient> tested, int hospitals)
+    public static string? Find(StudyProtocol protocol, IReadOnlyList<CohortPatient> tested, PatientGroup group)
     {
         var task = protocol.Task;
-        var margin = protocol.Plan.CoversTests || task is SurvivalTask ? NoisyMargin : UsualMargin;
-        // Each of two hospitals adds the full noise, which doubles its variance.
-        if (hospitals == 2 && protocol.Plan.HasFullTally)
-            margin = (int)(Math.Sqrt(2) * margin);
-        var needed = protocol.Reporting.MinimumCell + margin;
+        var needed = CountNeeded(protocol, group);
 
         // A C-index needs no censored patients.
         if (task is SurvivalTask)
@@ -39,19 +35,31 @@ internal static class FigureShortage
 
             var name = group == PatientGroup.TestSet ? "the test set" : "the external validation";
             var tested = ListSummed(protocol, ofGroup);
-            if (tested.Count < Tally.MinGroup)
+            if (tested.Count < Tally.MinGroup && !protocol.Plan.CoversAll)
                 yield return $"The report will have no curves or joint figure for {name}, because its totals would cover "
                     + $"{Readable.Counted(tested.Count, "patient")}; the minimum is {Tally.MinGroup}. Add patients or hospitals to it.";
-            else if (Find(protocol, tested, sites.Length) is { } shortage)
+            else if (Find(protocol, tested, group) is { } shortage)
                 yield return $"The figure for {name} may be withheld, because it has {shortage}. Add patients or hospitals to it.";
         }
+    }
+
+    private static int CountNeeded(StudyProtocol protocol, PatientGroup group)
+    {
+        if (protocol.Plan.Methods is [PrivateRegression method])
+            return method.Tally!.Private!.CountNeeded(group);
+        var margin = protocol.Plan.CoversTests || protocol.Task is SurvivalTask ? NoisyMargin : UsualMargin;
+
+        // Each of two hospitals adds the full noise, which doubles its variance.
+        if (protocol.Plan.HasFullTally && protocol.Plan.Groups.ListSites(group).Length == 2)
+            margin = (int)(Math.Sqrt(2) * margin);
+        return protocol.Reporting.MinimumCell + margin;
     }
 
     /// <summary>Lists the held-out patients who enter the totals. Those of a very small hospital need two others to hide them.</summary>
     private static List<CohortPatient> ListSummed(StudyProtocol protocol, List<Cohort> cohorts)
     {
         var hospitals = cohorts.Select(cohort => cohort.Train.IsEmpty ? cohort.Test : cohort.HeldOut).Where(own => !own.IsEmpty).ToList();
-        if (hospitals.Count < SecureAggregationSpec.UsualMinSites)
+        if (hospitals.Count < SecureAggregationSpec.UsualMinSites && !protocol.Plan.CoversAll)
             hospitals.RemoveAll(own => own.Length < protocol.Reporting.MinimumCell);
         return [.. hospitals.SelectMany(own => own)];
     }

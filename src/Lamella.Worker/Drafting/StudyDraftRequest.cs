@@ -28,4 +28,7 @@ public sealed record StudyDraftRequest(
     public string Sheet { get; init; } = "";
 
     public int? HeaderRow { get; init; }
+
+    /// <inheritdoc cref="DraftOptions.Epsilon"/>
+    internal double? Epsilon { get; init; }
 }

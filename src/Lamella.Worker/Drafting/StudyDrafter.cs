@@ -46,6 +46,7 @@ public static class StudyDrafter
                 BagDimension = bag?.Dimension ?? 0,
                 HasTiles = bag is not null && BagStore.Open(SlideStoreFolder.BagsIn(request.Bags[0])).HasTiles(),
                 Head = request.Head,
+                Epsilon = request.Epsilon,
                 BagContract = FindContract(bag, tables),
                 Extraction = bag?.Contract is { } contract ? StoreExtraction.Find(request.Bags[0], contract) : null,
             });

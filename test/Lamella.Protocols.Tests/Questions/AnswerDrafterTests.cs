@@ -138,6 +138,23 @@ public sealed class AnswerDrafterTests
         Assert.Equal("H&E", draft.Read().Stain);
     }
 
+    [Theory]
+    [InlineData(600, 200, "up to 0.01 of its AUC", null)]
+    [InlineData(100, 200, "up to 0.05 of its AUC", "About 100 patients of the rarer class are too few")]
+    [InlineData(10, 200, "near chance", "About 10 patients of the rarer class are too few")]
+    [InlineData(600, 20, "up to 0.01 of its AUC", "The external validation has about 10")]
+    public void The_cost_of_a_guarantee_follows_from_the_answers(long each, long external, string cost, string? warning)
+    {
+        var asked = Ask(Counts(each), Counts(each), Counts(external));
+        var study = AnswerDrafter.Draft(asked, new DraftChoices { External = ["h2"] }).Read();
+
+        var guarantee = ProtectionForecast.Of(new Feasibility(asked), study)!.Guarantee;
+
+        Assert.Contains(cost, guarantee.Costs);
+        Assert.Equal(warning is null ? 0 : 1, guarantee.Warnings.Length);
+        Assert.All(guarantee.Warnings, found => Assert.StartsWith(warning!, found));
+    }
+
     private static QuestionCounts Counts(long patients) =>
         new([0, 0, 0], [patients / 2, patients / 2], [[0], [0], [0, patients / 2, patients / 2]], Slides);
 

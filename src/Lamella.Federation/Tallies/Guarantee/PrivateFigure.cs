@@ -6,11 +6,14 @@ namespace Lamella.Federation;
 /// </summary>
 internal abstract class PrivateFigure(bool isClinical)
 {
+    public string InfluenceName => Name("influence");
+
+    /// <summary>Gets roughly the figure's noise, times the patients of the rarest outcome, over the noise on the influences.</summary>
+    public abstract double UsualInfluence { get; }
+
     protected string CentreName => Name("centre");
 
     protected string RoughName => Name("rough");
-
-    protected string InfluenceName => Name("influence");
 
     protected string Words => isClinical ? "the accuracy of the clinical data alone" : "the accuracy of the model";
 

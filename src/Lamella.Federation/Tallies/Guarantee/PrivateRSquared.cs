@@ -19,6 +19,8 @@ internal sealed class PrivateRSquared(StudyProtocol model, bool isClinical) : Pr
 
     private readonly Variable outcome = TallyPlan.ScaleOf(model);
 
+    public override double UsualInfluence => MaxInfluence;
+
     public override IEnumerable<ReportSum> Declare(double share)
     {
         yield return new ReportSum(CentreName, Round: 0, Cells: 1, CentrePart * share, Words)

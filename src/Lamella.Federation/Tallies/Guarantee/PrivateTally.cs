@@ -62,6 +62,19 @@ internal sealed class PrivateTally
     /// <summary>Gets the standard deviation of the noise on each of <see cref="ReadOutcomes"/>.</summary>
     public double GetCountNoise(TallyTotals totals, PatientGroup group) => GetNoise(OutcomesName, totals, group);
 
+    /// <summary>Estimates before a study how many patients of the rarest outcome a group needs for the model's figure.</summary>
+    public int CountNeeded(PatientGroup group)
+    {
+        var sites = method.Plan.Groups.ListSites(group).Length;
+        var factor = Math.Sqrt((double)sites / NoiseShares.CountHonest(sites, sites));
+        double GetTotalNoise(string name) => factor * GetNoise(Sums.First(sum => sum.Name == name), group);
+
+        // The noise that a count must stand out from can also lower it.
+        var forCount = method.Model.Reporting.MinimumCell + (3 * GetTotalNoise(OutcomesName));
+        var forFigure = ofModel.UsualInfluence * GetTotalNoise(ofModel.InfluenceName) / OverallConcordance.MaxNoise;
+        return (int)Math.Ceiling(Math.Max(forCount, forFigure));
+    }
+
     private static string PrefixOf(PatientGroup group) => $"{ScopeNames.Of(group)}:";
 
     private Estimate? Read(PrivateFigure? figure, TallyTotals totals, PatientGroup group, double maxNoise)

@@ -7,7 +7,9 @@ internal static class RosterRows
     /// <param name="seed">The seed under which the cohort was read.</param>
     public static IEnumerable<RosterRow> List(Cohort cohort, ulong seed)
     {
-        var folds = cohort.DealFolds?.Invoke(seed) ?? ImmutableDictionary<string, int>.Empty;
+        // A single fold is no cross-validation: its patients all train.
+        var dealt = cohort.TestShare < 1 ? cohort.DealFolds?.Invoke(seed) : null;
+        var folds = dealt ?? ImmutableDictionary<string, int>.Empty;
         var sets = cohort.Patients.ToDictionary(patient => patient.Id, _ => "test");
         foreach (var patient in cohort.Train)
             sets[patient.Id] = cohort.Validation.Contains(patient.Id) ? "validation" : "training";

@@ -21,8 +21,7 @@ internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, StudyRevie
     [
         new("What is asked", DescribeRequest()),
         new("Which data", DescribeData()),
-        new("What leaves", (trains ? "Model updates, and sums, counts" : "Sums, counts")
-            + " and the model's accuracy over groups of patients. Slides, tables and patients' ids stay here."),
+        new("What leaves", $"{DescribeReleases()} Slides, tables and patients' ids stay here."),
         new("Who sees it", DescribeReaders()),
     ];
 
@@ -43,13 +42,20 @@ internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, StudyRevie
         return $"{patients}: {ReportFormat.List(read)}.";
     }
 
+    private string DescribeReleases()
+    {
+        if (plan.CoversAll)
+            return "Only sums and counts over patients, with the noise of a guarantee.";
+        return $"{(trains ? "Model updates, and sums, counts" : "Sums, counts")} and the model's accuracy over groups of patients.";
+    }
+
     private string DescribeReaders() => $"{ReportFormat.Capital(Disclosure.DescribeAt(protocol, site))}. "
-        + $"All members see {(trains && plan.CoversTests ? "the results, with noise" : "this hospital's results")}.";
+        + $"All members see {(plan.WithholdsScores(trains) ? "the results, with noise" : "this hospital's results")}.";
 
     /// <summary>Names the gravest risk that applies: patients' values, then their outcomes, then who took part.</summary>
     public MainRisk FindRisk() => review switch
     {
-        _ when !trains => new(TallyTexts.SummariseRisk(protocol, site)),
+        _ when !trains && !plan.CoversAll => new(TallyTexts.SummariseRisk(protocol, site)),
         { Leak: { Rebuilt: > 0 } leak } => new(
             $"A trial attack computed the data of {leak.Rebuilt:N0} of {leak.Patients:N0} patients from this hospital's updates."
             + (IsHidden ? " Only the sum with other hospitals hides them." : ""), IsGrave: true),

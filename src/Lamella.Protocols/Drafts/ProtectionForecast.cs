@@ -1,0 +1,159 @@
+namespace Lamella.Protocols;
+
+/// <summary>
+/// Says from numbers of patients and inputs what each of a draft's two protections is likely to cost and to reveal
+/// (docs/guides/researcher/protection.md has the measurements).
+/// </summary>
+internal sealed class ProtectionForecast
+{
+    /// <summary>About the highest loss of AUC on real cohorts, over the noise that each patient of the rarest class bears.</summary>
+    private const double LossPerNoise = 0.35;
+
+    /// <summary>The loss from which a draft warns, and that beyond which nothing was measured.</summary>
+    private const double GraveLoss = 0.1, MaxLoss = 0.2;
+
+    /// <summary>The columns per patient from which the trial attack on masked sums recognises some patients, and most.</summary>
+    private const double SomeRecognised = 0.1, MostRecognised = 0.4;
+
+    private readonly StudyProtocol study;
+    private readonly PrivateRegression method;
+    private readonly IReadOnlyDictionary<SiteId, ImmutableArray<long>> outcomes;
+
+    private readonly double loss;
+
+    /// <param name="drafted">A draft with either protection, for which <see cref="GuaranteeSettings.Suits"/> holds.</param>
+    /// <param name="outcomes">Each hospital's patients, in the order of <see cref="StudyQuestion.Outcomes"/>; without a test set.</param>
+    public ProtectionForecast(StudyProtocol drafted, IReadOnlyDictionary<SiteId, ImmutableArray<long>> outcomes)
+    {
+        this.outcomes = outcomes;
+        HasGuarantee = drafted.Plan.CoversAll;
+        study = GuaranteeSettings.Apply(drafted with { Privacy = drafted.Privacy ?? new() { Epsilon = PrivacySpec.UsualEpsilon } });
+        method = (PrivateRegression)study.Plan.Methods[0];
+
+        var sites = study.MainSites.Length;
+        var noise = BoundedSum.GetNoise(method.FitShare, method.Cost) * Math.Sqrt((double)sites / NoiseShares.CountHonest(sites, sites));
+        var columns = InputBlock.List(study).Sum(block => block.Width);
+
+        // A mean over several classes suffers less from the rarest one. A number counts as two equal classes.
+        var weight = CountOutcomes(study.MainSites).Count / 2.0;
+        loss = LossPerNoise * noise * Math.Sqrt(columns) / (weight * Math.Max(1, CountRarest(study.MainSites)));
+    }
+
+    /// <summary>Gets whether the draft has the guarantee, and not masked sums alone.</summary>
+    public bool HasGuarantee { get; }
+
+    public ProtectionChoice Masks => new("Masked sums", DescribeModels(), "The models lose next to nothing.", DescribeLeak(), Warnings: []);
+
+    public ProtectionChoice Guarantee => new(
+        $"A guarantee with epsilon {study.Privacy!.Epsilon}",
+        Gives: "One regression, and its accuracy with an interval. No network, curves, ratios, subgroups or figures of single hospitals.",
+        Costs: DescribeLoss(),
+        Reveals: $"No attacker recognises more than {100 * PrivacyAccountant.GetMembersFound(method.Cost):0} % of the patients, where "
+            + $"guessing finds {100 * PrivacyAccountant.FalseAlarms:0} %, if half of the hospitals are honest. This also covers the "
+            + "report, and limits what is learned about outcomes.",
+        [.. ListWarnings()]);
+
+    private string RarestWords => study.Task switch
+    {
+        SurvivalTask => "patients with the event",
+        RegressionTask => "patients",
+        BinaryTask => "patients of the rarer class",
+        _ => "patients of the rarest class",
+    };
+
+    /// <summary>Gets the forecast for a draft from answers; null for an update, which keeps its protection.</summary>
+    public static ProtectionForecast? Of(Feasibility found, StudyProtocol drafted)
+    {
+        if (found.IsUpdate || !GuaranteeSettings.Suits(drafted))
+            return null;
+        return new ProtectionForecast(drafted, found.Usable.ToDictionary(h => h.Site.Id, h => h.Counts.Outcomes));
+    }
+
+    /// <summary>Describes the draft's protection for a terminal, and the option that gives the other one.</summary>
+    public IEnumerable<string> ListLines()
+    {
+        if (HasGuarantee)
+        {
+            var warnings = Guarantee.Warnings.Select(warning => $"Warning: {warning}");
+            return [$"{Guarantee.Name}: {Guarantee.Gives}", $"  Costs: {Guarantee.Costs}", $"  Reveals: {Guarantee.Reveals}", .. warnings];
+        }
+
+        var offer = Guarantee.Warnings.IsEmpty ? Guarantee.Costs : "These patients may be too few for it.";
+        return [$"Protection: masked sums. {Masks.Reveals}",
+            $"  --epsilon {PrivacySpec.UsualEpsilon} drafts one regression with a guarantee instead. {offer}"];
+    }
+
+    private string DescribeModels()
+    {
+        var models = study.Inputs.Bags is null ? "A regression" : "Regressions and, on tiles, a network";
+        return $"{models}. The report has all analyses, and the figures of single hospitals.";
+    }
+
+    private string DescribeLeak()
+    {
+        const string Start = "There is no guarantee.";
+        if (study.Inputs.Bags is not null)
+        {
+            return $"{Start} In trials with up to 900 patients, a member who held their slides recognised nearly all of them, and read "
+                + "most outcomes.";
+        }
+
+        var columns = CovariateLayout.Columns(study).Length;
+        var patients = Math.Max(1, CountOutcomes(study.MainSites).Sum());
+        var found = ((double)columns / patients) switch
+        {
+            < SomeRecognised => "hardly more of them than by guessing",
+            < MostRecognised => "some of them, and to read some outcomes",
+            _ => "most of them, and to read most outcomes",
+        };
+        return $"{Start} With {Readable.Counted(columns, "column")} and about {Readable.Counted(patients, "patient")}, a member who "
+            + $"holds their data is likely to recognise {found}.";
+    }
+
+    private string DescribeLoss()
+    {
+        var smallAreas = study.Inputs.Bags is null ? "" : " It reads the mean of the tiles, and so misses a signal in a small area.";
+        if (study.Task is RegressionTask)
+            return $"The loss of accuracy was not measured for numeric outcomes; 'study check --data' tries it.{smallAreas}";
+        if (loss > MaxLoss)
+            return $"The noise may leave the model near chance.{smallAreas}";
+
+        var metric = study.Task is SurvivalTask ? "C-index" : "AUC";
+        return $"The regression is likely to lose up to {Math.Ceiling(100 * loss) / 100:0.00} of its {metric}.{smallAreas}";
+    }
+
+    private IEnumerable<string> ListWarnings()
+    {
+        var tally = new PrivateTally(method);
+        var rarest = CountRarest(study.MainSites);
+        var needed = tally.CountNeeded(PatientGroup.Development);
+        var tooFew = $"About {rarest:N0} {RarestWords} are too few for this guarantee";
+        if (rarest < needed)
+            yield return $"{tooFew}. Below about {needed:N0}, the report may withhold the accuracy as mostly noise. Add patients.";
+        else if (loss > GraveLoss)
+            yield return $"{tooFew}, unless the signal is strong. Add patients, or use fewer inputs.";
+
+        if (study.Split.ReadsMarks || !study.Plan.Groups.HeldOut.Contains(PatientGroup.External))
+            yield break;
+        var external = CountRarest(study.Plan.Groups.ListSites(PatientGroup.External));
+        var neededThere = tally.CountNeeded(PatientGroup.External);
+        if (external < neededThere)
+            yield return $"The external validation has about {external:N0} {RarestWords}. Its figure needs about {neededThere:N0}.";
+    }
+
+    private long CountRarest(IEnumerable<SiteId> sites)
+    {
+        var counts = CountOutcomes(sites);
+        return study.Task is SurvivalTask ? counts[1] : counts.Min();
+    }
+
+    /// <summary>Noise can make an answer negative.</summary>
+    private List<long> CountOutcomes(IEnumerable<SiteId> sites)
+    {
+        var answers = sites.Where(outcomes.ContainsKey).Select(site => outcomes[site]).ToList();
+        return [.. outcomes.Values.First().Select((_, outcome) => Math.Max(0, answers.Sum(counts => counts[outcome])))];
+    }
+}
+
+/// <summary>One protection, in sentences for a researcher.</summary>
+internal sealed record ProtectionChoice(string Name, string Gives, string Costs, string Reveals, ImmutableArray<string> Warnings);
