@@ -17,6 +17,8 @@ internal static class UpdateWords
         text += " The difference between their results describes the patients who joined or left.";
         if (protocol.Reporting.MinimumCell > 1)
             text += $" A hospital of both studies that has fewer than {protocol.Reporting.MinimumCell} new patients leaves them out.";
+        if (protocol.NeedsSums && protocol.Inputs.HasNoisySums)
+            return $"{text} A hospital that has released noisy sums to scale these features repeats them.";
         return protocol.NeedsSums ? $"{text} The earlier study's sums scale the inputs." : text;
     }
 }

@@ -50,6 +50,7 @@ public static class PolicyReader
             MaxDropout = updates?["maxDropout"]?.Number,
             MaxRebuiltPatients = (int?)updates?["maxRebuilt"]?.Integer,
             MaxOutcomesRead = (int?)updates?["maxOutcomesRead"]?.Integer,
+            MaxOutcomesRevealed = (int?)updates?["maxOutcomesRevealed"]?.Integer,
             MaxSeeds = (int?)updates?["maxSeeds"]?.Integer,
             MaxParameters = updates?["maximumParameters"]?.Integer ?? defaults.MaxParameters,
             MaxUpdateBytes = updates?["roundBytes"]?.Integer ?? defaults.MaxUpdateBytes,

@@ -16,7 +16,8 @@ public sealed class RecordedTextTests
             {
                 Policy = DossierExample.Policy with { Metrics = SiteMetrics.AskedBy(protocol) },
                 Leak = AuditTexts.DescribeRebuilt(protocol, new UpdateLeak(0, 70)),
-                Membership = !MeasuresRisk(protocol) ? null : new MembershipRisk(70, 35, 12) { Outcomes = new OutcomeRisk(90, 60) },
+                Membership = protocol.Privacy is not null ? null
+                : new MembershipRisk(70, 35, protocol.Plan.HasRegression ? 12 : null) { WorstOutcomes = new OutcomeRisk(90, 60) },
                 History = new DossierHistory(2, ["earlier"], 1, ["south"]),
             },
         });
@@ -58,8 +59,6 @@ public sealed class RecordedTextTests
         JsonValueKind.Object => node.EnumerateObject().SelectMany(key => Flatten($"{key.Name}.", key.Value)),
         _ => [$"{path} {node}"],
     };
-
-    private static bool MeasuresRisk(StudyProtocol protocol) => protocol.Privacy is null && protocol.Strategies.Any(s => s is LbfgsSpec);
 
     private static bool IsValue(JsonProperty key) => key.Value.ValueKind is not (JsonValueKind.Array or JsonValueKind.Object);
 }

@@ -26,7 +26,7 @@ inputs:
   bags:
     dimension: 64             # the built-in encoder
     contractSha256: 9d131a86f7ee48e4694f4f973267f26c917bffde23625eba3e9ea4ef97728a0f   # tiles of 112 px at 1 um/px
-    standardise: reusable     # sites send one set of sums, which also serves later studies
+    standardise: noisy        # sites send one set of sums with noise, which also serves later studies
   standardise: declared
 split: {kind: cross-validation, folds: 5}   # every patient trains and is tested
 models:

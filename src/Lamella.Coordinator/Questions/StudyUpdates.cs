@@ -45,6 +45,7 @@ internal static class StudyUpdates
             Title = asked.Question.Title,
             Sites = ChooseSites(asked.Question, declined, choices),
             Updates = asked.Question.Updates,
+            Inputs = AddNoiseToSums(earlier.Inputs),
         };
         copy = FitToSites(copy);
         var text = ProtocolYaml.Write(copy, copy.Seeds);
@@ -54,6 +55,14 @@ internal static class StudyUpdates
         notes.AddRange(ListWarnings(earlier, protocol, asked));
         notes.AddRange(DraftSizes.ListObjections(protocol));
         return new AnsweredDraft(text, [.. notes]);
+    }
+
+    /// <summary>A hospital that joins, or whose earlier sums do not serve, would otherwise release exact ones.</summary>
+    private static InputSpec AddNoiseToSums(InputSpec inputs)
+    {
+        if (inputs.Bags is not { Standardise: Standardisation.Reusable } bags)
+            return inputs;
+        return inputs with { Bags = bags with { Standardise = Standardisation.Noisy } };
     }
 
     private static void RequireSameModels(DraftChoices choices)

@@ -62,39 +62,41 @@ public static class AuditTexts
         const string Assume = "Assume that whoever holds patients' data can tell who took part.";
         return risk switch
         {
-            null when protocol.Plan.HasRegression => ["Whoever holds patients' data may be able to tell who took part. A training "
+            null => ["Whoever holds patients' data may be able to tell who took part. A training "
                 + "hospital measures this on its own patients (site check)."],
-            null => [$"Lamella measures who can be recognised only for regressions (lbfgs). {Assume}"],
-            { FromSums: { } sums, FromModel: { } model } => DescribeMeasured(protocol, risk.Patients, sums, model, isOneHospital),
+            { FromSums: { } sums } => DescribeMeasured(protocol, risk.Patients, sums, risk.FromModel, isOneHospital),
             _ => [$"{risk.Patients} training patients are too few to measure who can be recognised; that needs "
                 + $"{MembershipRisk.MinPatients}. {Assume}"],
         };
     }
 
-    /// <summary>Says in one sentence whether outcomes can be read from the sums; null if that was not measured.</summary>
-    public static string? DescribeOutcomes(MembershipRisk? risk) => risk?.Outcomes is not { } read ? null
+    /// <summary>Says whether outcomes can be read from the sums of any model; null if that was not measured.</summary>
+    public static string? DescribeOutcomes(MembershipRisk? risk) => risk?.WorstOutcomes is not { } read ? null
         : (IsRevealing(read) ? "The sums reveal outcomes: in" : "In")
             + $" a trial, an attacker who holds a patient's predictors read the outcome from the sums for {read.OfMembers} % of "
-            + $"the training patients, and guessed it for {read.OfOthers} % of patients who did not take part.";
+            + $"the training patients, and guessed it for {read.OfOthers} % of patients who did not take part. That is "
+            + $"{read.GetRevealed()} in 100 beyond ordinary prediction, for the model that reveals most.";
 
     /// <summary>Gets whether the sums count as revealing outcomes.</summary>
-    internal static bool IsRevealing(OutcomeRisk read) => read.OfMembers - read.OfOthers >= HighGain;
+    internal static bool IsRevealing(OutcomeRisk read) => read.GetRevealed() >= HighGain;
 
     /// <summary>Gets whether neither the coordinator nor a single other hospital can read a hospital's updates.</summary>
     internal static bool IsHiddenFromAll(StudyProtocol protocol) => protocol.Plan.Sum.MinSites >= SecureAggregationSpec.UsualMinSites;
 
-    private static IEnumerable<string> DescribeMeasured(StudyProtocol protocol, int patients, int sums, int model, bool isOneHospital)
+    private static IEnumerable<string> DescribeMeasured(StudyProtocol protocol, int patients, int sums, int? model, bool isOneHospital)
     {
         var alarms = $"{100 * PrivacyAccountant.FalseAlarms:0} %";
-        yield return $"In a trial, an attacker who holds patients' data recognised {sums} % of the training patients from the sums, and "
-            + $"{model} % from the final model, at {alarms} false alarms (outsiders taken for them). Guessing finds {alarms}.";
-        yield return !isOneHospital || protocol.MainSites.Length == 1
+        var final = protocol.Plan.HasNetwork ? "regression" : "model";
+        var fromModel = model is null ? "" : $"and {model} % from the final {final}, ";
+        yield return $"In a trial, an attacker who holds patients' data recognised {sums} % of the training patients from the sums, "
+            + $"{fromModel}at {alarms} false alarms (outsiders taken for them). Guessing finds {alarms}.";
+        yield return !isOneHospital || protocol.MainSites.Length == 1 || model is null
             ? $"Measured on {patients:N0} patients; a better attack may find more."
             : $"Measured on this hospital's {patients:N0} patients alone. For this attack "
                 + (IsHiddenFromAll(protocol) ? "each figure is" : "the figure of the model is")
                 + " an upper estimate, since other hospitals' patients hide yours; a better attack may find more.";
         if (protocol.Plan.HasNetwork)
-            yield return "Only the regressions were measured; the other models may reveal more.";
+            yield return "A network is tried only in its first rounds, on a sample of these patients. Its whole training can differ.";
         if (sums >= High)
             yield return "That is high. To lower it, the researcher can use fewer columns"
                 + (protocol.Split is CrossValidation ? ", fewer seeds" : "")

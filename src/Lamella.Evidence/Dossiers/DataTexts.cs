@@ -60,10 +60,19 @@ internal static class DataTexts
 
     private static string Masked(StudyProtocol protocol) => protocol.Plan.Sum.IsMasked ? ", masked but without noise" : "";
 
-    private static string DescribeSums(StudyProtocol protocol, BagInput bags) => bags.Standardise != Standardisation.Reusable
-        ? $"Of their features, {SumsLeave}{Masked(protocol)}"
-        : $"Of each patient's mean, spread and three quartiles of every feature, {SumsLeave}{Masked(protocol)}. They are computed once: "
-            + "later studies that the hospital approves get the same sums, also after a patient has withdrawn consent";
+    private static string DescribeSums(StudyProtocol protocol, BagInput bags)
+    {
+        const string Statistics = $"Of each patient's mean, spread and three quartiles of every feature, {SumsLeave}";
+        const string Repeated = "later studies that the hospital approves get the same sums, also after a patient has withdrawn consent";
+        return bags.Standardise switch
+        {
+            Standardisation.Noisy => $"{Statistics}. Extreme values are clipped, and the sums have noise, without a guarantee. A hospital "
+                + $"with fewer than {NoisySums.MinPatients} patients sends zeros. They are computed once for each extraction contract: "
+                + Repeated,
+            Standardisation.Reusable => $"{Statistics}{Masked(protocol)}. They are computed once: {Repeated}",
+            _ => $"Of their features, {SumsLeave}{Masked(protocol)}",
+        };
+    }
 
     private static string MeaningOf(Variable variable)
     {

@@ -24,6 +24,7 @@ internal static class PolicyTerms
         new("updates.maxDropout", policy.MaxDropout is { } dropout ? $"{dropout:0.##} at most" : "any"),
         new("updates.maxRebuilt", policy.MaxRebuiltPatients is { } rebuilt ? $"{Number(rebuilt)} patients at most" : "any"),
         new("updates.maxOutcomesRead", policy.MaxOutcomesRead is { } read ? $"{read} % at most" : "any"),
+        new("updates.maxOutcomesRevealed", policy.MaxOutcomesRevealed is { } revealed ? $"{revealed} percentage points at most" : "any"),
         new("updates.maxSeeds", policy.MaxSeeds is { } seeds ? $"{Number(seeds)} at most" : "any"),
         new("updates.maximumParameters", $"{Number(policy.MaxParameters)} at most"),
         new("updates.roundBytes", $"{Number(policy.MaxUpdateBytes)} at most"),

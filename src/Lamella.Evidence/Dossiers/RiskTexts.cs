@@ -61,7 +61,7 @@ internal static class RiskTexts
     public static string DescribeOutcomes(DossierSubject subject) => subject.Protocol.Plan.Guarantee is not null
         ? "The noise bounds this too, as it does every change of one patient's record."
         : AuditTexts.DescribeOutcomes(subject.Hospital?.Membership) ?? "Whoever holds a patient's predictors may be able to read the "
-            + "outcome from the sums. For regressions, each training hospital measures this before it approves.";
+            + "outcome from the sums. Each training hospital measures this before it approves.";
 
     /// <summary>Says what hides the patients of a small hospital, where the policy counts those in the sum or is unknown.</summary>
     public static DossierLine[] OfSmallHospitals(DossierSubject subject) =>
@@ -119,7 +119,7 @@ internal static class RiskTexts
             + "those of the rest; if all others cooperate, they read it."),
         new("Sums with and without a hospital reveal its totals", "This is possible when a hospital drops out, which the coordinator can "
             + "feign, or across studies. The totals are approximate where there is noise"
-            + $"{(protocol.NeedsSums ? "; sums that scale inputs are exact" : "")}. One approval "
+            + $"{(protocol.NeedsSums && protocol.Inputs.HasExactSums ? "; sums that scale inputs are exact" : "")}. One approval "
             + $"covers {protocol.Plan.Sum.Attempts} attempts, of which one may have fewer hospitals."),
         new("Accuracy figures are not masked", "Each hospital's figures on the model's accuracy leave under its name, without noise. "
             + "Figures from before and after a withdrawal of consent can reveal that patient's outcome."),

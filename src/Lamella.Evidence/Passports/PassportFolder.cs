@@ -208,9 +208,17 @@ public sealed class PassportFolder
         return manifest;
     }
 
-    private static string DescribeScale(StudyProtocol protocol) => PublishedScale.IsHidden(protocol)
-        ? "The means and deviations that scale the inputs carry noise, and the weights make up for it. They do not describe the patients."
-        : "This model needs the means and deviations of its study almost exactly. Whoever holds the data may recognise patients by them.";
+    private static string DescribeScale(StudyProtocol protocol)
+    {
+        if (PublishedScale.IsHidden(protocol))
+            return "The means and deviations that scale the inputs carry noise, and the weights make up for it. They do not describe the "
+                + "patients.";
+        if (!protocol.Inputs.HasExactSums)
+            return "The means and deviations that scale the inputs carry little more than the hospitals' own noise. Whoever holds the "
+                + "data may recognise some patients by them.";
+        return "This model needs the means and deviations of its study almost exactly. Whoever holds the data may recognise patients by "
+            + "them.";
+    }
 
     private static void WriteOnnx(Stream to, StudyProtocol protocol, Stream weights, ColumnSums? totals) => OnnxModel.Write(to, protocol,
         Safetensors.Read(weights, UpdateLayout.ShapeOf(protocol).Finished, "The model"), InputScales.FromTotals(protocol, totals));

@@ -9,10 +9,10 @@ public static class ResultsModels
     public static string FileOf(string results, string arm, string? strategy, ulong seed) =>
         Path.Combine(results, FolderName, Path.ChangeExtension(PredictionsCsv.FileName(arm, strategy, seed), ".safetensors"));
 
-    /// <summary>Gets the path of the exact sums that scale the inputs of the models beside it, whether or not it exists.</summary>
+    /// <summary>Gets the path of the sums that scale the inputs of the models beside it, whether or not it exists.</summary>
     internal static string ScalingOf(string results) => Path.Combine(results, FolderName, StartSpec.ScalingName);
 
-    /// <summary>Reads the exact sums that scale the inputs of all hospitals, under every seed.</summary>
+    /// <summary>Reads the sums that scale the inputs of all hospitals, under every seed.</summary>
     /// <returns>Null if the study has no such sums, or the folder does not contain them.</returns>
     /// <exception cref="LamellaException">The file is damaged.</exception>
     public static ColumnSums? ReadTotals(string results, StudyProtocol protocol)

@@ -71,4 +71,7 @@ public static class Purposes
 
     /// <summary>Noise on the scale of a passport's inputs.</summary>
     internal const string PublishedScale = "published-scale";
+
+    /// <summary>Noise on a hospital's sums for scaling.</summary>
+    internal const string ScaleNoise = "scale-noise";
 }

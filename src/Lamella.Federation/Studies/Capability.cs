@@ -16,7 +16,7 @@ public sealed record Capability(string Key, string What, string? Remedy)
         (p => p.Inputs.IsHarmonised, new("standardise: harmonised", "inputs that are harmonised by sums of each outcome's patients",
             "Scale inputs with 'standardise: site' instead.")),
         (HasSeveralSums, new("standardise: federated", "models that need different sums over the same patients",
-            "Scale bags with 'standardise: reusable', and clinical variables with 'standardise: declared'.")),
+            "Scale bags with 'standardise: noisy', and clinical variables with 'standardise: declared'.")),
         (p => p.Plan.Methods.Any(m => m.Custom is not null), new("kind: custom", "a strategy whose code a program brings",
             "Choose one of the strategies of docs/reference/study-protocol.md: no code travels to hospitals.")),
         (p => p.Baselines.Ensemble, new("baselines.ensemble", "an ensemble of the hospitals' own models", null)),

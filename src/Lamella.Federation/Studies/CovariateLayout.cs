@@ -36,8 +36,9 @@ public static class CovariateLayout
             return Numbers(protocol);
         var numbers = protocol.Inputs.Standardise == Standardisation.Federated ? Numbers(protocol) : [];
         var statistics = (bags.SummedPool ?? []).SelectMany(s => Enumerable.Range(1, BagInput.RowsOf(s)).Select(row => $", {s} {row}"));
-        return [.. numbers, .. statistics.DefaultIfEmpty("").SelectMany(
-            statistic => Enumerable.Range(0, bags.Dimension).Select(i => $"{TilePrefix}{i}{statistic}"))];
+        var features = statistics.DefaultIfEmpty("").SelectMany(
+            statistic => Enumerable.Range(0, bags.Dimension).Select(i => $"{TilePrefix}{i}{statistic}"));
+        return protocol.Inputs.HasNoisySums ? [.. numbers, .. features, NoisySums.SizeColumn] : [.. numbers, .. features];
     }
 
     /// <summary>Gets whether a model's weights of clinical columns start at 0, so that one that is not trained has no effect.</summary>

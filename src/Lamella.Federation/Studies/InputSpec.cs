@@ -29,6 +29,12 @@ public enum Standardisation
     /// (<see cref="ReusableSums"/>).
     /// </summary>
     Reusable,
+
+    /// <summary>
+    /// Only for bags: like <see cref="Reusable"/>, with bounded values and noise (<see cref="NoisySums"/>). A site releases one set for
+    /// each extraction contract.
+    /// </summary>
+    Noisy,
 }
 
 /// <summary>How clinical covariates and bag are combined.</summary>
@@ -93,7 +99,7 @@ public sealed record BagInput
     public int MaxTiles { get; init; }
 
     /// <summary>
-    /// Gets how each column of tiles, or of what describes them, is standardised: site, federated or harmonised; null: not at all.
+    /// Gets how each column of tiles, or of what describes them, is standardised; null: not at all.
     /// </summary>
     public Standardisation? Standardise { get; init; }
 
@@ -122,14 +128,16 @@ public sealed record BagInput
 
     /// <summary>Gets whether the bags are scaled by sums that sites release.</summary>
     [JsonIgnore]
-    public bool UsesSums => Standardise is Standardisation.Federated or Standardisation.Reusable;
+    public bool UsesSums => Standardise is Standardisation.Federated or Standardisation.Reusable or Standardisation.Noisy;
+
+    /// <summary>Gets whether one set of sums scales every model.</summary>
+    private bool HasOneSet => Standardise is Standardisation.Reusable or Standardisation.Noisy;
 
     /// <summary>Gets the bags as they are summed.</summary>
-    public BagInput AsSummed() => Standardise == Standardisation.Reusable ? this with { Pool = ReusableSums.Pool } : this;
+    public BagInput AsSummed() => HasOneSet ? this with { Pool = ReusableSums.Pool } : this;
 
     /// <summary>Gets the scale of the model's columns from the bags' sums over all sites.</summary>
-    public Standardiser GetScale(ColumnSums totals) =>
-        Standardiser.FromSums([Standardise == Standardisation.Reusable ? ReusableSums.Select(totals, this) : totals]);
+    public Standardiser GetScale(ColumnSums totals) => Standardiser.FromSums([HasOneSet ? ReusableSums.Select(totals, this) : totals]);
 
     /// <summary>Gets the value of each feature above which tiles are counted for shares: its mean over training patients.</summary>
     /// <param name="scale">The scale from sums.</param>
@@ -191,6 +199,12 @@ public sealed record InputSpec
     /// <summary>Gets whether a run starts with a round of sums over all sites, which scale the inputs.</summary>
     [JsonIgnore]
     public bool UsesSums => Standardise == Standardisation.Federated || Bags is { UsesSums: true };
+
+    /// <summary>Gets whether the sums of the bags have noise.</summary>
+    internal bool HasNoisySums => Bags?.Standardise == Standardisation.Noisy;
+
+    /// <summary>Gets whether any of the sums are exact.</summary>
+    internal bool HasExactSums => Standardise == Standardisation.Federated || (UsesSums && !HasNoisySums);
 
     /// <summary>Gets whether inputs are harmonised between sites.</summary>
     [JsonIgnore]

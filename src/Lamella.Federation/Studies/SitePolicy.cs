@@ -57,8 +57,11 @@ public sealed record SitePolicy
     /// </summary>
     public int? MaxRebuiltPatients { get; init; }
 
-    /// <summary>Gets the highest percentage of training patients whose outcome the hospital's trial attack may read; null: any.</summary>
+    /// <summary>Gets the highest percentage of training patients whose outcome may be read from a regression; null: any.</summary>
     public int? MaxOutcomesRead { get; init; }
+
+    /// <summary>Gets how many percentage points more outcomes of members than of others may be read from any model; null: any.</summary>
+    public int? MaxOutcomesRevealed { get; init; }
 
     /// <summary>Gets the maximum number of seeds of a study, because each trains on other patients; null: any.</summary>
     public int? MaxSeeds { get; init; }

@@ -195,6 +195,34 @@ public sealed class LocalTrainer : IDisposable
         return sum;
     }
 
+    /// <summary>Computes the gradient of each raw output of each patient, without dropout [patients x outputs][places].</summary>
+    /// <param name="places">The weights whose slopes are wanted.</param>
+    internal double[][] GetOutputGradients(ReadOnlySpan<float> weights, IReadOnlyList<Example> examples, int[] places, DrawSource draws)
+    {
+        Load(weights);
+        var tiles = training.TilesPerStep is { } most ? new TileDraws(draws.KeyOf(0, Purposes.StepTiles), most) : null;
+        using var inputs = new ExampleTensors(examples, [.. Enumerable.Range(0, examples.Count)], 1, shape, bags, options.ReadAhead, tiles);
+        tiles?.Begin(0);
+        var gradients = new List<double[]>();
+        for (var patient = 0; patient < examples.Count; patient++)
+        {
+            using var scope = NewDisposeScope();
+            var input = inputs.UsesBags ? inputs.NextBag(default) : inputs.Vectors([patient]);
+            var outputs = network.Forward(input, inputs.Covariates([patient]), ForwardPass.Prediction);
+            for (var output = 0; output < shape.Outputs; output++)
+            {
+                parameters.ClearGradients();
+                outputs[0, output].backward(retain_graph: true);
+                parameters.CollectGradients();
+                gradients.Add(Array.ConvertAll(places, place => (double)parameters.Gradients[place]));
+            }
+
+            inputs.Release();
+        }
+
+        return [.. gradients];
+    }
+
     public void Dispose()
     {
         parameters.Dispose();

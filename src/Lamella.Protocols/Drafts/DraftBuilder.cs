@@ -85,7 +85,7 @@ internal sealed class DraftBuilder(DraftBasis basis, DraftOptions options)
         return new BagInput
         {
             Dimension = options.BagDimension,
-            Standardise = Standardisation.Reusable,
+            Standardise = Standardisation.Noisy,
             ContractSha256 = options.BagContract ?? "",
             Extraction = options.Extraction,
         };

@@ -60,6 +60,9 @@ internal static class PolicySchema
         new("maxOutcomesRead", new IntegerSchema(1, 100),
             "The maximum percentage of training patients whose outcome the trial attack may read from a regression's sums. Guessing "
                 + "reaches 50 % or more."),
+        new("maxOutcomesRevealed", new IntegerSchema(0, 100),
+            "The most that the trial attack may read beyond ordinary prediction, from any model of a study: the percentage of right "
+                + "outcomes among training patients, minus that among others."),
         new("maxSeeds", Count(10_000), "The maximum number of seeds. Each seed trains on other patients."),
         new("maximumParameters", Count(10_000_000_000), "The maximum number of parameters of all models of a study. Default: 10,000,000."),
         new("roundBytes", Count(MaxBytes), "The maximum size of one update in bytes. Default: 100,000,000."),

@@ -34,7 +34,7 @@ internal static class StartingPolicy
           maxWidth: 0               # units of a hidden layer with clinical values as input; a unit can reveal one patient's row
           maxDropout: 0.25          # maximum dropout of a model with such a layer
           maxRebuilt: 0             # patients whose row a simulated attack may reconstruct; it runs before each approval
-          # maxOutcomesRead: 80     # percent of patients whose outcome that attack may read; regressions on slides rarely stay below it
+          # maxOutcomesRevealed: 20 # outcomes in 100 that it may read beyond prediction; on slides, this usually needs a guarantee
           maxSeeds: 20              # maximum number of seeds; each trains on other patients
           maximumParameters: 10000000
           roundBytes: 100000000

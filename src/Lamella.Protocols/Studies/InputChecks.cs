@@ -48,8 +48,9 @@ internal static class InputChecks
 
         Harmonised(root, inputs, faults);
         CheckExtraction(inputs["bags"], faults);
-        if (inputs["bags"]?["standardise"]?.Text == "reusable" && inputs["bags"]!["pool"] is { } summed && summed.Texts.Contains("max"))
-            faults.Add(summed, "inputs.bags.pool", "Reusable sums give no scale for 'max'.",
+        if (inputs["bags"]?["standardise"]?.Text is "reusable" or "noisy"
+            && inputs["bags"]!["pool"] is { } summed && summed.Texts.Contains("max"))
+            faults.Add(summed, "inputs.bags.pool", "Noisy and reusable sums give no scale for 'max'.",
                 "Allowed: without max, or inputs.bags.standardise: site.");
         if (inputs["bags"]?["pool"] is { } pool && pool.Texts.Contains("share")
             && (inputs["bags"]!["standardise"] is null || !pool.Texts.Contains("mean")))
@@ -85,7 +86,7 @@ internal static class InputChecks
             if (root["task"]?["kind"]?.Text is "survival" or "regression")
                 faults.Add(harmonised, path, "The outcome's effect is set aside class by class, and this task has none.",
                     "Allowed: site, or a binary or multiclass task.");
-            if (other?["standardise"]?.Text is "federated" or "reusable")
+            if (other?["standardise"]?.Text is "federated" or "reusable" or "noisy")
                 faults.Add(harmonised, path, "Clinical variables and bags cannot be scaled one harmonised, the other federated.",
                     "Allowed: harmonised for both, or site beside it.");
         }

@@ -59,7 +59,7 @@ internal static class StartChecks
         if ((root["sites"]?.Elements ?? []).Find(s => s["role"]?.Text != "external") is { } site)
             faults.Add(site, "sites", "Nothing is trained, so no site trains.", "Allowed with training.rounds: 0: role: external.");
         string?[] scales = [root["inputs"]?["standardise"]?.Text, root["inputs"]?["bags"]?["standardise"]?.Text];
-        if (scales.Any(s => s is "federated" or "reusable") && start["scaling"] is null)
+        if (scales.Any(s => s is "federated" or "reusable" or "noisy") && start["scaling"] is null)
             faults.Add(start, "start.scaling", "The model's inputs are scaled by sums of its training patients, which are not given.",
                 "Allowed: the SHA-256 of scaling.json in the model's folder.");
         if (scales.Contains("harmonised"))

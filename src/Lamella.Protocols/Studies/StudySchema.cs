@@ -159,9 +159,10 @@ internal static class StudySchema
             "The hash of the extraction contract that all bags must have. Default: that of 'extraction', or else of the first site."),
         ExtractionSchema.Key,
         new("maxTiles", CountOrZero(1_000_000), "At most this many tiles of a patient, by a seeded draw; 0: all."),
-        new("standardise", new ChoiceSchema("site", "federated", "harmonised", "reusable"), "How features are scaled. With reusable, each "
-            + "hospital releases one set of sums, which serves all models and later studies. The other values work as in "
-            + "inputs.standardise. By default, features are not scaled."),
+        new("standardise", new ChoiceSchema("site", "federated", "harmonised", "reusable", "noisy"),
+            "How features are scaled. With noisy, each hospital releases one set of sums with noise for each extraction contract, which "
+            + "serves all models and later studies. With reusable, the sums are exact, and leave only once for the same patients. The "
+            + "other values work as in inputs.standardise. By default, features are not scaled."),
         PoolField());
 
     private static Field PoolField() =>

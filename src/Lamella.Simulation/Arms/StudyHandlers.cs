@@ -30,7 +30,10 @@ internal sealed class StudyHandlers(Study study, ModelShape shape, IReadOnlyDict
     {
         var own = SiteOf(run, site);
         return new SummedPatients(study.Sites[site].Map, [.. own.Cohort.Summed.Select(p => PatientPseudonym.Of(nameKey, p.Id))],
-            own.Data.ReportedCounts.Train);
+            own.Data.ReportedCounts.Train)
+        {
+            Contract = data[run.Seed].Features?.Hash(),
+        };
     }
 
     public async Task<ImmutableArray<SiteScore>> ScoreAsync(SiteId site, ScoreOrder order, CancellationToken cancellation)

@@ -21,7 +21,8 @@ public sealed record PolicyFindings(IReadOnlyList<PolicyObjection> Refusals, boo
                 ? [new PolicyObjection(few, "Add patients, or a larger hospital.")] : Array.Empty<PolicyObjection>(),
             .. from site in sites.OrderByDescending(s => s.MinTrained)
                from objection in PolicyLimits.OfHospital(policy, protocol, site.Site.Id, site.MinTrained, site.Leak?.Rebuilt)
-                   .Concat(PolicyLimits.OfAudit(policy, policy.MaxOutcomesRead is null || site.Source is not { } source ? null
+                   .Concat(PolicyLimits.OfAudit(policy,
+                       (policy.MaxOutcomesRead ?? policy.MaxOutcomesRevealed) is null || site.Source is not { } source ? null
                        : PrivacyAudit.MeasureMembership(protocol, [(site.Site, source)])))
                select objection with { Reason = $"{site.Site.Id}: {objection.Reason}" },
         ];

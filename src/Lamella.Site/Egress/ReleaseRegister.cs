@@ -6,6 +6,7 @@ namespace Lamella.Site;
 /// exclusions; other questions about these patients are rejected. Metrics of a model are released once per study
 /// (<c>studies/PROTOCOLHASH.told</c>), and so are counts of the tiles that decide its results (<c>studies/PROTOCOLHASH.tiles</c>). Counts
 /// for another study are rejected if they are about any of the same patients: the difference could tell what one's tissue shows.
+/// Sums with noise are stored for each extraction contract, and repeated, so that their noise cannot be averaged away.
 /// </summary>
 public sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
 {
@@ -19,7 +20,7 @@ public sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
     }
 
     /// <summary>Gets whether the hospital has released any sums.</summary>
-    internal bool HasSums => !Read().Sums.IsEmpty;
+    internal bool HasSums => Read() is not { Sums.IsEmpty: true, Scales.IsEmpty: true };
 
     /// <summary>Gets whether the hospital has released any counts of tissue.</summary>
     internal bool HasTissue => !Read().Tissues.IsEmpty;
@@ -39,7 +40,7 @@ public sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
         }
     }
 
-    /// <summary>Gets the released sums for the same question; null when none of these patients were summed before.</summary>
+    /// <summary>Gets the released exact sums for the same question; null when none of these patients were summed before.</summary>
     /// <param name="map">The map of the cohort that is asked, with those who are left out.</param>
     /// <param name="patients">Those whose numbers are summed, as <see cref="PatientPseudonym"/> names them under
     /// <see cref="NameKey"/>.</param>
@@ -51,7 +52,7 @@ public sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
             return Ask(Read(), protocol, map, patients).Stored;
     }
 
-    /// <summary>Registers the sums for a study, and gets the sums that may leave.</summary>
+    /// <summary>Registers the exact sums for a study, and gets the sums that may leave.</summary>
     /// <param name="map">The map of the cohort that is asked, with those who are left out.</param>
     /// <param name="patients">Those whose numbers are summed, as <see cref="PatientPseudonym"/> names them under
     /// <see cref="NameKey"/>.</param>
@@ -73,14 +74,39 @@ public sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
         }
     }
 
+    /// <summary>Gets all that a preparation round sends, the exact sums and then those with noise; null if some are still new.</summary>
+    internal ColumnSums? Find(StudyProtocol protocol, SummedPatients summed)
+    {
+        if (!protocol.Inputs.HasNoisySums)
+            return Find(protocol, summed.Map, summed.Patients);
+        lock (writing)
+        {
+            var noisy = FindScale(Read(), summed);
+            if (noisy is null || !protocol.Inputs.HasExactSums)
+                return noisy;
+            return Find(protocol, summed.Map, summed.Patients)?.Append(noisy);
+        }
+    }
+
+    /// <summary>Registers all sums of a preparation round, and gets the sums that may leave.</summary>
+    internal ColumnSums Release(StudyProtocol protocol, SummedPatients summed, ColumnSums sums)
+    {
+        if (!protocol.Inputs.HasNoisySums)
+            return Release(protocol, summed.Map, summed.Patients, sums);
+        if (!protocol.Inputs.HasExactSums)
+            return ReleaseScale(summed, sums);
+        var exact = Release(protocol, summed.Map, summed.Patients, sums);
+        return exact.Append(ReleaseScale(summed, sums.Slice(exact.Count.Length..)));
+    }
+
     /// <summary>Gets whether every column of these sums is registered; other sums may not leave.</summary>
     public bool Contains(ColumnSums sums)
     {
         lock (writing)
         {
-            var released = Read().Sums.SelectMany(r => r.Columns.Values).ToHashSet();
-            return Enumerable.Range(0, sums.Count.Length)
-                .All(i => released.Contains(new ReleasedSum(sums.Count[i], sums.Sum[i], sums.SumOfSquares[i])));
+            var register = Read();
+            var released = register.Sums.SelectMany(r => r.Columns.Values).Concat(register.Scales.SelectMany(r => r.Columns));
+            return released.ToHashSet().IsSupersetOf(Separate(sums));
         }
     }
 
@@ -131,6 +157,32 @@ public sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
     private static ImmutableArray<ImmutableHashSet<string>> SetsOf(IEnumerable<IEnumerable<string>> groups) =>
         [.. groups.Select(group => group.ToImmutableHashSet(StringComparer.Ordinal))];
 
+    private ColumnSums ReleaseScale(SummedPatients summed, ColumnSums sums)
+    {
+        lock (writing)
+        {
+            var register = Read();
+            if (FindScale(register, summed) is { } stored)
+                return stored;
+            var scale = new ReleasedScale(summed.Contract, [.. summed.Patients], [.. Separate(sums)]);
+            records.Replace(folder.Releases, register with { Scales = register.Scales.Add(scale) });
+            return sums;
+        }
+    }
+
+    /// <summary>Finds the noisy sums of the same contract that include any of the patients; of several, those over the most.</summary>
+    private static ColumnSums? FindScale(Register register, SummedPatients summed)
+    {
+        var found = register.Scales.Where(scale => scale.Contract == summed.Contract && Serves(scale)).MaxBy(CountPatients);
+        return found is null ? null : Join([.. found.Columns]);
+
+        // A hospital that was too small has sent only zeros, so it may answer when it has grown.
+        bool Serves(ReleasedScale scale) =>
+            CountPatients(scale) > 0 ? scale.Patients.Overlaps(summed.Patients) : scale.Patients.IsSupersetOf(summed.Patients);
+
+        static long CountPatients(ReleasedScale scale) => scale.Columns.Max(column => column.Count);
+    }
+
     /// <summary>Gets the pseudonyms and columns of a question, and the stored answer.</summary>
     private static (ImmutableHashSet<string> Patients, List<string> Numbers, ColumnSums? Stored) Ask(Register register,
         StudyProtocol protocol, SiteMap map, IEnumerable<string> patients)
@@ -153,8 +205,8 @@ public sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
             ErrorCodes.SumsReleased,
             "This hospital has already released sums over some of these patients, for another set of patients or "
             + "variables. Together with new sums, others could compute single patients' values.",
-            $"Ask the researcher to propose the study with {string.Join(" and ", SettingsWithoutSums(protocol, map, before))}, which needs "
-            + "no new sums.");
+            $"Ask the researcher to propose the study with {string.Join(" and ", SettingsWithoutSums(protocol))}, which needs "
+            + "no new exact sums.");
     }
 
     /// <summary>Finds the sums of the updated study. A grown table can have its slides in another store, so that is ignored.</summary>
@@ -175,21 +227,26 @@ public sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
     }
 
     /// <summary>Gets the settings with which a study runs after earlier releases.</summary>
-    private static IEnumerable<string> SettingsWithoutSums(StudyProtocol protocol, SiteMap map, List<ReleasedSums> before)
+    private static IEnumerable<string> SettingsWithoutSums(StudyProtocol protocol)
     {
         if (protocol.Inputs.Standardise == Standardisation.Federated)
             yield return "'standardise: declared' in inputs (each number needs typical and spread)";
-        if (protocol.Inputs.Bags is not { UsesSums: true } bags)
+        if (protocol.Inputs.Bags is not { UsesSums: true } bags || protocol.Inputs.HasNoisySums)
             yield break;
-        var reusable = ColumnsOf(protocol with { Inputs = new() { Bags = bags with { Standardise = Standardisation.Reusable } } }, map);
-        var canReuse = bags.Pool?.Contains(TileStatistic.Max) is not true && before.Exists(r => reusable.TrueForAll(r.Columns.ContainsKey));
-        yield return $"'standardise: {(canReuse ? "reusable" : "site")}' in inputs.bags";
+        var hasMaximum = bags.Pool?.Contains(TileStatistic.Max) is true;
+        yield return $"'standardise: {(hasMaximum ? "site" : "noisy")}' in inputs.bags";
     }
 
-    /// <summary>Gets the summed columns of a study by the hospital's own names.</summary>
-    private static List<string> ColumnsOf(StudyProtocol protocol, SiteMap map) =>
-        [.. CovariateLayout.Summed(protocol).Select(name => name.StartsWith(CovariateLayout.TilePrefix, StringComparison.Ordinal)
+    /// <summary>Gets the columns of a study's exact sums by the hospital's own names.</summary>
+    private static List<string> ColumnsOf(StudyProtocol protocol, SiteMap map)
+    {
+        var exact = protocol.Inputs.HasNoisySums ? CovariateLayout.Numbers(protocol) : CovariateLayout.Summed(protocol);
+        return [.. exact.Select(name => name.StartsWith(CovariateLayout.TilePrefix, StringComparison.Ordinal)
             ? $"{map.Bags}: {name}" : map.Columns.GetValueOrDefault(name, name))];
+    }
+
+    private static IEnumerable<ReleasedSum> Separate(ColumnSums sums) =>
+        sums.Count.Select((count, i) => new ReleasedSum(count, sums.Sum[i], sums.SumOfSquares[i]));
 
     private static ColumnSums Join(List<ReleasedSum> columns) =>
         new([.. columns.Select(c => c.Count)], [.. columns.Select(c => c.Sum)], [.. columns.Select(c => c.SumOfSquares)]);
@@ -207,7 +264,12 @@ public sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
     {
         /// <summary>Gets the patients of released counts of tissue, for each release and kind of count.</summary>
         public ImmutableArray<ImmutableArray<ImmutableHashSet<string>>> Tissues { get; init; } = [];
+
+        public ImmutableArray<ReleasedScale> Scales { get; init; } = [];
     }
+
+    /// <summary>Contains noisy sums over the bags of one contract.</summary>
+    private sealed record ReleasedScale(string? Contract, ImmutableHashSet<string> Patients, ImmutableArray<ReleasedSum> Columns);
 
     /// <summary>Contains sums over the same patients, by column of the hospital's table.</summary>
     private sealed record ReleasedSums(ImmutableHashSet<string> Patients, ImmutableSortedDictionary<string, ReleasedSum> Columns);

@@ -43,8 +43,10 @@ internal static class WorkerResultValidator
             && cohort.Splits.All(s => s is { Train: >= 0 and <= MaxPatients, Test: >= 0 and <= MaxPatients, Trained: >= 0 }
                 && ArePlaces(s.Trains) && ArePlaces(s.Tests) && ArePlaces(s.Summed))
             && cohort.Roster is null or { Patients.IsDefault: false, Slides.IsDefault: false, Draws.IsDefault: false }
+            && (cohort.Contract is null || IsHash(cohort.Contract))
             && cohort.Leak is null or { Rebuilt: >= 0, Patients: > 0 }
             && cohort.Membership is null or { Patients: >= 0, FromSums: null or (>= 0 and <= 100), FromModel: null or (>= 0 and <= 100) }
+            && cohort.Membership?.WorstOutcomes is null or { OfMembers: >= 0 and <= 100, OfOthers: >= 0 and <= 100 }
             && cohort.Membership?.Outcomes is null or { OfMembers: >= 0 and <= 100, OfOthers: >= 0 and <= 100 };
     }
 

@@ -64,13 +64,13 @@ public sealed class UpdatePipeline(ReleaseRegister releases, IUpdateStore update
     private async Task<UpdateMade> SumAsync(RoundOrder order, StudyProtocol protocol, IOrderWork work,
         Func<ColumnSums, UpdateMade, UpdateMade> save, Action<JobProgress> progress, CancellationToken cancellation)
     {
-        var (map, patients, trained) = await work.DescribeSumsAsync(releases.NameKey, cancellation);
-        return releases.Find(protocol, map, patients) is { } released
-            ? save(released, new UpdateMade("", 0, trained, 0, 0, null, null, 0, work.ReceivedBytes))
+        var summed = await work.DescribeSumsAsync(releases.NameKey, cancellation);
+        return releases.Find(protocol, summed) is { } released
+            ? save(released, new UpdateMade("", 0, summed.Trained, 0, 0, null, null, 0, work.ReceivedBytes))
             : await RunAsync(order, work, Release, progress, cancellation);
 
         UpdateMade Release(UpdateMade report, Stream file) =>
-            save(releases.Release(protocol, map, patients, ColumnSums.Read(file, protocol, "The worker's file")), report);
+            save(releases.Release(protocol, summed, ColumnSums.Read(file, protocol, "The worker's file")), report);
     }
 
     /// <param name="store">Stores the update; returns null if it is invalid.</param>

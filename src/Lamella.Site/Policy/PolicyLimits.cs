@@ -14,10 +14,14 @@ public static class PolicyLimits
         int? rebuilt) =>
         PolicyObjections.OfHospital(policy, protocol, site, patients, rebuilt).Select(o => new PolicyObjection(o.Reason, o.Remedy));
 
-    /// <summary>Gets the objections that follow from a hospital's audit of the study's regressions.</summary>
+    /// <summary>Gets the objections that follow from a hospital's audit of the study's models.</summary>
     /// <param name="risk">What it measured on its own patients; null for nothing.</param>
     public static IEnumerable<PolicyObjection> OfAudit(SitePolicy policy, MembershipRisk? risk)
     {
+        if (risk?.WorstOutcomes is { } worst && worst.GetRevealed() > policy.MaxOutcomesRevealed)
+            yield return new($"updates.maxOutcomesRevealed: an attacker can read the outcomes of {worst.OfMembers} % of the training "
+                + $"patients and of {worst.OfOthers} % of others; the maximum difference is {policy.MaxOutcomesRevealed}",
+                "Set 'privacy={epsilon: 5}'");
         if (risk?.Outcomes is var (read, guessed) && read > policy.MaxOutcomesRead)
             yield return new($"updates.maxOutcomesRead: an attacker can read the outcomes of {read} % of the training patients; the "
                 + $"maximum is {policy.MaxOutcomesRead} %, and guessing reaches {guessed} %",

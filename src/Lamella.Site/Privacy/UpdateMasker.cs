@@ -15,7 +15,7 @@ internal sealed class UpdateMasker(SiteMasks masks, Func<Action<Stream>, string>
     private readonly MaskedLayout layout = MaskedLayout.Of(study.Protocol, order.Run.Strategy)!;
 
     /// <summary>Masks the sums of a preparation round.</summary>
-    public UpdateMade Save(ColumnSums sums, UpdateMade report) => Save(report, writer => writer.Write<double>(MaskedLayout.Encode(sums)));
+    public UpdateMade Save(ColumnSums sums, UpdateMade report) => Save(report, writer => writer.Write<double>(layout.EncodeColumns(sums)));
 
     /// <summary>Masks counts, or an update with its losses, in one pass; returns null if the file has another format.</summary>
     public UpdateMade? Import(UpdateMade report, Stream file)

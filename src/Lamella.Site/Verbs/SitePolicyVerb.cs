@@ -33,6 +33,8 @@ internal static class SitePolicyVerb
             output.WriteLine($"  a study: at least {policy.MinBatchSize ?? 1} patients in a training step; hidden layers with clinical "
                 + $"values as input of at most {Bound(policy.MaxWidth)} units, with dropout of at most {Bound(policy.MaxDropout)}; at most "
                 + $"{Bound(policy.MaxRebuiltPatients)} reconstructed rows and {Bound(policy.MaxSeeds)} seeds");
+            if (policy.MaxOutcomesRevealed is { } revealed)
+                output.WriteLine($"  any model: the trial attack may read at most {revealed} in 100 outcomes beyond ordinary prediction");
             if (policy.MaxOutcomesRead is { } outcomes)
                 output.WriteLine($"  a regression: the trial attack may read the outcomes of at most {outcomes} % of the patients");
             output.WriteLine(policy.MinSites > 1

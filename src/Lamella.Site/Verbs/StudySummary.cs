@@ -70,7 +70,8 @@ internal static class StudySummary
             foreach (var model in protocol.Models ?? [])
                 Line("", EventDescriber.Plain(ModelWords.DescribeRelease(protocol.ForModel(model.Name))));
             if (protocol.NeedsSums)
-                Line("", "before training, sums over all patients, which bring the inputs to one scale");
+                Line("", "before training, sums over all patients, which bring the inputs to one scale"
+                    + (protocol.Inputs.HasExactSums ? "" : "; they have noise"));
             if (protocol.Plan.CountsCodes)
                 Line("", "before training, and changed a little at random: how often each code occurs, to leave out rare ones"
                     + (protocol.Analyses is null ? ", and sums for the report's table of patients (shares, means, spreads, missing values)"

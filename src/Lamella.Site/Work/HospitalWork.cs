@@ -16,7 +16,10 @@ internal sealed class HospitalWork(SiteFolder folder, SiteId site, CohortService
         var (cohort, _) = await RequireApprovedAsync(cancellation);
         var description = await cohorts.DescribeAsync(cohort, nameKey, cohorts.UseOf(study, site), cancellation);
         var split = description.Splits.Single(s => s.Seed == asked.Run.Seed);
-        return new SummedPatients(cohort.ToMap(), [.. split.Summed.Select(p => description.Patients[p])], split.Trained);
+        return new SummedPatients(cohort.ToMap(), [.. split.Summed.Select(p => description.Patients[p])], split.Trained)
+        {
+            Contract = description.Contract,
+        };
     }
 
     public async Task<string> DescribeDataAsync(CancellationToken cancellation)

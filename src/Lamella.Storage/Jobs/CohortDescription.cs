@@ -16,6 +16,11 @@ public sealed record CohortDescription(string Fingerprint, ImmutableArray<string
     /// <summary>Gets the number of the study's patients without those who have withdrawn consent; null if nobody has.</summary>
     public int? Remaining { get; init; }
 
+    /// <summary>Gets the hash of the bags' contract; null unless the study scales them by noisy sums.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal string? Contract { get; init; }
+
     /// <summary>Gets the study's roster; null unless the job asks for it.</summary>
     [JsonInclude]
     internal Roster? Roster { get; init; }

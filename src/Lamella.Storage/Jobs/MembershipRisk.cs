@@ -2,18 +2,21 @@ namespace Lamella.Storage;
 
 /// <summary>
 /// The share of training patients whom an attacker who holds patients' data recognised in a trial, at <see
-/// cref="PrivacyAccountant.FalseAlarms"/>. Of several regressions, the highest. Other attacks may find more.
+/// cref="PrivacyAccountant.FalseAlarms"/>. Of several models, the highest. Other attacks may find more.
 /// </summary>
 /// <param name="Patients">The training patients on whom it was measured.</param>
-/// <param name="FromSums">Percentage recognised from the sums of gradients; null with fewer than <see cref="MinPatients"/>.</param>
-/// <param name="FromModel">Percentage recognised from the final model alone; null in the same case.</param>
+/// <param name="FromSums">Percentage recognised from the sums of the rounds; null with fewer than <see cref="MinPatients"/>.</param>
+/// <param name="FromModel">Percentage recognised from a final regression alone; null in the same case, and without one.</param>
 public sealed record MembershipRisk(int Patients, int? FromSums, int? FromModel)
 {
     /// <summary>With fewer patients, the rate of false alarms would rest on fewer than five of them.</summary>
     public const int MinPatients = 50;
 
-    /// <summary>Gets how often the attacker read a patient's outcome from the sums; null if it was not measured.</summary>
+    /// <summary>Gets how often the attacker read a patient's outcome from a regression's sums; null if it was not measured.</summary>
     public OutcomeRisk? Outcomes { get; init; }
+
+    /// <summary>Gets the same for the model that reveals most beyond prediction, whether regression or network.</summary>
+    public OutcomeRisk? WorstOutcomes { get => field ?? Outcomes; init; }
 }
 
 /// <summary>
@@ -22,4 +25,8 @@ public sealed record MembershipRisk(int Patients, int? FromSums, int? FromModel)
 /// </summary>
 /// <param name="OfMembers">For training patients.</param>
 /// <param name="OfOthers">For patients who did not take part, whose outcome the sums can only predict.</param>
-public sealed record OutcomeRisk(int OfMembers, int OfOthers);
+public sealed record OutcomeRisk(int OfMembers, int OfOthers)
+{
+    /// <summary>Gets what is read beyond ordinary prediction: members minus others, in percentage points, and at least 0.</summary>
+    public int GetRevealed() => Math.Max(0, OfMembers - OfOthers);
+}

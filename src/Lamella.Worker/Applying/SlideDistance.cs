@@ -21,7 +21,8 @@ internal sealed class SlideDistance
     {
         input = protocol.Inputs.Bags!;
         var summed = input.AsSummed();
-        var sums = totals.Slice(^summed.SummedWidth..);
+        var sizeColumns = protocol.Inputs.HasNoisySums ? 1 : 0;
+        var sums = totals.Slice(^(summed.SummedWidth + sizeColumns)..);
         pool = summed.SummedPool;
         scale = Standardiser.FromSums([sums]);
 
@@ -30,7 +31,10 @@ internal sealed class SlideDistance
         columns = [.. Enumerable.Range(0, summed.SummedWidth)
             .Where(column => statistics?[column / input.Dimension] != TileStatistic.Spread && scale.Deviation[column] != 1)];
         var noise = hasNoise ? PublishedScale.GetBagNoise(protocol, sums) : 0;
-        Reference = new DistanceReference(sums.Count.Max(), input.Dimension, columns.Length, noise);
+        Reference = new DistanceReference(sums.Count.Max(), input.Dimension, columns.Length, noise)
+        {
+            HospitalNoiseShare = protocol.Inputs.HasNoisySums ? NoisySums.GetNoiseShare(sums) : 0,
+        };
     }
 
     public DistanceReference Reference { get; }

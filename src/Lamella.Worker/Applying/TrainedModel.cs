@@ -96,7 +96,8 @@ public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] We
         if (InputScales.AreOfEachSite(Protocol) && patients.Length < MinScaling)
             throw new LamellaException(ErrorCodes.CohortEmpty, "This model scales its inputs by the hospital's own patients, and needs "
                 + $"at least {MinScaling} of them; there are {patients.Length}.",
-                "Give it all patients of the hospital together, or use a model that was trained with 'standardise: federated'.");
+                "Give it all patients of the hospital together, or use a model that was trained with 'standardise: noisy' for bags "
+                    + "and 'standardise: declared' for clinical variables.");
         var encoder = CovariateEncoder.ForOthers(Protocol);
         var scales = InputScales.FromTotals(Protocol, Totals);
         var clinical = scales.Numbers ?? encoder.Standardise(Protocol.Inputs.Standardise, patients, []);

@@ -1,21 +1,23 @@
 namespace Lamella.Worker;
 
 /// <summary>
-/// Measures on training patients what a study's regressions reveal, and what noise costs them. The same data give the same figures.
+/// Measures on training patients what a study's models reveal, and what noise costs. The same data give the same figures.
 /// </summary>
 public static class PrivacyAudit
 {
-    /// <summary>Measures who is recognised as a training patient; returns null under noise, and if no regression is trained.</summary>
+    /// <summary>Measures who is recognised as a training patient; returns null under noise, and if nothing is trained.</summary>
     /// <param name="sites">The hospitals whose data are at hand.</param>
     /// <exception cref="LamellaException">The data are missing or invalid.</exception>
     public static MembershipRisk? MeasureMembership(StudyProtocol study, IReadOnlyList<(SiteSpec Site, SiteSource Source)> sites)
     {
         var risks = study.Plan.Guarantee is not null ? []
             : LoadRegressions(study, sites).Where(r => r.PatientCount > 0).Select(MembershipAttack.Measure).ToList();
+        risks.AddRange(AttackNetworks(study, sites).OfType<MembershipRisk>());
         return risks.Count == 0 ? null
             : new MembershipRisk(risks.Min(r => r.Patients), risks.Max(r => r.FromSums), risks.Max(r => r.FromModel))
             {
                 Outcomes = risks.Select(r => r.Outcomes).MaxBy(outcomes => outcomes?.OfMembers),
+                WorstOutcomes = risks.Select(r => r.WorstOutcomes).MaxBy(outcomes => outcomes?.GetRevealed()),
             };
     }
 
@@ -34,6 +36,20 @@ public static class PrivacyAudit
         {
             var data = training.ConvertAll(s => new SiteDataLoader(method.Model, s.Site, s.Source).Load(study.Seeds[0]));
             yield return new AuditedRegression(method, Encode(method, data));
+        }
+    }
+
+    /// <summary>Attacks each model that takes local steps. Strategies with the same optimiser begin alike, and share a trial.</summary>
+    private static IEnumerable<MembershipRisk?> AttackNetworks(StudyProtocol study, IEnumerable<(SiteSpec Site, SiteSource Source)> sites)
+    {
+        var training = sites.Where(s => s.Site.Role == SiteRole.Train).ToList();
+        if (training.Count == 0 || study.Plan.Guarantee is not null)
+            yield break;
+        var networks = study.Plan.Methods.Where(method => !method.IsRegression && method.Model.Training.Rounds > 0);
+        foreach (var method in study.Models is null ? networks.DistinctBy(method => method.Optimiser) : networks)
+        {
+            var data = training.ConvertAll(s => new SiteDataLoader(method.Model, s.Site, s.Source).Load(study.Seeds[0]));
+            yield return NetworkAttack.TryMeasure(method, [.. Encode(method, data).SelectMany(patients => patients)]);
         }
     }
 

@@ -14,6 +14,7 @@ internal static class CohortDescriber
         var (splits, leak, membership) = (ImmutableArray.CreateBuilder<SplitDescription>(), (UpdateLeak?)null, (MembershipRisk?)null);
         int? remaining = null;
         Roster? roster = null;
+        string? contract = null;
         if (job.Study is { } use)
         {
             var protocol = use.ReadProtocol();
@@ -29,6 +30,8 @@ internal static class CohortDescriber
                 // Only the review before an approval refuses: a study that is approved keeps running.
                 if (use.TriesLeak)
                     cohort.RequireNoDoubts();
+                if (job.NameKey is not null && protocol.Inputs.HasNoisySums && !cohort.Summed.IsEmpty)
+                    contract ??= ReadContract(loader, cohort);
                 var tested = cohort.DrawnTests.AddRange(cohort.DrawnHeldOut);
                 splits.Add(new SplitDescription(
                     seed, cohort.Drawn.Length, tested.Length, loader.GetReportedCounts(cohort).Train, PlacesOf(cohort.Drawn),
@@ -47,7 +50,14 @@ internal static class CohortDescriber
             Membership = membership,
             Remaining = remaining,
             Roster = roster,
+            Contract = contract,
         };
+    }
+
+    private static string ReadContract(SiteDataLoader loader, Cohort cohort)
+    {
+        loader.OpenBags(cohort);
+        return loader.Contract!.Hash();
     }
 
     /// <summary>Reads the patients' ids from the first table.</summary>

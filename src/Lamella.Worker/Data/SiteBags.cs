@@ -118,6 +118,14 @@ public sealed class SiteBags
         return new ColumnSums([.. Enumerable.Repeat((long)summed.Count, width)], [.. sum], [.. squares]);
     }
 
+    /// <summary>Sums the pooled rows of patients, with bounds and noise.</summary>
+    internal ColumnSums SumWithNoise(IEnumerable<string> patients, DrawSource draws)
+    {
+        // A patient who stands in for a withdrawn one counts once, or she would set her own bounds.
+        var rows = AllCores.Select([.. patients.Distinct().Select(RowsOf).Cast<PooledBag>()], bag => bag.GetRow());
+        return NoisySums.Create(rows, input.SummedWidth, draws);
+    }
+
     /// <summary>Gets a patient's tiles, or the row that describes them, as they are.</summary>
     private IBagSource RowsOf(string patient) => bags.GetOrAdd(patient, id =>
     {

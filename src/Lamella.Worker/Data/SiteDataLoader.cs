@@ -99,7 +99,7 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
             var scale = encoder.Standardise(clinical, PatientsOf(cohort), totals is null ? [] : [totals.Slice(..numbers)]);
             var tileScale = tiles switch
             {
-                Standardisation.Federated or Standardisation.Reusable or Standardisation.Harmonised =>
+                Standardisation.Federated or Standardisation.Reusable or Standardisation.Noisy or Standardisation.Harmonised =>
                     protocol.Inputs.Bags!.GetScale(totals!.Slice(numbers..)),
                 Standardisation.Site => Standardiser.FromSums([bags!.Sum(PatientsOf(cohort).Select(p => p.Id))]),
                 _ => null,
@@ -159,8 +159,10 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
         if (protocol.Inputs.Bags is not { UsesSums: true })
             return sums;
 
+        var patients = cohort.Summed.Select(p => p.Id);
+        tileSums ??= protocol.Inputs.HasNoisySums ? summedBags!.SumWithNoise(patients, draws) : summedBags!.Sum(patients);
+
         // A scale needs no hospital that is smaller than a cell, and the sums of two attempts could differ by its patients alone.
-        tileSums ??= summedBags!.Sum(cohort.Summed.Select(p => p.Id));
         return sums.Append(protocol.Plan.Sum.IsMasked ? tileSums.WithoutFewerThan(protocol.Reporting.MinimumCell) : tileSums);
     }
 

@@ -43,7 +43,7 @@ public sealed class PrivacyAuditTests : IDisposable
     [Fact]
     public async Task A_network_gets_no_figure_and_no_promise()
     {
-        AssertHas(await CheckAsync([]), "sees each hospital's model updates individually", "only for regressions");
+        AssertHas(await CheckAsync([]), "sees each hospital's model updates individually", "beyond ordinary prediction");
         AssertHas(await CheckAsync([Noise]), "No accuracy is promised", "2 models share the epsilon");
     }
 

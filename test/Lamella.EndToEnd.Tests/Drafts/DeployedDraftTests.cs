@@ -31,7 +31,7 @@ public sealed class DeployedDraftTests : DraftTests
             m => Assert.Equal(m.OverOwn!.Mean!.Value, Model(there, m.Name).OverOwn!.Mean!.Value, 1e-9));
         Assert.Equal("network", PassportFolder.Open(consortium.PathOf("fetched", "by-model", "network", "passport")).Passport.Strategy);
 
-        // Fewer patients and another head: new sums are refused at the review, with a remedy that works.
+        // Fewer patients and another head: the stored sums serve again.
         var register = new SiteFolder(consortium.PlaceOf("h0")).Releases;
         var released = File.ReadAllText(register);
         File.WriteAllLines(PathOf("patients.csv"), File.ReadAllLines(PathOf("patients.csv")).Where((_, line) => line % 9 != 1));
@@ -41,14 +41,19 @@ public sealed class DeployedDraftTests : DraftTests
         string[] propose = ["study", "propose", second.File, "--at", consortium.Coordinator, "--purpose", "more", "--by", "test", "--set",
             "seeds=[1]", "training.rounds=2", "inputs.bags.pool=~", "inputs.fusion=late", "model.head=deepmil",
                 "strategies=[{kind: fedavg}]"];
-        AssertPasses(second.Run([.. propose, "study=exact", "inputs.bags.standardise=federated"]));
-        var refusal = await Assert.ThrowsAsync<InvalidOperationException>(() => ApproveAsync("exact"));
-        Assert.Contains("'standardise: reusable' in inputs.bags", refusal.Message);
 
         AssertPasses(second.Run(propose));
         await ApproveAsync("second");
         await DeployedConsortium.DoAsync("study", "watch", "second", "--at", consortium.Coordinator);
         Assert.Equal(released, File.ReadAllText(register));
+
+        // Exact sums leave once. Others are refused at the review, with the drafts' setting as the remedy.
+        AssertPasses(second.Run([.. propose, "study=once", "inputs.bags.standardise=reusable"]));
+        await ApproveAsync("once");
+        await DeployedConsortium.DoAsync("study", "watch", "once", "--at", consortium.Coordinator);
+        AssertPasses(second.Run([.. propose, "study=exact", "inputs.bags.standardise=federated"]));
+        var refusal = await Assert.ThrowsAsync<InvalidOperationException>(() => ApproveAsync("exact"));
+        Assert.Contains("'standardise: noisy' in inputs.bags", refusal.Message);
 
         async Task ApproveAsync(string name)
         {

@@ -10,6 +10,7 @@ public sealed class PublishedScaleTests : FolderTests
     [Theory]
     [InlineData("reusable, " + Pooled, "early", "logistic")]
     [InlineData("federated, pool: [mean, max]", "early", "mlp")]
+    [InlineData("noisy, " + Pooled, "early", "logistic")]
     [InlineData("reusable", "late", "attention")]
     [InlineData("federated", "early", "meanpool")]
     public async Task Other_weights_on_another_scale_give_the_predictions_of_the_study(string bags, string fusion, string head)

@@ -68,7 +68,7 @@ public sealed class DossierSummaryTests : IDisposable
     {
         var network = Blurred with { Strategies = DossierExample.Protocol.Strategies };
         var (document, page, _) = example.Write(DossierExample.Draft with { Protocol = network });
-        Assert.All(["no hospital would notice", "only for regressions", "only in the masked sum"],
+        Assert.All(["no hospital would notice", "tell who took part", "only in the masked sum"],
             w => Assert.Contains(w, page.Root!.Value));
         Assert.Equal(("off", "hospital"), (StateOf(document, "Differential privacy"), StateOf(document, "Confirmed keys")));
     }

@@ -10,7 +10,7 @@ namespace Lamella.Bench;
 /// <param name="heldOut">Its cells for those patients.</param>
 internal sealed class PooledBaseline(string column, params string[] heldOut)
 {
-    private static readonly FeatureContract Contract =
+    public static readonly FeatureContract Contract =
         new() { EncoderSha256 = RawData.HiptEncoder, MicronsPerPixel = 0, TileSize = 0, Preprocessing = "unknown", Dimension = 192 };
 
     /// <summary>Measures the AUC of the held-out patients.</summary>

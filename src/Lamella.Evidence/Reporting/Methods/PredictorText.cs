@@ -160,6 +160,10 @@ internal static class PredictorText
         Standardisation.None => $"{what} were used as recorded.",
         Standardisation.Declared => $"{what} were scaled by typical values and spreads that the protocol declares.",
         Standardisation.Site => $"{what} were scaled with the mean and standard deviation of {OwnPatients(p)}.",
+        Standardisation.Noisy when p.NeedsSums => Scaling(p, Standardisation.Reusable, what)
+            + $" Each hospital clipped extreme values, and added normal noise of {NoisySums.MeanNoise} standard deviations to its means "
+            + $"and of {NoisySums.DeviationNoise} to the logarithms of its standard deviations. Hospitals with fewer than "
+            + $"{NoisySums.MinPatients} patients added nothing.",
         Standardisation.Reusable when p.NeedsSums => Scaling(p, Standardisation.Federated, what)
             + " A hospital that had released such sums for an earlier study sent those instead, which may cover other patients.",
         Standardisation.Harmonised => $"{what} were harmonised between hospitals as in ComBat (Johnson et al. 2007): each hospital\u2019s "

@@ -40,7 +40,7 @@ internal static class FormatNames
         (5,
         [
             "tissue-asked", "counts.isAutomatic", "counts.proposals",
-            "change-requested",
+            "change-requested", "bags.standardise: noisy", "inputs.standardise: noisy",
             "privacy.scaleBags", "privacy.scaleNumbers", "analyses.version", "split.testSet", "split.outsideTestSet",
             "updates", "clinical",
             "task.competingEvents", "stain", "extraction", "bags.extraction",

@@ -109,7 +109,11 @@ internal abstract class TrainingMethod(TrainingPlan plan, StrategySpec spec)
     {
         var releases = new List<Release>();
         if (Model.NeedsSums)
-            releases.Add(Describe(RoundKind.Preparation, count: 1, RunLength.SumsBytes(Model), Protection.None));
+        {
+            var protection = Model.Inputs.HasExactSums ? Protection.None : Protection.Perturbation;
+            releases.Add(Describe(RoundKind.Preparation, count: 1, RunLength.SumsBytes(Model), protection));
+        }
+
         if (CountsCodes)
             releases.Add(Describe(RoundKind.Counting, count: 1, plainBytes: 0, Protection.Perturbation));
         releases.Add(Describe(RoundKind.Training, RoundsOfSite, Format.Length, Protection));

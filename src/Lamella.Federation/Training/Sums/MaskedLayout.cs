@@ -27,6 +27,10 @@ public sealed class MaskedLayout
     /// <summary>Gets the fits that the run steps by summed gradients; null if sites train the model themselves.</summary>
     public FitPlan? Fits { get; }
 
+    private bool HasWideColumns => method.Model.Inputs.HasNoisySums;
+
+    private int ValuesOfColumn => HasWideColumns ? WideColumns.ColumnValues : ColumnValues;
+
     /// <summary>Gets the layout of a strategy's runs; null in a study without masks.</summary>
     public static MaskedLayout? Of(StudyProtocol study, string strategy) => study.Plan[strategy].Layout;
 
@@ -41,7 +45,7 @@ public sealed class MaskedLayout
     internal int TallyRoundOf(int round) => (int)(round - method.RoundsOfSite - 1);
 
     /// <summary>Gets the number of values of a round.</summary>
-    public long CountOf(RoundKind kind) => kind == RoundKind.Preparation ? (long)ColumnValues * columns
+    public long CountOf(RoundKind kind) => kind == RoundKind.Preparation ? (long)ValuesOfColumn * columns
         : FormatOf(kind).Count + (kind == RoundKind.Training ? LossValues : 0);
 
     /// <summary>Gets the length of a round's masked files, in bytes.</summary>
@@ -59,7 +63,7 @@ public sealed class MaskedLayout
         .. FixedPoint.Split((update.HoldoutLoss ?? 0) * update.HoldoutSamples), update.HoldoutSamples,
     ];
 
-    /// <summary>Gets the values of a site's sums for scaling.</summary>
+    /// <summary>Gets the values of a site's exact sums for scaling.</summary>
     public static double[] Encode(ColumnSums sums) => [.. sums.Count.SelectMany((count, c) =>
         (double[])[count, .. FixedPoint.Split(sums.Sum[c]), .. FixedPoint.Split(sums.SumOfSquares[c])])];
 
@@ -70,9 +74,14 @@ public sealed class MaskedLayout
         return new MaskedTotals { Loss = Mean(sums), HoldoutLoss = Mean(sums[(LossValues / 2)..]) };
     }
 
+    /// <summary>Gets a site's values in a preparation round.</summary>
+    internal double[] EncodeColumns(ColumnSums sums) => HasWideColumns ? WideColumns.Encode(sums) : Encode(sums);
+
     /// <summary>Gets the totals for scaling from the sums of a preparation round.</summary>
-    internal static ColumnSums DecodeColumns(double[] sums)
+    internal ColumnSums DecodeColumns(double[] sums)
     {
+        if (HasWideColumns)
+            return WideColumns.Decode(sums);
         var each = sums.Chunk(ColumnValues).ToList();
         return new ColumnSums([.. each.Select(c => (long)c[0])], [.. each.Select(c => FixedPoint.Join(c.AsSpan(1)))],
             [.. each.Select(c => Math.Max(0, FixedPoint.Join(c.AsSpan(3))))]);

@@ -22,7 +22,7 @@ public sealed record MaskedStep(ImmutableArray<byte[]> Files, byte[]? Aggregates
         if (round.Kind == RoundKind.Preparation)
         {
             using var totals = new MemoryStream();
-            MaskedLayout.DecodeColumns(sums).Write(totals);
+            layout.DecodeColumns(sums).Write(totals);
             return new MaskedStep([], totals.ToArray(), new MaskedTotals());
         }
 

@@ -173,12 +173,12 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
             var view = ReadView is null ? null : await ReadView();
             if (view is not null)
                 lost.RequireSumsKnown(view, study);
-            if (study.Plan.Guarantee is null && !(study.Protocol.NeedsSums && releases.HasSums))
+            if (study.Plan.Guarantee is null && !(study.Protocol is { NeedsSums: true, Inputs.HasExactSums: true } && releases.HasSums))
                 return null;
 
             var found = await cohortService.DescribeAsync(cohort, releases.NameKey, cohortService.UseOf(study, site), cancellation);
             var patients = found.Splits[0].Summed.Select(p => found.Patients[p]);
-            foreach (var model in study.Protocol.EachModel().Where(m => m.NeedsSums))
+            foreach (var model in study.Protocol.EachModel().Where(m => m.NeedsSums && m.Inputs.HasExactSums))
                 releases.Find(model, cohort.ToMap(), patients);
             if (study.Plan.Guarantee is not null)
                 new PrivacyBudget(folder) { GetLimit = () => policies.Read().Budget }

@@ -61,17 +61,17 @@ internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, StudyRevie
             + (IsHidden ? " Only the sum with other hospitals hides them." : ""), IsGrave: true),
         _ when plan.Guarantee is { } privacy => new(
             $"Whoever holds patients' data may tell who took part. Differential privacy limits this (epsilon {privacy.Epsilon:0.##})."),
-        { Membership.Outcomes: { } read } when AuditTexts.IsRevealing(read) => new(
+        { Membership.WorstOutcomes: { } read } when AuditTexts.IsRevealing(read) => new(
             $"Whoever holds a patient's other data may read the outcome from the sums. A trial attack was right for {read.OfMembers} % "
             + $"of the training patients, and for {read.OfOthers} % of others. To limit this, ask for differential privacy.",
             IsGrave: true),
         _ when !IsHidden => new("Whoever reads this hospital's updates may compute patients' data from them, or tell who took part."),
         { MinPatients: < TallyRules.MinOwnPatients } =>
             new("So few patients are hidden only by those of the other hospitals, which must not cooperate with the coordinator."),
-        { Membership: { FromSums: { } sums, FromModel: { } model } } => new(
-            $"Whoever holds patients' data may tell who took part. A trial attack{(plan.HasNetwork ? " on the regressions" : "")} "
-            + $"recognised {Math.Max(sums, model)} %; guessing finds {100 * PrivacyAccountant.FalseAlarms:0} %.",
-            IsGrave: Math.Max(sums, model) >= GravePercent),
+        { Membership.FromSums: { } sums } => new(
+            "Whoever holds patients' data may tell who took part. A trial attack "
+            + $"recognised {sums} %; guessing finds {100 * PrivacyAccountant.FalseAlarms:0} %.",
+            IsGrave: sums >= GravePercent),
         _ => new("Assume that whoever holds patients' data can tell who took part."),
     };
 }
