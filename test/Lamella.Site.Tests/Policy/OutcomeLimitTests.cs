@@ -10,7 +10,7 @@ public sealed class OutcomeLimitTests
     public void One_limit_judges_the_regressions_and_the_other_the_worst_difference(int? read, int? revealed, int objections)
     {
         var risk = new MembershipRisk(100, 50, 10) { Outcomes = new(80, 78), WorstOutcomes = new(95, 60) };
-        var policy = StartingPolicy.Value with { MaxOutcomesRead = read, MaxOutcomesRevealed = revealed };
+        var policy = Protocols.StartingPolicy.Value with { MaxOutcomesRead = read, MaxOutcomesRevealed = revealed };
         Assert.Equal(objections, PolicyLimits.OfAudit(policy, risk).Count());
     }
 }
