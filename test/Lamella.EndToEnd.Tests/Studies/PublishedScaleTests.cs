@@ -20,7 +20,8 @@ public sealed class PublishedScaleTests : FolderTests
 
         var model = TrainedModel.Open(passport);
         var exact = ResultsModels.ReadTotals(PathOf("results"), model.Protocol)!;
-        Assert.All(exact.Sum.Zip(model.Totals!.Sum), pair => Assert.NotEqual(pair.First, pair.Second, 1e-4));
+        var columns = exact.Sum.Zip(model.Totals!.Sum, CovariateLayout.Summed(model.Protocol));
+        Assert.All(columns, column => Assert.Equal(column.Third == NoisySums.SizeColumn, Math.Abs(column.First - column.Second) <= 1e-4));
         var tested = PredictionsCsv.Read(Directory.GetFiles(PathOf("results", PredictionsCsv.FolderName), "federated-*").Single());
         var scores = Predict(model, "west");
         Assert.All(tested.TestRows(ScopeNames.Site(new SiteId("west"))), row => Assert.Equal(row.Scores[0], scores[row.Id], 1e-4));
