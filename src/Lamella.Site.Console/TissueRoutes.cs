@@ -33,7 +33,7 @@ internal static class TissueRoutes
         var study = (await act.Client.GetStudyAsync(act["study"], CancellationToken.None)).Study;
         var counted = await act.Client.GetTissueAsync(study.Study, CancellationToken.None);
         if (counted.Release?.Counts is not { } counts || FingerprintOf(counts) != act["counts"])
-            throw new LamellaException(ErrorCodes.ReviewOutdated, "Nothing was signed: the answers have changed.", "Read the new counts.");
+            throw new LamellaException(ErrorCodes.ReviewOutdated, "Nothing was signed: the counts have changed.", "Read the new counts.");
         await act.Client.SendTissueAsync(study.Study, counts.KeepProposals(act.GetAll("proposals")), CancellationToken.None);
         return new Done(StudyRoutes.AddressOf(study.Study), $"The tissue counts of {study.Name} are signed and sent.");
     }

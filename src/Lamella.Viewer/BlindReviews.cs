@@ -82,7 +82,7 @@ internal sealed class BlindReviews(ViewerWorkers workers, LocalClient site)
             var job = await site.GetTilesJobAsync(work.Study, CancellationToken.None) with { Scratch = work.Job.Scratch };
             await workers.RunAsync(work, "tiles", job, result => result.Tiles, progress, CancellationToken.None);
         }
-        catch (LamellaException fault) when (fault.Code is ErrorCodes.CohortEmpty or ErrorCodes.UsageWrong)
+        catch (LamellaException fault) when (fault.Code is ErrorCodes.CohortEmpty or ErrorCodes.UsageWrong or ErrorCodes.FileMissing)
         {
             // The hospital lacks the patients or the slides. The console then says so, and stops asking pathologists.
             JsonFile.Replace(TissueTask.FailureIn(place), LocalFault.Of(fault));

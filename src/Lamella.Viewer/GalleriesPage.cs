@@ -14,7 +14,7 @@ internal static class GalleriesPage
         var galleries = review.ReadGalleries();
         var main = El(
             "main",
-            El("p", Class("kicker"), "Tissue review"),
+            El("p", Class("kicker"), work.Tissue?.Class is { } chosen ? $"Tissue review \u00B7 prediction of {chosen}" : "Tissue review"),
             El("h1", GalleryView.Title),
             El("p", Class("lead"), galleries.Count > 0 ? GalleryView.Lead : "This review was drawn without galleries."),
             GalleryView.Build(galleries, prefix: ""),

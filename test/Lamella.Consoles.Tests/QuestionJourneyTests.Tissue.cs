@@ -111,6 +111,8 @@ public sealed partial class QuestionJourneyTests
         await steward.SeeAsync("1 reader");
         if (steward == Birch)
             await steward.InspectAsync("tissue-counts");
+        foreach (var proposal in await steward.Page.GetByLabel(Pattern).AllAsync())
+            await proposal.CheckAsync();
         await steward.ClickAsync("Sign and send");
         await steward.SeeAsync("has sent its counts");
     }

@@ -153,7 +153,9 @@ internal sealed class CoordinatorAdministration(
         var kinds = request.Kinds ?? TissueKinds.Offer(found.Protocol);
         var asked = new TissueAsked(found.Study, kinds, RequireText(request.By, "name")) { Class = request.Class };
         if (TileReviewRules.GetRejectionReason(coordinator.State, found, asked) is { } fault)
-            throw new LamellaException(ErrorCodes.UsageWrong, fault, "Correct that, then ask again.");
+            throw new LamellaException(ErrorCodes.UsageWrong, fault,
+                new NextStep("Separate the kinds after --kinds by spaces, and name a class with --class.") { OnPage =
+                    "Correct the form." });
         coordinator.Ask(asked);
         log.TissueAsked(found.Protocol.Study, asked.AskedBy, account);
     });

@@ -2,7 +2,7 @@ namespace Lamella.Coordinator;
 
 /// <summary>Describes a study's question about tissue to the consortium.</summary>
 /// <param name="Kinds">The kinds that are asked for; before that, those to offer.</param>
-/// <param name="Classes">The classes of which the researcher must choose one; empty if the model has one result.</param>
+/// <param name="Classes">The classes to choose from, and then the chosen one; empty if the model has one result.</param>
 /// <param name="Answered">The hospitals that have sent their counts.</param>
 internal sealed record TissueView(bool IsAsked, ImmutableArray<string> Kinds, ImmutableArray<string> Classes,
     ImmutableArray<string> Answered)
@@ -15,10 +15,11 @@ internal sealed record TissueView(bool IsAsked, ImmutableArray<string> Kinds, Im
         var isAsked = question is not null && (run is null || TileReviewRules.IsAsked(state, study, run.Run));
         if (!isAsked && TileReviewRules.GetBlockingReason(state, study) is not null)
             return null;
+        var classes = (study.Protocol.Task as MulticlassTask)?.Classes ?? [];
         return new TissueView(
             isAsked,
             question?.Kinds ?? TissueKinds.Offer(study.Protocol),
-            (study.Protocol.Task as MulticlassTask)?.Classes ?? [],
+            question?.Class is { } chosen ? [chosen] : classes,
             [.. study.TileReviews.Keys.Select(site => site.Value)]);
     }
 }

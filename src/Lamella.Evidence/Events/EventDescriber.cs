@@ -16,7 +16,8 @@ public static class EventDescriber
         StudyProposed x => $"{x.ProposedBy} proposes study {Short(x.Study)} for: "
             + $"{x.Purpose.TrimEnd('.')}.{(x.Metrics.IsEmpty ? "" : $" Metrics requested: {List(x.Metrics)}.")}",
         QuestionAsked x => $"{x.AskedBy} asks question {Short(x.Study)} for: {x.Purpose.TrimEnd('.')}.",
-        TissueAsked x => $"{x.AskedBy} asks which tissue the model of study {Short(x.Study)} relies on: {string.Join(", ", x.Kinds)}",
+        TissueAsked x => $"{x.AskedBy} asks which tissue the model of study {Short(x.Study)} relies on: {List(x.Kinds)}."
+            + (x.Class is null ? "" : $" The class is {x.Class}."),
         StudyCancelled x => $"{x.CancelledBy} cancels study {Short(x.Study)}: {x.Reason}",
         SiteStatement x => Statement(x),
         RunQueued or RunOpened or RunWaiting or RunContinued or RunEnded => Run(e),
@@ -66,7 +67,8 @@ public static class EventDescriber
         ModelScored x => $"{x.Site} tests {Model(x.Arm)} {Short(x.Model)} of "
             + $"{Name(x.Run)} on its own patients: {Scores(x)}.",
         TilesReviewed x => $"{x.Site} names the tissue that decides the results of {Name(x.Run)}, in tiles of "
-            + $"{Number(x.Counts.Patients)} patients: {List(x.Counts.Categories.Select(c => $"{c.Name} {Number(c.For + c.Against)}"))}.",
+            + $"{Number(x.Counts.Patients)} patients: {List(x.Counts.Categories.Select(c => $"{c.Name} {Number(c.For + c.Against)}"))}."
+            + (x.Counts.Proposals is { } patterns ? $" It proposes: {List(patterns)}." : ""),
         _ => throw Unknown(e),
     };
 

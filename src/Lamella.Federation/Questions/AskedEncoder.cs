@@ -13,7 +13,7 @@ internal static class AskedEncoder
     /// <param name="used">The bags' <see cref="FeatureContract.EncoderSha256"/>.</param>
     public static string? WarnSteward(StudyQuestion question, string? used)
     {
-        if (question is not { Extraction: null, Encoder: { } words } || used is null)
+        if (question is not { Extraction: null, Updates: null, Encoder: { } words } || used is null)
             return null;
         if (used.Equals(words, StringComparison.OrdinalIgnoreCase) || (IsBuiltIn(used) && IsBuiltIn(words)))
             return null;
@@ -31,7 +31,7 @@ internal static class AskedEncoder
     /// <summary>Warns a researcher, who learns only the number of features; null if that does not contradict the words.</summary>
     public static string? WarnResearcher(StudyQuestion question, ExtractedSlides? slides)
     {
-        if (question is not { Extraction: null, Encoder: { } words } || slides is null)
+        if (question is not { Extraction: null, Updates: null, Encoder: { } words } || slides is null)
             return null;
         var looksBuiltIn = slides.Dimension == StudyExtraction.BuiltInDimension;
         if (IsBuiltIn(words) && !looksBuiltIn)

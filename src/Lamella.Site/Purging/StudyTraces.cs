@@ -45,7 +45,8 @@ internal sealed class StudyTraces
         switch (e)
         {
             case StudyProposed x:
-                Name(x.Study);
+                // A test of a finished model names that model in its protocol, and so in each of its jobs.
+                Name(x.Study, ProtocolEncoding.DecodeExactly<StudyProtocol>(x.Protocol)?.Start?.Origin ?? "");
                 break;
             case StudyCancelled x:
                 End(x.Study, time);

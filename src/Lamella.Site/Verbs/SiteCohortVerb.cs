@@ -88,7 +88,8 @@ internal static class SiteCohortVerb
                 + $"{cohort.Exclusions.Length} excluded patients. An update of the current round may still be based on this patient.");
             output.WriteLine("Each running masked study begins a new attempt, and an approval covers only a few: enter further withdrawals "
                 + $"now. To see how many are left: ./lamella site status {ShellWord.Quote(place)}");
-            output.WriteLine("Folders of 'predict', 'explain' and 'review-tiles' may still show this patient: delete them.");
+            output.WriteLine("Folders of 'predict', 'explain' and 'review-tiles' may still show this patient: delete them. "
+                + "An open tile review can be sent first, and then leaves the patient out.");
             output.WriteLine("A finished study keeps its patients' scores in the site's folder until its data are deleted (site purge).");
             output.WriteLine($"Show what is already based on this patient: ./lamella ledger show {ShellWord.Quote(place)} "
                 + $"--touched-by {ShellWord.Quote(id)}");

@@ -50,7 +50,7 @@ internal static class SiteReviewTilesVerb
 
     private static void Write(TileCounts counts, TextWriter output)
     {
-        output.WriteLine($"Tiles of {counts.Patients} patients, {counts.Readers} {(counts.Readers == 1 ? "reader" : "readers")}"
+        output.WriteLine($"Tiles of at least {counts.Patients} patients, {counts.Readers} {(counts.Readers == 1 ? "reader" : "readers")}"
             + (counts.Kappa is { } kappa ? $", kappa {kappa:0.00}" : ""));
         var width = counts.Categories.Max(c => c.Name.Length);
         output.WriteLine($"  {"tissue".PadRight(width)}  {"raise",7}  {"lower",7}  {"random",7}");
@@ -58,6 +58,6 @@ internal static class SiteReviewTilesVerb
             output.WriteLine($"  {category.Name.PadRight(width)}  {category.For,7}  {category.Against,7}  {category.Random,7}");
         output.WriteLine("Counts that rest on few patients are rounded, so they can differ from those of 'review-tiles stats'.");
         if (counts.Proposals is { } proposals)
-            output.WriteLine($"Proposed patterns: {string.Join("; ", proposals)}");
+            output.WriteLine($"Proposed patterns, which must name no patient:  {string.Join("; ", proposals)}");
     }
 }

@@ -86,9 +86,14 @@ public sealed class TileReview(StudyProtocol protocol, ExplainedModel model, Sli
         if (chosen.Count >= needed)
             return;
         var fault = $"A tile review needs {Readable.Counted(needed, "test patient")} with several tiles, and this one has {chosen.Count}.";
+        var remedy = "Tell the researcher that this hospital cannot answer.";
         if (counted > 0)
+        {
             fault += $" The review of another study has {Readable.Counted(counted, "further patient")}, and nobody is counted twice.";
-        throw new LamellaException(ErrorCodes.CohortEmpty, fault, "The other hospitals can answer without this one.");
+            remedy += " If that review was not sent, deleting its study's data or its folder of tiles frees these patients.";
+        }
+
+        throw new LamellaException(ErrorCodes.CohortEmpty, fault, remedy);
     }
 
     /// <summary>Finds a patient's tiles on their slides.</summary>
@@ -103,7 +108,8 @@ public sealed class TileReview(StudyProtocol protocol, ExplainedModel model, Sli
             var name = tiles.SlideNames[tiles.SlideIndex?[tile] ?? 0];
             if (tiles.Coordinates is null || slides.Find(name) is not { } slide || !Locator.CanLocate(slide))
                 throw new LamellaException(ErrorCodes.FileMissing, "A slide of a patient is missing, so its tiles cannot be shown.",
-                    "Put the slides back where they were extracted. For an archive, use a policy that names it.");
+                    "The slides must be where they were extracted, and the viewer sees only the site's data folder. "
+                    + "For an archive, the policy must name it.");
             return new DrawnTile(number, kind, tiles.Row(tile).ToArray(), slide, tiles.Coordinates[2 * tile],
                 tiles.Coordinates[(2 * tile) + 1], slides.SideOf(name, tiles.Contract));
         }

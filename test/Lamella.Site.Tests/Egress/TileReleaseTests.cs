@@ -63,7 +63,7 @@ public sealed class TileReleaseTests : FolderTests
         Read("Dr A", _ => 0);
         tiles.Save([new TestedTissue(0, 1, 0, [.. Enumerable.Range(0, 6).Select(p =>
             new PatientChange(true, [0, 1, 2]) { Patient = NameOf(p) })])]);
-        Assert.Equal(6, Find().Counts.Patients);
+        Assert.Equal((5, 6), (Find().Counts.Patients, Find().Counts.Categories[0].For));
         Assert.NotNull(Find().Counts.Needs);
         Exclude("3");
         Assert.Equal(5, Find().Counts.Patients);

@@ -88,7 +88,7 @@ internal static class TissueAnswer
     {
         var counts = model.TileReviews.Select(review => review.Counts).ToList();
         var tiles = counts.SelectMany(hospital => hospital.Categories).Sum(kind => kind.Total);
-        yield return $"This rests on {tiles:N0} tiles of {counts.Sum(hospital => hospital.Patients):N0} patients, "
+        yield return $"This rests on {tiles:N0} tiles of at least {counts.Sum(hospital => hospital.Patients):N0} patients, "
             + $"at {new HospitalShare(counts.Count, model.Protocol.Sites.Length)}.";
 
         var automatic = counts.Count(hospital => hospital.IsAutomatic is true);

@@ -13,8 +13,11 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
         var curves = new TalliedCurves(totals).Read(protocol);
         var group = new GroupFindings(totals.Group) { Curves = curves with { Auc = AucOf(overall?.Value) } };
         if (totals.Clinical is { } alone)
-            return group with { Figures =
-                [Describe(FigureKind.ClinicalModel, new PartEstimate(alone, totals.Hospitals, totals.Patients))!] };
+        {
+            var part = new PartEstimate(alone, totals.Hospitals, totals.Patients);
+            return group with { Figures = [Describe(FigureKind.ClinicalModel, part)!] };
+        }
+
         if (protocol.Plan.CoversTests || totals.HasOnlySize)
             return group;
 

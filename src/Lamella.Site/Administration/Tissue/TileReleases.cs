@@ -35,6 +35,9 @@ public sealed class TileReleases(SiteFolder folder, SiteId site)
         new LostRecords(folder, site).RequireTissueKnown(agent.View);
         releases.RequireUncounted(PatientsOf(reading));
 
+        // The exact number would show how many patients have withdrawn consent.
+        counts = counts with { Patients = counts.Patients - (counts.Patients % Math.Max(1, minimum)) };
+
         // A study that 0.3.0 can read may have such a hospital, which these keys would stop.
         if (study.AskedTissue is null && !study.Plan.HasFullTally)
             counts = counts with { Proposals = null, IsAutomatic = null };

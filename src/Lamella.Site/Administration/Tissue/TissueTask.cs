@@ -3,6 +3,9 @@ namespace Lamella.Site;
 /// <summary>Says how far a hospital is with a study's question about tissue.</summary>
 internal sealed record TissueTask(TissueStage Stage, ImmutableArray<string> Kinds)
 {
+    /// <inheritdoc cref="TissueQuestion.Class"/>
+    public string? Class { get; init; }
+
     /// <summary>Gets the number of tiles that each reader names.</summary>
     public int Tiles { get; init; } = TissueQuestion.Tiles;
 
@@ -17,7 +20,7 @@ internal sealed record TissueTask(TissueStage Stage, ImmutableArray<string> Kind
     {
         if (TissueQuestion.Of(study) is not { } question || ViewerJobs.FindRun(agent.View, study, folder) is null)
             return null;
-        var task = new TissueTask(TissueStage.Naming, question.Kinds);
+        var task = new TissueTask(TissueStage.Naming, question.Kinds) { Class = question.Class };
         try
         {
             task = task.WithProgress(ViewerWork.ReviewIn(folder.ViewerOf(study.Study)));
