@@ -152,10 +152,9 @@ internal sealed class CoordinatorAdministration(
             throw new LamellaException(ErrorCodes.RequestRefused, obstacle, "Choose another study with slides.");
         var kinds = request.Kinds ?? TissueKinds.Offer(found.Protocol);
         var asked = new TissueAsked(found.Study, kinds, RequireText(request.By, "name")) { Class = request.Class };
+        var remedy = new NextStep("Separate the kinds after --kinds by spaces, and name a class with --class.");
         if (TileReviewRules.GetRejectionReason(coordinator.State, found, asked) is { } fault)
-            throw new LamellaException(ErrorCodes.UsageWrong, fault,
-                new NextStep("Separate the kinds after --kinds by spaces, and name a class with --class.") { OnPage =
-                    "Correct the form." });
+            throw new LamellaException(ErrorCodes.UsageWrong, fault, remedy with { OnPage = "Correct the form." });
         coordinator.Ask(asked);
         log.TissueAsked(found.Protocol.Study, asked.AskedBy, account);
     });

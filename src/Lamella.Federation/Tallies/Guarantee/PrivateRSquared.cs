@@ -53,8 +53,13 @@ internal sealed class PrivateRSquared(StudyProtocol model, bool isClinical) : Pr
         var unexplained = Math.Max(0, (rough + step) * (1 + inflation));
 
         // The influences are divided by a noisy sum of squares, and they are no longer symmetric if the step is long.
+        // The factors of these second-order errors are empirical.
         var relativeNoise = MaxSquares * getNoise(RoughName) / (patients * variance);
-        double[] errors = [unit * getNoise(InfluenceName), step * (relativeNoise + 0.1), Math.Sqrt(2) * inflation * unexplained];
+        var ofStep = step * (relativeNoise + 0.1);
+        var ofRoughSums = 1.5 * relativeNoise * relativeNoise * unexplained;
+        var ofMean = Math.Sqrt(2) * inflation * unexplained;
+        var ofClipping = 0.5 * unexplained * Math.Sqrt(Math.Abs(1 - unexplained) / patients);
+        double[] errors = [unit * getNoise(InfluenceName), ofClipping, ofStep, ofRoughSums, ofMean];
 
         // The variance of R² for normal values is 4 R² u² / n (Olkin and Finn 1995). A useless model's R² varies too.
         var sampling = 4 * Math.Max(0.1, Math.Abs(1 - unexplained)) * unexplained * unexplained / patients;
