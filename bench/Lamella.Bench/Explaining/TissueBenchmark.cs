@@ -3,7 +3,7 @@ namespace Lamella.Bench;
 /// <summary>Whether the tissue review names a planted tissue first, and names none when readers guess.</summary>
 internal sealed class TissueBenchmark : IBenchmark
 {
-    private const int Seeds = 20, GuessesPerSeed = 50;
+    private const int FirstSeed = 21, Seeds = 20, GuessesPerSeed = 50;
     private const double WrongShare = 0.1;
 
     public string Name => "tissue";
@@ -17,7 +17,7 @@ internal sealed class TissueBenchmark : IBenchmark
         var missed = 0;
         var withOthers = 0;
         var byChance = 0;
-        foreach (var seed in Enumerable.Range(1, Seeds))
+        foreach (var seed in Enumerable.Range(FirstSeed, Seeds))
         {
             var folder = Path.Combine(scratch, $"{seed}");
             var reviews = new MosaicStudy(tiles, folder, seed).ReviewAsync().GetAwaiter().GetResult();

@@ -23,8 +23,15 @@ internal sealed record TissueExcess(double Value, double Variance, double Weight
         var allDecisive = all.With + all.Without;
         var decisive = table.With + table.Without;
         var random = table.OthersWith + table.OthersWithout;
-        if (allDecisive == 0 || random == 0)
+        if (random == 0)
             return null;
+
+        // A hospital at which this direction decides nothing has random tiles in its place, a third of these. It has no excess.
+        if (allDecisive == 0)
+        {
+            var weight = all.Total * (1.0 / 3) * (2.0 / 3);
+            return new TissueExcess(Value: 0, GetVarianceOfShare(table.OthersWith, random) * random / weight, weight);
+        }
 
         var expected = decisive * table.OthersWith / random;
         var remainingShare = Math.Max(1, decisive) / allDecisive;

@@ -43,7 +43,8 @@ internal static class TissueRanking
     {
         var each = hospitals.Select(hospital => TissueExcess.Of(hospital.Counts, tissue, raises, setAside)).ToList();
         var known = each.OfType<TissueExcess>().ToList();
-        if (known.Count == 0)
+        var hasDirection = hospitals.Any(hospital => hospital.Counts.Categories.Any(kind => (raises ? kind.For : kind.Against) > 0));
+        if (known.Count == 0 || !hasDirection)
             return null;
         return new TissueEffect(tissue, raises, TissueExcess.Pool(known).ToInterval(comparisons))
         {

@@ -88,7 +88,7 @@ public sealed record TileIntervention(ImmutableArray<double> Shares, ImmutableAr
         return (rows, tiles.Dimension);
     }
 
-    private static float[] Take(float[] rows, int width, IEnumerable<int> tiles)
+    internal static float[] Take(float[] rows, int width, IEnumerable<int> tiles)
     {
         int[] kept = [.. tiles];
         var taken = new float[kept.Length * width];

@@ -48,7 +48,7 @@ public sealed class TileReview(StudyProtocol protocol, ExplainedModel model, Sli
         var shape = UpdateLayout.ShapeOf(protocol);
         using var bags = new BagCache(0);
         using var trainer = new LocalTrainer(shape, protocol.Task, protocol.Training, bags: bags);
-        var draw = new TileDraw(new PatientExplainer(shape, trainer, model.Weights, Output), maxPatients, tilesPerPatient);
+        var draw = new ReviewDraw(new PatientExplainer(shape, trainer, model.Weights, Output), maxPatients, tilesPerPatient);
         var uncounted = patients.Where(patient => Counted?.Contains(PatientPseudonym.Of(nameKey, patient.PatientId)) is not true).ToList();
         var chosen = draw.Choose(uncounted, new RandomStream(seed, site, "tile-review", 0), done =>
         {

@@ -2,11 +2,11 @@ namespace Lamella.Worker;
 
 /// <summary>
 /// Chooses the tiles of a review. A quarter are those that raise the highest predictions most, a quarter those that lower the lowest ones
-/// most, and half are random tiles of the same patients. Every slide has tiles that point the other way, but they decide nothing.
+/// most, and half are random tiles of the same patients. Where one direction decides alone, random tiles replace those of the other.
 /// </summary>
 /// <param name="maxPatients">Maximum number of patients, half of them from each end.</param>
 /// <param name="maxTiles">Maximum number of decisive tiles of one patient.</param>
-internal sealed class TileDraw(PatientExplainer explainer, int maxPatients, int maxTiles)
+internal sealed class ReviewDraw(PatientExplainer explainer, int maxPatients, int maxTiles)
 {
     private const int TilesOfDirection = TissueQuestion.Tiles / 4;
 
@@ -20,21 +20,26 @@ internal sealed class TileDraw(PatientExplainer explainer, int maxPatients, int 
         var count = Math.Min(ranked.Count, maxPatients);
         var highest = Allot([.. ranked.Take(count - (count / 2))], TileKind.For);
         var lowest = Allot([.. ranked.TakeLast(count / 2).Reverse()], TileKind.Against);
-        var chosen = new List<ChosenTiles>();
+        var directions = new DecisiveDirections(explainer);
+        var candidates = new List<(ChosenTiles IfDecisive, int[] OnlyRandom)>();
         foreach (var (patient, kind, tiles) in highest.Concat(lowest))
         {
             step(patients.Count);
             var contributions = explainer.ContributionsOf(patient);
-            var sign = kind == TileKind.For ? 1 : -1;
 
             // The shuffle also breaks ties, which would otherwise favour the slide's upper edge.
             int[] shuffled = [.. Enumerable.Range(0, contributions.Length)];
             random.Shuffle(shuffled.AsSpan());
-            int[] decisive = [.. shuffled.OrderByDescending(tile => sign * contributions[tile]).Take(tiles)];
-            chosen.Add(new ChosenTiles(patient, kind, decisive, Random: [.. shuffled.Except(decisive).Take(tiles)]));
+            int[] highestFirst = [.. shuffled.OrderByDescending(tile => contributions[tile])];
+            directions.Add(patient, isHigh: kind == TileKind.For, highestFirst, count: highestFirst.Length / TilesPerDecisive);
+
+            var decisive = kind == TileKind.For ? highestFirst[..tiles] : [.. highestFirst.Reverse().Take(tiles)];
+            var chosen = new ChosenTiles(patient, kind, decisive, Random: [.. shuffled.Except(decisive).Take(tiles)]);
+            candidates.Add((chosen, OnlyRandom: shuffled[..(2 * tiles)]));
         }
 
-        return chosen;
+        return candidates.ConvertAll(own =>
+            directions.Decides(own.IfDecisive.Kind) ? own.IfDecisive : own.IfDecisive with { Decisive = [], Random = own.OnlyRandom });
     }
 
     /// <summary>
@@ -46,8 +51,9 @@ internal sealed class TileDraw(PatientExplainer explainer, int maxPatients, int 
         foreach (var (done, patient) in patients.Index())
         {
             step(done);
+            var alike = patient with { Covariates = patients[0].Covariates };
             if (GetCapacity(patient) > 0)
-                scored.Add((patient, explainer.ScoreOf(patient with { Covariates = patients[0].Covariates })));
+                scored.Add((alike, explainer.ScoreOf(alike)));
         }
 
         return [.. scored.OrderByDescending(entry => entry.Score).Select(entry => entry.Patient)];
