@@ -78,7 +78,7 @@ public sealed partial class QuestionJourneyTests
             await People[site].ClickAsync(step);
         var key = Directory.GetFiles(PathOf(site, "viewer"), "key.json", SearchOption.AllDirectories).Single();
         var tiles = new TileReviewFolder(Path.GetDirectoryName(key)!).ReadKey().Tiles;
-        return string.Concat(tiles.Select((tile, i) => tile.Kind == TileKind.For ? 1 : 2 + (i % 2)));
+        return string.Concat(tiles.Select((tile, i) => tile.Kind != TileKind.Random ? 1 : 2 + (i % 2)));
     }
 
     /// <summary>Leaves in the script that answers, when nothing can be saved yet. The page must warn, and the reader stays.</summary>

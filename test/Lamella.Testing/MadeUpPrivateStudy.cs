@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Lamella.Testing;
 
 /// <summary>A study with a guarantee, and patients whose outcome follows from a few features and their age.</summary>

@@ -33,6 +33,8 @@ internal sealed record GroupWords(PatientGroup Group, FigureKind Kind, string Ke
         var hasHeldOut = !protocol.Plan.Groups.Further.IsEmpty || protocol.MainSites.Length < protocol.Sites.Length;
         if (!hasHeldOut || !protocol.Plan.HasTotals)
             return Everybody;
+        if (protocol.Plan.CoversAll)
+            return Development.Name;
         return protocol.Split is CrossValidation ? "cross-validation" : "training hospitals";
     }
 }

@@ -36,11 +36,12 @@ internal static class ModelCard
                             ["Patients of", "Result", "95 % interval", "Patients"], passport.MainResults.Select(r => (object?[])[
                                 names.GetValueOrDefault(r.Scope, "mean of the hospitals"),
                                 r.Withheld is { } why ? "withheld: " + why : ReportFormat.Value(r.Value),
-                                ReportFormat.Range(r.Low, r.High), r.N.ToString("N0")]))),
+                                ReportFormat.Range(r.Low, r.High), r.N == 0 ? ReportFormat.Dash : r.N.ToString("N0")]))),
                     Section("limits", "What cannot be concluded", El("ul", passport.Limits.Select(l => El("li", l)))),
                     ExtractionSection.Build(protocol),
                     Section("training", "Who trained it", Table($"{ReportFormat.Count(passport.Rounds.Length, "round")} of training.",
-                        ["Hospital", "Part", "Rounds", "Training patients"], passport.Hospitals.Select(h => (object?[])[
+                        ["Hospital", "Part", "Rounds", protocol.Plan.CoversAll ? "Patients, with noise, rounded up" : "Training patients"],
+                        passport.Hospitals.Select(h => (object?[])[
                             h.Name.Length > 0 ? h.Name : h.Site, h.Role,
                             passport.Rounds.Count(r => r.Patients.ContainsKey(h.Site)).ToString(),
                             passport.Rounds.Select(r => r.Patients.GetValueOrDefault(h.Site)).DefaultIfEmpty().Max().ToString("N0")]))),

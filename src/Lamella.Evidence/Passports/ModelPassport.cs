@@ -128,7 +128,8 @@ public sealed record ModelPassport
                     ? $"Differential privacy: epsilon {guarantee.Epsilon:0.##}, delta 0.00001. {Disclosure.DescribeGuarantee(protocol)} "
                         + Disclosure.DescribeCounts(protocol)
                     : "Differential privacy: none. The model may reveal information about single patients.",
-                $"Results on fewer than {protocol.Reporting.MinimumCell} patients of an outcome were withheld.",
+                protocol.Plan.CoversAll ? "Figures that would be mostly noise were withheld."
+                    : $"Results on fewer than {protocol.Reporting.MinimumCell} patients of an outcome were withheld.",
             ],
             Limits = findings.Limits,
             Written = model.Written,

@@ -34,7 +34,9 @@ public static class ReportWriter
         yield return ("Summary", SummarySection.Build(view));
         yield return ("Who took part", ParticipationSection.Build(view));
         yield return ("Results", view.Layout.BuildResults(view));
-        foreach (var heldOut in findings.Groups.Skip(1))
+
+        // Under the guarantee, the summary has all that is known about a held-out group.
+        foreach (var heldOut in view.Protocol.Plan.CoversAll ? [] : findings.Groups.Skip(1))
             yield return (ReportFormat.Capital(GroupWords.Of(heldOut.Group).Name), HeldOutSection.Build(view, heldOut));
         foreach (var training in findings.Effects.Take(1))
         {

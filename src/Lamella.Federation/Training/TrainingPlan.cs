@@ -105,9 +105,15 @@ internal sealed class TrainingPlan
 
     /// <summary>Gets the number of training patients that a hospital reports; the same draws give the same number.</summary>
     /// <param name="draws">The hospital's secret draws for the study.</param>
-    public long GetReported(long patients, DrawSource draws) => Guarantee is null || patients == 0 ? patients
-        : PrivacySpec.RoundUp(patients + (long)Math.Round(
-            draws.Open(0, Purposes.PatientCountNoise).NextGaussian() / Math.Sqrt(CountShare * Guarantee.GetCost())));
+    public long GetReported(long patients, DrawSource draws)
+    {
+        if (Guarantee is null || patients == 0)
+            return patients;
+
+        // A changed table gets other noise, since equal noise would cancel in the difference of two approvals.
+        var noise = draws.Open(CoversAll ? (ulong)patients : 0, Purposes.PatientCountNoise).NextGaussian();
+        return PrivacySpec.RoundUp(patients + (long)Math.Round(noise / Math.Sqrt(CountShare * Guarantee.GetCost())));
+    }
 
     /// <summary>Gets the protocol in which a hospital only tests. A single hospital that remains has nobody to be summed with.</summary>
     public StudyProtocol Without(SiteId hospital)

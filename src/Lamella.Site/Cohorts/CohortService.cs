@@ -355,7 +355,7 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
 
     /// <summary>Gets a study with the site's own draws, for a job.</summary>
     internal StudyUse UseOf(StudyState study, SiteId site) =>
-        new(JsonOf(study.Protocol), site, new StudySecrets(folder).Of(study.Study), TriesLeak: false) { Trained = GetTrained(study, site) };
+        new(JsonOf(study.Protocol), site, new StudySecrets(folder).Of(study), TriesLeak: false) { Trained = GetTrained(study, site) };
 
     /// <summary>Gets a study with the patients who took part in it, for a job after its training.</summary>
     internal StudyUse RecordedUseOf(StudyState study, SiteId site)

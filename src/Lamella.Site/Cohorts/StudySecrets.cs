@@ -26,6 +26,18 @@ public sealed class StudySecrets(SiteFolder folder)
         }
     }
 
+    /// <inheritdoc cref="Of(string)"/>
+    /// <exception cref="LamellaException">A study with a guarantee has lost its secret. Its noise would then be public.</exception>
+    internal byte[]? Of(StudyState study)
+    {
+        var secret = Of(study.Study);
+        if (secret is null && study.Plan.Guarantee is not null)
+            throw new LamellaException(ErrorCodes.FileMissing,
+                $"The secret from which study {study.Protocol.Study} draws its noise is missing.",
+                $"Restore '{FileOf(folder.Studies, study.Study)}' from a backup, or revoke the study's approval.");
+        return secret;
+    }
+
     public DrawSource DrawsOf(string protocolSha256, SiteId site) => new(site.Value, Of(protocolSha256));
 
     /// <summary>Gets the path of a study's secret.</summary>

@@ -199,6 +199,8 @@ internal static class StudySummary
         var policy = PolicyReader.ParseOrThrow(review.Policy, SiteFolder.PolicyName);
         var (least, most) = PolicyRules.GetReportedPatients(
             policy, protocol, review.MinTrained ?? review.MinPatients, review.GetReportedPatients(protocol.Plan));
+        if (protocol.Plan.CoversAll)
+            return $"the number of training patients, with noise and rounded up to {Number(most)}; the policy's minimums apply to that";
         return $"the number of training patients: at first only that it is {Number(least)} to {Number(most)}, and during training "
             + (protocol.Plan.RoundsCounts ? "with noise, and rounded up" : "exactly")
             + (review.Withdrawn > 0 ? "; this number still counts those who withdrew consent" : "");

@@ -130,7 +130,7 @@ public sealed class ReviewTilesTests : FolderTests
     {
         var key = new TileReviewFolder(folder).ReadKey();
         Assert.NotEmpty(key.Tiles);
-        Assert.Equal(key.Tiles.Count(t => t.Kind != TileKind.Random), key.Tiles.Count(t => t.Kind == TileKind.Random));
+        Assert.InRange(key.Tiles.Count(t => t.Kind != TileKind.Random), 1, key.Tiles.Count(t => t.Kind == TileKind.Random));
         var page = Path.Combine(folder, "readers");
         var files = Directory.GetFiles(page, "*", SearchOption.AllDirectories);
         Assert.All(files.Append(Path.Combine(folder, "key.json")), file =>

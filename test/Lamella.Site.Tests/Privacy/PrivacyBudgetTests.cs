@@ -149,6 +149,14 @@ public sealed class PrivacyBudgetTests : FolderTests
         Assert.Equal(2, GetSpentShare(), 1e-6);
     }
 
+    [Fact]
+    public void The_guarantee_allows_no_shuffle_of_outcomes()
+    {
+        var protocol = new MadeUpPrivateStudy("binary", seed: 1).Protocol;
+        var shuffled = protocol with { Reporting = protocol.Reporting with { PermuteOutcome = true } };
+        Assert.Equal("reporting.permuteOutcome", Assert.Single(MaskRequirements.FindConflicts(shuffled)).Key);
+    }
+
     private static StudyState Study(string name, double epsilon = 5) =>
         SampleStudy.StateOf(SampleStudy.Of(name, [North], PrivacySpec.Steps) with
         {

@@ -111,7 +111,7 @@ internal static class MethodsSection
             return text;
 
         text += "Counts and sums carried Gaussian noise to protect patients, and the intervals include it.";
-        if (view.Findings.Effects[0].VarianceFactor > 1)
+        if (view.Findings.Effects[0].VarianceFactor > 1 && !view.Protocol.Plan.CoversAll)
             text += " Variances that depend on cross-validated scores were doubled.";
         return text;
     }

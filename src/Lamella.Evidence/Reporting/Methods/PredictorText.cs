@@ -97,6 +97,8 @@ internal static class PredictorText
             return "None of their values is missing.";
 
         var isScaled = p.Inputs.Standardise != Standardisation.None;
+        if (p.Plan.CoversAll)
+            return "A missing number counted as its declared typical value, and a missing code as none of the codes.";
         if (p.IsEvaluation || p.Plan.Guarantee is not null)
             return $"A missing number counted as {(isScaled ? "the average" : "0")}, and a missing code as none of the codes.";
         return $"A missing number was replaced by the median, and a missing code by the most frequent code, of {OwnPatients(p)}. If a "

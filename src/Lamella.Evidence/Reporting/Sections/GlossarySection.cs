@@ -37,7 +37,7 @@ internal static class GlossarySection
                 + "among patients who are alike in the other terms.");
         if (!view.Model.TileReviews.IsEmpty)
             yield return ("Decisive tile", "A small square of a slide that raises a high prediction most, or lowers a low one most.");
-        if (view.Protocol.Reporting.MinimumCell > 1)
+        if (view.Protocol.Reporting.MinimumCell > 1 && !view.Protocol.Plan.CoversAll)
             yield return ("Withheld", "Hidden because the result covers so few patients that one of them might be identified.");
     }
 

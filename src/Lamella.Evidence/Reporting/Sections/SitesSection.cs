@@ -50,6 +50,8 @@ internal static class SitesSection
     {
         if (small.Count == 0)
             return null;
+        if (view.Protocol.Plan.CoversAll && view.Model.Deployment is not null)
+            return El("p", "Under the privacy guarantee, each hospital\u2019s own result stays at that hospital.");
         return El("p", $"These hospitals have fewer than {Math.Max(1, view.Protocol.Reporting.MinimumCell)} patients of an outcome, and so "
             + $"no result of their own: {string.Join("; ", small.Select(group => group.Name))}.");
     }

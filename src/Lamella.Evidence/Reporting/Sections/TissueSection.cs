@@ -24,7 +24,8 @@ internal static class TissueSection
             yield break;
         var readers = model.TileReviews.Select(review => $"{review.Site}, {DescribeReaders(review.Counts)}");
         yield return "For the tissue review, each hospital drew the tiles that raised or lowered predictions most, from its tested "
-            + "patients, and as many random tiles of the same patients. Readers named the tissue without knowing which "
+            + "patients, and random tiles of the same patients. A direction was left out if the other made the difference between high "
+            + "and low predictions. Readers named the tissue without knowing which "
             + $"tile was which ({string.Join("; ", readers)}). Counts that rested on fewer than {model.Protocol.Reporting.MinimumCell} "
             + "patients were rounded, or counted as other tissue. The difference between a tissue\u2019s shares of decisive and random "
             + "tiles was pooled with Mantel\u2013Haenszel weights. Its interval allows for tiles of one patient being alike, and for all "

@@ -9,6 +9,8 @@ internal static class GuaranteeRequirements
         yield return (privacy.Epsilon is not (> 0 and <= 1000) || privacy != new PrivacySpec { Epsilon = privacy.Epsilon },
             new("privacy", "The private regression has no setting but epsilon.", "privacy: {epsilon: 5}"));
         yield return (study.Tune is not null, new("tune", "The guarantee covers one model with fixed settings.", "without tune"));
+        yield return (study.Reporting.PermuteOutcome, new("reporting.permuteOutcome",
+            "A shuffle lets one patient change the outcomes of others, which the guarantee does not cover.", "without it"));
         yield return (models > 1 || !IsOneRegression(study) || !ReleasesNothingElse(study),
             new("privacy", "The guarantee covers one regression and its report.", "the settings that a protocol's file gets"));
 

@@ -39,7 +39,7 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
         var own = all.Require(cohort);
 
         // Under differential privacy the sizes of the sets, and their noise, depend on the site's secret.
-        var secret = study.Plan.Guarantee is null ? null : new StudySecrets(folder).Of(study.Study);
+        var secret = study.Plan.Guarantee is null ? null : new StudySecrets(folder).Of(study);
         var trained = cohortService.GetTrained(study, site);
         var use = await cohortService.DescribeAsync(own, null,
             new StudyUse(CohortService.JsonOf(study.Protocol), site, secret, TriesLeak: true) { Trained = trained },
@@ -165,7 +165,7 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
     internal async Task<JobRefusal?> FindReleaseConflictAsync(StudyState study, SiteCohort cohort, CancellationToken cancellation)
     {
         var releases = new ReleaseRegister(folder);
-        if (!study.TrainingSites.Contains(site))
+        if (!Spends(study))
             return null;
 
         try
@@ -194,7 +194,10 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
     /// <summary>Finds the approved studies, besides one, to which the hospital has promised a part of its privacy budget.</summary>
     internal StudyState[] FindOthersWithNoise(FederationState view, string study) =>
         [.. view.OpenRuns.Select(view.StudyOf).DistinctBy(s => s.Study).Where(s => s.Study != study && s.Plan.Guarantee is not null
-            && s.TrainingSites.Contains(site) && s.ApprovalOf(site, time.GetUtcNow().ToUnixTimeMilliseconds()) is not null)];
+            && Spends(s) && s.ApprovalOf(site, time.GetUtcNow().ToUnixTimeMilliseconds()) is not null)];
+
+    /// <summary>Gets whether a study can use up sums or budget of this hospital's patients.</summary>
+    private bool Spends(StudyState study) => study.TrainingSites.Contains(site) || study.Plan.CoversAll;
 
     /// <summary>Validates the texts for the ledger.</summary>
     private static void RequireWords(StudyAnswer answer)
