@@ -1,4 +1,3 @@
-using Lamella.Evidence;
 using Lamella.Pathology;
 
 namespace Lamella.Consoles.Tests;

@@ -1,6 +1,3 @@
-using System.Text.Json;
-using Lamella.Cli;
-
 namespace Lamella.Bench;
 
 /// <summary>A drafted study of three small hospitals on mosaics of real tiles, from the slides to the tiles of its review.</summary>

@@ -1,5 +1,3 @@
-using Lamella.Cli;
-
 namespace Lamella.Bench;
 
 /// <summary>What the guarantee costs the ordinary studies, and what an attack still finds.</summary>
@@ -13,7 +11,11 @@ internal sealed class GuaranteeBenchmark : IBenchmark
     /// <summary>The least mean figure of each study over all its patients.</summary>
     private static readonly Dictionary<string, double> Targets = new()
     {
-        ["tcga-breast"] = 0.857, ["tcga-tp53"] = 0.756, ["tcga-kidney"] = 0.972, ["tcga-survival"] = 0.688, ["heart"] = 0.876,
+        ["tcga-breast"] = 0.857,
+        ["tcga-tp53"] = 0.756,
+        ["tcga-kidney"] = 0.972,
+        ["tcga-survival"] = 0.688,
+        ["heart"] = 0.876,
         ["mama-mia-cohorts"] = 0.704,
     };
 
@@ -34,8 +36,8 @@ internal sealed class GuaranteeBenchmark : IBenchmark
             var mean = all.Measure();
             var shuffled = Enumerable.Range(1, Draws).Average(draw => PrivateTrial.Measure(all.Method, all.Shuffle(draw), (ulong)draw));
             rows.Add(BenchmarkRow.Plain($"{Name}/{name}", mean, $"at least {target}") with { Met = mean >= target });
-            rows.Add(BenchmarkRow.Plain($"{Name}/{name}, shuffled", shuffled,
-                "0.48 to 0.52") with { Met = shuffled is >= 0.48 and <= 0.52 });
+            var isChance = shuffled is >= 0.48 and <= 0.52;
+            rows.Add(BenchmarkRow.Plain($"{Name}/{name}, shuffled", shuffled, "0.48 to 0.52") with { Met = isChance });
             if (all.Method.Model.Inputs.Bags is not null)
                 rows.AddRange(Attack($"{Name}/{name}", all));
         }
