@@ -26,7 +26,7 @@ internal sealed class EffectPlan
             Adjusted = CreateFit("adjusted", HasSlideScore, covariates);
 
         Subgroups = [.. (analyses.Subgroups ?? []).SelectMany(spec => Subgroup.List(model, spec, ratioScore, metrics))];
-        if (model.Task is SurvivalTask)
+        if (model.Task is SurvivalTask && !model.Plan.CoversAll)
             RiskGroups = new RiskGroups(model, modelScore);
     }
 

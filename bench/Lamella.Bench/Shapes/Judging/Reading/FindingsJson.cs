@@ -24,7 +24,8 @@ internal sealed class FindingsJson(string file)
     }
 
     public IEnumerable<string> Answers =>
-        Questions.Select(question => (string?)root[question]?["headline"]).OfType<string>().Select(ReportPage.Normalise);
+        Questions.Select(question => root[question]).Append(root["tissue"]?["answer"])
+            .Select(answer => (string?)answer?["headline"]).OfType<string>().Select(ReportPage.Normalise);
 
     /// <summary>Lists the figures about the federated model alone, without differences and ratios.</summary>
     public IEnumerable<StatedFigure> ListFigures()
