@@ -4,7 +4,7 @@ public sealed class TissueTableTests
 {
     /// <summary>Of each patient, both decisive tiles show tumour and both random ones stroma, or the other way round.</summary>
     [Fact]
-    public void P_values_allow_for_tiles_that_are_alike_and_chance_is_stated()
+    public void Tiles_that_are_alike_show_no_tissue_by_chance()
     {
         var key = new TileKey(new string('a', 64), new string('b', 64), new SiteId("north"), ["tumour", "stroma"],
             [.. Enumerable.Range(0, 40).Select(i => new KeyedTile(i / 4, i % 4 < 2 ? TileKind.For : TileKind.Random))]);
@@ -17,9 +17,8 @@ public sealed class TissueTableTests
 
         Assert.InRange(table.FisherP, 0, 0.05);
         Assert.InRange(TissueChance.GetProbability(table), 0.05, 1);
-        Assert.Contains(TissueChance.GetProbability(table).ToString("0.0000"), output.ToString());
         Assert.DoesNotContain(table.FisherP.ToString("0.0000"), output.ToString());
-        Assert.Contains(TissueChance.Describe(2), output.ToString());
+        Assert.Contains("Not shown", output.ToString());
         Assert.ThrowsCode(ErrorCodes.UsageWrong, () => TissueTable.Write([reading, reading], output));
     }
 }

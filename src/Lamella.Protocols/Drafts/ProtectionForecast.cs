@@ -13,7 +13,7 @@ internal sealed class ProtectionForecast
     private const double GraveLoss = 0.1, MaxLoss = 0.2;
 
     /// <summary>The columns per patient from which the trial attack on masked sums recognises some patients, and most.</summary>
-    private const double SomeRecognised = 0.1, MostRecognised = 0.4;
+    private const double SomeRecognised = 0.1, MaxRecognised = 0.4;
 
     private readonly StudyProtocol study;
     private readonly PrivateRegression method;
@@ -103,7 +103,7 @@ internal sealed class ProtectionForecast
         var found = ((double)columns / patients) switch
         {
             < SomeRecognised => "hardly more of them than by guessing",
-            < MostRecognised => "some of them, and to read some outcomes",
+            < MaxRecognised => "some of them, and to read some outcomes",
             _ => "most of them, and to read most outcomes",
         };
         return $"{Start} With {Readable.Counted(columns, "column")} and about {Readable.Counted(patients, "patient")}, a member who "

@@ -21,7 +21,8 @@ internal static class GuaranteeText
     }
 
     public static string DescribeProtection(StudyProtocol protocol) =>
-        $"The model and the figures over all hospitals have differential privacy (epsilon {protocol.Privacy!.Epsilon}, delta 1e-5): each "
+        $"The model and the figures over all hospitals have differential privacy "
+        + $"(epsilon {protocol.Plan.Guarantee!.Epsilon}, delta 1e-5): each "
         + "patient added a vector of length at most 1 to each sum, the hospitals added Gaussian noise, and the sums were composed by "
         + $"Gaussian differential privacy (Dong et al. 2022). {Disclosure.DescribeGuarantee(protocol).Replace('\'', '\u2019')}";
 

@@ -19,7 +19,8 @@ internal sealed class PrivateRSquared(StudyProtocol model, bool isClinical) : Pr
 
     private readonly Variable outcome = TallyPlan.ScaleOf(model);
 
-    public override double UsualInfluence => MaxInfluence;
+    /// <summary>The noise of the mean and the variance adds about a quarter.</summary>
+    public override double UsualInfluence => 1.25 * MaxInfluence;
 
     public override IEnumerable<ReportSum> Declare(double share)
     {

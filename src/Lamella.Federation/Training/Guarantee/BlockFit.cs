@@ -28,7 +28,7 @@ internal sealed class BlockFit(InputBlock input, double part, PrivateOutcome out
 
     public IEnumerable<FitSum> Declare()
     {
-        // The second step mends the error of the first, which is large if the rows lie far from 0.
+        // The second step corrects the error of the first, which is large if the rows lie far from 0.
         for (var round = 1; round < MomentsRound; round++)
         {
             if (!input.IsTable)

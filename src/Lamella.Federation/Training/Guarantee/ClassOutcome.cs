@@ -20,7 +20,7 @@ internal sealed class ClassOutcome(int outputs, StateLayout layout) : PrivateOut
         var shares = Vectors.Multiply(positive, 1 / positive.Sum());
         var variance = shares.Average(share => share * (1 - share));
         if (Outputs == 1)
-            return new ModelWithoutInputs(positive.Sum(), [Math.Log(shares[1] / shares[0])], variance, LongestResidual: shares.Max());
+            return new ModelWithoutInputs(positive.Sum(), [Math.Log(shares[1] / shares[0])], variance, MaxResidualLength: shares.Max());
 
         // The rarest class has the longest residual: |indicator - shares|² = 1 - 2 share + |shares|².
         var longest = Math.Sqrt(1 - (2 * shares.Min()) + Vectors.Dot(shares, shares));

@@ -1,6 +1,6 @@
 namespace Lamella.Federation;
 
-/// <summary>Least squares, on a scale on which most outcomes lie between -1 and 1.</summary>
+/// <summary>Fits by least squares, on a scale on which most outcomes lie between -1 and 1.</summary>
 /// <param name="outcome">Its variable, with the typical value and the spread.</param>
 internal sealed class NumberOutcome(Variable outcome, StateLayout layout) : PrivateOutcome(outputs: 1, countCells: 2, layout)
 {
@@ -33,7 +33,7 @@ internal sealed class NumberOutcome(Variable outcome, StateLayout layout) : Priv
         var mean = Math.Clamp((counts[1] - counts[0]) / patients, -1, 1);
 
         // Residuals are clipped at one spread. That loses less than the noise on a wider range would.
-        return new ModelWithoutInputs(patients, [mean], Curvature, LongestResidual: 1 / SpreadsPerUnit);
+        return new ModelWithoutInputs(patients, [mean], Curvature, MaxResidualLength: 1 / SpreadsPerUnit);
     }
 
     private double Scale(FitPatient patient) => (patient.Outcome - Origin) / Unit;

@@ -41,7 +41,7 @@ internal abstract class PrivateOutcome(int outputs, int countCells, StateLayout 
             var fitted = FitWithoutInputs(total.Cells);
             state[patients] = fitted.Patients;
             state[information] = fitted.Patients * fitted.Variance;
-            state[longestResidual] = fitted.LongestResidual;
+            state[longestResidual] = fitted.MaxResidualLength;
             fitted.Intercepts.CopyTo(state.AsSpan(intercepts));
         },
     };
@@ -71,5 +71,5 @@ internal abstract class PrivateOutcome(int outputs, int countCells, StateLayout 
     protected abstract ModelWithoutInputs FitWithoutInputs(double[] counts);
 
     /// <param name="Variance">The curvature of one patient's loss.</param>
-    protected sealed record ModelWithoutInputs(double Patients, double[] Intercepts, double Variance, double LongestResidual);
+    protected sealed record ModelWithoutInputs(double Patients, double[] Intercepts, double Variance, double MaxResidualLength);
 }

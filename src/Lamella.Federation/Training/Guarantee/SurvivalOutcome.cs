@@ -23,7 +23,7 @@ internal sealed class SurvivalOutcome(Variable time, StateLayout layout) : Priva
         var totals = Array.ConvertAll(counts, count => Math.Max(MinCount, count * Math.Sqrt(3)));
         var eventShare = Math.Min(1, totals[1] / totals[0]);
         var hazard = totals[1] / totals[2];
-        return new ModelWithoutInputs(totals[0], [Math.Log(hazard)], eventShare, LongestResidual: Math.Max(eventShare, 1 - eventShare));
+        return new ModelWithoutInputs(totals[0], [Math.Log(hazard)], eventShare, MaxResidualLength: Math.Max(eventShare, 1 - eventShare));
     }
 
     private double CountEvent(FitPatient patient) => GetExposure(patient) < 1 ? patient.Outcome : 0;
