@@ -54,7 +54,12 @@ internal sealed class NetworkAttack
         }
 
         int? recognised = patients.Count < MembershipRisk.MinPatients ? null : scores.GetPercentFound();
-        return new MembershipRisk(patients.Count, recognised, FromModel: null) { WorstOutcomes = guesses.ToRisk() };
+        var outcomes = guesses.ToRisk();
+        // What chance adds to one half it takes from the other, so outsiders can score below guessing, which is always open to an attacker.
+        var guessing = 100 / Math.Max(2, attack.Outputs);
+        if (outcomes is not null)
+            outcomes = outcomes with { OfOthers = Math.Max(outcomes.OfOthers, guessing) };
+        return new MembershipRisk(patients.Count, recognised, FromModel: null) { WorstOutcomes = outcomes };
     }
 
     private static IEnumerable<T> Draw<T>(IEnumerable<T> items, int count)
