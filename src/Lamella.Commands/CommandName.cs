@@ -18,7 +18,7 @@ public static partial class CommandName
     {
         if (Current == InCheckout)
             return;
-        Console.SetOut(new Renaming(Console.Out));
+        Console.SetOut(new Renaming(Console.Out) { NewLine = Console.Out.NewLine });
         Console.SetError(new Renaming(Console.Error));
     }
 

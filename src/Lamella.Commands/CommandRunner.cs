@@ -16,6 +16,8 @@ public static partial class CommandRunner
     /// <summary>Runs a command line and returns the exit code.</summary>
     public static async Task<int> RunAsync(RootCommand root, string[] args)
     {
+        // People save output in files.
+        Console.Out.NewLine = "\n";
         CommandName.RenameInConsole();
         root.HelpName = CommandName.Current;
         using var stop = new CancellationTokenSource();
@@ -42,7 +44,7 @@ public static partial class CommandRunner
             var parsed = root.Parse(args);
             folder = parsed.CommandResult.Children.OfType<ArgumentResult>().FirstOrDefault(a => a.Argument.Name == "folder")?.Tokens
                 is [var typed] ? typed.Value : null;
-            using var errors = new StringWriter();
+            using var errors = new StringWriter { NewLine = "\n" };
             Task<int> InvokeAsync() => parsed.InvokeAsync(new InvocationConfiguration
             {
                 EnableDefaultExceptionHandler = false,

@@ -22,7 +22,7 @@ internal static class DemoConsoles
             The federation is running: {standing}.
             Open a link to sign in. A browser has one role in each console at a time.
 
-            {string.Join(Environment.NewLine, links)}
+            {string.Join('\n', links)}
 
             The steward approves studies and answers a question about patient numbers. The researcher drafts a study from the answers.
             The pathologist refutes cases.

@@ -71,7 +71,7 @@ internal sealed class HostProcess : IAsyncDisposable
 
     private async Task PumpAsync(string log)
     {
-        await using var file = new StreamWriter(log, append: true) { AutoFlush = true };
+        await using var file = new StreamWriter(log, append: true) { AutoFlush = true, NewLine = "\n" };
         var gate = new Lock();
         await Task.WhenAll(CopyAsync(process.StandardOutput), CopyAsync(process.StandardError));
         ready.TrySetException(new LamellaException(ErrorCodes.NotRunning, "A process of the demo ended "

@@ -24,7 +24,7 @@ internal sealed class MadeUpPatients(StudyProtocol protocol, SiteId site)
             rows.Add(string.Join(',', [id, i % 3 == 2 ? "test" : "train", .. DrawCells(pattern)]));
         }
 
-        File.WriteAllLines(Path.Combine(folder, "patients.csv"), rows);
+        File.WriteAllText(Path.Combine(folder, "patients.csv"), string.Join('\n', rows) + "\n");
         File.WriteAllText(Path.Combine(folder, "map.yaml"), MapWriter.Write(new SiteMap
         {
             Tables = [new TableMap("patients.csv", Patient)],

@@ -19,7 +19,7 @@ internal static class VariableTable
         if (rows.Count == 0)
             return;
         var findings = rows.SelectMany(row => row.Find()).ToList();
-        using var text = new StringWriter();
+        using var text = new StringWriter { NewLine = "\n" };
         var console = StyledOutput.For(text);
         console.Profile.Width = Width;
         foreach (var some in cohorts.Chunk(MaxHospitals))

@@ -5,7 +5,8 @@ namespace Lamella.Coordinator;
 /// <summary>Contains a coordinator's settings, a file in its folder.</summary>
 public sealed record CoordinatorSettings
 {
-    private static readonly JsonSerializerOptions Json = new() { WriteIndented = true, PropertyNamingPolicy = JsonNamingPolicy.CamelCase };
+    private static readonly JsonSerializerOptions Json =
+        new() { WriteIndented = true, NewLine = "\n", PropertyNamingPolicy = JsonNamingPolicy.CamelCase };
 
     /// <summary>Maximum validity of certificates and join codes.</summary>
     private const int MaxDays = 3650;

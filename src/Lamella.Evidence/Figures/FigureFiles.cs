@@ -1,3 +1,5 @@
+using System.Xml;
+
 namespace Lamella.Evidence;
 
 /// <summary>Writes the figures of a report as files, <c>figures/*.svg</c> and <c>*.pdf</c>, that need nothing else.</summary>
@@ -19,9 +21,15 @@ internal static class FigureFiles
             var drawing = Draw(plots, [.. figure.Descendants("li").Select((item, i) => LegendItem(item, i * LegendRow))]);
             var name = plots[0].Element("title")!.Attribute("id")!.Value[..^2];
             var path = Path.Combine(folder, name.TrimEnd('0'));
-            DurableFile.Replace(path + ".svg", drawing.Save);
+            DurableFile.Replace(path + ".svg", stream => WriteSvg(stream, drawing));
             DurableFile.Replace(path + ".pdf", stream => stream.Write(PdfDrawing.Write(drawing)));
         }
+    }
+
+    private static void WriteSvg(Stream stream, XElement drawing)
+    {
+        using var writer = XmlWriter.Create(stream, new XmlWriterSettings { Indent = true, NewLineChars = "\n" });
+        drawing.Save(writer);
     }
 
     /// <summary>Draws an item of the page's legend: a line in the colour of its arm, and the text.</summary>

@@ -30,6 +30,7 @@ public sealed class PassportFolder
     {
         PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
         WriteIndented = true,
+        NewLine = "\n",
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
         RespectNullableAnnotations = true,
         RespectRequiredConstructorParameters = true,
@@ -115,7 +116,7 @@ public sealed class PassportFolder
         FormatVersion.RequireJson(Path.Combine(folder, Facts), bytes);
         var signature = Parse<PassportSignature>(Signature, signed);
         if (SignatureSchemes.Find(signature.Scheme) is not { } scheme || !IsSigned(scheme, signature, bytes)
-            || !signed.SequenceEqual(JsonSerializer.SerializeToUtf8Bytes(signature, Json)))
+            || !IsUnchanged(signed, signature))
             throw Changed(Facts, "the signature is invalid");
         var passport = Parse<ModelPassport>(Facts, bytes);
         foreach (var name in new[] { ProtocolName, Weights, Card }.Concat(passport.Files.Keys))
@@ -225,6 +226,13 @@ public sealed class PassportFolder
 
     /// <summary>Gets whether nothing of a model stayed at the hospitals, neither layers nor scales.</summary>
     private static bool IsWhole(StudyProtocol protocol) => protocol.Training.KeepLocal.IsEmpty && !InputScales.AreOfEachSite(protocol);
+
+    /// <summary>Gets whether the signature's file has nothing else in it. Releases up to 0.3.0 write it with CRLF on Windows.</summary>
+    private static bool IsUnchanged(byte[] file, PassportSignature signature)
+    {
+        var text = JsonSerializer.Serialize(signature, Json);
+        return file.SequenceEqual(Encoding.UTF8.GetBytes(text)) || file.SequenceEqual(Encoding.UTF8.GetBytes(text.Replace("\n", "\r\n")));
+    }
 
     private static bool IsSigned(ISignatureScheme scheme, PassportSignature signature, byte[] bytes)
     {

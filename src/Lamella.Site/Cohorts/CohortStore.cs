@@ -15,6 +15,7 @@ public sealed partial class CohortStore(SiteFolder folder)
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
         UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
         WriteIndented = true,
+        NewLine = "\n",
     };
 
     /// <summary>Gets all cohorts, by name.</summary>

@@ -13,8 +13,8 @@ public static class FirewallTicket
     public static string Of(string machine, string coordinator, string? proxy, IReadOnlyList<StudyProtocol> studies)
     {
         var (host, port) = (coordinator[..coordinator.LastIndexOf(':')], coordinator[(coordinator.LastIndexOf(':') + 1)..]);
-        var text = new StringBuilder();
-        text.AppendLine("FIREWALL REQUEST: Lamella, training of models across hospitals").AppendLine();
+        using var text = new StringWriter { NewLine = "\n" };
+        text.WriteLine("FIREWALL REQUEST: Lamella, training of models across hospitals\n");
         Line("From", $"{machine} (this machine; the program is 'lamella site run FOLDER')");
         Line("To", $"{host}, port {port}");
         Line("Direction", "outbound only; no access from outside is needed. The optional console and viewer need ports within the "
@@ -23,7 +23,7 @@ public static class FirewallTicket
             + "or the slower HTTP/2 if that is blocked");
         Line("Through", proxy is null ? "a direct connection, no proxy"
             : $"the proxy {proxy}, by CONNECT {coordinator} (HTTP/1.1; basic authentication is possible)");
-        text.AppendLine();
+        text.WriteLine();
         Line("Not wanted", $"TLS inspection of {coordinator}. Both sides accept only the federation's certificates. A device that presents "
             + "another certificate or blocks HTTP/2 breaks the connection (LML9005, LML9009). Please exclude this address.");
         Line("Idle", "One connection stays open for days, kept alive by an HTTP/2 ping every "
@@ -32,7 +32,7 @@ public static class FirewallTicket
         Line("Volume", studies.Count > 0
             ? "Maximum for the current studies of this site:"
             : "This site has no study yet. Example: a model of 1,000,000 numbers, 50 rounds, 3 runs:");
-        text.AppendLine("            study                 a round, each way   out, in all    in, in all");
+        text.WriteLine("            study                 a round, each way   out, in all    in, in all");
         if (studies.Count == 0)
             Row("example", 4_000_000, 50L * 3 * 4_000_000, 51L * 3 * 4_000_000);
         foreach (var study in studies)
@@ -43,7 +43,7 @@ public static class FirewallTicket
 
         Line("", "In addition: heartbeats of less than 100 bytes every 20 seconds (during training up to one a second), and a few kB of "
             + "ledger entries a round.");
-        text.AppendLine();
+        text.WriteLine();
         Line("What leaves", "Changes of a model's weights, counts and metrics, each of a declared kind and size. No slides, tables or "
             + "patient ids. The hospital's own log records them: lamella site egress show FOLDER.");
         Line("Checked by", "lamella site doctor FOLDER, on this machine, before and after the change.");
@@ -56,18 +56,18 @@ public static class FirewallTicket
             {
                 if (line.Length + 1 + word.Length > Width && line.Trim().Length > 0)
                 {
-                    text.AppendLine(line);
+                    text.WriteLine(line);
                     line = new string(' ', Indent - 1);
                 }
 
                 line += " " + word;
             }
 
-            text.AppendLine(line);
+            text.WriteLine(line);
         }
 
         void Row(string study, long round, long up, long down) =>
-            text.AppendLine(CultureInfo.InvariantCulture, $"            {(study.Length > 20 ? study[..20] : study),-20} "
+            text.WriteLine($"            {(study.Length > 20 ? study[..20] : study),-20} "
                 + $"{Readable.Bytes(round),18} {Readable.Bytes(up),13} {Readable.Bytes(down),13}");
     }
 }

@@ -7,6 +7,7 @@ public sealed class ConfirmedKeys(SiteFolder folder)
     {
         PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
         WriteIndented = true,
+        NewLine = "\n",
         RespectNullableAnnotations = true,
         RespectRequiredConstructorParameters = true,
     };

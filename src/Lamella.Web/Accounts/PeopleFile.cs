@@ -3,7 +3,7 @@ namespace Lamella.Web;
 /// <summary>Stores a console's accounts and links in <c>people.json</c>, which only its owner can read. Thread-safe.</summary>
 internal sealed class PeopleFile : IDisposable
 {
-    private static readonly JsonSerializerOptions Json = new(JsonSerializerOptions.Web) { WriteIndented = true };
+    private static readonly JsonSerializerOptions Json = new(JsonSerializerOptions.Web) { WriteIndented = true, NewLine = "\n" };
 
     private readonly string path;
     private readonly Lock writing = new();

@@ -42,6 +42,19 @@ public sealed class PassportTests : FolderTests
         Assert.Equal(ErrorCodes.PassportInvalid, Assert.Throws<LamellaException>(() => PassportFolder.Open(PathOf("model"))).Code);
     }
 
+    [Fact]
+    public void A_signature_with_the_line_ends_of_Windows_is_valid_but_a_converted_passport_is_not()
+    {
+        Write();
+        var signature = PathOf("model", "signature.json");
+        File.WriteAllText(signature, File.ReadAllText(signature).ReplaceLineEndings("\r\n"));
+        PassportFolder.Open(PathOf("model"));
+
+        var facts = PathOf("model", PassportFolder.Facts);
+        File.WriteAllText(facts, File.ReadAllText(facts).ReplaceLineEndings("\r\n"));
+        Assert.ThrowsCode(ErrorCodes.PassportInvalid, () => PassportFolder.Open(PathOf("model")));
+    }
+
     [Theory]
     [InlineData("simulated:anybody", true)]
     [InlineData("the key of a real coordinator", false)]

@@ -86,7 +86,7 @@ public static partial class StudyMonitor
             await foreach (var view in views)
             {
                 last = view ?? last;
-                var text = new StringWriter();
+                var text = new StringWriter { NewLine = "\n" };
                 StudyStatusWriter.Write(last!, text);
                 if (view is null)
                     text.WriteLine(UnreachableMessage);
