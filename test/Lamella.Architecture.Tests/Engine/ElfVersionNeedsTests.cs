@@ -25,6 +25,19 @@ public sealed class ElfVersionNeedsTests
     }
 
     [Fact]
+    public void Three_bytes_make_the_packaged_library_fit_libstdcxx_11()
+    {
+        var packaged = File.ReadAllBytes(PackagedLibrary());
+        var image = (byte[])packaged.Clone();
+
+        OlderLinux.Adapt(image);
+
+        var dropped = ElfVersionNeeds.ListRequired(packaged).Except(ElfVersionNeeds.ListRequired(image));
+        Assert.Equal(["GLIBCXX_3.4.30", TooNew], dropped.Order());
+        Assert.Equal(3, image.Zip(packaged).Count(pair => pair.First != pair.Second));
+    }
+
+    [Fact]
     public void A_version_that_relocations_use_is_refused()
     {
         var fault = Assert.Throws<InvalidDataException>(
