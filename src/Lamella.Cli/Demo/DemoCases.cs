@@ -10,11 +10,18 @@ internal static class DemoCases
 
     /// <summary>Writes the page while the sites' folders exist.</summary>
     /// <returns>The path of the page.</returns>
-    public static async Task<string> WriteAsync(DemoFolder folder, SiteId site, CancellationToken cancellation)
+    public static Task<string> WriteAsync(DemoFolder folder, SiteId site, CancellationToken cancellation)
     {
         KeepOwnModels(folder);
-        var study = Study.LoadResults(folder.FullName, folder.Data);
-        var job = ExplainJobBuilder.From(StudyExplainer.CreateJob(study, folder.FullName, site, seed: null, folder.Cases))
+        return DrawAsync(folder, folder.FullName, site, cancellation);
+    }
+
+    /// <summary>Writes the page from results that contain the hospitals' own models.</summary>
+    /// <returns>The path of the page.</returns>
+    public static async Task<string> DrawAsync(DemoFolder folder, string results, SiteId site, CancellationToken cancellation)
+    {
+        var study = Study.LoadResults(results, folder.Data);
+        var job = ExplainJobBuilder.From(StudyExplainer.CreateJob(study, results, site, seed: null, folder.Cases))
             .WithPage(Patients, regions: null, new PageChoices()).Build();
 
         // The demo has painted these slides itself, so it also runs where there is no sandbox.

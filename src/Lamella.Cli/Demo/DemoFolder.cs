@@ -26,6 +26,9 @@ internal sealed class DemoFolder
     /// </summary>
     public string Hosts => Path.Combine(FullName, "hosts");
 
+    /// <summary>Gets the folder of the results if the demo simulates its study.</summary>
+    public string Simulated => Path.Combine(FullName, "results");
+
     /// <summary>Gets the folder of the sites' egress logs.</summary>
     public string Egress => Path.Combine(FullName, "egress");
 

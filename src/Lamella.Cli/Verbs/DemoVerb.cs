@@ -19,8 +19,19 @@ internal static class DemoVerb
         };
         var command = new Command("demo", "Run a complete study with four fictional hospitals on this "
             + "machine, and write a report.") { output, verbose, open };
-        command.SetAction((parsed, cancellation) => RunAsync(DemoFolder.Open(Path.GetFullPath(parsed.GetRequiredValue(output))),
-            Hospitals, parsed.InvocationConfiguration.Output, parsed.GetValue(verbose), cancellation, parsed.GetValue(open)));
+        command.SetAction((parsed, cancellation) =>
+        {
+            // .NET cannot serve TLS 1.3 on macOS or Windows 10, and only Linux has the sites' sandbox.
+            var hostsFederation = OperatingSystem.IsLinux();
+            if (parsed.GetValue(open) && !hostsFederation)
+                throw new LamellaException(ErrorCodes.UsageWrong, "The consoles need a federation, which the demo hosts only on Linux.",
+                    "Repeat the command without --open, or in a virtual machine with Linux.");
+            var folder = DemoFolder.Open(Path.GetFullPath(parsed.GetRequiredValue(output)));
+            var writer = parsed.InvocationConfiguration.Output;
+            return hostsFederation
+                ? RunAsync(folder, Hospitals, writer, parsed.GetValue(verbose), cancellation, parsed.GetValue(open))
+                : SimulateAsync(folder, Hospitals, writer, parsed.GetValue(verbose), cancellation);
+        });
         return command;
     }
 
@@ -30,11 +41,7 @@ internal static class DemoVerb
         CancellationToken cancellation, bool staysOpen = false)
     {
         var terminal = new DemoTerminal(isVerbose ? TextWriter.Synchronized(output) : TextWriter.Null);
-        output.WriteLine("1/7  Painting slides for four fictional hospitals (all data are synthetic)");
-        var hospitals = SyntheticConsortium.Write(folder.Data, data, cancellationToken: cancellation);
-
-        output.WriteLine("2/7  Extracting feature bags from the slides at each hospital, with the built-in encoder");
-        await Task.WhenAll(hospitals.Select(h => Task.Run(() => terminal.Show(DemoHospital.Extract(h, cancellation)), cancellation)));
+        var hospitals = await PrepareAsync(folder, data, output, terminal, stepCount: 7, cancellation);
 
         output.WriteLine("3/7  Starting a coordinator and four sites, each in its own process, connected by mutual TLS");
         var protocol = folder.ReadProtocol();
@@ -76,10 +83,38 @@ internal static class DemoVerb
         var cases = await DemoCases.WriteAsync(folder, new SiteId(shown), cancellation);
         Directory.Delete(folder.Hosts, recursive: true);
         PrintMore(folder, shown, hospitals[0], terminal);
-        PrintSummary(folder, cases, output);
+        PrintSummary(folder, folder.FullName, cases, "The hospitals exchanged only weights, counts, sums and accuracy figures.", output);
 
         Task ApproveAsync(StudyProtocol study, IEnumerable<SyntheticSite> sites) => Task.WhenAll(
             sites.Select(h => federation.ApproveAsync(study, new SiteId(h.Id), h.Folder, People, "data steward", cancellation)));
+    }
+
+    /// <summary>Runs the same study in this process, where the system cannot host a federation.</summary>
+    private static async Task SimulateAsync(DemoFolder folder, SyntheticOptions data, TextWriter output, bool isVerbose,
+        CancellationToken cancellation)
+    {
+        var terminal = new DemoTerminal(isVerbose ? TextWriter.Synchronized(output) : TextWriter.Null);
+        output.WriteLine("A federation needs Linux, so the demo simulates its study on this system, without a sandbox.");
+        var hospitals = await PrepareAsync(folder, data, output, terminal, stepCount: 4, cancellation);
+
+        output.WriteLine("3/4  Simulating the study: a model on clinical data, a regression on pooled tiles, an attention network");
+        await terminal.ShowAsync(cancellation, "simulate", folder.Protocol, "--data", folder.Data, "--out", folder.Simulated);
+
+        output.WriteLine("4/4  Drawing maps");
+        var cases = await DemoCases.DrawAsync(folder, folder.Simulated, new SiteId(hospitals[^1].Id), cancellation);
+        PrintSummary(folder, folder.Simulated, cases, "This was a simulation, without connections, approvals or a tissue review.", output);
+    }
+
+    /// <summary>Paints the hospitals' slides and extracts their bags.</summary>
+    private static async Task<IReadOnlyList<SyntheticSite>> PrepareAsync(DemoFolder folder, SyntheticOptions data, TextWriter output,
+        DemoTerminal terminal, int stepCount, CancellationToken cancellation)
+    {
+        output.WriteLine($"1/{stepCount}  Painting slides for four fictional hospitals (all data are synthetic)");
+        var hospitals = SyntheticConsortium.Write(folder.Data, data, cancellationToken: cancellation);
+
+        output.WriteLine($"2/{stepCount}  Extracting feature bags from the slides at each hospital, with the built-in encoder");
+        await Task.WhenAll(hospitals.Select(h => Task.Run(() => terminal.Show(DemoHospital.Extract(h, cancellation)), cancellation)));
+        return hospitals;
     }
 
     /// <summary>Reports the result of verifying ledger and egress logs.</summary>
@@ -116,18 +151,19 @@ internal static class DemoVerb
     }
 
     /// <summary>Prints the answers, what to open, and the commands to continue with real data.</summary>
-    private static void PrintSummary(DemoFolder folder, string cases, TextWriter output)
+    /// <param name="manner">A sentence on how the study ran.</param>
+    private static void PrintSummary(DemoFolder folder, string results, string cases, string manner, TextWriter output)
     {
         output.WriteLine();
         var protocol = folder.ReadProtocol();
-        ResultText.Write(output, protocol, ReportFindings.Read(folder.FullName, protocol));
+        ResultText.Write(output, protocol, ReportFindings.Read(results, protocol));
         output.WriteLine($"""
 
-            The hospitals exchanged only weights, counts, sums and accuracy figures.
+            {manner}
             Open first: {cases}
               What each model looks at. Responders have a small focus; Elm also inks their lesions.
-            Then the report: {Path.Combine(folder.FullName, ReportWriter.FileName)}
-            Model with its passport: {Path.Combine(folder.FullName, StudyDownload.Passport)}
+            Then the report: {Path.Combine(results, ReportWriter.FileName)}
+            Model with its passport: {Path.Combine(results, StudyDownload.Passport)}
 
             With your own slides and table (docs/guides/researcher/own-data.md):
               ./lamella slides extract SLIDES --table DATA/table.csv --out DATA/store

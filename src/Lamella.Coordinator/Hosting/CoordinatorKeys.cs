@@ -25,8 +25,7 @@ internal sealed class CoordinatorKeys(CoordinatorFolder folder) : IDisposable
     public X509Certificate2 IssuePortCertificate(string address, DateTimeOffset now)
     {
         using var issued = Authority.IssueServer(port, [address[..address.LastIndexOf(':')]], now, CertificateAuthority.AuthorityLife);
-        using var whole = issued.CopyWithPrivateKey(port);
-        return X509CertificateLoader.LoadPkcs12(whole.Export(X509ContentType.Pkcs12), null);
+        return TlsCertificate.Prepare(issued.CopyWithPrivateKey(port));
     }
 
     public void Dispose()

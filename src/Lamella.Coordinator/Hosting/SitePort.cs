@@ -36,6 +36,9 @@ internal sealed class SitePort(
     /// <exception cref="LamellaException">The port cannot be opened.</exception>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
+        if (OperatingSystem.IsMacOS())
+            throw new LamellaException(ErrorCodes.Unreachable, "Sites connect with TLS 1.3, which .NET cannot serve on macOS.",
+                "Run the coordinator on Linux, or in its container (docs/guides/administrator/containers.md).");
         server = Build();
         try
         {

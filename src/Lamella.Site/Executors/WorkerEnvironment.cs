@@ -8,10 +8,13 @@ internal static class WorkerEnvironment
     /// <summary>Variables copied from the host; Windows starts no program without some of these.</summary>
     private static readonly string[] InheritedVariables = ["DOTNET_ROOT", "SystemRoot", "TEMP", "TMP"];
 
+    /// <summary>Further ones on Windows: settings of Intel's OpenMP and of .NET, without which neither starts under Wine.</summary>
+    private static readonly string[] SystemVariables = OperatingSystem.IsWindows() ? ["KMP_AFFINITY", "DOTNET_EnableWriteXorExecute"] : [];
+
     public static ImmutableSortedDictionary<string, string> Variables(JobSpec job)
     {
         var variables = ImmutableSortedDictionary.CreateBuilder<string, string>(StringComparer.Ordinal);
-        foreach (var name in InheritedVariables)
+        foreach (var name in InheritedVariables.Concat(SystemVariables))
         {
             if (Environment.GetEnvironmentVariable(name) is { Length: > 0 } value)
                 variables[name] = value;

@@ -38,7 +38,9 @@ public sealed class FileBlobStore : IBlobStore
         try
         {
             FileBlobSlices.Verify(sha256, file, CancellationToken.None);
-            return new FileStream(file, FileAccess.Read);
+
+            // On Windows, reading at an offset moves the position of the handle.
+            return new FileStream(file, FileAccess.Read) { Position = 0 };
         }
         catch
         {

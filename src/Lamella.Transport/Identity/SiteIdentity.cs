@@ -94,7 +94,7 @@ public sealed class SiteIdentity : IDisposable
         WriteText(Path.Combine(folder, AuthorityFile), authority.ExportCertificatePem());
         WriteAddress(folder, address);
         WriteText(Path.Combine(folder, CertificateFile), certificate.ExportCertificatePem());
-        return new SiteIdentity(folder, key, certificate.CopyWithPrivateKey(key), authority, address, ledgerKey);
+        return new SiteIdentity(folder, key, TlsCertificate.Prepare(certificate.CopyWithPrivateKey(key)), authority, address, ledgerKey);
     }
 
     /// <summary>Opens the identity of a site that has joined.</summary>
@@ -107,7 +107,7 @@ public sealed class SiteIdentity : IDisposable
         {
             var authority = X509Certificate2.CreateFromPem(ReadText(Path.Combine(folder, AuthorityFile)));
             var certificate = X509Certificate2.CreateFromPem(ReadText(Path.Combine(folder, CertificateFile)));
-            return new SiteIdentity(folder, key, certificate.CopyWithPrivateKey(key), authority,
+            return new SiteIdentity(folder, key, TlsCertificate.Prepare(certificate.CopyWithPrivateKey(key)), authority,
                 ReadText(Path.Combine(folder, AddressFile)).Trim(), ReadText(Path.Combine(folder, LedgerKeyFile)).Trim());
         });
     }
@@ -144,7 +144,7 @@ public sealed class SiteIdentity : IDisposable
     public void Renew(X509Certificate2 certificate)
     {
         WriteText(Path.Combine(folder, CertificateFile), certificate.ExportCertificatePem());
-        Certificate = certificate.CopyWithPrivateKey(Key);
+        Certificate = TlsCertificate.Prepare(certificate.CopyWithPrivateKey(Key));
     }
 
     public void Dispose()

@@ -42,7 +42,7 @@ public sealed record WebAddress(IPEndPoint Listen, Uri Url, X509Certificate2Coll
         {
             var all = new X509Certificate2Collection();
             all.ImportFromPemFile(certificate);
-            all[0] = X509Certificate2.CreateFromPemFile(certificate, key);
+            all[0] = TlsCertificate.Prepare(X509Certificate2.CreateFromPemFile(certificate, key));
             return all;
         }
         catch (Exception e) when (e is CryptographicException or ArgumentException or IOException or UnauthorizedAccessException)
