@@ -12,7 +12,7 @@ public static class ExceptionMapper
         IOException or UnauthorizedAccessException when Disk.IsFull(e) => Disk.CreateDiskFullException("the output folder", e),
         IOException => new LamellaException(ErrorCodes.FileMissing, e.Message,
             "Check the path, the disk and the share, then try again.", e),
-        _ => null,
+        _ => LoaderFault.Find(e),
     };
 
     /// <summary>Describes a bug by types and stack traces. The messages are left out, because they might contain data.</summary>

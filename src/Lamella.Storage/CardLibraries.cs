@@ -13,8 +13,8 @@ public sealed record CardLibraries(string Name, string Folder, string Library, F
     internal static CardLibraries CudaEncoders { get; } = new("The runtime for NVIDIA GPUs", "cuda", "libonnxruntime.so",
         _ => " as docs/guides/administrator/gpu.md describes.");
 
-    /// <summary>Gets whether this machine has an NVIDIA card with its driver.</summary>
-    public static bool HasNvidiaCard => File.Exists("/dev/nvidiactl");
+    /// <summary>Gets whether this machine has an NVIDIA card with its driver, which under WSL comes from Windows.</summary>
+    public static bool HasNvidiaCard => File.Exists("/dev/nvidiactl") || File.Exists("/usr/lib/wsl/lib/libcuda.so.1");
 
     /// <summary>Gets the path of the folder; null if they are not installed.</summary>
     /// <param name="home">Path of <see cref="LamellaHome"/>.</param>

@@ -44,7 +44,7 @@ public sealed class JobRunner : IDisposable
                 _ => throw new ArgumentException($"Unknown job: {spec.GetType().Name}.", nameof(folder)),
             };
         }
-        catch (LamellaException fault)
+        catch (Exception e) when ((e as LamellaException ?? LoaderFault.Find(e)) is { } fault)
         {
             result = new JobResult(job) { Refusal = new JobRefusal(fault.Code, fault.Fault, fault.Remedy) };
         }
@@ -88,7 +88,11 @@ public sealed class JobRunner : IDisposable
 
     private static SelfTest Test(SelfTestJob job)
     {
-        var libraries = new SelfTest(EngineFault(job), OpenSlideLibrary.Version?.ToString());
+        var libraries = new SelfTest(EngineFault(job), OpenSlideLibrary.Version?.ToString())
+        {
+            OpenSlideFault = OpenSlideLibrary.Fault,
+            LibraryFaults = PackagedLibraries.ListFaults(),
+        };
         if (!job.TriesCard)
             return libraries;
         if (CudaDriver.FindFault() is { } fault)

@@ -26,7 +26,7 @@ internal static class CudaLibraries
         {
             // Only a failure shows that they are needed: another build of libtorch may contain them.
             var advice = faults.Count == 0 ? "" : $"{string.Join(", ", faults)}. Copy these from CUDA 12.8 into that folder; ";
-            throw new DllNotFoundException($"{advice}the loader reports: {fault.Message.Trim().Split('\n')[^1]}", fault);
+            throw new DllNotFoundException($"{advice}the loader reports: {LoaderFault.Describe(fault)}", fault);
         }
     }
 

@@ -70,8 +70,8 @@ public static unsafe class TorchEngine
 
     internal static LamellaException Unavailable(Exception cause) => new(
         ErrorCodes.EngineUnavailable,
-        $"The tensor engine (libtorch) does not load on this machine: {Innermost(cause).Message}",
-        "Use 64-bit x64 Linux with glibc 2.28 or newer, Windows, or an Apple silicon Mac, and rebuild Lamella there.",
+        $"The tensor engine (libtorch) does not load on this machine: {LoaderFault.Describe(cause)}.",
+        LoaderFault.Remedy,
         cause);
 
     private static LamellaException CardUnavailable(string runtime, string cause, Exception? inner = null) => new(
@@ -84,6 +84,7 @@ public static unsafe class TorchEngine
         try
         {
             KeepFreedMemory();
+            LoadLibraries();
             torch.InitializeDeviceType(DeviceType.CPU);
             // Operations of one trainer never run in parallel; sites run on threads of their own.
             torch.set_num_interop_threads(1);
@@ -112,5 +113,15 @@ public static unsafe class TorchEngine
         }
     }
 
-    private static Exception Innermost(Exception e) => e.InnerException is { } inner ? Innermost(inner) : e;
+    /// <summary>Loads the libraries ahead of TorchSharp, which hides the cause of a failure and copies libtorch to try again.</summary>
+    private static void LoadLibraries()
+    {
+        var owner = typeof(torch).Assembly;
+
+        // libtorch asks for Homebrew's OpenMP by its path. The copy in libtorch's package has that path as its install name.
+        if (OperatingSystem.IsMacOS())
+            NativeLibrary.TryLoad("omp", owner, searchPath: null, out _);
+        NativeLibrary.Load("torch_cpu", owner, searchPath: null);
+        NativeLibrary.Load("LibTorchSharp", owner, searchPath: null);
+    }
 }

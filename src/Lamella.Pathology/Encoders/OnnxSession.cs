@@ -20,6 +20,9 @@ internal static class OnnxSession
             throw new InvalidOperationException($"{TelemetryVariable} cannot be set.");
     }
 
+    /// <summary>Loads ONNX Runtime for processors.</summary>
+    public static void StartRuntime() => OrtEnv.Instance();
+
     /// <summary>Opens an encoder. Its weights may be in files beside it.</summary>
     /// <exception cref="LamellaException">The runtime refuses the model, or does not support the device.</exception>
     public static InferenceSession Open(byte[] model, string path, OnnxEncoderOptions options)
@@ -38,7 +41,7 @@ internal static class OnnxSession
         catch (Exception fault) when (fault is not (OutOfMemoryException or LamellaException))
         {
             // The native library throws several kinds of exceptions.
-            throw Refused(path, "is not a valid model for ONNX Runtime", fault);
+            throw LoaderFault.Find(fault) ?? Refused(path, "is not a valid model for ONNX Runtime", fault);
         }
     }
 

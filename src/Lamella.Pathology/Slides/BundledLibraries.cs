@@ -14,7 +14,8 @@ public static class BundledLibraries
     /// <summary>Name of the list: one file name per line, the slide library last.</summary>
     public const string OrderName = "load-order.txt";
 
-    /// <returns>Handle of the slide library; 0 if the folder is missing or loading failed.</returns>
+    /// <returns>Handle of the slide library; 0 if the folder is missing.</returns>
+    /// <exception cref="DllNotFoundException">A library does not load.</exception>
     internal static nint Load(string program)
     {
         var folder = Path.Combine(program, FolderName);
@@ -23,11 +24,7 @@ public static class BundledLibraries
         if (!File.Exists(order))
             return last;
         foreach (var name in File.ReadLines(order).Where(l => l.Length > 0))
-        {
-            if (!NativeLibrary.TryLoad(Path.Combine(folder, name), out last))
-                return 0;
-        }
-
+            last = NativeLibrary.Load(Path.Combine(folder, name));
         return last;
     }
 }

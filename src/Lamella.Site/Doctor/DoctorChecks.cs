@@ -33,6 +33,7 @@ public static class DoctorChecks
             new JobsCheck(place),
             new EngineCheck(() => test.Value),
             new SlideLibraryCheck(() => test.Value),
+            new LibrariesCheck(() => test.Value),
         };
         if (HasCard(place))
             checks.Add(new GpuCheck(() => test.Value));

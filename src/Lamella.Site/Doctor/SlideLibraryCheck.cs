@@ -10,12 +10,12 @@ public sealed class SlideLibraryCheck(Func<Task<SelfTest>> test) : IDoctorCheck
 
     public bool HasTimeout => true;
 
-    public async Task<HealthFinding> RunAsync(CancellationToken cancellation) => (await test()).OpenSlide switch
+    public async Task<HealthFinding> RunAsync(CancellationToken cancellation)
     {
-        null => new HealthFinding(
-            Name, HealthVerdict.Warn, "The slide library OpenSlide is missing.",
-            "To create features from slides, install it: apt-get install libopenslide0. Training on existing features does not need it.",
-            ErrorCodes.SlideLibraryMissing),
-        var version => new HealthFinding(Name, HealthVerdict.Pass, $"OpenSlide {version}."),
-    };
+        var tried = await test();
+        if (tried.OpenSlide is { } version)
+            return new HealthFinding(Name, HealthVerdict.Pass, $"OpenSlide {version}.");
+        return new HealthFinding(Name, HealthVerdict.Warn, tried.OpenSlideFault ?? "The slide library OpenSlide is missing.",
+            $"{SystemPackage.OpenSlide.Advice} Training on existing features does not need it.", ErrorCodes.SlideLibraryMissing);
+    }
 }

@@ -8,8 +8,9 @@ internal static class CardView
 
     private static readonly string[] Numbered = [.. Enumerable.Range(0, 16).Select(number => $"/dev/nvidia{number}")];
 
+    /// <summary>The cards' devices. Under WSL, every card is behind /dev/dxg.</summary>
     private static readonly string[] Devices =
-        ["/dev/dri", "/dev/nvidiactl", "/dev/nvidia-uvm", "/dev/nvidia-uvm-tools", "/dev/nvidia-caps", .. Numbered];
+        ["/dev/dri", "/dev/dxg", "/dev/nvidiactl", "/dev/nvidia-uvm", "/dev/nvidia-uvm-tools", "/dev/nvidia-caps", .. Numbered];
 
     /// <summary>
     /// Where the drivers of cards look for devices and for each other. A card's own folder is found by its numbers, which are the same on

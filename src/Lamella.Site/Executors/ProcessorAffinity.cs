@@ -16,7 +16,8 @@ internal static class ProcessorAffinity
             return [];
         if (!File.Exists(Program))
             throw new LamellaException(ErrorCodes.PolicyRefused, "This hospital's policy limits processors (machine.cores), but "
-                + $"'{Program}' is not installed.", "Install it (apt-get install util-linux), or remove machine.cores from the policy.");
+                + $"'{Program}' is not installed.",
+                $"{SystemPackage.UtilLinux.Advice} Or remove machine.cores from the policy.");
         var line = File.ReadLines("/proc/self/status").First(l => l.StartsWith("Cpus_allowed_list:", StringComparison.Ordinal));
         return [Program, "--cpu-list",
             string.Join(',', Parse(line[(line.IndexOf(':', StringComparison.Ordinal) + 1)..].Trim()).Take(count))];

@@ -11,7 +11,9 @@ internal sealed record SandboxObstacle(string Reason, string Remedy = "Use Linux
     /// <summary>The files by which Podman, Docker and Apptainer mark their containers.</summary>
     private static readonly string[] ContainerMarks = ["run/.containerenv", ".dockerenv", ".singularity.d"];
 
-    public static SandboxObstacle NotInstalled { get; } = new("bwrap is not installed.", "Install it as root: apt-get install bubblewrap.");
+    public static SandboxObstacle NotInstalled { get; } = new("bwrap is not installed.", SystemPackage.Bubblewrap.Advice);
+
+    public static SandboxObstacle UnknownOption { get; } = new("bwrap is too old.", "Upgrade bubblewrap to 0.6 or newer.");
 
     /// <summary>Finds the cause of a failed start of bubblewrap.</summary>
     /// <param name="error">The first line of its error output.</param>
@@ -19,7 +21,7 @@ internal sealed record SandboxObstacle(string Reason, string Remedy = "Use Linux
     public static SandboxObstacle Diagnose(string error, string root = "/")
     {
         if (error.Contains("Unknown option", StringComparison.Ordinal))
-            return new("bwrap is older than 0.8.", "Upgrade bubblewrap to 0.8 or newer, as in Debian 12 and Ubuntu 24.04.");
+            return UnknownOption;
         if (ContainerMarks.Any(mark => Path.Exists(Path.Combine(root, mark))))
         {
             return new($"bwrap failed inside this container ({error}).",

@@ -12,10 +12,18 @@ public sealed class WorkerSandbox
 {
     private const string FilterName = "filter.bpf";
 
-    /// <summary>Separate namespaces, no new ones inside, no capabilities, no terminal; the worker ends with its parent.</summary>
+    /// <summary>
+    /// Forbids new user namespaces. Bubblewrap knows it from 0.8. It only doubles <see cref="SystemCallFilter"/>, which allows no call that
+    /// creates or enters a namespace.
+    /// </summary>
+    private const string NamespaceLock = "--disable-userns";
+
+    private static readonly string[] Places = ["/usr/bin/bwrap", "/usr/local/bin/bwrap", "/bin/bwrap"];
+
+    /// <summary>Separate namespaces, no capabilities, no terminal; the worker ends with its parent.</summary>
     private static readonly string[] Locks =
     [
-        "--unshare-user", "--unshare-pid", "--unshare-ipc", "--unshare-net", "--unshare-uts", "--unshare-cgroup-try", "--disable-userns",
+        "--unshare-user", "--unshare-pid", "--unshare-ipc", "--unshare-net", "--unshare-uts", "--unshare-cgroup-try",
         "--cap-drop", "ALL", "--new-session", "--die-with-parent",
     ];
 
@@ -32,7 +40,15 @@ public sealed class WorkerSandbox
     /// <summary>Applies while the sandbox is not active.</summary>
     private readonly SandboxObstacle obstacle;
 
-    private WorkerSandbox(SandboxObstacle obstacle, string? bwrap = null) => (this.obstacle, this.bwrap) = (obstacle, bwrap);
+    /// <summary>The options that only some versions of bwrap know, as far as this one does.</summary>
+    private readonly string[] furtherLocks;
+
+    private WorkerSandbox(SandboxObstacle obstacle, string? bwrap = null, params string[] furtherLocks)
+    {
+        this.obstacle = obstacle;
+        this.bwrap = bwrap;
+        this.furtherLocks = furtherLocks;
+    }
 
     /// <summary>Gets whether workers run in a sandbox, which needs bwrap as long as the site runs.</summary>
     public bool IsActive => File.Exists(bwrap);
@@ -62,8 +78,7 @@ public sealed class WorkerSandbox
             : $"{Description} The policy allows work without it. {obstacle.Remedy}";
 
     /// <summary>Tests the sandbox on this machine.</summary>
-    public static WorkerSandbox Detect() =>
-        Detect(new[] { "/usr/bin/bwrap", "/usr/local/bin/bwrap", "/bin/bwrap" }.FirstOrDefault(File.Exists));
+    public static WorkerSandbox Detect() => Detect(Places.FirstOrDefault(File.Exists));
 
     /// <summary>Tests the sandbox with a copy of bubblewrap.</summary>
     /// <param name="bwrap">Path of the program; null: it is not installed.</param>
@@ -75,17 +90,23 @@ public sealed class WorkerSandbox
             return None("it requires an x86-64 processor.");
         if (bwrap is null)
             return new(SandboxObstacle.NotInstalled);
+        var sandbox = Try(bwrap, NamespaceLock);
+        return sandbox.obstacle == SandboxObstacle.UnknownOption ? Try(bwrap) : sandbox;
+    }
+
+    private static WorkerSandbox Try(string bwrap, params string[] furtherLocks)
+    {
         var folder = Directory.CreateTempSubdirectory("lamella-confinement-");
         try
         {
             var start = new ProcessStartInfo { RedirectStandardError = true, RedirectStandardOutput = true };
-            Fill(start, [bwrap], WriteFilter(folder.FullName, forCuda: false),
+            Fill(start, [bwrap, .. furtherLocks], WriteFilter(folder.FullName, forCuda: false),
                 [.. System(forCuda: false), "--", .. new WorkerLimits(1 << 30, 0).GetCommandPrefix(), "/bin/true"]);
             using var process = Process.Start(start)!;
             var said = process.StandardError.ReadToEnd();
             process.WaitForExit();
             return process.ExitCode == 0
-                ? new(SandboxObstacle.NotInstalled, bwrap)
+                ? new(SandboxObstacle.NotInstalled, bwrap, furtherLocks)
                 : new(SandboxObstacle.Diagnose(said.Split('\n')[0].Trim()));
         }
         finally
@@ -112,7 +133,7 @@ public sealed class WorkerSandbox
         }
         else
         {
-            Fill(start, [.. ProcessorAffinity.GetCommandPrefix(cores), bwrap], WriteFilter(job.FullName, spec.UsesCuda),
+            Fill(start, [.. ProcessorAffinity.GetCommandPrefix(cores), bwrap, .. furtherLocks], WriteFilter(job.FullName, spec.UsesCuda),
             [
                 .. System(spec.UsesCuda), .. View(command, job, spec, Path.GetFullPath(site)), "--setenv", "HOME", "/tmp",
                 "--chdir", job.OutFolder, "--", .. limits.GetCommandPrefix(), command.Program, .. command.Arguments,

@@ -13,4 +13,12 @@ public sealed record SelfTest(string? EngineFault, string? OpenSlide)
     /// <summary>Gets the cards that the driver shows to a worker.</summary>
     [JsonInclude]
     internal ImmutableArray<NvidiaCard> Cards { get; init; } = [];
+
+    /// <summary>Gets why the slide library is unavailable; null if it loads.</summary>
+    [JsonInclude]
+    internal string? OpenSlideFault { get; init; }
+
+    /// <summary>Gets a sentence for each other native library that does not load.</summary>
+    [JsonInclude]
+    internal ImmutableArray<string> LibraryFaults { get; init; } = [];
 }

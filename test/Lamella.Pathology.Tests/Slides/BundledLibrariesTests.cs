@@ -19,12 +19,13 @@ public sealed class BundledLibrariesTests : FolderTests
     }
 
     [Fact]
-    public void One_that_cannot_be_loaded_means_that_there_is_no_slide_library()
+    public void One_that_cannot_be_loaded_is_named_with_the_cause()
     {
         Lay();
         File.WriteAllText(PathOf(BundledLibraries.FolderName, "broken.so"), "no library");
         File.WriteAllLines(PathOf(BundledLibraries.FolderName, BundledLibraries.OrderName), ["broken.so"]);
-        Assert.Equal(0, BundledLibraries.Load(Folder));
+        var fault = Assert.Throws<DllNotFoundException>(() => BundledLibraries.Load(Folder));
+        Assert.EndsWith("broken.so: file too short", LoaderFault.Describe(fault));
     }
 
     private void Lay(params string[] names)

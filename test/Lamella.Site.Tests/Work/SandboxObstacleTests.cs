@@ -6,7 +6,7 @@ public sealed class SandboxObstacleTests : FolderTests
     private const string AppArmor = "proc/sys/kernel/apparmor_restrict_unprivileged_userns";
 
     [Theory]
-    [InlineData("bwrap: Unknown option --disable-userns", ".dockerenv", "", "0.8 or newer")]
+    [InlineData("bwrap: Unknown option --cap-drop", ".dockerenv", "", "0.6 or newer")]
     [InlineData(Denied, "run/.containerenv", "", "unmask=/proc/*")]
     [InlineData(Denied, ".dockerenv", "", "unmask=/proc/*")]
     [InlineData(Denied, AppArmor, "1\n", "apparmor_parser -r")]

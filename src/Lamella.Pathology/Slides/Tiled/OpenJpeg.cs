@@ -13,11 +13,11 @@ internal static unsafe class OpenJpeg
     private static readonly string[] Names = OperatingSystem.IsWindows() ? ["libopenjp2-7.dll", "libopenjp2.dll", "openjp2.dll"]
         : OperatingSystem.IsMacOS() ? ["libopenjp2.7.dylib"] : ["libopenjp2.so.7"];
 
-    private static readonly Lazy<nint> Library = new(() =>
+    private static readonly Lazy<InstalledLibrary> Library = new(() =>
     {
         // An offline bundle loads it together with OpenSlide.
         _ = OpenSlideLibrary.Version;
-        return Names.Select(name => NativeLibrary.TryLoad(name, out var found) ? found : 0).FirstOrDefault(found => found != 0);
+        return InstalledLibrary.Load(Names);
     });
 
     /// <summary>Decodes an image to 8 bits for each colour.</summary>
@@ -28,9 +28,9 @@ internal static unsafe class OpenJpeg
     public static RgbImage Decode(ReadOnlySpan<byte> image, int width, int height, int? bits = null)
     {
         image = Jpeg2000Header.Unwrap(image);
-        if (Library.Value == 0)
+        if (Library.Value.Handle == 0)
             throw new SlideException(ErrorCodes.SlideLibraryMissing, FindingCodes.FormatUnsupported,
-                "JPEG 2000 needs the library OpenJPEG, which is not installed.", "On Debian: apt-get install libopenjp2-7");
+                $"JPEG 2000 needs the library OpenJPEG, which {Library.Value.Failure}", SystemPackage.OpenJpeg.Advice);
         var parameters = stackalloc byte[ParameterBytes];
         ((delegate* unmanaged<byte*, void>)Function("opj_set_default_decoder_parameters"))(parameters);
         var codec = ((delegate* unmanaged<int, nint>)Function("opj_create_decompress"))(CodeStream);
@@ -95,7 +95,7 @@ internal static unsafe class OpenJpeg
         return new RgbImage(width, height, rgb);
     }
 
-    private static nint Function(string name) => NativeLibrary.GetExport(Library.Value, name);
+    private static nint Function(string name) => NativeLibrary.GetExport(Library.Value.Handle, name);
 
     [UnmanagedCallersOnly]
     private static nuint Read(byte* buffer, nuint count, Source* source)
