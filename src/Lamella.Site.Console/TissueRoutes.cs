@@ -5,6 +5,9 @@ internal static class TissueRoutes
 {
     public const string Page = "/studies/{study}/tissue", Release = Page + "/release";
 
+    /// <summary>The form's field for <see cref="FingerprintOf"/>. Programs that fill in the form know it by this name.</summary>
+    public const string FingerprintField = "job";
+
     public static void MapTissue(this RouteGroupBuilder stewards)
     {
         stewards.MapPage<TissuePage>(Page);
@@ -32,7 +35,7 @@ internal static class TissueRoutes
     {
         var study = (await act.Client.GetStudyAsync(act["study"], CancellationToken.None)).Study;
         var counted = await act.Client.GetTissueAsync(study.Study, CancellationToken.None);
-        if (counted.Release?.Counts is not { } counts || FingerprintOf(counts) != act["counts"])
+        if (counted.Release?.Counts is not { } counts || FingerprintOf(counts) != act[FingerprintField])
             throw new LamellaException(ErrorCodes.ReviewOutdated, "Nothing was signed: the counts have changed.", "Read the new counts.");
         await act.Client.SendTissueAsync(study.Study, counts.KeepProposals(act.GetAll("proposals")), CancellationToken.None);
         return new Done(StudyRoutes.AddressOf(study.Study), $"The tissue counts of {study.Name} are signed and sent.");

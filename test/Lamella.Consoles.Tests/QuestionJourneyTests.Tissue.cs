@@ -25,7 +25,8 @@ public sealed partial class QuestionJourneyTests
 
         await Task.WhenAll(ReviewAtBirchAsync(), ReviewAtElmAsync());
 
-        await Operator.SeeAsync("at 2 of the study");
+        await Operator.SeeAsync("at 2 of 4 hospitals");
+        await Assertions.Expect(Operator.Page.Locator("#tissue")).ToContainTextAsync("birch, elm");
         await Operator.SeeAsync("The model relies most on lymphocytes");
         await Operator.InspectAsync("tissue-conclusion");
         await Operator.ClickAsync("Read the report");
@@ -68,16 +69,33 @@ public sealed partial class QuestionJourneyTests
     private async Task ReviewAtElmAsync()
     {
         await NameTilesAsync(People["elm"], await StartReviewAsync("elm"));
+        await CountAsJobAsync("elm");
         await SignCountsAsync(People["elm"]);
     }
 
-    /// <returns>The key to press for each tile: lymphocytes for those that raise predictions, and the other kinds in turn.</returns>
+    /// <summary>Counts as a console of version 0.3.0 does.</summary>
+    private async Task CountAsJobAsync(string site)
+    {
+        var route = $"studies/{ReadReviewKey(site).Study}/tissue";
+        using var client = new LocalClient(new GuestSocket(GuestSocket.Console, PathOf(site)).Socket, "");
+        var job = await client.PostAsync<SiteJob>(route, "", default);
+        var counted = await client.GetAsync<TissueCount>(route, default);
+        Assert.Equal(job.Id, counted.Job?.Id);
+        Assert.Equal(1, counted.Release?.Counts.Readers);
+    }
+
+    private TileKey ReadReviewKey(string site)
+    {
+        var file = Directory.GetFiles(PathOf(site, "viewer"), "key.json", SearchOption.AllDirectories).Single();
+        return new TileReviewFolder(Path.GetDirectoryName(file)!).ReadKey();
+    }
+
+    /// <returns>The key to press for each tile: lymphocytes for the decisive ones, and the other kinds in turn.</returns>
     private async Task<string> StartReviewAsync(string site)
     {
         foreach (var step in new[] { "Studies", $"Name {TissueQuestion.Tiles} tiles", "Start" })
             await People[site].ClickAsync(step);
-        var key = Directory.GetFiles(PathOf(site, "viewer"), "key.json", SearchOption.AllDirectories).Single();
-        var tiles = new TileReviewFolder(Path.GetDirectoryName(key)!).ReadKey().Tiles;
+        var tiles = ReadReviewKey(site).Tiles;
         return string.Concat(tiles.Select((tile, i) => tile.Kind != TileKind.Random ? 1 : 2 + (i % 2)));
     }
 

@@ -29,7 +29,7 @@ internal sealed record ComparedModel(string? Name, string Kind, ImmutableArray<R
     public static ImmutableArray<FigureKind> MainKinds { get; } =
         [FigureKind.Overall, FigureKind.WithinHospitals, FigureKind.MeanOfHospitals];
 
-    /// <summary>Gets the first of them that has a value, or else one that says why there is none.</summary>
+    /// <summary>Gets the model's preferred figure. If none has a value, it gets the overall figure, which says why.</summary>
     public ReportedFigure Main => MainKinds.Select(kind => Figures.Find(kind)).FirstOrDefault(figure => figure is not null)
         ?? Figures.First(figure => figure.Kind == FigureKind.Overall);
 

@@ -50,8 +50,8 @@ public static class EventDescriber
     {
         HeadSeen x => $"{x.Site} confirms ledger entry {Number(x.Seen.Index)}, hash {Short(x.Seen.Hash)}.",
         StudyApproved x => $"{x.Site} approves study {Short(x.Study)} ({x.Approver}, "
-            + $"{x.Role}){(x.Expires is { } until ? $" until {Time(until)}" : "")}: updates from {Number(x.LeastSamples)} to "
-            + $"{Number(x.MostSamples)} patients{(x.Cohort is { } cohort ? $" of cohort {Short(cohort)}" : "")}, metrics: "
+            + $"{x.Role}){(x.Expires is { } until ? $" until {Time(until)}" : "")}: "
+            + $"{DescribeUpdates(x)}{(x.Cohort is { } cohort ? $" of cohort {Short(cohort)}" : "")}, metrics: "
             + $"{(x.Metrics.IsEmpty ? "none" : List(x.Metrics))}.",
         StudyRefused x => $"{x.Site} rejects study {Short(x.Study)} ({x.RefusedBy}): {x.Reason}",
         ChangeRequested x => $"{x.Site} asks for a change to study {Short(x.Study)} ({x.RequestedBy}): {x.Reason}",
@@ -124,6 +124,11 @@ public static class EventDescriber
     private static InvalidOperationException Unknown(LedgerEvent e) => new($"EventWords does not describe {e.GetType().Name}.");
 
     private static string Of(int round, RunId run) => $"{Number(round)} of {Name(run)}";
+
+    /// <summary>Under a guarantee, a hospital declares one fixed number in place of its true count.</summary>
+    private static string DescribeUpdates(StudyApproved approval) => approval.LeastSamples == approval.MostSamples
+        ? $"updates that declare {Number(approval.MostSamples)} patients"
+        : $"updates from {Number(approval.LeastSamples)} to {Number(approval.MostSamples)} patients";
 
     private static string Sites(IEnumerable<SiteId> sites) => List(sites.Select(s => s.Value));
 

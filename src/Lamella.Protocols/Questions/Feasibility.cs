@@ -53,10 +53,8 @@ internal sealed class Feasibility
             yield break;
         if (LacksOutcome(counts))
             yield return "The outcome is missing for all or nearly all patients, so a draft leaves this hospital out.";
-        else if (!IsUpdate && MayBeEmpty(counts) && counts.Excluded.Max() is var most and >= Tally.MinGroup)
-            yield return $"Nearly all patients are excluded: {Question.Reasons[counts.Excluded.IndexOf(most)]}. The values may be missing.";
         else if (MayBeEmpty(counts))
-            yield return "Too few patients to tell from the noise.";
+            yield return ExplainFewPatients(counts);
         var standard = Question.Extraction is null ? "most" : "the question sets";
         if (HasOtherContract(counts))
             yield return $"Its slides were extracted with another encoder or other settings than {standard}, so a draft leaves it out.";
@@ -81,6 +79,14 @@ internal sealed class Feasibility
         $"{Math.Floor(count - margin):N0} to {Math.Ceiling(count + margin):N0}";
 
     private static bool IsMost(long some, long all, double margin) => 2 * some > all && some > margin;
+
+    private string ExplainFewPatients(QuestionCounts counts)
+    {
+        if (IsUpdate || counts.Excluded.Max() < Tally.MinGroup)
+            return "Too few patients to tell from the noise.";
+        var mainReason = Question.Reasons[counts.Excluded.IndexOf(counts.Excluded.Max())];
+        return $"Nearly all patients are excluded: {mainReason}. The values may be missing.";
+    }
 
     /// <summary>A wrong finding would cost the study a hospital, so it takes one more standard deviation.</summary>
     private bool LacksOutcome(QuestionCounts counts) => !IsUpdate && counts.WithoutOutcome > (Certain + 1) * QuestionCounts.Noise

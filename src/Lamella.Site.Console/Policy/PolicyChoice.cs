@@ -44,8 +44,13 @@ internal sealed record PolicyChoice(string Key, string Label, Func<SitePolicy, S
     /// <summary>Gets the key's value in a policy, written as <see cref="ToJson"/> writes it.</summary>
     public string ValueIn(SitePolicy policy) => ToJson(Show(policy));
 
-    private static PolicyChoice Box(string key, string label, Func<SitePolicy, bool> isTicked, string ticked, string clear) =>
-        new(key, label, policy => isTicked(policy) ? "yes" : "", sent => StringValues.IsNullOrEmpty(sent) ? clear : ticked);
+    private static PolicyChoice Box(string key, string label, Func<SitePolicy, bool> isTicked, string ticked, string clear)
+    {
+        // A browser sends nothing for a box that is not ticked.
+        StringValues Read(SitePolicy policy) => isTicked(policy) ? "yes" : "";
+        string Write(StringValues sent) => StringValues.IsNullOrEmpty(sent) ? clear : ticked;
+        return new PolicyChoice(key, label, Read, Write);
+    }
 
     private static PolicyChoice Number(string key, string label, Func<SitePolicy, double?> read) =>
         new(key, label, policy => $"{read(policy)}", WriteNumber);

@@ -51,6 +51,8 @@ internal static class ConsoleServices
         routes.MapPost("/jobs/extractions", (ExtractionRequest request, ExtractionService service, HttpContext call) =>
             service.Extract(request, LocalCaller.AccountOf(call)));
         routes.MapGet("/studies/{study}/tissue", (string study, TissueService service) => service.CountAsync(study));
+        routes.MapPost("/studies/{study}/tissue", (string study, TissueService service, HttpContext call) =>
+            service.StartCount(study, LocalCaller.AccountOf(call)));
         routes.MapPost("/studies/{study}/tissue/release", (string study, TileCounts seen, TissueService service, HttpContext call) =>
             service.SendAsync(study, seen, LocalCaller.AccountOf(call)));
         routes.MapGet("/stores", (StoreService stores) => stores.ListAsync());

@@ -52,7 +52,7 @@ public sealed record SiteStudy(
     /// <summary>Gets whether the study has ended with a model that the hospital has worked on, and was not purged.</summary>
     public bool HasResult { get; init; }
 
-    /// <summary>Gets how far the hospital is with the study's question about tissue; null if there is none to answer.</summary>
+    /// <summary>Gets the progress of this hospital's tile review; null if the study asks for none.</summary>
     [JsonInclude]
     internal TissueTask? Tissue { get; init; }
 

@@ -7,11 +7,11 @@ internal sealed class SignedBasis(Deployment ledger) : ReportBasis
     {
         Kicker = "Deployed federated study report",
         OriginTitle = "Origin",
-        Rerun = "The ledger contains every result, signed by the hospital that measured it. This command checks a copy of the ledger "
+        Rerun = "The ledger records every result, with the hospitals’ signatures. This command checks a copy of the ledger "
             + "and recreates this report:",
         TrafficTitle = "What crossed the network",
-        Traffic = "The table shows the size of all models and model updates exchanged, as signed by the hospitals. Accuracy figures "
-            + "were also sent; the ledger contains them. Slides, tiles, labels and identifiers did not leave the hospitals.",
+        Traffic = "The table shows the size of all models and model updates exchanged, as signed by the hospitals. The ledger "
+            + "also records what was sent to measure accuracy. Slides, tiles, labels and identifiers did not leave the hospitals.",
         TrainingLoss = "Mean over the hospitals of the round, weighted by their training patients.",
         Counted = " under one seed, as signed by the hospitals",
         WhyNoIntervals = "the hospitals did not sign what these need",

@@ -113,7 +113,10 @@ internal sealed class PrivateConcordance(StudyProtocol model, bool isClinical) :
         double GetExtreme(int ownClass, bool isRight) => references.Index().Average(entry =>
         {
             var isEvent = ownClass == ClassOf(entry.Index);
-            return GetInfluence(entry.Item, new PairPoint(isEvent ? 0.5 : times - 0.5, isEvent, Score: isEvent == isRight ? Bins : 0));
+            // The earliest event and the longest survivor are in the most pairs.
+            var time = isEvent ? 0.5 : times - 0.5;
+            var score = isEvent == isRight ? Bins : 0;
+            return GetInfluence(entry.Item, new PairPoint(time, isEvent, score));
         });
 
         return Enumerable.Range(0, Math.Max(2, outputs))

@@ -12,7 +12,7 @@ internal abstract class PrivateOutcome(int outputs, int countCells, StateLayout 
 
     private readonly int patients = layout.ReserveOne();
     private readonly int information = layout.ReserveOne();
-    private readonly int longestResidual = layout.ReserveOne();
+    private readonly int maxResidualLength = layout.ReserveOne();
     private readonly Range intercepts = layout.Reserve(outputs);
 
     public int Outputs => outputs;
@@ -41,7 +41,7 @@ internal abstract class PrivateOutcome(int outputs, int countCells, StateLayout 
             var fitted = FitWithoutInputs(total.Cells);
             state[patients] = fitted.Patients;
             state[information] = fitted.Patients * fitted.Variance;
-            state[longestResidual] = fitted.MaxResidualLength;
+            state[maxResidualLength] = fitted.MaxResidualLength;
             fitted.Intercepts.CopyTo(state.AsSpan(intercepts));
         },
     };
@@ -57,7 +57,7 @@ internal abstract class PrivateOutcome(int outputs, int countCells, StateLayout 
 
     /// <summary>Gets a patient's residuals under the model without inputs, with a length of at most 1.</summary>
     public double[] GetFirstResiduals(double[] state, FitPatient patient) =>
-        Vectors.Clip(Vectors.Multiply(GetResiduals(patient, ReadIntercepts(state)), 1 / state[longestResidual]));
+        Vectors.Clip(Vectors.Multiply(GetResiduals(patient, ReadIntercepts(state)), 1 / state[maxResidualLength]));
 
     /// <summary>Gets the observed minus the expected outcome, for each output.</summary>
     public abstract double[] GetResiduals(FitPatient patient, double[] linear);

@@ -5,7 +5,7 @@ namespace Lamella.Site;
 /// <param name="Job">The job; its output is the folder in which the viewer keeps everything of these.</param>
 internal sealed record ViewerWork(string Study, ViewerJob Job, bool AllowsUnconfinedWork)
 {
-    /// <summary>Gets how far the study's tile review is; null if there is none.</summary>
+    /// <summary>Gets the progress of the study's tile review; null if there is none.</summary>
     public TissueTask? Tissue { get; init; }
 
     /// <summary>Gets the names of the lists of patients that the folder may have.</summary>
