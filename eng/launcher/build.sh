@@ -54,8 +54,7 @@ build() {
   local what="Building what changed"
   [[ -d $root/artifacts/bin ]] || what="Building for the first time; packages that are missing are fetched, about 450 MB"
   echo "$what (log: $log) ..." >&2
-  # Build servers outlive this call: they get the log, never the caller's pipe.
-  if ! MSBUILDDISABLENODEREUSE=1 "$dotnet" build "$root/$(project_of "$part")" -c Release -nologo -v:minimal </dev/null >"$log" 2>&1; then
+  if ! compile "$(project_of "$part")" "$log"; then
     grep -E '(error|fatal)( [A-Z]+[0-9]+)?:|: error' "$log" | sort -u | head -n 40 >&2 || tail -n 40 "$log" >&2
     echo "The build failed; the whole log: $log" >&2
     exit 1

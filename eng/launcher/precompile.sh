@@ -13,6 +13,7 @@ busy_assemblies+='|System.Diagnostics|YamlDotNet|xunit.v3'
 precompile() {
   [[ $OSTYPE == linux* ]] || return 0
   local log=$root/artifacts/precompile.log
+  [[ -d $precompiled ]] || echo "  Compiling ahead of time, so that the programs start faster ..." >&2
   mkdir -p "$precompiled"
   { find_precompiler && precompile_outputs; } </dev/null >"$log" 2>&1 ||
     echo "The programs start slowly, because they could not be compiled ahead of time (log: $log)." >&2
