@@ -5,7 +5,7 @@ namespace Lamella.Consoles.Tests;
 
 /// <summary>
 /// The journey of a researcher who has no table and writes no YAML, with hospitals that have only slides and tables. The encoder is
-/// DINOv2-S, or a tiny one where its weights are absent. Birch and Cedar train, and Alder and Elm only test. Birch later gains patients.
+/// DINOv2-S, or a tiny one to save time. Birch and Cedar train, and Alder and Elm only test. Birch later gains patients.
 /// </summary>
 [Trait("Tier", "long")]
 public sealed partial class QuestionJourneyTests : Journey
@@ -17,9 +17,12 @@ public sealed partial class QuestionJourneyTests : Journey
 
     private readonly Dictionary<string, WebAddress> addresses = [];
 
-    [Fact]
-    public async Task A_question_becomes_a_study_a_conclusion_about_tissue_and_an_update()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true, Explicit = true)]
+    public async Task A_question_becomes_a_study_a_conclusion_about_tissue_and_an_update(bool hasRealEncoder)
     {
+        var published = hasRealEncoder ? SharedData.Require("dinov2-small") : null;
         var options = new SyntheticOptions { PatientsPerSite = FirstPatients["birch"] + LaterPatients, SlideWidth = 512 };
         var hospitals = SyntheticConsortium.Write(PathOf("painted"), options with { HasFocalPattern = true });
         await FoundAsync();
@@ -32,7 +35,7 @@ public sealed partial class QuestionJourneyTests : Journey
         People["alder"] = await OpenConsoleAsync("alder");
         await StartWebAsync("site", "viewer", "birch");
         await StartWebAsync("site", "viewer", "elm");
-        var encoder = await ShareEncoderAsync();
+        var encoder = await ShareEncoderAsync(published);
 
         // From here on, nobody uses a terminal.
         await AskAsync(encoder);
@@ -124,11 +127,11 @@ public sealed partial class QuestionJourneyTests : Journey
         await steward.ClickAsync("Approve and sign");
     }
 
+    /// <param name="published">The folder of DINOv2-S; null for a tiny encoder.</param>
     /// <returns>The encoder's name.</returns>
-    private async Task<string> ShareEncoderAsync()
+    private async Task<string> ShareEncoderAsync(string? published)
     {
-        var published = Path.Combine(SharedData.Folder, "dinov2-small");
-        if (Directory.Exists(published))
+        if (published is not null)
         {
             await Terminal.ShareAsync(PathOf("registry"), published, PathOf("c"), "--like", "DINOv2-S");
             return "DINOv2-S";

@@ -69,7 +69,8 @@ public sealed class CaseBookPages : IAsyncLifetime
 
     private async Task<IPage> OpenBrowserPageAsync(int width, ColorScheme scheme)
     {
-        var page = await (browser ?? throw new SkipTestException("needs Chromium (Debian's package chromium)")).NewPageAsync(
+        var page = await (browser
+            ?? throw new SkipTestException("needs Chromium (Debian's package chromium-headless-shell)")).NewPageAsync(
             new BrowserNewPageOptions { ViewportSize = new ViewportSize { Width = width, Height = 800 }, ColorScheme = scheme });
         page.SetDefaultTimeout(Longest);
         open[page] = TestContext.Current.Test!.UniqueID;

@@ -12,7 +12,7 @@ public sealed class CaseBookTests(CaseBookPages pages) : IAsyncDisposable
     [InlineData(1280, ColorScheme.Light)]
     [InlineData(1280, ColorScheme.Dark, Explicit = true)]
     [InlineData(390, ColorScheme.Light, Explicit = true)]
-    [InlineData(390, ColorScheme.Dark, Traits = ["Tier", "long"])]
+    [InlineData(390, ColorScheme.Dark)]
     public async Task Everybody_can_read_it(int width, ColorScheme scheme)
     {
         var page = await pages.OpenAsync(width, scheme);

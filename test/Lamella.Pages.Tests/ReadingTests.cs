@@ -9,7 +9,7 @@ public sealed class ReadingTests(CaseBookPages pages) : IAsyncDisposable
 
     [Theory]
     [InlineData(1280)]
-    [InlineData(390, Traits = ["Tier", "long"])]
+    [InlineData(390, Explicit = true)]
     public async Task All_tiles_are_named_by_keyboard_and_the_answers_fit(int width)
     {
         var page = await pages.OpenReadingAsync(width);

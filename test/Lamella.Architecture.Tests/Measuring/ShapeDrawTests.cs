@@ -43,8 +43,7 @@ public sealed class ShapeDrawTests
     [Fact]
     public Task A_sample_of_seeds_breaks_no_rule() => RunAsync(firstSeed: 301, count: 4);
 
-    [Fact]
-    [Trait("Tier", "long")]
+    [Fact(Explicit = true)]
     public Task Further_seeds_break_no_rule() => RunAsync(firstSeed: 305, count: 8);
 
     private static async Task RunAsync(int firstSeed, int count)

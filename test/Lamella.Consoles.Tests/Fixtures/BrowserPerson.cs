@@ -48,7 +48,8 @@ internal sealed class BrowserPerson
 
     public static Task<IBrowser> LaunchAsync(IPlaywright playwright)
     {
-        var chromium = Chromium.FindHeadless() ?? throw new SkipTestException("needs Chromium (Debian's package chromium)");
+        var chromium = Chromium.FindHeadless()
+            ?? throw new SkipTestException("needs Chromium (Debian's package chromium-headless-shell)");
 
         // Chromium would otherwise draw each page on a GPU that the processor emulates.
         return playwright.Chromium.LaunchAsync(new() { ExecutablePath = chromium, Args = ["--disable-gpu"] });

@@ -6,6 +6,7 @@ namespace Lamella.Coordinator.Tests;
 /// Restarted servers, lost connections and lost answers: no entry is lost or duplicated, and a failed append leaves nothing.
 /// </summary>
 [Collection(PostgresCollection.Name)]
+[Trait("Tier", "long")]
 public sealed class LostConnectionTests : IDisposable
 {
     private readonly PostgresServer server;

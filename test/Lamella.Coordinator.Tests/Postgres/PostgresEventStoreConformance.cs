@@ -1,6 +1,7 @@
 namespace Lamella.Coordinator.Tests;
 
 [Collection(PostgresCollection.Name)]
+[Trait("Tier", "long")]
 public class PostgresEventStoreConformance(PostgresServer server) : EventStoreConformance
 {
     protected override EventStoreMedium NewMedium() => new PostgresMedium(server);

@@ -4,6 +4,7 @@ namespace Lamella.Coordinator.Tests;
 
 /// <summary>Tests opening a ledger in PostgreSQL.</summary>
 [Collection(PostgresCollection.Name)]
+[Trait("Tier", "long")]
 public sealed class PostgresEventStoreTests(PostgresServer server) : IDisposable
 {
     private PostgresMedium? made;

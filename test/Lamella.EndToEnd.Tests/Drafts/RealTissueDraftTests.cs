@@ -6,7 +6,7 @@ namespace Lamella.EndToEnd.Tests;
 [Trait("Tier", "long")]
 public sealed class RealTissueDraftTests : DraftTests
 {
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task Bags_of_breast_cancer_run_as_drafted()
     {
         var (tiles, bags, study) = (SharedData.Require("idc"), PathOf("bags"), Create(PathOf("bags")));

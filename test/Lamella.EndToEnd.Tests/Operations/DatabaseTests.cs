@@ -4,6 +4,7 @@ namespace Lamella.EndToEnd.Tests;
 
 /// <summary>A coordinator whose ledger is in a real PostgreSQL.</summary>
 [UnsupportedOSPlatform("windows")]
+[Trait("Tier", "long")]
 public sealed class DatabaseTests(PostgresServer server) : FolderTests, IClassFixture<PostgresServer>
 {
     [Fact]

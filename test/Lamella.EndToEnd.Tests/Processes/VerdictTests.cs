@@ -56,8 +56,7 @@ public class VerdictTests
     }
 
     /// <summary>Six regions, of which some tested too few deaths for an answer of their own.</summary>
-    [Fact]
-    [Trait("Tier", "long")]
+    [Fact(Explicit = true)]
     public async Task Survival_in_six_regions_gets_the_answer_of_the_simulated_study()
     {
         const string Split = "dataset_creation_scripts/train_test_split.csv";

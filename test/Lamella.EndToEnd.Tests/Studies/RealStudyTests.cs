@@ -4,7 +4,7 @@ namespace Lamella.EndToEnd.Tests;
 [Trait("Tier", "long")]
 public class RealStudyTests
 {
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task Tcga_brca_with_federated_standardisation_is_steady_and_reaches_the_published_level()
     {
         var results = await RunAsync("tcga-brca.yaml", SharedData.Require("tabular", "flamby", "fed_tcga_brca"), [42, 43, 44],
@@ -24,7 +24,7 @@ public class RealStudyTests
         Assert.InRange(Values(results, ArmNames.Pooled, null, "auc").Average(), 0.975, 1);
     }
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task Camelyon16_with_twenty_training_slides_a_hospital_gains_from_joining()
     {
         var results = await RunAsync("camelyon16-small.yaml", SharedData.Require("tabular"), [42, 43, 44, 45, 46, 47]);
@@ -35,7 +35,7 @@ public class RealStudyTests
         Assert.InRange(together, Values(results, ArmNames.Pooled, null, "auc").Average() - 0.02, 1);
     }
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task Idc_tiles_become_bags_and_tile_scores_find_the_carcinoma()
     {
         using var folder = new TemporaryFolder();
@@ -58,7 +58,7 @@ public class RealStudyTests
         Assert.InRange(Values(results, ArmNames.Federated, "FedAvg", "auc").Average(), 0.58, 1);
     }
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task Musk1_folds_reach_the_published_accuracy_within_its_spread()
     {
         using var folder = new TemporaryFolder();
@@ -68,7 +68,7 @@ public class RealStudyTests
         Assert.InRange(Values(results, ArmNames.Federated, "FedAvg", "accuracy").Average(), 0.7, 1);
     }
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task Permuted_labels_teach_nothing()
     {
         var results = await RunAsync("camelyon16.yaml", SharedData.Require("tabular"), [.. Enumerable.Range(1, 8).Select(s => (ulong)s)],

@@ -61,8 +61,7 @@ public sealed class StainClassifierTests
         Assert.Equal("", NameStain(StainPainter.Paint(3, 2, Haematoxylin, Haematoxylin)));
     }
 
-    [Fact]
-    [Trait("Tier", "long")]
+    [Fact(Explicit = true)]
     public void No_real_patient_loses_a_slide_for_its_colours()
     {
         foreach (var patient in Directory.GetDirectories(SharedData.Require("idc")))
