@@ -9,9 +9,6 @@ public sealed class PlainEnglishTests
     private static readonly string Root = SharedData.RepositoryRoot;
     private static readonly string[] Texts = [".cs", ".md", ".yaml", ".json"];
 
-    /// <summary>History, and figures with the commands of their time.</summary>
-    private static readonly string[] NotSearched = ["docs/adr/", "docs/results.md"];
-
     /// <summary>eng/banned-idioms.txt has the idioms, and what to write instead.</summary>
     [Fact]
     public void No_text_has_a_banned_idiom()
@@ -20,7 +17,7 @@ public sealed class PlainEnglishTests
             .Where(line => line.Length > 0 && line[0] != '#').Select(line => line.Split('\t'))
             .Select(fields => (Pattern: new Regex(fields[0], RegexOptions.Compiled), Instead: fields[1])).ToList();
         var hits = Files("src", "test", "docs", "samples").Append("README.md")
-            .Where(file => Texts.Contains(Path.GetExtension(file)) && !NotSearched.Any(file.StartsWith))
+            .Where(file => Texts.Contains(Path.GetExtension(file)))
             .SelectMany(file => Lines(file).SelectMany(line => idioms.Where(idiom => idiom.Pattern.IsMatch(line.Text))
                 .Select(idiom => $"{file}:{line.Number}: \"{idiom.Pattern.Match(line.Text).Value}\"; write: {idiom.Instead}")));
         AssertNone(hits);
