@@ -59,11 +59,18 @@ internal sealed class ShapesLog(TextWriter output)
         [
             BenchmarkRow.AtMost("shapes/failed", failed.Count, "studies", 0),
             BenchmarkRow.AtMost("shapes/too many false claims", excesses.Count, "groups", 0),
+            .. answers.GroupBy(answer => answer.Claim).SelectMany(CountClaims),
             .. rates.ToRows(),
             BenchmarkRow.Plain("shapes/median time", seconds.Order().ElementAtOrDefault(seconds.Count / 2), "s"),
             BenchmarkRow.Plain("shapes/total processor time", processorSeconds, "s"),
         ];
         output.Write(RowWriter.Table(rows));
         return rows;
+    }
+
+    private static IEnumerable<BenchmarkRow> CountClaims(IGrouping<string, NullAnswer> claim)
+    {
+        yield return BenchmarkRow.Plain($"shapes/{claim.Key}/falsely said", claim.Count(answer => answer.IsYes), "studies");
+        yield return BenchmarkRow.Plain($"shapes/{claim.Key}/untrue", claim.Count(), "studies");
     }
 }

@@ -22,6 +22,12 @@ internal sealed record ReportCheck(string Answer, Figure? Headline, double? Repr
     /// <summary>Gets the figure of the study's <see cref="PooledBaseline"/>; null without one.</summary>
     public Figure? Baseline { get; init; }
 
+    /// <summary>Gets the figure of the same model, trained with all patients in one place.</summary>
+    public double? Pooled { get; init; }
+
+    /// <summary>Gets the report's comparison with the hospitals' own models.</summary>
+    public ArmComparison? OverOwn { get; init; }
+
     /// <param name="results">The folder with the report.</param>
     /// <param name="simulated">The folder of a simulation with the same models; for a simulated study, the same folder.</param>
     /// <exception cref="InvalidDataException">Files are missing, or the two folders have different models.</exception>
@@ -50,6 +56,9 @@ internal sealed record ReportCheck(string Answer, Figure? Headline, double? Repr
             Metric = ReportFormat.Metric(reported.Comparisons.Metric),
             Model = reported.Comparisons.Model,
             IsTallied = totals.Length > 0,
+            Pooled = replayed.Comparisons.Summaries.FirstOrDefault(s => s is { Arm: ArmNames.Pooled, Scope: ScopeNames.Pooled })?.Mean,
+            OverOwn = reported.Comparisons.Comparisons
+                .FirstOrDefault(c => c is { Against: StudyComparisons.OwnModel, Scope: ScopeNames.MeanOfSites }),
             Network = totals.Length == 0 || !Directory.Exists(network) ? null
                 : TestPredictions.Read(network, GetFederatedRuns(ReadOutcome(network))).SelectLeading(external).ComputeAcrossFolds()?.Value,
         };

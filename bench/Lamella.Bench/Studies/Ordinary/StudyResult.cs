@@ -31,11 +31,16 @@ internal sealed record StudyResult(string Name, StudyEnd End, IReadOnlyList<stri
             yield break;
         foreach (var (name, figure) in new[] { ("headline", Check.Headline), ("recomputed", Check.Recomputed) })
         {
-            yield return BenchmarkRow.Plain($"{prefix}/{name}", figure?.Value, Check.Metric);
+            yield return BenchmarkRow.Plain($"{prefix}/{name}", figure?.Value, Check.Metric) with { Met = End == StudyEnd.Agrees };
             yield return BenchmarkRow.Plain($"{prefix}/{name}-hospitals", figure?.Group.Hospitals, "hospitals");
             yield return BenchmarkRow.Plain($"{prefix}/{name}-patients", figure?.Group.Patients, "patients");
         }
 
+        yield return BenchmarkRow.Plain($"{prefix}/network", Check.Network, Check.Metric);
+        yield return BenchmarkRow.Plain($"{prefix}/pooled", Check.Pooled, Check.Metric);
+        yield return BenchmarkRow.Plain($"{prefix}/gain", Check.OverOwn?.Mean, Check.Metric);
+        yield return BenchmarkRow.Plain($"{prefix}/gain-low", Check.OverOwn?.Low, Check.Metric);
+        yield return BenchmarkRow.Plain($"{prefix}/gain-hospitals", Check.OverOwn?.Sites, "hospitals");
         if (Check.Baseline is { } baseline)
             yield return BenchmarkRow.Plain($"{prefix}/baseline", baseline.Value, Check.Metric);
         yield return BenchmarkRow.Plain($"{prefix}/cohort-hospitals", Check.Cohort.Hospitals, "hospitals");

@@ -1,0 +1,48 @@
+using System.IO.Enumeration;
+using System.Text.RegularExpressions;
+
+namespace Lamella.Bench;
+
+/// <summary>A cell of the results page that shows a benchmark's figure.</summary>
+/// <param name="Line">Its line, from 0.</param>
+/// <param name="Column">Its place when the line is split at each bar.</param>
+/// <param name="Section">The anchor of the heading above it.</param>
+/// <param name="Figure">
+/// The name of a <see cref="BenchmarkRow"/>. With a star, it means the largest of all that match. The ending <c>@limit</c> means the row's
+/// baseline.
+/// </param>
+internal sealed partial record FigureCell(int Line, int Column, string Section, string Figure)
+{
+    private const string LimitEnding = "@limit";
+
+    public string Benchmark => Figure.Split('/')[0];
+
+    /// <summary>Replaces the first number in the cell's text, and keeps its style. A missed target is bold.</summary>
+    /// <returns>Null if the rows lack the figure.</returns>
+    public string? Fill(string text, IEnumerable<BenchmarkRow> rows)
+    {
+        var name = Figure.Replace(LimitEnding, "");
+        var isLimit = name != Figure;
+        var row = rows.Where(candidate => FileSystemName.MatchesSimpleExpression(name, candidate.Name)).MaxBy(match => match.Value);
+        var measured = isLimit ? row?.Limit : row?.Value;
+        if (row is null || measured is not { } value)
+            return null;
+        if (row.Unit == "share" && text.Contains('%'))
+            value *= 100;
+
+        var plain = text.Replace("**", "").Trim();
+        var filled = Number().Replace(plain, old => FormatLike(old, value), count: 1);
+        return row.Met || isLimit ? $" {filled} " : $" **{filled}** ";
+    }
+
+    public static bool HasNumber(string text) => Number().IsMatch(text);
+
+    private static string FormatLike(Match old, double value)
+    {
+        var digits = "#,0." + new string('0', old.Groups["decimals"].Length);
+        return value.ToString(old.Groups["sign"].Success ? $"+{digits};-{digits}" : digits);
+    }
+
+    [GeneratedRegex(@"(?<sign>[-+])?\d+(,\d{3})*(\.(?<decimals>\d+))?")]
+    private static partial Regex Number();
+}
