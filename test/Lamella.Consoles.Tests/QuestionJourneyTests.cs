@@ -87,6 +87,7 @@ public sealed partial class QuestionJourneyTests : Journey
         await Birch.ChooseAsync("Folder of slides", "new-slides");
         await Birch.ChooseAsync("Table of patients", "new.csv");
         await Birch.ChooseAsync("Column with the slide's file", later.SlideColumn);
+        await Birch.InspectAsync("prediction-form");
         foreach (var step in new[] { "Start the prediction", "Open the results", "Heatmap" })
             await Birch.ClickAsync(step);
         await Birch.Page.Locator("#views[aria-busy=false] figure:not(.missing) canvas.map").WaitForAsync();

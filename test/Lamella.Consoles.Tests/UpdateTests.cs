@@ -35,14 +35,7 @@ public sealed class UpdateTests : ConsoleTests
     public async Task A_drafted_study_is_updated_and_its_model_is_tested_on_the_new_patients_alone(string task, string kind)
     {
         hasSlides = task.Contains("encoder");
-        await AddHospitalsAsync();
-        await File.WriteAllTextAsync(PathOf("question.yaml"), Patients + task);
-        await SendAsync("ask", "question.yaml");
-        foreach (var site in Added.Keys)
-            await AnswerAsync(site, "first");
-        await Terminal.DoAsync("study", "new", "--answers", "first", "--at", CoordinatorFolder, "--out", PathOf("first.yaml"));
-        await SendAsync("propose", "first.yaml");
-        await RunAsync("first");
+        await RunDraftAsync(task);
 
         var researcher = await UpdateAsync(Added);
 
@@ -75,6 +68,33 @@ public sealed class UpdateTests : ConsoleTests
 
         Assert.Equal([110, 40, 40, 70], CountUsed("first-update"));
         Assert.Equal([70, 0, 2, 0], CountUsed("first-new-patients"));
+    }
+
+    [Fact]
+    public async Task An_update_keeps_the_guarantee_and_outlives_a_purge_of_the_earlier_study()
+    {
+        await RunDraftAsync(Binary, "--epsilon", "5");
+
+        await UpdateAsync(Added);
+        await Terminal.DoAsync("site", "purge", PathOf("alder"), "first");
+
+        // Under the guarantee, Cedar's two new patients need not wait.
+        Assert.Equal(5, Find("first-update").Protocol.Plan.Guarantee?.Epsilon);
+        Assert.Equal([110, 40, 42, 70], CountUsed("first-update"));
+        Assert.Equal([70, 0, 2, 30], CountUsed("first-new-patients"));
+    }
+
+    private async Task RunDraftAsync(string task, params string[] options)
+    {
+        await AddHospitalsAsync();
+        await File.WriteAllTextAsync(PathOf("question.yaml"), Patients + task);
+        await SendAsync("ask", "question.yaml");
+        foreach (var site in Added.Keys)
+            await AnswerAsync(site, "first");
+        await Terminal.DoAsync(["study", "new", "--answers", "first", "--at", CoordinatorFolder, "--out", PathOf("first.yaml"),
+            .. options]);
+        await SendAsync("propose", "first.yaml");
+        await RunAsync("first");
     }
 
     /// <summary>Lets the tables grow, and takes the researcher's two steps.</summary>

@@ -41,4 +41,5 @@ internal sealed class TissueService(ViewerJobs viewer, SiteAdministration admini
 
 /// <summary>Contains a review's counts, or why it has none. Both are null before the first answer.</summary>
 /// <param name="Named">Number of tiles that readers have named, of those <paramref name="Drawn"/>.</param>
-internal sealed record TissueCount(SiteJob? Job = null, TileRelease? Release = null, LocalFault? Fault = null, int Named = 0, int Drawn = 0);
+internal sealed record TissueCount(SiteJob? Job = null, TileRelease? Release = null, LocalFault? Fault = null,
+    int Named = 0, int Drawn = 0);
