@@ -11,6 +11,7 @@ public sealed class HospitalBrowserTests : ConsoleTests
     {
         var options = new ConsoleOptions(Site.FullName, Terminal.ChooseAddress());
         var link = DemoAccounts.Create(options, "all", "Staff with all roles", [.. SiteConsole.Kind.Everyone]);
+        var stewardLink = DemoAccounts.Create(options, "reader", "A data steward", ["steward"]);
         var console = await StartAsync(SiteConsole.Kind, _ => options);
         await MatchAsync(await console.EnterAsync("steward"));
         await PutQuestionAsync(QuestionTests.Question);
@@ -28,6 +29,13 @@ public sealed class HospitalBrowserTests : ConsoleTests
         await AskForChangeAsync(person);
 
         Assert.Empty(await person.LeaveAsync());
+
+        var steward = await BrowserPerson.OpenAsync(browser, $"{stewardLink}");
+        await steward.ClickAsync("Continue");
+        await steward.ClickAsync("Policy");
+        await Assertions.Expect(steward.Page.GetByText("Save the choices")).ToBeHiddenAsync();
+        await steward.InspectAsync("policy-read-only");
+        Assert.Empty(await steward.LeaveAsync());
     }
 
     private static async Task OpenJobsByKeyboardAsync(IPage page)

@@ -152,6 +152,7 @@ public sealed class StudyDataDeletion(SiteFolder folder, WorkerIncidentLog log, 
         "egress.log" => "the hospital's own record of what has left, by hashes. Deleting a line would break its chain.",
         "answers.log" => "the hospital's own record of who answered, with which account.",
         "outbox" => "signed statements that are not in the ledger yet, for example that the hospital has revoked its approval.",
+        "budget.json" => "what each study has spent of the patients' privacy budget. Without it, later studies could exceed that.",
         "policy.yaml" => "the hospital's policy.",
         _ when name.StartsWith("export-", StringComparison.Ordinal) && name.EndsWith(".tmp", StringComparison.Ordinal) =>
             "a copy of the ledger that is being exported, and deleted afterwards.",
