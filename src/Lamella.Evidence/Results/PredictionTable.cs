@@ -52,6 +52,7 @@ public sealed record PredictionTable(string Arm, string? Strategy, ulong Seed, I
         return new ScoredPatients(outcomes, scores, rows[0].Scores.Length, times)
         {
             Groups = [.. rows.Select(row => row.Group ?? 0)],
+            HospitalOfGroup = FindHospitals(rows),
             Once = once.Count < rows.Count ? Score(once) : null,
         };
     }
@@ -63,4 +64,17 @@ public sealed record PredictionTable(string Arm, string? Strategy, ulong Seed, I
             r.Key.Arm, r.Key.Strategy, r.Key.Seed,
             [.. r.OrderBy(run => run.Seed).SelectMany((run, fold) =>
                 run.Rows.Select(row => row with { Group = ((row.Group ?? 0) * ((FoldSplit)split).Folds) + fold }))]))];
+
+    /// <returns>The hospital of each group; null unless there are several hospitals, and no group spans two.</returns>
+    private static Dictionary<int, SiteId>? FindHospitals(IReadOnlyList<PredictionRow> rows)
+    {
+        var hospitals = new Dictionary<int, SiteId>();
+        foreach (var row in rows.DistinctBy(row => (row.Group, row.Site)))
+        {
+            if (!hospitals.TryAdd(row.Group ?? 0, row.Site))
+                return null;
+        }
+
+        return hospitals.Values.Distinct().Count() > 1 ? hospitals : null;
+    }
 }

@@ -48,21 +48,42 @@ public sealed class Metric
             return slopes!(patients);
         var groups = Enumerable.Range(0, patients.Count).GroupBy(row => patients.Groups[row])
             .Select(rows => (Rows: rows, Patients: patients.Take([.. rows]))).Where(g => Compute(g.Patients) is not null).ToList();
+        var weights = WeighGroups(patients);
+        var totalWeight = groups.Sum(group => weights[group.Rows.Key]);
         var all = new double[patients.Count];
         foreach (var (row, slope) in groups.SelectMany(g => g.Rows.Zip(slopes!(g.Patients))))
-            all[row] = slope / groups.Count;
+            all[row] = weights[patients.Groups[row]] * slope / totalWeight;
         return all;
+    }
+
+    /// <summary>
+    /// Gets each group's weight in the mean. If a hospital has folds without a value, its other folds weigh more, so that all hospitals
+    /// count the same.
+    /// </summary>
+    private Dictionary<int, double> WeighGroups(ScoredPatients patients)
+    {
+        var groups = Enumerable.Range(0, patients.Count).ToLookup(row => patients.Groups[row]);
+        var weights = groups.ToDictionary(group => group.Key, _ => 1.0);
+        if (patients.HospitalOfGroup is not { } hospitals)
+            return weights;
+
+        var defined = groups.Where(group => Compute(patients.Take([.. group])) is not null).Select(group => group.Key).ToList();
+        var folds = defined.CountBy(group => hospitals[group]).ToDictionary();
+        foreach (var group in defined)
+            weights[group] = (double)folds.Values.Max() / folds[hospitals[group]];
+        return weights;
     }
 
     private Statistic MeanOverGroups(ScoredPatients patients)
     {
         var groups = Enumerable.Range(0, patients.Count).GroupBy(row => patients.Groups[row]).OrderBy(f => f.Key)
             .Select(f => (Rows: f.ToArray(), Counts: new int[f.Count()], Statistic: prepare(patients.Take([.. f])))).ToArray();
+        double[] weights = [.. WeighGroups(patients).OrderBy(group => group.Key).Select(group => group.Value)];
         var values = new double?[groups.Length];
         return counts =>
         {
             var sum = 0.0;
-            var defined = 0;
+            var totalWeight = 0.0;
             for (var f = 0; f < groups.Length; f++)
             {
                 // Most calls change the counts of one patient, and so of one group.
@@ -76,11 +97,13 @@ public sealed class Metric
 
                 if (!isKnown)
                     values[f] = statistic(own);
-                sum += values[f] ?? 0;
-                defined += values[f] is null ? 0 : 1;
+                if (values[f] is not { } value)
+                    continue;
+                sum += weights[f] * value;
+                totalWeight += weights[f];
             }
 
-            return defined == 0 ? null : sum / defined;
+            return totalWeight == 0 ? null : sum / totalWeight;
         };
     }
 }

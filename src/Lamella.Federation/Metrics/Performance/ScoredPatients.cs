@@ -44,6 +44,9 @@ public sealed class ScoredPatients
     /// </summary>
     public int[] Groups { get; init; } = [];
 
+    /// <summary>Gets each group's hospital if a metric is a mean over hospitals, whose folds are the groups; otherwise null.</summary>
+    internal IReadOnlyDictionary<int, SiteId>? HospitalOfGroup { get; init; }
+
     /// <summary>Gets each patient once: at a hospital that only tests, the model of every fold scores all of them.</summary>
     internal ScoredPatients Distinct => Once ?? this;
 
