@@ -24,7 +24,11 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
         yield return Tally.OfSums(SquaresName, round, cells: 1, "the square of that share", SumSquaredResiduals).WithExternalHospitals();
     }
 
-    public Estimate? Read(TallyTotals totals, TallyTotals reference, int minimumCell)
+    public Estimate? Read(TallyTotals totals, TallyTotals reference, int minimumCell) =>
+        Read(totals, reference, minimumCell, patientsByClass: null);
+
+    /// <param name="patientsByClass">Counts with less noise than the sums over the bins; null if the totals have no such counts.</param>
+    public Estimate? Read(TallyTotals totals, TallyTotals reference, int minimumCell, int[]? patientsByClass)
     {
         var k = ScoreBins.CountPatients(totals) / ScoreBins.CountPatients(reference);
         var classes = bins.Tables;
@@ -39,14 +43,16 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
                 return null;
             classSizes.Add(table.GetClassSizes());
 
-            var pairs = table.CountPairs().Comparable;
+            var byOutcome = patientsByClass is null ? table : CreateOutcomeTable(patientsByClass, output);
+            var pairs = byOutcome.CountPairs().Comparable;
             var difference = table.Subtract(training.Table, k);
             var secondTerm = training.GetResidual(difference.CountPairs()) / pairs;
 
             // Hospitals have divided their residuals by MaxResidual.
             var weight = k * training.MaxResidual / pairs / classes;
             value += ((training.Concordance + secondTerm) / classes) + (weight * totals[ResidualsName][output]);
-            summedWeights += weight;
+            // The residuals grow with the noisy counts of the bins, so their spread is measured against the pairs of these.
+            summedWeights += k * training.MaxResidual / table.CountPairs().Comparable / classes;
 
             // Delta method: the sum of the residuals has noise, and so has each count in the second term.
             var fromCounts = 0.0;
@@ -58,7 +64,7 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
 
             // The step from c is divided by a noisy number of pairs. That matters where events are few, so that c is far off.
             var step = (secondTerm / classes) + (weight * totals[ResidualsName][output]);
-            var fromPairs = Math.Pow(step * table.GetNoiseOfPairs(totals.CountNoise) / pairs, 2);
+            var fromPairs = Math.Pow(step * byOutcome.GetNoiseOfPairs(totals.CountNoise) / pairs, 2);
             noiseVariance += Math.Pow(weight * totals.SumNoise, 2) + fromCounts + fromPairs;
         }
 
@@ -72,6 +78,14 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
             ClassSizes = [.. classSizes],
             VarianceNoise = summedWeights * summedWeights * totals.SumNoise,
         };
+    }
+
+    /// <summary>Creates a table of one bin, with the patients without and with an output's class.</summary>
+    private PairTable CreateOutcomeTable(int[] patientsByClass, int output)
+    {
+        var withClass = patientsByClass[bins.Tables == 1 ? 1 : output];
+        var others = patientsByClass.Sum() - withClass;
+        return new PairTable([Math.Max(1, others), Math.Max(1, withClass)], times: 1, bins: 1);
     }
 
     private List<ReferenceTable> ReadReferences(TallyTotals totals) =>

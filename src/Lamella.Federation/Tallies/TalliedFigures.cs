@@ -127,6 +127,8 @@ internal sealed class TalliedFigures
     {
         if (HasRareOutcome())
             return null;
+        if (model.Plan.HasFullTally && model.Task is not SurvivalTask && Plan.Overall is OverallConcordance auc)
+            return WithVarianceFactor(auc.Read(Totals, reference: Totals, model.Reporting.MinimumCell, Outcomes));
         return WithVarianceFactor(Plan.Overall.Read(Totals, reference: Totals, model.Reporting.MinimumCell));
     }
 

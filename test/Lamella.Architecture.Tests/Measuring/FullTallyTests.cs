@@ -29,6 +29,25 @@ public sealed class FullTallyTests
     }
 
     [Fact]
+    public void The_counts_of_the_classes_make_the_AUC_of_a_small_group_more_exact()
+    {
+        var hospitals = CreateHospitals(15, _ =>
+        {
+            var logit = 3 * NextNormal();
+            return (Logit: logit, Truth: logit);
+        });
+        var all = Join(hospitals);
+        var exact = RocAuc.Of(all.Scores, all.Outcome)!.Value;
+
+        var draws = TallyTrial.Repeat(200, draw => TallyTrial.Run(Binary, hospitals, draw));
+        var errors = draws.ConvertAll(figures => figures.Overall?.Value - exact);
+        var fromBins = draws.ConvertAll(figures => figures.Plan.Overall.Read(figures.Totals, figures.Totals, 5)?.Value - exact);
+
+        Assert.DoesNotContain(null, errors);
+        Assert.InRange(errors.Average(error => error * error)!.Value, 0, 0.9 * fromBins.Average(error => error * error)!.Value);
+    }
+
+    [Fact]
     public void Noise_on_the_bins_does_not_give_a_figure_to_a_class_that_the_report_counts_as_too_small()
     {
         float[] outcomes = [1, .. new float[29]];
@@ -206,7 +225,8 @@ public sealed class FullTallyTests
         {
             var patients = Enumerable.Range(0, size).Select(createPatient).ToList();
             float[] outcomes = [.. patients.Select(patient => random.NextDouble() < Sigmoid(patient.Truth) ? 1 : 0)];
-            hospitals.Add(new TalliedPatients(new ScoredPatients(outcomes, [.. patients.Select(patient => Sigmoid(patient.Logit))])));
+            var scored = new ScoredPatients(outcomes, [.. patients.Select(patient => Sigmoid(patient.Logit))]);
+            hospitals.Add(new TalliedPatients(scored) { Rows = [.. outcomes.Select(outcome => new double[] { outcome })] });
         }
 
         return hospitals;
