@@ -3,7 +3,7 @@ using System.Reflection;
 namespace Lamella.Bundles;
 
 /// <summary>
-/// Creates the archive that installs a site or the coordinator on Debian 12 without a network: (1) check disk space and key, (2) publish
+/// Creates the archive that installs a site or the coordinator on Linux without a network: (1) check disk space and key, (2) publish
 /// the program with its runtime, (3) copy slide library and bubblewrap, (4) add installer, service and documentation, (5) list components,
 /// (6) hash and sign, (7) pack.
 /// </summary>
@@ -43,6 +43,8 @@ internal static class BundleMaker
             components.AddRange(await SystemLibraries.CopyAsync(program, cancellation));
             components.Add(await WorkerLock.CopyAsync(stage, cancellation));
         }
+
+        OldestSystem.Require(stage);
 
         // 4, 5
         BundleFrame.Write(tree, role, Version, stage);

@@ -20,7 +20,7 @@ internal static class BundleVerb
             Description = "Private key (PEM, P-256) for the signature. Default: create a new key next to the archive."
         };
         var command = new Command("bundle",
-            "Create a signed archive that installs a site or a coordinator on Debian 12 without a network.") { role, output, key };
+            "Create a signed archive that installs a site or a coordinator on Linux without a network.") { role, output, key };
         command.SetAction(async (parsed, cancellation) =>
         {
             var file = parsed.GetRequiredValue(output);

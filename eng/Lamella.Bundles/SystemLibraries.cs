@@ -7,7 +7,7 @@ internal static partial class SystemLibraries
 {
     private const string Remedy = "Use Debian 12 and install the library: apt-get install libopenslide0";
 
-    /// <summary>Packages that every Debian 12 has; a second C library would not work.</summary>
+    /// <summary>Packages that every system has; a second C library would not work.</summary>
     private static readonly HashSet<string> Everywhere = ["libc6", "libgcc-s1", "libstdc++6"];
 
     private static readonly string[] SlideLibraries = ["libopenslide.so.1", "libopenslide.so.0"];
@@ -32,7 +32,7 @@ internal static partial class SystemLibraries
             if (Everywhere.Contains(package))
                 continue;
             packages.TryAdd(package, await DebianPackages.ReadAsync(package, cancellation));
-            File.Copy(path, Path.Combine(folder, Path.GetFileName(path)));
+            OldestSystem.CopyLibrary(path, Path.Combine(folder, Path.GetFileName(path)));
             order.Add(Path.GetFileName(path));
         }
 

@@ -9,10 +9,11 @@ prefix=/opt/lamella
 owner=${SUDO_USER:-root}
 system=no
 key=
+container='use the container (docs/guides/administrator/containers.md)'
 
 usage() {
   cat <<TEXT
-Installs Lamella $version ($role) on Debian 12, without a network.
+Installs Lamella $version ($role) on Linux with glibc 2.34 or newer, without a network.
 
   $0 --system [--owner NAME] [--prefix DIR]
         once, as root: makes the user lamella, /var/lib/lamella for it, the prefix for its owner NAME (the user of sudo, or root),
@@ -54,15 +55,45 @@ check_files() {
 
 has_bubblewrap() { [ -x /usr/bin/bwrap ] || [ -x /usr/local/bin/bwrap ]; }
 
+# Arguments: the package's names for apt-get, dnf and zypper.
+advise() {
+  if command -v apt-get >/dev/null; then echo "as root: apt-get install $1"
+  elif command -v dnf >/dev/null; then echo "as root: dnf install $2"
+  elif command -v zypper >/dev/null; then echo "as root: zypper install $3"
+  else echo "install the package that has it"
+  fi
+}
+
+# Arguments: the library, then its packages as for advise.
+require_library() {
+  PATH=$PATH:/sbin:/usr/sbin ldconfig -p | grep -F "$1 " >/dev/null || fail "the system lacks $1; $(advise "$2" "$3" "$4")"
+}
+
+require_glibc() {
+  [ "$(uname -m)" = x86_64 ] || fail "this bundle is for x86-64, and this machine is $(uname -m)"
+  glibc=$(getconf GNU_LIBC_VERSION 2>/dev/null) || fail "this system has no glibc; $container"
+  oldest=$(printf '%s\n' "$glibc" 'glibc 2.34' | sort -V | head -n 1)
+  [ "$oldest" = 'glibc 2.34' ] || fail "this system has $glibc, and Lamella needs 2.34; $container"
+}
+
+# Lets the system's loader link each native library of a program folder, without running it. Prints the loader's complaints.
+list_loader_faults() {
+  for library in "$1"/*.so* "$1"/openslide/*.so*; do
+    [ -f "$library" ] || continue
+    # Lamella never loads these: .NET's tracing, and libtorch's parts for Python.
+    case ${library##*/} in libcoreclrtraceptprovider.so | libtorch_python.so | libnnapi_backend.so) continue ;; esac
+    # SQLite relies on the libm that .NET has loaded.
+    LD_TRACE_LOADED_OBJECTS=1 LD_BIND_NOW=1 LD_WARN=1 /lib64/ld-linux-x86-64.so.2 --preload libm.so.6 --library-path "$1:$1/openslide" "$library" 2>&1 |
+      grep -E 'not found|undefined symbol|error while' | grep -v 'weak version' | head -n 2
+  done
+}
+
 # What the program takes from the system, so that the system's updates reach it.
 check_system() {
-  libraries=$(PATH=$PATH:/sbin:/usr/sbin ldconfig -p)
-  for pair in libstdc++.so.6:libstdc++6 libgcc_s.so.1:libgcc-s1 libssl.so.3:libssl3; do
-    case $libraries in
-      *"${pair%%:*}"*) ;;
-      *) fail "the system lacks ${pair%%:*}; install the Debian package ${pair##*:}" ;;
-    esac
-  done
+  require_glibc
+  require_library libstdc++.so.6 libstdc++6 libstdc++ libstdc++6
+  require_library libgcc_s.so.1 libgcc-s1 libgcc libgcc_s1
+  require_library libssl.so.3 libssl3 openssl-libs libopenssl3
   if [ "$role" = site ] && [ "$system" = no ] && ! has_bubblewrap; then
     echo "Note: bubblewrap is not on this machine, so the worker that trains is not locked in; the step for root puts it there." >&2
   fi
@@ -75,8 +106,11 @@ set_up_system() {
   getent passwd lamella >/dev/null || PATH=$PATH:/usr/sbin useradd --system --user-group --home-dir /var/lib/lamella --no-create-home --shell /usr/sbin/nologin lamella
   install -d -m 700 -o lamella -g lamella /var/lib/lamella
   install -d -m 755 -o "$owner" "$prefix"
-  # Debian's own package, where it is installed later, comes first.
-  if [ "$role" = site ] && ! has_bubblewrap; then install -m 755 tools/bwrap /usr/local/bin/bwrap; fi
+  # The system's own package, where it is installed later, comes first.
+  if [ "$role" = site ] && ! has_bubblewrap; then
+    install -m 755 tools/bwrap /usr/local/bin/bwrap
+    /usr/local/bin/bwrap --version >/dev/null || echo "Note: the bundle's bubblewrap does not start here; $(advise bubblewrap bubblewrap bubblewrap)" >&2
+  fi
   install -d -m 755 /etc/systemd/system
   for unit in systemd/*.service; do
     sed "s|/opt/lamella/|$prefix/|" "$unit" >"/etc/systemd/system/${unit##*/}"
@@ -101,6 +135,9 @@ copy_program() {
     cp -R -- . "$prefix/.$version.part/"
     mv -- "$prefix/.$version.part" "$prefix/$version"
   fi
+  faults=$(list_loader_faults "$prefix/$version/program")
+  [ -z "$faults" ] || fail "native libraries do not load, so $version is not in use. Update the system, or $container. The loader reports:
+$faults"
   ln -sfn "$version" "$prefix/.current.new"
   mv -T -- "$prefix/.current.new" "$prefix/current"
   if [ "$role" = site ]; then page=install-hospital.md; else page=install-coordinator.md; fi

@@ -6,7 +6,7 @@ services:
     restart: always
     stop_grace_period: 30s
     ports: ["7443:7443"]
-    volumes: ["state:/var/lib/lamella", "console:/var/lib/lamella/hub/console", "./data:/srv/data:ro"]
+    volumes: ["state:/var/lib/lamella", "console:/var/lib/lamella/hub/console", "./data:/srv/data:ro,z"]
     read_only: true
     tmpfs: [/tmp]
     cap_drop: [ALL]
@@ -19,7 +19,7 @@ services:
       --certificate, /srv/tls/chain.pem, --key, /srv/tls/key.pem]
     restart: always
     ports: ["7480:7480"]
-    volumes: ["accounts:/var/lib/lamella", "console:/var/lib/lamella/hub/console:ro", "./tls:/srv/tls:ro"]
+    volumes: ["accounts:/var/lib/lamella", "console:/var/lib/lamella/hub/console:ro", "./tls:/srv/tls:ro,z"]
     read_only: true
     tmpfs: [/tmp]
     cap_drop: [ALL]

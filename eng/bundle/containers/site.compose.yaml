@@ -6,7 +6,7 @@ services:
     restart: always
     stop_grace_period: 60s
     volumes: ["state:/var/lib/lamella", "console:/var/lib/lamella/site/console", "viewer:/var/lib/lamella/site/viewer",
-      "stores:/var/lib/lamella/site/stores", "./data:/srv/data:ro"]
+      "stores:/var/lib/lamella/site/stores", "./data:/srv/data:ro,z"]
     read_only: true
     tmpfs: [/tmp]
     cap_drop: [ALL]
@@ -20,7 +20,7 @@ services:
       --certificate, /srv/tls/chain.pem, --key, /srv/tls/key.pem]
     restart: always
     ports: ["7481:7481"]
-    volumes: ["accounts:/var/lib/lamella", "console:/var/lib/lamella/site/console:ro", "./tls:/srv/tls:ro"]
+    volumes: ["accounts:/var/lib/lamella", "console:/var/lib/lamella/site/console:ro", "./tls:/srv/tls:ro,z"]
     read_only: true
     tmpfs: [/tmp]
     cap_drop: [ALL]
@@ -33,7 +33,7 @@ services:
     restart: always
     stop_grace_period: 60s
     ports: ["7482:7482"]
-    volumes: ["viewer:/var/lib/lamella/site/viewer", "stores:/var/lib/lamella/site/stores:ro", "./data:/srv/data:ro", "./tls:/srv/tls:ro"]
+    volumes: ["viewer:/var/lib/lamella/site/viewer", "stores:/var/lib/lamella/site/stores:ro", "./data:/srv/data:ro,z", "./tls:/srv/tls:ro,z"]
     read_only: true
     tmpfs: [/tmp]
     cap_drop: [ALL]
