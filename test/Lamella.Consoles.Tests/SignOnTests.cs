@@ -73,6 +73,22 @@ public sealed partial class SignOnTests : ConsoleTests
     }
 
     [Fact, Trait("Tier", "long")]
+    public async Task A_token_that_is_dated_back_does_not_make_a_sign_in_new()
+    {
+        await StartWithAsync(Entra);
+        var steward = await EnterAsync("registry");
+
+        // To the console, both the sign-in and the token's time of issue are then three minutes old.
+        Time.Ahead = TimeSpan.FromMinutes(3);
+        await AskForTokenAsync(steward);
+        Assert.Contains("has not confirmed that you have just signed in", await steward.ProveAsync("registry"));
+
+        // A new sign-in counts although the token is older, and although the clocks differ by 20 seconds.
+        await steward.ClickAsync("Sign in again");
+        Assert.Contains(Sign, await steward.ProveAsync("registry", age: -160));
+    }
+
+    [Fact, Trait("Tier", "long")]
     public async Task A_proof_is_for_one_form_of_one_person_and_for_minutes()
     {
         await StartWithAsync(Keycloak);

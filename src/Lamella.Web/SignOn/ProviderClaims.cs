@@ -5,6 +5,9 @@ namespace Lamella.Web;
 /// <summary>Reads what the identity provider has said about a person.</summary>
 internal sealed class ProviderClaims(ClaimsPrincipal claims, ProviderSettings settings)
 {
+    /// <summary>How far the provider's clock may be behind the console's.</summary>
+    public const int MaxClockSkewSeconds = 30;
+
     /// <summary>The claims that can name a person, best first.</summary>
     private static readonly string[] NameClaims = ["name", "preferred_username", "upn", "unique_name", "email", "sub"];
 
@@ -14,10 +17,18 @@ internal sealed class ProviderClaims(ClaimsPrincipal claims, ProviderSettings se
 
     public ImmutableArray<string> Roles => [.. settings.Roles.Where(role => role.Value.Intersect(Groups).Any()).Select(role => role.Key)];
 
-    /// <summary>Gets the seconds since the person proved who they are, by the provider's own clock; null if it does not say.</summary>
-    public double? AuthenticationAge => ReadSeconds("iat") - ReadSeconds("auth_time");
-
     private IEnumerable<string> Groups => claims.FindAll(settings.GroupsClaim).Select(claim => claim.Value);
+
+    /// <summary>Gets the seconds that have at least passed since the person proved who they are; null without auth_time.</summary>
+    public double? GetAuthenticationAge(DateTimeOffset now)
+    {
+        if (ReadSeconds("auth_time") is not { } authenticated || ReadSeconds("iat") is not { } issued)
+            return null;
+
+        // The token's time of issue is by the same clock as auth_time, but Entra ID dates it five minutes back.
+        var providerNow = Math.Max(issued, now.ToUnixTimeSeconds() - MaxClockSkewSeconds);
+        return providerNow - authenticated;
+    }
 
     /// <summary>Explains to an administrator why the person has no role. Only groups are shown with their values.</summary>
     public string ExplainMissingRole()

@@ -102,10 +102,13 @@ internal sealed class ProviderFlow(ProviderSettings settings, SignIns signIns, P
     /// <summary>Checks that the person has signed in after sending the form; a browser can drop the request for that.</summary>
     private void RequireFresh(ProviderClaims claims, PendingSignature form)
     {
-        if (claims.AuthenticationAge <= (time.GetUtcNow() - form.Sent).TotalSeconds + RoundingSeconds)
+        var now = time.GetUtcNow();
+        var age = claims.GetAuthenticationAge(now);
+        if (age <= (now - form.Sent).TotalSeconds + RoundingSeconds)
             return;
-        log.ProviderFailed(claims.AuthenticationAge is { } age
-            ? $"A signature needs a new sign-in, but auth_time is {age:0} seconds old. The provider must obey prompt=login."
+        log.ProviderFailed(age is not null
+            ? $"A signature needs a new sign-in, but auth_time is at least {age:0} seconds old. The provider must obey prompt=login, "
+                + $"and its clock must agree with this machine's within {ProviderClaims.MaxClockSkewSeconds} seconds."
             : "A signature needs the claim auth_time. Add it to the ID token (docs/guides/administrator/sign-on.md).");
         throw new LamellaException(ErrorCodes.SignInRefused, "Your organisation has not confirmed that you have just signed in.",
             "Try again. If this repeats, ask your administrator; the console's log has the reason.");
