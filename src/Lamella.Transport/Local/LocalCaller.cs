@@ -25,11 +25,7 @@ public static class LocalCaller
     }
 
     /// <summary>Gets the name of an account; null where it has none.</summary>
-    public static string? NameOf(uint user)
-    {
-        var number = user.ToString();
-        return File.ReadLines("/etc/passwd").Select(line => line.Split(':')).FirstOrDefault(f => f.Length > 2 && f[2] == number)?[0];
-    }
+    public static string? NameOf(uint user) => SystemAccounts.FindName(user);
 
     private static string WordsFor(uint user) => NameOf(user) ?? $"uid {user}";
 }
