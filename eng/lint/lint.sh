@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Checks every script that is not in unchecked.txt: shell by ShellCheck, JavaScript by ESLint, and its types outside test/ by tsc.
+# Checks every script that is not in unchecked.txt: shell by ShellCheck, JavaScript by ESLint, Python by Ruff, and their types outside
+# test/ by tsc and Pyright. Pyright knows the types of PyTorch only where bench/python/run.sh has installed it.
 set -euo pipefail
 here=$(cd -- "$(dirname -- "$(readlink -f -- "${BASH_SOURCE[0]}")")" && pwd)
 cd -- "$here/../.."
@@ -21,7 +22,7 @@ if ! cmp -s "$here/package-lock.json" "$tools/installed.json"; then
   npm ci --prefix "$tools" --ignore-scripts --no-audit --no-fund --loglevel=error
   cp -- "$here/package-lock.json" "$tools/installed.json"
 fi
-cp -- "$here/eslint.config.mjs" "$tools"
+cp -- "$here"/*.mjs "$here/pyrightconfig.json" "$tools"
 
 mapfile -t javascript < <(scripts 'js|mjs|cjs')
 "$tools/node_modules/.bin/eslint" --config "$tools/eslint.config.mjs" --max-warnings 0 -- "${javascript[@]}"
@@ -29,3 +30,9 @@ mapfile -t javascript < <(scripts 'js|mjs|cjs')
 mapfile -t source < <(printf '%s\n' "${javascript[@]}" | grep -v '^test/' | sed "s#^eng/lint/#$tools/#")
 "$tools/node_modules/.bin/tsc" --allowJs --checkJs --noEmit --strict --skipLibCheck --target es2023 --module nodenext \
   --moduleDetection legacy --typeRoots "$tools/node_modules/@types" --types node "${source[@]}"
+
+mapfile -t python < <(scripts py)
+node "$tools/ruff.mjs" "${python[@]}"
+
+mapfile -t source < <(printf '%s\n' "${python[@]}" | grep -v '^test/')
+"$tools/node_modules/.bin/pyright" --project "$tools" --pythonpath "$PWD/artifacts/tools/pytorch/bin/python" --warnings "${source[@]}"

@@ -17,7 +17,7 @@ public sealed class SlidesBuildVerbTests : FolderTests
     [Fact]
     public async Task Slides_are_put_together_from_a_part_of_real_tiles()
     {
-        var tiles = SharedData.Require("pcam");
+        var tiles = SharedData.RequireFolder("pcam", "labels.csv");
         Assert.Equal(0,
             await Run("--from", tiles, "--source-mpp", "0.97", "--slides", "2", "--size", "10", "--part", "2/4", "--hospital", "north"));
         Assert.True(File.Exists(PathOf("out", "slides", "north-002.tif")));

@@ -186,12 +186,12 @@ public sealed class StudyVerbTests : FolderTests
     }
 
     [Theory]
-    [InlineData("tcga-brca", "tabular/flamby/fed_tcga_brca")]
-    [InlineData("camelyon16", "tabular")]
-    [InlineData("camelyon16-small", "tabular")]
-    public void Samples_are_accepted_with_the_real_data(string study, string data)
+    [InlineData("tcga-brca")]
+    [InlineData("camelyon16")]
+    [InlineData("camelyon16-small")]
+    public void Samples_are_accepted_with_the_real_data(string study)
     {
-        var real = SharedData.Require(data.Split('/'));
+        var real = study == "tcga-brca" ? SharedData.RequireTcgaBrca() : SharedData.RequireCamelyon();
 
         var (code, report) = Run("check", Path.Combine(SharedData.RepositoryRoot, "samples", study + ".yaml"), "--data", real);
 

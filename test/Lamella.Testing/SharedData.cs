@@ -19,6 +19,21 @@ public static class SharedData
         return path;
     }
 
+    /// <summary>Path of a folder of the real data; the running test is skipped unless it has all these files.</summary>
+    public static string RequireFolder(string folder, params string[] files)
+    {
+        foreach (var file in files)
+            Require(folder, file);
+        return Require(folder);
+    }
+
+    /// <summary>Path of the folder with CAMELYON16's table.</summary>
+    public static string RequireCamelyon() => RequireFolder("tabular", "camelyon16_slide_features.csv");
+
+    /// <summary>Path of the folder with FLamby's TCGA-BRCA table and its split.</summary>
+    public static string RequireTcgaBrca() =>
+        RequireFolder("tabular/flamby/fed_tcga_brca", "brca.csv", "dataset_creation_scripts/train_test_split.csv");
+
     private static string FindRoot()
     {
         for (var folder = new DirectoryInfo(AppContext.BaseDirectory); folder is not null; folder = folder.Parent)

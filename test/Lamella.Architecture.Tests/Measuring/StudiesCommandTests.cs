@@ -82,7 +82,7 @@ public sealed class StudiesCommandTests : FolderTests
     [Trait("Tier", "long")]
     public async Task A_study_on_real_bags_of_real_hospitals_agrees_with_its_predictions()
     {
-        SharedData.Require("tcga", "kidney");
+        SharedData.RequireFolder("tcga/kidney", "clinical.csv", "pt_files");
         using var bench = LamellaProcess.StartAs([], ["studies", "tcga-survival"], "Lamella.Bench");
 
         var run = await bench.WaitAsync();

@@ -94,7 +94,7 @@ public sealed class TileSlideBuilderTests : FolderTests
     [Fact]
     public void Real_tiles_make_slides()
     {
-        var data = SharedData.Require("pcam");
+        var data = SharedData.RequireFolder("pcam", "labels.csv");
         var source = SourceTiles.Read(data, Path.Combine(data, "labels.csv")).Partition(4, 1)[2];
         Assert.Equal(300, source.Tiles.Count);
         var slides = TileSlideBuilder.Build(new TileSlideOptions

@@ -25,7 +25,7 @@ public sealed class HonestHospitalTests : DraftTests
     [Trait("Tier", "long")]
     public async Task A_real_table_runs_as_drafted(string folder, string table, string site, string metric, double least)
     {
-        var study = Create(SharedData.Require("tabular", folder));
+        var study = Create(SharedData.RequireFolder($"tabular/{folder}", table));
         study.Draft("--table", Path.Combine(study.Data, table), "--site", site);
 
         AssertPasses(study.Check());

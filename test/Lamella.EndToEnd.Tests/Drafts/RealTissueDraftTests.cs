@@ -9,7 +9,9 @@ public sealed class RealTissueDraftTests : DraftTests
     [Fact(Explicit = true)]
     public async Task Bags_of_breast_cancer_run_as_drafted()
     {
-        var (tiles, bags, study) = (SharedData.Require("idc"), PathOf("bags"), Create(PathOf("bags")));
+        var tiles = SharedData.RequireFolder("idc", "index.csv");
+        var bags = PathOf("bags");
+        var study = Create(bags);
         await DoAsync("bags", "make", "--tiles", tiles, "--index", Path.Combine(tiles, "index.csv"), "--mpp", "4", "--label-column",
             "label",
             "--positive-share", "0.25", "--carry", "id_block", "--out", bags);
@@ -26,7 +28,8 @@ public sealed class RealTissueDraftTests : DraftTests
     public async Task Mosaics_go_from_slides_to_the_maps_of_the_network()
     {
         var (table, store, study) = (PathOf("h", "slides.csv"), PathOf("h", "store"), Create(PathOf("h")));
-        await DoAsync("slides", "build", "--from", SharedData.Require("pcam"), "--source-mpp", ".97", "--slides", "34", "--size", "10",
+        var tiles = SharedData.RequireFolder("pcam", "labels.csv");
+        await DoAsync("slides", "build", "--from", tiles, "--source-mpp", ".97", "--slides", "34", "--size", "10",
             "--out", study.Data);
         await DoAsync("slides", "extract", PathOf("h", "slides"), "--table", table, "--out", store);
         study.Draft("--table", table, "--bags", store);

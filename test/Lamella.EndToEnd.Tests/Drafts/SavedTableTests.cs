@@ -30,7 +30,7 @@ public sealed class SavedTableTests : DraftTests
     [Fact]
     public async Task The_workbook_of_MAMA_MIA_gives_the_model_of_its_text_and_one_line_selects_the_triple_negative()
     {
-        var data = SharedData.Require("tabular", "mama-mia");
+        var data = SharedData.RequireFolder("tabular/mama-mia", "clinical_and_imaging_info.csv", "clinical_and_imaging_info.xlsx");
         var (text, workbook) = (Create(data, "text"), Create(data, "workbook"));
         text.Draft("--table", Path.Combine(data, "clinical_and_imaging_info.csv"), "--site", "dataset");
         workbook.Draft("--table", Path.Combine(data, "clinical_and_imaging_info.xlsx"), "--site", "dataset");
@@ -45,7 +45,7 @@ public sealed class SavedTableTests : DraftTests
     [Fact]
     public async Task A_draft_for_the_triple_negative_of_MAMA_MIA_fits_their_number_and_passes_the_starting_policy()
     {
-        var study = Create(SharedData.Require("tabular", "mama-mia"), "included");
+        var study = Create(SharedData.RequireFolder("tabular/mama-mia", "clinical_and_imaging_info.xlsx"), "included");
         study.Draft("--table", Path.Combine(study.Data, "clinical_and_imaging_info.xlsx"), "--site", "dataset",
             "--include", "tumor_subtype=Triple_Negative", "age=18..");
 

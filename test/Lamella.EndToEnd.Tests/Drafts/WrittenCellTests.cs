@@ -101,7 +101,7 @@ public sealed class WrittenCellTests : TableDraftTests
     [Trait("Tier", "long")]
     public void The_check_of_36_real_hospitals_fits_one_screen_and_warns_of_nothing()
     {
-        var study = Create(SharedData.Require("tcga", "breast"));
+        var study = Create(SharedData.RequireFolder("tcga/breast", "clinical.csv", "pt_files"));
         study.Draft("--table", Path.Combine(study.Data, "clinical.csv"), "--bags", Path.Combine(study.Data, "pt_files"), "--site",
             "hospital",
             "--outcome", "oncotree_code", "--include", "oncotree_code=IDC,ILC");

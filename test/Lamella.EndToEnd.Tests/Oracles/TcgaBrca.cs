@@ -3,8 +3,6 @@ namespace Lamella.EndToEnd.Tests;
 /// <summary>The real TCGA-BRCA table of the published benchmark: 39 covariates, event, time; patients by id.</summary>
 internal static class TcgaBrca
 {
-    public const int Covariates = 39;
-
     public static Dictionary<string, Example> ReadPatients()
     {
         // Only the header has quoted commas; rows are plain.

@@ -2,7 +2,8 @@ namespace Lamella.EndToEnd.Tests;
 
 /// <summary>
 /// The published Python benchmark, step for step: fed its initial weights and its batches, our handlers, aggregator, strategies and trainer
-/// arrive at its global weights after every round.
+/// arrive at its global weights after every round. The same holds for bench/python/strategies_reference.py on made-up
+/// patients, which needs no public data.
 /// </summary>
 public class TcgaTraceTests : FolderTests
 {
@@ -29,6 +30,35 @@ public class TcgaTraceTests : FolderTests
         var clients = trace.RootElement.GetProperty("patients").EnumerateArray()
             .Select(c => c.EnumerateArray().Select(p => patients[p.GetString()!]).ToList()).ToList();
         var run = trace.RootElement.GetProperty("seeds").GetProperty(seed);
+        var test = TcgaBrca.Split(patients, "test");
+
+        AssertFollows(run, strategyName, seed, clients, test);
+    }
+
+    [Theory]
+    [InlineData("FedAvg")]
+    [InlineData("FedProx")]
+    [InlineData("Scaffold")]
+    [InlineData("FedAdagrad")]
+    [InlineData("FedAdam")]
+    [InlineData("FedYogi")]
+    public void Global_weights_equal_those_of_PyTorch_on_made_up_patients(string strategyName)
+    {
+        using var trace = JsonDocument.Parse(
+            File.ReadAllBytes(Path.Combine(SharedData.RepositoryRoot, "test", "references", "strategies.json")));
+        var run = trace.RootElement;
+        var clients = run.GetProperty("hospitals").EnumerateArray().Select(ReadPatients).ToList();
+
+        AssertFollows(run, strategyName, "1", clients, ReadPatients(run.GetProperty("test")));
+    }
+
+    /// <param name="rows">For each patient the covariates, the event and the time.</param>
+    private static List<Example> ReadPatients(JsonElement rows) =>
+        [.. rows.Deserialize<float[][]>()!.Select((row, i) => new Example($"P{i}", row.AsMemory(..^2), null, new(row[^2], row[^1])))];
+
+    private void AssertFollows(JsonElement run, string strategyName, string seed, List<List<Example>> clients, List<Example> test)
+    {
+        var covariates = run.GetProperty("initial").GetProperty("weight").GetArrayLength();
         var batches = run.GetProperty("batches").EnumerateArray().Select(c => new RecordedSchedule(c)).ToList();
         var published = run.GetProperty("strategies").GetProperty(strategyName);
         var (spec, rate) = Spec(strategyName, published.GetProperty("settings"));
@@ -37,11 +67,11 @@ public class TcgaTraceTests : FolderTests
         var training = new TrainingSpec
         {
             Rounds = 5,
-            RoundSteps = 100,
+            RoundSteps = batches[0].StepsPerEpoch / 5,
             Batch = 8,
             Optimiser = new OptimiserSpec { Kind = OptimiserKind.Sgd, LearningRate = rate }
         };
-        var shape = ModelShape.Create(HeadPresets.Create("cox"), new InputSpec(), task, TcgaBrca.Covariates);
+        var shape = ModelShape.Create(HeadPresets.Create("cox"), new InputSpec(), task, covariates);
         var strategy = FederatedStrategies.Create(spec);
         using var trainer = new LocalTrainer(shape, task, training);
         var id = new RunId(new string('0', 64), strategyName, ulong.Parse(seed));
@@ -79,7 +109,7 @@ public class TcgaTraceTests : FolderTests
                 Assert.Equal(made.Update, Keep(blobs, stream => stream.Write(File.ReadAllBytes(path))));
                 return new CountedUpdate(new SiteId($"client-{i}"), round, made.Update, made.Samples, 1);
             }).ToList();
-            (model, state) = aggregator.Aggregate(model, state, updates, new Population(6, clients.Sum(c => c.Count)));
+            (model, state) = aggregator.Aggregate(model, state, updates, new Population(clients.Count, clients.Sum(c => c.Count)));
             using var file = blobs.OpenRead(model);
             final = Safetensors.Read(file, shape.Manifest, "model");
             worst = Math.Max(worst, RelativeDistance(final, Weights(published.GetProperty("rounds")[round - 1])));
@@ -88,7 +118,6 @@ public class TcgaTraceTests : FolderTests
         TestContext.Current.SendDiagnosticMessage($"{strategyName} seed {seed}: worst relative distance {worst:E2}");
         Assert.InRange(worst, 0, Tolerance);
 
-        var test = TcgaBrca.Split(patients, "test");
         var cindex = ConcordanceIndex.Of([.. test.Select(e => e.Outcome.Time)], [.. test.Select(e => e.Outcome.Value)],
             trainer.Predict(final, test));
         Assert.Equal(published.GetProperty("pooled_test_cindex").GetDouble(), cindex!.Value, 5e-4);

@@ -60,7 +60,7 @@ public class VerdictTests
     public async Task Survival_in_six_regions_gets_the_answer_of_the_simulated_study()
     {
         const string Split = "dataset_creation_scripts/train_test_split.csv";
-        var table = SharedData.Require("tabular", "flamby", "fed_tcga_brca");
+        var table = SharedData.RequireTcgaBrca();
         var samples = Path.Combine(SharedData.RepositoryRoot, "samples");
         using var data = new TemporaryFolder();
         string[] regions = [.. Enumerable.Range(0, 6).Select(i => $"region-{i}")];

@@ -14,7 +14,7 @@ public class PlantedLesionTests : FolderTests
     public async Task Federated_training_on_slide_labels_finds_planted_tumour()
     {
         var encoderFile = SharedData.Require("backbone", "squeezenet1_1_features.onnx");
-        var tiles = SharedData.Require("pcam");
+        var tiles = SharedData.RequireFolder("pcam", "labels.csv");
         var parts = SourceTiles.Read(tiles, Path.Combine(tiles, "labels.csv")).Partition(4, 1);
         foreach (var (hospital, part) in new[] { ("north", 0), ("south", 2) })
             Hospital(PathOf(hospital), hospital, parts[part], parts[part + 1], encoderFile);

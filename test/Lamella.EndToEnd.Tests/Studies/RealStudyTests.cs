@@ -7,7 +7,7 @@ public class RealStudyTests
     [Fact(Explicit = true)]
     public async Task Tcga_brca_with_federated_standardisation_is_steady_and_reaches_the_published_level()
     {
-        var results = await RunAsync("tcga-brca.yaml", SharedData.Require("tabular", "flamby", "fed_tcga_brca"), [42, 43, 44],
+        var results = await RunAsync("tcga-brca.yaml", SharedData.RequireTcgaBrca(), [42, 43, 44],
             "inputs.standardise=federated", "baselines.local=false", "baselines.ensemble=false");
         var average = Values(results, ArmNames.Federated, "FedAvg", "cindex");
         Assert.All(average, v => Assert.InRange(v, 0.80, 1));
@@ -19,7 +19,7 @@ public class RealStudyTests
     [Fact]
     public async Task Camelyon16_slide_features_pass_the_sanity_check()
     {
-        var results = await RunAsync("camelyon16.yaml", SharedData.Require("tabular"), [42, 43]);
+        var results = await RunAsync("camelyon16.yaml", SharedData.RequireCamelyon(), [42, 43]);
         Assert.InRange(Values(results, ArmNames.Federated, "FedAvg", "auc").Average(), 0.975, 1);
         Assert.InRange(Values(results, ArmNames.Pooled, null, "auc").Average(), 0.975, 1);
     }
@@ -27,7 +27,7 @@ public class RealStudyTests
     [Fact(Explicit = true)]
     public async Task Camelyon16_with_twenty_training_slides_a_hospital_gains_from_joining()
     {
-        var results = await RunAsync("camelyon16-small.yaml", SharedData.Require("tabular"), [42, 43, 44, 45, 46, 47]);
+        var results = await RunAsync("camelyon16-small.yaml", SharedData.RequireCamelyon(), [42, 43, 44, 45, 46, 47]);
         var together = Values(results, ArmNames.Federated, "FedAvg", "auc").Average();
         var bestAlone = Math.Max(Values(results, ArmNames.Local(new("rumc")), null, "auc").Average(),
             Values(results, ArmNames.Local(new("umcu")), null, "auc").Average());
@@ -71,7 +71,7 @@ public class RealStudyTests
     [Fact(Explicit = true)]
     public async Task Permuted_labels_teach_nothing()
     {
-        var results = await RunAsync("camelyon16.yaml", SharedData.Require("tabular"), [.. Enumerable.Range(1, 8).Select(s => (ulong)s)],
+        var results = await RunAsync("camelyon16.yaml", SharedData.RequireCamelyon(), [.. Enumerable.Range(1, 8).Select(s => (ulong)s)],
             "reporting.permuteOutcome=true", "baselines.local=false", "baselines.ensemble=false", "baselines.pooled=false");
         var values = Values(results, ArmNames.Federated, "FedAvg", "auc");
         var mean = values.Average();

@@ -4,13 +4,13 @@ namespace Lamella.EndToEnd.Tests;
 public class RepeatedStudyTests : FolderTests
 {
     [Theory]
-    [InlineData("camelyon16-small.yaml", "")]
-    [InlineData("tcga-brca.yaml", "flamby/fed_tcga_brca")]
+    [InlineData("camelyon16-small.yaml")]
+    [InlineData("tcga-brca.yaml")]
     [Trait("Tier", "long")]
-    public async Task A_finished_sample_stays_as_it_is(string sample, string data)
+    public async Task A_finished_sample_stays_as_it_is(string sample)
     {
-        var study = Study.Load(Path.Combine(SharedData.RepositoryRoot, "samples", sample),
-            SharedData.Require(["tabular", .. data.Split('/', StringSplitOptions.RemoveEmptyEntries)]), ["reporting.bootstrap=50"]);
+        var data = sample == "tcga-brca.yaml" ? SharedData.RequireTcgaBrca() : SharedData.RequireCamelyon();
+        var study = Study.Load(Path.Combine(SharedData.RepositoryRoot, "samples", sample), data, ["reporting.bootstrap=50"]);
         await AssertRepeatableAsync(study, new SimulationOptions { Output = PathOf("out"), Seeds = [42], Parallel = 2 });
     }
 

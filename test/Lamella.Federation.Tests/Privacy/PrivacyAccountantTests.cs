@@ -2,15 +2,19 @@ namespace Lamella.Federation.Tests;
 
 public sealed class PrivacyAccountantTests
 {
-    [Fact]
-    public void It_meets_the_reference_where_nothing_is_sampled()
+    [Theory]
+    [InlineData(4.5, 1, 1e-6)]
+    [InlineData(10, 100, 1e-3)]
+    [InlineData(20, 100, 1e-3)]
+    [InlineData(3, 40, 1e-5)]
+    [InlineData(60, 2, 1e-5)]
+    public void Epsilon_is_the_smallest_that_meets_the_definition_of_privacy(double sigma, int steps, double delta)
     {
-        var rows = File.ReadLines(SharedData.Require("privacy", "dp-reference.jsonl"))
-            .Select(line => JsonSerializer.Deserialize<Dictionary<string, double>>(line)!).Where(row => row["q"] == 1).ToList();
+        var epsilon = PrivacyAccountant.GetEpsilon(steps / (sigma * sigma), delta);
 
-        Assert.Equal(3, rows.Count);
-        Assert.All(rows, row =>
-            Assert.Equal(row["exact"], PrivacyAccountant.GetEpsilon(row["steps"] / Math.Pow(row["sigma"], 2), row["delta"]), 1e-5));
+        // A patient moves each step's sum by 1, and so all steps together by this many standard deviations.
+        var shift = Math.Sqrt(steps) / sigma;
+        Assert.InRange(delta, IntegrateDelta(shift, epsilon + 1e-5), IntegrateDelta(shift, epsilon - 1e-5));
     }
 
     [Theory]
@@ -42,5 +46,17 @@ public sealed class PrivacyAccountantTests
         var spent = ofSteps + (TrainingPlan.CountShare * privacy.GetCost());
 
         Assert.Equal(5, PrivacyAccountant.GetEpsilon(spent, PrivacySpec.Delta), 1e-9);
+    }
+
+    /// <summary>Integrates max(0, p - e^epsilon q) by the midpoint rule, for normal densities with and without the patient.</summary>
+    private static double IntegrateDelta(double shift, double epsilon)
+    {
+        const double Width = 1e-4;
+        var delta = 0.0;
+        for (var x = Width / 2; x < shift + 10; x += Width)
+            delta += Width * Math.Max(0, Density(x - shift) - (Math.Exp(epsilon) * Density(x)));
+        return delta;
+
+        static double Density(double x) => Math.Exp(-x * x / 2) / Math.Sqrt(2 * Math.PI);
     }
 }

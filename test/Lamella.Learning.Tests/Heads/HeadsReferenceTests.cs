@@ -2,7 +2,7 @@ using static TorchSharp.torch;
 
 namespace Lamella.Learning.Tests;
 
-/// <summary>Compares the published heads with reference values computed elsewhere in float64.</summary>
+/// <summary>Compares the published heads with reference values that PyTorch computed in float64.</summary>
 public sealed class HeadsReferenceTests
 {
     [Fact]
@@ -46,8 +46,7 @@ public sealed class HeadsReferenceTests
             autograd.backward(output, tensor([Slope(c, output.item<double>())], [1L, 1]));
             foreach (var (name, expected) in c.GradientNorm)
             {
-                var dot = name.LastIndexOf('.');
-                var index = shape.Manifest.Parameters.Index().Single(p => p.Item.Name == c.OurName(name[..dot]) + name[dot..]).Index;
+                var index = shape.Manifest.Parameters.Index().Single(p => p.Item.Name == name).Index;
                 AssertNorm(expected, leaves[index].grad!.norm().item<double>(), 1e-6, 1e-15, $"{c.Head} {name}");
             }
         }
@@ -70,8 +69,7 @@ public sealed class HeadsReferenceTests
             autograd.backward(output, tensor(slope, [1L, 1]));
             foreach (var (name, expected) in c.GradientNorm)
             {
-                var dot = name.LastIndexOf('.');
-                var index = shape.Manifest.Parameters.Index().Single(p => p.Item.Name == c.OurName(name[..dot]) + name[dot..]).Index;
+                var index = shape.Manifest.Parameters.Index().Single(p => p.Item.Name == name).Index;
                 var gradient = parameters.Gradients.Slice(shape.Manifest.Offsets[index], shape.Manifest.Parameters[index].Count);
                 var squares = 0.0;
                 foreach (var g in gradient)

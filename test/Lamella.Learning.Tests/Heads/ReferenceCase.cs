@@ -1,33 +1,23 @@
 namespace Lamella.Learning.Tests;
 
-/// <summary>A case of heads_reference.json: weights and bag by formula, results in float64.</summary>
+/// <summary>A case of bench/python/heads_reference.py: weights and bag by formula, results in float64.</summary>
 internal sealed record ReferenceCase(string Head, int Tiles, int Dimension, int Label, IReadOnlyList<ReferenceLayer> Layers, int Parameters,
     double Logit, double Loss,
     IReadOnlyDictionary<string, double> GradientNorm, double[]? TileScores)
 {
-    private static readonly Dictionary<string, string> OurLayers = new()
-    {
-        ["deepmil/attention_v"] = "attention.v",
-        ["deepmil/attention_u"] = "attention.u",
-        ["deepmil/attention_w"] = "attention.w",
-        ["deepmil/classifier3"] = "head",
-        ["chowder/slide3"] = "head",
-        ["meanpool/linear"] = "head",
-    };
+    private static readonly string Values = Path.Combine(SharedData.RepositoryRoot, "test", "references", "heads.json");
 
     public static List<ReferenceCase> All()
     {
-        using var document = JsonDocument.Parse(File.ReadAllText(SharedData.Require("mil", "heads_reference.json")));
+        using var document = JsonDocument.Parse(File.ReadAllText(Values));
         return [.. document.RootElement.GetProperty("cases").EnumerateArray().Select(Read)];
     }
 
     public static Dictionary<string, int> ParametersAt2048()
     {
-        using var document = JsonDocument.Parse(File.ReadAllText(SharedData.Require("mil", "heads_reference.json")));
+        using var document = JsonDocument.Parse(File.ReadAllText(Values));
         return document.RootElement.GetProperty("parameters_at_2048").EnumerateObject().ToDictionary(p => p.Name, p => p.Value.GetInt32());
     }
-
-    public string OurName(string layer) => OurLayers.GetValueOrDefault($"{Head}/{layer}", layer);
 
     /// <summary>Gets the reference weights in our manifest's order.</summary>
     public double[] Weights(ParameterManifest manifest)
@@ -35,8 +25,8 @@ internal sealed record ReferenceCase(string Head, int Tiles, int Dimension, int 
         var weights = new double[manifest.TotalCount];
         foreach (var layer in Layers)
         {
-            Fill(manifest, weights, $"{OurName(layer.Name)}.weight", layer.Ordinal, layer.In);
-            Fill(manifest, weights, $"{OurName(layer.Name)}.bias", layer.Ordinal + 0.5, layer.In);
+            Fill(manifest, weights, $"{layer.Name}.weight", layer.Ordinal, layer.In);
+            Fill(manifest, weights, $"{layer.Name}.bias", layer.Ordinal + 0.5, layer.In);
         }
 
         return weights;
@@ -72,8 +62,7 @@ internal sealed record ReferenceCase(string Head, int Tiles, int Dimension, int 
         c.GetProperty("logit").GetDouble(),
         c.GetProperty("loss").GetDouble(),
         c.GetProperty("gradient_norm").EnumerateObject().ToDictionary(p => p.Name, p => p.Value.GetDouble()),
-        c.TryGetProperty("attention", out var a) || c.TryGetProperty("tile_score", out a)
-            ? [.. a.EnumerateArray().Select(x => x.GetDouble())] : null);
+        c.TryGetProperty("tile_scores", out var a) ? [.. a.EnumerateArray().Select(x => x.GetDouble())] : null);
 }
 
 /// <summary>A linear layer of the reference.</summary>

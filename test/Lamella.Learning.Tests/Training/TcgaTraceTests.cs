@@ -8,7 +8,7 @@ public sealed class TcgaTraceTests
     [InlineData("43")]
     public void Averages_of_our_local_models_are_the_published_ones(string seed)
     {
-        var folder = SharedData.Require("tabular", "flamby", "fed_tcga_brca");
+        var folder = SharedData.RequireFolder("tabular/flamby/fed_tcga_brca", "brca.csv", "reference_trace.json");
         using var document = JsonDocument.Parse(File.ReadAllText(Path.Combine(folder, "reference_trace.json")));
         var trace = document.RootElement;
         var rows = File.ReadLines(Path.Combine(folder, "brca.csv")).Skip(1).Select(Read).ToDictionary(e => e.PatientId);

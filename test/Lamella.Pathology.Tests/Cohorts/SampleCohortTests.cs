@@ -6,7 +6,7 @@ public sealed class SampleCohortTests
     [Fact]
     public void The_six_regions_have_the_published_sizes_and_eight_rows_stand_in_no_split()
     {
-        var (_, cohorts) = Read("tcga-brca", SharedData.Require("tabular", "flamby", "fed_tcga_brca"));
+        var (_, cohorts) = Read("tcga-brca", SharedData.RequireTcgaBrca());
 
         Assert.Equal([248, 156, 164, 129, 129, 40], cohorts.Select(c => c.Train.Length));
         Assert.Equal([63, 40, 42, 33, 33, 11], cohorts.Select(c => c.Test.Length));
@@ -18,7 +18,7 @@ public sealed class SampleCohortTests
     [Fact]
     public void Federated_standardisation_of_the_regions_equals_that_of_all_rows_together()
     {
-        var (protocol, cohorts) = Read("tcga-brca", SharedData.Require("tabular", "flamby", "fed_tcga_brca"));
+        var (protocol, cohorts) = Read("tcga-brca", SharedData.RequireTcgaBrca());
         var encoders = cohorts.Select(c => CovariateEncoder.Fit(protocol, c)).ToList();
 
         var standardiser = Standardiser.FromSums(cohorts.Select((c, i) => encoders[i].KnownSums(c)));
@@ -35,7 +35,7 @@ public sealed class SampleCohortTests
     [InlineData("camelyon16-small", "(20, 15, 74) (20, 5, 55)")]
     public void The_two_hospitals_of_camelyon16_have_the_official_split(string study, string expected)
     {
-        var (_, cohorts) = Read(study, SharedData.Require("tabular"));
+        var (_, cohorts) = Read(study, SharedData.RequireCamelyon());
 
         Assert.Equal(expected,
             string.Join(' ', cohorts.Select(c => (c.Train.Length, c.Train.Count(p => p.OutcomeValue == 1), c.Test.Length))));

@@ -11,7 +11,7 @@ public sealed class OnnxEncoderTests : FolderTests
         var model = SharedData.Require("backbone", "squeezenet1_1_features.onnx");
         using var reference = JsonDocument.Parse(File.ReadAllText(SharedData.Require("backbone", "reference_features.json")));
         using var encoder = new OnnxEncoder(model, new OnnxEncoderOptions { TileSize = 96, MicronsPerPixel = .97, Batch = 4 });
-        var decoder = new TileDecoder(Path.GetDirectoryName(model)!, 96, 96);
+        var decoder = new TileDecoder(SharedData.RequireFolder("backbone", "reference_tile.png"), 96, 96);
         var rgb = new byte[2 * decoder.TileBytes];
         Assert.True(decoder.Decode("reference_tile.png", rgb.AsSpan(0, decoder.TileBytes)));
         Assert.True(decoder.Decode("reference_tile.png", rgb.AsSpan(decoder.TileBytes)));

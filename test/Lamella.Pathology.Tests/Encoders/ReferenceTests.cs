@@ -72,7 +72,7 @@ public sealed class ReferenceTests
         var model = SharedData.Require("backbone", "squeezenet1_1_features.onnx");
         using var published = JsonDocument.Parse(File.ReadAllText(SharedData.Require("backbone", "reference_features.json")));
         using var encoder = new OnnxEncoder(model, Options());
-        var decoder = new TileDecoder(Path.GetDirectoryName(model)!, 96, 96);
+        var decoder = new TileDecoder(SharedData.RequireFolder("backbone", "reference_tile.png"), 96, 96);
         var rgb = new byte[decoder.TileBytes];
         Assert.True(decoder.Decode("reference_tile.png", rgb));
         var features = new float[encoder.Dimension];

@@ -70,10 +70,10 @@ public sealed class MaskedAccuracyTests
     }
 
     private static SummedStudy Tcga(params string[] settings) =>
-        new("tcga-brca", "tcga-brca", SharedData.Require("tabular", "flamby", "fed_tcga_brca"), ["task.loss=breslow", .. settings]);
+        new("tcga-brca", "tcga-brca", SharedData.RequireTcgaBrca(), ["task.loss=breslow", .. settings]);
 
     private static SummedStudy Camelyon(params string[] settings) =>
-        new("camelyon16", "camelyon16", SharedData.Require("tabular"), settings);
+        new("camelyon16", "camelyon16", SharedData.RequireCamelyon(), settings);
 
     private static void AssertAtLeast(double least, List<double> scores, string remark)
     {

@@ -14,7 +14,8 @@ public sealed class DicomSlideTests : ExtractionTests
     public void A_region_is_as_another_reader_draws_it()
     {
         const int side = 512;
-        using var expected = Image.NewFromFile(Path.Combine(Series, "openslide4_level0_x600_y900_512.png")).ExtractBand(0, n: 3);
+        var drawn = SharedData.Require("wsi", "dicom-series", "openslide4_level0_x600_y900_512.png");
+        using var expected = Image.NewFromFile(drawn).ExtractBand(0, n: 3);
         using var slide = SlideOpener.Open(Directory.GetFiles(Series, "*.dcm")[0]);
         var pixels = new byte[side * side * 4];
         slide.Read(0, 600, 900, side, side, pixels);
