@@ -53,6 +53,8 @@ run_release_checks() {
   run_check install-pages check_install_pages
   run_check containers "$root/lamella" bundle-check containers
   run_check rhel9 "$root/eng/systems/check-rhel9.sh"
+  run_check kubernetes "$root/eng/check-kubernetes.sh"
+  run_check python "$root/bench/python/run.sh" -m unittest discover -s test/python
   run_check wine "$root/eng/systems/check-wine.sh"
   run_check tool "$root/eng/launcher/check-tool.sh" "$scratch/tool"
   run_check model-hashes check_model_hashes "$scratch/models"

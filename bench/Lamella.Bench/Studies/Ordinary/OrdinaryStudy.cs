@@ -13,5 +13,5 @@ internal sealed record OrdinaryStudy(string Name, string Summary, params string[
     public bool IsFromAnswers { get; init; }
 }
 
-/// <summary>The least figures over all patients. They follow from pooled models in PyTorch (docs/results.md).</summary>
+/// <summary>The least figures over all patients. docs/results.md sets them beside pooled models in PyTorch.</summary>
 internal sealed record StudyTargets(double Primary, double? Network = null);
