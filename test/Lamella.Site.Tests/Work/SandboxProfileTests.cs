@@ -55,7 +55,8 @@ public sealed class SandboxProfileTests : FolderTests
     [InlineData("syscall(0x40000000 + 272, 0x10000000) == -1 and $! == 38", 0)] // unshare of the x32 interface
     [InlineData("syscall(165, 0, $path = q(/usr), 0, 0x1020, 0)", Filtered)] // mount again, for writing
     [InlineData("open F, q(/proc/self/status) and 3 == grep /^(Cap(Prm|Eff):.0+|NoNewPrivs:.1)$/, <F>", 0)]
-    [InlineData("open F, q(/proc/1/status) and grep /^Seccomp:.2/, <F>", 0)] // bwrap's own process has the filter too
+    // bwrap's own process takes the filter too, just after it has started the worker.
+    [InlineData("do { $waited++ < 60 ? sleep 1 : exit 1 until open F, q(/proc/1/status) and grep /^Seccomp:.2/, <F>; 1 }", 0)]
     public void A_bubblewrap_that_cannot_forbid_namespaces_is_as_tight(string calls, int exit)
     {
         Assert.Equal(exit, Run(calls, usesCuda: false));
