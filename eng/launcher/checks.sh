@@ -10,12 +10,12 @@ keep_temporary_files_in_memory() {
 
 # Runs a command as one check. Exit code 77 means that it cannot run here, for the reason in its last line.
 run_check() {
-  local name=$1 status=0 log=$results/$1.log
+  local name=$1 status=0 log=$results/$1.log begun=$SECONDS
   shift
   (cd -- "$root" && "$@") </dev/null >"$log" 2>&1 || status=$?
   echo "$status" >"$results/$name.check.exit"
   case $status in
-    0) echo "  $name: passed" >&2 ;;
+    0) echo "  $name: passed in $(format_seconds $((SECONDS - begun)))" >&2 ;;
     77) ;;
     *)
       echo "  $name: FAILED ($log)" >&2
@@ -57,17 +57,13 @@ run_release_checks() {
   run_check python "$root/bench/python/run.sh" -m unittest discover -s test/python
   run_check wine "$root/eng/systems/check-wine.sh"
   run_check tool "$root/eng/launcher/check-tool.sh" "$scratch/tool"
-  run_check model-hashes check_model_hashes "$scratch/models"
+  run_check model-hashes "$root/eng/model-hashes.sh" "$scratch/models"
   rm -rf -- "$scratch"
 }
 
 check_install_pages() {
   ((EUID == 0)) || { echo "it takes root"; return 77; }
   "$root/lamella" bundle-check federation
-}
-
-check_model_hashes() {
-  "$root/eng/model-hashes.sh" "$1"
 }
 
 print_slowest() {

@@ -20,6 +20,15 @@ list_missing_servers() {
   [[ -e /usr/share/orthanc/plugins/libOrthancDicomWeb.so ]] || echo orthanc-dicomweb
 }
 
+# A release is also checked in containers and under Wine.
+list_missing_stand_ins() {
+  local program PATH=$PATH:/sbin:/usr/sbin:/usr/lib/podman:/usr/lib/wine
+  for program in buildah podman podman-compose runc netavark aardvark-dns iptables debootstrap wine64 wine; do
+    command -v "$program" >/dev/null || echo "$program"
+  done
+  command -v ld >/dev/null || echo binutils
+}
+
 # Takes the arguments of `./lamella test`.
 require_test_packages() {
   local missing
@@ -28,6 +37,7 @@ require_test_packages() {
     missing+=" $(list_missing_servers)"
     require_rclone
   fi
+  if [[ ${1-} == --all ]]; then missing+=" $(list_missing_stand_ins)"; fi
   # shellcheck disable=SC2086 # Each word is a package.
   install_test_packages $missing
 }
@@ -59,6 +69,9 @@ list_services() {
   for service in postgresql slurmctld slurmd munge nginx orthanc; do
     if [[ -e /etc/init.d/$service ]]; then echo "$service"; fi
   done
+  for service in podman.{socket,service} podman-restart.service podman-auto-update.{timer,service}; do
+    if [[ -e /lib/systemd/system/$service ]]; then echo "$service"; fi
+  done
 }
 
 # Debian starts a server when it is installed. A service that the machine had before stays as it is.
@@ -66,9 +79,18 @@ disable_services_except() {
   local service PATH=$PATH:/sbin:/usr/sbin
   for service in $(list_services); do
     if grep -qxF -- "$service" <<<"$1"; then continue; fi
-    invoke-rc.d --quiet "$service" stop >/dev/null 2>&1 || true
-    update-rc.d "$service" disable >/dev/null 2>&1 || echo "The new service $service could not be disabled. The tests do not use it." >&2
+    disable_service "$service" >/dev/null 2>&1 || echo "The new service $service could not be disabled. The tests do not use it." >&2
   done
+}
+
+disable_service() {
+  if [[ -e /etc/init.d/$1 ]]; then
+    invoke-rc.d --quiet "$1" stop || true
+    update-rc.d "$1" disable
+  else
+    systemctl stop "$1" || true
+    systemctl disable "$1"
+  fi
 }
 
 # The tests' S3 server is rclone 1.65 or newer. Debian 12 has an older one, so it comes from conda-forge.
