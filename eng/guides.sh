@@ -45,6 +45,6 @@ follow() {
 mkdir -p "$folder"
 ln -sfn "$root/lamella" "$root/samples" "$folder/"
 cd "$folder"
-./lamella demo >/dev/null
+"$root/eng/check-demo.sh"
 follow first-study
 follow federation

@@ -6,10 +6,10 @@ source "$root/eng/launcher/checks.sh"
 source "$root/eng/launcher/schedule.sh"
 
 run_all_tests() {
-  local tier=everyday budget=10 filter=(-trait- Tier=long)
+  local tier=everyday budget=10 explicit=off filter=(-trait- Tier=long)
   case ${1-} in
     --long) tier=long budget=15 filter=(-trait Tier=long) results+=/long; shift ;;
-    --all) tier=all budget= filter=(-explicit on); shift ;;
+    --all) tier=all budget= explicit=on filter=(-explicit on); shift ;;
   esac
   mkdir -p "$results"
   # One test run at a time: they would share the result files and each other's processors.
@@ -22,7 +22,7 @@ run_all_tests() {
   if [[ $tier != everyday ]]; then
     # Tests on the cluster mostly wait for its scheduler, and the guides for their programs, so they run beside the others.
     names+=(Lamella.EndToEnd.Tests.Cluster) at_once=4
-    run_test_program Lamella.EndToEnd.Tests.Cluster Lamella.EndToEnd.Tests -trait Shard=cluster "$@" &
+    run_test_program Lamella.EndToEnd.Tests.Cluster Lamella.EndToEnd.Tests -trait Shard=cluster -explicit "$explicit" "$@" &
     run_check demo-and-guides check_guides &
   fi
   for name in $(list_test_programs); do

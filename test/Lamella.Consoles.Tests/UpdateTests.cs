@@ -6,7 +6,6 @@ namespace Lamella.Consoles.Tests;
 /// Updates under the starting policy. Four hospitals have 40 patients each, and Elm only tests. Then Alder gains 70 patients, Birch none,
 /// Cedar two and Elm 30.
 /// </summary>
-[Trait("Tier", "long")]
 public sealed class UpdateTests : ConsoleTests
 {
     private const int FirstPatients = 40;
@@ -29,7 +28,7 @@ public sealed class UpdateTests : ConsoleTests
 
     private bool hasSlides;
 
-    [Theory]
+    [Theory(Explicit = true)]
     [InlineData("task: {kind: survival, time: months, event: event}", "Clinical regression")]
     [InlineData(Binary + "encoder: own", "Network on slides")]
     public async Task A_drafted_study_is_updated_and_its_model_is_tested_on_the_new_patients_alone(string task, string kind)
@@ -47,7 +46,7 @@ public sealed class UpdateTests : ConsoleTests
         Assert.Matches($"(?s){kind}, over all patients.*?The patients differ", await researcher.ReadAsync(AddressOfComparison()));
     }
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task A_written_study_repeats_its_exact_sums_and_a_hospital_without_its_records_tests_nobody()
     {
         await AddHospitalsAsync();
@@ -70,7 +69,7 @@ public sealed class UpdateTests : ConsoleTests
         Assert.Equal([70, 0, 2, 0], CountUsed("first-new-patients"));
     }
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task An_update_keeps_the_guarantee_and_outlives_a_purge_of_the_earlier_study()
     {
         await RunDraftAsync(Binary, "--epsilon", "5");

@@ -67,7 +67,7 @@ internal sealed class DemoFolder
     public StudyProtocol ReadProtocol() => ProtocolReader.ReadOrThrow(Protocol, []);
 
     /// <summary>Reads the demo's protocol: what <c>study new</c> drafts for its hospitals.</summary>
-    public static string ReadDraft() => Read(ProtocolResource);
+    private static string ReadDraft() => Read(ProtocolResource);
 
     /// <summary>Writes the protocol of the study that waits for approval, and returns its path.</summary>
     public string WriteWaitingStudy()

@@ -29,19 +29,18 @@ internal static class DemoVerb
             var folder = DemoFolder.Open(Path.GetFullPath(parsed.GetRequiredValue(output)));
             var writer = parsed.InvocationConfiguration.Output;
             return hostsFederation
-                ? RunAsync(folder, Hospitals, writer, parsed.GetValue(verbose), cancellation, parsed.GetValue(open))
-                : SimulateAsync(folder, Hospitals, writer, parsed.GetValue(verbose), cancellation);
+                ? RunAsync(folder, writer, parsed.GetValue(verbose), parsed.GetValue(open), cancellation)
+                : SimulateAsync(folder, writer, parsed.GetValue(verbose), cancellation);
         });
         return command;
     }
 
     /// <summary>Runs the study of a folder on generated hospitals.</summary>
     /// <param name="staysOpen">Whether the federation then runs with its consoles until it is stopped.</param>
-    public static async Task RunAsync(DemoFolder folder, SyntheticOptions data, TextWriter output, bool isVerbose,
-        CancellationToken cancellation, bool staysOpen = false)
+    private static async Task RunAsync(DemoFolder folder, TextWriter output, bool isVerbose, bool staysOpen, CancellationToken cancellation)
     {
         var terminal = new DemoTerminal(isVerbose ? TextWriter.Synchronized(output) : TextWriter.Null);
-        var hospitals = await PrepareAsync(folder, data, output, terminal, stepCount: 7, cancellation);
+        var hospitals = await PrepareAsync(folder, output, terminal, stepCount: 7, cancellation);
 
         output.WriteLine("3/7  Starting a coordinator and four sites, each in its own process, connected by mutual TLS");
         var protocol = folder.ReadProtocol();
@@ -62,7 +61,7 @@ internal static class DemoVerb
 
         // In the consoles, the last hospital's review is left to the visitor.
         var reviewing = staysOpen ? hospitals.SkipLast(1) : hospitals;
-        await new DemoTissue(folder, federation, data, terminal).ReviewAsync([.. reviewing], cancellation);
+        await new DemoTissue(folder, federation, Hospitals, terminal).ReviewAsync([.. reviewing], cancellation);
 
         if (staysOpen)
         {
@@ -90,12 +89,11 @@ internal static class DemoVerb
     }
 
     /// <summary>Runs the same study in this process, where the system cannot host a federation.</summary>
-    private static async Task SimulateAsync(DemoFolder folder, SyntheticOptions data, TextWriter output, bool isVerbose,
-        CancellationToken cancellation)
+    private static async Task SimulateAsync(DemoFolder folder, TextWriter output, bool isVerbose, CancellationToken cancellation)
     {
         var terminal = new DemoTerminal(isVerbose ? TextWriter.Synchronized(output) : TextWriter.Null);
         output.WriteLine("A federation needs Linux, so the demo simulates its study on this system, without a sandbox.");
-        var hospitals = await PrepareAsync(folder, data, output, terminal, stepCount: 4, cancellation);
+        var hospitals = await PrepareAsync(folder, output, terminal, stepCount: 4, cancellation);
 
         output.WriteLine("3/4  Simulating the study: a model on clinical data, a regression on pooled tiles, an attention network");
         await terminal.ShowAsync(cancellation, "simulate", folder.Protocol, "--data", folder.Data, "--out", folder.Simulated);
@@ -106,11 +104,11 @@ internal static class DemoVerb
     }
 
     /// <summary>Paints the hospitals' slides and extracts their bags.</summary>
-    private static async Task<IReadOnlyList<SyntheticSite>> PrepareAsync(DemoFolder folder, SyntheticOptions data, TextWriter output,
-        DemoTerminal terminal, int stepCount, CancellationToken cancellation)
+    private static async Task<IReadOnlyList<SyntheticSite>> PrepareAsync(DemoFolder folder, TextWriter output, DemoTerminal terminal,
+        int stepCount, CancellationToken cancellation)
     {
         output.WriteLine($"1/{stepCount}  Painting slides for four fictional hospitals (all data are synthetic)");
-        var hospitals = SyntheticConsortium.Write(folder.Data, data, cancellationToken: cancellation);
+        var hospitals = SyntheticConsortium.Write(folder.Data, Hospitals, cancellationToken: cancellation);
 
         output.WriteLine($"2/{stepCount}  Extracting feature bags from the slides at each hospital, with the built-in encoder");
         await Task.WhenAll(hospitals.Select(h => Task.Run(() => terminal.Show(DemoHospital.Extract(h, cancellation)), cancellation)));

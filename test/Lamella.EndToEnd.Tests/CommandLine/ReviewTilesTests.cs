@@ -29,8 +29,7 @@ public sealed class ReviewTilesTests : FolderTests
         Assert.Contains("All 2 hospitals", text);
     }
 
-    [Fact]
-    [Trait("Tier", "long")]
+    [Fact(Explicit = true)]
     public async Task Counts_come_from_real_hospitals_into_the_studys_report()
     {
         await BuildStudyAsync();

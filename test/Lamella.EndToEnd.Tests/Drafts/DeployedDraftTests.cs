@@ -3,7 +3,7 @@ namespace Lamella.EndToEnd.Tests;
 [Trait("Tier", "long")]
 public sealed class DeployedDraftTests : DraftTests
 {
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task An_unmasked_study_runs_between_processes_under_the_starting_policy_and_so_does_another_on_the_same_slides()
     {
         var study = Draft(WithSlides(4, 120, 100)).WithoutMasks(validates: true);
@@ -114,21 +114,5 @@ public sealed class DeployedDraftTests : DraftTests
             using var lines = EgressLog.OpenText(log);
             return lines.ReadToEnd().Contains($" round {trained + tallyRound}\"");
         }
-    }
-
-    [Fact]
-    public async Task The_demo_ends_in_both_answers_and_maps_within_two_screens()
-    {
-        var reduced = System.Text.RegularExpressions.Regex.Replace(Cli.DemoFolder.ReadDraft(), @"\brounds: \d+", "rounds: 3");
-        using var output = new StringWriter();
-
-        await Cli.DemoVerb.RunAsync(Cli.DemoFolder.Open(Folder, reduced), new SyntheticOptions { PatientsPerSite = 45, SlideWidth = 600 },
-            output, isVerbose: false, TestContext.Current.CancellationToken);
-
-        Assert.InRange(output.ToString().Split('\n').Length, 20, 48);
-        Assert.Contains("the slide score is associated with the outcome beyond", output.ToString());
-        Assert.Contains("No person read the tiles", File.ReadAllText(PathOf(ReportWriter.FileName)));
-        Assert.NotNull(Model(StudyFiles.Read(Folder)!, "network").OverOwn);
-        Assert.True(File.Exists(PathOf("cases", CasesJob.Page)));
     }
 }

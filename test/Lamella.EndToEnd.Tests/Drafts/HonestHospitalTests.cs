@@ -17,12 +17,11 @@ public sealed class HonestHospitalTests : DraftTests
         Assert.Equal(pooled!.Value, Federated(outcome, MetricNames.R2)!.Value, tolerance: 0.05);
     }
 
-    [Theory]
+    [Theory(Explicit = true)]
     [InlineData("heart", "heart.csv", "hospital", MetricNames.Accuracy, 0.785)]
     [InlineData("mama-mia", "clinical_and_imaging_info.csv", "dataset", MetricNames.Auc, 0.68)]
     [InlineData("mama-mia", "clinical_and_imaging_info.csv", "site", MetricNames.Auc, 0.68)]
     [InlineData("flamby/fed_tcga_brca", "brca.csv", "", MetricNames.CIndex, 0.68)]
-    [Trait("Tier", "long")]
     public async Task A_real_table_runs_as_drafted(string folder, string table, string site, string metric, double least)
     {
         var study = Create(SharedData.RequireFolder($"tabular/{folder}", table));

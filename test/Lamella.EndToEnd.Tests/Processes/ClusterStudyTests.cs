@@ -4,7 +4,7 @@ namespace Lamella.EndToEnd.Tests;
 [Collection(nameof(OnCluster))]
 public sealed class ClusterStudyTests(SlurmCluster cluster) : FolderTests
 {
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task Two_of_four_sites_train_on_a_cluster_and_the_models_are_the_same_although_site_controller_and_node_fail()
     {
         var settings = new[] { "north", "south" }.ToDictionary(site => site, HoldFirstJob);

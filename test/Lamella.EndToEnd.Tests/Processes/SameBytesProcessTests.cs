@@ -22,8 +22,7 @@ public class SameBytesProcessTests
         await ApplyAsync(consortium, Path.Combine(hospitals.Data, "north"));
     }
 
-    [Fact]
-    [Trait("Tier", "long")]
+    [Fact(Explicit = true)]
     public async Task Killed_in_training_in_upload_and_in_download()
     {
         await using var relay = new ShapedRelay(new ConnectionShape()) { Target = Ports.FindFree() };

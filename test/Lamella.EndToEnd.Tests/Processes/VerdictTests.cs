@@ -8,7 +8,7 @@ public class VerdictTests
 
     /// <param name="hasSlides">Whether patients have tiles, too, described in one row each, as in the study of the demo.</param>
     [Theory]
-    [InlineData(false)]
+    [InlineData(false, Explicit = true)]
     [InlineData(true)]
     [Trait("Tier", "long")]
     public async Task A_regression_between_hospitals_gets_the_answer_of_the_simulated_one(bool hasSlides)
