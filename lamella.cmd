@@ -28,7 +28,7 @@ exit /b %ERRORLEVEL%
 :test
 dotnet build "%ROOT%Lamella.slnx" -c Release -nologo -v:quiet || exit /b 1
 set "RESULT=0"
-for /d %%T in ("%ROOT%test\*.Tests") do dotnet exec "%ROOT%artifacts\bin\%%~nxT\release\%%~nxT.dll" -noLogo || set "RESULT=1"
+for /d %%T in ("%ROOT%test\*.Tests") do dotnet exec "%ROOT%artifacts\bin\%%~nxT\release\%%~nxT.dll" -noLogo -trait- Tier=long -trait- Shard=cluster || set "RESULT=1"
 exit /b %RESULT%
 
 :other

@@ -111,6 +111,8 @@ set_up_system() {
     install -m 755 tools/bwrap /usr/local/bin/bwrap
     /usr/local/bin/bwrap --version >/dev/null || echo "Note: the bundle's bubblewrap does not start here; $(advise bubblewrap bubblewrap bubblewrap)" >&2
   fi
+  # The manual keeps backups here, and RHEL has no such folder.
+  mkdir -p /var/backups
   install -d -m 755 /etc/systemd/system
   for unit in systemd/*.service; do
     sed "s|/opt/lamella/|$prefix/|" "$unit" >"/etc/systemd/system/${unit##*/}"
