@@ -62,9 +62,22 @@ internal sealed class ShortcutModels(StudyProtocol protocol, IReadOnlyDictionary
         var (weights, _, _) = RegressionFit.Run(regression, new LbfgsSpec { Name = name, Ridge = Ridge }, shape,
             [[.. rows.Select(r => Scaled(r.Example, r.Columns))]], seed, default);
         using var trainer = new LocalTrainer(shape, protocol.Task, protocol.Training);
-        return new PredictionTable(name, null, seed, [.. sites.Sites.Where(s => s.Test.Count > 0).SelectMany(s => OutputScores
-            .Of(protocol.Task, trainer.Predict(weights, [.. s.Test.Select(e => Scaled(e, columnsOf(s.Site.Id, e)))]))
-            .Chunk(protocol.Task.Outputs)
-            .Zip(s.Test, (scores, e) => ArmContext.Row(protocol, s.Site.Id, PredictionTable.Test, e, scores)))]);
+        var predicted = new List<PredictionRow>();
+        foreach (var site in sites.Sites.Where(s => s.Test.Count > 0))
+        {
+            List<Example> patients = [.. site.Test.Select(e => Scaled(e, columnsOf(site.Site.Id, e)))];
+            var scores = OutputScores.Of(protocol.Task, trainer.Predict(weights, patients)).Chunk(protocol.Task.Outputs);
+
+            // Patients with equal inputs must tie. On some processors, a score's last bit depends on its place in the batch.
+            var firstScores = new Dictionary<string, float[]>();
+            foreach (var (patient, own) in patients.Zip(scores))
+            {
+                var inputs = string.Join(' ', patient.Covariates.ToArray());
+                firstScores.TryAdd(inputs, own);
+                predicted.Add(ArmContext.Row(protocol, site.Site.Id, PredictionTable.Test, patient, firstScores[inputs]));
+            }
+        }
+
+        return new PredictionTable(name, null, seed, [.. predicted]);
     }
 }
