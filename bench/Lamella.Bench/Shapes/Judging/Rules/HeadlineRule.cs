@@ -24,6 +24,8 @@ internal sealed class HeadlineRule : IShapeRule
             {
                 if (group == StatedFigure.TestSet && WasTestSetWithheld(trail, results))
                     continue;
+                if (group == StatedFigure.External && ShowsEachExternalHospital(trail, results))
+                    continue;
                 var tested = results.SelectGroup(group);
                 if (results.CountInformative(tested) >= GetNeeded(trail, results, group))
                     yield return $"The first page has no figure for {group} patients, although {tested.Count} were tested.";
@@ -42,6 +44,18 @@ internal sealed class HeadlineRule : IShapeRule
         var withholding = trail.Commands.Where(command => command.Output.Contains("This approval withholds 'analyses'"));
         var wereWarned = withholding.Any(command => command.Output.Contains("no figure of the test set"));
         return wereWarned && results.Report.Text.Contains("So the test set has no figure");
+    }
+
+    /// <summary>Where stewards withhold the totals, no figure can span hospitals. Each external one must then show its own.</summary>
+    private static bool ShowsEachExternalHospital(StudyTrail trail, ResultFolder results)
+    {
+        var wereWarned = trail.Commands.Any(command => command.Output.Contains("This approval withholds 'analyses'"));
+        if (!wereWarned || !results.Report.Text.Contains("This report has no totals over all hospitals"))
+            return false;
+
+        var hospitals = results.SelectGroup(StatedFigure.External).GroupBy(patient => patient.Hospital);
+        var large = hospitals.Where(hospital => results.CountInformative([.. hospital]) >= EnoughPatients);
+        return large.All(hospital => results.Report.Text.Contains($"At {hospital.Key}, which did not train, the federated model reached"));
     }
 
     private static int GetNeeded(StudyTrail trail, ResultFolder results, string group)
