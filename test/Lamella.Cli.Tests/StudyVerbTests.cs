@@ -189,6 +189,7 @@ public sealed class StudyVerbTests : FolderTests
     [InlineData("tcga-brca")]
     [InlineData("camelyon16")]
     [InlineData("camelyon16-small")]
+    [Trait("Tier", "long")]
     public void Samples_are_accepted_with_the_real_data(string study)
     {
         var real = study == "tcga-brca" ? SharedData.RequireTcgaBrca() : SharedData.RequireCamelyon();

@@ -11,6 +11,7 @@ public sealed class SecondVerifierTests : FolderTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public void A_verifier_in_another_language_agrees_about_good_and_tampered_ledgers()
     {
         var (exit, says) = Verify(ledger.Entries);

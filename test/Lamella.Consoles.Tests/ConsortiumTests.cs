@@ -98,6 +98,7 @@ public sealed partial class ConsortiumTests : ConsoleTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task A_laptop_proposes_watches_and_fetches_with_a_token_until_it_expires()
     {
         var certificate = LoopbackCertificate.Write(Folder);

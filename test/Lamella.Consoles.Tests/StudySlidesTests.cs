@@ -13,6 +13,7 @@ public sealed class StudySlidesTests : ConsoleTests
     private LocalClient Hub => field ??= Keep(new LocalClient(PathOf("c", "admin.sock"), ""));
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task Accepted_weights_resume_their_download_and_the_studys_store_serves_a_question_too()
     {
         var painted = SyntheticConsortium.Write(PathOf("painted"), new SyntheticOptions { PatientsPerSite = 2, SlideWidth = 600 })[0];

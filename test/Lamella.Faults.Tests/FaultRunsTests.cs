@@ -5,6 +5,7 @@ public class FaultRunsTests
     [Theory]
     [InlineData(1, 60)]
     [InlineData(61, 940, Explicit = true)]
+    [Trait("Tier", "long")]
     public void Federations_survive_what_happens_to_them(int firstSeed, int count)
     {
         var reports = ParallelEnumerable.Range(firstSeed, count).Select(seed => FaultRuns.Run((ulong)seed)).ToList();

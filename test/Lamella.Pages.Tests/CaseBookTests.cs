@@ -13,6 +13,7 @@ public sealed class CaseBookTests(CaseBookPages pages) : IAsyncDisposable
     [InlineData(1280, ColorScheme.Dark, Explicit = true)]
     [InlineData(390, ColorScheme.Light, Explicit = true)]
     [InlineData(390, ColorScheme.Dark)]
+    [Trait("Tier", "long")]
     public async Task Everybody_can_read_it(int width, ColorScheme scheme)
     {
         var page = await pages.OpenAsync(width, scheme);

@@ -4,6 +4,7 @@ namespace Lamella.Pages.Tests;
 public sealed class PatientFolderTests : FolderTests
 {
     [Fact]
+    [Trait("Tier", "long")]
     public void Each_patient_keeps_their_own_map_and_regions_and_leaves_nothing_when_no_longer_listed()
     {
         using var painted = new PaintedPatients(Folder, count: 4, hasFolders: true);

@@ -10,6 +10,7 @@ public sealed class ReadingTests(CaseBookPages pages) : IAsyncDisposable
     [Theory]
     [InlineData(1280)]
     [InlineData(390, Explicit = true)]
+    [Trait("Tier", "long")]
     public async Task All_tiles_are_named_by_keyboard_and_the_answers_fit(int width)
     {
         var page = await pages.OpenReadingAsync(width);

@@ -13,6 +13,7 @@ public sealed class SlipTests
 
     [Theory]
     [MemberData(nameof(Names))]
+    [Trait("Tier", "long")]
     public void A_slip_is_no_fault_or_one_on_the_right_line(string file) => Sweep(file, every: 23);
 
     [Theory(Explicit = true)]

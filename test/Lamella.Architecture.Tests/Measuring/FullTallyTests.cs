@@ -107,6 +107,7 @@ public sealed class FullTallyTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public void Slides_that_mirror_one_of_many_columns_seem_to_add_only_beside_the_clinical_score_alone()
     {
         const int Studies = 100;
@@ -124,6 +125,7 @@ public sealed class FullTallyTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public void Slides_that_mirror_thirty_rare_codes_do_not_add()
     {
         const int Studies = 40;

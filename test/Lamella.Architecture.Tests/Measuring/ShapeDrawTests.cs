@@ -41,6 +41,7 @@ public sealed class ShapeDrawTests
         Assert.Contains("usage: ", Assert.Throws<ArgumentException>(() => new ShapesOptions(line.Split(' '))).Message);
 
     [Fact]
+    [Trait("Tier", "long")]
     public Task A_sample_of_seeds_breaks_no_rule() => RunAsync(firstSeed: 301, count: 4);
 
     [Fact(Explicit = true)]

@@ -56,6 +56,7 @@ public sealed class TallyAccuracyTests
     [InlineData(0.012, 0)]
     [InlineData(0.02, 100)]
     [InlineData(0.05, 190)]
+    [Trait("Tier", "long")]
     public void A_C_index_from_very_few_events_is_withheld_or_near_the_truth(double hazard, int minShown)
     {
         var errors = MeasureConcordance(effect: 0, hazard, size: 230, draws: 200);

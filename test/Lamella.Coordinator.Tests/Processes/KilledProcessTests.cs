@@ -9,6 +9,7 @@ public class KilledProcessTests : FolderTests
     [Theory]
     [InlineData(5)]
     [InlineData(1, Explicit = true)]
+    [Trait("Tier", "long")]
     public void Killed_after_any_durable_write_of_the_coordinator_the_run_ends_with_the_same_model(int step)
     {
         var undisturbed = RoundsProbe.Drawing.Train(PathOf("undisturbed"))[0];

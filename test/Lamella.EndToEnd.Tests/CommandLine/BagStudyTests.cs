@@ -65,6 +65,7 @@ public sealed class BagStudyTests : FolderTests
     [InlineData("federated", "models", 2)]
     [InlineData("federated", "models passport", 2)]
     [InlineData("harmonised", "", 2)]
+    [Trait("Tier", "long")]
     public async Task Only_the_worker_reads_patients_and_its_page_has_the_simulations_results(string scaling, string without, int computed)
     {
         await DeployedConsortium.DoAsync("simulate", PathOf("study.yaml"), "--data", PathOf("data"), "--out", PathOf("out"), "--set",

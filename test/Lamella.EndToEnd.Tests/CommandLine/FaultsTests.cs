@@ -3,6 +3,7 @@ namespace Lamella.EndToEnd.Tests;
 public class FaultsTests
 {
     [Fact]
+    [Trait("Tier", "long")]
     public async Task A_seed_is_the_same_history_in_every_process()
     {
         // Two studies at once: what is enumerated by hash would come in another order in another process.

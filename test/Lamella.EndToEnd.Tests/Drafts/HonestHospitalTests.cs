@@ -35,6 +35,7 @@ public sealed class HonestHospitalTests : DraftTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public void Bags_that_do_not_name_their_encoder_pass_the_check_as_drafted()
     {
         var options = WithSlides(4, 60, 60).Write(Folder);
@@ -117,6 +118,7 @@ public sealed class HonestHospitalTests : DraftTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task A_regression_that_has_not_converged_gets_no_verdict_and_advice_that_can_be_followed()
     {
         var outcome =

@@ -11,6 +11,7 @@ public sealed class HospitalCheckTests : DraftTests
     [InlineData("updates.maxSeeds", "split={kind: folds, folds: 5}", "analyses=~")]
     [InlineData("send 60 gradients", "training.rounds=30")]
     [InlineData("sites.h1.role=external", "split.testShare=0.72")]
+    [Trait("Tier", "long")]
     public void What_the_starting_policy_forbids_fails_the_check_and_the_remedy_passes(string reason, params string[] settings)
     {
         var study = Draft(WithSlides(4, 100, 70)).WithoutMasks();

@@ -4,6 +4,7 @@ namespace Lamella.EndToEnd.Tests;
 public sealed class MaskedDraftTests : DraftTests
 {
     [Fact]
+    [Trait("Tier", "long")]
     public async Task A_cross_validation_runs_in_one_vector_and_signs_what_its_simulation_finds()
     {
         await using var consortium = await ProposeAsync(8);
@@ -23,6 +24,7 @@ public sealed class MaskedDraftTests : DraftTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task A_withdrawal_a_restore_and_a_lost_hospital_each_begin_an_attempt_and_the_study_finishes()
     {
         await using var consortium = await ProposeAsync(10);

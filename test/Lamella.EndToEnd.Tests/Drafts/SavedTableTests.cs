@@ -11,6 +11,7 @@ public sealed class SavedTableTests : DraftTests
     [Theory]
     [InlineData(1, 40, 4)]
     [InlineData(41, 400, 40, Explicit = true)]
+    [Trait("Tier", "long")]
     public async Task Saved_in_any_ordinary_way_it_has_the_same_patients_values_and_model(int first, int count, int trained)
     {
         var clean = Save(0);
@@ -28,6 +29,7 @@ public sealed class SavedTableTests : DraftTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task The_workbook_of_MAMA_MIA_gives_the_model_of_its_text_and_one_line_selects_the_triple_negative()
     {
         var data = SharedData.RequireFolder("tabular/mama-mia", "clinical_and_imaging_info.csv", "clinical_and_imaging_info.xlsx");
@@ -43,6 +45,7 @@ public sealed class SavedTableTests : DraftTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task A_draft_for_the_triple_negative_of_MAMA_MIA_fits_their_number_and_passes_the_starting_policy()
     {
         var study = Create(SharedData.RequireFolder("tabular/mama-mia", "clinical_and_imaging_info.xlsx"), "included");

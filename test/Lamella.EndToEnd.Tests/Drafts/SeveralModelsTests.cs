@@ -46,6 +46,7 @@ public sealed class SeveralModelsTests : DraftTests
     [InlineData(5)]
     [InlineData(6)]
     [InlineData(7)]
+    [Trait("Tier", "long")]
     public async Task The_network_learns_classes_times_and_numbers_in_any_unit(ulong task)
     {
         var study = Draft(WithSlides(task, 150, 150)).WithoutMasks(validates: true);
@@ -77,6 +78,7 @@ public sealed class SeveralModelsTests : DraftTests
     [InlineData("meanpool")]
     [InlineData("transformer")]
     [InlineData("transmil")]
+    [Trait("Tier", "long")]
     public void Another_head_is_drafted_within_the_starting_policy(string head)
     {
         var study = Draft(WithSlides(4, 60), "--head", head);

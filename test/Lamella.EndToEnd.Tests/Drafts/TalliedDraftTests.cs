@@ -62,6 +62,7 @@ public sealed class TalliedDraftTests : DraftTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task Useless_slides_leave_the_clinical_model_as_it_is()
     {
         var (study, options) = (Create(), WithSlides(4, 90, 80, 70).Write(Folder));
@@ -81,6 +82,7 @@ public sealed class TalliedDraftTests : DraftTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task A_patients_outcome_has_no_part_in_the_model_that_tests_her()
     {
         var study = Draft(WithSlides(7, 40, 30, 30));

@@ -6,6 +6,7 @@ namespace Lamella.EndToEnd.Tests;
 public sealed class JoinInputTests : FolderTests
 {
     [Fact]
+    [Trait("Tier", "long")]
     public async Task Code_and_words_are_read_from_standard_input_and_a_code_in_the_command_gets_a_warning()
     {
         var (hub, site, input) = (PathOf("hub"), PathOf("alder"), PathOf("input"));

@@ -10,6 +10,7 @@ public class SameBytesProcessTests
     private static readonly string[] Large = ["model.hidden=[1024,450]", "training.roundSteps=25"];
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task Simulated_and_deployed_and_what_left_agrees_with_the_ledger()
     {
         using var hospitals = new TableConsortium();

@@ -94,6 +94,7 @@ public sealed class HeldOutReportTests : DraftTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task The_figures_of_the_models_differ_by_the_printed_difference_in_every_group()
     {
         var study = Draft(WithSlides(4, 60, 60, 50, 50), "--external", "h2", "h3");

@@ -50,6 +50,7 @@ public sealed class SlideRestartTests : FolderTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task A_worker_that_dies_is_started_again_and_all_slides_are_extracted()
     {
         using var extraction = LamellaProcess.Start(Extract("again"));

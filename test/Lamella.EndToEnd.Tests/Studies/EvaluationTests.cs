@@ -9,6 +9,7 @@ public class EvaluationTests
     /// North trained the model, and tests it on the patients that the training study had tested; west tests it on all of its patients.
     /// </summary>
     [Fact]
+    [Trait("Tier", "long")]
     public async Task Hospitals_test_a_model_on_patients_it_was_not_trained_on_as_a_simulation_and_predict_do()
     {
         using var hospitals = new TableConsortium();

@@ -11,6 +11,7 @@ public sealed class SimulatedPassportTests : IDisposable
     [InlineData("seeds=[1]")]
     [InlineData("split={kind: folds, folds: 2}")]
     [InlineData("inputs.clinical=[c]", "tune={folds: 2, settings: ['inputs.clinical=[a, b]']}")]
+    [Trait("Tier", "long")]
     public async Task Predict_gives_the_scores_of_the_study(params string[] settings)
     {
         await SimulateAsync(settings);

@@ -7,6 +7,7 @@ public sealed class ReleasedPrivacyTests
 {
     [Theory]
     [MemberData(nameof(ReleaseFolders.WithMasks), MemberType = typeof(ReleaseFolders))]
+    [Trait("Tier", "long")]
     public async Task A_masked_study_continues_in_its_attempt_and_the_budget_stays_spent(string release)
     {
         using var folders = new ReleaseFolders(release);

@@ -20,6 +20,7 @@ public sealed class ReleasedResultsTests
 
     [Theory]
     [MemberData(nameof(ReleaseFolders.All), MemberType = typeof(ReleaseFolders))]
+    [Trait("Tier", "long")]
     public async Task Explain_shows_the_models_of_a_simulation_and_changes_nothing(string release)
     {
         using var folders = new ReleaseFolders(release);
@@ -66,6 +67,7 @@ public sealed class ReleasedResultsTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task Fetching_again_replaces_a_passport_with_exact_sums()
     {
         using var folders = new ReleaseFolders(ReleaseFolders.Second);

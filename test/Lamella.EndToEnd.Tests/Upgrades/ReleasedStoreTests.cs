@@ -5,6 +5,7 @@ public sealed class ReleasedStoreTests
 {
     [Theory]
     [MemberData(nameof(ReleaseFolders.All), MemberType = typeof(ReleaseFolders))]
+    [Trait("Tier", "long")]
     public async Task Extraction_keeps_every_bag_and_the_study_ends_in_the_same_model_under_its_approvals(string release)
     {
         using var folders = new ReleaseFolders(release);

@@ -51,6 +51,7 @@ public sealed class LikeModelsTests
     [InlineData(90, 2.33, 0, 1)]
     [InlineData(90, 0.95, 0, 1)]
     [InlineData(90, 0.95, 0.5, 1)]
+    [Trait("Tier", "long")]
     public void Equal_models_are_called_different_at_most_once_in_twenty(int patients, double shift, double shared, int models) =>
         Assert.InRange(CountAlarms(patients, shift, shift, shared, models), 0, Draws / 20);
 

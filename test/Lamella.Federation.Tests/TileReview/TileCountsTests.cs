@@ -67,6 +67,7 @@ public class TileCountsTests
     [InlineData(0.04)]
     [InlineData(0.06)]
     [InlineData(0.1)]
+    [Trait("Tier", "long")]
     public void Rounded_counts_of_four_hospitals_show_no_effect_where_there_is_none(double share)
     {
         const int Studies = 500;

@@ -5,6 +5,7 @@ namespace Lamella.Learning.Tests;
 public class ArithmeticTests
 {
     [Fact]
+    [Trait("Tier", "long")]
     public void Sums_stay_right_on_many_threads_while_another_collects_garbage_all_the_time()
     {
         // With TorchSharp's own operators about one sum in 50,000 fails this way.

@@ -14,6 +14,7 @@ public sealed class CardTests : FolderTests
     [InlineData("meanpool")]
     [InlineData("transformer")]
     [InlineData("transmil")]
+    [Trait("Tier", "long")]
     public void Copies_give_the_weights_predictions_and_explanations_of_one_memory(string head)
     {
         var options = head switch

@@ -27,6 +27,7 @@ public sealed class LocalTrainerTests
     [InlineData("meanpool")]
     [InlineData("transformer")]
     [InlineData("transmil")]
+    [Trait("Tier", "long")]
     public void Every_head_learns_from_bags(string head)
     {
         var options = head switch

@@ -55,6 +55,7 @@ public sealed class BadTileTests : ExtractionTests
     [Theory]
     [InlineData(0.55, 0.75, 0.95, 0.9)]
     [InlineData(0.5, 0.85, 0.6, 0.5)]
+    [Trait("Tier", "long")]
     public void Ink_through_which_tissue_can_be_seen_is_left_out(double red, double green, double blue, double minFound)
     {
         foreach (var hospital in PaintedSlideBuilder.Hospitals)

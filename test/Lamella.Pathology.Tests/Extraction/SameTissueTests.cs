@@ -18,6 +18,7 @@ public sealed class SameTissueTests : ExtractionTests
     [InlineData(0.5, Explicit = true)]
     [InlineData(1.0)]
     [InlineData(0.37, Explicit = true)]
+    [Trait("Tier", "long")]
     public void Whatever_the_levels_and_tiles_of_the_pyramid(double micronsPerPixel)
     {
         Contract = Contract with { MicronsPerPixel = micronsPerPixel, TileSize = (int)Math.Round(112 / micronsPerPixel) };

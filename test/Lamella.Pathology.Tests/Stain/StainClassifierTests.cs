@@ -90,6 +90,7 @@ public sealed class StainClassifierTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public void Of_real_patients_hardly_any_is_called_another_stain_and_their_mean_is_the_reference()
     {
         var slides = new List<StainMatrix>();

@@ -23,6 +23,7 @@ public class OnnxModelTests
 
     [Theory]
     [MemberData(nameof(Heads))]
+    [Trait("Tier", "long")]
     public void Both_predict_the_same(string head)
     {
         var model = Composed.TryGetValue(head, out var blocks) ? new ModelSpec { Head = "composed", Blocks = blocks } : Small(head);

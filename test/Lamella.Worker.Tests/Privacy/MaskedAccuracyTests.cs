@@ -44,6 +44,7 @@ public sealed class MaskedAccuracyTests
     /// The attacker has the whole table, and picks the patient whose absence best explains the change of the first gradient.
     /// </summary>
     [Fact]
+    [Trait("Tier", "long")]
     public void First_gradients_pick_a_withdrawn_patient_without_blur_and_not_with_it()
     {
         using SummedStudy exact = Tcga("secureAggregation.blur=off"), blurred = Tcga();

@@ -7,6 +7,7 @@ public class SlowLineTests(ITestOutputHelper output)
     private const long LostByCut = 512 << 10;
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task A_model_and_an_update_arrive_over_a_line_that_is_cut_again_and_again_and_are_gone_on_with()
     {
         using var study = SmallFederation.OfLargeModel();
