@@ -5,7 +5,7 @@ namespace Lamella.Cli;
 /// <summary>A coordinator or site in its own process, started from this same program.</summary>
 internal sealed class HostProcess : IAsyncDisposable
 {
-    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(30);
 
     private readonly Process process;
     private readonly Task pumping;
@@ -33,7 +33,8 @@ internal sealed class HostProcess : IAsyncDisposable
         var host = new HostProcess(Process.Start(start)!, log);
         try
         {
-            await host.ready.Task.WaitAsync(StartTimeout, cancellation);
+            // The process either writes a line or ends. How soon depends on how busy the machine is.
+            await host.ready.Task.WaitAsync(cancellation);
             return host;
         }
         catch
@@ -57,7 +58,7 @@ internal sealed class HostProcess : IAsyncDisposable
 
         try
         {
-            using var patience = new CancellationTokenSource(OperatingSystem.IsWindows() ? TimeSpan.Zero : StartTimeout);
+            using var patience = new CancellationTokenSource(OperatingSystem.IsWindows() ? TimeSpan.Zero : StopTimeout);
             await process.WaitForExitAsync(patience.Token);
         }
         catch (OperationCanceledException)
