@@ -105,7 +105,7 @@ internal sealed class SiteNode : ICoordinatorConnection
         if (agent is null)
             return;
         var files = new DiskSiteFiles(Disk);
-        var pipeline = new UpdatePipeline(new ReleaseRegister(new SiteFolder(Site.Value), files), files) { Masks = masks };
+        var pipeline = new UpdatePipeline(new ReleaseRegister(SiteFolder.Locate(Site.Value), files), files) { Masks = masks };
         var runner = new OrderRunner(pipeline, PrepareAsync,
             act => federation.Time.After(TimeSpan.Zero, () => RunIn(mine, act)), OnEnded, NullLogger.Instance);
         runner.Serve(agent);

@@ -17,7 +17,7 @@ internal sealed class InProcessSite : ICoordinatorConnection, IAsyncDisposable
         (this.site, this.federation, this.work) = (site, federation, work);
         memory = new SiteMemory(site);
         var masks = new SiteMasks(site, memory);
-        runner = new OrderRunner(new UpdatePipeline(new ReleaseRegister(new SiteFolder(site.Value), memory), memory)
+        runner = new OrderRunner(new UpdatePipeline(new ReleaseRegister(SiteFolder.Locate(site.Value), memory), memory)
         { Masks = masks, Steps = federation.Steps },
             (order, _, stop) => Task.Run<IOrderWork>(() => new InProcessWork(site, order, federation.Blobs, work), stop),
             Post, OnEnded, NullLogger.Instance);

@@ -15,7 +15,7 @@ public sealed class JobsCheck(string site) : IDoctorCheck
     public string? Prerequisite => null;
 
     public Task<HealthFinding> RunAsync(CancellationToken cancellation) => Task.FromResult(Directory.Exists(site)
-        ? Judge(new SiteFolder(site)) : new HealthFinding(Name, HealthVerdict.NotTried, "No job folders yet."));
+        ? Judge(SiteFolder.Locate(site)) : new HealthFinding(Name, HealthVerdict.NotTried, "No job folders yet."));
 
     /// <summary>Judges who can open the job folders; a failure prevents work.</summary>
     internal static HealthFinding Judge(SiteFolder folder) => GetBlockingFault(folder) is { } fault ? HealthFinding.Of("jobs", fault)

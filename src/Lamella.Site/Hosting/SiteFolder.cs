@@ -21,14 +21,24 @@ public sealed class SiteFolder
     private const UnixFileMode OwnerFolder = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
     private readonly string folder;
 
-    /// <summary>Opens or creates the folder.</summary>
+    /// <summary>Opens or creates the folder, and closes it to other users.</summary>
     public SiteFolder(string folder)
+        : this(folder, creates: true)
+    {
+    }
+
+    private SiteFolder(string folder, bool creates)
     {
         this.folder = Path.GetFullPath(folder);
+        if (!creates)
+            return;
         Directory.CreateDirectory(this.folder);
         if (!OperatingSystem.IsWindows())
             File.SetUnixFileMode(this.folder, OwnerFolder);
     }
+
+    /// <summary>Names a site's files, and leaves the disk alone. The folder may be absent, or belong to something else.</summary>
+    internal static SiteFolder Locate(string folder) => new(folder, creates: false);
 
     /// <summary>Gets the folder with key and certificates.</summary>
     public string Identity => Path.Combine(folder, IdentityName);

@@ -15,7 +15,7 @@ public sealed class SitePolicies : IWorkPolicy
     public SitePolicies(string path, string coordinator, TimeProvider time, PurgeRecords? purges = null)
     {
         (file, Coordinator, this.time, this.purges) = (new PolicyFile(path), coordinator, time, purges);
-        confirmed = new ConfirmedKeys(new SiteFolder(Path.GetDirectoryName(Path.GetFullPath(path))!));
+        confirmed = new ConfirmedKeys(SiteFolder.Locate(Path.GetDirectoryName(Path.GetFullPath(path))!));
     }
 
     private SitePolicies(SitePolicy policy, TimeProvider time) => (file, Coordinator, this.time) = (new PolicyFile(policy), "", time);

@@ -46,6 +46,25 @@ public class SimulateTests
     }
 
     [Fact]
+    public async Task The_current_folder_is_left_alone()
+    {
+        using var consortium = new TableConsortium(rounds: 1);
+        var current = consortium.Output("current");
+
+        // The user's own folder is named like one hospital, and a file like another.
+        var shared = Directory.CreateDirectory(Path.Combine(current, "north"));
+        var mode = shared.UnixFileMode;
+        await File.WriteAllTextAsync(Path.Combine(current, "south"), "notes");
+
+        var (exit, _, errors) = await LamellaProcess.RunAsAsync(["env", "-C", current], consortium.Simulate(consortium.Output("out")));
+
+        Assert.True(exit == 0, errors);
+        Assert.Equal(["north", "south"], Directory.GetFileSystemEntries(current).Select(Path.GetFileName).Order());
+        shared.Refresh();
+        Assert.Equal(mode, shared.UnixFileMode);
+    }
+
+    [Fact]
     public async Task A_folder_with_other_files_is_refused_and_left_alone()
     {
         using var consortium = new TableConsortium();

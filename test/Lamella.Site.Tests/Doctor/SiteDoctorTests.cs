@@ -116,6 +116,22 @@ public sealed class SiteDoctorTests : FolderTests
     }
 
     [Fact]
+    public async Task A_folder_without_a_site_is_neither_created_nor_closed()
+    {
+        var shared = Directory.CreateDirectory(PathOf("shared"));
+        var mode = shared.UnixFileMode;
+        foreach (var place in (string[])[shared.FullName, PathOf("mistyped")])
+        {
+            var checks = DoctorChecks.Of(place, null, null, null, 0, _ => Task.FromResult<SiteStatus?>(null), TimeProvider.System);
+            await LookAsync(checks.OfType<JobsCheck>().Single());
+        }
+
+        shared.Refresh();
+        Assert.Equal(mode, shared.UnixFileMode);
+        Assert.False(Path.Exists(PathOf("mistyped")));
+    }
+
+    [Fact]
     public async Task A_site_that_has_not_joined_has_no_key_to_look_at() =>
         Assert.Equal(HealthVerdict.NotTried, (await LookAsync(new KeyCheck(PathOf("identity"), TimeProvider.System))).Verdict);
 
