@@ -9,6 +9,14 @@ said=$folder/said words= dossier=
 # Every command of a page's blocks, one a line.
 commands_of() { awk '/^```/ { open = /^```sh/; next } open' "$root/docs/tutorials/$1.md"; }
 
+# Starts a command that ends in ">LOG 2>&1 &", and waits until it has written to its log or has ended.
+start_in_background() {
+  local log=${1#*>}
+  log=${log%% *}
+  eval "$1"
+  while [[ ! -s $log ]] && kill -0 "$!" 2>/dev/null; do sleep 0.5; done
+}
+
 type_command() {
   local command=$1 until=$((SECONDS + 30)) answer=
   # What a person reads in one place and types in another.
@@ -17,7 +25,7 @@ type_command() {
     *'site approve '*) command+=" --yes --dossier $dossier" ;;
   esac
   echo "\$ $command"
-  if [[ $command == *'&' ]]; then eval "$command"; return; fi
+  if [[ $command == *'&' ]]; then start_in_background "$command"; return; fi
   # A program that has just been started needs a moment.
   until eval "$command" <<<"$answer" >"$said" 2>&1; do
     ((SECONDS < until)) || { cat "$said" >&2; exit 1; }

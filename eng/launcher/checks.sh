@@ -45,6 +45,7 @@ check_guides() {
 
 run_release_checks() {
   local scratch
+  begin_part "The release checks"
   # The bundle checks replace /dev.
   [[ ${TMPDIR-} != /dev/shm ]] || unset TMPDIR
   scratch=$(mktemp -d)
@@ -59,6 +60,7 @@ run_release_checks() {
   run_check tool "$root/eng/launcher/check-tool.sh" "$scratch/tool"
   run_check model-hashes "$root/eng/model-hashes.sh" "$scratch/models"
   rm -rf -- "$scratch"
+  end_part
 }
 
 check_install_pages() {

@@ -13,8 +13,6 @@ list_test_programs() {
   done | sort -srn | cut -d' ' -f2
 }
 
-has_long_tests() { grep -rqF --include='*.cs' '"Tier", "long"' "$root/test/$1"; }
-
 # Waits until at most a number of background jobs are running, and prints the progress every 20 seconds.
 wait_for_jobs() {
   while (($(jobs -rp | wc -l) > $1)); do
@@ -22,14 +20,16 @@ wait_for_jobs() {
     ((SECONDS >= next_progress)) || continue
     next_progress=$((SECONDS + 20))
     cat -- "${results:?}"/*.log | awk -v at="$(format_seconds $((SECONDS - ${started:?})))" '
-      / \[FINISHED\]/ { done++ } / \[FAIL\]$/ { failed++ }
+      / \[FINISHED\]/ { done++ } / \[NOT RUN\]/ { done-- } / \[FAIL\]$/ { failed++ }
       END { printf "  %s: %d tests have run, %d failed\n", at, done, failed }' >&2
   done
 }
 
 format_seconds() { printf '%d min %02d s' $(($1 / 60)) $(($1 % 60)); }
 
-start_clock() {
+# Prints the title of a part of the run, and starts its clock.
+begin_part() {
+  echo "$1:" >&2
   started=$SECONDS next_progress=$((SECONDS + 20))
   read_processor_seconds
   processor_at_start=$processor_seconds
@@ -41,9 +41,11 @@ read_processor_seconds() {
   processor_seconds=$(awk -F'[ms ]' 'END { printf "%d", 60 * ($1 + $4) + $2 + $5 }' "$results/times")
 }
 
-# Prints the time since start_clock. The budget, in minutes on two quiet cores, never fails a run: a busy machine is no error.
-print_time() {
-  local budget=$1 seconds=$((SECONDS - started)) verdict=
+# Waits for the part's jobs, and prints its time. A budget, in minutes on two quiet cores, never fails a run: a busy machine is no error.
+end_part() {
+  wait_for_jobs 0
+  wait
+  local budget=${1-} seconds=$((SECONDS - started)) verdict=
   read_processor_seconds
   if [[ -n $budget ]]; then
     if ((seconds <= 60 * budget)); then verdict=", within"; else verdict=", OVER"; fi

@@ -1,47 +1,31 @@
-# Runs the test programs under test/, two at a time, and sums up. Raw output: artifacts/test-results/NAME.log.
+# Runs the test programs under test/, and sums up. Raw output: artifacts/test-results/NAME.log.
 # Tests with the trait Tier=long run only with --long or --all, and those marked Explicit only with --all.
 
 results=$root/artifacts/test-results
 source "$root/eng/launcher/checks.sh"
 source "$root/eng/launcher/schedule.sh"
+source "$root/eng/launcher/tiers.sh"
 
 run_all_tests() {
-  local tier=everyday budget=10 explicit=off filter=(-trait- Tier=long)
+  local tiers=everyday names=()
   case ${1-} in
-    --long) tier=long budget=15 filter=(-trait Tier=long) results+=/long; shift ;;
-    --all) tier=all budget= explicit=on filter=(-explicit on); shift ;;
+    --long) tiers=long results+=/long; shift ;;
+    --all) tiers=all; shift ;;
   esac
   mkdir -p "$results"
   # One test run at a time: they would share the result files and each other's processors.
   take_lock "$root/artifacts/test.pid" "test run"
   rm -f -- "$results"/*.log "$results"/*.exit "$results"/*.xml
   keep_temporary_files_in_memory
-  start_clock
 
-  local names=() name at_once=2
-  if [[ $tier != everyday ]]; then
-    # Tests on the cluster mostly wait for its scheduler, and the guides for their programs, so they run beside the others.
-    names+=(Lamella.EndToEnd.Tests.Cluster) at_once=4
-    run_test_program Lamella.EndToEnd.Tests.Cluster Lamella.EndToEnd.Tests -trait Shard=cluster -explicit "$explicit" "$@" &
-    run_check demo-and-guides check_guides &
+  if [[ $tiers != long ]]; then run_everyday_tests "$@"; fi
+  if [[ $tiers != everyday ]]; then run_long_tests "$@"; fi
+  if [[ $tiers == all ]]; then
+    run_explicit_tests "$@"
+    run_release_checks
   fi
-  for name in $(list_test_programs); do
-    [[ $tier != long ]] || has_long_tests "$name" || continue
-    names+=("$name")
-    wait_for_jobs $((at_once - 1))
-    run_test_program "$name" "$name" -trait- Shard=cluster "${filter[@]}" "$@" &
-  done
-  if [[ $tier != long ]]; then
-    wait_for_jobs $((at_once - 1))
-    run_check lint "$root/eng/lint/lint.sh" &
-  fi
-  wait_for_jobs 0
-  wait
   write_slow_classes
   print_slowest
-
-  if [[ $tier == all ]]; then run_release_checks; fi
-  print_time "$budget"
   sum_up "${names[@]}"
 }
 
