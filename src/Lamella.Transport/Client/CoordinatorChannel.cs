@@ -139,7 +139,12 @@ public sealed class CoordinatorChannel : IDisposable
         }
     }
 
-    private static string Cause(RpcException fault) => Inner(fault).Last().Message;
+    private static string Cause(RpcException fault)
+    {
+        // A connection that ends just as a request is written is reported as a disposed stream.
+        var cause = Inner(fault).Last();
+        return cause is ObjectDisposedException ? "the connection was closed" : cause.Message;
+    }
 
     private static IEnumerable<Exception> Inner(RpcException fault)
     {

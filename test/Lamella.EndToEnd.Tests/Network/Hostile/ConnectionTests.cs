@@ -14,6 +14,17 @@ public class ConnectionTests(HostileGround ground, ITestOutputHelper output)
     private static readonly TimeSpan Longest = Eventually.Longest;
 
     [Fact]
+    public void A_connection_that_ends_under_a_request_is_called_closed()
+    {
+        using var channel = CoordinatorChannel.Of(ground.Mallory);
+        var aborted = new HttpRequestException("The request was aborted.", new ObjectDisposedException("SslStream"));
+
+        var told = channel.Translate(new RpcException(new Status(StatusCode.Unavailable, "", aborted)));
+
+        Assert.EndsWith("is unreachable: the connection was closed.", told.Fault);
+    }
+
+    [Fact]
     public async Task More_strangers_than_one_address_may_have_leave_the_sites_and_the_memory_alone()
     {
         var (rounds, live, peak) = await ground.WhileOthersWorkAsync(async () =>
