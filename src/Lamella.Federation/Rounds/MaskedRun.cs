@@ -19,7 +19,10 @@ public sealed record MaskedRun(int Attempt)
     /// <summary>Gets the number of these rounds.</summary>
     internal int TallyRounds { get; init; }
 
-    /// <summary>Gets the sites whose files these rounds have summed.</summary>
+    /// <summary>Gets whether a round of the tally, in any attempt, lacked a site that trains.</summary>
+    internal bool TallyLackedSite { get; init; }
+
+    /// <summary>Gets the sites whose files the attempt's tally has summed.</summary>
     internal ImmutableArray<SiteId> Summed { get; init; } = [];
 
     /// <summary>Gets the sites whose patients are in the totals; the others added only noise.</summary>

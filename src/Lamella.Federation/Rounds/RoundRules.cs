@@ -122,9 +122,11 @@ public sealed class RoundRules : IRoundRules
         if (RunLength.GetNextRound(study.Protocol, run, totalRounds) is not null)
             return null;
         var model = RunLength.GetFinalModel(study.Protocol, run);
-        return run.DegradedRoundCount == 0
-            ? new RunEnded(run.Run, RunStatus.Completed, model, "")
-            : new RunEnded(run.Run, RunStatus.CompletedDegraded, model, $"{run.DegradedRoundCount} rounds lacked a site");
+        if (run.DegradedRoundCount > 0)
+            return new RunEnded(run.Run, RunStatus.CompletedDegraded, model, $"{run.DegradedRoundCount} rounds lacked a site");
+        if (run.Masks is { TallyLackedSite: true })
+            return new RunEnded(run.Run, RunStatus.CompletedDegraded, model, "the analyses lacked a site that had trained");
+        return new RunEnded(run.Run, RunStatus.Completed, model, "");
     }
 
     private static string Words(IEnumerable<(SiteId Site, string Reason)> sites) =>

@@ -207,7 +207,7 @@ internal static class RunReducer
     {
         var (round, masks) = (RoundOf(run, e.Round), run.Masks);
         if (round.Kind == RoundKind.Tally)
-            return run with { CurrentRound = null, Masks = masks! with { Previous = round, TallyRounds = masks.TallyRounds + 1 } };
+            return RecordTally(run, round, study);
         var (method, isRegression) = (study.Plan[e.Run.Strategy], masks is { FirstFiles.IsEmpty: false });
         var outcome = round.Outcome(run.Model) with
         {
@@ -233,6 +233,19 @@ internal static class RunReducer
         // The tally is about the model with which the run will end.
         return method.IsTallied(e.Run) && (run.Round == method.RoundsOfSite || RunLength.IsStopped(study.Protocol, run))
             ? run with { Model = RunLength.GetFinalModel(study.Protocol, run) } : run;
+    }
+
+    /// <summary>Notes a missing site apart from the degraded rounds: ledgers of 0.3.0 call such a run completed, and stay valid.</summary>
+    private static RunState RecordTally(RunState run, RoundState round, StudyState study)
+    {
+        var lacksSite = study.TrainingSites.Except(round.Accepted.Select(accepted => accepted.Site)).Any();
+        var masks = run.Masks! with
+        {
+            Previous = round,
+            TallyRounds = run.Masks.TallyRounds + 1,
+            TallyLackedSite = run.Masks.TallyLackedSite || lacksSite,
+        };
+        return run with { CurrentRound = null, Masks = masks };
     }
 
     public static RunState End(RunState run, RunEnded e, StudyState study)

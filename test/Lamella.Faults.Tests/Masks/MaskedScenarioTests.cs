@@ -103,6 +103,16 @@ public class MaskedScenarioTests
     }
 
     [Fact]
+    public void A_hospital_that_is_lost_between_training_and_analyses_degrades_the_run()
+    {
+        // One of four hospitals goes away after its last update.
+        var played = new Played(MaskedScenarios.Draw(891877314));
+
+        Assert.Equal(0, played.Run.DegradedRoundCount);
+        Assert.Equal((RunStatus.CompletedDegraded, "the analyses lacked a site that had trained"), (played.Run.Status, played.Run.Reason));
+    }
+
+    [Fact]
     public void A_hospital_that_the_quorum_needs_is_waited_for_beyond_the_deadline()
     {
         var played = new Played(Network(quorum: 4, Fault(FaultKind.HospitalAway, D, 300, 60)));

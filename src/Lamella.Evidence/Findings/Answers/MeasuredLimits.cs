@@ -39,7 +39,7 @@ internal static class MeasuredLimits
 
         var degraded = runs.Count(run => run.Status == StatusText.ToCode(RunStatus.CompletedDegraded));
         if (degraded > 0)
-            yield return $"In {ReportFormat.Count(degraded, "run")}, a hospital missed rounds of training.";
+            yield return $"In {ReportFormat.Count(degraded, "run")}, a hospital missed rounds of the training or of the analyses.";
     }
 
     /// <summary>Says which strategy the answer is about; null unless several have results.</summary>
