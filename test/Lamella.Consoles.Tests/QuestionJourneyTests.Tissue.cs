@@ -57,7 +57,11 @@ public sealed partial class QuestionJourneyTests
         await NameTilesAsync(Birch, keys[^3..]);
         await Birch.InspectAsync("review-end");
         await Birch.ClickAsync("See the galleries");
-        await Birch.Page.WaitForURLAsync("**/galleries");
+
+        // A script opens the page. Waiting for the event of that navigation could begin just too late, so this waits for its result.
+        await Birch.SeeAsync("Patterns that you noticed");
+        await Birch.Page.EvaluateAsync("document.readyState === 'complete' || new Promise(done => addEventListener('load', () => done()))");
+        Assert.EndsWith("/galleries", Birch.Page.Url);
         await Birch.TypeAsync("Patterns that you noticed", Pattern);
         await Birch.ClickAsync("Save the proposals");
         await Birch.SeeAsync("Saved.");
