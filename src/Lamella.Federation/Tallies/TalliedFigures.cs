@@ -38,8 +38,11 @@ internal sealed class TalliedFigures
 
         Within = ReadWithin();
         OverOwn = IsHeldOut ? null : ReadPart(Plan.Stratified.OverOwn);
-        OverClinical = ReadPart(Plan.Stratified.OverClinical);
         External = ReadExternal();
+
+        // The verdict on this difference needs the figure within hospitals, which has the same pairs.
+        if (Within is not null || !model.Plan.HasFullTally)
+            OverClinical = ReadPart(Plan.Stratified.OverClinical);
     }
 
     public TallyPlan Plan => model.Plan.Methods[0].Tally!;
@@ -169,8 +172,6 @@ internal sealed class TalliedFigures
 
         if (model.Task is RegressionTask)
             return within;
-        if (IsHeldOut && Math.Sqrt(within.Figure.NoiseVariance) > OverallConcordance.MaxNoise)
-            return null;
 
         // An AUC or a C-index gets the score interval, with the classes' sizes over all hospitals.
         var share = within.Figure with { Value = Math.Max(0, within.Figure.Value), ClassSizes = ListCommonClasses() };
@@ -190,7 +191,17 @@ internal sealed class TalliedFigures
     private PartEstimate? ReadPart(WithinFigure? declared)
     {
         var part = declared?.ReadPart(Totals, VarianceFactor);
-        return part is null ? null : part with { Patients = CountPatients(part) };
+        if (part is null || IsTooNoisy(part.Figure))
+            return null;
+        return part with { Patients = CountPatients(part) };
+    }
+
+    /// <summary>Few pairs within hospitals make an AUC or a C-index noisy, however many patients there are in all.</summary>
+    private bool IsTooNoisy(Estimate figure)
+    {
+        if (!model.Plan.HasFullTally || model.Task is RegressionTask)
+            return false;
+        return Math.Sqrt(figure.NoiseVariance) > OverallConcordance.MaxNoise;
     }
 
     /// <summary>The same hospitals get the same number in every figure, although each has counted them with its own noise.</summary>

@@ -62,6 +62,32 @@ public sealed class FullTallyTests
         Assert.All(tooSmall, figures => Assert.Null(figures.Overall));
     }
 
+    /// <summary>Each of two hospitals has 60 patients, and they have opposite rare outcomes.</summary>
+    [Theory]
+    [InlineData(2, false)]
+    [InlineData(10, true)]
+    public void Figures_within_hospitals_need_enough_pairs_there_however_many_there_are_in_all(int rare, bool areShown)
+    {
+        TalliedPatients CreateHospital(int positives)
+        {
+            float[] outcomes = [.. Enumerable.Range(0, 60).Select(row => row < positives ? 1 : 0)];
+            float[] DrawScores() => [.. outcomes.Select(outcome => Sigmoid(outcome + NextNormal()))];
+            return new TalliedPatients(new ScoredPatients(outcomes, DrawScores()))
+            {
+                Own = DrawScores(),
+                Rows = [.. outcomes.Select(outcome => new double[] { outcome })],
+            };
+        }
+
+        TalliedPatients[] hospitals = [CreateHospital(positives: rare), CreateHospital(positives: 60 - rare)];
+
+        var draws = TallyTrial.Repeat(20, draw => TallyTrial.Run(Binary, hospitals, draw));
+
+        Assert.All(draws, figures => Assert.NotNull(figures.Overall));
+        Assert.All(draws, figures => Assert.Equal(areShown, figures.Within is not null));
+        Assert.All(draws, figures => Assert.Equal(areShown, figures.OverOwn is not null));
+    }
+
     [Theory]
     [InlineData(2.5, 0.1)]
     [InlineData(1.5, 1.0)]
