@@ -84,16 +84,22 @@ internal sealed class Resampler
     private void Across(AxisWeights across, Span<byte> rgb)
     {
         const int shift = 14 + HeldBits;
-        ref var from = ref MemoryMarshal.GetArrayDataReference(columns);
+
+        // The four channels of a pixel are read as one number, because x64 processors only emulate vectors of 64 bits.
+        var pixels = MemoryMarshal.Cast<short, long>(columns.AsSpan());
         var half = Vector128.Create(1 << (shift - 1));
         var taps = across.Taps;
         for (int i = 0, to = 0; to < rgb.Length; i++, to += 3)
         {
             var sum = half;
             var weights = across.Weights.AsSpan(i * taps, taps);
+            var sources = pixels.Slice(across.First[i], taps);
             for (var tap = 0; tap < weights.Length; tap++)
-                sum += Vector128.WidenLower(Vector64.LoadUnsafe(ref from, (nuint)((across.First[i] + tap) * 4)).ToVector128Unsafe())
-                    * weights[tap];
+            {
+                var channels = Vector128.CreateScalar(sources[tap]).AsInt16();
+                sum += Vector128.WidenLower(channels) * weights[tap];
+            }
+
             sum = Vector128.Min(Vector128.Max(sum >> shift, Vector128<int>.Zero), Vector128.Create(255));
             (rgb[to], rgb[to + 1], rgb[to + 2]) = ((byte)sum[2], (byte)sum[1], (byte)sum[0]);
         }
