@@ -6,7 +6,7 @@ namespace Lamella.Cli;
 /// </summary>
 internal static class DemoCases
 {
-    private const int Patients = 24;
+    private const int Patients = 12;
 
     /// <summary>Writes the page while the sites' folders exist.</summary>
     /// <returns>The path of the page.</returns>

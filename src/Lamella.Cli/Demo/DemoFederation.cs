@@ -56,8 +56,9 @@ internal sealed class DemoFederation : IAsyncDisposable
     /// <param name="by">Who approves.</param>
     /// <param name="role">The approver's role.</param>
     /// <param name="map">The site's map, if it is not in <paramref name="data"/>.</param>
+    /// <param name="skipsCheck">Whether to leave out the optional check, whose trial attacks the review also makes.</param>
     public async Task ApproveAsync(StudyProtocol study, SiteId site, string data, string by, string role, CancellationToken cancellation,
-        string? map = null)
+        string? map = null, bool skipsCheck = false)
     {
         var place = PlaceOf(site);
         using var client = SiteVerb.Ask(place);
@@ -70,13 +71,14 @@ internal sealed class DemoFederation : IAsyncDisposable
         Func<CancellationToken, string[], Task<string>> type = IsFirst(site) ? terminal.ShowAsync : DemoTerminal.DoAsync;
         string[] source = map is null ? ["--map", Path.Combine(data, "map.yaml")] : ["--map", map, "--data", data];
         await type(cancellation, ["site", "cohort", "add", place, Cohort, .. source]);
-        await type(cancellation, ["site", "check", place, study.Study, "--cohort", Cohort]);
+        if (!skipsCheck)
+            await type(cancellation, ["site", "check", place, study.Study, "--cohort", Cohort]);
         var read = (await type(cancellation, ["site", "review", place, study.Study, "--cohort", Cohort, "--out",
             Path.Combine(folder.Dossiers, site.Value, study.Study == protocol.Study ? "" : study.Study)])).Split('\n')[0];
         await type(cancellation,
             ["site", "approve", place, study.Study, "--cohort", Cohort, "--by", by, "--role", role, "--yes", "--dossier", read]);
         if (!IsFirst(site))
-            terminal.Show($"{site}: same steps: cohort added, study checked, dossier written, study approved");
+            terminal.Show($"{site}: cohort added, dossier written, study approved");
     }
 
     /// <summary>Answers a question with the site's cohort, unless the site has answered it.</summary>
