@@ -165,6 +165,10 @@ internal sealed class ShapedDraft(StudyShape shape, string folder, UserTerminal 
             Replace(@"^primary: \w+", "primary: network");
         if (shape.Has(Trait.OnlySimulated))
             Replace(@"^runs: \w+", "runs: simulated");
+
+        // Thirty hospitals have few patients each, and would spend most of the benchmark's time on one transformer.
+        if (shape.Has(Trait.Thirty) && shape.Has(Trait.OtherNetwork))
+            Replace(@"roundSteps: \d+", "roundSteps: 1");
         if (!shape.Has(Trait.OtherNumbers))
             return;
         Replace(@"^seeds: \[42", "seeds: [7, 8");
