@@ -96,6 +96,18 @@ internal sealed class TalliedFigures
 
     public int ExternalPatients => (int)Tally.External.Sum(hospital => hospital.Patients);
 
+    /// <summary>Gets whether enough patients of each outcome stand behind curves.</summary>
+    public bool HasEnoughForCurves()
+    {
+        if (Patients < Federation.Tally.MinGroup)
+            return false;
+        if (!IsMasked || Overall is not null)
+            return true;
+
+        // Survival curves come from a life table, which has far fewer cells than the bins of a C-index, and so less noise.
+        return Plan.Effects.RiskGroups is { } groups && !HasRareOutcome() && !groups.Fit.IsSmall(Totals);
+    }
+
     /// <summary>Reads the table of the patients; empty if the totals have none.</summary>
     public ImmutableArray<TableRowSummary> ReadCharacteristics()
     {

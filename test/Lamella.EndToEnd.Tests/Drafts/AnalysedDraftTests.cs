@@ -71,6 +71,32 @@ public sealed class AnalysedDraftTests : DraftTests
             AssertCovers(row, Math.E));
     }
 
+    [Theory]
+    [InlineData(5, true)]
+    [InlineData(20, false)]
+    public async Task Survival_curves_need_the_smallest_cell_of_events_and_no_C_index(int minimumCell, bool areShown)
+    {
+        // Twelve of 300 patients die in the first year, and all others are followed for longer.
+        string Row(int i) => $"P{i},h{i % 3},{40 + (i * 7 % 41)},{(i < 12 ? $"{i + 0.5},1" : $"{30 + (i % 37)},0")}";
+        File.WriteAllLines(PathOf("rare.csv"), ["patient,hospital,age,months,died", .. Enumerable.Range(0, 300).Select(Row)]);
+        var study = new DraftedStudy(Cli.Commands.All, PathOf("rare.yaml"), Folder);
+        study.Draft("--table", PathOf("rare.csv"), "--site", "hospital", "--time", "months", "--event", "died");
+
+        var outcome = await SimulateAsync(study, NoBaselines, $"reporting.minimumCell={minimumCell}", "analyses.times=[12, 24]");
+
+        Assert.Contains("This study has no C-index over all patients.", File.ReadAllText(outcome.ReportFile));
+        Assert.Equal(areShown, File.Exists(Path.Combine(outcome.Folder, "figures", "survival.svg")));
+        Assert.Equal(areShown, File.Exists(Path.Combine(outcome.Folder, "survival.csv")));
+        if (!areShown)
+            return;
+
+        var rows = Read(outcome, "survival.csv");
+        var sizes = rows.Where(row => row["time"] == "0").Select(row => Number(row, "atRisk"));
+        var shares = rows.Where(row => row["time"] == "12").Select(row => Number(row, "survival"));
+        var survivors = sizes.Zip(shares, (size, share) => size * share).Sum();
+        Assert.Equal(288, survivors, tolerance: 6.0);
+    }
+
     [Fact]
     public async Task Without_masks_two_hospitals_answer_alone_on_the_test_patients_of_one_seed()
     {

@@ -15,7 +15,7 @@ internal sealed class TalliedCurves(TalliedFigures figures)
         var empty = new PredictionCurves(totals.CountNoise, IsWithinHospitals: !figures.IsMasked);
         if (model.Plan.CoversAll)
             return empty with { Absence = "There are no curves: within the privacy guarantee, they would be mostly noise." };
-        if (figures.Patients < Tally.MinGroup || (figures.IsMasked && figures.Overall is null))
+        if (!figures.HasEnoughForCurves())
             return empty with { Absence = "Withheld: too few patients of an outcome were tested." };
 
         if (figures.Plan.HasBrierScore)

@@ -24,7 +24,9 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
             yield break;
         var group = new TalliedEffects(model, figures.Totals, figures.VarianceFactor, figures.Patients) { Events = figures.Outcomes?[1] };
         var isAlone = !figures.IsMasked || (figures.IsHeldOut && figures.Hospitals == 1);
-        yield return group.Read(figures.Group, figures.Hospitals, isAlone);
+        var effects = group.Read(figures.Group, figures.Hospitals, isAlone);
+        yield return figures.HasEnoughForCurves() ? effects : effects with { Curves = [] };
+
         var hospitals = figures.Tally.External.RemoveAll(hospital => TallyRules.IsSilentAlone(hospital.Patients));
         if (hospitals.IsEmpty)
             yield break;
