@@ -12,6 +12,9 @@ internal readonly record struct BinScale(double Mean, double Deviation, int Bins
     /// <summary>Values are summed in a unit, and clipped to this many.</summary>
     private const double MaxUnits = 2;
 
+    /// <summary>The deviation, in units, of a scale that must cover values beyond the bound.</summary>
+    private const double WideDeviation = 0.75;
+
     /// <summary>Sums values and their squares.</summary>
     public static double[] Sum(IEnumerable<double> values, double unit)
     {
@@ -29,6 +32,18 @@ internal readonly record struct BinScale(double Mean, double Deviation, int Bins
         var minVariance = Tally.SumNoise / patients;
         var deviation = Math.Sqrt(Math.Max(variance, minVariance));
         return new BinScale(unit * mean, unit * deviation, bins);
+    }
+
+    /// <summary>
+    /// Gets a scale in which a further round finds the values. The scores of a rare outcome lie beyond the bound of <see cref="Sum"/>,
+    /// so their sums show almost no deviation.
+    /// </summary>
+    public BinScale WidenIfClipped(double unit)
+    {
+        var reachesBound = Math.Abs(Mean) + Deviation > MaxUnits * unit;
+        if (!reachesBound)
+            return this;
+        return this with { Deviation = Math.Max(Deviation, WideDeviation * unit) };
     }
 
     public double PlaceOf(double value)

@@ -142,7 +142,8 @@ internal sealed class ScoreBins(StudyProtocol model)
         }
     }
 
-    private BinScale GetFineScale(TallyTotals totals, int output) => GetNormalScale(totals, output) with { Bins = RankScale.Ranges };
+    private BinScale GetFineScale(TallyTotals totals, int output) =>
+        GetNormalScale(totals, output).WidenIfClipped(ScoreUnit) with { Bins = RankScale.Ranges };
 
     public BinScale GetTimeScale(TallyTotals totals) => BinScale.Read(totals[Times].AsSpan(), CountPatients(totals), 1, TimeIntervals);
 

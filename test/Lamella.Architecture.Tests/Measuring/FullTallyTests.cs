@@ -28,6 +28,39 @@ public sealed class FullTallyTests
         Assert.NotEqual(exact, GetMean(TallyTrial.Binary), tolerance: 0.01);
     }
 
+    [Theory]
+    [InlineData(-1, 0.1)]
+    [InlineData(-4, 1)]
+    [InlineData(-5, 0.3)]
+    [InlineData(-6, 2)]
+    [InlineData(5, 1)]
+    public void Scores_are_standardised_however_rare_the_outcome_is(double mean, double deviation)
+    {
+        var hospitals = CreateHospitals(100, _ => (Logit: mean + (deviation * NextNormal()), Truth: 0));
+        var scale = new FoldScale("score", Binary, patients => patients.Scored.Scores);
+
+        var totals = TallyTrial.RunExactly(scale.Declare(), hospitals);
+
+        var standardised = hospitals.SelectMany(hospital => scale.Standardise(hospital, totals)).ToList();
+        Assert.Equal(0, standardised.Average(), tolerance: 0.05);
+        Assert.Equal(1, Math.Sqrt(standardised.Average(score => score * score)), tolerance: 0.1);
+    }
+
+    [Fact]
+    public void Scores_beyond_the_bound_of_their_sums_get_their_AUC()
+    {
+        var hospitals = CreateHospitals(200, _ =>
+        {
+            var risk = NextNormal();
+            return (Logit: risk - 11, Truth: 1.5 * risk);
+        });
+        var all = Join(hospitals);
+
+        var figures = TallyTrial.Run(Binary, hospitals, draw: 1);
+
+        Assert.Equal(RocAuc.Of(all.Scores, all.Outcome)!.Value, figures.Overall!.Value, tolerance: 0.01);
+    }
+
     [Fact]
     public void The_counts_of_the_classes_make_the_AUC_of_a_small_group_more_exact()
     {

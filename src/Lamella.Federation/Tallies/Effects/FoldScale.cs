@@ -84,6 +84,9 @@ internal sealed class FoldScale(string name, StudyProtocol model, Func<TalliedPa
     private BinScale ReadScale(TallyTotals totals, int round, int fold)
     {
         var patients = Math.Max(1, totals[patientsName][fold]);
-        return BinScale.Read(totals[NameOf(round)].AsSpan(2 * fold, 2), patients, Unit, bins: 1);
+        var scale = BinScale.Read(totals[NameOf(round)].AsSpan(2 * fold, 2), patients, Unit, bins: 1);
+
+        // All hospitals must use the same scale, and sites of earlier releases take part in the tally's first version.
+        return round == 0 && model.Plan.HasFullTally ? scale.WidenIfClipped(Unit) : scale;
     }
 }
