@@ -20,7 +20,7 @@ internal sealed class DeployedExample
 
     /// <param name="level">Added to the AUC of all models.</param>
     public DeployedExample(int seeds = 2, int minimumCell = 5, VerdictSpec? verdict = null, int? probabilityBins = null,
-        ImmutableArray<string>? tileCategories = null, double level = 0)
+        ImmutableArray<string>? tileCategories = null, double level = 0, BaselineSpec? baselines = null)
     {
         this.level = level;
         var example = ExampleStudies.Protocol(new BinaryTask("y", "yes"), sites: 4, minimumCell: minimumCell, seeds: seeds);
@@ -28,6 +28,7 @@ internal sealed class DeployedExample
         {
             Training = example.Training with { Rounds = 6 },
             Caution = "",
+            Baselines = baselines ?? example.Baselines,
             Reporting = example.Reporting with
             {
                 Verdict = verdict,

@@ -178,6 +178,17 @@ public sealed class DeployedStudyTests : FolderTests
     }
 
     [Fact]
+    public void A_study_with_nothing_to_compare_still_says_how_well_its_model_does()
+    {
+        var none = new BaselineSpec { Local = false, Ensemble = false, Pooled = false };
+
+        var page = Write(new DeployedExample(seeds: 1, baselines: none).Score(All));
+
+        // (.80 + .85 + .84) / 3
+        Assert.Contains("The model reached AUC 0.830 on average over 3 hospitals with 220 test patients.", page.Root!.Value);
+    }
+
+    [Fact]
     public void A_study_that_nobody_has_scored_says_so()
     {
         var page = Write(new DeployedExample());

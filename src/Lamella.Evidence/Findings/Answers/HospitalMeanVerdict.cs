@@ -35,10 +35,22 @@ internal sealed class HospitalMeanVerdict(ResultIndex results, ImmutableArray<Re
             return VerdictText.Answer(protocol, difference: null, ["Every run failed or was cancelled, so there is no model to test."]);
 
         var reason = hasRun ? absence : results.Basis.Words.NoRun;
-        var answer = VerdictText.Answer(protocol, difference: null, [reason, .. ListRemarks()]);
+        var answer = VerdictText.Answer(protocol, difference: null, [reason, .. DescribeMeanAlone(), .. ListRemarks()]);
         if (results.Basis.IsComplete(results))
             return answer;
         return answer with { Headline = "It is too early to say whether training together helps." };
+    }
+
+    /// <summary>Without a comparison or a figure over all patients, no other sentence says how well the model does.</summary>
+    private IEnumerable<string> DescribeMeanAlone()
+    {
+        if (figures.Find(FigureKind.Overall) is not null || figures.Find(FigureKind.MeanOfHospitals) is not { } mean)
+            yield break;
+
+        var hospitals = new HospitalShare(mean.Hospitals, protocol);
+        var where = mean.Hospitals == 1 ? $"at {hospitals}" : $"on average over {hospitals}";
+        yield return $"The model reached {results.MetricName} {ReportFormat.Value(mean.Value)} {where} with "
+            + $"{ReportFormat.Count(mean.Patients, "test patient")}.";
     }
 
     /// <summary>Says how well a finished model does on average, and at each hospital.</summary>
