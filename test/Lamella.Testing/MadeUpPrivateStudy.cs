@@ -62,7 +62,9 @@ internal sealed class MadeUpPrivateStudy
             var sums = new double[plan.Format.Count];
             foreach (var site in sites)
             {
-                var draws = new Blur(new DrawSource($"{random.NextUInt64()}", new byte[32]), site, 1, []);
+                // Only a new secret gives each report noise of its own.
+                var secret = SHA256.HashData(BitConverter.GetBytes(random.NextUInt64()));
+                var draws = new Blur(new DrawSource(site.Value, secret), site, 1, []);
                 Vectors.AddMultiple(1, Vectors.Widen(plan.Sum(round, site == sites[0] ? tallied : null, attempt, draws, "", group)), sums);
             }
 

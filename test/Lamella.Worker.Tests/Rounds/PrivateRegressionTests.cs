@@ -98,12 +98,49 @@ public sealed class PrivateRegressionTests
         Assert.InRange(figures.Average()!.Value, 0.4, 0.54);
     }
 
-    [Fact]
-    public void A_figure_that_would_be_mostly_noise_is_withheld()
+    [Theory]
+    [InlineData("binary", 80)]
+    [InlineData("number", 280)]
+    public void A_figure_that_would_be_mostly_noise_is_withheld_however_lucky_the_draw(string task, int size)
     {
-        var study = new MadeUpPrivateStudy("binary", seed: 4);
-        var few = study.Draw(80);
-        Assert.Null(study.Report(new PrivateFit(study.Method).Try(few, seed: 4), few).Overall);
+        var study = new MadeUpPrivateStudy(task, seed: 4);
+        var few = study.Draw(size);
+        var state = new PrivateFit(study.Method).Try(few, seed: 4);
+
+        var figures = Enumerable.Range(0, 100).Select(_ => study.Report(state, few).Overall);
+
+        Assert.All(figures, Assert.Null);
+    }
+
+    [Theory]
+    [InlineData("binary", 250)]
+    [InlineData("classes", 180)]
+    [InlineData("survival", 145)]
+    [InlineData("number", 420)]
+    public void Near_the_limit_the_figures_that_are_shown_have_no_bias(string task, int size)
+    {
+        var study = new MadeUpPrivateStudy(task, seed: 5);
+        var state = new PrivateFit(study.Method).Try(study.Draw(600), seed: 5);
+        var patients = study.Draw(size);
+        var exact = PrivateTrial.Test(study.Method, state, patients)!.Value;
+
+        var figures = Enumerable.Range(0, 200).Select(_ => study.Report(state, patients).Overall).ToList();
+
+        var shown = figures.OfType<Estimate>().ToList();
+        Assert.InRange(shown.Count, 20, 180);
+        Assert.Equal(exact, shown.Average(figure => figure.Value), 0.015);
+    }
+
+    [Fact]
+    public void A_poor_R2_is_shown_where_a_good_one_would_be()
+    {
+        var study = new MadeUpPrivateStudy("number", seed: 6);
+        var state = new PrivateFit(study.Method).Try(study.Draw(600), seed: 6);
+        var external = study.Draw(200, isHeldOut: true);
+        var mirrored = external.ConvertAll(patient => patient with { Outcome = 2.6 - patient.Outcome });
+
+        Assert.InRange(study.Report(state, external).Overall!.Value, 0.2, 0.6);
+        Assert.InRange(study.Report(state, mirrored).Overall!.Value, -2, -0.5);
     }
 
     [Fact]

@@ -31,7 +31,8 @@ internal static class GuaranteeText
         var variance = protocol.Task is RegressionTask ? "that of normal outcomes" : "that of Hanley and McNeil (1982)";
         return "Each figure is a one-step estimate: a rough value from noisy sums, plus the noisy sum of the patients\u2019 influences on "
             + $"it. Its variance over patients is {variance}, doubled for training patients, and the variance of the noise was added. "
-            + $"The model\u2019s figure was withheld if its noise had a standard deviation above {OverallConcordance.MaxNoise}.";
+            + "The model\u2019s figure was withheld if the noise expected from the counts of patients "
+            + $"had a standard deviation above {OverallConcordance.MaxNoise}.";
     }
 
     public static IEnumerable<string> ListLimits(ReportModel report)

@@ -18,8 +18,8 @@ internal sealed class PrivateConcordance(StudyProtocol model, bool isClinical) :
     private readonly int outputs = model.Task.Outputs;
     private readonly int times = model.Task is SurvivalTask ? 2 : 1;
 
-    /// <summary>In a mean over more than two classes, each patient weighs less.</summary>
-    public override double UsualInfluence => 2.0 / Math.Max(2, outputs);
+    /// <summary>It is measured in made-up studies. In a mean over more than two classes, each patient weighs less.</summary>
+    public override double UsualInfluence => 1.7 / Math.Max(2, outputs);
 
     private int TableCells => times * 2 * Bins;
 

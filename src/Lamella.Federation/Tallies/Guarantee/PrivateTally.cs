@@ -69,24 +69,32 @@ internal sealed class PrivateTally
         var factor = Math.Sqrt((double)sites / NoiseShares.CountHonest(sites, sites));
         double GetTotalNoise(string name) => factor * GetNoise(Sums.First(sum => sum.Name == name), group);
 
-        // The noise that a count must stand out from can also lower it.
-        var forCount = method.Model.Reporting.MinimumCell + (3 * GetTotalNoise(OutcomesName));
-        var forFigure = ofModel.UsualInfluence * GetTotalNoise(ofModel.InfluenceName) / OverallConcordance.MaxNoise;
-        return (int)Math.Ceiling(Math.Max(forCount, forFigure));
+        // Noise can lower the count that decides. It does so by more than this margin in 7 % of the studies.
+        var margin = 1.5 * GetTotalNoise(OutcomesName);
+        return (int)Math.Ceiling(GetMinCount(ofModel, GetTotalNoise, OverallConcordance.MaxNoise) + margin);
     }
 
     private static string PrefixOf(PatientGroup group) => $"{ScopeNames.Of(group)}:";
 
     private Estimate? Read(PrivateFigure? figure, TallyTotals totals, PatientGroup group, double maxNoise)
     {
-        // A count that noise alone could give says nothing about a class, and neither does a figure that divides by it.
+        double GetTotalNoise(string name) => GetNoise(name, totals, group);
+
+        // Only the count decides. The noise that a figure states for itself depends on its error, so a limit on it would bias those shown.
         var outcomes = ReadOutcomes(totals);
         var rarest = method.Model.Task is SurvivalTask ? outcomes[1] : outcomes.Min();
-        var countNoise = GetCountNoise(totals, group);
-        if (figure is null || rarest < Math.Max(2, method.Model.Reporting.MinimumCell) + (2 * countNoise))
+        if (figure is null || rarest < GetMinCount(figure, GetTotalNoise, maxNoise))
             return null;
-        var estimate = figure.Read(totals, name => GetNoise(name, totals, group), relativeCountNoise: countNoise / rarest);
-        return estimate.NoiseVariance <= maxNoise * maxNoise ? estimate : null;
+        return figure.Read(totals, GetTotalNoise, relativeCountNoise: GetCountNoise(totals, group) / rarest);
+    }
+
+    /// <summary>Gets the noisy count of the rarest outcome from which a figure is shown.</summary>
+    private double GetMinCount(PrivateFigure figure, Func<string, double> getTotalNoise, double maxNoise)
+    {
+        // A count that noise alone could give says nothing about a class, and neither does a figure that divides by it.
+        var forCount = Math.Max(2, method.Model.Reporting.MinimumCell) + (2 * getTotalNoise(OutcomesName));
+        var forFigure = figure.UsualInfluence * getTotalNoise(figure.InfluenceName) / maxNoise;
+        return Math.Max(forCount, forFigure);
     }
 
     private double GetNoise(string name, TallyTotals totals, PatientGroup group) =>
