@@ -132,6 +132,27 @@ public sealed class PrivateRegressionTests
     }
 
     [Fact]
+    public void Noise_does_not_lift_the_R2_of_a_useless_model()
+    {
+        var study = new MadeUpPrivateStudy("number", seed: 7) { Strength = 0 };
+        var patients = study.Draw(460);
+        var state = new PrivateFit(study.Method).Try(patients, seed: 7);
+        var exact = PrivateTrial.Test(study.Method, state, patients)!.Value;
+
+        var figures = Enumerable.Range(0, 200).Select(_ => study.Report(state, patients).Overall?.Value);
+
+        Assert.Equal(exact, figures.Average()!.Value, 0.01);
+    }
+
+    [Fact]
+    public void An_outcome_that_hardly_varies_has_no_R2()
+    {
+        var study = new MadeUpPrivateStudy("number", seed: 8);
+        var patients = study.Draw(460).ConvertAll(patient => patient with { Outcome = 1 + (patient.Outcome / 10) });
+        Assert.Null(study.Report(new PrivateFit(study.Method).Try(patients, seed: 8), patients).Overall);
+    }
+
+    [Fact]
     public void A_poor_R2_is_shown_where_a_good_one_would_be()
     {
         var study = new MadeUpPrivateStudy("number", seed: 6);

@@ -23,9 +23,10 @@ internal abstract class PrivateFigure(bool isClinical)
     /// <param name="share">What the sums cost together.</param>
     public abstract IEnumerable<ReportSum> Declare(double share);
 
+    /// <summary>Reads the figure; null if the outcome varies too little for one.</summary>
     /// <param name="getNoise">Gets the standard deviation of the noise on a total, by its name.</param>
     /// <param name="relativeCountNoise">That of the rarest outcome's count, over this count.</param>
-    public abstract Estimate Read(TallyTotals totals, Func<string, double> getNoise, double relativeCountNoise);
+    public abstract Estimate? Read(TallyTotals totals, Func<string, double> getNoise, double relativeCountNoise);
 
     protected static double CountPatients(TallyTotals totals) => PrivateTally.ReadOutcomes(totals).Sum();
 

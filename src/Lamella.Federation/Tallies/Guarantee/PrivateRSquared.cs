@@ -17,6 +17,9 @@ internal sealed class PrivateRSquared(StudyProtocol model, bool isClinical) : Pr
     /// <summary>Noise must not bring the rough variance, or u, near 0.</summary>
     private const double MinVariance = 0.2, MinUnexplained = 0.2;
 
+    /// <summary>R² divides by the outcome's variance, which must therefore be over three times its noise.</summary>
+    private const double MaxRelativeNoise = 0.3;
+
     private readonly Variable outcome = TallyPlan.ScaleOf(model);
 
     /// <summary>The noise of the mean and the variance adds about a quarter.</summary>
@@ -42,11 +45,17 @@ internal sealed class PrivateRSquared(StudyProtocol model, bool isClinical) : Pr
         };
     }
 
-    public override Estimate Read(TallyTotals totals, Func<string, double> getNoise, double relativeCountNoise)
+    public override Estimate? Read(TallyTotals totals, Func<string, double> getNoise, double relativeCountNoise)
     {
         var patients = CountPatients(totals);
-        var (variance, rough) = ReadRough(totals);
-        var unit = MaxInfluence * rough / patients;
+        var (roughVariance, rough) = ReadRough(totals);
+        var bound = MaxInfluence * rough * roughVariance;
+        var variance = RefineVariance(totals, rough, meanInfluence: bound * totals[InfluenceName][0] / patients);
+        var relativeNoise = MaxSquares * getNoise(RoughName) / (patients * variance);
+        if (relativeNoise > MaxRelativeNoise)
+            return null;
+
+        var unit = bound / (patients * variance);
         var step = unit * totals[InfluenceName][0];
 
         // The noise on the mean adds its square to every squared deviation.
@@ -55,7 +64,6 @@ internal sealed class PrivateRSquared(StudyProtocol model, bool isClinical) : Pr
 
         // The influences are divided by a noisy sum of squares, and they are no longer symmetric if the step is long.
         // The factors of these second-order errors are empirical.
-        var relativeNoise = MaxSquares * getNoise(RoughName) / (patients * variance);
         var ofStep = step * (relativeNoise + 0.1);
         var ofRoughSums = 1.5 * relativeNoise * relativeNoise * unexplained;
         var ofMean = Math.Sqrt(2) * inflation * unexplained;
@@ -67,9 +75,23 @@ internal sealed class PrivateRSquared(StudyProtocol model, bool isClinical) : Pr
         return new Estimate(1 - unexplained, sampling, NoiseVariance: Vectors.Dot(errors, errors));
     }
 
+    /// <summary>
+    /// A rough variance that is too low would both call for a step to a higher R² and lengthen it. The mean squared error less the mean
+    /// influence measures u times the variance, with noise of its own. The least-squares fit of both does not err with the step.
+    /// </summary>
+    private double RefineVariance(TallyTotals totals, double rough, double meanInfluence)
+    {
+        var means = ReadMeanSquares(totals);
+        var fitted = (means[0] + (rough * (means[1] - meanInfluence))) / (1 + (rough * rough));
+        return Math.Max(MinVariance, fitted);
+    }
+
+    private double[] ReadMeanSquares(TallyTotals totals) =>
+        Vectors.Multiply(totals[RoughName].AsSpan(), MaxSquares / CountPatients(totals));
+
     private (double Variance, double Unexplained) ReadRough(TallyTotals totals)
     {
-        var means = Vectors.Multiply(totals[RoughName].AsSpan(), MaxSquares / CountPatients(totals));
+        var means = ReadMeanSquares(totals);
         var variance = Math.Max(MinVariance, means[0]);
         return (variance, Math.Max(MinUnexplained, means[1] / variance));
     }

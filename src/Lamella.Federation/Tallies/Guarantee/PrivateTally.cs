@@ -80,7 +80,7 @@ internal sealed class PrivateTally
     {
         double GetTotalNoise(string name) => GetNoise(name, totals, group);
 
-        // Only the count decides. The noise that a figure states for itself depends on its error, so a limit on it would bias those shown.
+        // The count decides. The noise that a figure states for itself depends on its error, so a limit on it would bias those shown.
         var outcomes = ReadOutcomes(totals);
         var rarest = method.Model.Task is SurvivalTask ? outcomes[1] : outcomes.Min();
         if (figure is null || rarest < GetMinCount(figure, GetTotalNoise, maxNoise))
