@@ -22,6 +22,7 @@ public class TcgaTraceTests : FolderTests
     [InlineData("43", "FedAdagrad")]
     [InlineData("43", "FedAdam")]
     [InlineData("43", "FedYogi")]
+    [Trait("Tier", "long")]
     public void Global_weights_equal_the_published_ones_after_every_round(string seed, string strategyName)
     {
         using var trace = JsonDocument.Parse(

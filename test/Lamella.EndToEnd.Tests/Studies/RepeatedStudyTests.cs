@@ -15,6 +15,7 @@ public class RepeatedStudyTests : FolderTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task Another_seed_goes_on_in_a_ledger_of_many_parts_without_a_refused_statement()
     {
         using var consortium = new TableConsortium(rounds: 40);

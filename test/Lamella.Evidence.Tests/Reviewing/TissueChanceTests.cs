@@ -12,6 +12,7 @@ public class TissueChanceTests
     [InlineData(3)]
     [InlineData(7)]
     [InlineData(9)]
+    [Trait("Tier", "long")]
     public void Chance_shows_a_tissue_as_often_as_stated(int tissues)
     {
         var draw = new RandomStream(1, "", "test", (uint)tissues);

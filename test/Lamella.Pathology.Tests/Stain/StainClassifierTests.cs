@@ -79,6 +79,7 @@ public sealed class StainClassifierTests
     [InlineData("pcam", "*.png", 1000)]
     [InlineData("crc_val_he_7k", "*.jpg", 70)]
     [InlineData("camelyon16_patches", "*.png", 80)]
+    [Trait("Tier", "long")]
     public void Real_haematoxylin_and_eosin_is_called_so(string folder, string pattern, int atLeast)
     {
         var verdicts = Directory.GetFiles(SharedData.Require(folder), pattern, SearchOption.AllDirectories)

@@ -18,11 +18,18 @@ public sealed class SlideZoo(string folder)
 
     private static readonly PyramidOptions Usual = new() { MicronsPerPixel = MicronsPerPixel };
 
+    /// <summary>Many tests need the good slide, so it is painted once.</summary>
+    private static byte[]? goodBytes;
+
     /// <summary>The tissue of a slide unless said otherwise.</summary>
     public static PlainTissue Tissue { get; } = new(300, 200, 1000, 800);
 
     /// <summary>Nothing wrong with it: levels of 1, 1/2, 1/4 and 1/8.</summary>
-    public string Good(string name = "good.tif") => Write(name, Tissue, Usual);
+    public string Good(string name = "good.tif")
+    {
+        goodBytes ??= File.ReadAllBytes(Write(name, Tissue, Usual));
+        return WriteFile(name, goodBytes);
+    }
 
     /// <summary>The file does not say how large a pixel is.</summary>
     public string WithoutResolution() => Write("no-mpp.tif", Tissue, new PyramidOptions());

@@ -9,6 +9,7 @@ public sealed class MaskedAccuracyTests
     [Theory]
     [InlineData(true, 0.84)]
     [InlineData(false, 0.985)]
+    [Trait("Tier", "long")]
     public void Blur_keeps_the_accuracy_and_every_fit_ends_within_18_rounds(bool isTcga, double least)
     {
         using var study = isTcga ? Tcga() : Camelyon();
@@ -23,6 +24,7 @@ public sealed class MaskedAccuracyTests
     [Theory]
     [InlineData(true, 0.83)]
     [InlineData(false, 0.985)]
+    [Trait("Tier", "long")]
     public void Epsilon_five_keeps_most_of_it(bool isTcga, double least)
     {
         using var study = isTcga ? Tcga($"privacy={{epsilon: 5, {Cuts}}}") : Camelyon("privacy={epsilon: 5}");

@@ -117,6 +117,7 @@ public sealed class PrivateRegressionTests
     [InlineData("classes", 180)]
     [InlineData("survival", 145)]
     [InlineData("number", 420)]
+    [Trait("Tier", "long")]
     public void Near_the_limit_the_figures_that_are_shown_have_no_bias(string task, int size)
     {
         var study = new MadeUpPrivateStudy(task, seed: 5);
