@@ -43,6 +43,21 @@ public sealed class UnusualShapeTests : TableDraftTests
         AssertPasses(Drafted.Check([.. settings, .. advised.Groups[1].Value.Split(' ')]));
     }
 
+    [Fact]
+    public async Task Under_a_guarantee_report_and_passport_say_that_extreme_outcomes_count_less()
+    {
+        var levels = Draw(chance => Math.Round(-10 * Math.Log(1 - chance), 2));
+        DraftFrom(Write(("level", i => levels[i])), "--outcome level --epsilon 8");
+
+        var outcome = await SimulateAsync(Drafted);
+
+        var report = File.ReadAllText(outcome.ReportFile);
+        Assert.Contains("makes large errors count less", report);
+        Assert.DoesNotContain("rely on its interval", report);
+        var passport = PassportFolder.Open(Path.Combine(outcome.Folder, "passport")).Passport;
+        Assert.Contains(passport.Limits, limit => limit.Contains("If the outcome is skewed"));
+    }
+
     [Theory]
     [InlineData(20, true)]
     [InlineData(60, false)]

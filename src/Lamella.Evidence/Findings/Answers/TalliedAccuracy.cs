@@ -69,7 +69,9 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
             yield return GuaranteeText.Testing;
         else if (figure.Kind == FigureKind.Overall && protocol.Split is CrossValidation)
             yield return "In this cross-validation, each patient was tested by a model that had not seen them.";
-        if (protocol.Plan.CoversTests)
+        if (protocol.Plan.CoversAll && protocol.Task is RegressionTask)
+            yield return "Differential privacy adds noise to this figure, which its interval includes, and makes large errors count less.";
+        else if (protocol.Plan.CoversTests)
             yield return "Differential privacy adds noise to this figure, so rely on its interval, which includes the noise.";
     }
 

@@ -39,6 +39,12 @@ internal static class GuaranteeText
     {
         yield return "The privacy guarantee pays for few figures. The study has no curves, ratios or subgroups, and does not check "
             + "whether its predictions are calibrated. Counts of patients over all hospitals have noise.";
+        if (report.Protocol.Task is RegressionTask)
+        {
+            yield return "The guarantee limits each patient\u2019s influence, so extreme outcomes count less. If the outcome is skewed "
+                + "or has outliers, the ordinary R\u00b2 can lie below the stated interval. Each hospital sees its own exact value.";
+        }
+
         if (report.Protocol.MainSites.Length > 1)
             yield return "The model may partly recognise the hospital. Each hospital can compare the figure with its own exact one.";
         if (report.Deployment is null)
