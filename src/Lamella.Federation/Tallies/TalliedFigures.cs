@@ -147,7 +147,8 @@ internal sealed class TalliedFigures
         return WithVarianceFactor(Plan.Overall.Read(Totals, reference: Totals, model.Reporting.MinimumCell));
     }
 
-    private Estimate? WithVarianceFactor(Estimate? figure) => figure is null ? null : figure with { VarianceFactor = VarianceFactor };
+    private Estimate? WithVarianceFactor(Estimate? figure) =>
+        figure is null ? null : figure with { VarianceFactor = VarianceFactor * figure.VarianceFactor };
 
     /// <summary>The patients' table counts each outcome in one cell, so it has far less noise than a sum over the bins.</summary>
     private bool HasRareOutcome()

@@ -154,6 +154,19 @@ public sealed class PrivateRegressionTests
     }
 
     [Fact]
+    public void The_interval_of_a_mean_AUC_is_as_wide_as_its_spread_over_samples()
+    {
+        var study = new MadeUpPrivateStudy("classes", seed: 9, epsilon: 100) { Strength = 0 };
+        var state = new PrivateFit(study.Method).Try(study.Draw(300), seed: 9);
+
+        var figures = Enumerable.Range(0, 400).Select(_ => study.Report(state, study.Draw(90, isHeldOut: true)).Overall!).ToList();
+
+        var spread = Math.Sqrt(figures.Average(figure => Math.Pow(figure.Value - 0.5, 2)));
+        var width = figures.Select(figure => figure.GetInterval()).Average(interval => interval.High - interval.Low);
+        Assert.InRange(width / (2 * Interval.Z95 * spread), 0.9, 1.1);
+    }
+
+    [Fact]
     public void A_poor_R2_is_shown_where_a_good_one_would_be()
     {
         var study = new MadeUpPrivateStudy("number", seed: 6);

@@ -29,6 +29,8 @@ internal static class GuaranteeText
     public static string DescribeFigures(StudyProtocol protocol)
     {
         var variance = protocol.Task is RegressionTask ? "that of normal outcomes" : "that of Hanley and McNeil (1982)";
+        if (protocol.Task is MulticlassTask)
+            variance += " times K / (K \u2212 1) for K classes";
         return "Each figure is a one-step estimate: a rough value from noisy sums, plus the noisy sum of the patients\u2019 influences on "
             + $"it. Its variance over patients is {variance}, doubled for training patients, and the variance of the noise was added. "
             + "The model\u2019s figure was withheld if the noise expected from the counts of patients "

@@ -62,6 +62,9 @@ internal sealed class PrivateConcordance(StudyProtocol model, bool isClinical) :
         return new Estimate(Math.Clamp(value, 0, 1), SamplingVariance: 0, NoiseVariance: Vectors.Dot(errors, errors))
         {
             ClassSizes = [.. references.Select(reference => reference.Table.GetClassSizes())],
+
+            // That variance treats the AUCs of K classes as independent, but only K - 1 can be: each patient has exactly one class.
+            VarianceFactor = outputs == 1 ? 1 : outputs / (outputs - 1.0),
         };
     }
 
