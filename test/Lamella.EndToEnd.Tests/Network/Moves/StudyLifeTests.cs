@@ -86,9 +86,7 @@ public sealed class StudyLifeTests : FolderTests
         await consortium.ApproveAsync("east");
 
         const string Late = "has approved, but does not train, because attempt 1 began without it";
-        // The study can end while this site fetches a model. The status then has a warning, so its exit code varies.
-        var status = await LamellaCommand.RunAsync("site", "status", consortium.PlaceOf("east"));
-        Assert.Contains(Late, status.Output);
+        Assert.Contains(Late, await DeployedConsortium.DoAsync("site", "status", consortium.PlaceOf("east")));
         await UntilAsync($"east .*{Late}", "study", "status", "small", "--at", consortium.Coordinator);
     }
 
