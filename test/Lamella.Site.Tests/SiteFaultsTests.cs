@@ -17,6 +17,33 @@ public class SiteFaultsTests
         Assert.All(SiteFaults.Kinds.Remove(SiteFaults.Worker), kind => Assert.Equal(HealthVerdict.Pass, faults.Judge(kind).Verdict));
     }
 
+    [Theory]
+    [InlineData(SiteFaults.Worker, HealthVerdict.Pass)]
+    [InlineData(SiteFaults.Sending, HealthVerdict.Pass)]
+    [InlineData(SiteFaults.Renewal, HealthVerdict.Warn)]
+    public void A_refused_file_is_only_logged_and_a_refused_renewal_is_a_problem(string kind, HealthVerdict verdict)
+    {
+        using var log = new TestLog();
+        var faults = new SiteFaults(log.CreateLogger(""));
+
+        faults.Report(kind, new LamellaException(ErrorCodes.CallerRefused, "Not now.", "Wait."));
+
+        Assert.Equal(verdict, faults.Judge(kind).Verdict);
+        Assert.StartsWith(ErrorCodes.CallerRefused, Assert.Single(log.Messages).Message);
+    }
+
+    [Fact]
+    public void A_refused_file_does_not_hide_a_worker_that_died()
+    {
+        using var log = new TestLog();
+        var faults = new SiteFaults(log.CreateLogger(""));
+
+        faults.Report(SiteFaults.Worker, new LamellaException(ErrorCodes.WorkerDied, "It died.", "Look."));
+        faults.Report(SiteFaults.Worker, new LamellaException(ErrorCodes.CallerRefused, "Not now.", "Wait."));
+
+        Assert.Equal(ErrorCodes.WorkerDied, faults.Judge(SiteFaults.Worker).Code);
+    }
+
     [Fact]
     public async Task A_bug_is_logged_with_the_place_where_it_happened_and_without_its_text()
     {

@@ -34,7 +34,8 @@ public sealed class SiteFaults(ILogger log)
     {
         if (Disk.IsFull(fault))
             fault = Disk.CreateDiskFullException("the site's folder", fault);
-        open[kind] = fault;
+        if (!IsRefusedFile(kind, fault))
+            open[kind] = fault;
         if (fault is LamellaException known)
             log.Failed(known.Code, known.Fault, known.Remedy);
         else
@@ -63,4 +64,11 @@ public sealed class SiteFaults(ILogger log)
             Report(kind, fault);
         }
     }
+
+    /// <summary>
+    /// The coordinator refuses the files of a round or a study that has just ended. No work may follow that would clear this error, so it
+    /// is only logged. If the coordinator refuses the site itself, the check of the connection says so.
+    /// </summary>
+    private static bool IsRefusedFile(string kind, Exception fault) =>
+        kind is Worker or Sending && fault is LamellaException { Code: ErrorCodes.CallerRefused };
 }
