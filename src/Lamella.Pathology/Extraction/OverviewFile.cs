@@ -36,7 +36,14 @@ internal static class OverviewFile
     private static (byte[] Pixels, int Bands) PaintMask(TissueMap map)
     {
         ReadOnlySpan<bool> tissue = map.Mask.Tissue, pen = map.Pen;
-        var bands = pen.Contains(true) ? Ink.Length : 1;
+        if (!pen.Contains(true))
+        {
+            var grey = new byte[tissue.Length];
+            PixelMasks.Fill(grey, byte.MaxValue, tissue);
+            return (grey, 1);
+        }
+
+        var bands = Ink.Length;
         var pixels = new byte[tissue.Length * bands];
         for (var i = 0; i < tissue.Length; i++)
         {

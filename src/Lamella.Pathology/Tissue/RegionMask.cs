@@ -42,8 +42,7 @@ public sealed class RegionMask
         Paint(region => region.IsTissue, tissue);
         if (!regions.Items.Any(region => region.Use is RegionUse.Include))
             Array.Fill(allowed, true);
-        for (var i = 0; i < allowed.Length; i++)
-            allowed[i] &= !excluded[i];
+        PixelMasks.Fill(allowed, false, excluded);
         return new RegionMask(width, height, allowed, excluded, tissue);
 
         void Paint(Func<Region, bool> which, bool[] into)

@@ -40,12 +40,12 @@ public static class TissueFinder
             mask[i] &= kinds[i] is PixelKind.Usable;
         if (options.Method is TissueMethod.Adaptive)
             Add(mask, kinds, PaleTissue.Find(overview, kinds, mask, micronsPerPixel));
-        if (regions is not null)
+        if (regions is not null && regions.Tissue.Contains(true))
             Add(mask, kinds, regions.Tissue);
         var tissue = mask.AsSpan().Count(true);
         var ink = pen.AsSpan().Count(true);
-        for (var i = 0; regions is not null && i < mask.Length; i++)
-            mask[i] &= regions.Allowed[i];
+        if (regions is not null)
+            PixelMasks.Fill(mask, false, regions.Allowed, state: false);
         PixelObjects.RemoveSmall(mask, width, height, options.MinObjectPixels);
         var (cuts, count) = Cuts.Number(mask, width, height, options.CutGap / micronsPerPixel);
         var found = new TissueMask(width, height, mask, cuts, count);
@@ -81,12 +81,12 @@ public static class TissueFinder
         PenInk.KeepStrokes(pen, overview.Width, overview.Height, micronsPerPixel);
         for (var i = 0; i < kinds.Length; i++)
         {
-            if (regions is not null && regions.Excluded[i])
-                kinds[i] = PixelKind.Excluded;
-            else if (pen[i] && kinds[i] is PixelKind.Usable)
+            if (pen[i] && kinds[i] is PixelKind.Usable)
                 kinds[i] = PixelKind.Pen;
         }
 
+        if (regions is not null)
+            PixelMasks.Fill(kinds, PixelKind.Excluded, regions.Excluded);
         return (kinds, pen, black, white);
     }
 

@@ -26,4 +26,11 @@ public static class AllCores
         Array.Find(faults, fault => fault is not null)?.Throw();
         return [.. results];
     }
+
+    /// <summary>Acts on each item.</summary>
+    internal static void ForEach<T>(IReadOnlyList<T> items, Action<T> act) => Select(items, item =>
+    {
+        act(item);
+        return true;
+    });
 }

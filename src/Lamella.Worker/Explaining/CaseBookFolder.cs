@@ -100,11 +100,12 @@ internal sealed class CaseBookFolder(string folder, SlideFiles slides) : ICasePi
         foreach (var missing in tiles.Where(t => !File.Exists(Path.Combine(folder, t.Key))).GroupBy(t => t.Value.Slide))
         {
             using var slide = SlideOpener.Open(slides.Locator.Locate(missing.Key, cancellation), cancellationToken: cancellation);
-            foreach (var (name, (_, x, y, side, pixels)) in missing)
+            AllCores.ForEach(missing.ToList(), tile =>
             {
                 cancellation.ThrowIfCancellationRequested();
-                SlidePyramid.WriteSquare(slide, x, y, side, pixels, Path.Combine(folder, name));
-            }
+                var (_, x, y, side, pixels) = tile.Value;
+                SlidePyramid.WriteSquare(slide, x, y, side, pixels, Path.Combine(folder, tile.Key));
+            });
         }
     }
 }

@@ -8,6 +8,7 @@ namespace Lamella.Worker;
 internal static class SlideGallery
 {
     private const int MaxSide = 420;
+    private const string Jpeg = "image/jpeg";
 
     public static XElement Build(SlideStore store, IReadOnlyList<SlideRecord> slides, SlideReportOptions options)
     {
@@ -52,7 +53,7 @@ internal static class SlideGallery
         var tiles = Tiles(store, slide);
         return new[]
         {
-            Picture(store.OverviewOf(slide.Slide, isPrivate), slide, "image/jpeg",
+            Picture(store.OverviewOf(slide.Slide, isPrivate), slide, Jpeg,
                 image => image.JpegsaveBuffer(q: 80, keep: Enums.ForeignKeep.None), Enums.Kernel.Lanczos3, "Tissue and tiles", tiles),
             Picture(store.MaskOf(slide.Slide, isPrivate), slide, "image/png",
                 image => image.PngsaveBuffer(filter: Enums.ForeignPngFilter.None, keep: Enums.ForeignKeep.None), Enums.Kernel.Nearest,
@@ -64,7 +65,7 @@ internal static class SlideGallery
     private static XElement Picture(string file, SlideRecord slide, string type, Func<Image, byte[]> save, Enums.Kernel kernel,
         string title, IEnumerable<XElement> over)
     {
-        using var image = Image.NewFromBuffer(File.ReadAllBytes(file));
+        using var image = Load(File.ReadAllBytes(file), type);
         var factor = Math.Min(1, MaxSide / (double)Math.Max(image.Width, image.Height));
         using var small = image.Resize(factor, kernel);
         var data = $"data:{type};base64,{Convert.ToBase64String(save(small))}";
@@ -76,6 +77,14 @@ internal static class SlideGallery
             El("title", $"{title} of {slide.Slide}"),
             El("image", At("href", data), At("width", slide.Width), At("height", slide.Height), At("preserveAspectRatio", "none")),
             over);
+    }
+
+    /// <summary>Decodes a large JPEG at half its size, which saves most of the work of reducing it.</summary>
+    private static Image Load(byte[] bytes, string type)
+    {
+        using var whole = Image.NewFromBuffer(bytes);
+        var canHalve = type == Jpeg && Math.Max(whole.Width, whole.Height) >= 2 * MaxSide;
+        return canHalve ? Image.JpegloadBuffer(bytes, shrink: 2) : whole.Copy();
     }
 
     private static XElement[] Tiles(SlideStore store, SlideRecord slide)
