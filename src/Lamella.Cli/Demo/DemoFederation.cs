@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 
@@ -15,7 +16,7 @@ internal sealed class DemoFederation : IAsyncDisposable
     private readonly DemoFolder folder;
     private readonly StudyProtocol protocol;
     private readonly DemoTerminal terminal;
-    private readonly Dictionary<SiteId, HostProcess> sites = [];
+    private readonly ConcurrentDictionary<SiteId, HostProcess> sites = [];
     private HostProcess? coordinator;
 
     private DemoFederation(DemoFolder folder, StudyProtocol protocol, DemoTerminal terminal) =>
@@ -32,12 +33,8 @@ internal sealed class DemoFederation : IAsyncDisposable
         {
             await federation.StartCoordinatorAsync(cancellation);
             foreach (var site in protocol.Sites)
-            {
                 await federation.JoinAsync(site.Id, cancellation);
-                federation.sites.Add(site.Id, await federation.RunAsync("site", federation.PlaceOf(site.Id), cancellation,
-                    "--data", Path.Combine(folder.Data, site.Id.Value)));
-            }
-
+            await Parallel.ForEachAsync(protocol.Sites.Select(site => site.Id), cancellation, federation.StartSiteAsync);
             return federation;
         }
         catch
@@ -144,6 +141,9 @@ internal sealed class DemoFederation : IAsyncDisposable
 
         coordinator = await RunAsync("coordinator", CoordinatorPlace, cancellation);
     }
+
+    private async ValueTask StartSiteAsync(SiteId site, CancellationToken cancellation) =>
+        sites[site] = await RunAsync("site", PlaceOf(site), cancellation, "--data", Path.Combine(folder.Data, site.Value));
 
     private Task<HostProcess> RunAsync(string verb, string place, CancellationToken cancellation, params string[] more) =>
         HostProcess.StartAsync(Path.Combine(folder.Logs, Path.GetFileName(place) + ".log"), [verb, "run", place, .. more], cancellation);

@@ -50,7 +50,13 @@ internal sealed class DemoTissue(DemoFolder folder, DemoFederation federation, S
         DurableFile.Delete(place);
         DurableFile.CreatePrivateFolder(place);
         var job = await new StudyTiles(results, Data: null, Site: null, site).CreateJobAsync(place, cancellation);
-        job = job with { Slides = [hospital.SlideFolder], Patients = TilesJob.DefaultPatients, TilesPerPatient = TilesJob.DefaultTiles };
+        job = job with
+        {
+            Slides = [hospital.SlideFolder],
+            Patients = TilesJob.DefaultPatients,
+            TilesPerPatient = TilesJob.DefaultTiles,
+            SkipsPictures = true,
+        };
 
         // The demo has painted these slides itself, so it also runs where there is no sandbox.
         await ConfinedWorker.CreateJobs(isUnconfined: !ConfinedWorker.HasSandbox).AskAsync(job, done => done.Tiles, _ => { }, cancellation);

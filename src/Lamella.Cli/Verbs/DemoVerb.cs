@@ -6,7 +6,13 @@ internal static class DemoVerb
     private const string Purpose = "To demonstrate a study.", People = "the demo";
 
     /// <summary>Gets the size of the hospitals: small, yet large enough to train all three models.</summary>
-    public static SyntheticOptions Hospitals { get; } = new() { PatientsPerSite = 70, HasFocalPattern = true };
+    public static SyntheticOptions Hospitals { get; } = new()
+    {
+        PatientsPerSite = 70,
+        HasFocalPattern = true,
+        // A further thread paints while another waits for the encoder or the disk.
+        Threads = Environment.ProcessorCount + 1,
+    };
 
     public static Command Create()
     {
@@ -77,9 +83,11 @@ internal static class DemoVerb
 
         output.WriteLine("7/7  Verifying the ledger and each hospital's egress log, and drawing maps");
         await federation.EndAsync(cancellation);
-        Prove(folder, federation.CheckEgress(), terminal);
         var shown = hospitals[^1].Id;
-        var cases = await DemoCases.WriteAsync(folder, new SiteId(shown), cancellation);
+        var proving = Task.Run(() => Prove(folder, federation.CheckEgress(), terminal), cancellation);
+        var drawing = DemoCases.WriteAsync(folder, new SiteId(shown), cancellation);
+        await Task.WhenAll(proving, drawing);
+        var cases = await drawing;
         Directory.Delete(folder.Hosts, recursive: true);
         PrintMore(folder, shown, hospitals[0], terminal);
         PrintSummary(folder, folder.FullName, cases, "The hospitals exchanged only weights, counts, sums and accuracy figures.", output);
@@ -89,8 +97,8 @@ internal static class DemoVerb
 
         Task ApproveAtAsync(StudyProtocol study, SyntheticSite site)
         {
-            // Only the first hospital's commands are shown, so nobody would read the check of another.
-            var skipsCheck = site != hospitals[0];
+            // The review makes the same trials, so the check runs only where its output is shown.
+            var skipsCheck = !isVerbose || site != hospitals[0];
             var id = new SiteId(site.Id);
             return federation.ApproveAsync(study, id, site.Folder, People, "data steward", cancellation, skipsCheck: skipsCheck);
         }

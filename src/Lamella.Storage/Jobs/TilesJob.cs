@@ -49,6 +49,10 @@ public sealed record TilesJob : PatientsJob
     [JsonInclude]
     internal ImmutableHashSet<string>? Counted { get; init; }
 
+    /// <summary>Gets whether a program names the tiles by their places, and so needs no pictures.</summary>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool SkipsPictures { get; init; }
+
     /// <summary>Gets the model's output that is explained.</summary>
     internal int GetOutput() => Study.ReadProtocol().Task is MulticlassTask task ? task.Classes.IndexOf(Question!.Class!) : 0;
 

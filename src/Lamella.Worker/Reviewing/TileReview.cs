@@ -25,6 +25,9 @@ public sealed class TileReview(StudyProtocol protocol, ExplainedModel model, Sli
     /// <inheritdoc cref="TilesJob.Counted"/>
     internal ImmutableHashSet<string>? Counted { get; init; }
 
+    /// <inheritdoc cref="TilesJob.SkipsPictures"/>
+    internal bool SkipsPictures { get; init; }
+
     /// <summary>Pixels on each side of a picture.</summary>
     private const int Pixels = 512;
 
@@ -60,7 +63,7 @@ public sealed class TileReview(StudyProtocol protocol, ExplainedModel model, Sli
         DrawnTile[] tiles = [.. chosen.SelectMany(Locate)];
         new RandomStream(seed, site, "tile-review-order", 0).Shuffle(tiles.AsSpan());
 
-        var marks = WritePictures(tiles, cancellation);
+        var marks = SkipsPictures ? [] : WritePictures(tiles, cancellation);
         var key = new TileKey(Study, modelSha256, site, Kinds,
             [.. tiles.Select(t => new KeyedTile(t.Patient, t.Kind))])
         {

@@ -31,6 +31,7 @@ internal static class TilesHandler
             Kinds = job.Question?.Kinds ?? TissueKinds.Offer(protocol),
             Output = job.GetOutput(),
             Counted = job.Counted,
+            SkipsPictures = job.SkipsPictures,
         };
         review.Write(job.Study.Site,
             Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(job.Model))), patients, job.Patients, job.TilesPerPatient,
