@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=lamella-study.schema.json
 # Slides assembled from real tiles with planted tumour, two simulated hospitals, one bag of tile features per slide.
-#   lamella slides build ..., lamella slides extract ...   create slides and stores for both hospitals (docs/results.md has every command)
+#   lamella slides build ..., lamella slides extract ...   create slides and stores for both hospitals (bench/sections/samples.sh has every command)
 #   ./lamella simulate samples/pcam-slides.yaml --data <folder with north/ and south/>
 study: pcam-slides
 title: Planted tumour on slides put together from real tiles, two stand-in hospitals

@@ -2,6 +2,7 @@
 
 import argparse
 import csv
+import json
 import statistics
 import sys
 from dataclasses import dataclass
@@ -55,12 +56,16 @@ def read_cohort(folder: Path, study: Study) -> Cohort:
     return Cohort(bags, events, torch.tensor([float(slide["survival_months"]) for slide in firsts]))
 
 
-def describe(model: models.Model, cohort: Cohort) -> str:
-    """Returns the mean and the range of the measure over the seeds. A seed gives both models the same folds."""
+def measure(model: models.Model, cohort: Cohort) -> list[float]:
+    """Returns the measure for each seed. A seed gives both models the same folds."""
     figures = []
     for seed in SEEDS:
         torch.manual_seed(seed)
         figures.append(models.cross_validate(model, cohort))
+    return figures
+
+
+def describe(figures: list[float]) -> str:
     return f"{statistics.mean(figures):.3f} ({min(figures):.3f} to {max(figures):.3f})"
 
 
@@ -68,6 +73,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("folder", type=Path, help="the folder that prepare_tcga.py has written")
     parser.add_argument("--study", choices=STUDIES, action="append", help="run only this study")
+    parser.add_argument("--json", type=Path, help="also write the means to this file, as the rows of a benchmark")
     arguments = parser.parse_args()
     torch.set_num_threads(1)
     try:
@@ -76,8 +82,16 @@ def main() -> None:
         sys.exit(f"File not found: {error.filename}. Prepare the studies as in docs/guides/researcher/tcga.md.")
 
     print("| study | patients | ridge regression | attention network |\n|---|---|---|---|")
+    means: dict[str, float] = {}
     for name, cohort in cohorts.items():
-        print(f"| `{name}` | {len(cohort.bags)} | {describe(models.ridge, cohort)} | {describe(models.attention, cohort)} |", flush=True)
+        ridge = measure(models.ridge, cohort)
+        attention = measure(models.attention, cohort)
+        print(f"| `{name}` | {len(cohort.bags)} | {describe(ridge)} | {describe(attention)} |", flush=True)
+        means[f"{name}/ridge"] = statistics.mean(ridge)
+        means[f"{name}/attention"] = statistics.mean(attention)
+    if arguments.json:
+        rows = [{"name": name, "value": mean, "unit": "", "met": True} for name, mean in means.items()]
+        arguments.json.write_text(json.dumps(rows), encoding="utf-8")
 
 
 if __name__ == "__main__":

@@ -9,11 +9,11 @@ namespace Lamella.Bench;
 /// <param name="Section">The anchor of the heading above it.</param>
 /// <param name="Figure">
 /// The name of a <see cref="BenchmarkRow"/>. With a star, it means the largest of all that match. The ending <c>@limit</c> means the row's
-/// baseline.
+/// baseline, and <c>@ratio</c> its value over that.
 /// </param>
 internal sealed partial record FigureCell(int Line, int Column, string Section, string Figure)
 {
-    private const string LimitEnding = "@limit";
+    private const string LimitEnding = "@limit", RatioEnding = "@ratio";
 
     public string Benchmark => Figure.Split('/')[0];
 
@@ -21,18 +21,25 @@ internal sealed partial record FigureCell(int Line, int Column, string Section, 
     /// <returns>Null if the rows lack the figure.</returns>
     public string? Fill(string text, IEnumerable<BenchmarkRow> rows)
     {
-        var name = Figure.Replace(LimitEnding, "");
-        var isLimit = name != Figure;
+        var name = Figure.Split('@')[0];
+        var ending = Figure[name.Length..];
         var row = rows.Where(candidate => FileSystemName.MatchesSimpleExpression(name, candidate.Name)).MaxBy(match => match.Value);
-        var measured = isLimit ? row?.Limit : row?.Value;
+        var measured = ending switch
+        {
+            LimitEnding => row?.Limit,
+            RatioEnding => row?.Ratio,
+            _ => row?.Value,
+        };
         if (row is null || measured is not { } value)
             return null;
         if (row.Unit == "share" && text.Contains('%'))
             value *= 100;
+        if (row.Unit == "thousandths")
+            value /= 1000;
 
         var plain = text.Replace("**", "").Trim();
         var filled = Number().Replace(plain, old => FormatLike(old, value), count: 1);
-        return row.Met || isLimit ? $" {filled} " : $" **{filled}** ";
+        return row.Met || ending == LimitEnding ? $" {filled} " : $" **{filled}** ";
     }
 
     public static bool HasNumber(string text) => Number().IsMatch(text);

@@ -12,37 +12,49 @@ internal static class ResultsCommand
     public static int Run(string[] arguments)
     {
         if (arguments is [var saved] && saved.EndsWith(".json", StringComparison.Ordinal) && File.Exists(saved))
-            return Record(saved) ? 0 : 1;
+            return Record(RowWriter.ReadJson(saved)) ? 0 : 1;
 
         var sections = ReadPage().Cells.ToLookup(cell => cell.Section, cell => cell.Benchmark);
+        if (arguments is [var kept] && !sections.Contains(kept) && SectionScript.HasRunIn(kept))
+            return Record(FolderFigures.Read(kept)) ? 0 : 1;
         if (arguments is not [var section] || !sections.Contains(section))
         {
-            Console.Error.WriteLine("Name a file that a benchmark wrote with --json, or one of these sections:");
+            Console.Error.WriteLine("Name a file from --json, a folder in artifacts/results, or one of these sections:");
             foreach (var known in sections)
                 Console.Error.WriteLine($"  ./lamella bench {Name} {known.Key}");
             return 2;
         }
 
-        using var scratch = new TemporaryFolder();
         var isComplete = true;
-        foreach (var benchmark in sections[section].Distinct())
-        {
-            // A benchmark that misses its target still writes its figures, and the page shows the miss.
-            var figures = scratch.File(benchmark + ".json");
-            using var process =
-                Process.Start(Environment.ProcessPath!, [typeof(Benchmarks).Assembly.Location, benchmark, "--json", figures]);
-            process.WaitForExit();
-            isComplete &= Record(figures);
-        }
-
+        foreach (var name in sections[section].Distinct())
+            isComplete &= SectionScript.Exists(name) ? RunScript(name) : RunBenchmark(name);
         return isComplete ? 0 : 1;
     }
 
     private static ResultsPage ReadPage() => new(File.ReadAllText(ResultsPage.File));
 
-    private static bool Record(string figures)
+    private static bool RunScript(string name)
     {
-        var rows = File.Exists(figures) ? RowWriter.ReadJson(figures) : [];
+        var folder = SectionScript.GetFolder(name);
+        var hasSucceeded = SectionScript.Run(name);
+        if (!hasSucceeded)
+            Console.Error.WriteLine($"A command of {name}.sh failed. Its files are in {folder}.");
+        return Record(FolderFigures.Read(folder)) && hasSucceeded;
+    }
+
+    private static bool RunBenchmark(string name)
+    {
+        using var scratch = new TemporaryFolder();
+        var figures = scratch.File(name + ".json");
+        using var process = Process.Start(Environment.ProcessPath!, [typeof(Benchmarks).Assembly.Location, name, "--json", figures]);
+        process.WaitForExit();
+
+        // A benchmark that misses its target still writes its figures, and the page shows the miss.
+        return Record(File.Exists(figures) ? RowWriter.ReadJson(figures) : []);
+    }
+
+    private static bool Record(IReadOnlyList<BenchmarkRow> rows)
+    {
         if (rows.Count == 0)
         {
             Console.Error.WriteLine("The benchmark gave no figure. If it needs public data, set LAMELLA_DATA.");

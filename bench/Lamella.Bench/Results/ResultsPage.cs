@@ -4,7 +4,8 @@ namespace Lamella.Bench;
 
 /// <summary>
 /// The text of docs/results.md. A comment above a table, <c>figures: A | B</c>, names the figure of each column after the first. In these
-/// names, <c>{}</c> stands for a row's key, which is the comment in its first cell, or else the code there.
+/// names, <c>{}</c> stands for a row's key, which is the comment in its first cell, or else the code there. A row without a key
+/// is left alone.
 /// </summary>
 internal sealed partial class ResultsPage
 {
@@ -89,6 +90,8 @@ internal sealed partial class ResultsPage
         // A row begins with a bar, so its first cell is the second part.
         var texts = lines[line].Split('|');
         var key = ReadKey(texts[1]);
+        if (key.Length == 0)
+            yield break;
         foreach (var (index, figure) in figures.Index())
         {
             var column = index + 2;

@@ -30,6 +30,8 @@ internal sealed class SlideClaimRates(IReadOnlyList<SlideClaim> claims)
                 yield return BenchmarkRow.AtMost(name, GetShare(mirrors), "share", MaxFalseShare);
             else
                 yield return BenchmarkRow.Plain(name, GetShare(mirrors), "share");
+            yield return BenchmarkRow.Plain($"shapes/{task}/mirrors", mirrors.Count, "studies");
+            yield return BenchmarkRow.Plain($"shapes/{task}/real signals", Select(task, Trait.RealSignal).Count, "studies");
             yield return BenchmarkRow.Plain($"shapes/{task}/power", GetShare(Select(task, Trait.RealSignal)), "share");
         }
     }

@@ -28,9 +28,11 @@ internal sealed class PrecisionBenchmark : IBenchmark
         var fast = fast8.EncodeAll(tiles);
         var exactAuc = LinearProbe.CrossValidate(exact, labels);
         var fastAuc = LinearProbe.CrossValidate(fast, labels);
+        var cosine = CentredCosine.Mean(fast, exact);
         return
         [
-            BenchmarkRow.AtMost("precision/1 - mean centred cosine", 1000 * (1 - CentredCosine.Mean(fast, exact)), "thousandths", 30),
+            BenchmarkRow.Plain("precision/mean centred cosine", 1000 * cosine, "thousandths"),
+            BenchmarkRow.AtMost("precision/1 - mean centred cosine", 1000 * (1 - cosine), "thousandths", 30),
             BenchmarkRow.Plain("precision/AUC in float32", 1000 * exactAuc, "thousandths"),
             BenchmarkRow.Plain("precision/AUC in fast8", 1000 * fastAuc, "thousandths"),
             BenchmarkRow.AtMost("precision/difference of the AUCs", 1000 * Math.Abs(fastAuc - exactAuc), "thousandths", 5),

@@ -59,7 +59,7 @@ public sealed class ShapeJudgeTests
 
         var rows = new SlideClaimRates(claims).ToRows().ToList();
 
-        Assert.Equal([claimed / 200.0, 0.75], rows.Select(row => row.Value));
+        Assert.Equal([claimed / 200.0, 200, 4, 0.75], rows.Select(row => row.Value));
         Assert.Equal(isMet, rows[0].Met);
     }
 

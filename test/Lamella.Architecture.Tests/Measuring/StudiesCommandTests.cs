@@ -83,11 +83,13 @@ public sealed class StudiesCommandTests : FolderTests
     public async Task A_study_on_real_bags_of_real_hospitals_agrees_with_its_predictions()
     {
         SharedData.RequireFolder("tcga/kidney", "clinical.csv", "pt_files");
-        using var bench = LamellaProcess.StartAs([], ["studies", "tcga-survival"], "Lamella.Bench");
+        using var bench = LamellaProcess.StartAs([], ["studies", "tcga-survival", "--json", PathOf("rows.json")], "Lamella.Bench");
 
         var run = await bench.WaitAsync();
 
         Assert.True(run.Exit == 0, run.Output + run.Errors);
+        var missing = new ResultsPage(File.ReadAllText(ResultsPage.File)).Fill(RowWriter.ReadJson(PathOf("rows.json")));
+        Assert.DoesNotContain(missing, figure => figure.Contains("tcga-survival"));
     }
 
     [Fact]

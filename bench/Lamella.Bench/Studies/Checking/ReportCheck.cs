@@ -28,6 +28,9 @@ internal sealed record ReportCheck(string Answer, Figure? Headline, double? Repr
     /// <summary>Gets the report's comparison with the hospitals' own models.</summary>
     public ArmComparison? OverOwn { get; init; }
 
+    /// <summary>Gets what <c>study check</c> printed about the draft.</summary>
+    public string Audit { get; init; } = "";
+
     /// <param name="results">The folder with the report.</param>
     /// <param name="simulated">The folder of a simulation with the same models; for a simulated study, the same folder.</param>
     /// <exception cref="InvalidDataException">Files are missing, or the two folders have different models.</exception>

@@ -58,13 +58,13 @@ internal sealed class SeriesRunner(StudySeries series, string folder, bool isDep
         terminal.Show(draft.Draft([.. data.Options, .. study.Options]));
         if (study.IsFromAnswers)
             AnswersBenchmark.Redraft(draft, new DraftChoices(), seed: 1);
-        await terminal.ShowAsync(cancellation, "study", "check", draft.File, "--data", draft.Data);
+        var audit = await terminal.ShowAsync(cancellation, "study", "check", draft.File, "--data", draft.Data);
         var results = Path.Combine(folder, study.Name + "-results");
         string[] simulate = ["simulate", draft.File, "--data", draft.Data, "--policy", DefaultPolicy.Name];
         if (!isDeployed)
         {
             await terminal.ShowAsync(cancellation, [.. simulate, "--out", results]);
-            return ReportCheck.Read(results, results);
+            return ReportCheck.Read(results, results) with { Audit = audit };
         }
 
         federation ??= await StudyFederation.StartAsync(Path.Combine(folder, "federation"), draft, cancellation);
@@ -73,6 +73,6 @@ internal sealed class SeriesRunner(StudySeries series, string folder, bool isDep
         // Sites store no predictions. A simulation with their secret draws trains the same models, and writes them.
         var replay = Path.Combine(folder, study.Name + "-replay");
         await terminal.ShowAsync(cancellation, [.. simulate, "--draws-of", federation.SitesFolder, "--out", replay]);
-        return ReportCheck.Read(results, replay);
+        return ReportCheck.Read(results, replay) with { Audit = audit };
     }
 }

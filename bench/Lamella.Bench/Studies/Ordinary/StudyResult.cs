@@ -45,5 +45,7 @@ internal sealed record StudyResult(string Name, StudyEnd End, IReadOnlyList<stri
             yield return BenchmarkRow.Plain($"{prefix}/baseline", baseline.Value, Check.Metric);
         yield return BenchmarkRow.Plain($"{prefix}/cohort-hospitals", Check.Cohort.Hospitals, "hospitals");
         yield return BenchmarkRow.Plain($"{prefix}/cohort-patients", Check.Cohort.Patients, "patients");
+        foreach (var row in AttackFigures.Read(prefix, Check.Audit))
+            yield return row;
     }
 }

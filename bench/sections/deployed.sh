@@ -1,0 +1,5 @@
+#!/usr/bin/env bash
+# Runs two drafted studies between separate processes.
+set -euo pipefail
+
+./lamella bench studies --deployed heart tcga-survival --json run.figures
