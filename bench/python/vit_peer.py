@@ -34,7 +34,7 @@ def main() -> None:
     parser.add_argument("folder", type=Path, help="the folder with config.json and model.safetensors")
     parser.add_argument("tiles", type=int)
     arguments = parser.parse_args()
-    torch.set_num_threads(os.cpu_count() or 1)
+    torch.set_num_threads(len(os.sched_getaffinity(0)))
     print(measure_rate(load_model(arguments.folder), arguments.tiles))
 
 

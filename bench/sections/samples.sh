@@ -46,7 +46,7 @@ done
 ./lamella explain idc --data idc-bags --site block-0 --cases 40 --out idc-maps
 ./lamella explain idc-regression --data idc-bags --site block-0 --cases 40 --out idc-regression-maps
 
-control=(--set reporting.permuteOutcome=true 'strategies=[{kind: fedavg}]' baselines.{local,ensemble,pooled}=false)
+control=(--set reporting.permuteOutcome=true 'strategies=[{kind: fedavg}]' baselines.{local,ensemble,pooled}'=false')
 ./lamella simulate samples/camelyon16-small.yaml --data "$LAMELLA_DATA/tabular" --out camelyon-control --seed {42..61} "${control[@]}"
 ./lamella simulate samples/idc.yaml --data idc-bags --out idc-control --seed {42..101} "${control[@]}"
 ./lamella simulate samples/pcam-slides.yaml --data pcam --out mosaics-control --seed {42..61} "${control[@]}"

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Gives three hospitals their own stains, and 6, 18 and 30 tumours among their 36 slides.
+# The mosaics are tiny, so extraction warns about each of them.
 set -euo pipefail
 
 part=0

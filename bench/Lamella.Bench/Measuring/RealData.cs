@@ -19,12 +19,14 @@ internal static class RealData
         }
     }
 
+    /// <summary>Gets the folder of the real data, which may not exist.</summary>
+    public static string Folder => Environment.GetEnvironmentVariable("LAMELLA_DATA") is { Length: > 0 } set ? set
+        : Path.Combine(RepositoryRoot, "..", "shared", "data");
+
     /// <summary>A file or folder of the real data; null where it is absent.</summary>
     public static string? Find(params string[] parts)
     {
-        var data = Environment.GetEnvironmentVariable("LAMELLA_DATA") is { Length: > 0 } set ? set
-            : Path.Combine(RepositoryRoot, "..", "shared", "data");
-        var path = Path.GetFullPath(Path.Combine([data, .. parts]));
+        var path = Path.GetFullPath(Path.Combine([Folder, .. parts]));
         return Path.Exists(path) ? path : null;
     }
 }

@@ -39,7 +39,10 @@ internal sealed partial record FigureCell(int Line, int Column, string Section, 
 
         var plain = text.Replace("**", "").Trim();
         var filled = Number().Replace(plain, old => FormatLike(old, value), count: 1);
-        return row.Met || ending == LimitEnding ? $" {filled} " : $" **{filled}** ";
+        var isMissed = !row.Met && ending != LimitEnding;
+        // Without a target, only the page's author can tell whether a figure shows a weakness.
+        var isWeakness = row.Target is null && text.Contains("**");
+        return isMissed || isWeakness ? $" **{filled}** " : $" {filled} ";
     }
 
     public static bool HasNumber(string text) => Number().IsMatch(text);

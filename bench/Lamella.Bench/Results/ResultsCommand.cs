@@ -35,6 +35,13 @@ internal static class ResultsCommand
 
     private static bool RunScript(string name)
     {
+        if (SectionScript.NeedsData(name) && RealData.Find() is null)
+        {
+            Console.Error.WriteLine(
+                $"{name}.sh needs the public data, but {RealData.Folder} does not exist. Name their folder in LAMELLA_DATA.");
+            return false;
+        }
+
         var folder = SectionScript.GetFolder(name);
         var hasSucceeded = SectionScript.Run(name);
         if (!hasSucceeded)

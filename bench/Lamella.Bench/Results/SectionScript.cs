@@ -12,6 +12,8 @@ internal static class SectionScript
 
     public static bool Exists(string name) => File.Exists(GetFile(name));
 
+    public static bool NeedsData(string name) => File.ReadAllText(GetFile(name)).Contains("LAMELLA_DATA");
+
     /// <summary>Gets the folder that keeps a script's studies and reports until it runs again.</summary>
     public static string GetFolder(string name) => Path.Combine(RealData.RepositoryRoot, "artifacts", "results", name);
 

@@ -24,6 +24,7 @@ public sealed class ResultsPageTests
     [InlineData("| `x` <!-- size 1 --> | **9.9 %** | 7 | |", "| `x` <!-- size 1 --> | 1.3 % | 7 | |")]
     [InlineData("| worst <!-- size * --> | -0.100 | 7 | |", "| worst <!-- size * --> | +0.031 | 7 | |")]
     [InlineData("| `cosine` | 0.100 | 7 | |", "| `cosine` | 0.986 | 7 | |")]
+    [InlineData("| `cosine` | **0.10** | 7 | |", "| `cosine` | **0.99** | 7 | |")]
     public void A_figure_takes_the_style_of_its_cell_and_is_bold_if_it_misses(string before, string after)
     {
         var page = new ResultsPage(Table + before);
