@@ -7,7 +7,8 @@ namespace Lamella.Bench;
 /// three ways:
 /// <list type="bullet">
 /// <item><c>FILE/ROW</c> for the rows that a benchmark wrote to <c>FILE.figures</c>;</item>
-/// <item><c>RESULTS/SCOPE/METRIC/ARM</c> for a study. An arm of a later strategy has that strategy's name appended;</item>
+/// <item><c>RESULTS/SCOPE/METRIC/ARM</c> for a study. An arm of a later strategy has that strategy's name appended, and in a study
+/// with several models, <c>/MODEL</c> chooses one;</item>
 /// <item><c>CASES/FIGURE</c> for the heatmaps of <c>explain</c>.</item>
 /// </list>
 /// </summary>
@@ -36,7 +37,7 @@ internal static class FolderFigures
         if (!Directory.Exists(models))
             return rows;
         foreach (var model in Directory.GetDirectories(models))
-            rows.AddRange(Prefix(Path.GetFileName(model), ReadStudy(model)));
+            rows.AddRange(ReadStudy(model).Select(row => row with { Name = $"{row.Name}/{Path.GetFileName(model)}" }));
         return rows;
     }
 

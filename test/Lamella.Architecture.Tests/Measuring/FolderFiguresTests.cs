@@ -22,7 +22,7 @@ public sealed class FolderFiguresTests : IDisposable
     [InlineData("script/out/pooled/auc/federated FedProx", 0.7)]
     [InlineData("script/out/pooled/auc/SE of federated", 0.25)]
     [InlineData("script/out/site:north/auc/federated", null)]
-    [InlineData("script/out/network/pooled/auc/SD of federated", 0.5)]
+    [InlineData("script/out/pooled/auc/SD of federated/network", 0.5)]
     [InlineData("script/maps/relevance-low", 1.5)]
     [InlineData("script/maps/tile AUC", null)]
     [InlineData("script/run/bench/time", 3.0)]
