@@ -10,38 +10,39 @@ internal sealed class FederatedArm(ArmContext context, ArmKey key, StrategySpec 
     /// <summary>Runs the rest of the arm.</summary>
     public async Task<(ArmModel Model, FinishedRun Run)> RunAsync(CancellationToken cancellation)
     {
-        var initial = context.Initial(key.Seed);
-        var sites = context.Data.Training.Select(s => s.Site.Id).ToList();
         var rounds = RunLength.Rounds(protocol, spec);
         Directory.CreateDirectory(context.Handlers.FolderOf(run));
-        try
-        {
-            var result = await context.Federation.RunAsync(
-                run,
-                round => context.Progress.OnUnitFinished(key.Label, round.Round, rounds),
-                cancellation);
-            if (result.Status is RunStatus.Failed or RunStatus.Cancelled)
-                throw Failed(result.Reason);
+        var result = await context.Federation.RunAsync(
+            run,
+            round => context.Progress.OnUnitFinished(key.Label, round.Round, rounds),
+            cancellation);
+        if (result.Status is RunStatus.Failed or RunStatus.Cancelled)
+            throw Failed(result.Reason);
 
-            var points = result.Rounds.Select(r => new CurvePoint(r.Round, r.Loss ?? double.NaN, r.HoldoutLoss)).ToList();
-            if (result.Fits is { } fits)
-            {
-                using var file = context.Federation.Blobs.OpenRead(fits);
-                var models = FoldModels.Read(protocol, run, file);
-                return (new ArmModel(result.Rounds.Count, _ => models, points), result);
-            }
+        var model = ReadModel(result);
+        // After an interruption or an error, sites may still train. Their trainers then live until the federation has stopped.
+        context.Handlers.Forget(run);
+        return (model, result);
+    }
 
-            var final = ModelOf(result.Model);
-            if (context.Shape.Members > 1)
-                return (new ArmModel(result.Rounds.Count, _ => final, points), result);
-            var perSite = sites.ToImmutableDictionary(s => s, s => AtSite(final, initial, sites, s));
-            var elsewhere = AtSite(final, initial, sites, default);
-            return (new ArmModel(result.Rounds.Count, site => perSite.GetValueOrDefault(site, elsewhere), points), result);
-        }
-        finally
+    private ArmModel ReadModel(FinishedRun result)
+    {
+        var points = result.Rounds.Select(r => new CurvePoint(r.Round, r.Loss ?? double.NaN, r.HoldoutLoss)).ToList();
+        if (result.Fits is { } fits)
         {
-            context.Handlers.Forget(run);
+            using var file = context.Federation.Blobs.OpenRead(fits);
+            var models = FoldModels.Read(protocol, run, file);
+            return new ArmModel(result.Rounds.Count, _ => models, points);
         }
+
+        var final = ModelOf(result.Model);
+        if (context.Shape.Members > 1)
+            return new ArmModel(result.Rounds.Count, _ => final, points);
+        var initial = context.Initial(key.Seed);
+        var sites = context.Data.Training.Select(s => s.Site.Id).ToList();
+        var perSite = sites.ToImmutableDictionary(s => s, s => AtSite(final, initial, sites, s));
+        var elsewhere = AtSite(final, initial, sites, default);
+        return new ArmModel(result.Rounds.Count, site => perSite.GetValueOrDefault(site, elsewhere), points);
     }
 
     private float[] ModelOf(string blob)
