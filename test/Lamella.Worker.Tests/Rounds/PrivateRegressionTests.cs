@@ -99,6 +99,27 @@ public sealed class PrivateRegressionTests
     }
 
     [Theory]
+    [MemberData(nameof(Tasks))]
+    public void Patients_with_the_same_code_have_the_same_score_whatever_their_outcome(string task)
+    {
+        // The last input is the table's one column, which becomes a code with two values.
+        var study = new MadeUpPrivateStudy(task, seed: 10);
+        var patients = study.Draw(400).ConvertAll(patient =>
+            patient with { Row = (float[])[.. patient.Row.Span[..^1], MathF.Sign(patient.Row.Span[^1])] });
+        var state = new PrivateFit(study.Method).Try(patients, seed: 10);
+        var score = study.Method.Recipe.Clinical!.OpenOutputs(Vectors.Widen(state));
+
+        var byCode = patients.GroupBy(patient => patient.Row.Span[^1]).ToList();
+
+        Assert.Equal(2, byCode.Count);
+        foreach (var alike in byCode)
+        {
+            var released = score(alike.First() with { IsHeldOut = true })[0];
+            Assert.All(alike, patient => Assert.Equal(released, score(patient)[0], 1e-9));
+        }
+    }
+
+    [Theory]
     [InlineData("binary", 80)]
     [InlineData("number", 280)]
     public void A_figure_that_would_be_mostly_noise_is_withheld_however_lucky_the_draw(string task, int size)

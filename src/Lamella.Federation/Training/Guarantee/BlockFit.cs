@@ -56,6 +56,28 @@ internal sealed class BlockFit(InputBlock input, double part, PrivateOutcome out
         };
     }
 
+    /// <summary>
+    /// Gets the function that gives, for each output, the length of the direction that scores a patient. It is relative to the length of
+    /// all released directions, and so about proportional to the standard deviation of that direction's scores.
+    /// </summary>
+    public Func<FitPatient, double[]> OpenLengths(double[] state)
+    {
+        var whiten = OpenWhitening(state);
+        var wholeLength = Vectors.GetLength(state[direction]);
+        return patient =>
+        {
+            var directions = state[direction].Chunk(input.Width).ToList();
+            if (!patient.IsHeldOut)
+            {
+                var unit = Vectors.ToUnit(whiten(patient));
+                foreach (var (b, residual) in directions.Zip(outcome.GetFirstResiduals(state, patient)))
+                    Vectors.AddMultiple(-residual, unit, b);
+            }
+
+            return [.. directions.Select(b => Vectors.GetLength(b) / wholeLength)];
+        };
+    }
+
     /// <summary>Adds a multiple of an output's score to a linear model, and returns what that adds to its bias.</summary>
     public double AddCoefficients(double[] state, int output, double weight, double[] ofInputs)
     {

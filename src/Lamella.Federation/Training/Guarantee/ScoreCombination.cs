@@ -27,9 +27,8 @@ internal sealed class ScoreCombination(ImmutableArray<BlockFit> blocks, PrivateO
     /// <summary>Gets the function that gives the raw outputs by which a patient is tested.</summary>
     public Func<FitPatient, double[]> OpenOutputs(double[] state)
     {
-        var score = OpenScores(state);
-        var parameters = ReadParameters(state);
-        return patient => Array.ConvertAll(Combine(parameters, score(patient)), outcome.ToOutput);
+        var test = OpenTest(state);
+        return patient => Array.ConvertAll(test(patient), outcome.ToOutput);
     }
 
     /// <summary>
@@ -37,11 +36,11 @@ internal sealed class ScoreCombination(ImmutableArray<BlockFit> blocks, PrivateO
     /// </summary>
     public Func<FitPatient, double[]> OpenStandardised(double[] state)
     {
-        var score = OpenScores(state);
+        var test = OpenTest(state);
         var parameters = ReadParameters(state);
         var intercepts = parameters[..outcome.Outputs];
         var deviation = Vectors.GetLength(parameters.AsSpan(outcome.Outputs));
-        return patient => outcome.Standardise(Combine(parameters, score(patient)), intercepts, deviation);
+        return patient => outcome.Standardise(test(patient), intercepts, deviation);
     }
 
     /// <summary>Adds the coefficients of an output to a linear model, and returns its bias.</summary>
@@ -52,6 +51,54 @@ internal sealed class ScoreCombination(ImmutableArray<BlockFit> blocks, PrivateO
         foreach (var (index, block) in blocks.Index())
             bias += block.AddCoefficients(state, output, parameters[outcome.Outputs + index], ofInputs);
         return bias;
+    }
+
+    /// <summary>
+    /// Gets the function that gives the linear predictors by which a patient is tested. Without her own term, the model is a little
+    /// longer or shorter, depending on her outcome. That would rank patients with similar inputs against their outcomes, so it is scaled
+    /// back to the released model's length.
+    /// </summary>
+    private Func<FitPatient, double[]> OpenTest(double[] state)
+    {
+        var score = OpenScores(state);
+        var measure = OpenLengths(state);
+        var parameters = ReadParameters(state);
+        return patient =>
+        {
+            var linear = Combine(parameters, score(patient));
+            if (patient.IsHeldOut)
+                return linear;
+
+            var own = measure(patient);
+            var released = measure(patient with { IsHeldOut = true });
+            for (var output = 0; output < linear.Length; output++)
+            {
+                var intercept = parameters[output];
+                var stretch = own[output] > 0 ? released[output] / own[output] : 1;
+                linear[output] = intercept + (stretch * (linear[output] - intercept));
+            }
+
+            return linear;
+        };
+    }
+
+    /// <summary>Gets the function that gives, for each output, the length of the blocks' weighted directions together.</summary>
+    private Func<FitPatient, double[]> OpenLengths(double[] state)
+    {
+        var opened = blocks.Select(block => block.OpenLengths(state)).ToList();
+        var weights = ReadParameters(state)[outcome.Outputs..];
+        return patient =>
+        {
+            var squares = new double[outcome.Outputs];
+            foreach (var (measure, weight) in opened.Zip(weights))
+            {
+                var lengths = measure(patient);
+                for (var output = 0; output < squares.Length; output++)
+                    squares[output] += Math.Pow(weight * lengths[output], 2);
+            }
+
+            return Array.ConvertAll(squares, Math.Sqrt);
+        };
     }
 
     private Func<FitPatient, double[]> OpenGradient(double[] state)
