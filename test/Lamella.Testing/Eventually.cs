@@ -12,7 +12,8 @@ public static class Eventually
     /// </summary>
     public static readonly TimeSpan Longest = TimeSpan.FromMinutes(5);
 
-    private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(20);
+    /// <summary>The pause between two looks.</summary>
+    internal static readonly TimeSpan Look = TimeSpan.FromMilliseconds(20);
 
     /// <summary>Until something holds; returns how long that took.</summary>
     public static Task<TimeSpan> HoldsAsync(Func<bool> holds, TimeSpan? longest = null, Func<string>? otherwise = null) =>

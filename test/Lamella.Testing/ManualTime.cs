@@ -48,6 +48,16 @@ public sealed class ManualTime : TimeProvider
             timer.Fire();
     }
 
+    /// <summary>
+    /// Runs it at no more than real speed until something holds. On a busy machine a connection can fail, and the pause before the next
+    /// attempt never ends on a clock that stands still.
+    /// </summary>
+    public Task RunUntilAsync(Func<bool> holds) => Eventually.HoldsAsync(() =>
+    {
+        Advance(Eventually.Look);
+        return holds();
+    });
+
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {
         var timer = new Timer(this, () => callback(state));

@@ -17,12 +17,12 @@ public class RevokedUploadTests
         OpenPolicy.Write(federation.PathOf("alpha", "policy.yaml"), "machine: {bandwidth: 1000}");
         await federation.BeginAsync();
         string inbox = federation.PathOf("alpha", "inbox"), incoming = CoordinatorFolder.Open(federation.PathOf("coordinator")).Incoming;
-        await Eventually.HoldsAsync(() => Moved(inbox) > 0);
+        await time.RunUntilAsync(() => Moved(inbox) > 0);
         while (Moved(incoming) == 0)
         {
             var before = Moved(inbox);
             time.Advance(Piece);
-            await Eventually.HoldsAsync(() => Moved(inbox) > before || Moved(incoming) > 0);
+            await time.RunUntilAsync(() => Moved(inbox) > before || Moved(incoming) > 0);
         }
 
         var host = federation.HostOf("alpha");
@@ -35,13 +35,12 @@ public class RevokedUploadTests
             return true;
         });
         time.Advance(Piece);
-        await Eventually.HoldsAsync(() => Refusals().Any(r => r.Contains("has revoked its approval")));
+        await time.RunUntilAsync(() => Refusals().Any(r => r.Contains("has revoked its approval")));
         time.Advance(20 * Piece);
 
         var left = Moved(incoming);
         Assert.InRange(left, 1, (study.Shape.Manifest.Shared().TotalCount * sizeof(float)) - 1);
-        await Eventually.HoldsAsync(
-            () => federation.Coordinator.State.Studies[name].Answers.Values.Any(a => a is ApprovalRevoked));
+        await time.RunUntilAsync(() => federation.Coordinator.State.Studies[name].Answers.Values.Any(a => a is ApprovalRevoked));
         Assert.Equal(left, Moved(incoming));
         var verdict = await host.CheckEgressAsync();
         Assert.Empty(verdict.Mismatches);
