@@ -17,6 +17,8 @@ run_all_tests() {
   take_lock "$root/artifacts/test.pid" "test run"
   rm -f -- "$results"/*.log "$results"/*.exit "$results"/*.xml
   keep_temporary_files_in_memory
+  # Tests kill processes, which would leave their pipes for a debugger among the temporary files.
+  export DOTNET_EnableDiagnostics=${DOTNET_EnableDiagnostics:-0}
 
   if [[ $tiers != long ]]; then run_everyday_tests "$@"; fi
   if [[ $tiers != everyday ]]; then run_long_tests "$@"; fi
