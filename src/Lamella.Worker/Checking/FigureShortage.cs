@@ -5,11 +5,14 @@ internal static class FigureShortage
 {
     /// <summary>
     /// A figure needs the minimum cell plus one standard deviation of a count's noise, and that noise can also lower the count. These
-    /// margins are rough, in patients. Differential privacy has more noise, and so do events, which are counted in five intervals of time.
+    /// margins are rough, in patients. Differential privacy has more noise.
     /// </summary>
-    private const int UsualMargin = 8, NoisyMargin = 25;
+    private const int UsualMargin = 8, PrivateMargin = 25;
 
-    /// <summary>Says what some tested patients lack, as in "fewer than 30 patients with the event"; null if they suffice.</summary>
+    /// <summary>Events are counted in five intervals of time, so the noise on their number has a standard deviation of about 8.</summary>
+    private const int EventMargin = 30;
+
+    /// <summary>Says what some tested patients lack, as in "fewer than 35 patients with the event"; null if they suffice.</summary>
     public static string? Find(StudyProtocol protocol, IReadOnlyList<CohortPatient> tested, PatientGroup group)
     {
         var task = protocol.Task;
@@ -47,7 +50,9 @@ internal static class FigureShortage
     {
         if (protocol.Plan.Methods is [PrivateRegression method])
             return method.Tally!.Private!.CountNeeded(group);
-        var margin = protocol.Plan.CoversTests || protocol.Task is SurvivalTask ? NoisyMargin : UsualMargin;
+        var margin = protocol.Plan.CoversTests ? PrivateMargin : UsualMargin;
+        if (protocol.Task is SurvivalTask)
+            margin = EventMargin;
 
         // Each of two hospitals adds the full noise, which doubles its variance.
         if (protocol.Plan.HasFullTally && protocol.Plan.Groups.ListSites(group).Length == 2)

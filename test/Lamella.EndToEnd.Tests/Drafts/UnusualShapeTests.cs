@@ -59,13 +59,30 @@ public sealed class UnusualShapeTests : TableDraftTests
     }
 
     [Theory]
+    [InlineData(4, true)]
+    [InlineData(2, false)]
+    [Trait("Tier", "long")]
+    public async Task Under_a_guarantee_the_report_says_when_ties_lower_the_figures_of_single_hospitals(int codes, bool warns)
+    {
+        string[] grades = ["low", "high", "middle", "mixed"];
+        var table = WriteAs("table.csv", ("patient", i => $"p{i}"), ("hospital", i => $"h{i % 3}"), ("grade", i => grades[i % codes]),
+            ("outcome", Outcome));
+        DraftFrom(table, "--outcome outcome --epsilon 8");
+
+        var outcome = await SimulateAsync(Drafted);
+
+        Assert.Equal(warns, File.ReadAllText(outcome.ReportFile).Contains("All predictors are categories"));
+    }
+
+    [Theory]
     [InlineData(20, true)]
+    [InlineData(34, true)]
     [InlineData(60, false)]
     public void The_check_warns_of_events_that_the_noise_may_hide(int events, bool warns)
     {
         DraftFrom(Write(("days", i => $"{100 + (i * 37 % 900)}"), ("death", i => i < events ? "1" : "0")), "--time days --event death");
 
-        Assert.Equal(warns, Drafted.Check().Output.Contains("fewer than 30 patients with the event"));
+        Assert.Equal(warns, Drafted.Check().Output.Contains("fewer than 35 patients with the event"));
     }
 
     [Theory]

@@ -47,8 +47,17 @@ internal static class GuaranteeText
                 + "or has outliers, the ordinary R\u00b2 can lie below the stated interval. Each hospital sees its own exact value.";
         }
 
-        if (report.Protocol.MainSites.Length > 1)
+        if (RanksTiesByOutcome(report.Protocol))
+        {
+            yield return "All predictors are categories, so many patients have the same inputs. Testing a training patient without her "
+                + "own contribution ranks such patients in the wrong order. The exact figures of single hospitals can therefore be too "
+                + "low by about 0.1. Rely on the figure over all hospitals, although the model may partly recognise the hospital.";
+        }
+        else if (report.Protocol.MainSites.Length > 1)
+        {
             yield return "The model may partly recognise the hospital. Each hospital can compare the figure with its own exact one.";
+        }
+
         if (report.Deployment is null)
             yield return "This simulation also shows exact counts and results of single hospitals, which the guarantee does not cover.";
         if (report.Attempts > 1)
@@ -56,5 +65,18 @@ internal static class GuaranteeText
             yield return $"The study took {report.Attempts} attempts. Each round that was repeated spent its part of epsilon again, "
                 + "within the hospitals\u2019 budgets.";
         }
+    }
+
+    /// <summary>Gets whether the figure counts pairs of patients, and leaving out their own terms decides many of these pairs.</summary>
+    private static bool RanksTiesByOutcome(StudyProtocol protocol)
+    {
+        if (protocol.Task is RegressionTask || protocol.Inputs.Bags is not null)
+            return false;
+        var predictors = protocol.Dictionary.Where(variable => protocol.Inputs.Clinical.Contains(variable.Name));
+        if (predictors.Any(variable => variable.Type == VariableType.Number))
+            return false;
+
+        // With one column, an own term changes only the model's length, which the test restores.
+        return InputBlock.List(protocol)[0].Width > 1;
     }
 }
