@@ -14,6 +14,7 @@ internal sealed class ShapedPatients(StudyShape shape, string folder)
     private const int Features = 4;
     private const double TileNoise = 0.4;
     private const int UselessPairs = 8;
+    private const double MinMeasurement = 10;
 
     private static readonly string[] Alleles = ["cc", "ct", "tt"];
 
@@ -117,7 +118,10 @@ internal sealed class ShapedPatients(StudyShape shape, string folder)
         // A threshold on the risk plus logistic noise gives a logistic model.
         var uniform = random.NextDouble();
         var latent = hospital.HasOneOutcome ? -1 : risk + Math.Log(uniform / (1 - uniform));
-        row["outcome"] = shape.Has(Trait.Number) ? $"{100 + (8 * latent):0.0}" : Classify(latent);
+
+        // A draft rightly takes a lone negative value among measurements, such as -7, for a code that means "missing".
+        var measurement = Math.Max(MinMeasurement, 100 + (8 * latent));
+        row["outcome"] = shape.Has(Trait.Number) ? $"{measurement:0.0}" : Classify(latent);
     }
 
     private string Classify(double latent)
