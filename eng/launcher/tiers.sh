@@ -5,12 +5,12 @@
 run_everyday_tests() {
   local program
   begin_part "The everyday tests"
+  # The linters use one core, so they must not be left running alone at the end.
+  run_check lint "$root/eng/lint/lint.sh" &
   for program in $(list_test_programs); do
     wait_for_jobs 1
     start_test_program "$program" "$program" -trait- Shard=cluster -trait- Tier=long "$@"
   done
-  wait_for_jobs 1
-  run_check lint "$root/eng/lint/lint.sh" &
   end_part 10
 }
 

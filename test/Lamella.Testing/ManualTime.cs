@@ -50,7 +50,7 @@ public sealed class ManualTime : TimeProvider
 
     /// <summary>
     /// Runs it at no more than real speed until something holds. On a busy machine a connection can fail, and the pause before the next
-    /// attempt never ends on a clock that stands still.
+    /// attempt never ends on a clock that has stopped.
     /// </summary>
     public Task RunUntilAsync(Func<bool> holds) => Eventually.HoldsAsync(() =>
     {

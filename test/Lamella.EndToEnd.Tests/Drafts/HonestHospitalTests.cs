@@ -6,6 +6,7 @@ public sealed class HonestHospitalTests : DraftTests
     [Theory]
     [InlineData(7)]
     [InlineData(31)]
+    [Trait("Tier", "long")]
     public async Task A_masked_regression_of_a_number_converges_in_any_unit(ulong seed)
     {
         var study = Draft(new RandomConsortium(seed) { Sizes = [150, 90, 60], HasOddHospitals = false });

@@ -70,6 +70,7 @@ public sealed class MaskedDraftTests : DraftTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task One_line_adds_differential_privacy_and_each_hospital_books_it()
     {
         await using var consortium = await ProposeAsync(10, "privacy={epsilon: 5}");

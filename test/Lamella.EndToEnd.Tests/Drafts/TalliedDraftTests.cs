@@ -135,6 +135,7 @@ public sealed class TalliedDraftTests : DraftTests
     }
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task A_network_learns_a_number_whose_squared_errors_exceed_a_masked_sum()
     {
         var (study, options) = (Create(), WithSlides(7, 30, 30, 30).Write(Folder));

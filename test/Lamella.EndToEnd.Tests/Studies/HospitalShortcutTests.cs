@@ -9,6 +9,7 @@ public class HospitalShortcutTests : FolderTests
     private const int Patients = 300;
 
     [Fact]
+    [Trait("Tier", "long")]
     public async Task A_model_that_recognises_hospitals_is_found_out_and_scaling_at_each_site_mends_it()
     {
         var confounded = await RunAsync("confounded", [0.1, 0.5, 0.9], "declared");
