@@ -12,21 +12,20 @@ public sealed class RecordedReportTests : FolderTests
 {
     private const string Records = "test/Lamella.EndToEnd.Tests/Reports";
 
+    /// <summary>The folders with the drafts of the last release, and with those of an older recipe.</summary>
+    private const string Latest = "b0a1f23c", FirstTotals = "first-totals";
+
     private static readonly string[] TableStudies =
         ["external", "two-plus-two", "fixed-split", "private", "survival", "classes", "number", "validation"];
 
     private readonly List<(string Study, string Line)> lines = [];
 
-    public RecordedReportTests()
+    [Theory]
+    [InlineData(Latest)]
+    [InlineData(FirstTotals, Traits = ["Tier", "long"])]
+    public async Task Simulated_reports_say_what_is_recorded(string drafts)
     {
-        using var packed = File.OpenRead(Path.Combine(SharedData.RepositoryRoot, Records, "studies.tar.gz"));
-        using var plain = new GZipStream(packed, CompressionMode.Decompress);
-        TarFile.ExtractToDirectory(plain, PathOf(), overwriteFiles: false);
-    }
-
-    [Fact]
-    public async Task Simulated_reports_say_what_is_recorded()
-    {
+        Unpack(drafts);
         foreach (var study in TableStudies)
         {
             var results = PathOf(study, "simulated");
@@ -34,12 +33,15 @@ public sealed class RecordedReportTests : FolderTests
             Read(study, results);
         }
 
-        CompareWithRecord("simulated.txt");
+        CompareWithRecord($"{drafts}/simulated.txt");
     }
 
-    [Fact]
-    public async Task Deployed_reports_say_what_is_recorded()
+    [Theory]
+    [InlineData(Latest)]
+    [InlineData(FirstTotals, Traits = ["Tier", "long"])]
+    public async Task Deployed_reports_say_what_is_recorded(string drafts)
     {
+        Unpack(drafts);
         foreach (var study in TableStudies.Prepend("slides"))
         {
             var results = PathOf(study, "fetched");
@@ -47,12 +49,13 @@ public sealed class RecordedReportTests : FolderTests
             Read(study, results);
         }
 
-        CompareWithRecord("deployed.txt");
+        CompareWithRecord($"{drafts}/deployed.txt");
     }
 
     [Fact]
     public async Task Damaged_findings_are_written_again()
     {
+        Unpack(Latest);
         var results = PathOf("number", "simulated");
         string[] simulate = ["simulate", PathOf("number", "number.yaml"), "--data", PathOf("number"), "--out", results];
         await DeployedConsortium.DoAsync(simulate);
@@ -93,6 +96,13 @@ public sealed class RecordedReportTests : FolderTests
             var digits = figure.GetProperty("kind").GetString() == "slide-ratio" ? "0.00" : "0.000";
             Assert.Contains(Math.Abs(value.GetDouble()).ToString(digits), string.Join('\n', report));
         }
+    }
+
+    private void Unpack(string drafts)
+    {
+        using var packed = File.OpenRead(Path.Combine(SharedData.RepositoryRoot, Records, drafts, "studies.tar.gz"));
+        using var plain = new GZipStream(packed, CompressionMode.Decompress);
+        TarFile.ExtractToDirectory(plain, PathOf(), overwriteFiles: false);
     }
 
     private void Read(string study, string results)

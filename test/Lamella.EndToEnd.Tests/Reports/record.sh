@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Drafts one small study of each kind, and runs it in a simulation and between processes. Packs what the reports are written from
-# as studies.tar.gz beside this script, where RecordedReportTests finds it.
+# as studies.tar.gz beside this script. Move it into a folder named after the release, for RecordedReportTests.
 #   test/Lamella.EndToEnd.Tests/Reports/record.sh EMPTY-FOLDER [PROGRAM]
 set -euo pipefail
 here=$(dirname -- "$(readlink -f -- "${BASH_SOURCE[0]}")")
