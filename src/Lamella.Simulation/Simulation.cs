@@ -67,7 +67,10 @@ public static class Simulation
         SimulatedRosters.Write(study, seeds, folder);
         using var bags = new BagCache(options.BagCacheMegabytes);
         using var gate = new SemaphoreSlim(options.Parallel);
-        foreach (var (i, model) in models.OrderBy(m => protocol.Plan.HasTotals && m.Protocol.Inputs.Bags is not null).Index())
+
+        // A model on slides is compared with its clinical baseline, which therefore comes first.
+        var ordered = models.OrderBy(m => protocol.ClinicalBaselineOf(m.Protocol.Strategies[0].Name) is not null);
+        foreach (var (i, model) in ordered.Index())
         {
             if (protocol.Models is not null)
                 options.Progress.WriteNote($"Model {i + 1} of {models.Count}: {ModelWords.Describe(model.Protocol)}");

@@ -42,7 +42,7 @@ internal static class StudyRehearseVerb
                 $"Choose a number from {MinPatients} to {MaxPatients}.");
         var protocol = ProtocolReader.ReadOrThrow(file);
         // With fewer patients, the noise of a guarantee could leave the report without its figures.
-        var inAll = protocol.Plan.CoversAll ? 2 * UsualPatients : UsualPatients;
+        var inAll = protocol.Plan.Recipe.PatientFactor * UsualPatients;
         var count = patients ?? Math.Max(MinPatients, inAll / protocol.Sites.Length);
 
         // An edited protocol can be rehearsed with the same command, and replaces nothing.

@@ -38,26 +38,11 @@ internal static class PrivacyFindingsWriter
     private static void WriteGuarantee(StudyProtocol protocol, PrivacySpec privacy, TextWriter output)
     {
         output.WriteLine($"Guarantee: {Disclosure.DescribeGuarantee(protocol)}");
-        output.WriteLine($"  {DescribeSettings(protocol)}");
-        if (protocol.Plan.CoversAll)
-            output.WriteLine($"  {CoveredTexts.Outside}");
-        if (privacy.SharedBy > 1)
-            output.WriteLine($"  {privacy.SharedBy} models share the epsilon; with fewer, each gets less noise.");
-        if (privacy.Cuts is { } cuts)
-            output.WriteLine($"  Survival is modelled in intervals, with cuts at {string.Join(", ", cuts)}.");
+        foreach (var line in protocol.Texts.ListPrivacySettings())
+            output.WriteLine($"  {line}");
         if (PrivacyAccountant.GetMembersFound(privacy.GetCost()) > MaxUsefulShare)
             output.WriteLine($"  WARNING: epsilon {privacy.Epsilon:0.##} is a weak guarantee: it allows most training patients to be "
                 + "recognised. Try --set privacy.epsilon=5");
-    }
-
-    private static string DescribeSettings(StudyProtocol protocol)
-    {
-        if (protocol.Plan.CoversAll)
-            return $"'privacy' replaces the file's models, training, folds and analyses by one regression in {PrivateRegression.Rounds} "
-                + "rounds, and its accuracy. There are no networks, curves, ratios, subgroups, hospitals' own models or verdict.";
-        return "'privacy' sets: masks, no perturbation, one seed, one split into training and test patients, "
-            + $"{PrivacySpec.Steps} steps on clipped gradients, no sums that scale inputs, no early stopping, "
-            + "no hospitals' own models and no verdict.";
     }
 
     private static void WriteAttack(MembershipRisk risk, TextWriter output)
@@ -92,9 +77,7 @@ internal static class PrivacyFindingsWriter
         var metric = forecast.Metric switch { MetricNames.CIndex => "C-index", var name => name.ToUpperInvariant() };
         output.WriteLine($"Accuracy{model} to expect: {metric} {noisy.Average():0.00} with noise ({noisy.Min():0.00} to {noisy.Max():0.00} "
             + $"in {noisy.Length} draws), {plain:0.00} with the same steps without noise.");
-        output.WriteLine(protocol.Plan.CoversAll
-            ? $"  Measured on the {forecast.Patients:N0} training patients, each without her own outcome."
-            : $"  Measured by cross-validation within the {forecast.Patients:N0} training patients; no test patient was used.");
+        output.WriteLine($"  {protocol.Texts.DescribeForecast(forecast.Patients)}");
         if (forecast.IsNearChance(noisy.Average()))
             output.WriteLine(forecast.IsNearChance(plain)
                 ? "  WARNING: these steps leave the model near chance even without noise. Use fewer or better predictors."

@@ -71,10 +71,7 @@ internal static class StudyFindingsWriter
         output.WriteLine($"  sha256      {ProtocolEncoding.Hash(protocol)}");
     }
 
-    private static string DescribeNoise(StudyProtocol protocol) =>
-        protocol.Plan.Guarantee is { } privacy ? $"; differential privacy with epsilon {privacy.Epsilon:0.##}"
-        : protocol.Plan.PerturbsGradients
-            ? "; regressions are perturbed, which is no guarantee" : "";
+    private static string DescribeNoise(StudyProtocol protocol) => protocol.Texts.NameNoise() is { } noise ? $"; {noise}" : "";
 
     private static void DescribeModels(StudyProtocol protocol, TextWriter output)
     {
@@ -97,11 +94,10 @@ internal static class StudyFindingsWriter
     {
         var (sites, cohorts) = (found.Sites, found.Sites.Select(s => s.Cohort).OfType<Cohort>().ToList());
         var hasTable = SiteTable.Write(protocol, sites, isVerbose, output);
-        if (protocol.Plan.CoversAll)
-            output.WriteLine($"{cohorts.Sum(c => c.Train.Length):N0} patients train, and each is tested without her own outcome.");
-        else if (protocol.Split is CrossValidation { TestSet: true })
-            output.WriteLine($"{cohorts.Sum(c => c.Train.Length):N0} training patients are cross-validated. The "
-                + $"{cohorts.Sum(c => c.Patients.Count() - c.Train.Length):N0} others are in no fold, and test the released model.");
+        var training = cohorts.Sum(cohort => cohort.Train.Length);
+        var heldOut = cohorts.Sum(cohort => cohort.Patients.Count()) - training;
+        if (protocol.Texts.DescribeTesting(training, heldOut) is { } testing)
+            output.WriteLine(testing);
         else if (hasTable && protocol.Split is CrossValidation)
             output.WriteLine("Cross-validation: at a training hospital, train and test are the same patients. Each is tested by a fit "
                 + "on the others.");

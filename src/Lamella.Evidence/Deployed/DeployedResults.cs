@@ -169,8 +169,8 @@ internal sealed class DeployedResults
             site, Patients(runs.Select(r => r.FindScore(site))),
             [.. runs.Select(run => new SeedDifference(run.Seed, Value(run.FindScore(site)) - Value(history.Own(site, run.Seed))))],
             runs.Select(r => r.FindScore(site)?.Difference).FirstOrDefault(d => d is not null)))], Counted,
-        protocol.Plan.Guarantee is null && runs.Where(run => FoldFits.FindLeader(protocol, run.State.Run) is null)
-            .Any(run => Convergence.IsReached(protocol.Strategies.First(s => s.Name == strategy), run.Rounds) is not true));
+        runs.Where(run => FoldFits.FindLeader(protocol, run.State.Run) is null)
+            .Any(run => protocol.Plan.Recipe.HasConverged(protocol.Strategies.First(s => s.Name == strategy), run.Rounds) is not true));
 
     private double? Value(ModelScored? score, string? metric = null) =>
         score?.Metrics.FirstOrDefault(m => m.Name == (metric ?? Primary))?.Value;

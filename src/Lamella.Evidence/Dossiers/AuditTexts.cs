@@ -10,33 +10,18 @@ public static class AuditTexts
     private const int HighGain = 20;
 
     /// <summary>Describes the attack on a hospital's own rows; null if the study trains without noise and none was run.</summary>
-    public static string? DescribeRebuilt(StudyProtocol protocol, UpdateLeak? leak) => protocol.Plan.Guarantee is not null
-        ? "No trial attack is run on updates with noise: the guarantee bounds every attack on them."
-        : leak is { } found ? $"{found.Description} {DescribeAttacked(protocol)}"
-            + (IsHiddenFromAll(protocol) && found.Patients < TallyRules.MinOwnPatients
-                ? " With so few patients, assume that the update alone reveals them: only the other hospitals in the sum hide it." : "")
-        : null;
+    public static string? DescribeRebuilt(StudyProtocol protocol, UpdateLeak? leak) => protocol.Texts.DescribeRebuilt(leak);
 
     /// <summary>Gets the cases in which results reveal a patient.</summary>
     public static string RevealingResults => "results from before and after a withdrawal of consent, or of a model that was made for this "
         + "purpose, can reveal a test patient's outcome.";
 
     /// <summary>Describes what all members see of each hospital.</summary>
-    public static string DescribeUnmasked(StudyProtocol protocol) =>
-        protocol.Plan.CoversAll ? CoveredTexts.UnderOwnName : DescribeSigned(protocol);
-
-    private static string DescribeSigned(StudyProtocol protocol) => protocol.Plan.CoversTests
-        ? "Under each hospital's name: its number of training patients with noise, and the names and roles of those who approve. "
-            + (protocol.MainSites.Length < protocol.Sites.Length ? "Only a hospital that does not train signs exact results. " : "")
-            + "The ledger keeps these without time limit."
-        : "Under each hospital's name, without masks or noise: its results on test patients"
-        + (protocol.Reporting.MinimumCell > 1 ? $" (withheld below {protocol.Reporting.MinimumCell} patients of a class)" : "")
-        + $", its numbers of {(protocol.Plan.RoundsCounts ? "test " : "")}patients, and the names and roles of those who approve. "
-        + (protocol.Plan.RoundsCounts ? "Its number of training patients has noise. " : "") + "The ledger keeps these without time limit.";
+    public static string DescribeUnmasked(StudyProtocol protocol) => protocol.Texts.DescribeSigned();
 
     /// <summary>Names the ratios, subgroups and risk groups that follow from a study's totals, and their risk; null without any.</summary>
     public static string? DescribeAnalyses(StudyProtocol protocol) =>
-        protocol.Analyses is null || TallyTexts.ListAnalyses(protocol).ToList() is not [_, ..] analyses ? null
+        TallyTexts.ListAnalyses(protocol).ToList() is not [_, ..] analyses ? null
         : $"these sums also give: {string.Join("; ", analyses)}. Whoever knows all other patients can read a patient's outcome from them";
 
     /// <summary>Describes what the attack on rows was given, and its limit.</summary>
@@ -53,12 +38,23 @@ public static class AuditTexts
     /// <summary>Describes who can be recognised as a training patient, one or two sentences a line; empty if nothing is trained.</summary>
     /// <param name="risk">What was measured; null for nothing.</param>
     /// <param name="isOneHospital">Whether it was measured on one hospital's patients alone.</param>
-    public static IEnumerable<string> DescribeMembership(StudyProtocol protocol, MembershipRisk? risk, bool isOneHospital)
+    public static IEnumerable<string> DescribeMembership(StudyProtocol protocol, MembershipRisk? risk, bool isOneHospital) =>
+        protocol.Texts.DescribeMembership(risk, isOneHospital);
+
+    /// <summary>Describes what the attack on a hospital's own rows found.</summary>
+    internal static string DescribeTrial(StudyProtocol protocol, UpdateLeak found)
+    {
+        var text = $"{found.Description} {DescribeAttacked(protocol)}";
+        if (!IsHiddenFromAll(protocol) || found.Patients >= TallyRules.MinOwnPatients)
+            return text;
+        return $"{text} With so few patients, assume that the update alone reveals them: only the other hospitals in the sum hide it.";
+    }
+
+    /// <summary>Describes what the attack on membership found, or why there was none.</summary>
+    internal static IEnumerable<string> DescribeTrial(StudyProtocol protocol, MembershipRisk? risk, bool isOneHospital)
     {
         if (protocol.IsEvaluation)
             return [];
-        if (protocol.Plan.Guarantee is not null)
-            return [Disclosure.DescribeGuarantee(protocol)];
         const string Assume = "Assume that whoever holds patients' data can tell who took part.";
         return risk switch
         {

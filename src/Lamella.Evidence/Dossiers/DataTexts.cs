@@ -3,10 +3,11 @@ namespace Lamella.Evidence;
 /// <summary>Describes the data that a study reads at a hospital and the people they concern.</summary>
 internal static class DataTexts
 {
-    private const string Home = "at the hospital; never in a message", Trained = "at the hospital; no message lists it, but a model "
-        + "update may reveal it: see the remaining risks";
+    public const string Home = "at the hospital; never in a message";
 
-    private const string SumsLeave =
+    public const string Summed = "at the hospital; sums over patients leave with a little noise: see the remaining risks";
+
+    public const string SumsLeave =
         "the count, the sum and the sum of squares over all patients leave the hospital before the first round";
 
     /// <summary>Lists every variable of the study's dictionary, then images, ids, and model weights.</summary>
@@ -58,8 +59,6 @@ internal static class DataTexts
         _ => "the hospital's administrator registers it; it is checked by hash",
     };
 
-    private static string Masked(StudyProtocol protocol) => protocol.Plan.Sum.IsMasked ? ", masked but without noise" : "";
-
     private static string DescribeSums(StudyProtocol protocol, BagInput bags)
     {
         const string Statistics = $"Of each patient's mean, spread and three quartiles of every feature, {SumsLeave}";
@@ -69,8 +68,8 @@ internal static class DataTexts
             Standardisation.Noisy => $"{Statistics}. Extreme values are clipped, and the sums have noise, without a guarantee. A hospital "
                 + $"with fewer than {NoisySums.MinPatients} patients sends zeros. They are computed once for each extraction contract: "
                 + Repeated,
-            Standardisation.Reusable => $"{Statistics}{Masked(protocol)}. They are computed once: {Repeated}",
-            _ => $"Of their features, {SumsLeave}{Masked(protocol)}",
+            Standardisation.Reusable => $"{Statistics}{protocol.Texts.DescribeExactSums()}. They are computed once: {Repeated}",
+            _ => $"Of their features, {SumsLeave}{protocol.Texts.DescribeExactSums()}",
         };
     }
 
@@ -87,22 +86,11 @@ internal static class DataTexts
 
     private static string PlaceOf(DossierSubject subject, Variable variable)
     {
-        const string Summed = "at the hospital; sums over patients leave with a little noise: see the remaining risks";
         var protocol = subject.Protocol;
         var isPredictor = protocol.Inputs.Clinical.Contains(variable.Name);
         if (!isPredictor && !protocol.Task.OutcomeVariables.Contains(variable.Name))
             return IsAnalysed(protocol, variable) ? Summed : Home;
-        if (protocol.Plan.CoversAll)
-            return "at the hospital; sums over patients leave with the noise of the guarantee";
-        if (HeldOutTexts.OnlyTallies(subject))
-            return Summed;
-        if (protocol.IsEvaluation)
-            return Home;
-
-        var scalesBySums = protocol.NeedsSums && protocol.Inputs.Standardise == Standardisation.Federated;
-        if (scalesBySums && isPredictor && variable.Type == VariableType.Number)
-            return $"{Trained}. Of its values, {SumsLeave}{Masked(protocol)}";
-        return Trained;
+        return protocol.Texts.Locate(subject, variable);
     }
 
     private static string UseOf(StudyProtocol protocol, Variable variable) => RoleOf(protocol, variable)

@@ -33,14 +33,14 @@ internal static class DossierBuilder
                 .Select(s => new DossierSite(s.Id.Value, s.Name, s.Role == SiteRole.Train ? "trains and tests" : "tests only"))],
             ProtectionTexts.Of(subject),
             RetentionTexts.Of(subject),
-            RiskTexts.Of(subject),
+            protocol.Texts.ListRisks(subject),
             ArticleTexts.All,
             subject.Hospital is { } hospital ? Terms(hospital) : null)
         {
             Summary = new DossierSummary(SummaryTexts.ListFacts(subject), SummaryTexts.LegalBases, RecipientTexts.Of(subject),
                 SummaryTexts.ListRisks(subject)),
             Releases = [.. MessageTexts.ListReleases(subject)],
-            Spending = EpsilonSpending.List(protocol),
+            Spending = protocol.Texts.ListSpending(),
         };
     }
 

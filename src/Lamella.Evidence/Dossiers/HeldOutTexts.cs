@@ -8,7 +8,7 @@ internal static class HeldOutTexts
     {
         var protocol = subject.Protocol;
         var isExternal = subject.Hospital is { } hospital && !protocol.MainSites.Contains(hospital.Site);
-        return protocol.Plan.HasFullTally && (protocol.IsEvaluation || isExternal);
+        return !protocol.Plan.Groups.HeldOut.IsEmpty && (protocol.IsEvaluation || isExternal);
     }
 
     /// <summary>Says who can read the totals of each held-out group that the dossier's hospitals are in; empty without any.</summary>
@@ -21,6 +21,17 @@ internal static class HeldOutTexts
         return string.Join(' ', clauses.Select(clause => $"{ReportFormat.Capital(clause)}."));
     }
 
+    /// <summary>Describes the message with the totals of a hospital that does not train.</summary>
+    public static UpdateMessage DescribeUpdate(DossierSubject subject)
+    {
+        var protection = IsAlone(subject) ? "noise. All members can read them" : "noise and masks";
+        var recipient = IsAlone(subject)
+            ? "the coordinator; the totals reach all members through the ledger"
+            : "the coordinator and the study's other hospitals";
+        var whatFor = $"Sends counts and sums over the tested patients, with {protection}. It changes no model.";
+        return new(whatFor, recipient, "counts and sums, with noise");
+    }
+
     /// <summary>Gets whether a dossier's hospital is the only one in its group.</summary>
     public static bool IsAlone(DossierSubject subject) => IsAlone(subject.Protocol, subject.Hospital?.Site);
 
@@ -28,10 +39,8 @@ internal static class HeldOutTexts
     /// <param name="site">The hospital; null for any of the study's main hospitals.</param>
     public static bool IsAlone(StudyProtocol protocol, SiteId? site)
     {
-        if (!protocol.Plan.HasFullTally)
-            return false;
         if (site is not { } id || protocol.MainSites.Contains(id))
-            return protocol.MainSites.Length == 1;
+            return protocol.MainSites.Length == 1 && NoiseShares.EachAddsAll(protocol);
         var groups = protocol.Plan.Groups;
         return groups.HeldOut.Any(group => groups.ListSites(group).SequenceEqual([id]));
     }

@@ -22,23 +22,8 @@ internal static class MessageTexts
 
     public static IReadOnlyList<DossierMessage> Of(DossierSubject subject, StudyTraffic volume)
     {
-        var update = DescribeUpdate(subject.Protocol, DescribeUpdateRetention(subject));
-        if (subject.Protocol.Plan.CoversAll)
-            update.WhatFor = "Sends one round's sums for the fit or the report. Each patient's part is bounded, and the site adds noise.";
-        if (HeldOutTexts.OnlyTallies(subject))
-        {
-            var protection = HeldOutTexts.IsAlone(subject) ? "noise. All members can read them" : "noise and masks";
-            update.WhatFor = $"Sends counts and sums over the tested patients, with {protection}. It changes no model.";
-            update.Recipient = HeldOutTexts.IsAlone(subject)
-                ? "the coordinator; the totals reach all members through the ledger"
-                : "the coordinator and the study's other hospitals";
-        }
-        else if (subject.Protocol.Plan.HasFullTally && subject.Protocol.MainSites.Length < subject.Protocol.Sites.Length)
-        {
-            update.Recipient += "; for the totals also the hospitals that only test";
-        }
-
-        return [.. Words.Append(update).Select(w => Of(w.Name, w.WhatFor, w.Recipient, w.Retention, volume, subject))];
+        var messages = Words.Select(kind => Describe(kind.Name, kind.WhatFor, kind.Recipient, kind.Retention));
+        return [.. messages, DescribeUpdate(subject) with { MostBytes = volume.MaxUpdateBytes }];
     }
 
     /// <summary>Lists the files that the dossier's hospitals send.</summary>
@@ -55,15 +40,9 @@ internal static class MessageTexts
     public static IEnumerable<DossierRelease> ListReleases(TrainingPlan plan) =>
         from method in plan.Methods
         from release in method.Releases
-        select new DossierRelease(method.Name, NameOf(release.Kind), release.Kind switch
-        {
-            RoundKind.Preparation => "sums that scale the inputs",
-            RoundKind.Counting => method.Tally is null ? "counts of codes, and sums for the table of patients" : "counts of codes",
-            RoundKind.Tally when plan.CoversAll => "bounded sums for the model's accuracy",
-            RoundKind.Training when plan.CoversAll => "bounded sums over all training patients",
-            RoundKind.Tally => "totals for the report's figures and tables",
-            _ => method.UsesAllPatients ? "gradients over all training patients" : "changes of the weights",
-        }, (release.Kind == RoundKind.Tally ? 1 : method.TrainedRuns) * release.Count, release.Bytes, plan.Sum.HidesHospitals,
+        let what = plan.Study.Texts.NameRelease(method, release.Kind)
+        let runs = release.Kind == RoundKind.Tally ? 1 : method.TrainedRuns
+        select new DossierRelease(method.Name, NameOf(release.Kind), what, runs * release.Count, release.Bytes, plan.Sum.HidesHospitals,
             release.Protection switch
             {
                 Protection.Perturbation => "perturbed, without a guarantee",
@@ -72,41 +51,24 @@ internal static class MessageTexts
                 _ => throw new NotSupportedException($"A dossier cannot describe the protection {release.Protection}."),
             });
 
-    /// <summary>Gets how long the coordinator keeps an update.</summary>
-    public static string DescribeUpdateRetention(DossierSubject subject)
+    private static DossierMessage DescribeUpdate(DossierSubject subject)
     {
-        const string UntilNext = "until the next round is recorded at the latest, then deleted";
-        if (!subject.Protocol.Plan.Sum.IsMasked)
-            return "until the round is recorded, then deleted";
-        return HeldOutTexts.IsAlone(subject) ? $"{UntilNext}; the totals stay in the ledger" : $"masked, {UntilNext}";
+        var texts = subject.Protocol.Texts;
+        var update = HeldOutTexts.OnlyTallies(subject) ? HeldOutTexts.DescribeUpdate(subject) : texts.DescribeUpdate();
+        var retention = $"at the coordinator: {texts.DescribeUpdateRetention(subject)}";
+        var message = Describe(EgressKinds.Update.Name, update.WhatFor, update.Recipient, retention);
+        if (update.Content is not { } content)
+            return message;
+        var fields = message.Fields.Select(field => field.Name == "data" ? field with { Words = content } : field);
+        return message with { Fields = [.. fields] };
     }
-
-    private static (string Name, string WhatFor, string Recipient, string Retention) DescribeUpdate(StudyProtocol protocol, string kept) =>
-    (
-        "update",
-        "Sends the changes to the model from one round of training. They are computed from all training patients of the site and name none "
-            + "of them." + (protocol.Plan.Guarantee is null ? "" : " The site adds noise.")
-            + (!protocol.Plan.Methods.Any(method => method is PrivateGradient { Scale: not null }) ? ""
-                : $" The first {PrivateScale.Steps} rounds of a regression instead count the patients in ranges of each input, with the "
-                    + "same noise.")
-            + (!protocol.Plan.Sum.HidesHospitals ? ""
-                : " The site masks the file, so that only the sum of all hospitals' files can be read."),
-        protocol.Plan.Sum.IsMasked && protocol.Plan.HasRegression
-            ? $"the coordinator; in a regression{(!protocol.Plan.HasTotals ? "" : " and for the totals")} also the other training "
-            + "hospitals"
-            : !protocol.Plan.HasTotals ? "the coordinator only" : "the coordinator; for the totals also the other training hospitals",
-        $"at the coordinator: {kept}");
 
     private static string NameOf(RoundKind kind) => kind.ToString().ToLowerInvariant();
 
-    private static DossierMessage Of(string name, string whatFor, string recipient, string retention, StudyTraffic volume,
-        DossierSubject subject)
+    private static DossierMessage Describe(string name, string whatFor, string recipient, string retention)
     {
         var kind = EgressKinds.All.Single(k => k.Name == name);
-        var most = kind == EgressKinds.Update ? volume.MaxUpdateBytes : kind.MaxBytes;
         var fields = kind.Fields.Select(f => new DossierField(f.Name, f.Words, FieldUse.Always));
-        if (kind == EgressKinds.Update && (HeldOutTexts.OnlyTallies(subject) || subject.Protocol.Plan.CoversAll))
-            fields = fields.Select(f => f.Name == "data" ? new DossierField(f.Name, "counts and sums, with noise", FieldUse.Always) : f);
-        return new DossierMessage(name, whatFor, most, recipient, retention, [.. fields]);
+        return new DossierMessage(name, whatFor, kind.MaxBytes, recipient, retention, [.. fields]);
     }
 }

@@ -3,14 +3,13 @@ namespace Lamella.Evidence;
 /// <summary>Lists what protects a study's data, and whether it is on.</summary>
 internal static class ProtectionTexts
 {
-    private const string On = "on", Off = "off", None = "none", ByHospital = "hospital";
+    public const string On = "on", Off = "off", None = "none", ByHospital = "hospital";
 
     /// <summary>Lists all protections, including those that Lamella lacks.</summary>
     public static IReadOnlyList<DossierProtection> Of(DossierSubject subject)
     {
         var protocol = subject.Protocol;
         var work = protocol.IsEvaluation || HeldOutTexts.OnlyTallies(subject) ? "Testing" : "Training";
-        var cell = protocol.Reporting.MinimumCell;
         return
         [
             new("Data stay at the hospital", On, "The program reads slides, tables, labels and ids at the hospital. "
@@ -26,43 +25,41 @@ internal static class ProtectionTexts
             new("Confined training", subject.Hospital is null ? ByHospital : subject.Hospital.IsConfined ? On : Off,
                 subject.Hospital?.Worker ?? "If bubblewrap is installed at the hospital, training runs without network access and cannot "
                     + "read keys. To check: site status."),
-            new("Smallest cell", cell > 1 ? On : Off, DescribeCell(protocol)),
+            DescribeCell(protocol),
             new("Two people approve", subject.Hospital is null ? ByHospital : subject.Hospital.Policy.RequiredApprovers > 1 ? On : Off,
                 "The hospital's policy can require that a second person approves."),
             new("Purging", subject.Hospital is null ? ByHospital : subject.Hospital.Policy.RetentionDays is null ? Off : On,
                 "The site can delete a study's files automatically, a set number of days after its end. A person can delete them at any "
                     + "time after the end."),
-            .. OfFiles(subject),
-            new("Differential privacy", protocol.Plan.Guarantee is null ? Off : On, protocol.Plan.Guarantee is { } privacy
-                ? $"Each hospital adds noise (epsilon {Number(privacy.Epsilon)}, delta 0.00001). {Disclosure.DescribeGuarantee(protocol)}"
-                : "Nothing bounds what can be learned about a single patient. A hospital's policy can demand such a guarantee."),
+            .. protocol.Texts.ListProtections(subject),
             new("Encryption at rest", None, "Not available. Only the owner's account can read the folders; use the operating "
                 + "system to encrypt the disks."),
         ];
     }
 
-    private static string DescribeCell(StudyProtocol protocol) => protocol.Reporting.MinimumCell switch
+    /// <summary>Lists how a hospital's files are combined with those of the others.</summary>
+    public static IEnumerable<DossierProtection> ListOfMasks(DossierSubject subject)
     {
-        <= 1 => "The protocol does not withhold results on few patients.",
-        var cell when protocol.Plan.CoversAll => "The report withholds a figure unless the noisy count of each class, or of the events, "
-            + $"is clearly above {Number(cell)}. The sums leave however few the patients are; their noise protects them.",
-        var cell => $"Results on fewer than {Number(cell)} patients of a class are withheld.",
-    };
+        var protocol = subject.Protocol;
+        if (HeldOutTexts.OnlyTallies(subject))
+            return [new("Secure aggregation", HeldOutTexts.IsAlone(subject) ? Off : On, HeldOutTexts.DescribeMasks(subject))];
+        if (protocol.IsEvaluation)
+            return [];
+        var ofTraining = OfTraining(subject, protocol);
+        return protocol.Plan.Sum.HidesHospitals ? ofTraining.Append(ConfirmedKeys(subject.Hospital?.History)) : ofTraining;
+    }
+
+    private static DossierProtection DescribeCell(StudyProtocol protocol)
+    {
+        const string Name = "Smallest cell";
+        var cell = protocol.Reporting.MinimumCell;
+        if (cell <= 1)
+            return new(Name, Off, "The protocol does not withhold results on few patients.");
+        return new(Name, On, protocol.Texts.DescribeSmallestCell(cell));
+    }
 
     private static DossierProtection KeptLayers(string[] kept) => new("Layers kept at the hospital", kept.Length == 0 ? Off : On,
         kept.Length == 0 ? "All layers of the model are exchanged." : $"These layers stay at the hospital: {string.Join(", ", kept)}.");
-
-    private static IEnumerable<DossierProtection> OfFiles(DossierSubject subject)
-    {
-        var protocol = subject.Protocol;
-        if (!HeldOutTexts.OnlyTallies(subject))
-            return protocol.IsEvaluation ? [] : OfTraining(subject, protocol);
-        return
-        [
-            new("Secure aggregation", HeldOutTexts.IsAlone(subject) ? Off : On, HeldOutTexts.DescribeMasks(subject)),
-            new("Noise on totals", On, TallyTexts.Describe(subject)),
-        ];
-    }
 
     /// <summary>Lists what protects the updates of a study that trains.</summary>
     private static IEnumerable<DossierProtection> OfTraining(DossierSubject subject, StudyProtocol protocol) =>
@@ -77,7 +74,6 @@ internal static class ProtectionTexts
             _ => "Large updates are scaled down to a maximum norm.",
         }),
         new("Secure aggregation", protocol.Plan.Sum.HidesHospitals ? On : Off, RecipientTexts.DescribeMasks(subject)),
-        .. protocol.Plan.Sum.HidesHospitals || protocol.Plan.HasFullTally ? OfMasks(subject) : [],
     ];
 
     private static DossierProtection ConfirmedKeys(DossierHistory? history)
@@ -90,32 +86,6 @@ internal static class ProtectionTexts
         if (history.UnconfirmedSites.IsEmpty)
             return new(Name, On, Words);
         return new(Name, Off, $"{Words} Unconfirmed: {string.Join(", ", history.UnconfirmedSites)}.");
-    }
-
-    private static IEnumerable<DossierProtection> OfMasks(DossierSubject subject)
-    {
-        var protocol = subject.Protocol;
-        if (protocol.Plan.Sum.HidesHospitals)
-            yield return ConfirmedKeys(subject.Hospital?.History);
-        if (protocol.Plan.CountsCodes && protocol.MainSites.Length == 1)
-            yield return new("Rare codes dropped", On, $"Regressions omit columns that fewer than about {RareCodes.MinCount} patients "
-                + "have.");
-        else if (protocol.Plan.CountsCodes)
-            yield return new("Rare codes dropped", On, "Regressions omit columns that few patients of the whole federation have"
-                + (protocol.Plan.CommonCode is not { } common ? ", or that only one hospital has."
-                    : $". A column stays if about {common} patients of one hospital have it. If no other hospital has it, its sums "
-                        + "describe that hospital's patients alone, despite the masks."));
-        if (protocol.Analyses is not null)
-            yield return new("Noise on totals", On, TallyTexts.Describe(subject));
-        if (!protocol.Plan.RepeatsSteps)
-            yield break;
-        yield return new("Perturbation", protocol.Plan.PerturbsGradients ? On : Off, protocol.Plan.PerturbsGradients
-            ? "In regressions each patient has a secret weight, and each sum of gradients a little noise. This hinders the known ways to "
-                + "compute rows from sums. It is no guarantee."
-            : "Regressions send exact sums of gradients, from which the rows of small groups can be computed.");
-        yield return new("Steps repeated", On, "Each hospital repeats the coordinator's steps of a regression, and trains on no other "
-            + (protocol.Analyses is null ? "model. The last step, which gives the model that is tested, is not repeated."
-                : "model. It also repeats the last step, and each sum of the totals that the next one uses."));
     }
 
     private static string Number(double number) => number.ToString("#,0.##");

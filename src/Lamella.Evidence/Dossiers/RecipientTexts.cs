@@ -6,15 +6,7 @@ internal static class RecipientTexts
     /// <summary>Gets what the coordinator sees of one hospital.</summary>
     public static string CoordinatorSees(DossierSubject subject)
     {
-        var protocol = subject.Protocol;
-        var seen = protocol.IsEvaluation
-            ? $"Nothing is trained. Hospitals test the finished model {Readable.Hash(protocol.Start!.Model)}, and the coordinator sees "
-                + "the results that they sign."
-            : $"{DescribeMasks(subject)} {DescribeNoise(protocol)}";
-        if (!protocol.IsEvaluation && HeldOutTexts.OnlyTallies(subject))
-            seen = protocol.Plan.CoversAll
-                ? "This hospital does not train. It tests the model of the others, and sends only sums with the noise of the guarantee."
-                : "This hospital does not train. It tests the models of the others, and the coordinator sees the results that it signs.";
+        var seen = subject.Protocol.Texts.DescribeCoordinator(subject);
         return $"{seen} {HeldOutTexts.DescribeMasks(subject)}".TrimEnd();
     }
 
@@ -37,7 +29,7 @@ internal static class RecipientTexts
                 "Slides, tables, outcomes and patient ids. No message contains them, but see the risks for what can be computed."),
             new("The coordinator", CoordinatorSees(subject)),
             .. protocol.IsEvaluation || HeldOutTexts.OnlyTallies(subject) ? []
-                : (DossierLine[])[new("The other hospitals", DescribePartners(protocol))],
+                : (DossierLine[])[new("The other hospitals", protocol.Texts.DescribePartners())],
             new("All members", AuditTexts.DescribeUnmasked(protocol)),
             .. protocol.IsEvaluation ? [] : (DossierLine[])
                 [new("Whoever gets the model", "Its weights and the study's report. The coordinator can pass both on."
@@ -47,24 +39,12 @@ internal static class RecipientTexts
         ];
     }
 
-    private static string DescribeNoise(StudyProtocol protocol) =>
-        protocol.Plan.Guarantee is not null ? "Noise hides single training patients (differential privacy)."
-        : protocol.Plan.PerturbsGradients
-            ? "The sums of regressions are perturbed, which makes it harder to compute single patients but is no guarantee."
-        : "No noise is added to hide single patients.";
-
-    private static string DescribePartners(StudyProtocol protocol) => protocol.MainSites.Length switch
+    /// <summary>Names who receives a training hospital's masked files, in a study with totals.</summary>
+    public static string NameReadersOfSums(StudyProtocol protocol)
     {
-        <= 2 when protocol.Plan.CoversAll => "They may read this hospital's sums, which therefore have all the noise of the guarantee.",
-        _ when protocol.Plan.CoversAll => "The same sums. Hospitals that cooperate can subtract their own parts and their own noise. The "
-            + "guarantee allows for half of them doing so.",
-        1 when protocol.Plan.HasFullTally => "The final model, and the training hospital's totals for the report, with noise.",
-        1 => "The final model.",
-        2 when protocol.Plan.HasFullTally => "Masks hide a hospital's sums from the server, but not from the other training hospital. "
-            + "Each therefore adds the full noise, and the trial attack and the policy's minimum of patients apply to it alone.",
-        2 => "The model of every round. Each of the two training hospitals can work out the other's updates.",
-        _ when !protocol.Plan.Sum.HidesHospitals => "The model of every round. All others together can work out one hospital's updates.",
-        _ => "The same sums. Hospitals that cooperate can subtract their own parts; this hospital's part stays mixed with the rest, "
-            + "unless all others cooperate. Comparing sums with and without a hospital shows its approximate totals.",
-    };
+        var occasion = protocol.Plan.HasRegression ? "in a regression and for the totals" : "for the totals";
+        var readers = $"the coordinator; {occasion} also the other training hospitals";
+        var hasTesters = protocol.Plan.Recipe.SummingSites.Length > protocol.MainSites.Length;
+        return hasTesters ? $"{readers}; for the totals also the hospitals that only test" : readers;
+    }
 }

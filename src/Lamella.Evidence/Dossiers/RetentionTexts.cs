@@ -3,7 +3,14 @@ namespace Lamella.Evidence;
 /// <summary>Lists what is kept, where, and how long.</summary>
 internal static class RetentionTexts
 {
+    public const string OneRound = "until the next round is recorded at the latest, then deleted";
+
     private const string Open = "no time limit";
+
+    public static DossierRetention MaskKeys { get; } = new("mask keys", "hospital", "until the study ends here; keep them out of backups");
+
+    public static DossierRetention Budget { get; } =
+        new("privacy budget: what each study has spent, with keyed hashes of its patients", "hospital", Open);
 
     public static IReadOnlyList<DossierRetention> Of(DossierSubject subject) =>
     [
@@ -17,14 +24,11 @@ internal static class RetentionTexts
         new("egress log: every message sent", "hospital", Open),
         new("register of released sums: the sums, and keyed hashes of the patients behind them", "hospital",
             $"{Open}; it prevents a second sum that would reveal single patients"),
-        .. !subject.Protocol.Plan.Sum.IsMasked ? [] : (DossierRetention[])
-            [new("mask keys", "hospital", "until the study ends here; keep them out of backups")],
-        .. subject.Protocol.Plan.Guarantee is null ? [] : (DossierRetention[])
-            [new("privacy budget: what each study has spent, with keyed hashes of its patients", "hospital", Open)],
+        .. subject.Protocol.Texts.ListRecords(),
         new("who approved, rejected or revoked, and with which account", "hospital", Open),
         new("copy of the ledger", "hospital", $"{Open}; deleting an entry would break the chain of hashes"),
         new(HeldOutTexts.OnlyTallies(subject) ? "files of totals" : "updates", "coordinator",
-            MessageTexts.DescribeUpdateRetention(subject)),
+            subject.Protocol.Texts.DescribeUpdateRetention(subject)),
         new("models, the strategy's state, sums over hospitals", "coordinator", Open),
         new("ledger: protocol, approvals with names and roles, patient counts, metrics", "coordinator, every site, "
             + "everyone who is given a copy", $"{Open}; deleting an entry would break the chain of hashes"),

@@ -77,25 +77,19 @@ internal static class StatementTexts
                 .. kind.Fields.Select(f => new DossierField(f.Name, f.Words, Use(subject, kind.Name, f.Name)))])),
     ];
 
-    private static string Use(DossierSubject subject, string statement, string field) => (statement, field) switch
+    private static string Use(DossierSubject subject, string statement, string field) =>
+        subject.Protocol.Texts.FindUse(subject, statement, field) ?? GetUsualUse(subject, statement, field);
+
+    private static string GetUsualUse(DossierSubject subject, string statement, string field) => (statement, field) switch
     {
         ("question-answered", _) => FieldUse.NotAsked,
-        ("mask-key-offered", _) when !subject.Protocol.Plan.Sum.IsMasked => FieldUse.NotAsked,
         ("update-submitted", "loss" or "holdoutLoss" or "holdoutSamples") when HeldOutTexts.OnlyTallies(subject) => FieldUse.NotAsked,
         ("update-submitted", "loss") => Loss(subject, SiteMetrics.TrainingLoss),
         ("update-submitted", "holdoutLoss" or "holdoutSamples") => Loss(subject, SiteMetrics.HoldoutLoss),
-        ("model-scored", "patients" or "metrics") when subject.Protocol.Plan.CoversAll => FieldUse.NotAsked,
         ("model-scored", "calibration") => Figure(subject, SiteMetrics.TestCalibration),
-        ("model-scored", "tally") when subject.Protocol.Plan.HasFullTally => FieldUse.NotAsked,
-        ("model-scored", "tally") => subject.Protocol.Plan.HasTotals && subject.Protocol.MainSites.Length == subject.Protocol.Sites.Length
-            ? FieldUse.NotAsked
-            : Figure(subject, SiteMetrics.Analyses),
-        ("model-scored", "difference" or "overClinical") when subject.Protocol.Plan.HasTotals => FieldUse.NotAsked,
-        ("model-scored", "overClinical") when subject.Protocol.Strategies.All(s => subject.Protocol.ClinicalBaselineOf(s.Name) is null) =>
-            FieldUse.NotAsked,
+        ("model-scored", "tally") => Figure(subject, SiteMetrics.Analyses),
         ("model-scored", _) => Figure(subject, SiteMetrics.TestMetrics),
         ("tiles-reviewed", _) => Figure(subject, SiteMetrics.TileCounts),
-        ("data-checked", "trainingPatients") when subject.Protocol.Plan.RoundsCounts => FieldUse.NotAsked,
         ("data-checked", "trainingPatients") =>
             subject.Hospital is { } own ? own.Policy.SharesPatientCounts ? FieldUse.Always : FieldUse.BlockedByPolicy : FieldUse.ByPolicy,
         _ => FieldUse.Always,
@@ -103,11 +97,12 @@ internal static class StatementTexts
 
     private static string Loss(DossierSubject subject, string metric) => Figure(subject, metric) switch
     {
-        FieldUse.Requested when subject.Protocol.Plan.Sum.IsMasked => FieldUse.Masked,
+        FieldUse.Requested => FieldUse.Masked,
         var use => use,
     };
 
-    private static string Figure(DossierSubject subject, string metric) =>
+    /// <summary>Says when a field leaves that needs a metric.</summary>
+    public static string Figure(DossierSubject subject, string metric) =>
         !subject.Metrics.Contains(metric) ? FieldUse.NotAsked
         : subject.Hospital is { } own && !own.Policy.Metrics.Contains(metric) ? FieldUse.BlockedByPolicy
         : FieldUse.Requested;

@@ -39,37 +39,25 @@ internal static class SummaryTexts
     /// <summary>Lists what the trial attacks found, and what the hospital's other studies add.</summary>
     public static IReadOnlyList<DossierLine> ListRisks(DossierSubject subject)
     {
-        var (protocol, hospital) = (subject.Protocol, subject.Hospital);
-        var trains = !protocol.IsEvaluation && (hospital is null || protocol.MainSites.Contains(hospital.Site));
-        List<DossierLine> risks = !trains ? [new("Training", "No model is trained on the hospital's patients.")] :
-        [
-            new("Can a patient's data be computed?", RiskTexts.DescribeRows(subject)),
-            new("Can an attacker tell who took part?", RiskTexts.DescribeMembership(subject)),
-            new("Can an attacker read outcomes?", RiskTexts.DescribeOutcomes(subject)),
-        ];
-        var isCovered = protocol.Plan.CoversAll;
-        if (isCovered && !trains)
-            risks.Add(new("Can an attacker tell who took part?", RiskTexts.DescribeMembership(subject)));
-        risks.Add(new("Can results reveal a patient?", (isCovered ? "" : "Yes. ") + TallyTexts.SummariseRisk(protocol, hospital?.Site)));
-        if (isCovered)
-            risks.Add(new("What is not covered?", CoveredTexts.Outside));
-        if ((trains || isCovered) && hospital?.History is { } history)
-            risks.AddRange(DescribeHistory(protocol, hospital.Policy, history));
-        if (hospital?.PolicyObjection is { } objection)
+        var risks = subject.Protocol.Texts.ListMainRisks(subject).ToList();
+        if (subject.Hospital?.PolicyObjection is { } objection)
             risks.Add(new("The hospital's policy", $"It forbids this study: {objection}"));
         return risks;
     }
 
-    private static IEnumerable<DossierLine> DescribeHistory(StudyProtocol protocol, SitePolicy policy, DossierHistory history)
+    /// <summary>Lists what the hospital's other studies add; empty if they are unknown.</summary>
+    /// <param name="use">A sentence on what this study takes of the privacy budget.</param>
+    public static IEnumerable<DossierLine> ListHistory(DossierSubject subject, string use)
     {
-        yield return new("Privacy budget", $"The policy lets studies with noise spend epsilon {policy.Budget:0.##} of each patient; "
-            + (history.SpentEpsilon > 0 ? $"up to {history.SpentEpsilon:0.##} is spent. " : "nothing is spent. ")
-            + (protocol.Plan.Guarantee is { } privacy
-                ? $"This study has epsilon {privacy.Epsilon:0.##}; several studies together cost less than the sum of their epsilons."
-                : "This study has no such noise, so the budget does not cover it."));
+        if (subject.Hospital is not { History: { } history, Policy: var policy })
+            yield break;
+
+        var spent = history.SpentEpsilon > 0 ? $"up to {history.SpentEpsilon:0.##}" : "nothing";
+        yield return new("Privacy budget",
+            $"The policy lets studies with noise spend epsilon {policy.Budget:0.##} of each patient; {spent} is spent. {use}");
         yield return new("Other studies without noise", history.StudiesWithoutNoise.IsEmpty ? "None in this federation's ledger."
             : $"{List(history.StudiesWithoutNoise)}. No guarantee covers what they reveal.");
-        if (protocol.Plan.Protection == Protection.Perturbation)
+        if (subject.Protocol.Plan.Protection == Protection.Perturbation)
             yield return new("Earlier attempts", (history.EarlierAttempts == 0 ? "None" : $"Up to {history.EarlierAttempts}")
                 + " in masked studies on an outcome of this name. Each repetition on the same patients weakens the perturbation.");
     }

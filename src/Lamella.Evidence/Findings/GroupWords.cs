@@ -6,7 +6,7 @@ namespace Lamella.Evidence;
 /// <param name="Name">Names it in the heads of tables and figures.</param>
 internal sealed record GroupWords(PatientGroup Group, FigureKind Kind, string Key, string Name)
 {
-    private const string Everybody = "all patients";
+    public const string Everybody = "all patients";
 
     /// <summary>Gets the held-out groups, the strictest test first.</summary>
     public static IReadOnlyList<GroupWords> HeldOut { get; } =
@@ -31,10 +31,6 @@ internal sealed record GroupWords(PatientGroup Group, FigureKind Kind, string Ke
     public static string NameMain(StudyProtocol protocol)
     {
         var hasHeldOut = !protocol.Plan.Groups.Further.IsEmpty || protocol.MainSites.Length < protocol.Sites.Length;
-        if (!hasHeldOut || !protocol.Plan.HasTotals)
-            return Everybody;
-        if (protocol.Plan.CoversAll)
-            return Development.Name;
-        return protocol.Split is CrossValidation ? "cross-validation" : "training hospitals";
+        return hasHeldOut ? protocol.Texts.Findings.NameMainGroup() : Everybody;
     }
 }

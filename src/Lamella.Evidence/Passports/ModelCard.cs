@@ -27,9 +27,7 @@ internal static class ModelCard
                     Section("use", "What it is for", El("p", passport.Predicts), El("p", "It reads ", Inputs(protocol), "."),
                         El("p", StudyLimits.Research)),
                     Section("results", "How well it did", El("p", passport.Answer),
-                        protocol.Plan.HasTotals ? null
-                            : El("p", $"The answer is about the study's models of all seeds. This folder has the one of seed "
-                            + $"{passport.Seed}:"),
+                        protocol.Texts.Findings.DescribeReleasedSeed(passport.Seed) is { } seed ? El("p", seed) : null,
                         Table($"{ReportFormat.Metric(passport.Results[0].Name)} " + (FoldFits.AveragesFolds(protocol)
                             ? "of the folds' models, each on the patients that it was not trained on."
                             : "on patients that it was not trained on."),
@@ -40,7 +38,7 @@ internal static class ModelCard
                     Section("limits", "What cannot be concluded", El("ul", passport.Limits.Select(l => El("li", l)))),
                     ExtractionSection.Build(protocol),
                     Section("training", "Who trained it", Table($"{ReportFormat.Count(passport.Rounds.Length, "round")} of training.",
-                        ["Hospital", "Part", "Rounds", protocol.Plan.CoversAll ? "Patients, with noise, rounded up" : "Training patients"],
+                        ["Hospital", "Part", "Rounds", protocol.Texts.Findings.NameTrainingCounts()],
                         passport.Hospitals.Select(h => (object?[])[
                             h.Name.Length > 0 ? h.Name : h.Site, h.Role,
                             passport.Rounds.Count(r => r.Patients.ContainsKey(h.Site)).ToString(),

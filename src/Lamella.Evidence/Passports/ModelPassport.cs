@@ -124,12 +124,7 @@ public sealed record ModelPassport
             Privacy =
             [
                 $"In training, {Disclosure.Describe(protocol, Disclosure.ForEveryone)}.",
-                protocol.Plan.Guarantee is { } guarantee
-                    ? $"Differential privacy: epsilon {guarantee.Epsilon:0.##}, delta 0.00001. {Disclosure.DescribeGuarantee(protocol)} "
-                        + Disclosure.DescribeCounts(protocol)
-                    : "Differential privacy: none. The model may reveal information about single patients.",
-                protocol.Plan.CoversAll ? "Figures that would be mostly noise were withheld."
-                    : $"Results on fewer than {protocol.Reporting.MinimumCell} patients of an outcome were withheld.",
+                .. protocol.Texts.ListPassportTerms(model),
             ],
             Limits = findings.Limits,
             Written = model.Written,

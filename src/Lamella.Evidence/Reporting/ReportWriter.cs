@@ -35,8 +35,7 @@ public static class ReportWriter
         yield return ("Who took part", ParticipationSection.Build(view));
         yield return ("Results", view.Layout.BuildResults(view));
 
-        // Under the guarantee, the summary has all that is known about a held-out group.
-        foreach (var heldOut in view.Protocol.Plan.CoversAll ? [] : findings.Groups.Skip(1))
+        foreach (var heldOut in view.Protocol.Texts.Findings.SelectDetailed(findings.Groups))
             yield return (ReportFormat.Capital(GroupWords.Of(heldOut.Group).Name), HeldOutSection.Build(view, heldOut));
         foreach (var training in findings.Effects.Take(1))
         {

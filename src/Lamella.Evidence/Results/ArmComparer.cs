@@ -22,8 +22,8 @@ public sealed class ArmComparer
         counted = RunScorer.CountedSites(protocol, predictions);
     }
 
-    /// <summary>Gets whether the first strategy's figure over all patients is left out, because the study's totals give it.</summary>
-    internal bool HasMaskedTotals { get; init; }
+    /// <summary>Gets the scopes whose figure is left out, because the study's totals give it.</summary>
+    internal ImmutableArray<string> TalliedScopes { get; init; } = [];
 
     /// <summary>
     /// Compares the arms. Where several hospitals train, values are means over them, so that a model gains nothing by recognising the
@@ -39,8 +39,7 @@ public sealed class ArmComparer
         var mainScope = ScopeNames.Pooled;
 
         // Where the hospitals' policies withhold the totals, a simulation still has the predictions of the held-out patients.
-        if (!HasMaskedTotals)
-            summaries.AddRange(federatedArms.SelectMany(SummariseHeldOut));
+        summaries.AddRange(federatedArms.SelectMany(SummariseHeldOut));
 
         // A study with totals has the comparisons with own models, and the external hospitals, from these.
         if (!protocol.Plan.HasTotals)
@@ -73,8 +72,8 @@ public sealed class ArmComparer
     private IEnumerable<string> ListScopes(PredictionTable arm)
     {
         var scopes = RunScorer.Scopes(protocol, arm.Arm);
-        var isTallied = HasMaskedTotals && arm.Arm == ArmNames.Federated && arm.Strategy == protocol.Strategies[0].Name;
-        return isTallied ? scopes.Except([ScopeNames.Pooled]) : scopes;
+        var isTallied = arm.Arm == ArmNames.Federated && arm.Strategy == protocol.Strategies[0].Name;
+        return isTallied ? scopes.Except(TalliedScopes) : scopes;
     }
 
     private IEnumerable<ArmComparison> AgainstBaselines(PredictionTable[] federated, string scope,
@@ -133,7 +132,7 @@ public sealed class ArmComparer
 
     private IEnumerable<ArmSummary> SummariseHeldOut(PredictionTable[] arm)
     {
-        foreach (var group in protocol.Plan.Groups.Further)
+        foreach (var group in protocol.Plan.Groups.Further.ExceptBy(TalliedScopes, ScopeNames.Of))
         {
             var sites = protocol.Plan.Groups.ListSites(group);
             bool IsMember(PredictionRow row) => row.Split == PredictionTable.Test && sites.Contains(row.Site);

@@ -12,7 +12,7 @@ internal static class ClinicalBaseline
         var tallied = models.Where(model => model.Report.Source == FigureSource.Totals).ToList();
         var onSlides = tallied.FindAll(model => study.ClinicalBaselineOf(model.Name) is not null);
         var clinical = tallied.Find(model => onSlides.Exists(other => study.ClinicalBaselineOf(other.Name) == model.Name));
-        if (clinical is null || !study.Plan.HasFullTally)
+        if (clinical is null)
             return models;
 
         // A hospital that has left between two models makes their totals differ in patients.

@@ -9,7 +9,7 @@ public static class ModelComparer
     /// <summary>Adds to each model's results what follows from its totals and rounds, and the overview of all models.</summary>
     public static IReadOnlyList<ModelReport> Compare(StudyProtocol study, IReadOnlyList<ModelReport> models)
     {
-        var completed = ClinicalBaseline.Share(study, models).Select(model => Complete(study, model)).ToList();
+        var completed = study.Texts.Findings.ShareBaseline(models).Select(model => Complete(study, model)).ToList();
         if (study.Models is null)
             return completed;
 
@@ -27,7 +27,7 @@ public static class ModelComparer
         return model with { Report = RunSummaries.Add(MarkOverfitted(report), model.Runs) };
     }
 
-    /// <summary>The other results have no row for what the totals give (<see cref="ReportModel.HasMaskedTotals"/>).</summary>
+    /// <summary>The other results have no row for what the totals give (<see cref="FigureSource.Totals"/>).</summary>
     private static ReportModel AddTotals(ReportModel report, TalliedFigures totals, TalliedComparer comparer)
     {
         var summaries = comparer.Summarise().ToList();
@@ -85,21 +85,12 @@ public static class ModelComparer
             model.ValidationLoss,
             Federated: results.Summary(ArmNames.Federated, model.Name, results.MainScope),
             OverOwn: model.Report.Comparisons.FindOverOwn(),
-            OverClinical: clinical is null ? null : CompareWithClinical(study, model, models[clinical]))
+            OverClinical: clinical is null ? null : study.Texts.Findings.CompareWithClinical(model, models[clinical]))
         {
             Overall = results.Summary(ArmNames.Federated, model.Name, ScopeNames.Pooled),
             Within = results.Summary(ArmNames.Federated, model.Name, ScopeNames.WithinSites),
             HeldOut = heldOut.Any() ? [.. heldOut] : null,
         };
-    }
-
-    private static ArmComparison? CompareWithClinical(StudyProtocol study, ModelReport model, ModelReport clinical)
-    {
-        if (!study.Plan.HasTotals)
-            return ClinicalComparer.Compare(model, clinical);
-
-        var totals = model.Report.ReadTotals();
-        return totals is null ? null : new TalliedComparer(study, model, totals).CompareWithClinical(clinical);
     }
 
     private static ModelReport AddOverview(StudyProtocol study, ModelReport model, ImmutableArray<ModelResult> overview)

@@ -80,9 +80,7 @@ public static class ResultText
         if (findings.Slides is null)
             return;
 
-        if (protocol.Plan.CoversAll)
-            terminal.WriteParagraph($"{findings.Slides.Headline} {findings.Slides.Sentences[0]}");
-        else if (new SlidesAnswer(protocol, findings.Comparisons, findings.Figures).DescribeEffect() is { } effect)
+        if (protocol.Texts.Findings.SummariseSlides(findings) is { } effect)
             terminal.WriteParagraph($"{findings.Slides.Headline} {effect}");
         else
             terminal.WriteParagraph(findings.Slides.Headline + DescribeDifference(protocol, findings, FigureKind.MinusClinicalModel));

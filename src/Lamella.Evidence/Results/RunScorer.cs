@@ -58,7 +58,7 @@ public static class RunScorer
     /// Gets the scopes of an arm: all patients, unless each hospital has a model of its own; the mean over hospitals; each site.
     /// </summary>
     internal static IEnumerable<string> Scopes(StudyProtocol protocol, string arm) =>
-        protocol.Plan.HasTotals && ArmNames.SiteOf(arm) is { } own ? [ScopeNames.Site(new SiteId(own))]
+        protocol.Texts.Findings.FindOnlyScope(arm) is { } own ? [own]
             : new[] { ScopeNames.Pooled, MainScope(protocol) }
         .Distinct().Where(scope => scope != ScopeNames.Pooled || arm is not (ArmNames.LeftOut or ArmNames.FineTuned))
         .Concat(protocol.Sites.Select(s => s.Id).Order().Select(ScopeNames.Site));
@@ -78,9 +78,7 @@ public static class RunScorer
             table = table with { Rows = [.. table.Rows.Select(row => row with { Group = null })] };
         if (scope == ScopeNames.MeanOfSites)
             return table.TestRowsBySite(counted);
-        if (scope != ScopeNames.Pooled || !protocol.Plan.HasTotals)
-            return table.TestRows(scope);
-        var training = protocol.MainSites;
-        return [.. table.TestRows(scope).Where(row => training.Contains(row.Site)).Select(row => row with { Group = null })];
+        var rows = table.TestRows(scope);
+        return scope == ScopeNames.Pooled ? [.. protocol.Texts.Findings.Pool(rows)] : rows;
     }
 }

@@ -42,8 +42,7 @@ public static class LeakWarning
         var summary = results.Summary(ArmNames.Federated, results.Main, ScopeNames.Pooled);
         var figure = summary?.Mean ?? results.Summary(ArmNames.Federated, results.Main, results.MainScope)?.Mean;
 
-        // The noise of differential privacy alone can lift a figure that far, but not its whole interval.
-        var judged = model.Protocol.Plan.CoversTests ? summary?.Low : figure;
+        var judged = model.Protocol.Texts.Findings.SelectSuspicious(figure, summary?.Low);
         var tooGood = results.Metric switch
         {
             MetricNames.Auc => TooGoodAuc,

@@ -7,8 +7,7 @@ namespace Lamella.Federation;
 internal static class NoiseShares
 {
     /// <summary>Gets whether each training hospital's own noise is all that a sum needs.</summary>
-    public static bool EachAddsAll(StudyProtocol study) =>
-        study.Plan.HasFullTally && study.MainSites.Length < SecureAggregationSpec.UsualMinSites;
+    public static bool EachAddsAll(StudyProtocol study) => study.Plan.Recipe.AddsFullNoise(study.MainSites.Length);
 
     /// <summary>Counts the hospitals whose noise makes up the declared noise together.</summary>
     /// <param name="sites">The training hospitals of the attempt.</param>

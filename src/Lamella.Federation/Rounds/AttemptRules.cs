@@ -14,11 +14,13 @@ public static class AttemptRules
     /// <param name="time">Milliseconds since 1970 UTC.</param>
     public static AttemptOpened? DecideNext(FederationState state, StudyState study, long time)
     {
-        if (!study.Plan.Sum.IsMasked || study.Cancellation is not null)
+        if (study.Cancellation is not null)
             return null;
         var able = GetAbleSites(state, study, time).RemoveAll(study.Lapsed.Contains);
-        if (study.Attempt is not { } attempt)
+        if (study.AwaitsAttempt)
             return FindSilent(state, study).Count == 0 || time >= DeadlineOf(study, study.AnsweredAt) ? Open(able, "") : null;
+        if (study.Attempt is not { } attempt)
+            return null;
 
         var runs = state.OpenRuns.Where(r => r.ProtocolSha256 == study.Study).Select(state.RunOf)
             .Where(r => r.Phase is RunPhase.Collecting or RunPhase.Waiting && r.Masks!.Attempt == attempt.Number).ToList();
@@ -84,15 +86,15 @@ public static class AttemptRules
     public static string? DescribeWait(FederationState state, RunState run, long time)
     {
         var study = state.StudyOf(run.Run);
-        if (!study.Plan.Sum.IsMasked)
-            return null;
-        if (study.Attempt is not { } attempt)
+        if (study.AwaitsAttempt)
         {
             var silent = FindSilent(state, study);
             return silent.Count == 0 || GetShortfall(study, GetAbleSites(state, study, time), time) is not null ? null
                 : $"waits for the answer of {Names(silent)}; starts without it on {Date(DeadlineOf(study, study.AnsweredAt))}";
         }
 
+        if (study.Attempt is not { } attempt)
+            return null;
         var (absent, deadline) = attempt.HasAllKeys ? FindAbsent(state, run) : FindKeyless(study);
         if (absent.Count == 0)
             return null;

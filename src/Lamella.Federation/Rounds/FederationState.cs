@@ -199,8 +199,9 @@ public sealed record FederationState
                     run => RunReducer.Submit(run, update), run => RunReducer.SubmitLate(run, update));
                 if (StudyOf(update.Run) is var resumed && resumed.Failures.ContainsKey(update.Site))
                     submitted = submitted.WithStudy(resumed with { Failures = resumed.Failures.Remove(update.Site) });
-                return update.Round > 0 && submitted.StudyOf(update.Run) is { Plan.Guarantee: not null } noised
-                    ? submitted.WithStudy(AttemptReducer.Count(noised, update)) : submitted;
+                var updated = submitted.StudyOf(update.Run);
+                var isCharged = update.Round > 0 && updated.Plan.Recipe.ChargedSites.Contains(update.Site);
+                return isCharged ? submitted.WithStudy(AttemptReducer.Count(updated, update)) : submitted;
             case WorkFailed failed:
                 var step = failed.Final ? RunStep.ExcludeSite : RunStep.FailSite;
                 var moved = ApplyRoundStatement(failed.Run, failed.Round, failed.Site, step, run =>

@@ -12,8 +12,7 @@ public sealed class RoundRules : IRoundRules
     public bool CanOpen(FederationState state, RunState run, long time)
     {
         var study = state.StudyOf(run.Run);
-        return Quorum.GetApprovalShortfall(state, study, time) is null
-            && (!study.Plan.Sum.IsMasked || study.Attempt is not null);
+        return Quorum.GetApprovalShortfall(state, study, time) is null && !study.AwaitsAttempt;
     }
 
     public SitesSelected SelectSites(FederationState state, RunState run, IFederatedStrategy strategy, long time)

@@ -9,7 +9,7 @@ internal static class RunReducer
         if (FoldFits.FindLeader(study.Protocol, e.Run) is { } leader)
             return Follow(run, e, state.RunOf(leader));
         Require(Quorum.GetApprovalShortfall(state, study, time) is null, "The run starts without the necessary approvals.");
-        Require(!study.Plan.Sum.IsMasked || study.Attempt is not null, "The masked run starts outside an attempt.");
+        Require(!study.AwaitsAttempt, "The masked run starts outside an attempt.");
         var (start, method) = (study.Protocol.Start, study.Plan[e.Run.Strategy]);
         Require(start is null || e.Model == start.Model, "The run does not start from the protocol's model.");
         return run with

@@ -9,6 +9,9 @@ public sealed record PrivacySpec
     /// <summary>The steps of each model.</summary>
     public const int Steps = 40;
 
+    /// <summary>How many of a model's steps estimate the scale of its inputs, where they have none.</summary>
+    internal const int ScaleSteps = 16;
+
     /// <summary>Maximum length of a patient's gradient.</summary>
     public const double Clip = 1;
 

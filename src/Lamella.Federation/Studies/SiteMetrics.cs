@@ -48,11 +48,11 @@ public static class SiteMetrics
     /// <summary>Gets the figures that a protocol's rounds request.</summary>
     public static ImmutableArray<string> AskedInRounds(StudyProtocol protocol)
     {
-        if (protocol.IsEvaluation)
-            return protocol.Analyses is null ? [] : [Analyses];
         var asked = ImmutableArray.CreateBuilder<string>();
         if (protocol.Analyses is not null)
             asked.Add(Analyses);
+        if (protocol.IsEvaluation)
+            return asked.ToImmutable();
         if (protocol.NeedsSums)
             asked.Add(ColumnSums);
         if (protocol.Split.ValidationShare is not null || protocol.EachModel().Any(m => m.Training.EarlyStopping is not null))

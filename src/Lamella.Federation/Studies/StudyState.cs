@@ -59,13 +59,15 @@ public sealed record StudyState(string Study, StudyProtocol Protocol, StudyPropo
         [.. Protocol.Sites.Where(s => s.Role == SiteRole.Train).Select(s => s.Id).Order()];
 
     /// <summary>Gets the sites that take part in rounds, in site-id order: those that train, and the testers.</summary>
-    internal ImmutableArray<SiteId> SummingSites { get; } =
-        [.. Protocol.Sites.Where(s => s.Role == SiteRole.Train || Protocol.Analyses is { IsFull: true }).Select(s => s.Id).Order()];
+    internal ImmutableArray<SiteId> SummingSites { get; } = [.. Protocol.Plan.Recipe.SummingSites.Order()];
 
     internal TrainingPlan Plan => Protocol.Plan;
 
+    /// <summary>Gets whether no round can open yet, because the masks need an attempt.</summary>
+    internal bool AwaitsAttempt => Plan.Sum.IsMasked && Attempt is null;
+
     /// <summary>Gets whether a site takes part only in the rounds of the tally.</summary>
-    internal bool IsTester(SiteId site) => Protocol.Analyses is { IsFull: true } && !TrainingSites.Contains(site);
+    internal bool IsTester(SiteId site) => SummingSites.Contains(site) && !TrainingSites.Contains(site);
 
     /// <summary>Gets the sites that a kind of round asks, unless a strategy selects fewer.</summary>
     internal ImmutableArray<SiteId> ListAsked(RoundKind kind) => kind == RoundKind.Tally ? SummingSites : TrainingSites;

@@ -4,11 +4,11 @@ namespace Lamella.Federation;
 /// Tallies the test patients by outcome and bin of their score, for curves: one table for each output of the model. The first rounds
 /// fix the borders of the bins, and the next fills them.
 /// </summary>
-internal sealed class ScoreBins(StudyProtocol model)
+internal class ScoreBins(StudyProtocol model)
 {
     public const string Patients = "patients", Scores = "scores", Times = "times", Counts = "bins", Predicted = "predicted";
 
-    /// <summary>With fewer patients, and without masks, fewer bins keep the noise small beside the counts.</summary>
+    /// <summary>With fewer patients, fewer bins keep the noise small beside the counts.</summary>
     private const int MinForAllBins = 300;
 
     /// <summary>A numeric outcome and its prediction are clipped at so many declared spreads.</summary>
@@ -24,20 +24,15 @@ internal sealed class ScoreBins(StudyProtocol model)
     public int Tables => task.Outputs;
 
     /// <summary>Gets the round that fills the tables.</summary>
-    public int TableRound => HasRanks ? 2 : 1;
-
-    /// <summary>Gets whether the bins follow the scores' own distribution, and not a normal one.</summary>
-    private bool HasRanks => model.Plan.HasFullTally;
+    public virtual int TableRound => 2;
 
     private bool IsSurvival => task is SurvivalTask;
-
-    private bool IsPrivate => model.Plan.CoversTests;
 
     private int TimeIntervals => IsSurvival ? 5 : 1;
 
     private int MaxBins => IsSurvival ? 6 : 10;
 
-    private int MinBins => IsSurvival ? 4 : 5;
+    protected int MinBins => IsSurvival ? 4 : 5;
 
     private int TableCells => TimeIntervals * 2 * MaxBins;
 
@@ -52,12 +47,8 @@ internal sealed class ScoreBins(StudyProtocol model)
     public static double ToLogit(float probability) =>
         Math.Log(Math.Max(probability, MinProbability) / Math.Max(1.0 - probability, MinProbability));
 
-    public IScale GetScale(TallyTotals totals, int output)
+    public virtual IScale GetScale(TallyTotals totals, int output)
     {
-        if (IsPrivate)
-            return PrivateCounts.ReadScale(totals, CountBins(totals));
-        if (!HasRanks)
-            return GetNormalScale(totals, output);
         var histogram = totals[Ranks].AsSpan(output * RankScale.Ranges, RankScale.Ranges);
         return new RankScale(GetFineScale(totals, output), histogram, CountBins(totals));
     }
@@ -65,6 +56,9 @@ internal sealed class ScoreBins(StudyProtocol model)
     /// <summary>Gets the mean and the deviation of the transformed scores.</summary>
     public BinScale GetNormalScale(TallyTotals totals, int output) =>
         BinScale.Read(totals[Scores].AsSpan(2 * output, 2), CountPatients(totals), ScoreUnit, CountBins(totals));
+
+    /// <summary>Widens a scale whose scores were clipped in their sums.</summary>
+    public virtual BinScale CorrectClipping(BinScale scale, double unit) => scale.WidenIfClipped(unit);
 
     /// <summary>Reads the counts of an output.</summary>
     /// <param name="scales">The totals that have fixed the bins.</param>
@@ -76,17 +70,7 @@ internal sealed class ScoreBins(StudyProtocol model)
     }
 
     /// <summary>Reads the sum of the predicted probabilities, or of the scaled predictions of a number, in a bin.</summary>
-    public double ReadPredictionSum(TallyTotals totals, int output, int bin)
-    {
-        if (!IsPrivate)
-            return totals[Predicted][(output * MaxBins) + bin];
-
-        // Under differential privacy only counts leave, so every patient gets the probability in the middle of the bin.
-        var table = ReadTable(totals, totals, output);
-        var patients = table[0, false, bin] + table[0, true, bin];
-        var logit = GetScale(totals, output).ValueAt(bin + 0.5);
-        return patients / (1 + Math.Exp(-logit));
-    }
+    public virtual double ReadPredictionSum(TallyTotals totals, int output, int bin) => totals[Predicted][(output * MaxBins) + bin];
 
     /// <summary>Reads the sum of the scaled numeric outcomes in a bin.</summary>
     public double ReadOutcomeSum(TallyTotals totals, int bin) => totals[Predicted][MaxBins + bin];
@@ -107,27 +91,26 @@ internal sealed class ScoreBins(StudyProtocol model)
     /// <summary>Scales a numeric outcome or its prediction as the dictionary declares, and clips it.</summary>
     public double Scale(float value) => Math.Clamp((value - declared.Typical!.Value) / declared.Spread!.Value, -MaxSpreads, MaxSpreads);
 
-    private IEnumerable<Tally> DeclareScales()
+    protected virtual IEnumerable<Tally> DeclareScales()
     {
         yield return Tally.OfCounts(Patients, round: 0, cells: 1, "1, if the patient is tested", (patients, _) => [patients.Scored.Count])
             .WithExternalHospitals();
-        if (IsPrivate)
-            yield return PrivateCounts.DeclareScores();
-        else
-            yield return Tally.OfSums(Scores, round: 0, cells: 2 * Tables, "the score and its square, clipped", SumScores);
+        yield return DeclareScores();
         if (IsSurvival)
             yield return Tally.OfSums(Times, round: 0, cells: 2, "the root of the follow-up time and its square, clipped", SumTimes);
-        if (HasRanks)
-            yield return Tally.OfCounts(Ranks, round: 1, cells: Tables * RankScale.Ranges, "1 at a narrow range of the score", CountRanks);
+        yield return Tally.OfCounts(Ranks, round: 1, cells: Tables * RankScale.Ranges, "1 at a narrow range of the score", CountRanks);
     }
 
-    private IEnumerable<Tally> DeclareTables()
+    protected virtual Tally DeclareScores() =>
+        Tally.OfSums(Scores, round: 0, cells: 2 * Tables, "the score and its square, clipped", SumScores);
+
+    protected virtual IEnumerable<Tally> DeclareTables()
     {
         var rows = IsSurvival ? "interval of time, the outcome" : "outcome";
         var counts = Tally.OfCounts(Counts, TableRound, Tables * TableCells,
             $"1 at the {rows} and the range of the score", CountCells);
         yield return task is RegressionTask ? counts : counts.WithExternalHospitals();
-        if (IsSurvival || IsPrivate)
+        if (IsSurvival)
             yield break;
 
         if (task is RegressionTask)
@@ -147,7 +130,7 @@ internal sealed class ScoreBins(StudyProtocol model)
 
     public BinScale GetTimeScale(TallyTotals totals) => BinScale.Read(totals[Times].AsSpan(), CountPatients(totals), 1, TimeIntervals);
 
-    private int CountBins(TallyTotals totals) => model.Plan.HasTotals && CountPatients(totals) >= MinForAllBins ? MaxBins : MinBins;
+    protected virtual int CountBins(TallyTotals totals) => CountPatients(totals) >= MinForAllBins ? MaxBins : MinBins;
 
     /// <summary>Follow-up times are skewed, and their roots are closer to normal.</summary>
     public double TransformTime(float time) => Math.Sqrt(Math.Max(0, time) / declared.Typical!.Value);

@@ -15,8 +15,7 @@ internal sealed class StratifiedMetrics
         // The other model's R2 has no lower limit, so the difference has no upper one.
         var limit = model.Task is RegressionTask ? double.PositiveInfinity : 1;
         OverOwn = new WithinFigure("over-own", "the hospital's difference from its own model", CompareWithOwn) { MaxValue = limit };
-        if (model.Plan.HasFullTally)
-            BesideOwn = new WithinFigure("beside-own", "the hospital's figure", MeasureBesideOwn) { HasSizes = false };
+        BesideOwn = new WithinFigure("beside-own", "the hospital's figure", MeasureBesideOwn) { HasSizes = false };
         if (model.Inputs.Bags is null || model.IsEvaluation)
             return;
         OverClinical = new("over-clinical", "the hospital's difference from the clinical model", CompareWithClinical) { MaxValue = limit };
@@ -27,7 +26,7 @@ internal sealed class StratifiedMetrics
     public WithinFigure OverOwn { get; }
 
     /// <summary>Gets the model's metric on the pairs of patients behind <see cref="OverOwn"/>; null in the first version.</summary>
-    public WithinFigure? BesideOwn { get; }
+    public WithinFigure? BesideOwn { get; init; }
 
     /// <summary>Gets the difference from the study's model on clinical variables alone; null unless the model reads slides.</summary>
     public WithinFigure? OverClinical { get; }

@@ -22,12 +22,15 @@ internal sealed record StudyTally(
     {
         if (!run.IsScorable || !study.Plan[run.Run.Strategy].IsAnalysed(run.Run))
             return null;
-        var external = ReadSignedTotals(study, run, SiteRole.External);
-        if (!study.Plan.HasTotals)
-            return new StudyTally(Totals: [], Summed: 0, ReadSignedTotals(study, run, SiteRole.Train), external);
+        return study.Plan[run.Run.Strategy].Tally!.ReadLedger(study, run);
+    }
+
+    /// <summary>Reads the masked totals of a run; null until their last round.</summary>
+    public static StudyTally? ReadMasked(StudyState study, RunState run)
+    {
         if (!TallyRules.HasEnded(study, run))
             return null;
-
+        var external = ReadSignedTotals(study, run, SiteRole.External);
         var main = ReadMembers(study, run, study.Plan.Groups.Main);
         return new StudyTally(run.Masks!.Tally, main.Summed, main.Hospitals, external)
         {
@@ -36,13 +39,14 @@ internal sealed record StudyTally(
     }
 
     /// <summary>Gets the figures of the main group.</summary>
-    public TalliedFigures GetFigures(StudyProtocol model) => new(model, this, model.Plan.Groups.Main);
+    public TalliedFigures GetFigures(StudyProtocol model) => model.Plan.Methods[0].Tally!.ReadFigures(this, model.Plan.Groups.Main);
 
     /// <summary>Gets the figures of each further group.</summary>
     public IEnumerable<TalliedFigures> ListFurtherFigures(StudyProtocol model)
     {
+        var plan = model.Plan.Methods[0].Tally!;
         foreach (var (group, summed, hospitals) in Further)
-            yield return new TalliedFigures(model, this with { Summed = summed, Hospitals = hospitals, Further = [] }, group);
+            yield return plan.ReadFigures(this with { Summed = summed, Hospitals = hospitals, Further = [] }, group);
     }
 
     /// <summary>Leaves out the training hospitals that have signed only noise.</summary>
@@ -61,7 +65,7 @@ internal sealed record StudyTally(
         return new GroupMembers(group, run.Masks.Summed.Count(sites.Contains), [.. hospitals]);
     }
 
-    private static ImmutableArray<TalliedHospital> ReadSignedTotals(StudyState study, RunState run, SiteRole role)
+    public static ImmutableArray<TalliedHospital> ReadSignedTotals(StudyState study, RunState run, SiteRole role)
     {
         var hospitals = new List<TalliedHospital>();
         foreach (var site in study.Protocol.Sites.Where(site => site.Role == role))

@@ -1,62 +1,20 @@
 namespace Lamella.Federation;
 
 /// <summary>The figures that follow from a model's totals. One is null if too few patients stand behind it.</summary>
-internal sealed class TalliedFigures
+internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGroup group)
 {
-    private readonly StudyProtocol model;
-
-    public TalliedFigures(StudyProtocol model, StudyTally tally, PatientGroup group)
-    {
-        this.model = model;
-        Group = group;
-        Tally = tally.WithoutSilentHospitals();
-        Totals = ReadTotals();
-        if (Tally.Hospitals.IsEmpty)
-            return;
-
-        if (Plan.Private is { } report)
-        {
-            Patients = (int)Math.Round(PrivateTally.ReadOutcomes(Totals).Sum());
-            Hospitals = Tally.Hospitals.Length;
-            Overall = WithVarianceFactor(report.ReadModel(Totals, group));
-            Clinical = WithVarianceFactor(report.ReadClinical(Totals, group));
-            return;
-        }
-
-        Patients = CountPatients();
-        Hospitals = IsHeldOut ? HeldOutTallies.ReadSize(Totals).Hospitals : Tally.Hospitals.Length;
-        if (!IsMasked || HasOnlySize)
-            return;
-
-        Overall = ReadOverall();
-        if (model.Plan.CoversTests)
-            return;
-
-        // The other figures would describe the same few patients, unless only a rare class or the noise of the bins is in the way.
-        if (Overall is null && !HasTwoCommonClasses() && !HasEnoughHeldOutEvents())
-            return;
-
-        Within = ReadWithin();
-        OverOwn = IsHeldOut ? null : ReadPart(Plan.Stratified.OverOwn);
-        External = ReadExternal();
-
-        // The verdict on this difference needs the figure within hospitals, which has the same pairs.
-        if (Within is not null || !model.Plan.HasFullTally)
-            OverClinical = ReadPart(Plan.Stratified.OverClinical);
-    }
-
     public TallyPlan Plan => model.Plan.Methods[0].Tally!;
 
-    public PatientGroup Group { get; }
+    public PatientGroup Group => group;
 
     public bool IsHeldOut => Group != PatientGroup.Development;
 
     /// <summary>Gets whether the group is too small for any other totals.</summary>
     public bool HasOnlySize => IsHeldOut && IsCountExact && Patients < Federation.Tally.MinGroup;
 
-    public StudyTally Tally { get; }
+    public StudyTally Tally { get; } = tally.WithoutSilentHospitals();
 
-    public TallyTotals Totals { get; }
+    public TallyTotals Totals => field ??= ReadTotals();
 
     /// <summary>Gets whether the totals come from one masked sum. Otherwise each hospital has scaled and binned its own scores.</summary>
     public bool IsMasked => Tally.Summed > 0;
@@ -65,43 +23,56 @@ internal sealed class TalliedFigures
     public double VarianceFactor => model.Split is CrossValidation && !IsHeldOut ? 2 : 1;
 
     /// <summary>Gets the tested patients.</summary>
-    public int Patients { get; }
+    public int Patients { get; protected set; }
 
-    public int Hospitals { get; }
+    public int Hospitals { get; protected set; }
 
     /// <summary>Gets the further patients of a held-out group whom too few hospitals would hide.</summary>
     public int UnhiddenPatients => IsHeldOut && IsCountExact ? HeldOutTallies.CountAll(Totals) - Patients : 0;
 
     /// <summary>Gets whether their number has no noise. In a cross-validation, the hospitals have signed it.</summary>
-    public bool IsCountExact => !model.Plan.CoversAll && (IsHeldOut || model.Split is CrossValidation);
+    public virtual bool IsCountExact => IsHeldOut || model.Split is CrossValidation;
 
     /// <summary>Gets the patients of each class, or without and with the event. They add up; null where that is unknown.</summary>
     public int[]? Outcomes => IsCountExact && model.Task is not RegressionTask ? Plan.Cohort.CountOutcomes(Totals, Patients) : null;
 
-    public Estimate? Overall { get; }
+    public Estimate? Overall { get; protected set; }
 
     /// <summary>
     /// Gets the figure of a <see cref="PrivateRegression"/> on the clinical data alone. Other studies have a run for that.
     /// </summary>
-    public Estimate? Clinical { get; }
+    public Estimate? Clinical { get; protected set; }
 
-    public PartEstimate? Within { get; }
+    public PartEstimate? Within { get; protected set; }
 
-    public PartEstimate? OverOwn { get; }
+    public PartEstimate? OverOwn { get; protected set; }
 
-    public PartEstimate? OverClinical { get; }
+    public PartEstimate? OverClinical { get; protected set; }
 
     /// <summary>Gets the figure over all patients of the hospitals that only test.</summary>
-    public PartEstimate? External { get; }
+    public PartEstimate? External { get; protected set; }
 
     public int ExternalPatients => (int)Tally.External.Sum(hospital => hospital.Patients);
 
+    /// <summary>Gets whether the totals describe the patients: their flow, their outcomes and their table.</summary>
+    public virtual bool HasCharacteristics => !HasOnlySize;
+
+    protected StudyProtocol Model => model;
+
+    /// <summary>Fills in the figures. <see cref="TallyPlan.ReadFigures"/> calls it once.</summary>
+    public TalliedFigures Read()
+    {
+        if (!Tally.Hospitals.IsEmpty)
+            ReadEstimates();
+        return this;
+    }
+
     /// <summary>Gets whether enough patients of each outcome stand behind curves.</summary>
-    public bool HasEnoughForCurves()
+    public virtual bool HasEnoughForCurves()
     {
         if (Patients < Federation.Tally.MinGroup)
             return false;
-        if (!IsMasked || Overall is not null)
+        if (Overall is not null)
             return true;
 
         // Survival curves come from a life table, which has far fewer cells than the bins of a C-index, and so less noise.
@@ -111,49 +82,73 @@ internal sealed class TalliedFigures
     /// <summary>Reads the table of the patients; empty if the totals have none.</summary>
     public ImmutableArray<TableRowSummary> ReadCharacteristics()
     {
-        if (model.Plan.CoversTests || HasOnlySize)
+        if (!HasCharacteristics)
             return [];
         return Plan.Cohort.ReadTable(Totals, IsCountExact ? Patients : null);
     }
 
-    private TallyTotals ReadTotals()
+    protected virtual void ReadEstimates()
     {
-        if (!IsMasked && !Tally.Hospitals.IsEmpty)
-            return TallyTotals.Add(Tally.Hospitals);
+        ReadSize();
+        if (HasOnlySize)
+            return;
+        Overall = ReadOverall();
 
+        // The other figures would describe the same few patients, unless only a rare class or the noise of the bins is in the way.
+        if (Overall is not null || HasTwoCommonClasses() || HasEnoughHeldOutEvents())
+            ReadComparisons();
+    }
+
+    protected virtual void ReadComparisons()
+    {
+        Within = ReadWithin();
+        OverOwn = IsHeldOut ? null : ReadPart(Plan.Stratified.OverOwn);
+
+        // The verdict on this difference needs the figure within hospitals, which has the same pairs.
+        if (Within is not null)
+            OverClinical = ReadPart(Plan.Stratified.OverClinical);
+    }
+
+    protected virtual TallyTotals ReadTotals() => IsHeldOut ? new HeldOutTallies(model, Group).Select(ReadAllGroups()) : ReadAllGroups();
+
+    protected TallyTotals ReadAllGroups()
+    {
         // The variances of the hospitals' noise add up.
         var noiseFactor = Math.Sqrt(Tally.Summed) * Plan.GetNoiseFactor(Tally.Summed, Group);
-        var totals = new TallyTotals(Tally.Totals, noiseFactor);
-        if (Plan.Private is not null)
-            return PrivateTally.Select(totals, Group);
-        return IsHeldOut ? new HeldOutTallies(model, Group).Select(totals) : totals;
+        return new TallyTotals(Tally.Totals, noiseFactor);
+    }
+
+    protected void ReadSize()
+    {
+        Patients = CountPatients();
+        Hospitals = IsHeldOut ? HeldOutTallies.ReadSize(Totals).Hospitals : Tally.Hospitals.Length;
     }
 
     private int CountPatients()
     {
         if (IsHeldOut)
             return HeldOutTallies.ReadSize(Totals).Patients;
-        if (IsCountExact || !IsMasked)
+        if (IsCountExact)
             return (int)Tally.Hospitals.Sum(hospital => hospital.Patients);
         return (int)Math.Round(ScoreBins.CountPatients(Totals));
     }
 
-    private Estimate? ReadOverall()
+    protected virtual Estimate? ReadOverall()
     {
         if (HasRareOutcome())
             return null;
-        if (model.Plan.HasFullTally && model.Task is not SurvivalTask && Plan.Overall is OverallConcordance auc)
+        if (model.Task is not SurvivalTask && Plan.Overall is OverallConcordance auc)
             return WithVarianceFactor(auc.Read(Totals, reference: Totals, model.Reporting.MinimumCell, Outcomes));
         return WithVarianceFactor(Plan.Overall.Read(Totals, reference: Totals, model.Reporting.MinimumCell));
     }
 
-    private Estimate? WithVarianceFactor(Estimate? figure) =>
+    protected Estimate? WithVarianceFactor(Estimate? figure) =>
         figure is null ? null : figure with { VarianceFactor = VarianceFactor * figure.VarianceFactor };
 
     /// <summary>The patients' table counts each outcome in one cell, so it has far less noise than a sum over the bins.</summary>
-    private bool HasRareOutcome()
+    protected virtual bool HasRareOutcome()
     {
-        if (!model.Plan.HasFullTally || Outcomes is not { } outcomes)
+        if (Outcomes is not { } outcomes)
             return false;
         var fewest = model.Task is SurvivalTask ? outcomes[1] : outcomes.Min();
         return fewest < model.Reporting.MinimumCell;
@@ -191,17 +186,7 @@ internal sealed class TalliedFigures
         return within with { Figure = share };
     }
 
-    private PartEstimate? ReadExternal()
-    {
-        // External patients are compared with those of the training hospitals. If these give no figure, they are no reference either.
-        if (Tally.External.IsEmpty || Overall is null)
-            return null;
-
-        var figure = Plan.Overall.Read(TallyTotals.Add(Tally.External), reference: Totals, model.Reporting.MinimumCell);
-        return figure is null ? null : new PartEstimate(figure, Tally.External.Length, ExternalPatients);
-    }
-
-    private PartEstimate? ReadPart(WithinFigure? declared)
+    protected PartEstimate? ReadPart(WithinFigure? declared)
     {
         var part = declared?.ReadPart(Totals, VarianceFactor);
         if (part is null || IsTooNoisy(part.Figure))
@@ -210,9 +195,9 @@ internal sealed class TalliedFigures
     }
 
     /// <summary>Few pairs within hospitals make an AUC or a C-index noisy, however many patients there are in all.</summary>
-    private bool IsTooNoisy(Estimate figure)
+    protected virtual bool IsTooNoisy(Estimate figure)
     {
-        if (!model.Plan.HasFullTally || model.Task is RegressionTask)
+        if (model.Task is RegressionTask)
             return false;
         return Math.Sqrt(figure.NoiseVariance) > OverallConcordance.MaxNoise;
     }

@@ -3,71 +3,70 @@ namespace Lamella.Federation;
 /// <summary>
 /// Lists the tallies of a model. The layout of the masked files, the dossier and the report all read it (docs/explanations/tally.md).
 /// </summary>
-internal sealed class TallyPlan
+internal abstract class TallyPlan
 {
     /// <summary>The ledger keeps so many decimals of a total, far below its noise.</summary>
     private const int Decimals = 4;
 
-    private readonly StudyProtocol model;
+    /// <summary>Events are counted in five intervals of time, so the noise on their number has a standard deviation of about 8.</summary>
+    private const int EventMargin = 30;
 
-    public TallyPlan(StudyProtocol model)
+    protected TallyPlan(StudyProtocol model, ScoreBins bins)
     {
-        this.model = model;
+        Model = model;
         Cohort = new CohortCounts(model);
-        Bins = new ScoreBins(model);
-        Overall = ChooseOverallFigure();
-        Stratified = new StratifiedMetrics(model, Bins);
+        Bins = bins;
+        Overall = model.Task is RegressionTask ? new OverallRSquared(bins) : new OverallConcordance(bins);
+        Stratified = new StratifiedMetrics(model, bins);
         Effects = new EffectPlan(model, Stratified);
-        if (model.Plan.Methods[0] is PrivateRegression method)
-        {
-            Private = new PrivateTally(method);
-        }
-        else if (model.Plan.HasFullTally)
-        {
-            Slope = model.Task is BinaryTask ? new CalibrationSlope(Bins) : null;
-            FollowUp = model.Task is SurvivalTask ? new MedianFollowUp(Bins) : null;
-            TileCount = model.Inputs.Bags is { Kind: BagKind.Tiles } ? new TileCountCheck(model.Task) : null;
-            SlideGain = SlideGain.AppliesTo(model) && !model.IsEvaluation ? new SlideGain(model, Bins) : null;
-        }
-
-        All = [.. DeclareAllGroups().OrderBy(tally => tally.Round)];
-
-        var cells = All.Sum(tally => tally.Cells);
-        Format = new VectorFormat(new ParameterManifest([new("cells", [cells], InitLaw.Zeros, 0)]), [""]);
     }
 
-    public ImmutableArray<Tally> All { get; }
+    public IReadOnlyList<Tally> All => field ??= [.. Declare().OrderBy(tally => tally.Round)];
 
     public int Rounds => All[^1].Round + 1;
 
     /// <summary>Gets the format of a hospital's file in every round; the cells of the other rounds are 0.</summary>
-    public VectorFormat Format { get; }
-
-    /// <summary>Gets the tally that replaces all others where a guarantee covers all that leaves; otherwise null.</summary>
-    public PrivateTally? Private { get; }
+    public VectorFormat Format => field ??= CreateFormat();
 
     public CohortCounts Cohort { get; }
 
     public ScoreBins Bins { get; }
 
-    public IOverallFigure Overall { get; }
+    public IOverallFigure Overall { get; protected init; }
 
-    public StratifiedMetrics Stratified { get; }
+    public StratifiedMetrics Stratified { get; protected init; }
 
-    public EffectPlan Effects { get; }
+    public EffectPlan Effects { get; protected init; }
 
-    public CalibrationSlope? Slope { get; }
+    public CalibrationSlope? Slope { get; protected init; }
 
-    public MedianFollowUp? FollowUp { get; }
+    public MedianFollowUp? FollowUp { get; protected init; }
 
-    public TileCountCheck? TileCount { get; }
+    public TileCountCheck? TileCount { get; protected init; }
 
-    public SlideGain? SlideGain { get; }
+    public SlideGain? SlideGain { get; protected init; }
 
-    public bool HasBrierScore => Private is null && model.Plan.HasFullTally && model.Task is BinaryTask or MulticlassTask;
+    public bool HasBrierScore { get; protected init; }
 
     /// <summary>Gets whether patients are scored again without their clinical values.</summary>
     public bool NeedsSlideScores => Effects.NeedsSlideScores || SlideGain is not null;
+
+    /// <summary>Gets whether a simulation's predictions have a column with these scores.</summary>
+    public virtual bool WritesSlideScores => NeedsSlideScores;
+
+    /// <summary>Gets the fewest held-out patients who get more totals than their number.</summary>
+    public virtual int MinHeldOutPatients => Tally.MinGroup;
+
+    protected StudyProtocol Model { get; }
+
+    /// <summary>Gets what hides single patients in the totals, besides masks.</summary>
+    protected abstract Protection Protection { get; }
+
+    /// <summary>
+    /// Gets the patients that a figure needs beyond the smallest cell, roughly: one standard deviation of a count's noise, and as many
+    /// as that noise can take away.
+    /// </summary>
+    protected virtual int NoiseMargin => Model.Task is SurvivalTask ? EventMargin : 8;
 
     /// <summary>Gets the variable whose declared scale bounds what a patient adds: the time, or a numeric outcome.</summary>
     public static Variable ScaleOf(StudyProtocol model) => model.Dictionary.First(v => v.Name == model.Task.OutcomeVariables[0]);
@@ -91,26 +90,32 @@ internal sealed class TallyPlan
         return expected.SequenceEqual(totals.Select(total => (total.Name, total.Cells.Length)));
     }
 
-    /// <summary>Lists the tallies that a hospital outside a masked sum signs with its score, each with the full noise.</summary>
-    public IEnumerable<Tally> ListAlone(bool trains)
-    {
-        if (trains)
-            return All;
+    /// <summary>Lists the files that a hospital sends in the rounds of the tally.</summary>
+    public IEnumerable<Release> ListReleases(MaskedLayout? layout) =>
+        layout is null ? [] : [new Release(RoundKind.Tally, Rounds, layout.LengthOf(RoundKind.Tally), Protection)];
 
-        var effects = Effects.Declare().OrderBy(tally => tally.Round);
-        if (!model.Plan.HasTotals)
-            return effects;
-        return All.Where(tally => tally.IsExternal).Concat(effects);
-    }
+    /// <summary>Counts the patients of the rarest outcome that a group needs for its figure.</summary>
+    public virtual int CountNeeded(PatientGroup group) => Model.Reporting.MinimumCell + NoiseMargin;
+
+    /// <summary>Counts the held-out patients that a hospital needs to enter the totals. Very few need two other hospitals.</summary>
+    public virtual int CountNeededAtHospital(int hospitals) =>
+        hospitals < SecureAggregationSpec.UsualMinSites ? Model.Reporting.MinimumCell : 0;
+
+    /// <summary>Reads the totals of a run that can be scored; null if they are incomplete.</summary>
+    public virtual StudyTally? ReadLedger(StudyState study, RunState run) => StudyTally.ReadMasked(study, run);
+
+    /// <summary>Reads the figures of a group from its totals.</summary>
+    public abstract TalliedFigures ReadFigures(StudyTally tally, PatientGroup group);
+
+    /// <summary>Gets whether a hospital is outside the masked sum, and is asked for totals of its own about a finished run.</summary>
+    public virtual bool AsksAlone(StudyState study, RunState run, SiteId site) => false;
+
+    /// <summary>Lists the tallies that a hospital outside a masked sum signs with its score, each with the full noise.</summary>
+    public virtual IEnumerable<Tally> ListAlone(bool trains) => [];
 
     /// <summary>Gets the factor on <see cref="Tally.Noise"/> with which each hospital of a masked sum adds its part.</summary>
-    public double GetNoiseFactor(int hospitals, PatientGroup group = PatientGroup.Development)
+    public virtual double GetNoiseFactor(int hospitals, PatientGroup group = PatientGroup.Development)
     {
-        if (Private is not null)
-            return 1 / Math.Sqrt(NoiseShares.CountHonest(model.Plan.Groups.ListSites(group).Length, hospitals));
-        if (Overall is PrivateCounts counts)
-            return counts.GetNoise(hospitals);
-
         // Half of the hospitals, rounded up, reach the declared variance together.
         var half = (hospitals + 1) / 2;
         return 1 / Math.Sqrt(half);
@@ -121,17 +126,13 @@ internal sealed class TallyPlan
     /// <summary>Gets a hospital's file of a round for one group; the cells of other groups are 0.</summary>
     /// <param name="patients">Null if the hospital adds only noise.</param>
     /// <param name="subject">Names the model; the noise depends on it.</param>
-    public float[] Sum(int round, TalliedPatients? patients, AttemptOrder attempt, Blur draws, string subject,
+    public virtual float[] Sum(int round, TalliedPatients? patients, AttemptOrder attempt, Blur draws, string subject,
         PatientGroup group = PatientGroup.Development)
     {
-        // Under a guarantee, one patient's score must not decide whether the others count.
-        if (Overall is PrivateCounts && patients is not null)
-            patients = KeepFiniteScores(patients.Scored);
-
         // The noise depends on all that the sums depend on, so that other sums get other noise.
         var earlier = attempt.Tally!.Value;
         var earlierHash = Convert.ToHexString(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(earlier)));
-        var hospitals = attempt.Members?.Count(model.Plan.Groups.ListSites(group).Contains) ?? attempt.Sites;
+        var hospitals = attempt.Members?.Count(Model.Plan.Groups.ListSites(group).Contains) ?? attempt.Sites;
         var noise = new NoiseSource(draws, GetNoiseFactor(hospitals, group), $"{subject}:{earlierHash}");
 
         var file = new List<float>();
@@ -149,7 +150,7 @@ internal sealed class TallyPlan
     public ImmutableArray<TallyTotal>? SumAlone(TalliedPatients patients, bool trains, ImmutableArray<TallyTotal> summed, Blur draws,
         string subject)
     {
-        if (patients.Scored.Count < Math.Max(1, model.Reporting.MinimumCell))
+        if (patients.Scored.Count < Math.Max(1, Model.Reporting.MinimumCell))
             return null;
 
         var noise = new NoiseSource(draws, Factor: 1, subject);
@@ -182,11 +183,8 @@ internal sealed class TallyPlan
         return [.. totals];
     }
 
-    private static TalliedPatients KeepFiniteScores(ScoredPatients patients)
-    {
-        var rows = Enumerable.Range(0, patients.Count).Where(row => float.IsFinite(patients.Scores[row]));
-        return new TalliedPatients(patients.Take([.. rows]));
-    }
+    /// <summary>Declares the tallies of all groups.</summary>
+    protected abstract IEnumerable<Tally> Declare();
 
     /// <summary>Rounds the cells. Adding 0 turns a negative zero, which JSON would write with its sign, into 0.</summary>
     private static TallyTotal ToTotal(Tally tally, IEnumerable<double> cells) =>
@@ -203,53 +201,10 @@ internal sealed class TallyPlan
         return noise.Draws.AddToTally(cells, noise.Factor * tally.Noise, subject);
     }
 
-    private IOverallFigure ChooseOverallFigure()
+    private VectorFormat CreateFormat()
     {
-        if (model.Plan is { CoversTests: true, CoversAll: false })
-            return new PrivateCounts(model, Bins);
-        if (model.Task is RegressionTask)
-            return new OverallRSquared(Bins);
-        return new OverallConcordance(Bins);
-    }
-
-    private List<Tally> DeclareAllGroups()
-    {
-        if (Private is not null)
-            return [.. model.Plan.Groups.HeldOut.Prepend(PatientGroup.Development).SelectMany(Private.Declare)];
-        var tallies = model.IsEvaluation ? [] : Declare(PatientGroup.Development);
-        foreach (var group in model.Plan.Groups.HeldOut)
-            tallies.AddRange(new HeldOutTallies(model, group).Declare(Declare(group)));
-        return tallies;
-    }
-
-    private List<Tally> Declare(PatientGroup group)
-    {
-        if (Overall is PrivateCounts)
-            return [.. Bins.Declare()];
-
-        var tallies = Cohort.Declare().ToList();
-        if (model.Plan.HasTotals || model.Task is BinaryTask)
-            tallies.AddRange(Bins.Declare());
-        if (model.Plan.HasTotals)
-        {
-            tallies.AddRange(Overall.Declare());
-            tallies.AddRange(Stratified.Declare(group));
-        }
-
-        tallies.AddRange(Effects.Declare());
-        tallies.AddRange(Slope?.Declare() ?? []);
-        if (HasBrierScore)
-            tallies.Add(BrierScore.Declare());
-        if (FollowUp is not null)
-            tallies.Add(FollowUp.Declare());
-        if (group == model.Plan.Groups.Main)
-        {
-            tallies.AddRange(TileCount?.Declare() ?? []);
-            tallies.AddRange(SlideGain?.Declare() ?? []);
-        }
-
-        // The ratios and the gain share the scale of the slide score.
-        return [.. tallies.DistinctBy(tally => tally.Name)];
+        var cells = All.Sum(tally => tally.Cells);
+        return new VectorFormat(new ParameterManifest([new("cells", [cells], InitLaw.Zeros, 0)]), [""]);
     }
 
     /// <param name="Factor">The factor on the declared noise.</param>

@@ -32,13 +32,7 @@ internal static class TallyRules
     {
         if (!HasApproved(study, site, time))
             return false;
-        if (!study.Plan.HasTotals)
-            return study.Plan[run.Run.Strategy].IsAnalysed(run.Run);
-        if (study.Plan.CoversTests || study.SummingSites.Contains(site))
-            return false;
-
-        // An external hospital compares its patients with the totals of the training hospitals.
-        return HasEnded(study, run) && !run.Masks!.Tallied.IsEmpty;
+        return study.Plan[run.Run.Strategy].Tally?.AsksAlone(study, run, site) is true;
     }
 
     /// <summary>Gets whether a run's tally waits for the model on clinical variables, with which it compares.</summary>
@@ -48,12 +42,10 @@ internal static class TallyRules
         return clinical is not null && state.OpenRuns.Contains(run with { Strategy = clinical });
     }
 
-    /// <summary>Gets whether a hospital trains a model of its own. Without totals every hospital does.</summary>
+    /// <summary>Gets whether a hospital has enough patients for a model of its own.</summary>
     /// <param name="outcomes">The outcomes of its training patients.</param>
     public static bool HasOwnModel(StudyProtocol protocol, IReadOnlyCollection<float> outcomes)
     {
-        if (!protocol.Plan.HasTotals)
-            return true;
         if (outcomes.Count < MinOwnPatients)
             return false;
 

@@ -63,10 +63,7 @@ public sealed record TileCounts(long Patients, int Readers, double? Kappa, Immut
     {
         if (protocol.Reporting.TileCategories is null || run.Seed != protocol.Seeds[0])
             return false;
-
-        // Lamella 0.3.0 refuses such counts under 'primary: result', so only studies that it cannot read may have them.
-        var isChosen = protocol.Primary == StudyModels.ByValidation || (protocol.ChoosesPrimary() && protocol.Plan.HasFullTally);
-        return isChosen || run.Strategy == (protocol.Primary ?? protocol.Strategies[0].Name);
+        return protocol.Plan.Recipe.CanReviewTiles(run.Strategy);
     }
 
     /// <summary>Gets whether the numbers are possible, and no more than a study asks for.</summary>

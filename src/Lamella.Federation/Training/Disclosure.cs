@@ -15,17 +15,7 @@ public static class Disclosure
     {
         if (protocol.IsEvaluation)
             return DescribeTesting(protocol, protocol.Sites[0].Id);
-        if (!protocol.Plan.Sum.IsMasked)
-            return unmasked;
-        return protocol.Plan.Sum.MinSites switch
-        {
-            1 when protocol.Plan.Guarantee is null => "only one hospital trains, so the coordinator sees its model updates and sums",
-            1 => "the coordinator sees the one hospital's model updates, with noise",
-            2 when protocol.Plan.CoversAll =>
-                "the coordinator sees only sums over both hospitals; each can read the other's part, which therefore has the full noise",
-            2 => "the coordinator sees only sums over both hospitals; each hospital can subtract its own part and read the other's updates",
-            var sites => $"updates are masked: the coordinator and the hospitals see only sums over at least {sites} hospitals",
-        };
+        return protocol.Plan.Sum.IsMasked ? protocol.Plan.Recipe.DescribeReaders() : unmasked;
     }
 
     /// <summary>Describes what others see of one hospital, which may train, test or do both.</summary>
@@ -52,19 +42,7 @@ public static class Disclosure
     }
 
     /// <summary>Describes what the differential privacy of a study promises, and what it leaves out.</summary>
-    public static string DescribeGuarantee(StudyProtocol protocol)
-    {
-        var cost = protocol.Privacy!.GetCost();
-        if (protocol.Plan.CoversAll)
-            return DescribeFullGuarantee(protocol, cost);
-        return $"Whoever holds patients' data can recognise at most {100 * PrivacyAccountant.GetMembersFound(cost):0} % of the training "
-            + $"patients, at {100 * PrivacyAccountant.FalseAlarms:0} % false alarms, if half of the study's hospitals are real and honest. "
-            + DescribeEpsilon(cost)
-            + (!protocol.Plan.CoversTests ? "The guarantee does not cover the results on test patients"
-                : "The guarantee also covers the test patients of the training hospitals"
-                    + (protocol.MainSites.Length < protocol.Sites.Length ? ", but not the patients of hospitals that only test" : ""))
-            + (protocol.NeedsSums ? ", nor the exact sums that scale inputs, from which patients can be recognised." : ".");
-    }
+    public static string DescribeGuarantee(StudyProtocol protocol) => protocol.Plan.Recipe.DescribeGuarantee();
 
     /// <summary>Describes what hid the hospitals' numbers of training patients in a study with differential privacy.</summary>
     internal static string DescribeCounts(StudyProtocol protocol)
@@ -78,24 +56,15 @@ public static class Disclosure
             + "Lamella 0.3.0 or later, which also adds noise to it.";
     }
 
-    private static string DescribeFullGuarantee(StudyProtocol protocol, double cost)
-    {
-        var heldOut = protocol.Plan.Groups.HeldOut.IsEmpty ? ""
-            : " A patient who is only tested has the same guarantee, if half of the hospitals in her group are real and honest.";
-        return $"Whoever holds patients' data can recognise at most {100 * PrivacyAccountant.GetMembersFound(cost):0} % of the patients, "
-            + $"at {100 * PrivacyAccountant.FalseAlarms:0} % false alarms, if half of the training hospitals are real and honest. "
-            + $"{DescribeEpsilon(cost)}The guarantee covers the model, the report and the numbers of patients.{heldOut}";
-    }
-
     /// <summary>A changed record moves a clipped sum twice as far as an added one.</summary>
-    private static string DescribeEpsilon(double cost) =>
+    internal static string DescribeEpsilon(double cost) =>
         "Epsilon compares the study with and without one patient; for a changed record of a known participant it is "
         + $"{PrivacyAccountant.GetEpsilon(4 * cost, PrivacySpec.Delta):0.#}. ";
 
     private static string DescribeTesting(StudyProtocol protocol, SiteId site)
     {
         var role = protocol.IsEvaluation ? "nothing is trained" : "this hospital does not train";
-        var group = protocol.Plan.Groups.FindHeldOut(protocol.Sites.First(spec => spec.Id == site));
+        var group = protocol.Plan.Recipe.FindHeldOut(protocol.Sites.First(spec => spec.Id == site));
         return group is null ? $"{role}; only test results leave" : $"{role}; {DescribeHeldOut(protocol, group.Value)}";
     }
 }

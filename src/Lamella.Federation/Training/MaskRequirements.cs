@@ -16,23 +16,10 @@ public static class MaskRequirements
 
     /// <summary>Gets the settings of a study that contradict each other.</summary>
     public static IEnumerable<MaskConflict> FindConflicts(StudyProtocol study) => study.EachModel()
-        .SelectMany(model => OfModel(model, study.Strategies.Length))
+        .SelectMany(model => model.Plan.Recipe.ListRequirements(study.Strategies.Length))
         .Where(row => row.Applies).Select(row => row.Conflict).Distinct();
 
-    private static List<(bool Applies, MaskConflict Conflict)> OfModel(StudyProtocol p, int models)
-    {
-        var rows = OfMasks(p).ToList();
-        if (p.Plan.CoversAll)
-            return [.. rows, .. OfMaskedTraining(p), .. OfVersion(p), .. OfTestSet(p), .. GuaranteeRequirements.Of(p, models)];
-
-        // The masks of a validation cover only its totals, so it does not matter how the model was trained.
-        var onlyTallies = p.IsEvaluation && p.Plan.HasFullTally;
-        if (!onlyTallies)
-            rows.AddRange([.. OfMaskedTraining(p), .. OfFolds(p)]);
-        return [.. rows, .. OfVersion(p), .. OfTestSet(p), .. OfAnalyses(p), .. OfNoise(p, models)];
-    }
-
-    private static (bool Applies, MaskConflict Conflict)[] OfVersion(StudyProtocol p) => p.Analyses?.Version is not { } version ? [] :
+    internal static (bool Applies, MaskConflict Conflict)[] OfVersion(StudyProtocol p) => p.Analyses?.Version is not { } version ? [] :
     [
         (version != AnalysesSpec.NewestVersion,
             new("analyses.version", $"Version {version} is unknown.", $"{AnalysesSpec.NewestVersion}, or no version")),
@@ -40,13 +27,9 @@ public static class MaskRequirements
             new("analyses.version", "The totals of this version need masks.", "with secureAggregation; or set 'analyses.version=~'")),
     ];
 
-    private static IEnumerable<(bool Applies, MaskConflict Conflict)> OfTestSet(StudyProtocol p)
+    internal static IEnumerable<(bool Applies, MaskConflict Conflict)> OfTestSet(StudyProtocol p)
     {
-        if (p.Split is not CrossValidation split)
-            yield break;
-        yield return (split.ReadsMarks && !p.Plan.HasFullTally, new("split.testSet", "A test set beside folds needs totals of its own.",
-            $"with analyses.version={AnalysesSpec.NewestVersion}; or {SingleSplit(p)}"));
-        if (split.OutsideTestSet is not { } outside)
+        if (p.Split is not CrossValidation { OutsideTestSet: { } outside } split)
             yield break;
 
         const string Key = "split.outsideTestSet", WithoutKey = $"or set '{Key}=~'";
@@ -57,19 +40,16 @@ public static class MaskRequirements
             yield return (true, new(Key, $"'{site}' is not an external site of this study.", $"sites with role: external; {WithoutKey}"));
     }
 
-    private static (bool Applies, MaskConflict Conflict)[] OfMasks(StudyProtocol p) => p.SecureAggregation is not { } masks ? [] :
+    internal static (bool Applies, MaskConflict Conflict)[] OfMasks(StudyProtocol p) => p.SecureAggregation is not { } masks ? [] :
     [
         (masks is not { DeadlineHours: > 0 and <= MaxDeadlineHours, Attempts: > 0 },
             new("secureAggregation", "Its limits are invalid.", "positive limits")),
         (masks.CommonCode < RareCodes.MinCommon, new("secureAggregation.commonCode",
             "The sums over so few patients of one hospital reveal too much.", $"{RareCodes.MinCommon} or more")),
-        (p.IsEvaluation && !p.Plan.HasFullTally, new("secureAggregation", "The study trains nothing.", "without secureAggregation")),
-        (p.MainSites.Length > FixedPoint.MaxSites || (p.MainSites.Length < 2 && p.Privacy is null && !p.Plan.HasFullTally),
-            new("secureAggregation", "Masks hide a hospital among others.",
-                $"2 to {FixedPoint.MaxSites} training sites; {WithoutMasks(p)}")),
+        (p.MainSites.Length > FixedPoint.MaxSites, DescribeSiteRange(p)),
     ];
 
-    private static (bool Applies, MaskConflict Conflict)[] OfMaskedTraining(StudyProtocol p) => p.SecureAggregation is null ? [] :
+    internal static (bool Applies, MaskConflict Conflict)[] OfMaskedTraining(StudyProtocol p) => p.SecureAggregation is null ? [] :
     [
         (p.Aggregation is not null || p.NormFactor is not null, new(p.Aggregation is null ? "normFactor" : "aggregation",
             "It needs each hospital's update, which masks hide.", $"the weighted mean; {WithoutMasks(p)}")),
@@ -89,7 +69,7 @@ public static class MaskRequirements
                 "declared, site or federated")),
     ];
 
-    private static (bool Applies, MaskConflict Conflict)[] OfFolds(StudyProtocol p) => p.Split is not CrossValidation folds
+    internal static (bool Applies, MaskConflict Conflict)[] OfFolds(StudyProtocol p) => p.Split is not CrossValidation folds
         ? [(p.Plan.Methods.Any(m => m.ChoosesRidge) && !p.IsEvaluation,
             new("split", "The penalties are chosen in folds.", "split: {kind: cross-validation}; or strategies without chooseRidge"))]
         : [
@@ -112,7 +92,7 @@ public static class MaskRequirements
             new("split", "Each further fit averages the noise away.", $"seeds times folds of at most {MaxFits - 1}")),
     ];
 
-    private static (bool Applies, MaskConflict Conflict)[] OfAnalyses(StudyProtocol p) =>
+    internal static (bool Applies, MaskConflict Conflict)[] OfAnalyses(StudyProtocol p) =>
     [
         (p.Model.Members is not null && (!p.IsEvaluation || p.Model.Members is < 1 or >= MaxFits), new("model.members",
             "The mean of several heads can be tested, but not trained further.", "in a study that 'study evaluate' writes")),
@@ -120,9 +100,6 @@ public static class MaskRequirements
             "The exponential loss needs the size of the times.", "a time with a typical value above 0 in the dictionary; or breslow")),
         .. p.Analyses is not { } analyses ? [] : ((bool, MaskConflict)[])
         [
-            (p.IsEvaluation && !p.Plan.HasFullTally, new("analyses", "The study trains nothing.", "without analyses")),
-            (p.Privacy is not null && (p.Task is not BinaryTask || analyses != new AnalysesSpec { Thresholds = analyses.Thresholds }),
-                new("analyses", "Differential privacy allows only the counts of two classes.", "thresholds; " + WithoutAnalyses)),
             (p.SecureAggregation is null && p.Task is not (BinaryTask or SurvivalTask), new("analyses",
                 "Without masks they need two classes or survival.", "with secureAggregation; " + WithoutAnalyses)),
             (p.Split is FoldSplit || p.Tune is not null || !p.Training.KeepLocal.IsEmpty, new("analyses",
@@ -137,37 +114,17 @@ public static class MaskRequirements
         ],
     ];
 
-    private static (bool Applies, MaskConflict Conflict)[] OfNoise(StudyProtocol p, int models) => p.Privacy is not { } privacy ? [] :
-    [
-        (privacy.Epsilon is not (> 0 and <= 1000) || p.SecureAggregation is not { Blur: false } || p.Seeds.Length != 1
-            || p.Split is not ((ColumnSplit or SeededSplit) and { ValidationShare: null }) || p.Inputs.SmallestGroup is not null
-            || p.Baselines is not { Local: false, FineTuned: not true }
-            || p.Training is not { Rounds: PrivacySpec.Steps, EarlyStopping: null } || p.Strategies.Any(s => s.Rounds is not null),
-            new("privacy", $"Noise covers one fit of {PrivacySpec.Steps} steps on one split.", "the settings that a protocol's file gets")),
-        (privacy.SharedBy < models, new("privacy.sharedBy", "Every model spends its part of epsilon.", $"{models} or more")),
-        (p.Tune is not null || !p.Training.KeepLocal.IsEmpty || p.Baselines.LeftOut is true,
-            new("privacy", "Noise covers one shared model with fixed settings.", "without tune, keepLocal and baselines.leftOut")),
-        ((HasNumbers(p) && p.Inputs.Standardise is Standardisation.Site or Standardisation.Harmonised)
-            || p.Inputs.Bags?.Standardise is Standardisation.Site or Standardisation.Harmonised,
-            new("inputs", "A hospital's own scale lets one patient change the rows of all others.",
-                "standardise: declared; for bags, no standardise")),
-        (p.Task is SurvivalTask && p.Plan.HasNetwork, new("privacy",
-            "Cox's loss mixes patients, so a network cannot learn survival with noise.", "a regression; draft it with --head linear")),
-        (p.Task is SurvivalTask
-            ? privacy.Cuts is not { IsEmpty: false } cuts || cuts.Prepend(0).Zip(cuts).Any(c => c.First >= c.Second)
-                : privacy.Cuts is not null,
-            new("privacy", "Survival with noise needs rising times that divide the follow-up; other tasks have none.",
-                "privacy: {epsilon: 5, cuts: [365, 730, 1095, 1825, 2920]}, in the unit of the time")),
-    ];
+    internal static MaskConflict DescribeSiteRange(StudyProtocol p) =>
+        new("secureAggregation", "Masks hide a hospital among others.", $"2 to {FixedPoint.MaxSites} training sites; {WithoutMasks(p)}");
 
     private static string WithoutMasks(StudyProtocol p) =>
-        p.Plan.HasFullTally ? "or remove analyses.version and secureAggregation" : "or remove secureAggregation";
+        p.Analyses?.Version is not null ? "or remove analyses.version and secureAggregation" : "or remove secureAggregation";
 
     /// <summary>Names the split that can replace folds. It keeps a table's own test set.</summary>
-    private static string SingleSplit(StudyProtocol p) =>
+    internal static string SingleSplit(StudyProtocol p) =>
         p.Split.ReadsMarks ? "split: {kind: column}" : "split: {kind: seeded, testShare: 0.3}";
 
-    private static bool HasNumbers(StudyProtocol p) => !CovariateLayout.Numbers(p).IsEmpty;
+    internal static bool HasNumbers(StudyProtocol p) => !CovariateLayout.Numbers(p).IsEmpty;
 }
 
 /// <summary>A setting that contradicts another.</summary>

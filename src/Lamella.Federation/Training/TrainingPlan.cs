@@ -18,11 +18,13 @@ internal sealed class TrainingPlan
         Study = study;
         Guarantee = study.Privacy;
         Sum = Summation.Of(study);
-        Protection = ChooseProtection(study);
-        Methods = [.. study.Strategies.Select(ChooseMethod)];
+        Recipe = StudyRecipes.Choose(this);
+        Methods = [.. study.Strategies.Select(Recipe.CreateMethod)];
     }
 
     public StudyProtocol Study { get; }
+
+    public StudyRecipe Recipe { get; }
 
     /// <summary>Gets the method of each strategy, in the protocol's order.</summary>
     public ImmutableArray<TrainingMethod> Methods { get; }
@@ -31,16 +33,16 @@ internal sealed class TrainingPlan
 
     public PatientGroups Groups => field ??= new PatientGroups(Study);
 
-    /// <inheritdoc cref="AnalysesSpec.IsFull"/>
-    public bool HasFullTally => Study.Analyses is { IsFull: true };
-
-    /// <summary>Gets what the study asks for; each <see cref="Release"/> says what it gets.</summary>
-    public Protection Protection { get; }
+    /// <inheritdoc cref="StudyRecipe.Protection"/>
+    public Protection Protection => Recipe.Protection;
 
     /// <summary>Gets the differential privacy of every training patient; null for none.</summary>
     public PrivacySpec? Guarantee { get; }
 
     public IEnumerable<TrainingMethod> Regressions => Methods.Where(m => m.IsRegression);
+
+    /// <summary>Gets the methods that trial attacks try. Differential privacy bounds every attack on the others.</summary>
+    public IEnumerable<TrainingMethod> AttackedMethods => Methods.Where(m => m.Protection != Protection.DifferentialPrivacy);
 
     public bool HasRegression => Methods.Any(m => m.IsRegression);
 
@@ -56,14 +58,6 @@ internal sealed class TrainingPlan
 
     /// <summary>Gets whether the study's answers rest on masked totals, and not on the figures that single hospitals sign.</summary>
     public bool HasTotals => Study.Analyses is not null && Sum.IsMasked;
-
-    /// <summary>Gets whether the guarantee also covers the test patients of the training hospitals, which then sign no figures.</summary>
-    public bool CoversTests => Study.Analyses is not null && Guarantee is not null;
-
-    /// <summary>
-    /// Gets whether the guarantee covers all that leaves about any patient. The model is a <see cref="PrivateRegression"/>.
-    /// </summary>
-    public bool CoversAll => HasFullTally && Guarantee is not null && !Study.IsEvaluation;
 
     /// <summary>Gets the size from which one hospital's group keeps a column that is counted; null if none does.</summary>
     public int? CommonCode => Study.SecureAggregation?.CommonCode;
@@ -93,9 +87,6 @@ internal sealed class TrainingPlan
 
     public static TrainingPlan Of(StudyProtocol study) => Compiled.GetValue(study, protocol => new TrainingPlan(protocol));
 
-    /// <summary>Gets whether the guarantee forbids a hospital to sign figures of its own.</summary>
-    public bool WithholdsScores(bool trains) => CoversAll || (CoversTests && trains);
-
     /// <summary>Gets whether the exact gradients determine all rows of a hospital: they do if there are as many as patients.</summary>
     public bool ExposesRows(long patients) => ExactGradients >= Math.Max(1, patients);
 
@@ -103,16 +94,15 @@ internal sealed class TrainingPlan
     public int CountSetAside(int patients) =>
         Study.Split is CrossValidation ? 0 : Methods.Max(m => m.Model.Training.EarlyStopping?.CountValidation(patients) ?? 0);
 
-    /// <summary>Gets the number of training patients that a hospital reports; the same draws give the same number.</summary>
-    /// <param name="draws">The hospital's secret draws for the study.</param>
-    public long GetReported(long patients, DrawSource draws)
+    /// <summary>Adds the guarantee's noise to a hospital's number of training patients, and rounds it up.</summary>
+    public long AddCountNoise(long patients, RandomStream draws)
     {
-        if (Guarantee is null || patients == 0)
-            return patients;
+        if (patients == 0)
+            return 0;
 
-        // A changed table gets other noise, since equal noise would cancel in the difference of two approvals.
-        var noise = draws.Open(CoversAll ? (ulong)patients : 0, Purposes.PatientCountNoise).NextGaussian();
-        return PrivacySpec.RoundUp(patients + (long)Math.Round(noise / Math.Sqrt(CountShare * Guarantee.GetCost())));
+        // Gaussian mechanism: a patient changes the count by 1, so the cost is 1 / variance.
+        var noise = draws.NextGaussian() / Math.Sqrt(CountShare * Guarantee!.GetCost());
+        return PrivacySpec.RoundUp(patients + (long)Math.Round(noise));
     }
 
     /// <summary>Gets the protocol in which a hospital only tests. A single hospital that remains has nobody to be summed with.</summary>
@@ -131,22 +121,4 @@ internal sealed class TrainingPlan
         var outside = folds.OutsideTestSet ?? [];
         return without with { Split = folds with { OutsideTestSet = outside.Add(hospital) } };
     }
-
-    private static Protection ChooseProtection(StudyProtocol study)
-    {
-        if (study.Privacy is not null)
-            return Protection.DifferentialPrivacy;
-        return study is { SecureAggregation.Blur: true, IsEvaluation: false } ? Protection.Perturbation : Protection.None;
-    }
-
-    private TrainingMethod ChooseMethod(StrategySpec spec) => (Protection, spec) switch
-    {
-        _ when Study.IsEvaluation && Sum.IsMasked => new FinishedModel(this, spec),
-        (Protection.DifferentialPrivacy, _) when CoversAll => new PrivateRegression(this, spec),
-        (Protection.DifferentialPrivacy, _) => new PrivateGradient(this, spec),
-        (Protection.Perturbation, LbfgsSpec) => new PerturbedGradient(this, spec),
-        (Protection.None, LbfgsSpec) => new ExactGradient(this, spec),
-        (Protection.None or Protection.Perturbation, _) => new LocalSteps(this, spec),
-        _ => throw new NotSupportedException($"No training method gives the protection {Protection}."),
-    };
 }

@@ -66,11 +66,8 @@ public static class CohortReader
         test = unseen;
         var split = train.Union(test).Count();
         var folds = external ? 0 : FoldFits.FoldsOf(protocol);
-        ImmutableArray<CohortPatient> summed = outer.Split.IsSameForAllSeeds && !protocol.Plan.CoversTests ? train : [.. patients];
-
-        // The budget books these patients, and a guarantee that covers all spends that of the test set too.
-        if (protocol.Plan.CoversAll)
-            summed = summed.AddRange(heldOut);
+        var trainedUnderAnySeed = outer.Split.IsSameForAllSeeds ? train : [.. patients];
+        var summed = protocol.Plan.Recipe.SelectBooked(trainedUnderAnySeed, [.. patients], heldOut);
         train = Limit(train, map.Limit, site, draws, outer.Seed, notes);                                            // (4)
         (string Reason, int Patients)[] excluded = [
             .. selected.Excluded,
@@ -88,7 +85,7 @@ public static class CohortReader
             Summed = summed,
             TestShare = folds > 0 ? 1.0 / folds : (double)test.Length / Math.Max(1, split),
             DealFolds = folds > 0 ? deal => PatientSplit.Deal(patients, folds, protocol.Task, draws, deal,
-                first: !protocol.Plan.HasTotals ? 0 : draws.Open(deal, Purposes.FirstFold).NextInt(folds)) : null,
+                first: protocol.Plan.Recipe.DrawFirstFold(folds, draws.Open(deal, Purposes.FirstFold))) : null,
             HeldOut = heldOut,
             DrawnHeldOut = [.. heldOut.Select(p => p.Id)],
             Gaps = gaps,
@@ -107,7 +104,7 @@ public static class CohortReader
             RequirePatients(site, external, cohort.Train, [.. cohort.Test, .. heldOut], notes);
 
         // Where the report rests on totals, a small hospital counts like any other.
-        if (!protocol.Plan.HasTotals)
+        if (protocol.Plan.Recipe.NeedsOwnScores(trains: true))
         {
             NoteClasses(protocol.Task, "training", cohort.Train, notes);
             NoteClasses(protocol.Task, "test", cohort.Test, notes);

@@ -13,8 +13,7 @@ internal static class WithheldNote
     {
         const string Withheld = "All results of this site will be withheld";
 
-        // A training hospital's patients count in the totals, however few they are. With a guarantee, those of any hospital do.
-        if (protocol.Plan.CoversAll || (protocol.Plan.HasTotals && split is not null))
+        if (!protocol.Plan.Recipe.NeedsOwnScores(trains: split is not null))
             return null;
         if (split is not FoldSplit folds)
             return test.IsEmpty || GetReason(protocol, test) is not { } reason ? null

@@ -7,12 +7,13 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
 {
     private readonly StudyProtocol study = sizes.Protocol;
 
-    private string RoundsRemark => study.Plan.CoversAll
-        ? "# stands for the private regression; 'privacy' fixes model, training and strategies"
-        : "# lbfgs reads only the rounds; a fit ends earlier when it has converged";
+    private RecipeRemarks Remarks => study.Plan.Recipe is GuaranteeRecipe
+        ? new("tested without her own outcome", "fit the model",
+            "# stands for the private regression; 'privacy' fixes model, training and strategies", Guarantee())
+        : new("tested", "are cross-validated", "# lbfgs reads only the rounds; a fit ends earlier when it has converged", Protection());
 
     public string Write() => string.Concat(Head().Concat(Patients()).Concat(Inputs()).Append(Split()).Concat(Models())
-        .Concat(study.Plan.CoversAll ? Guarantee() : Protection()).Select(line => line + "\n"));
+        .Concat(Remarks.Protection).Select(line => line + "\n"));
 
     private static string Pool(ImmutableArray<TileStatistic>? pool) => pool is null ? "" : $"pool: {ListOf(pool.Value.Select(s => Of(s)))}";
 
@@ -91,10 +92,9 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
     {
         var split = (CrossValidation)study.Split;
         var folds = $"kind: cross-validation, folds: {split.Folds}";
-        var withoutOwn = study.Plan.CoversAll ? " without her own outcome" : "";
         if (!split.ReadsMarks)
-            return $"split: {MapOf(folds)}   # every patient trains and is tested{withoutOwn}";
-        var use = study.Plan.CoversAll ? "fit the model" : "are cross-validated";
+            return $"split: {MapOf(folds)}   # every patient trains and is {Remarks.Tested}";
+        var use = Remarks.TrainingUse;
 
         var outside = split.OutsideTestSet is { } sites ? $"outsideTestSet: {ListOf(sites.Select(site => site.Value))}" : "";
         return $"split: {MapOf(folds, "testSet: true", outside)}   # patients marked train or val {use}; those marked test "
@@ -102,9 +102,9 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
     }
 
     private IEnumerable<string> Models() => study.Models is not { } models
-        ? [Model(study.Model), .. Training(study.Training), "strategies:", $"  - {Strategy(study.Plan.Methods[0])}   {RoundsRemark}"]
+        ? [Model(study.Model), .. Training(study.Training), "strategies:", $"  - {Strategy(study.Plan.Methods[0])}   {Remarks.Rounds}"]
         : [
-            $"models:   {RoundsRemark}",
+            $"models:   {Remarks.Rounds}",
             .. models.SelectMany(m => ((string[])[m.Reads == ModelInputs.All ? "" : $"reads: {Of(m.Reads)}", Pool(m.Pool), Fuse(m.Fusion),
                 Model(m.Model), .. Training(m.Training), $"strategy: {Strategy(study.Plan[m.Name])}"])
                 .Where(key => key.Length > 0).Select(key => "    " + key).Prepend($"  - name: {m.Name}")),
@@ -158,4 +158,7 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
         yield return $"reporting: {{minimumCell: {study.Reporting.MinimumCell}, verdict: {{margin: {study.Reporting.Verdict!.Margin}}}}}   "
             + "# margin: a difference that does not matter";
     }
+
+    /// <summary>The remarks and lines in which the drafts of the two recipes differ.</summary>
+    private sealed record RecipeRemarks(string Tested, string TrainingUse, string Rounds, IEnumerable<string> Protection);
 }

@@ -26,7 +26,7 @@ internal sealed class ProtectionForecast
     public ProtectionForecast(StudyProtocol drafted, IReadOnlyDictionary<SiteId, ImmutableArray<long>> outcomes)
     {
         this.outcomes = outcomes;
-        HasGuarantee = drafted.Plan.CoversAll;
+        HasGuarantee = drafted.Plan.Recipe is GuaranteeRecipe;
         study = GuaranteeSettings.Apply(drafted with { Privacy = drafted.Privacy ?? new() { Epsilon = PrivacySpec.UsualEpsilon } });
         method = (PrivateRegression)study.Plan.Methods[0];
 
@@ -124,7 +124,7 @@ internal sealed class ProtectionForecast
 
     private IEnumerable<string> ListWarnings()
     {
-        var tally = new PrivateTally(method);
+        var tally = method.Report;
         var rarest = CountRarest(study.MainSites);
         var needed = tally.CountNeeded(PatientGroup.Development);
         var tooFew = $"About {rarest:N0} {RarestWords} are too few for this guarantee";

@@ -141,7 +141,7 @@ internal static class PolicyObjections
                 CheckMin("updates.minimumPatients", "an update can be based on at most", (long)seen, policy.MinPatients, "patients"),
                 largerBatch);
         // The private regression has no batches: every sum is over all patients.
-        if (batch < policy.MinBatchSize && !model.Plan.CoversAll)
+        if (batch < policy.MinBatchSize && model.Plan.Methods[0].TakesSteps)
             yield return new(CheckMin("updates.minBatch", "a training step uses", batch, policy.MinBatchSize.Value, "patients"),
                 largerBatch);
         if (training.ClassWeights is { IsDefaultOrEmpty: false } weights && weights.Max() > MaxWeightRatio * weights.Min())

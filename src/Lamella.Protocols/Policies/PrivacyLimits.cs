@@ -17,25 +17,60 @@ internal static class PrivacyLimits
                 : $"Set {(isMasked ? "" : "'secureAggregation={}' ")}quorum.sites={policy.MinSites}");
         else if (sites == 2 && policy.MinSites != 2 && plan.Protection == Protection.Perturbation && !NoiseShares.EachAddsAll(protocol))
             yield return new("updates.minimumSites: the other hospital can read this one's perturbed updates, which needs minimumSites: 2",
-                "Add a third training hospital or differential privacy, or work without masks: set 'secureAggregation=~'"
-                + (protocol is { Analyses: null } or { Task: BinaryTask or SurvivalTask } ? "" : " 'analyses=~'")
-                    + (protocol.Analyses is null ? "" : " 'seeds=[1, 2, 3, 4, 5]'")
-                + (protocol.Primary == StudyModels.ByResult ? $" primary={protocol.ChoosePrimary(_ => null)}" : "")
-                + string.Concat(plan.Methods.Where(m => m.ChoosesRidge).Select(m =>
-                    $" '{(protocol.Models is null ? $"strategies.{m.Name}" : $"models.{m.Name}.strategy")}.chooseRidge=~'"))
-                + (protocol.Split is CrossValidation ? " 'split={kind: seeded, testShare: 0.3}'" : "")
-                    + (protocol.Inputs.Clinical.IsEmpty ? "" : $" inputs.smallestGroup={InputSpec.UsualSmallestGroup}"));
+                $"Add a third training hospital or differential privacy, or work without masks: set {RemoveMasks(protocol)}");
         if (policy is { MinSites: > 1, AllowsExactSums: false } && isMasked && plan.ExactGradients > 0)
             yield return new("updates.exactSums: the study's regressions send exact gradients", "Set secureAggregation.perturbation=on");
 
-        if (policy.MaxEpsilon is not null && plan.Guarantee is not null && protocol.NeedsSums)
+        foreach (var objection in OfEpsilon(policy, protocol))
+            yield return objection;
+    }
+
+    /// <summary>Gets the settings that take away the masks, and all that needs them.</summary>
+    private static string RemoveMasks(StudyProtocol protocol)
+    {
+        List<string> settings = ["'secureAggregation=~'"];
+        if (protocol.Analyses is not null)
+        {
+            if (protocol.Task is not (BinaryTask or SurvivalTask))
+                settings.Add("'analyses=~'");
+            settings.Add("'seeds=[1, 2, 3, 4, 5]'");
+        }
+
+        if (protocol.Primary == StudyModels.ByResult)
+            settings.Add($"primary={protocol.ChoosePrimary(_ => null)}");
+        foreach (var method in protocol.Plan.Methods.Where(method => method.ChoosesRidge))
+        {
+            var strategy = protocol.Models is null ? $"strategies.{method.Name}" : $"models.{method.Name}.strategy";
+            settings.Add($"'{strategy}.chooseRidge=~'");
+        }
+
+        if (protocol.Split is CrossValidation)
+            settings.Add("'split={kind: seeded, testShare: 0.3}'");
+        if (!protocol.Inputs.Clinical.IsEmpty)
+            settings.Add($"inputs.smallestGroup={InputSpec.UsualSmallestGroup}");
+        return string.Join(' ', settings);
+    }
+
+    private static IEnumerable<Objection> OfEpsilon(SitePolicy policy, StudyProtocol protocol)
+    {
+        var allowed = Math.Min(policy.MaxEpsilon ?? policy.Budget, policy.Budget);
+        var maximum = $"the maximum is epsilon {allowed:0.##}";
+        var remedy = $"Set 'privacy={{epsilon: {allowed:0.##}}}'";
+        if (protocol.Plan.Guarantee is not { } privacy)
+        {
+            if (policy.MaxEpsilon is not null)
+                yield return new($"privacy.epsilon: the study has no differential privacy; {maximum}", remedy);
+            yield break;
+        }
+
+        if (policy.MaxEpsilon is not null && protocol.NeedsSums)
+        {
             yield return new("privacy.epsilon: the study sends exact sums to scale its inputs, which no guarantee covers",
                 "Propose the study again with this version of Lamella, which leaves these sums out.");
+        }
 
-        var allowed = Math.Min(policy.MaxEpsilon ?? policy.Budget, policy.Budget);
-        if (plan.Guarantee is { } privacy ? privacy.Epsilon > allowed : policy.MaxEpsilon is not null)
-            yield return new($"privacy.{(allowed < policy.Budget || plan.Guarantee is null ? "epsilon" : "budget")}: the study has "
-                + $"{(plan.Guarantee is null ? "no differential privacy" : $"epsilon {plan.Guarantee.Epsilon:0.##}")}; the maximum is "
-                + $"epsilon {allowed:0.##}", $"Set 'privacy={{epsilon: {allowed:0.##}}}'");
+        var key = allowed < policy.Budget ? "privacy.epsilon" : "privacy.budget";
+        if (privacy.Epsilon > allowed)
+            yield return new($"{key}: the study has epsilon {privacy.Epsilon:0.##}; {maximum}", remedy);
     }
 }

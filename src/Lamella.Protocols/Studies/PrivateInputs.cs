@@ -23,7 +23,7 @@ internal static class PrivateInputs
         if (asked.Privacy is null || !asked.NeedsSums)
             yield break;
         const string Start = "Warning: with privacy, no exact sums scale";
-        var estimate = $"Regressions estimate the scale with noise, in {PrivateScale.Steps} of their {PrivacySpec.Steps} steps.";
+        var estimate = $"Regressions estimate the scale with noise, in {PrivacySpec.ScaleSteps} of their {PrivacySpec.Steps} steps.";
         var privacy = Apply(asked).Privacy!;
         if (SumsBags(asked) && privacy.ScaleBags is true)
             yield return $"{Start} the bags. {estimate} Features of similar size can do better with --set privacy.scaleBags=false";

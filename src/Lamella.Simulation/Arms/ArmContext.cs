@@ -43,8 +43,7 @@ internal sealed record ArmContext(
             if (examples.Count == 0)
                 return;
             var all = scores(site, examples);
-            var hasSlideScores = arm.Arm == ArmNames.Federated && Study.Protocol.Plan.Methods[0].Tally?.NeedsSlideScores is true
-                && Study.Protocol.Plan.HasFullTally;
+            var hasSlideScores = arm.Arm == ArmNames.Federated && Study.Protocol.Plan.Methods[0].Tally?.WritesSlideScores is true;
             var ofSlides = hasSlideScores ? scores(site, TestScores.WithoutClinicalValues(examples)) : null;
             var width = Study.Protocol.Task.Outputs;
             for (var i = 0; i < examples.Count; i++)

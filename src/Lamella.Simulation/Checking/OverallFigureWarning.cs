@@ -6,7 +6,9 @@ internal static class OverallFigureWarning
     /// <returns>Null if there are enough patients, or if the study has no totals, so that each hospital has a note of its own.</returns>
     public static string? Describe(StudyProtocol protocol, IReadOnlyList<SiteCheckResult> sites)
     {
-        if (!protocol.Plan.HasTotals || protocol.IsEvaluation || sites.Count == 0 || sites.Any(site => site.Cohort is null))
+        if (protocol.Plan.Recipe.NeedsOwnScores(trains: true) || protocol.IsEvaluation)
+            return null;
+        if (sites.Count == 0 || sites.Any(site => site.Cohort is null))
             return null;
         var tested = sites.Where(site => site.Site.Role == SiteRole.Train).SelectMany(site => site.Cohort!.Test).ToList();
         if (tested.Count == 0)

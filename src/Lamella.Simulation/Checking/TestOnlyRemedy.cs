@@ -30,7 +30,8 @@ internal sealed class TestOnlyRemedy
         if (QuorumSetting is not null)
             settings.Add(QuorumSetting);
         // Only this version lets fewer than three hospitals train with perturbation.
-        if (protocol.Plan.PerturbsGradients && TrainingCount < SecureAggregationSpec.UsualMinSites && !protocol.Plan.HasFullTally)
+        var areFew = TrainingCount < SecureAggregationSpec.UsualMinSites;
+        if (protocol.Plan.PerturbsGradients && areFew && !protocol.Plan.Recipe.AddsFullNoise(TrainingCount))
             settings.Add($"analyses.version={AnalysesSpec.NewestVersion}");
         return settings.Count == 1 ? null : $"To let the hospitals that are too small only test, add: --set {string.Join(' ', settings)}";
     }

@@ -14,7 +14,7 @@ internal sealed class ShortcutModels(StudyProtocol protocol, IReadOnlyDictionary
         var hospitals = data.Values.First().Training.Select(s => s.Site.Id).ToList();
 
         // A private regression has no folds in which other models could be tested.
-        if (hospitals.Count == 0 || protocol.Plan.CoversAll)
+        if (hospitals.Count == 0 || protocol.Split is CrossValidation { Folds: 1 })
             return [];
         var tables = new List<PredictionTable>();
         foreach (var (seed, sites) in data)

@@ -51,7 +51,8 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
         var unfinished = records.Where(r => !IsFinished(r) && !(protocol.Plan.HasTotals && protocol.Plan.HasNetwork))
             .Select(r => (r.Key.Arm, r.Key.Strategy)).ToHashSet();
         var tally = JsonFile.Read<StudyTally>(folder.PathOf(ArmTrainer.TallyFile));
-        var comparer = new ArmComparer(protocol, predictions) { HasMaskedTotals = ReportModel.HasMaskedTotals(tally) };
+        ImmutableArray<string> scopes = [ScopeNames.Pooled, .. protocol.Plan.Groups.Further.Select(ScopeNames.Of)];
+        var comparer = new ArmComparer(protocol, predictions) { TalliedScopes = ReportModel.HasMaskedTotals(tally) ? scopes : [] };
         var comparisons = ChanceCheck.Apply(protocol, results, comparer.Compute(sites, unfinished)) with
         {
             ProtocolSha256 = study.ProtocolSha256,
@@ -105,8 +106,7 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
     }
 
     private bool IsFinished(ArmRecord arm) => arm.Key.Arm != ArmNames.Federated ? CurvePoint.IsFinished(arm.Curve)
-        : study.Protocol.Plan.Guarantee is not null
-            || Convergence.IsReached(SettingTuner.SettingsOf(study.Protocol)
+        : study.Protocol.Plan.Recipe.HasConverged(SettingTuner.SettingsOf(study.Protocol)
                 .First(s => arm.Setting is null || s.Name == arm.Setting).Strategies.First(s => s.Name == arm.Key.Strategy),
                 arm.Outcomes) is not false;
 

@@ -30,7 +30,7 @@ internal static class WorkerResultValidator
             && scores.Skip(1).All(s => s is { Difference: null, OverClinical: null, Calibration: null, Tally: null })
             && scores.All(s => s.Patients >= 0 && IsHash(s.Model)
                 && !s.Metrics.IsDefault && s.Metrics.Select(m => m.Name).SequenceEqual(metrics)
-                && (s.Withheld.Length == 0 || ((s.Withheld == reason || s.Withheld == PrivateCounts.Withheld)
+                && (s.Withheld.Length == 0 || ((s.Withheld == reason || s.Withheld == StudyRecipe.WithheldScores)
                 && s.Metrics.All(m => m is { Value: null, Low: null, High: null }))));
     }
 

@@ -55,7 +55,7 @@ public sealed class UpdatePipeline(ReleaseRegister releases, IUpdateStore update
         var masker = new UpdateMasker(Masks!, write => updates.Save(order.Run, write), order, study,
             await work.DescribeDataAsync(cancellation));
         Steps.Require(order, study.Protocol, work.OpenPrevious);
-        if (study.Plan.Guarantee is not null && order.Kind is RoundKind.Training or RoundKind.Tally && Budget is not null)
+        if (study.Plan[order.Run.Strategy].SpendsBudget(order.Kind) && Budget is not null)
             await Budget.BookAsync(study, order, () => work.DescribeSumsAsync(releases.NameKey, cancellation));
         return masker;
     }

@@ -64,11 +64,10 @@ public sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
     internal async Task BookAsync(StudyState study, RoundOrder order, Func<Task<SummedPatients>> describe)
     {
         var attempt = order.Attempt!;
-        // The steps of a model have paid for its first tally, since no patient is in both. Only a repeated one costs more.
-        var isTally = order.Kind == RoundKind.Tally && !study.Plan.CoversAll;
-        var key = isTally ? TallyKeyOf(study, order.Run.Strategy) : study.Study;
+        var charge = TariffOf(study).Charge(order.Kind, order.Round);
+        var key = charge.PaidRounds > 0 ? TallyKeyOf(study, order.Run.Strategy) : study.Study;
         Account Find(ImmutableDictionary<string, Account> accounts) =>
-            isTally ? accounts.GetValueOrDefault(key) ?? OpenTallyAccount(study) : AccountOf(accounts, study);
+            accounts.GetValueOrDefault(key) ?? new Account(charge.UnitCost, 0, [], [], 0) { Paid = charge.PaidRounds };
         var patients = Find(Read()).Attempt == attempt.Number ? [] : (await describe()).Patients;
         lock (gate)
         {
@@ -78,8 +77,8 @@ public sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
                 return;
             own = own with { Attempt = attempt.Number, Patients = own.Patients.Union(patients) };
             var booked = own with { Steps = own.Steps.Add(attempt.Context.Index) };
-            if (study.Plan[order.Run.Strategy] is PrivateRegression method)
-                booked = booked.Add(method.GetShares(order.Round));
+            if (charge.Shares is { } shares)
+                booked = booked.Add(shares);
             var added = booked.CountCharged() - own.CountCharged();
             if (added > 0)
                 Require(study, GetMaxCost(accounts.SetItem(key, own).Values, own.Patients), added * own.StepCost);
@@ -122,13 +121,11 @@ public sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
         }
     }
 
-    private static Account ChargeForgotten(Account own, StudyState study, long steps)
+    private static Account ChargeForgotten(Account own, StudyState study, long steps) => own with
     {
-        var charged = own with { Forgotten = steps + 1 - own.Steps.Count };
-
-        // Rounds of unequal cost cannot be counted. No attempt costs more than the whole study.
-        return study.Plan.CoversAll ? charged with { ForgottenAttempts = study.Attempt!.Number } : charged;
-    }
+        Forgotten = steps + 1 - own.Steps.Count,
+        ForgottenAttempts = TariffOf(study).BoundForgottenUnits(study.Attempt!.Number),
+    };
 
     private static double GetMaxCost(IEnumerable<Account> accounts, IEnumerable<string> patients) => patients.Distinct()
         .Select(patient => accounts.Sum(a =>
@@ -140,23 +137,18 @@ public sealed class PrivacyBudget(SiteFolder folder, IRecordStore records)
 
     private static double GetRemainingCost(Account own, StudyState study)
     {
-        var planned = study.Plan.CoversAll ? 1 : (long)PrivacySpec.Steps * study.Protocol.Strategies.Length;
+        var planned = TariffOf(study).PlannedUnits;
         return own.StepCost * Math.Max(0, planned - own.CountCharged() - (own.ForgottenAttempts ?? own.Forgotten));
     }
 
     private static string KeyOf(QuestionCounts counts) => $"answer:{ProtocolEncoding.HashText(ProtocolEncoding.EncodeText(counts))}";
 
-    private static Account OpenTallyAccount(StudyState study) =>
-        new(study.Plan.Guarantee!.GetStepCost() * PrivacySpec.Steps / PrivateCounts.Rounds, 0, [], [], 0) { Paid = PrivateCounts.Rounds };
-
     private static string TallyKeyOf(StudyState study, string strategy) => $"{study.Study}:{strategy}";
 
-    private static Account AccountOf(ImmutableDictionary<string, Account> accounts, StudyState study)
-    {
-        var guarantee = study.Plan.Guarantee!;
-        return accounts.GetValueOrDefault(study.Study)
-            ?? new Account(study.Plan.CoversAll ? guarantee.GetCost() : guarantee.GetStepCost(), 0, [], [], 0);
-    }
+    private static Account AccountOf(ImmutableDictionary<string, Account> accounts, StudyState study) =>
+        accounts.GetValueOrDefault(study.Study) ?? new Account(TariffOf(study).UnitCost, 0, [], [], 0);
+
+    private static BudgetTariff TariffOf(StudyState study) => study.Plan.Recipe.Tariff!;
 
     private void Require(StudyState study, double spent, double asked) => Require($"Study {study.Protocol.Study}", spent, asked,
         left => left > 0 ? $"Ask the researcher to propose it with privacy: {{epsilon: {left:0.#}}}, or raise" : "Raise");

@@ -46,21 +46,20 @@ internal static class SiteCheckVerb
         var isCrossValidated = protocol.Split is CrossValidation && found.Splits.Any(s => !s.Train.IsEmpty);
         if (isCrossValidated)
             output.WriteLine($"  patients: {Counts(found.Splits[0].Train)}; all train, and each is tested "
-                + (protocol.Plan.CoversAll ? "without her own outcome" : "by a fit on others"));
+                + protocol.Texts.DescribeOwnTest());
         if (isCrossValidated && protocol.Split.ReadsMarks)
             output.WriteLine($"  test set: {Counts(found.Splits[0].Test)}; these further patients only test the released model");
         foreach (var split in isCrossValidated ? [] : found.Splits)
             output.WriteLine($"  seed {split.Seed}: train {Counts(split.Train)}; test {Counts(split.Test)}");
-        if (protocol.Plan is { Guarantee: not null, CoversAll: false } && !found.Splits.IsEmpty)
-            output.WriteLine("  This is a trial split. The study draws its own, whose numbers 'site review' shows.");
+        foreach (var note in found.Splits.IsEmpty ? [] : protocol.Texts.ListSplitNotes())
+            output.WriteLine($"  {note}");
         foreach (var note in found.Splits.SelectMany(s => s.Notes).Distinct())
             output.WriteLine($"  {EventDescriber.Plain(note)}");
         if (found.Contract is { } contract)
             output.WriteLine($"  bags: {found.Dimension} features a tile, contract {Readable.Hash(contract)}");
         output.WriteLine(disk.Verdict == HealthVerdict.Fail ? $"  PROBLEM  {disk.Code}: {disk.Found}\n  {disk.Remedy}"
             : $"  disk: {disk.Found}");
-        // The private regression takes no such steps.
-        if (found is { StepSeconds: { } step, StudySeconds: { } all } && !protocol.Plan.CoversAll)
+        if (found is { StepSeconds: { } step, StudySeconds: { } all } && protocol.Plan.Methods.Any(method => method.TakesSteps))
             output.WriteLine($"  time: {step * 1000:0.#} ms a training step here, about "
                 + $"{Words(TimeSpan.FromSeconds(all))} for all runs, without scoring");
         if (found.Leak is not null || (found.StepSeconds is not null && found.Faults.IsEmpty))

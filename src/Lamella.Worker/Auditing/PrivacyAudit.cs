@@ -10,8 +10,8 @@ public static class PrivacyAudit
     /// <exception cref="LamellaException">The data are missing or invalid.</exception>
     public static MembershipRisk? MeasureMembership(StudyProtocol study, IReadOnlyList<(SiteSpec Site, SiteSource Source)> sites)
     {
-        var risks = study.Plan.Guarantee is not null ? []
-            : LoadRegressions(study, sites).Where(r => r.PatientCount > 0).Select(MembershipAttack.Measure).ToList();
+        var risks = LoadRegressions(study, study.Plan.AttackedMethods, sites)
+            .Where(r => r.PatientCount > 0).Select(MembershipAttack.Measure).ToList();
         risks.AddRange(AttackNetworks(study, sites).OfType<MembershipRisk>());
         return risks.Count == 0 ? null
             : new MembershipRisk(risks.Min(r => r.Patients), risks.Max(r => r.FromSums), risks.Max(r => r.FromModel))
@@ -26,13 +26,13 @@ public static class PrivacyAudit
     /// <exception cref="LamellaException">The data are missing or invalid.</exception>
     public static IReadOnlyList<NoiseForecast> ForecastNoise(StudyProtocol study,
         IReadOnlyList<(SiteSpec Site, SiteSource Source)> sites) =>
-        study.Plan.Guarantee is null ? [] : [.. LoadRegressions(study, sites).Select(NoiseTrial.Run)];
+        [.. LoadRegressions(study, study.Plan.Methods.Except(study.Plan.AttackedMethods), sites).Select(NoiseTrial.Run)];
 
-    private static IEnumerable<AuditedRegression> LoadRegressions(StudyProtocol study,
+    private static IEnumerable<AuditedRegression> LoadRegressions(StudyProtocol study, IEnumerable<TrainingMethod> methods,
         IEnumerable<(SiteSpec Site, SiteSource Source)> sites)
     {
         var training = sites.Where(s => s.Site.Role == SiteRole.Train).ToList();
-        foreach (var method in training.Count == 0 ? [] : study.Plan.Regressions)
+        foreach (var method in training.Count == 0 ? [] : methods.Where(method => method.IsRegression))
         {
             var data = training.ConvertAll(s => new SiteDataLoader(method.Model, s.Site, s.Source).Load(study.Seeds[0]));
             yield return new AuditedRegression(method, Encode(method, data));
@@ -43,9 +43,9 @@ public static class PrivacyAudit
     private static IEnumerable<MembershipRisk?> AttackNetworks(StudyProtocol study, IEnumerable<(SiteSpec Site, SiteSource Source)> sites)
     {
         var training = sites.Where(s => s.Site.Role == SiteRole.Train).ToList();
-        if (training.Count == 0 || study.Plan.Guarantee is not null)
+        if (training.Count == 0)
             yield break;
-        var networks = study.Plan.Methods.Where(method => !method.IsRegression && method.Model.Training.Rounds > 0);
+        var networks = study.Plan.AttackedMethods.Where(method => !method.IsRegression && method.Model.Training.Rounds > 0);
         foreach (var method in study.Models is null ? networks.DistinctBy(method => method.Optimiser) : networks)
         {
             var data = training.ConvertAll(s => new SiteDataLoader(method.Model, s.Site, s.Source).Load(study.Seeds[0]));

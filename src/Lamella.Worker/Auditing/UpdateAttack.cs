@@ -23,7 +23,7 @@ public static class UpdateAttack
     /// <exception cref="LamellaException">The data are missing or invalid.</exception>
     public static UpdateLeak? TryMeasure(StudyProtocol protocol, SiteSpec site, SiteSource source)
     {
-        if (site.Role != SiteRole.Train || protocol.Plan.Guarantee is not null)
+        if (site.Role != SiteRole.Train || !protocol.Plan.AttackedMethods.Any())
             return null;
         try
         {

@@ -52,7 +52,7 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
 
     /// <summary>Gets the numbers of patients that the site reports.</summary>
     public PatientCounts GetReportedCounts(Cohort cohort) =>
-        new((int)protocol.Plan.GetReported(cohort.Drawn.Length - Aside(cohort), draws), Aside(cohort), cohort.DrawnTests.Length);
+        new((int)protocol.Plan.Recipe.ReportPatients(cohort.Drawn.Length - Aside(cohort), draws), Aside(cohort), cohort.DrawnTests.Length);
 
     /// <summary>Opens the bags on the first call, if the study uses any. All seeds share them.</summary>
     /// <param name="cohort">The patients whose bags to open; null for all bags.</param>
@@ -146,7 +146,7 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
         {
             Cohort = cohort,
             TestShare = cohort.TestShare,
-            HasOwnModel = TallyRules.HasOwnModel(protocol, [.. cohort.Train.Select(p => p.OutcomeValue)]),
+            HasOwnModel = protocol.Plan.Recipe.HasOwnModel([.. cohort.Train.Select(p => p.OutcomeValue)]),
             SumsByOutcome = protocol.Inputs.IsHarmonised ? SumsByOutcome(cohort, encoder) : [],
         };
     }

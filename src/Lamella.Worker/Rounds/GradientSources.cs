@@ -42,26 +42,6 @@ internal static class GradientSources
         double[] ListWeights(Func<int?, bool> isIncluded) => [.. patients.Select(p => isIncluded(p.Fold) ? weightOf(p) : 0)];
     };
 
-    /// <summary>Sums the patients' clipped gradients, or their votes in the steps that estimate the scale; never both.</summary>
-    public static GradientSource Clipped(this RegressionGradient patients, FitPlan fits, PrivateGradient method) => (state, round) =>
-    {
-        var cuts = method.Guarantee.Cuts;
-        if (method.Scale is not { } scale)
-            return patients.SumClipped(state.Weights, fits.Unit, cuts);
-
-        var sums = new double[fits.Size];
-        if (round <= PrivateScale.Steps)
-        {
-            for (var patient = 0; patient < patients.PatientCount; patient++)
-                scale.AddVotes(patients.GetRow(patient).Span, state.Weights, sums);
-            return sums;
-        }
-
-        var scaled = patients.Standardise(scale.Read(state.Weights));
-        scaled.SumClipped(state.Weights.AsSpan(..^scale.Size), fits.Unit, cuts).CopyTo(sums, 0);
-        return sums;
-    };
-
     /// <param name="open">Opens the draws of a round.</param>
     public static GradientSource WithNoise(this GradientSource source, double deviation, Func<int, RandomStream> open) =>
         (state, round) =>

@@ -5,19 +5,37 @@ internal static class TrainingWork
 {
     /// <summary>Chooses the work of the training rounds. There is no default, which could send more than the dossier declares.</summary>
     /// <exception cref="NotSupportedException">The worker does not know the method, or its protection lacks the masks.</exception>
-    public static IRoundWork Choose(LocalStatistics statistics, IFederatedStrategy strategy) => statistics.Method switch
+    public static IRoundWork Choose(LocalStatistics statistics, IFederatedStrategy strategy)
     {
-        PrivateRegression { Plan.Sum.IsMasked: true } method => new PrivateRegressionWork(method, statistics),
-        PrivateGradient { Plan.Sum.IsMasked: true } method => new PrivateGradientWork(method, statistics),
-        PerturbedGradient { Plan.Sum.IsMasked: true } => new PerturbedGradientWork(statistics),
-        ExactGradient { Plan.Sum.IsMasked: true } => new ExactGradientWork(statistics),
-        LocalSteps { Layout.Fits: FoldNetworks folds } => new FoldStepsWork(folds),
-        ExactGradient or LocalSteps => ChooseWithoutNoise(strategy),
-        _ => throw new NotSupportedException($"The worker has no work for the training method {statistics.Method.GetType().Name} "
-            + $"of '{statistics.Method.Name}', so it sends nothing."),
-    };
+        var method = statistics.Method;
+        if (method.Plan.Sum.IsMasked && FindMasked(statistics) is { } masked)
+            return masked;
+        if (method is ExactGradient or LocalSteps)
+            return ChooseWithoutNoise(strategy);
+        throw new NotSupportedException(
+            $"The worker has no work for the training method {method.GetType().Name} of '{method.Name}', so it sends nothing.");
+    }
 
     /// <summary>Chooses the work that a strategy asks for, which may be a program's own.</summary>
     public static IRoundWork ChooseWithoutNoise(IFederatedStrategy strategy) =>
         strategy.SendsGradient ? new MeanGradientWork() : new LocalStepsWork();
+
+    /// <summary>Tries a method with differential privacy on the patients at hand.</summary>
+    /// <param name="unknown">The forecast without figures.</param>
+    public static NoiseForecast ForecastNoise(AuditedRegression regression, NoiseForecast unknown) => regression.Method switch
+    {
+        PrivateRegression method => PrivateTrial.Forecast(regression, method, unknown),
+        PrivateGradient => PrivateStepsTrial.Forecast(regression, unknown),
+        _ => unknown,
+    };
+
+    private static IRoundWork? FindMasked(LocalStatistics statistics) => statistics.Method switch
+    {
+        PrivateRegression method => new PrivateRegressionWork(method, statistics),
+        PrivateGradient method => new PrivateGradientWork(method, statistics),
+        PerturbedGradient => new PerturbedGradientWork(statistics),
+        ExactGradient => new ExactGradientWork(statistics),
+        LocalSteps { Layout.Fits: FoldNetworks folds } => new FoldStepsWork(folds),
+        _ => null,
+    };
 }

@@ -71,10 +71,10 @@ public sealed class SiteScoring(JobFolder folder, StudyProtocol study, RunId run
     private SiteScore ScoreOf(string arm, TestedModel model)
     {
         // An exact figure would break a guarantee that covers the test patients.
-        if (protocol.Plan.WithholdsScores(Trains))
+        if (protocol.Plan.Recipe.WithholdsScores(Trains))
         {
             var withheld = MetricSet.For(protocol.Task).Metrics.Select(metric => new ScoredMetric(metric.Name, null, null, null));
-            return new SiteScore(arm, model.Sha256, 0, PrivateCounts.Withheld, [.. withheld]);
+            return new SiteScore(arm, model.Sha256, 0, StudyRecipe.WithheldScores, [.. withheld]);
         }
 
         var patients = model.Patients.Scored;

@@ -9,7 +9,7 @@ public sealed partial class DecideOnceTests
 
     /// <summary>The plan, the readers and writers of protocols, and the file that defines the strategies.</summary>
     private static readonly string[] Owners =
-        ["Lamella.Federation/Training/", "Lamella.Protocols/", "Lamella.Federation/Studies/StrategySpec.cs"];
+        ["Lamella.Federation/Training/", "Lamella.Federation/Recipes/", "Lamella.Protocols/", "Lamella.Federation/Studies/StrategySpec.cs"];
 
     private static readonly Type[] Specs = [.. typeof(StrategySpec).Assembly.GetTypes().Where(t => t.IsSubclassOf(typeof(StrategySpec)))];
 

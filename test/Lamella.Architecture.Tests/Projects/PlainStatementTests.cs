@@ -23,7 +23,7 @@ public sealed class PlainStatementTests
         "Lamella.Protocols/Drafts/DraftSizes.cs", "Lamella.Protocols/Drafts/NetworkRecipe.cs", "Lamella.Protocols/Drafts/OutcomeColumns.cs",
         "Lamella.Protocols/Drafts/TableBasis.cs", "Lamella.Protocols/Drafts/TableTerms.cs", "Lamella.Pathology/Tables/SheetSurvey.cs",
         "Lamella.Federation/Training/TrainingPlan.cs", "Lamella.Worker/Rounds/", "Lamella.Worker/Scoring/",
-        "Lamella.Federation/Training/Methods/",
+        "Lamella.Federation/Training/Methods/", "Lamella.Evidence/Recipes/",
     ];
 
     [Fact]

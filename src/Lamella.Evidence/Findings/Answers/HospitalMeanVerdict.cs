@@ -83,16 +83,8 @@ internal sealed class HospitalMeanVerdict(ResultIndex results, ImmutableArray<Re
 
     private string Explain(ArmComparison mean)
     {
-        if (mean.Verdict is null)
-            return protocol.Plan.HasTotals ? "An interval needs the totals." : results.Basis.Words.NoInterval;
-
-        var lacksLoss = !protocol.Plan.HasTotals && results.Model.Curves.All(point => point.Loss is null);
-        if (mean.IsUnfinished is true && lacksLoss)
-        {
-            return "No hospital reported its training loss, so nobody can tell whether training had come to its end. "
-                + "Allow the metric training-loss in the hospitals\u2019 policies.";
-        }
-
+        if (protocol.Texts.Findings.FindVerdictObstacle(results, mean) is { } reason)
+            return reason;
         return VerdictText.Explain(results.Model.DeclaredProtocol ?? protocol, mean);
     }
 

@@ -86,7 +86,7 @@ internal static class MeasuredLimits
         if (sites.Count == 0)
             return null;
 
-        if (results.Protocol.Plan.CoversAll && results.Model.Deployment is not null)
+        if (results.Protocol.Texts.Findings.FindOmission(FigureKind.Hospital) is not null && results.Model.Deployment is not null)
             return "The study does not show how well the model works at each single hospital. Each sees its own result, which stays there.";
 
         // Totals include these hospitals, which can be very many, so their number is enough.

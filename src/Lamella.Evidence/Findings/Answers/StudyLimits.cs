@@ -60,50 +60,8 @@ public static class StudyLimits
             return limits;
         }
 
-        if (protocol.Plan.CoversAll)
-            return [.. limits, .. GuaranteeText.ListLimits(results.Model), .. MeasuredLimits.OfRuns(results)];
-        if (DescribeOmittedAnalyses(protocol) is { } omitted)
-            limits.Add(omitted);
-        if (protocol.Split is CrossValidation && protocol.Plan.Groups.HeldOut.IsEmpty)
-        {
-            var released = FoldFits.AveragesFolds(protocol) ? "is the mean of these models" : "was fitted to all patients";
-            limits.Add($"Each patient was tested by a model trained on the other patients. The released model {released}, so only new "
-                + "patients can test it.");
-        }
-
-        var comparesWithinHospitals = protocol.Plan.HasTotals || results.Model.Comparisons.FindShownModel()?.OverClinical is not null;
-        if (protocol.Task is RegressionTask && comparesWithinHospitals && results.Model.Deployment is not null
-            && !protocol.Plan.HasFullTally)
-        {
-            limits.Add("If a hospital ran Lamella 0.3.0 or earlier, R\u00B2 within hospitals and any answer about the slides reward a "
-                + "model for recognising the hospital. The ledger does not record the hospitals\u2019 versions.");
-        }
-
+        limits.AddRange(protocol.Texts.ListLimits(results.Model));
         limits.AddRange(MeasuredLimits.OfRuns(results));
         return limits;
-    }
-
-    /// <summary>Says in one sentence which analyses the kind of study does not allow; null if it allows all.</summary>
-    private static string? DescribeOmittedAnalyses(StudyProtocol protocol)
-    {
-        if (protocol.Plan.Guarantee is not null)
-        {
-            return "With differential privacy, hospitals send no sums for adjusted ratios, survival curves, subgroups or a table of "
-                + "patients, because such sums tie patients to each other or would drown in the noise.";
-        }
-
-        if (protocol.Analyses is null or { IsFull: true })
-            return null;
-        if (!protocol.Plan.HasTotals)
-        {
-            var decisionCurve = protocol.Task is BinaryTask ? "there is no decision curve, " : "";
-            return "Without masks each hospital sends its totals alone, so ratios and curves rest on the test patients of one seed, "
-                + $"{decisionCurve}and a regression leaves out a hospital with fewer than {StratifiedFit.EventsPerTerm} events for each "
-                + "term.";
-        }
-
-        if (protocol.Task is BinaryTask && protocol.MainSites.Length < protocol.Sites.Length)
-            return "The external hospitals have no ROC or calibration curves, because each sends its counts alone and with the full noise.";
-        return null;
     }
 }

@@ -75,26 +75,11 @@ internal static class StudyWarnings
             return null;
 
         var protocol = results.Protocol;
-        var expected = protocol.Plan.HasFullTally ? protocol.Sites.Select(site => site.Id) : protocol.MainSites;
+        var expected = protocol.Plan.Recipe.SummingSites;
         var tallied = tally.Hospitals.Concat(tally.Further.SelectMany(group => group.Hospitals));
         var missing = results.JoinNames(expected.Except(tallied.Select(hospital => hospital.Site)));
         if (missing.Length == 0)
             return null;
-        if (!protocol.Plan.HasTotals)
-        {
-            return $"The analyses lack the patients of {missing}, which have too few test patients, have not answered yet, or did not "
-                + $"allow their totals. {Remedy}";
-        }
-
-        if (tally.Hospitals.IsEmpty)
-        {
-            var needed = ReportFormat.Count(TallyRules.GetMinContributors(protocol), "hospital");
-            var lacksTestSet = protocol.Plan.Groups.Further.Contains(PatientGroup.TestSet) && results.Model.Deployment is not null;
-            var loss = lacksTestSet ? " So the test set has no figure, and the hospitals that trained show their cross-validation." : "";
-            return $"This report has no totals over all hospitals, because they need the consent of {needed}.{loss} {Remedy}";
-        }
-
-        return $"The figures and tables of this report lack the patients of {missing}, which came too late, had left the study or did "
-            + $"not allow their totals. {Remedy}";
+        return $"{protocol.Texts.Findings.DescribeMissingTotals(results.Model, missing)} {Remedy}";
     }
 }

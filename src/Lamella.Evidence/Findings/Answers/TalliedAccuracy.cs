@@ -7,12 +7,10 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
     /// <summary>A figure that is less above the one within hospitals owes little to the hospitals.</summary>
     private const double MinHospitalGain = 0.03;
 
-    /// <summary>The hospitals' mean errors are named where they cost more R squared than this.</summary>
-    private const double MinOffsetLoss = 0.1;
-
     private static readonly FigureKind[] Kinds = [.. GroupWords.HeldOut.Select(words => words.Kind), FigureKind.Overall];
 
     private readonly string metric = MetricSet.For(protocol.Task).Primary.Name;
+    private readonly RecipeFindings recipe = protocol.Texts.Findings;
 
     public ReportAnswer Read()
     {
@@ -24,11 +22,11 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
             headline = string.Join(' ', [DescribeFigure(lead), .. DescribeDoubt(lead)]);
             var group = FindGroup(lead.Kind);
             paragraphs.Add([.. OutcomeText.Describe(protocol, group), .. AccuracyAnswer.Explain(protocol, lead.Value!.Value)]);
-            paragraphs.Add([.. DescribeTest(lead), .. DescribeWithin(lead), .. OutcomeText.DescribeCalibration(group?.Curves)]);
+            paragraphs.Add([.. recipe.DescribeTest(lead.Kind), .. DescribeWithin(lead), .. OutcomeText.DescribeCalibration(group?.Curves)]);
         }
 
         foreach (var other in known.Skip(1))
-            paragraphs.Add([DescribeFigure(other), .. DescribeDoubt(other), .. DescribeTest(other), .. DescribeWithin(other)]);
+            paragraphs.Add([DescribeFigure(other), .. DescribeDoubt(other), .. recipe.DescribeTest(other.Kind), .. DescribeWithin(other)]);
         paragraphs.Add(DescribeAbsent(FigureKind.Overall));
         paragraphs.AddRange(GroupWords.HeldOut.Select(words => DescribeAbsent(words.Kind)));
         if (known.Count == 0)
@@ -40,9 +38,7 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
 
     private string DescribeFigure(ReportedFigure figure)
     {
-        var patients = ReportFormat.Count(figure.Patients, "patient");
-        if (protocol.Plan.CoversAll)
-            patients = $"roughly {patients}";
+        var patients = recipe.CountPatients(figure.Patients);
         var result = $"model reached {ReportFormat.Metric(metric)} {ReportFormat.ValueWithInterval(figure)}.";
         if (figure.Kind == FigureKind.TestSet)
             return $"On the test set of {patients} of {ReportFormat.Count(figure.Hospitals, "hospital")}, the released {result}";
@@ -51,29 +47,10 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
 
         var hospitals = new HospitalShare(figure.Hospitals, protocol);
         var article = hospitals.IsPart ? "the" : "all";
-        if (protocol.Plan.CoversAll)
-            return $"Over {article} training patients (about {figure.Patients:#,0}) of {hospitals}, the {result}";
-        if (protocol.Split is CrossValidation { TestSet: true })
-            return $"Over {article} {figure.Patients:#,0} training patients of {hospitals}, the {result}";
-        if (protocol.Split is not CrossValidation && !protocol.IsEvaluation)
-            patients = $"test patients (about {figure.Patients:#,0})";
-        var role = CountExternal() > 0 ? " that trained" : "";
-        return $"Over {article} {patients} of {hospitals}{role}, the {result}";
+        return $"Over {article} {recipe.DescribeMainPatients(figure.Patients, hospitals)}, the {result}";
     }
 
     private int CountExternal() => FigureList.ListExternalSites(protocol).Count;
-
-    private IEnumerable<string> DescribeTest(ReportedFigure figure)
-    {
-        if (figure.Kind == FigureKind.Overall && protocol.Plan.CoversAll)
-            yield return GuaranteeText.Testing;
-        else if (figure.Kind == FigureKind.Overall && protocol.Split is CrossValidation)
-            yield return "In this cross-validation, each patient was tested by a model that had not seen them.";
-        if (protocol.Plan.CoversAll && protocol.Task is RegressionTask)
-            yield return "Differential privacy adds noise to this figure, which its interval includes, and makes large errors count less.";
-        else if (protocol.Plan.CoversTests)
-            yield return "Differential privacy adds noise to this figure, so rely on its interval, which includes the noise.";
-    }
 
     /// <summary>Says so if a figure does not beat chance, or does so mainly by telling hospitals apart.</summary>
     private IEnumerable<string> DescribeDoubt(ReportedFigure figure)
@@ -81,7 +58,7 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
         var chance = ReportFormat.Chance(metric);
         if (figure.Low <= chance)
             return [figure.High < chance ? "That is worse than guessing." : "Guessing may do as well."];
-        if (figure.Hospitals < 2 || protocol.Plan.CoversTests)
+        if (figure.Hospitals < 2 || recipe.FindOmission(FigureKind.WithinHospitals) is not null)
             return [];
         if (FindWithin(figure.Kind) is not { } within)
             return FindGroup(figure.Kind) is null ? [] : ["This may only reflect the hospital: too few patients of one hospital differ."];
@@ -107,11 +84,10 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
                 + "others, no two patients have different outcomes to compare.";
         }
 
-        if (protocol.Task is not RegressionTask || !protocol.Plan.HasFullTally)
+        if (protocol.Task is not RegressionTask)
             yield break;
-        yield return "This forgives the model its mean error at each hospital.";
-        if (within.Value - figure.Value > MinOffsetLoss)
-            yield return "That error is large: the predictions are systematically too high or too low at some hospital.";
+        foreach (var sentence in recipe.DescribeCentring(within.Value - figure.Value))
+            yield return sentence;
     }
 
     private IEnumerable<string> DescribeAbsent(FigureKind kind)

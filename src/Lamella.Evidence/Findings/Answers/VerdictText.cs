@@ -64,9 +64,8 @@ internal static class VerdictText
         return null;
     }
 
-    /// <summary>An interval from totals needs no spread over seeds.</summary>
     public static bool HasTooFewSeeds(StudyProtocol study, ArmComparison difference) =>
-        !study.Plan.HasTotals && difference.PerSeed.Length < MeanDifference.MinSeeds;
+        difference.PerSeed.Length < study.Texts.Findings.MinSeeds;
 
     /// <summary>Says which differences a study without an answer could have shown.</summary>
     public static string DescribePower(ArmComparison difference)
@@ -83,11 +82,7 @@ internal static class VerdictText
     private static string GetReason(StudyProtocol study, ArmComparison difference)
     {
         if (difference.Verdict is VerdictKind.Better or VerdictKind.Worse)
-        {
-            var coverage = study.Plan.HasTotals ? "" : ", which covers chance in training and in the choice of patients,";
-            return $"By the protocol\u2019s rule the interval{coverage} must not include 0.";
-        }
-
+            return study.Texts.Findings.DescribeVerdictRule();
         if (FindObstacle(study, difference) is { } obstacle)
             return obstacle;
         if (difference.Verdict == VerdictKind.NotInferior)

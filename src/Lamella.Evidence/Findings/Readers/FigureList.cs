@@ -34,7 +34,7 @@ internal sealed class FigureList(StudyProtocol protocol, StudyComparisons compar
             yield return ReadMetric(GroupWords.Of(group).Kind, ScopeNames.Of(group), [.. members ?? protocol.Plan.Groups.ListSites(group)]);
         }
 
-        if (ExternalSites.Count == 0 || protocol.Plan.HasFullTally)
+        if (CountOutsideSums() == 0)
             yield break;
 
         var external = tally?.External.Select(hospital => hospital.Site) ?? ExternalSites;
@@ -43,15 +43,18 @@ internal sealed class FigureList(StudyProtocol protocol, StudyComparisons compar
 
     private IEnumerable<ReportedFigure> ReadFromHospitals()
     {
-        var pooled = protocol.Plan.HasTotals ? protocol.MainSites : protocol.Sites.Select(site => site.Id);
+        var pooled = protocol.Texts.Findings.PooledSites;
         yield return ReadMetric(FigureKind.Overall, ScopeNames.Pooled, [.. pooled.Where(HasTested)]);
         if (protocol.MainSites.Length > 1 || source == FigureSource.SignedScores)
             yield return ReadMetric(FigureKind.MeanOfHospitals, ScopeNames.MeanOfSites, [.. protocol.MainSites.Where(HasValue)]);
         foreach (var group in protocol.Plan.Groups.Further)
             yield return ReadMetric(GroupWords.Of(group).Kind, ScopeNames.Of(group), [.. protocol.Plan.Groups.ListSites(group)]);
-        if (ExternalSites.Count > 1 && !protocol.Plan.HasFullTally)
+        if (CountOutsideSums() > 1)
             yield return ReadMetric(FigureKind.External, ScopeNames.External, [.. ExternalSites.Where(HasTested)]);
     }
+
+    /// <summary>Counts the external hospitals that are in no masked sum.</summary>
+    private int CountOutsideSums() => ExternalSites.Except(protocol.Plan.Recipe.SummingSites).Count();
 
     private IEnumerable<ReportedFigure> ReadComparisons()
     {

@@ -3,9 +3,10 @@ namespace Lamella.Evidence;
 /// <summary>Says how each figure is calculated, and why it can be absent.</summary>
 internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
 {
-    private const string NoTotals = "The comparison needs the totals. They are pending, or too few hospitals have allowed them.";
     private const string Undefined =
         "The result is pending or undefined: no two tested patients differ in outcome, or a score is not finite.";
+
+    private readonly RecipeFindings recipe = protocol.Texts.Findings;
 
     private bool IsTallied => source == FigureSource.Totals;
 
@@ -44,7 +45,7 @@ internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
         return kind switch
         {
             FigureKind.Overall => $"{Metric} of all tested patients together, {pooling}.",
-            FigureKind.External when IsTallied && hospitals == 1 && !protocol.Plan.CoversAll =>
+            FigureKind.External when IsTallied && hospitals == 1 && recipe.FindOmission(FigureKind.Hospital) is null =>
                 $"{Metric} at the hospital that did not train: its own figure if it has one, and else {pooling}.",
             FigureKind.External => $"{Metric} of the patients of the hospitals that did not train, {pooling}.",
             FigureKind.TestSet => $"{Metric} of the patients whom the tables mark for testing, {pooling}.",
@@ -71,18 +72,15 @@ internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
             "Predictions stay at the hospitals, and the study has no totals for this figure.",
         FigureKind.Overall when IsTallied => DescribeSmallGroup(),
         FigureKind.TestSet => $"The test set has no figure: it has {DescribeShortage(isHeldOut: true)}",
-        FigureKind.External when IsTallied && protocol.Plan.HasFullTally =>
-            $"The hospitals that did not train have no figure together: their totals have {DescribeShortage(isHeldOut: true)}",
-        FigureKind.External when IsTallied => DescribeAbsentExternal(hasOverall),
-        FigureKind.WithinHospitals or FigureKind.MinusClinicalModel when protocol.Plan.CoversTests =>
-            "With differential privacy, hospitals send no sums that compare patients or models within a hospital.",
+        FigureKind.External when IsTallied => recipe.DescribeAbsentExternal(DescribeShortage(isHeldOut: true), hasOverall),
+        FigureKind.WithinHospitals or FigureKind.MinusClinicalModel when recipe.FindOmission(kind) is { } omission => omission,
         FigureKind.WithinHospitals when !hasOverall => DescribeSmallGroup(),
         FigureKind.WithinHospitals => "Too few tested patients of the same hospital differ in outcome.",
         FigureKind.MeanOfHospitals => "No hospital has a result of its own.",
         FigureKind.Overall or FigureKind.External or FigureKind.Hospital => Undefined,
         FigureKind.MinusOwnModels => DescribeAbsentOwnModels(hasOverall),
         FigureKind.MinusClinicalModel => DescribeAbsentClinicalModel(),
-        FigureKind.SlideRatio or FigureKind.SlideSlope when protocol.Plan.HasTotals && !IsTallied => NoTotals,
+        FigureKind.SlideRatio or FigureKind.SlideSlope when !IsTallied && recipe.DescribePendingTotals() is { } pending => pending,
         FigureKind.SlideRatio =>
             "The protocol\u2019s adjusted ratio of the slide score is withheld: there are too few patients or events for its terms.",
         FigureKind.SlideSlope => "The adjusted effect of the slide score is withheld: there are too few patients.",
@@ -103,33 +101,15 @@ internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
             SurvivalTask => "patients with the event",
             _ => "patients of one of the classes",
         };
-        if (protocol.Plan.CoversAll)
-            return $"too few {group}. With this epsilon, the figure would be mostly noise. Each hospital sees its own exact result.";
-        var noise = protocol.Plan.CoversTests ? "the noise of differential privacy" : "the noise that protects patients";
-        var inAll = isHeldOut ? $" {Tally.MinGroup} patients in all," : "";
-        return $"too few {group}. The figure needs at least {Math.Max(2, protocol.Reporting.MinimumCell)} of them,{inAll} and enough to "
-            + $"stand out from {noise}.";
-    }
-
-    private string DescribeAbsentExternal(bool hasOverall)
-    {
-        if (protocol.Plan.CoversTests)
-        {
-            return "With differential privacy, the hospitals that did not train send no totals. Their own figures are under "
-                + "\u201CResults at each hospital\u201D.";
-        }
-
-        if (!hasOverall)
-            return "The hospitals that did not train have no figure together, because it needs that of the training hospitals.";
-        return "The hospitals that did not train have no figure together: they have too few patients, or have not sent their totals.";
+        return $"too few {group}. {recipe.DescribeNeed(isHeldOut)}";
     }
 
     private string DescribeAbsentOwnModels(bool hasOverall)
     {
         if (OwnModelComparer.GetBlockingReason(protocol) is { } reason)
             return reason;
-        if (protocol.Plan.CoversTests)
-            return "With differential privacy, hospitals send no comparison with their own models.";
+        if (recipe.FindOmission(FigureKind.MinusOwnModels) is { } omission)
+            return omission;
         if (!protocol.Baselines.Local)
             return "The protocol does not include hospitals\u2019 own models, so the federated model has nothing to be compared with.";
         if (IsTallied && !hasOverall)
@@ -140,8 +120,8 @@ internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
                 + $"{DescribeOwnModel(protocol)} for one.";
         }
 
-        if (protocol.Plan.HasTotals)
-            return NoTotals;
+        if (recipe.DescribePendingTotals() is { } pending)
+            return pending;
         return "No hospital has results for both the federated model and its own model under every seed. Results are pending, withheld, "
             + "or undefined: all of its test patients have the same outcome, or a model gave no finite score.";
     }
@@ -150,8 +130,8 @@ internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
     {
         if (IsTallied)
             return "The totals have no difference between the two models: they are pending, or too few patients stand behind them.";
-        if (protocol.Plan.HasTotals)
-            return NoTotals;
+        if (recipe.DescribePendingTotals() is { } pending)
+            return pending;
         return "No hospital has results for both models under every seed: they are pending, or withheld because it tested too few "
             + "patients.";
     }

@@ -78,9 +78,8 @@ internal abstract class FindingsReader(ResultIndex results)
             OverallInterval95 = totals?.Overall?.GetMetricInterval(),
             Accuracy = new AccuracyAnswer(Protocol, figures).Read(model.Source, groups),
             Together = together with { Sentences = [.. together.Sentences.Take(AnswerSentences)] },
-            Slides = Protocol.Plan.CoversAll
-                ? PrivateSlidesAnswer.Read(Protocol, groups)
-                : new SlidesAnswer(study, model.Comparisons, figures) { Groups = groups, Dropped = model.DroppedColumns }.Read(),
+            Slides = Protocol.Texts.Findings.AnswerSlides(
+                new SlidesAnswer(study, model.Comparisons, figures) { Groups = groups, Dropped = model.DroppedColumns }),
             Tissue = TissueAnswer.Read(model, IsAtChance),
             Remarks = [.. together.Sentences.Skip(AnswerSentences)],
             Warnings = [.. StudyWarnings.List(results, figures)],
@@ -95,7 +94,7 @@ internal abstract class FindingsReader(ResultIndex results)
 
     private int? CountAllPatients(List<TalliedFigures> groups)
     {
-        if (groups is not [{ IsMasked: true, IsCountExact: true } main, ..])
+        if (groups is not [{ IsCountExact: true } main, ..])
             return null;
         var counted = groups.SelectMany(group => group.Tally.Hospitals).Concat(main.Tally.External).DistinctBy(hospital => hospital.Site);
         if (counted.Count() < Protocol.Sites.Length)

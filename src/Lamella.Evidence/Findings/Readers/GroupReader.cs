@@ -10,7 +10,7 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
     {
         var isMain = totals.Group == protocol.Plan.Groups.Main;
         var overall = studyFigures.Find(isMain ? FigureKind.Overall : GroupWords.Of(totals.Group).Kind);
-        var curves = new TalliedCurves(totals).Read(protocol);
+        var curves = protocol.Texts.Findings.ReadCurves(totals);
         var group = new GroupFindings(totals.Group) { Curves = curves with { Auc = AucOf(overall?.Value) } };
         if (totals.Clinical is { } alone)
         {
@@ -18,7 +18,7 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
             return group with { Figures = [Describe(FigureKind.ClinicalModel, part)!] };
         }
 
-        if (protocol.Plan.CoversTests || totals.HasOnlySize)
+        if (!totals.HasCharacteristics)
             return group;
 
         var clinical = report.Clinical?.ListGroups().First(figures => figures.Group == totals.Group);

@@ -10,11 +10,12 @@ internal sealed class TalliedCurves(TalliedFigures figures)
     private readonly TallyTotals totals = figures.Totals;
     private readonly TalliedRates rates = new(figures);
 
+    /// <summary>Gets the findings without any curve.</summary>
+    public PredictionCurves Empty { get; } = new(figures.Totals.CountNoise, IsWithinHospitals: !figures.IsMasked);
+
     public PredictionCurves Read(StudyProtocol model)
     {
-        var empty = new PredictionCurves(totals.CountNoise, IsWithinHospitals: !figures.IsMasked);
-        if (model.Plan.CoversAll)
-            return empty with { Absence = "There are no curves: within the privacy guarantee, they would be mostly noise." };
+        var empty = Empty;
         if (!figures.HasEnoughForCurves())
             return empty with { Absence = "Withheld: too few patients of an outcome were tested." };
 
@@ -80,15 +81,10 @@ internal sealed class TalliedCurves(TalliedFigures figures)
     private PredictionCurves ReadTwoClasses(StudyProtocol model, BinaryTask task, PredictionCurves empty)
     {
         var tables = empty with { Rates = [.. rates.ReadThresholds(model.Analyses!.Thresholds ?? [])] };
-        if (model.Plan.CoversTests && figures.Patients < PrivateCounts.MinForCurves)
-        {
-            var reason = $"There are no curves: with fewer than {PrivateCounts.MinForCurves} test patients they would be mostly noise.";
-            return tables with { CurvesAbsence = reason };
-        }
 
         // A decision curve needs borders that are the same probabilities at all hospitals.
         var curves = tables with { Classes = [ReadClass(task.PositiveName, output: 0)] };
-        if (!figures.IsMasked)
+        if (curves.IsWithinHospitals)
             return curves;
 
         var table = ReadTable(0);
@@ -142,8 +138,8 @@ internal sealed class TalliedCurves(TalliedFigures figures)
 
             // Noise must not move the mean prediction beyond the group's borders.
             var mean = group.Sum(bin => bins.ReadPredictionSum(totals, output, bin)) / group.Patients;
-            var lowest = figures.IsMasked ? GetProbability(output, group.Start) : 0;
-            var highest = figures.IsMasked ? GetProbability(output, group.End) : 1;
+            var lowest = Empty.IsWithinHospitals ? 0 : GetProbability(output, group.Start);
+            var highest = Empty.IsWithinHospitals ? 1 : GetProbability(output, group.End);
             var predicted = Math.Clamp(mean, lowest, highest);
             var patients = (int)Math.Round(group.Patients);
             yield return new CalibrationGroup(predicted, observed.Mean, observed.Low!.Value, observed.High!.Value, patients);

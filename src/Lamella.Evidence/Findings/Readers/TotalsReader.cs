@@ -69,12 +69,8 @@ internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) :
                 + "differences may be due to chance.";
         }
 
-        if (Protocol.Plan is { HasFullTally: true, CoversAll: false })
-        {
-            yield return "Figures over several hospitals carry a little noise that protects patients. Their intervals include it, but "
-                + "they can differ from the hospitals\u2019 own figures in the second decimal.";
-        }
-
+        foreach (var limit in Protocol.Texts.ListLimitsOfTotals())
+            yield return limit;
         if (Results.Model.Deployment is null)
             yield return StudyLimits.Simulated;
         else
@@ -84,7 +80,7 @@ internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) :
     }
 
     protected override IEnumerable<string> DescribeMethods() =>
-        [TallyText.DescribeComparisons(Protocol, Results.MetricName), TallyText.DescribeFigures(Protocol, totals)];
+        [.. Protocol.Texts.DescribeStatistics(Results.MetricName, totals)];
 
     private double? CountRarest(TalliedFigures group)
     {

@@ -2,13 +2,11 @@ namespace Lamella.Evidence;
 
 /// <summary>Describes how the models were trained that the federated one is compared with.</summary>
 /// <param name="baselines">The baselines that were trained.</param>
-internal sealed class BaselineTrainingText(StudyProtocol protocol, BaselineSpec baselines)
+/// <param name="regression">Names the regression that was fitted, if the federated model is one.</param>
+internal sealed class BaselineTrainingText(StudyProtocol protocol, BaselineSpec baselines, string regression)
 {
     public IEnumerable<string> Describe()
     {
-        if (protocol.IsEvaluation)
-            yield break;
-
         var models = new List<string>();
         if (baselines.Local || baselines.Ensemble)
             models.Add("each hospital\u2019s own model");
@@ -38,14 +36,12 @@ internal sealed class BaselineTrainingText(StudyProtocol protocol, BaselineSpec 
 
         if (baselines.LeftOut is true)
             yield return "For each hospital, a federated model was also trained without it, and tested on its test patients.";
-        yield return DescribeChance();
     }
 
     private string DescribeFit()
     {
         var choosesRidge = protocol.Plan.Methods[0].ChoosesRidge;
-        var penalty = choosesRidge ? "choice of penalties" : "penalty";
-        var text = protocol.Plan.Guarantee is null ? $"the same regression with the same {penalty}" : "a ridge regression";
+        var text = regression;
         if (protocol.Plan.PerturbsGradients)
             text += ", on all columns and without secret weights or noise";
         if (!choosesRidge)
@@ -65,12 +61,9 @@ internal sealed class BaselineTrainingText(StudyProtocol protocol, BaselineSpec 
         return training.EarlyStopping is null ? text : $"{text}; stopped by the same rule";
     }
 
-    private string DescribeChance()
+    /// <summary>Says what a seed decides.</summary>
+    public string DescribeChance()
     {
-        if (protocol.Plan.CoversAll)
-            return "No other model was trained.";
-        if (protocol.Plan.Guarantee is not null)
-            return "Only the federated model was trained with noise.";
         if (protocol.Plan.HasNetwork)
         {
             var split = protocol.Split is SeededSplit { Seed: null } or FoldSplit or CrossValidation ? ", and who is in the test set" : "";

@@ -50,7 +50,7 @@ internal static class MethodsSection
         var external = protocol.Sites.Count(site => site.Role == SiteRole.External);
         if (external > 0)
             yield return $"{ReportFormat.Count(external, "hospital")} only tested the models.";
-        yield return DesignText.DescribeSplit(protocol);
+        yield return protocol.Texts.DescribeSplit();
         if (protocol.Split.ValidationShare is { } share)
         {
             yield return $"Beforehand it set aside {100 * share:0.#} % of its patients for validation, the same under every seed; no "
@@ -73,8 +73,7 @@ internal static class MethodsSection
         var patients = view.Findings.Patients is { } count ? $"{count:#,0} patients" : view.Basis.DescribePatients(view);
         var text = $"The study included {patients} of {ReportFormat.Count(protocol.Sites.Length, "hospital")}";
         var silent = protocol.Sites.Length - sites.Count(site => site.CountPatients(protocol) > 0);
-        if (silent > 0 && !protocol.Plan.CoversAll)
-            text += $" ({silent} of them reported none)";
+        text += protocol.Texts.Findings.NoteSilentHospitals(silent);
         if (protocol.IsEvaluation || protocol.Split is FoldSplit or CrossValidation || protocol.Plan.RoundsCounts)
             return $"{text}.";
 
@@ -89,7 +88,7 @@ internal static class MethodsSection
         if (protocol.IsEvaluation)
             return [$"The hospitals tested a finished {ModelWords.Describe(protocol)}; nothing was trained."];
 
-        var exchange = DesignText.DescribeExchange(protocol);
+        var exchange = protocol.Texts.DescribeExchange();
         if (view.Findings.Comparisons.Models is not { } models)
             return [$"The hospitals trained one {ModelWords.Describe(protocol)} by federated learning.", exchange];
 
@@ -100,7 +99,7 @@ internal static class MethodsSection
 
     private static string DescribeAnalysis(ReportView view)
     {
-        var text = $"Performance was measured by the {view.MetricName} on test patients, {DesignText.DescribeScopes(view.Protocol)}. ";
+        var text = $"Performance was measured by the {view.MetricName} on test patients, {view.Protocol.Texts.DescribeScopes()}. ";
         if (view.Protocol.Baselines.Local && !view.Protocol.IsEvaluation)
         {
             text += "The federated model was compared with each hospital\u2019s own model on the same patients, by the interval of their "
@@ -110,9 +109,6 @@ internal static class MethodsSection
         if (view.Findings.Effects.IsEmpty)
             return text;
 
-        text += "Counts and sums carried Gaussian noise to protect patients, and the intervals include it.";
-        if (view.Findings.Effects[0].VarianceFactor > 1 && !view.Protocol.Plan.CoversAll)
-            text += " Variances that depend on cross-validated scores were doubled.";
-        return text;
+        return text + view.Protocol.Texts.DescribeIntervals(view.Findings.Effects[0].VarianceFactor);
     }
 }

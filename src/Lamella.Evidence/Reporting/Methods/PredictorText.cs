@@ -85,25 +85,15 @@ internal static class PredictorText
                 yield return view.Basis.DescribeOwnModels(view);
         }
 
-        if (p.Plan.Methods.Any(method => method is PrivateGradient { ScalesNumbers: true }))
-            yield return "The federated regression scaled numbers by a noisy histogram; its weights apply to the recorded values.";
-        else if (Variables(p).Any(v => v.Type == VariableType.Number))
-            yield return Scaling(p, p.Inputs.Standardise, "Numbers");
+        foreach (var sentence in p.Texts.DescribeNumberScale())
+            yield return sentence;
     }
 
     private static string DescribeMissingValues(StudyProtocol p, ImmutableArray<StudyPatient> patients)
     {
         if (!patients.IsEmpty && !patients.Any(patient => patient.Values.Any(double.IsNaN)))
             return "None of their values is missing.";
-
-        var isScaled = p.Inputs.Standardise != Standardisation.None;
-        if (p.Plan.CoversAll)
-            return "A missing number counted as its declared typical value, and a missing code as none of the codes.";
-        if (p.IsEvaluation || p.Plan.Guarantee is not null)
-            return $"A missing number counted as {(isScaled ? "the average" : "0")}, and a missing code as none of the codes.";
-        return $"A missing number was replaced by the median, and a missing code by the most frequent code, of {OwnPatients(p)}. If a "
-            + $"hospital had no value of a variable at all, its number was set to {(isScaled ? "0 after scaling" : "0")} and its codes to "
-            + "none.";
+        return p.Texts.DescribeMissingValues();
     }
 
     private static IEnumerable<string> DescribeBags(ReportView view)
@@ -121,8 +111,19 @@ internal static class PredictorText
             yield return DescribeEncoder(features);
         if (bags.Pool is { } pool)
             yield return $"All tiles of a patient were summarised by these values of each feature: {string.Join(", ", pool.Select(Name))}.";
-        if (p.Plan.Methods.Any(method => method is PrivateGradient { ScalesBags: true }))
-            yield return "The federated regression scaled these values by noisy estimates of their median and median absolute deviation.";
+        foreach (var sentence in p.Texts.DescribeBagScale())
+            yield return sentence;
+    }
+
+    public static IEnumerable<string> DescribeNumberScale(StudyProtocol p)
+    {
+        if (Variables(p).Any(v => v.Type == VariableType.Number))
+            yield return Scaling(p, p.Inputs.Standardise, "Numbers");
+    }
+
+    public static IEnumerable<string> DescribeBagScale(StudyProtocol p)
+    {
+        var bags = p.Inputs.Bags!;
         if (bags.Standardise is not { } rule)
             yield break;
 
@@ -179,7 +180,7 @@ internal static class PredictorText
                 : "The sums cover all patients of these hospitals, because training sets differ by seed; they contain no outcomes."),
     };
 
-    private static string OwnPatients(StudyProtocol p) => "the hospital\u2019s own training patients"
+    public static string OwnPatients(StudyProtocol p) => "the hospital\u2019s own training patients"
         + (p.Sites.Any(s => s.Role == SiteRole.External) ? " (of all its patients, if it only tested)" : "");
 
     private static string Name(TileStatistic statistic) => statistic switch

@@ -13,8 +13,8 @@ internal static class SupplementSection
         El("p", string.Join(' ', PredictorText.Preparation(view))),
         El("h3", "Models and training"),
         El("p", ModelText.Describe(view.Protocol)),
-        El("p", string.Join(' ', TrainingText.Describe(view))),
-        El("p", string.Join(' ', new BaselineTrainingText(view.Protocol, view.Basis.GetBaselines(view.Protocol)).Describe())),
+        El("p", string.Join(' ', view.Protocol.Texts.DescribeTraining(view))),
+        El("p", string.Join(' ', view.Protocol.Texts.DescribeBaselines(view.Basis.GetBaselines(view.Protocol)))),
         ModelsSection.BuildMethods(view),
         BuildPrivacy(view),
         El("h3", "Statistical analysis"),
@@ -23,15 +23,14 @@ internal static class SupplementSection
 
     private static XElement[] BuildPrivacy(ReportView view)
     {
-        if (!view.Protocol.Plan.Sum.IsMasked)
-            return [];
-        return [El("h3", "Privacy"), El("p", string.Join(' ', PrivacyText.Describe(view)))];
+        var text = string.Join(' ', view.Protocol.Texts.DescribePrivacy(view.Model));
+        return text.Length == 0 ? [] : [El("h3", "Privacy"), El("p", text)];
     }
 
     private static XElement? BuildFits(ReportView view)
     {
         if (view.Findings.Effects.IsEmpty || view.Protocol.Task is RegressionTask || !TallyText.DescribeEffects(view.Protocol).Any())
             return null;
-        return El("p", TallyText.DescribeFits(view.Protocol));
+        return El("p", view.Protocol.Texts.DescribeFits());
     }
 }

@@ -14,10 +14,6 @@ internal static class TrainingText
             sentences.Add($"{use} a finished model, whose weights have the SHA-256 {start.Model}.");
         }
 
-        if (protocol.Plan.CoversAll)
-            return [GuaranteeText.DescribeFit(protocol)];
-        if (protocol.Plan.Guarantee is not null)
-            return [.. sentences, "The federated model was trained with noise; see Privacy."];
         if (protocol.IsEvaluation)
             return sentences;
 

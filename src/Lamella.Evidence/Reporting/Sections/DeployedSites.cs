@@ -5,14 +5,7 @@ internal static class DeployedSites
 {
     public static XElement Build(ReportView view)
     {
-        var caption = "Hospitals and their patients, as signed by each hospital. Training patients: in the last accepted update. Test "
-            + "patients: largest number in any one run. Patients who withdraw consent are left out of later work but still counted.";
-        if (view.Protocol.Plan.CoversAll)
-            caption = "Hospitals and their patients. Under the privacy guarantee, no hospital says how many it has tested.";
-        else if (view.Protocol.Split is CrossValidation { TestSet: true })
-            caption += " Hospitals that train count only their cross-validated patients here; the test set is counted as a whole below.";
-        else if (view.Protocol.Split is CrossValidation)
-            caption += " In a cross-validation every patient trains and is tested.";
+        var caption = view.Protocol.Texts.Findings.CaptionHospitals();
         if (view.Protocol.Plan.RoundsCounts)
             caption += " Numbers of training patients have noise, and are rounded up.";
 

@@ -101,8 +101,8 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
             + "regressions with it.";
         if (effects.HasSlideScore && effects.VarianceFactor > 1)
             caption += " The variance of the slide score is doubled for the cross-validation.";
-        if (effects.HasSlideScore && !effects.Adjusted.IsEmpty && view.Protocol.Plan.HasFullTally && !view.Protocol.IsEvaluation)
-            caption += " Here the slide score is adjusted only for the terms of this table; the summary accounts for all clinical data.";
+        if (effects.HasSlideScore && !effects.Adjusted.IsEmpty && !view.Protocol.IsEvaluation)
+            caption += view.Protocol.Texts.Findings.NoteAdjustment();
         if (effects.Alone.Concat(effects.Adjusted).Any(effect => effect.Ratio is null))
             caption += withheldNote;
 

@@ -37,8 +37,8 @@ internal static class GlossarySection
                 + "among patients who are alike in the other terms.");
         if (!view.Model.TileReviews.IsEmpty)
             yield return ("Decisive tile", "A small square of a slide that raises a high prediction most, or lowers a low one most.");
-        if (view.Protocol.Reporting.MinimumCell > 1 && !view.Protocol.Plan.CoversAll)
-            yield return ("Withheld", "Hidden because the result covers so few patients that one of them might be identified.");
+        foreach (var entry in view.Protocol.Texts.Findings.DefineWithheld())
+            yield return entry;
     }
 
     private static IEnumerable<(string Term, string Meaning)> OfTask(ReportView view) => view.Protocol.Task switch

@@ -90,9 +90,7 @@ internal static class ModelsSection
         {
             if (ListModels(view).Any(model => model.Overall is null))
                 return "This choice is provisional: not every model has a figure over all patients.";
-            var rule = $"By the protocol\u2019s rule, it is the model on slides with the best {view.MetricName}";
-            if (study.Plan.HasFullTally)
-                rule += $" (a more complex one must lead by {StudyModels.MinLead})";
+            var rule = $"By the protocol\u2019s rule, it is {study.Texts.Findings.DescribeChoice(view.MetricName)}";
             return study.Plan.Groups.Further.IsEmpty
                 ? $"{rule}; intervals are widened for this choice."
                 : $"{rule} in the cross-validation, whose intervals are widened for this choice. Held-out patients had no part in it.";

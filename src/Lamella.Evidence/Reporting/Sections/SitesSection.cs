@@ -38,7 +38,7 @@ internal static class SitesSection
         if (groups.Count == 0)
             return El("p", "No results by hospital can be shown.");
 
-        var legend = view.Protocol is { IsEvaluation: true, Plan.HasTotals: true } ? " Line: 95 % interval." : view.Layout.SitesLegend;
+        var legend = view.Protocol.Texts.Findings.ExplainHospitalsPlot(view);
         if (view.Protocol.Split is CrossValidation { TestSet: true })
             legend += " Hospitals that trained are shown with their cross-validated patients.";
         if (groups.SelectMany(group => group.Rows).Any(row => row.Summary.Withheld is not null))
@@ -50,8 +50,8 @@ internal static class SitesSection
     {
         if (small.Count == 0)
             return null;
-        if (view.Protocol.Plan.CoversAll && view.Model.Deployment is not null)
-            return El("p", "Under the privacy guarantee, each hospital\u2019s own result stays at that hospital.");
+        if (view.Model.Deployment is not null && view.Protocol.Texts.Findings.FindOmission(FigureKind.Hospital) is { } omission)
+            return El("p", omission);
         return El("p", $"These hospitals have fewer than {Math.Max(1, view.Protocol.Reporting.MinimumCell)} patients of an outcome, and so "
             + $"no result of their own: {string.Join("; ", small.Select(group => group.Name))}.");
     }

@@ -21,14 +21,10 @@ internal sealed class SummedPatientTable(ReportView view)
         get
         {
             var protocol = view.Protocol;
-            var patients = protocol is { Split.IsSameForAllSeeds: true, Analyses: null } ? "Training patients" : "Patients";
-            if (heldOut.Count == 0 && !protocol.IsEvaluation)
-                patients += " of the training hospitals";
-            var sums = protocol.Plan.Sum.IsMasked ? "one masked sum" : "the sums that each sent without masks";
-            var weights = protocol.Analyses is null ? "each patient has a secret weight, and " : "";
-            return $"{patients}, from {sums}. The figures are approximate: {weights}each sum carries noise. Withheld: a group has fewer "
-                + $"than {Math.Max(1, protocol.Reporting.MinimumCell)} patients, or the others would reveal one. patients.csv has the same "
-                + "table.";
+            var whose = heldOut.Count == 0 && !protocol.IsEvaluation ? " of the training hospitals" : "";
+            var cell = Math.Max(1, protocol.Reporting.MinimumCell);
+            return $"{protocol.Texts.Findings.CaptionPatients(whose)} Withheld: a group has fewer than {cell} patients, or the others "
+                + "would reveal one. patients.csv has the same table.";
         }
     }
 

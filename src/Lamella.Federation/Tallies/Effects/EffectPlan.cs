@@ -26,7 +26,7 @@ internal sealed class EffectPlan
             Adjusted = CreateFit("adjusted", HasSlideScore, covariates);
 
         Subgroups = [.. (analyses.Subgroups ?? []).SelectMany(spec => Subgroup.List(model, spec, ratioScore, metrics))];
-        if (model.Task is SurvivalTask && !model.Plan.CoversAll)
+        if (model.Task is SurvivalTask)
             RiskGroups = new RiskGroups(model, modelScore);
     }
 
@@ -44,7 +44,7 @@ internal sealed class EffectPlan
 
     public ImmutableArray<Subgroup> Subgroups { get; }
 
-    public RiskGroups? RiskGroups { get; }
+    public RiskGroups? RiskGroups { get; init; }
 
     public IEnumerable<Tally> Declare()
     {

@@ -17,6 +17,8 @@ internal sealed class FoldScale(string name, StudyProtocol model, Func<TalliedPa
     private readonly int folds = Math.Max(1, FoldFits.FoldsOf(model));
     private readonly string patientsName = $"{name}-patients";
 
+    private ScoreBins Bins => model.Plan.Methods[0].Tally!.Bins;
+
     /// <summary>Creates the scale of the slide score, or of that for one of several classes.</summary>
     public static FoldScale OfSlides(StudyProtocol model, int output)
     {
@@ -67,7 +69,7 @@ internal sealed class FoldScale(string name, StudyProtocol model, Func<TalliedPa
     /// <summary>Standardises the log-risks or logits by the totals of each finished round in turn.</summary>
     private double[] Scale(TalliedPatients patients, TallyTotals totals, int finishedRounds)
     {
-        var scores = Array.ConvertAll(getScores(patients), new ScoreBins(model).TransformScore);
+        var scores = Array.ConvertAll(getScores(patients), Bins.TransformScore);
         for (var round = 0; round < finishedRounds; round++)
         {
             var scales = Enumerable.Range(0, folds).Select(fold => ReadScale(totals, round, fold)).ToList();
@@ -85,8 +87,6 @@ internal sealed class FoldScale(string name, StudyProtocol model, Func<TalliedPa
     {
         var patients = Math.Max(1, totals[patientsName][fold]);
         var scale = BinScale.Read(totals[NameOf(round)].AsSpan(2 * fold, 2), patients, Unit, bins: 1);
-
-        // All hospitals must use the same scale, and sites of earlier releases take part in the tally's first version.
-        return round == 0 && model.Plan.HasFullTally ? scale.WidenIfClipped(Unit) : scale;
+        return round == 0 ? Bins.CorrectClipping(scale, Unit) : scale;
     }
 }

@@ -8,7 +8,7 @@ internal sealed class PatientGroups
     public PatientGroups(StudyProtocol study)
     {
         this.study = study;
-        HeldOut = [.. study.Sites.Select(FindHeldOut).OfType<PatientGroup>().Distinct().OrderDescending()];
+        HeldOut = [.. study.Sites.Select(study.Plan.Recipe.FindHeldOut).OfType<PatientGroup>().Distinct().OrderDescending()];
     }
 
     /// <summary>Gets the groups that test the released model, the strictest test first.</summary>
@@ -20,21 +20,11 @@ internal sealed class PatientGroups
     /// <summary>Gets the held-out groups beside the main one.</summary>
     public ImmutableArray<PatientGroup> Further => HeldOut.Remove(Main);
 
-    /// <summary>Finds the group of a hospital's held-out patients; null if it has none in a masked sum.</summary>
-    public PatientGroup? FindHeldOut(SiteSpec site)
-    {
-        if (study.Analyses is not { IsFull: true })
-            return null;
-        if (study.Split is CrossValidation split && split.HasTestSetAt(site.Id))
-            return PatientGroup.TestSet;
-        return site.Role == SiteRole.External ? PatientGroup.External : null;
-    }
-
     /// <summary>Lists the hospitals that may have patients in a group. Only they add noise to its totals.</summary>
     public ImmutableArray<SiteId> ListSites(PatientGroup group)
     {
         if (group == Main)
             return study.MainSites;
-        return [.. study.Sites.Where(site => FindHeldOut(site) == group).Select(site => site.Id).Order()];
+        return [.. study.Sites.Where(site => study.Plan.Recipe.FindHeldOut(site) == group).Select(site => site.Id).Order()];
     }
 }

@@ -10,6 +10,8 @@ internal sealed class PrivateRegression(TrainingPlan plan, StrategySpec spec) : 
 
     public override Protection Protection => Protection.DifferentialPrivacy;
 
+    public override bool TakesSteps => false;
+
     /// <summary>Gets the cost of the whole study, the square of its mu.</summary>
     public double Cost { get; } = plan.Guarantee!.GetCost();
 
@@ -19,6 +21,9 @@ internal sealed class PrivateRegression(TrainingPlan plan, StrategySpec spec) : 
     public double FitShare => 1 - TrainingPlan.CountShare - ReportShare;
 
     public PrivateRecipe Recipe => field ??= new PrivateRecipe(Model);
+
+    /// <summary>Gets the sums from which the report follows.</summary>
+    public PrivateTally Report => field ??= new PrivateTally(this);
 
     /// <summary>Gets the standard deviation of one hospital's noise on a sum of the fit.</summary>
     /// <param name="sites">The number of training hospitals in the attempt.</param>
@@ -33,7 +38,7 @@ internal sealed class PrivateRegression(TrainingPlan plan, StrategySpec spec) : 
     {
         if (KindOf(round) == RoundKind.Tally)
         {
-            var ofReport = Tally!.Private!.Sums.Where(sum => sum.Round == Layout!.TallyRoundOf(round)).Sum(sum => sum.Share);
+            var ofReport = Report.Sums.Where(sum => sum.Round == Layout!.TallyRoundOf(round)).Sum(sum => sum.Share);
             return new RoundShares(ReportShare * ofReport, HeldOut: ofReport);
         }
 

@@ -30,7 +30,7 @@ internal abstract class TrainingMethod(TrainingPlan plan, StrategySpec spec)
     public bool HasFinalFit => plan.Study.Split is CrossValidation && !AveragesFolds;
 
     /// <summary>Gets the totals that follow the training of the first seed; null for none.</summary>
-    public TallyPlan? Tally => plan.Study.Analyses is null ? null : field ??= new TallyPlan(Model);
+    public TallyPlan? Tally => field ??= plan.Recipe.CreateTally(Model);
 
     /// <summary>Gets the optimiser of local steps.</summary>
     public OptimiserSpec Optimiser => spec.Optimiser ?? Model.Training.Optimiser;
@@ -49,6 +49,9 @@ internal abstract class TrainingMethod(TrainingPlan plan, StrategySpec spec)
 
     /// <summary>Gets whether every update rests on all of a hospital's training patients.</summary>
     public virtual bool UsesAllPatients => true;
+
+    /// <summary>Gets whether it trains in steps, which have a batch and a duration that can be measured.</summary>
+    public virtual bool TakesSteps => true;
 
     /// <summary>Gets whether hospitals are asked for their training loss, which would be exact.</summary>
     public bool ReportsLoss => Protection == Protection.None;
@@ -96,6 +99,10 @@ internal abstract class TrainingMethod(TrainingPlan plan, StrategySpec spec)
         return plan.HasTotals && round > RoundsOfSite ? RoundKind.Tally : RoundKind.Training;
     }
 
+    /// <summary>Gets whether the files of a kind of round are declared with differential privacy, which a hospital books.</summary>
+    public bool SpendsBudget(RoundKind kind) =>
+        Releases.Any(release => release.Kind == kind && release.Protection == Protection.DifferentialPrivacy);
+
     /// <summary>Gets whether a run ends with the rounds of the tally.</summary>
     public bool IsTallied(RunId run) => plan.HasTotals && IsAnalysed(run);
 
@@ -117,12 +124,7 @@ internal abstract class TrainingMethod(TrainingPlan plan, StrategySpec spec)
         if (CountsCodes)
             releases.Add(Describe(RoundKind.Counting, count: 1, plainBytes: 0, Protection.Perturbation));
         releases.Add(Describe(RoundKind.Training, RoundsOfSite, Format.Length, Protection));
-        if (plan.HasTotals)
-        {
-            var protection = plan.CoversTests ? Protection.DifferentialPrivacy : Protection.Perturbation;
-            releases.Add(Describe(RoundKind.Tally, Tally!.Rounds, plainBytes: 0, protection));
-        }
-
+        releases.AddRange(Tally?.ListReleases(Layout) ?? []);
         return releases;
     }
 

@@ -165,7 +165,7 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
     internal async Task<JobRefusal?> FindReleaseConflictAsync(StudyState study, SiteCohort cohort, CancellationToken cancellation)
     {
         var releases = new ReleaseRegister(folder);
-        if (!Spends(study))
+        if (!study.TrainingSites.Contains(site) && !IsCharged(study))
             return null;
 
         try
@@ -173,14 +173,14 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
             var view = ReadView is null ? null : await ReadView();
             if (view is not null)
                 lost.RequireSumsKnown(view, study);
-            if (study.Plan.Guarantee is null && !(study.Protocol is { NeedsSums: true, Inputs.HasExactSums: true } && releases.HasSums))
+            if (!IsCharged(study) && !(study.Protocol is { NeedsSums: true, Inputs.HasExactSums: true } && releases.HasSums))
                 return null;
 
             var found = await cohortService.DescribeAsync(cohort, releases.NameKey, cohortService.UseOf(study, site), cancellation);
             var patients = found.Splits[0].Summed.Select(p => found.Patients[p]);
             foreach (var model in study.Protocol.EachModel().Where(m => m.NeedsSums && m.Inputs.HasExactSums))
                 releases.Find(model, cohort.ToMap(), patients);
-            if (study.Plan.Guarantee is not null)
+            if (IsCharged(study))
                 new PrivacyBudget(folder) { GetLimit = () => policies.Read().Budget }
                     .RequireCovered(study, patients, view is null ? [] : FindOthersWithNoise(view, study.Study));
             return null;
@@ -193,11 +193,11 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
 
     /// <summary>Finds the approved studies, besides one, to which the hospital has promised a part of its privacy budget.</summary>
     internal StudyState[] FindOthersWithNoise(FederationState view, string study) =>
-        [.. view.OpenRuns.Select(view.StudyOf).DistinctBy(s => s.Study).Where(s => s.Study != study && s.Plan.Guarantee is not null
-            && Spends(s) && s.ApprovalOf(site, time.GetUtcNow().ToUnixTimeMilliseconds()) is not null)];
+        [.. view.OpenRuns.Select(view.StudyOf).DistinctBy(s => s.Study).Where(s => s.Study != study && IsCharged(s)
+            && s.ApprovalOf(site, time.GetUtcNow().ToUnixTimeMilliseconds()) is not null)];
 
-    /// <summary>Gets whether a study can use up sums or budget of this hospital's patients.</summary>
-    private bool Spends(StudyState study) => study.TrainingSites.Contains(site) || study.Plan.CoversAll;
+    /// <summary>Gets whether a study spends the privacy budget of this hospital's patients.</summary>
+    private bool IsCharged(StudyState study) => study.Plan.Recipe.ChargedSites.Contains(site);
 
     /// <summary>Validates the texts for the ledger.</summary>
     private static void RequireWords(StudyAnswer answer)

@@ -65,6 +65,8 @@ public sealed record StudyReview
     /// <summary>Gets the most training patients that the site's updates will report.</summary>
     internal long GetReportedPatients(TrainingPlan plan) => plan.RoundsCounts ? MinTrained!.Value : MaxPatients;
 
+    internal HospitalTrial GetTrial() => new(MinPatients, Leak, Membership);
+
     /// <summary>Gets the hash of the review: SHA-256, lower-case hex.</summary>
     [JsonIgnore]
     public string Hash => Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(this)));

@@ -38,9 +38,9 @@ public sealed class TileReleases(SiteFolder folder, SiteId site)
         // The exact number would show how many patients have withdrawn consent.
         counts = counts with { Patients = counts.Patients - (counts.Patients % Math.Max(1, minimum)) };
 
-        // A study that 0.3.0 can read may have such a hospital, which these keys would stop.
-        if (study.AskedTissue is null && !study.Plan.HasFullTally)
-            counts = counts with { Proposals = null, IsAutomatic = null };
+        // A later request for tissue is an event that only sites which know all these keys can read.
+        if (study.AskedTissue is null)
+            counts = study.Plan.Recipe.LimitTileCounts(counts);
         return new TileRelease(counts, false);
     }
 

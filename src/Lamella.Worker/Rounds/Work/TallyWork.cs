@@ -28,7 +28,7 @@ internal sealed class TallyWork(LocalStatistics statistics) : IRoundWork
         var site = statistics.Data.Site;
         if (site.Role == SiteRole.Train)
             yield return PatientGroup.Development;
-        if (statistics.Method.Plan.Groups.FindHeldOut(site) is { } heldOut)
+        if (statistics.Method.Plan.Recipe.FindHeldOut(site) is { } heldOut)
             yield return heldOut;
     }
 

@@ -11,8 +11,7 @@ namespace Lamella.Federation;
 /// </remarks>
 internal sealed class PrivateScale
 {
-    /// <summary>How many of a model's steps estimate the scale.</summary>
-    public const int Steps = 16;
+    public const int Steps = PrivacySpec.ScaleSteps;
 
     /// <summary>The number of the model's columns; those of the bags come first.</summary>
     private readonly int width;

@@ -1,6 +1,6 @@
 namespace Lamella.Protocols;
 
-/// <summary>Writes out what <c>privacy</c> implies, so that one line turns any draft into a study with a guarantee.</summary>
+/// <summary>Writes out what <c>privacy</c> implies in a protocol without <c>analyses.version</c>.</summary>
 internal static class NoiseSettings
 {
     /// <summary>The share of the patients who are tested, where noise replaces folds by one split.</summary>
@@ -9,18 +9,8 @@ internal static class NoiseSettings
     /// <summary>The cuts of a survival study, as multiples of the typical time.</summary>
     private static readonly double[] UsualCuts = [0.3, 0.6, 0.9, 1.5, 2.4];
 
-    /// <summary>
-    /// Gets the protocol with masks, one seed, one split, fixed steps and no model without noise; a study without noise stays as it is.
-    /// </summary>
-    public static StudyProtocol Apply(StudyProtocol study, DocumentNode root)
-    {
-        if (study.Privacy is not { } privacy)
-            return study;
-        return study.Plan.CoversAll ? GuaranteeSettings.Apply(study) : WithNoisySteps(study, privacy, root);
-    }
-
-    /// <summary>Gets what <c>privacy</c> means in a protocol without <c>analyses.version</c>.</summary>
-    private static StudyProtocol WithNoisySteps(StudyProtocol study, PrivacySpec privacy, DocumentNode root) => study with
+    /// <summary>Gets the protocol with masks, one seed, one split, fixed steps and no model without noise.</summary>
+    public static StudyProtocol Apply(StudyProtocol study, PrivacySpec privacy, DocumentNode root) => study with
     {
         Privacy = privacy with
         {

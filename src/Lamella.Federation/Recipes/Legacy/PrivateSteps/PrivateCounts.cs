@@ -13,9 +13,6 @@ internal sealed class PrivateCounts(StudyProtocol model, ScoreBins bins) : IOver
     /// <summary>With fewer test patients, the curves would be mostly noise.</summary>
     public const int MinForCurves = 200;
 
-    /// <summary>What a training hospital signs in place of its exact figures.</summary>
-    public const string Withheld = "differential privacy";
-
     /// <summary>The ranges in the histogram of the logits, half of them on each side of 0.</summary>
     private const int Ranges = 48;
 

@@ -1,0 +1,305 @@
+using static Lamella.Evidence.ProtectionTexts;
+
+namespace Lamella.Evidence;
+
+/// <summary>What the <see cref="GuaranteeRecipe"/> tells researchers, hospitals and the readers of its report.</summary>
+internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(protocol)
+{
+    public const string Testing = "Each training patient was tested without her own contribution to the model\u2019s coefficients.";
+
+    private const string Outside = "The guarantee does not cover a hospital's decisions and failed checks, tissue counts that a steward "
+        + "signs, other studies, or the dictionary's codes, typical values and spreads if they were drafted from these patients. Answers "
+        + "to questions, and rounds that a new attempt repeats, cost extra and are booked in the budget.";
+
+    public override RecipeFindings Findings => new GuaranteeFindings(Protocol);
+
+    private double Epsilon => Plan.Guarantee!.Epsilon;
+
+    private string Promise => Plan.Recipe.DescribeGuarantee();
+
+    // 1. The checks
+
+    public override string NameNoise() => $"differential privacy with epsilon {Epsilon:0.##}";
+
+    public override IEnumerable<string> ListPrivacySettings()
+    {
+        yield return $"'privacy' replaces the file's models, training, folds and analyses by one regression in {PrivateRegression.Rounds} "
+            + "rounds, and its accuracy. There are no networks, curves, ratios, subgroups, hospitals' own models or verdict.";
+        yield return Outside;
+    }
+
+    public override string DescribeForecast(int patients) => $"Measured on the {patients:N0} training patients, each {DescribeOwnTest()}.";
+
+    public override string DescribeOwnTest() => "without her own outcome";
+
+    public override string DescribeTesting(int training, int heldOut) =>
+        $"{training:N0} patients train, and each is tested {DescribeOwnTest()}.";
+
+    public override string DescribeRebuilt(UpdateLeak? leak) =>
+        "No trial attack is run on updates with noise: the guarantee bounds every attack on them.";
+
+    public override IEnumerable<string> DescribeMembership(MembershipRisk? risk, bool isOneHospital) => [Promise];
+
+    // 2. The approval
+
+    public override string SummariseReleases(SiteId site) => "Only sums and counts over patients, with the noise of a guarantee.";
+
+    public override MainRisk FindMainRisk(SiteId site, HospitalTrial? trial) =>
+        new($"Whoever holds patients' data may tell who took part. Differential privacy limits this (epsilon {Epsilon:0.##}).");
+
+    public override string NameTrainingUse() => "training";
+
+    public override string DescribeFolds(string validation) => DescribeOwnTest();
+
+    public override string DescribeRepetition() => "Their privacy costs add up.";
+
+    public override IEnumerable<DossierLine> ListTerms(ApprovalFacts facts)
+    {
+        var forReport = facts.Metrics.Contains(SiteMetrics.Analyses)
+            ? $"sums for the model's accuracy, with the noise of the guarantee ({SiteMetrics.Analyses})"
+            : $"for the model's accuracy only noise, because '{SiteMetrics.Analyses}' is not approved";
+        if (Trains(facts.Site))
+        {
+            yield return new("leaves", $"sums for one regression in {PrivateRegression.Rounds} rounds, with the noise of the guarantee; "
+                + $"{Readable.Bytes(RunLength.BytesOfSite(Protocol))} in total");
+            yield return new("", forReport);
+            yield return new("", $"the number of training patients, with noise and rounded up to {facts.Reported.Most:N0}; the policy's "
+                + "minimums apply to that");
+        }
+        else
+        {
+            yield return new("trains", "nothing: it tests the model that the other hospitals have trained");
+            yield return new("leaves", forReport);
+        }
+
+        if (facts.Metrics.Contains(SiteMetrics.TileCounts))
+            yield return new("", $"{SiteMetrics.Describe(SiteMetrics.TileCounts)}, once a steward signs them ({SiteMetrics.TileCounts})");
+        yield return new("sees it", Disclosure.DescribeAt(Protocol, facts.Site));
+        yield return DescribeSignedInLine();
+        yield return new("risks", $"The study has epsilon {Epsilon}. {Promise}");
+        yield return new("", Outside);
+    }
+
+    public override string DescribeSigned() =>
+        "Under each hospital's name: its number of training patients with noise, its decisions and failed checks, and the names and "
+        + "roles of those who approve. The ledger keeps these without time limit.";
+
+    public override IEnumerable<string> ListTissueNotes() => ["The study's privacy guarantee does not cover these counts."];
+
+    // 3. The dossier: who sees what
+
+    public override string DescribeCoordinator(DossierSubject subject) => Trains(subject.Hospital?.Site)
+        ? $"{RecipientTexts.DescribeMasks(subject)} Noise hides single training patients (differential privacy)."
+        : "This hospital does not train. It tests the model of the others, and sends only sums with the noise of the guarantee.";
+
+    public override string DescribePartners()
+    {
+        if (NoiseShares.EachAddsAll(Protocol))
+            return "They may read this hospital's sums, which therefore have all the noise of the guarantee.";
+        return "The same sums. Hospitals that cooperate can subtract their own parts and their own noise. The guarantee allows for half "
+            + "of them doing so.";
+    }
+
+    // The dossier: the risks on the page that is signed
+
+    public override IEnumerable<DossierLine> ListMainRisks(DossierSubject subject)
+    {
+        var membership = new DossierLine("Can an attacker tell who took part?", Promise);
+        if (Trains(subject.Hospital?.Site))
+        {
+            yield return new("Can a patient's data be computed?",
+                "The noise bounds what any attack learns from the updates, whichever model the coordinator sends.");
+            yield return membership;
+            yield return new("Can an attacker read outcomes?",
+                "The noise bounds this too, as it does every change of one patient's record.");
+        }
+        else
+        {
+            yield return new("Training", "No model is trained on the hospital's patients.");
+            yield return membership;
+        }
+
+        yield return new("Can results reveal a patient?", "The report comes only from sums with the noise of the guarantee, which bounds "
+            + "what it tells about any patient. No hospital signs figures of its own.");
+        yield return new("What is not covered?", Outside);
+
+        var use = $"This study has epsilon {Epsilon:0.##}; several studies together cost less than the sum of their epsilons.";
+        foreach (var line in SummaryTexts.ListHistory(subject, use))
+            yield return line;
+    }
+
+    // The dossier: data, messages and statements
+
+    public override string Locate(DossierSubject subject, Variable variable) =>
+        "at the hospital; sums over patients leave with the noise of the guarantee";
+
+    public override string NameRelease(TrainingMethod method, RoundKind kind) => kind switch
+    {
+        RoundKind.Training => "bounded sums over all training patients",
+        RoundKind.Tally => "bounded sums for the model's accuracy",
+        _ => throw new NotSupportedException($"The guarantee does not cover rounds of the kind {kind}."),
+    };
+
+    public override IReadOnlyList<DossierShare> ListSpending()
+    {
+        var method = (PrivateRegression)Plan.Methods[0];
+        var hasHeldOut = !Plan.Groups.HeldOut.IsEmpty;
+        List<DossierShare> shares = [new("The hospital's number of training patients", TrainingPlan.CountShare, HeldOut: 0)];
+        foreach (var sums in method.Recipe.Sums.GroupBy(sum => sum.Words, sum => sum.Share))
+            shares.Add(new($"Fit: {sums.Key}", method.FitShare * sums.Sum(), HeldOut: 0));
+        foreach (var sums in method.Report.Sums.GroupBy(sum => sum.Words, sum => sum.Share))
+            shares.Add(new($"Report: {sums.Key}", method.ReportShare * sums.Sum(), hasHeldOut ? sums.Sum() : 0));
+        return shares;
+    }
+
+    public override UpdateMessage DescribeUpdate() => new(
+        "Sends one round's sums for the fit or the report. Each patient's part is bounded, and the site adds noise.",
+        RecipientTexts.NameReadersOfSums(Protocol),
+        "counts and sums, with noise");
+
+    public override string? FindUse(DossierSubject subject, string statement, string field) => (statement, field) switch
+    {
+        ("data-checked", "trainingPatients") => FieldUse.NotAsked,
+        ("model-scored", "patients" or "metrics" or "tally" or "difference" or "overClinical") => FieldUse.NotAsked,
+        _ => null,
+    };
+
+    // The dossier: protections and records
+
+    public override string DescribeSmallestCell(int cell) =>
+        $"The report withholds a figure unless the noisy count of each class, or of the events, is clearly above {cell:N0}. The sums "
+        + "leave however few the patients are; their noise protects them.";
+
+    public override IEnumerable<DossierProtection> ListProtections(DossierSubject subject) =>
+    [
+        .. ListOfMasks(subject),
+        new("Noise on totals", On, $"{TallyTexts.Describe(subject, "the noise that the study's epsilon requires")} {TallyTexts.OnlyNoise}"),
+        new("Differential privacy", On, $"Each hospital adds noise (epsilon {Epsilon:#,0.##}, delta 0.00001). {Promise}"),
+    ];
+
+    public override IEnumerable<DossierRetention> ListRecords() => [RetentionTexts.MaskKeys, RetentionTexts.Budget];
+
+    // The dossier: remaining risks
+
+    public override List<DossierLine> ListRisks(DossierSubject subject) =>
+    [
+        new("Noise limits what is learned, but does not prevent it", Promise),
+        new("The guarantee relies on other hospitals' noise", "The hospitals that train share the noise of their sums, and so do those of "
+            + "a test set or an external validation. If more than half of such a group are invented or cooperate with the coordinator, "
+            + "less noise remains than the guarantee needs. In a group of one or two, each hospital adds all of it."),
+        new("Some things are outside the guarantee", $"{Outside} The guarantee is weaker for a patient whom two hospitals have, and "
+            + "where one record decides whether another takes part, as with a limit in a hospital's map."),
+        new("A new attempt spends more", "When a hospital drops out or a patient withdraws, rounds can be repeated. The study can then "
+            + $"exceed its epsilon, but not the hospital's budget. One approval covers {Plan.Sum.Attempts} attempts."),
+        new("A hospital can spoil the results unnoticed", "Masks and noise also hide a manipulated sum."),
+        new("The program could hide data in its sums", "The hospital can protect itself by building the program from source."),
+        new("Network traffic reveals activity", "Someone who observes the network sees when a hospital works, and for how long."),
+        .. RiskTexts.OfEveryStudy(Protocol),
+        .. RiskTexts.OfTissue(Protocol),
+    ];
+
+    // 4. The report's methods
+
+    public override string DescribeSplit()
+    {
+        var marks = Protocol.Split.ReadsMarks
+            ? "The hospitals\u2019 tables say who is in the test set, which took no part in training. " : "";
+        return $"{marks}{Testing} Her inputs remained in their centre and covariance, and her outcome in the calibration.";
+    }
+
+    public override string DescribeExchange() =>
+        $"{DesignText.Exchange}, and updates were summed by secure aggregation. Training had differential privacy with epsilon {Epsilon}.";
+
+    public override string DescribeScopes() => "over all hospitals";
+
+    public override string DescribeIntervals(double varianceFactor) =>
+        "Counts and sums carried Gaussian noise to protect patients, and the intervals include it.";
+
+    public override string DescribeMissingValues() =>
+        "A missing number counted as its declared typical value, and a missing code as none of the codes.";
+
+    public override IEnumerable<string> DescribeTraining(ReportView view)
+    {
+        var blocks = InputBlock.List(Protocol).Count > 1 ? "Slides and clinical data each got a score: their" : "The";
+        yield return $"The model was fitted from sums with noise, in {PrivateRegression.Rounds} rounds. {blocks} inputs were centred, "
+            + "whitened with a ridge penalty, and weighted by their covariance with the outcome. Gradient descent on the loss then gave "
+            + "the intercept and the weight of each score.";
+    }
+
+    public override IEnumerable<string> DescribeBaselines(BaselineSpec trained) => ["No other model was trained."];
+
+    public override IEnumerable<string> DescribePrivacy(ReportModel report)
+    {
+        foreach (var sentence in MaskingText.Describe(Protocol))
+            yield return sentence;
+        yield return $"The model and the figures over all hospitals have differential privacy (epsilon {Epsilon}, delta 1e-5): each "
+            + "patient added a vector of length at most 1 to each sum, the hospitals added Gaussian noise, and the sums were composed by "
+            + "Gaussian differential privacy (Dong et al. 2022).";
+        yield return Promise.Replace('\'', '\u2019');
+    }
+
+    public override IEnumerable<string> DescribeStatistics(string metric, TalliedFigures figures) =>
+        [$"{TallyText.DescribeMainResult(Protocol, metric)}.", DescribeFigures()];
+
+    private string DescribeFigures()
+    {
+        var variance = Protocol.Task is RegressionTask ? "that of normal outcomes" : "that of Hanley and McNeil (1982)";
+        if (Protocol.Task is MulticlassTask)
+            variance += " times K / (K \u2212 1) for K classes";
+        return "Each figure is a one-step estimate: a rough value from noisy sums, plus the noisy sum of the patients\u2019 influences on "
+            + $"it. Its variance over patients is {variance}, doubled for training patients, and the variance of the noise was added. "
+            + "The model\u2019s figure was withheld if the noise expected from the counts of patients "
+            + $"had a standard deviation above {OverallConcordance.MaxNoise}.";
+    }
+
+    // 5. The limits
+
+    public override IEnumerable<string> ListLimits(ReportModel report)
+    {
+        yield return "The privacy guarantee pays for few figures. The study has no curves, ratios or subgroups, and does not check "
+            + "whether its predictions are calibrated. Counts of patients over all hospitals have noise.";
+        if (Protocol.Task is RegressionTask)
+        {
+            yield return "The guarantee limits each patient\u2019s influence, so extreme outcomes count less. If the outcome is skewed "
+                + "or has outliers, the ordinary R\u00b2 can lie below the stated interval. Each hospital sees its own exact value.";
+        }
+
+        if (RanksTiesByOutcome(Protocol))
+        {
+            yield return "All predictors are categories, so many patients have the same inputs. Testing a training patient without her "
+                + "own contribution ranks such patients in the wrong order. The exact figures of single hospitals can therefore be too "
+                + "low by about 0.1. Rely on the figure over all hospitals, although the model may partly recognise the hospital.";
+        }
+        else if (Protocol.MainSites.Length > 1)
+        {
+            yield return "The model may partly recognise the hospital. Each hospital can compare the figure with its own exact one.";
+        }
+
+        if (report.Deployment is null)
+            yield return "This simulation also shows exact counts and results of single hospitals, which the guarantee does not cover.";
+        if (report.Attempts > 1)
+        {
+            yield return $"The study took {report.Attempts} attempts. Each round that was repeated spent its part of epsilon again, "
+                + "within the hospitals\u2019 budgets.";
+        }
+    }
+
+    /// <summary>Gets whether the figure counts pairs of patients, and leaving out their own terms decides many of these pairs.</summary>
+    private static bool RanksTiesByOutcome(StudyProtocol protocol)
+    {
+        if (protocol.Task is RegressionTask || protocol.Inputs.Bags is not null)
+            return false;
+        var predictors = protocol.Dictionary.Where(variable => protocol.Inputs.Clinical.Contains(variable.Name));
+        if (predictors.Any(variable => variable.Type == VariableType.Number))
+            return false;
+
+        // With one column, an own term changes only the model's length, which the test restores.
+        return InputBlock.List(protocol)[0].Width > 1;
+    }
+
+    public override IEnumerable<string> ListPassportTerms(ReportModel report)
+    {
+        yield return $"Differential privacy: epsilon {Epsilon:0.##}, delta 0.00001. {Promise} {Disclosure.DescribeCounts(Protocol)}";
+        yield return "Figures that would be mostly noise were withheld.";
+    }
+}

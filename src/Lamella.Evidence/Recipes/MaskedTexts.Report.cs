@@ -1,0 +1,166 @@
+namespace Lamella.Evidence;
+
+internal partial class MaskedTexts
+{
+    // 4. The report's methods
+
+    public override string DescribeSplit() => new DesignText(Protocol).DescribeSplit();
+
+    public override string DescribeExchange() => $"{DesignText.Exchange}, and updates were summed by secure aggregation.";
+
+    public override string DescribeScopes() => "over all hospitals and within hospitals";
+
+    public override string DescribeIntervals(double varianceFactor)
+    {
+        const string Noise = "Counts and sums carried Gaussian noise to protect patients, and the intervals include it.";
+        return varianceFactor > 1 ? $"{Noise} Variances that depend on cross-validated scores were doubled." : Noise;
+    }
+
+    public override string DescribeMissingValues()
+    {
+        if (Protocol.IsEvaluation)
+            return DescribeFixedReplacement();
+
+        var absent = Protocol.Inputs.Standardise == Standardisation.None ? "0" : "0 after scaling";
+        return "A missing number was replaced by the median, and a missing code by the most frequent code, of "
+            + $"{PredictorText.OwnPatients(Protocol)}. If a hospital had no value of a variable at all, its number was set to {absent} "
+            + "and its codes to none.";
+    }
+
+    protected string DescribeFixedReplacement()
+    {
+        var number = Protocol.Inputs.Standardise == Standardisation.None ? "0" : "the average";
+        return $"A missing number counted as {number}, and a missing code as none of the codes.";
+    }
+
+    public override IEnumerable<string> DescribeTraining(ReportView view) => TrainingText.Describe(view);
+
+    public override IEnumerable<string> DescribeBaselines(BaselineSpec trained)
+    {
+        if (Protocol.IsEvaluation)
+            return [];
+
+        var penalty = Plan.Methods[0].ChoosesRidge ? "choice of penalties" : "penalty";
+        var baselines = new BaselineTrainingText(Protocol, trained, $"the same regression with the same {penalty}");
+        return [.. baselines.Describe(), baselines.DescribeChance()];
+    }
+
+    public override IEnumerable<string> DescribePrivacy(ReportModel report)
+    {
+        foreach (var sentence in DescribeMasking())
+            yield return sentence;
+        if (Plan.RepeatsSteps)
+            yield return "Every hospital repeated each step of a regression from the signed sums.";
+        if (Plan.PerturbsGradients)
+        {
+            yield return $"Each patient had a secret weight between {PerturbedGradient.MinWeight} and {PerturbedGradient.MinWeight + 1} "
+                + $"in the fit, and each sum of gradients carried Gaussian noise of standard deviation {PerturbedGradient.Noise}; a fit "
+                + "ended when its gradient was shorter than twice the noise\u2019s expected length, or too short for the loss to fall "
+                + "much. Weights and this noise are measured heuristics, not a guarantee of privacy.";
+        }
+
+        if (Plan.CountsCodes)
+            yield return DescribeDroppedColumns(report.DroppedColumns);
+        if (report.Attempts > 1)
+        {
+            yield return $"Training took {report.Attempts} attempts, because hospitals or patients changed; regressions started again "
+                + "each time, other models continued.";
+        }
+    }
+
+    protected virtual IEnumerable<string> DescribeMasking() =>
+        MaskingText.Describe(Protocol, "Results on each hospital\u2019s test patients were not masked.");
+
+    private string DescribeDroppedColumns(ImmutableArray<string> dropped)
+    {
+        var capped = Plan.CommonCode is { } common ? $" that had fewer than {common}" : "";
+        var names = dropped.IsEmpty ? "none" : string.Join("; ", dropped);
+        return $"Columns that fewer than about {RareCodes.MinCount} patients had, counting at most {RareCodes.Cap} of a hospital{capped}, "
+            + $"were left out of the federated model, as were columns that nearly repeat an earlier one or would reveal the rare ones: "
+            + $"{names}.";
+    }
+
+    public override IEnumerable<string> DescribeStatistics(string metric, TalliedFigures figures) =>
+        [DescribeComparisons(metric), DescribeFigures(figures)];
+
+    private string DescribeComparisons(string metric)
+    {
+        if (Protocol.IsEvaluation)
+        {
+            return $"The main result is the {metric} over all patients. The figure within hospitals is a mean over hospitals, each "
+                + $"weighted by {FigureNotes.DescribeWeight(Protocol.Task)}.";
+        }
+
+        var main = TallyText.DescribeMainResult(Protocol, metric);
+        if (!Plan.Groups.Further.IsEmpty)
+            main += ". Verdicts rest on the training patients";
+
+        var seed = Protocol.Seeds.Length > 1 ? $", under seed {Protocol.Seeds.Min()}" : "";
+        var text = $"{main}{seed}. Figures within hospitals, and differences between models, are means over hospitals, each weighted by "
+            + $"{FigureNotes.DescribeWeight(Protocol.Task)}.{FigureNotes.DescribeCentring(Protocol.Task)}";
+        if (Protocol.Baselines.Local)
+        {
+            var isByFold = Protocol is { Split: CrossValidation, Task: not RegressionTask };
+            var pairs = isByFold ? "; this comparison uses pairs of the same fold" : "";
+            text += $" Every hospital with {FigureNotes.DescribeOwnModel(Protocol)} also trained a model of its own{pairs}.";
+        }
+
+        var margin = Protocol.Reporting.Verdict?.Margin;
+        var nonInferiority = margin is null ? "" : $", and not inferior to own models if it lies above \u2212{margin}";
+        return $"{text} By a rule fixed beforehand, a model is called better or worse if the interval of the difference excludes "
+            + $"0{nonInferiority}.";
+    }
+
+    private string DescribeFigures(TalliedFigures figures)
+    {
+        var text = "Figures, curves and tables over all hospitals follow from masked sums, to which the hospitals added Gaussian noise of "
+            + $"standard deviation {figures.Totals.CountNoise:0.0} on counts and {figures.Totals.SumNoise:0.00} on other sums. "
+            + DescribeOverall(Protocol.Task);
+        if (figures.VarianceFactor > 1)
+        {
+            text += " Variances over patients were doubled, because in a cross-validation each patient\u2019s outcome shapes the scores "
+                + "of the others.";
+        }
+
+        var minimum = Protocol.Reporting.MinimumCell;
+        var withheld = minimum > 1 ? $", and withheld it with fewer than {minimum} patients of an outcome" : "";
+        return $"{text} The variance of the noise was added. Each hospital calculated its own result on its own patients{withheld}.";
+    }
+
+    private static string DescribeOverall(TaskSpec task)
+    {
+        if (task is RegressionTask)
+        {
+            return "Outcomes and predictions were clipped at five declared spreads. The interval of R\u00B2 follows from the infinitesimal "
+                + "jackknife.";
+        }
+
+        return "Patients were counted by outcome and range of score, and each was then compared with that table, which removes the error "
+            + "of ranges and noise to the first order. The interval is a score interval (Newcombe 2006) with the variance of Hanley and "
+            + "McNeil (1982) or, where it is larger, of DeLong et al. (1988). Proportions have Wilson intervals.";
+    }
+
+    // 5. The limits
+
+    public override IEnumerable<string> ListLimits(ReportModel report)
+    {
+        if (Protocol.Split is not CrossValidation || !Plan.Groups.HeldOut.IsEmpty)
+            yield break;
+
+        var released = FoldFits.AveragesFolds(Protocol) ? "is the mean of these models" : "was fitted to all patients";
+        yield return $"Each patient was tested by a model trained on the other patients. The released model {released}, so only new "
+            + "patients can test it.";
+    }
+
+    public override IEnumerable<string> ListLimitsOfTotals()
+    {
+        yield return "Figures over several hospitals carry a little noise that protects patients. Their intervals include it, but they "
+            + "can differ from the hospitals\u2019 own figures in the second decimal.";
+    }
+
+    public override IEnumerable<string> ListPassportTerms(ReportModel report) =>
+        [DescribeModelPrivacy(report), $"Results on fewer than {Protocol.Reporting.MinimumCell} patients of an outcome were withheld."];
+
+    protected virtual string DescribeModelPrivacy(ReportModel report) =>
+        "Differential privacy: none. The model may reveal information about single patients.";
+}

@@ -1,0 +1,171 @@
+namespace Lamella.Evidence;
+
+/// <summary>
+/// All that a recipe promises, in the order in which people meet it: the check, the approval, the dossier, and the report's methods and
+/// limits. Each recipe writes these out in one class, even where a sentence repeats, so that it can be read from top to bottom.
+/// </summary>
+internal abstract class RecipeTexts(StudyProtocol protocol)
+{
+    /// <summary>Gets how the report reads and words the recipe's figures.</summary>
+    public abstract RecipeFindings Findings { get; }
+
+    protected StudyProtocol Protocol => protocol;
+
+    protected TrainingPlan Plan => protocol.Plan;
+
+    // 1. The checks of the researcher and of the hospital
+
+    /// <summary>Names the noise in a few words; null without any.</summary>
+    public abstract string? NameNoise();
+
+    /// <summary>Lists what the key <c>privacy</c> has changed in the protocol, and what it leaves out.</summary>
+    public virtual IEnumerable<string> ListPrivacySettings() => [];
+
+    /// <summary>Says how a forecast of accuracy was measured.</summary>
+    public abstract string DescribeForecast(int patients);
+
+    /// <summary>Completes "each is tested", for patients who also train.</summary>
+    public abstract string DescribeOwnTest();
+
+    /// <summary>Says how the training patients are tested; null if the table of hospitals shows it.</summary>
+    public abstract string? DescribeTesting(int training, int heldOut);
+
+    /// <summary>Lists what a hospital should know about the split that its check has drawn.</summary>
+    public virtual IEnumerable<string> ListSplitNotes() => [];
+
+    /// <inheritdoc cref="AuditTexts.DescribeRebuilt"/>
+    public abstract string? DescribeRebuilt(UpdateLeak? leak);
+
+    /// <inheritdoc cref="AuditTexts.DescribeMembership"/>
+    public abstract IEnumerable<string> DescribeMembership(MembershipRisk? risk, bool isOneHospital);
+
+    // 2. The approval
+
+    /// <summary>Says in one sentence what leaves a hospital.</summary>
+    public abstract string SummariseReleases(SiteId site);
+
+    /// <summary>Names the gravest risk that applies: patients' values, then their outcomes, then who took part.</summary>
+    /// <param name="trial">Null before the hospital has chosen its patients.</param>
+    public abstract MainRisk FindMainRisk(SiteId site, HospitalTrial? trial);
+
+    /// <summary>Says what the patients outside a test set are for.</summary>
+    public abstract string NameTrainingUse();
+
+    /// <summary>Completes "each is tested" in an approval.</summary>
+    /// <param name="validation">A clause about the patients who are set aside; may be empty.</param>
+    public abstract string DescribeFolds(string validation);
+
+    /// <summary>Says what it means for patients that the study repeats an earlier one.</summary>
+    public abstract string DescribeRepetition();
+
+    /// <summary>Lists what leaves, who sees it and which risks remain. An empty heading continues the one above.</summary>
+    public abstract IEnumerable<DossierLine> ListTerms(ApprovalFacts facts);
+
+    /// <inheritdoc cref="AuditTexts.DescribeUnmasked"/>
+    public abstract string DescribeSigned();
+
+    /// <summary>Lists what a steward must know before she signs counts of tissue.</summary>
+    public virtual IEnumerable<string> ListTissueNotes() => [];
+
+    // 3. The dossier
+
+    /// <summary>Describes what the coordinator sees of one hospital, apart from the totals of held-out patients.</summary>
+    public abstract string DescribeCoordinator(DossierSubject subject);
+
+    /// <summary>Describes what the other hospitals see of one that trains.</summary>
+    public abstract string DescribePartners();
+
+    /// <summary>Lists the risks on the page that is signed.</summary>
+    public abstract IEnumerable<DossierLine> ListMainRisks(DossierSubject subject);
+
+    /// <summary>Says where the values of the outcome, or of a predictor, stay.</summary>
+    public abstract string Locate(DossierSubject subject, Variable variable);
+
+    /// <summary>Says what protects exact sums that scale inputs, after a comma; empty for nothing.</summary>
+    public virtual string DescribeExactSums() => ", masked but without noise";
+
+    /// <summary>Names the content of a kind of file.</summary>
+    public abstract string NameRelease(TrainingMethod method, RoundKind kind);
+
+    /// <summary>Lists how epsilon is spent; null unless one guarantee covers all that leaves.</summary>
+    public virtual IReadOnlyList<DossierShare>? ListSpending() => null;
+
+    /// <summary>Describes the message with the files of a hospital that trains.</summary>
+    public abstract UpdateMessage DescribeUpdate();
+
+    /// <summary>Says how long the coordinator keeps such a file.</summary>
+    public virtual string DescribeUpdateRetention(DossierSubject subject) =>
+        HeldOutTexts.IsAlone(subject) ? $"{RetentionTexts.OneRound}; the totals stay in the ledger" : $"masked, {RetentionTexts.OneRound}";
+
+    /// <summary>Finds when the recipe sends a field of a statement (<see cref="FieldUse"/>); null if it adds no rule.</summary>
+    public abstract string? FindUse(DossierSubject subject, string statement, string field);
+
+    /// <summary>Says what a smallest cell above 1 does.</summary>
+    public abstract string DescribeSmallestCell(int cell);
+
+    /// <summary>Lists what protects the files that leave.</summary>
+    public abstract IEnumerable<DossierProtection> ListProtections(DossierSubject subject);
+
+    /// <summary>Lists what a hospital keeps because of the recipe.</summary>
+    public abstract IEnumerable<DossierRetention> ListRecords();
+
+    /// <summary>Lists the risks that remain when all protections work (docs/explanations/threat-model.md).</summary>
+    public abstract List<DossierLine> ListRisks(DossierSubject subject);
+
+    // 4. The report's methods
+
+    public abstract string DescribeSplit();
+
+    public abstract string DescribeExchange();
+
+    /// <summary>Says where performance is measured.</summary>
+    public abstract string DescribeScopes();
+
+    /// <summary>Says what the intervals of figures from totals allow for.</summary>
+    public abstract string DescribeIntervals(double varianceFactor);
+
+    public abstract string DescribeMissingValues();
+
+    /// <summary>Lists how the clinical numbers were scaled.</summary>
+    public virtual IEnumerable<string> DescribeNumberScale() => PredictorText.DescribeNumberScale(protocol);
+
+    /// <summary>Lists how the features of slides were scaled.</summary>
+    public virtual IEnumerable<string> DescribeBagScale() => PredictorText.DescribeBagScale(protocol);
+
+    public abstract IEnumerable<string> DescribeTraining(ReportView view);
+
+    /// <summary>Describes the models that the federated one is compared with.</summary>
+    public abstract IEnumerable<string> DescribeBaselines(BaselineSpec trained);
+
+    /// <summary>Describes masks and noise; empty without any.</summary>
+    public abstract IEnumerable<string> DescribePrivacy(ReportModel report);
+
+    /// <summary>Describes how the main result, the comparisons and their intervals follow from the totals, in paragraphs.</summary>
+    public abstract IEnumerable<string> DescribeStatistics(string metric, TalliedFigures figures);
+
+    /// <summary>Describes the small regressions behind ratios.</summary>
+    public virtual string DescribeFits() =>
+        TallyText.DescribeFits(protocol, protocol.Split is CrossValidation ? "in each fold" : "over all test patients");
+
+    // 5. The limits of the report and of the released model
+
+    /// <summary>Lists what a reader must not conclude from a study that trains.</summary>
+    public abstract IEnumerable<string> ListLimits(ReportModel report);
+
+    /// <summary>Lists the further limits of figures from totals.</summary>
+    public virtual IEnumerable<string> ListLimitsOfTotals() => [];
+
+    /// <summary>Lists what a model's passport says about noise and withheld results.</summary>
+    public abstract IEnumerable<string> ListPassportTerms(ReportModel report);
+
+    protected bool Trains(SiteId? site) => !protocol.IsEvaluation && (site is null || protocol.MainSites.Contains(site.Value));
+
+    protected DossierLine DescribeSignedInLine()
+    {
+        var signed = DescribeSigned();
+        return new("", $"all members see, {char.ToLowerInvariant(signed[0])}{signed[1..]}");
+    }
+}
+
+/// <param name="Content">What the field with the file holds; null for the words of its declaration.</param>
+internal sealed record UpdateMessage(string WhatFor, string Recipient, string? Content = null);

@@ -1,0 +1,65 @@
+namespace Lamella.Federation;
+
+/// <summary>
+/// The recipe with differential privacy: one <see cref="PrivateRegression"/> and its accuracy. One epsilon covers all that leaves about
+/// any patient (docs/explanations/guarantee.md).
+/// </summary>
+internal sealed class GuaranteeRecipe(TrainingPlan plan) : StudyRecipe(plan)
+{
+    public override Protection Protection => Protection.DifferentialPrivacy;
+
+    public override BudgetTariff Tariff => new ShareTariff((PrivateRegression)Plan.Methods[0]);
+
+    public override ImmutableArray<SiteId> ChargedSites => SummingSites;
+
+    public override int PatientFactor => 2;
+
+    private PrivacySpec Guarantee => Plan.Guarantee!;
+
+    public override List<(bool Applies, MaskConflict Conflict)> ListRequirements(int models) =>
+    [
+        .. MaskRequirements.OfMasks(Study),
+        .. MaskRequirements.OfMaskedTraining(Study),
+        .. MaskRequirements.OfVersion(Study),
+        .. MaskRequirements.OfTestSet(Study),
+        .. GuaranteeRequirements.Of(Study, models),
+    ];
+
+    public override TrainingMethod CreateMethod(StrategySpec spec) => new PrivateRegression(Plan, spec);
+
+    public override TallyPlan CreateTally(StudyProtocol model) => new PrivateTallyPlan(model);
+
+    /// <summary>The fit takes a fixed number of rounds.</summary>
+    public override bool? HasConverged(StrategySpec strategy, IReadOnlyList<RoundOutcome> rounds) => true;
+
+    /// <summary>The report spends the budget of a test set too.</summary>
+    public override ImmutableArray<T> SelectBooked<T>(ImmutableArray<T> training, ImmutableArray<T> eligible, ImmutableArray<T> heldOut) =>
+        eligible.AddRange(heldOut);
+
+    /// <summary>A changed table gets other noise, since equal noise would cancel in the difference of two approvals.</summary>
+    public override long ReportPatients(long patients, DrawSource draws) =>
+        Plan.AddCountNoise(patients, draws.Open((ulong)patients, Purposes.PatientCountNoise));
+
+    public override bool WithholdsScores(bool trains) => true;
+
+    public override bool NeedsOwnScores(bool trains) => false;
+
+    public override string DescribeReaders() => Plan.Sum.MinSites switch
+    {
+        1 => "the coordinator sees the one hospital's model updates, with noise",
+        2 => "the coordinator sees only sums over both hospitals; each can read the other's part, which therefore has the full noise",
+        _ => base.DescribeReaders(),
+    };
+
+    public override string DescribeGuarantee()
+    {
+        var cost = Guarantee.GetCost();
+        var recognised = PrivacyAccountant.GetMembersFound(cost);
+        var text = $"Whoever holds patients' data can recognise at most {100 * recognised:0} % of the patients, "
+            + $"at {100 * PrivacyAccountant.FalseAlarms:0} % false alarms, if half of the training hospitals are real and honest. "
+            + $"{Disclosure.DescribeEpsilon(cost)}The guarantee covers the model, the report and the numbers of patients.";
+        if (Plan.Groups.HeldOut.IsEmpty)
+            return text;
+        return $"{text} A patient who is only tested has the same guarantee, if half of the hospitals in her group are real and honest.";
+    }
+}

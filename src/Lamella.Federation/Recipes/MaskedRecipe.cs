@@ -1,0 +1,58 @@
+namespace Lamella.Federation;
+
+/// <summary>
+/// The recipe that drafts have by default: secure aggregation without differential privacy. Regressions and networks are
+/// cross-validated, and the report follows from masked totals of each group of patients.
+/// </summary>
+internal class MaskedRecipe(TrainingPlan plan) : StudyRecipe(plan)
+{
+    public override Protection Protection =>
+        Study is { SecureAggregation.Blur: true, IsEvaluation: false } ? Protection.Perturbation : Protection.None;
+
+    public override BudgetTariff? Tariff => null;
+
+    public override ImmutableArray<SiteId> ChargedSites => [];
+
+    public override List<(bool Applies, MaskConflict Conflict)> ListRequirements(int models)
+    {
+        var rows = MaskRequirements.OfMasks(Study).ToList();
+
+        // The masks of a validation cover only its totals, so it does not matter how the model was trained.
+        if (!Study.IsEvaluation)
+        {
+            rows.AddRange(MaskRequirements.OfMaskedTraining(Study));
+            rows.AddRange(MaskRequirements.OfFolds(Study));
+        }
+
+        rows.AddRange(MaskRequirements.OfVersion(Study));
+        rows.AddRange(MaskRequirements.OfTestSet(Study));
+        rows.AddRange(MaskRequirements.OfAnalyses(Study));
+        return rows;
+    }
+
+    public override TrainingMethod CreateMethod(StrategySpec spec)
+    {
+        if (Study.IsEvaluation && Plan.Sum.IsMasked)
+            return new FinishedModel(Plan, spec);
+        if (spec is not LbfgsSpec)
+            return new LocalSteps(Plan, spec);
+        return Protection == Protection.Perturbation ? new PerturbedGradient(Plan, spec) : new ExactGradient(Plan, spec);
+    }
+
+    public override TallyPlan? CreateTally(StudyProtocol model) => new MaskedTallyPlan(model);
+
+    public override bool? HasConverged(StrategySpec strategy, IReadOnlyList<RoundOutcome> rounds) =>
+        Convergence.IsReached(strategy, rounds);
+
+    public override ImmutableArray<T> SelectBooked<T>(ImmutableArray<T> training, ImmutableArray<T> eligible, ImmutableArray<T> heldOut) =>
+        training;
+
+    public override long ReportPatients(long patients, DrawSource draws) => patients;
+
+    public override bool WithholdsScores(bool trains) => false;
+
+    /// <summary>A training hospital's patients count in the totals, however few they are.</summary>
+    public override bool NeedsOwnScores(bool trains) => !trains;
+
+    public override string DescribeGuarantee() => "Nothing bounds what can be learned about a single patient.";
+}

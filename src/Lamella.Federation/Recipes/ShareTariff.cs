@@ -1,0 +1,14 @@
+namespace Lamella.Federation;
+
+/// <summary>The whole study is one unit, of which each round takes its share.</summary>
+internal sealed class ShareTariff(PrivateRegression method) : BudgetTariff
+{
+    public override double UnitCost => method.Cost;
+
+    public override long PlannedUnits => 1;
+
+    public override RoundCharge Charge(RoundKind kind, int round) => new(UnitCost, method.GetShares(round));
+
+    /// <summary>Rounds of unequal cost cannot be counted. No attempt costs more than the whole study.</summary>
+    public override int? BoundForgottenUnits(int attempts) => attempts;
+}

@@ -1,0 +1,94 @@
+namespace Lamella.Federation;
+
+/// <summary>
+/// A kind of study: how it trains, what it tallies, what it needs of a protocol, and what it spends of its patients (ADR 44).
+/// A member with a body is what both current recipes do. Validation and the number of hospitals are parameters of every recipe.
+/// </summary>
+internal abstract class StudyRecipe(TrainingPlan plan)
+{
+    /// <summary>What a hospital signs in place of the exact figures that it withholds.</summary>
+    public const string WithheldScores = "differential privacy";
+
+    /// <summary>Gets what the study asks for; each <see cref="Release"/> says what it gets.</summary>
+    public abstract Protection Protection { get; }
+
+    /// <summary>Gets how a hospital's privacy budget is charged; null if the study spends none of it.</summary>
+    public abstract BudgetTariff? Tariff { get; }
+
+    /// <summary>Gets the hospitals whose patients' privacy budget pays for the study.</summary>
+    public abstract ImmutableArray<SiteId> ChargedSites { get; }
+
+    /// <summary>Gets the hospitals that take part in rounds: those that train, and those that only add to the totals.</summary>
+    public virtual ImmutableArray<SiteId> SummingSites => [.. Study.Sites.Select(site => site.Id)];
+
+    /// <summary>Gets how many times the usual number of patients the report's figures need, to stand out from the noise.</summary>
+    public virtual int PatientFactor => 1;
+
+    protected TrainingPlan Plan => plan;
+
+    protected StudyProtocol Study => plan.Study;
+
+    /// <summary>Lists the settings that the recipe cannot work with, for a protocol of one model.</summary>
+    /// <param name="models">The number of models in the whole study.</param>
+    public abstract List<(bool Applies, MaskConflict Conflict)> ListRequirements(int models);
+
+    public abstract TrainingMethod CreateMethod(StrategySpec spec);
+
+    /// <summary>Creates the totals that follow a model's training; null for none.</summary>
+    public abstract TallyPlan? CreateTally(StudyProtocol model);
+
+    /// <summary>Gets whether a run has come to its end; null if nobody can tell.</summary>
+    public abstract bool? HasConverged(StrategySpec strategy, IReadOnlyList<RoundOutcome> rounds);
+
+    /// <summary>Finds the group of a hospital's held-out patients; null if it has none in a masked sum.</summary>
+    public virtual PatientGroup? FindHeldOut(SiteSpec site)
+    {
+        if (Study.Split is CrossValidation split && split.HasTestSetAt(site.Id))
+            return PatientGroup.TestSet;
+        return site.Role == SiteRole.External ? PatientGroup.External : null;
+    }
+
+    /// <summary>Selects the patients whom a hospital's register of sums, or its budget, books for the study.</summary>
+    /// <param name="training">Those who train under any seed.</param>
+    /// <param name="eligible">Those who train or are tested, without a held-out test set.</param>
+    public abstract ImmutableArray<T> SelectBooked<T>(ImmutableArray<T> training, ImmutableArray<T> eligible, ImmutableArray<T> heldOut);
+
+    /// <summary>Draws the fold of a hospital's first patient, so that small hospitals do not all fill the same folds.</summary>
+    public virtual int DrawFirstFold(int folds, RandomStream draws) => draws.NextInt(folds);
+
+    /// <summary>Gets whether a hospital trains a model of its own.</summary>
+    /// <param name="outcomes">The outcomes of its training patients.</param>
+    public virtual bool HasOwnModel(IReadOnlyCollection<float> outcomes) => TallyRules.HasOwnModel(Study, outcomes);
+
+    /// <summary>Gets the number of training patients that a hospital reports; the same draws give the same number.</summary>
+    /// <param name="draws">The hospital's secret draws for the study.</param>
+    public abstract long ReportPatients(long patients, DrawSource draws);
+
+    /// <summary>Gets whether each of so many hospitals adds all the noise. One of two can subtract its own part from a sum.</summary>
+    public virtual bool AddsFullNoise(int hospitals) => hospitals < SecureAggregationSpec.UsualMinSites;
+
+    /// <summary>Gets whether a hospital may not sign exact figures of its own.</summary>
+    public abstract bool WithholdsScores(bool trains);
+
+    /// <summary>Gets whether a hospital with too few patients for figures of its own may be missing from the report.</summary>
+    public abstract bool NeedsOwnScores(bool trains);
+
+    /// <summary>Gets whether pathologists may count the tissue of a model.</summary>
+    public virtual bool CanReviewTiles(string strategy) => Study.ChoosesPrimary() || IsNamedPrimary(strategy);
+
+    /// <summary>Limits the counts of tissue that the protocol asks for to what all the study's sites can read.</summary>
+    public virtual TileCounts LimitTileCounts(TileCounts counts) => counts;
+
+    /// <summary>Says who can read the updates of a study with masks.</summary>
+    public virtual string DescribeReaders() => plan.Sum.MinSites switch
+    {
+        1 => "only one hospital trains, so the coordinator sees its model updates and sums",
+        2 => "the coordinator sees only sums over both hospitals; each hospital can subtract its own part and read the other's updates",
+        var sites => $"updates are masked: the coordinator and the hospitals see only sums over at least {sites} hospitals",
+    };
+
+    /// <inheritdoc cref="Disclosure.DescribeGuarantee"/>
+    public abstract string DescribeGuarantee();
+
+    protected bool IsNamedPrimary(string strategy) => strategy == (Study.Primary ?? Study.Strategies[0].Name);
+}

@@ -1,0 +1,62 @@
+namespace Lamella.Federation;
+
+/// <summary>The tallies of the masked recipe: the same totals for the training patients and for each held-out group.</summary>
+internal sealed class MaskedTallyPlan : TallyPlan
+{
+    public MaskedTallyPlan(StudyProtocol model)
+        : base(model, new ScoreBins(model))
+    {
+        HasBrierScore = model.Task is BinaryTask or MulticlassTask;
+        if (model.Task is BinaryTask)
+            Slope = new CalibrationSlope(Bins);
+        if (model.Task is SurvivalTask)
+            FollowUp = new MedianFollowUp(Bins);
+        if (model.Inputs.Bags is { Kind: BagKind.Tiles })
+            TileCount = new TileCountCheck(model.Task);
+        if (SlideGain.AppliesTo(model) && !model.IsEvaluation)
+            SlideGain = new SlideGain(model, Bins);
+    }
+
+    protected override Protection Protection => Protection.Perturbation;
+
+    public override int CountNeeded(PatientGroup group)
+    {
+        if (Model.Plan.Groups.ListSites(group).Length != 2)
+            return base.CountNeeded(group);
+
+        // Each of two hospitals adds the full noise, which doubles its variance.
+        return Model.Reporting.MinimumCell + (int)(Math.Sqrt(2) * NoiseMargin);
+    }
+
+    public override TalliedFigures ReadFigures(StudyTally tally, PatientGroup group) => new TalliedFigures(Model, tally, group).Read();
+
+    protected override IEnumerable<Tally> Declare()
+    {
+        var tallies = Model.IsEvaluation ? [] : Declare(PatientGroup.Development);
+        foreach (var group in Model.Plan.Groups.HeldOut)
+            tallies.AddRange(new HeldOutTallies(Model, group).Declare(Declare(group)));
+        return tallies;
+    }
+
+    private List<Tally> Declare(PatientGroup group)
+    {
+        var tallies = Cohort.Declare().ToList();
+        tallies.AddRange(Bins.Declare());
+        tallies.AddRange(Overall.Declare());
+        tallies.AddRange(Stratified.Declare(group));
+        tallies.AddRange(Effects.Declare());
+        tallies.AddRange(Slope?.Declare() ?? []);
+        if (HasBrierScore)
+            tallies.Add(BrierScore.Declare());
+        if (FollowUp is not null)
+            tallies.Add(FollowUp.Declare());
+        if (group == Model.Plan.Groups.Main)
+        {
+            tallies.AddRange(TileCount?.Declare() ?? []);
+            tallies.AddRange(SlideGain?.Declare() ?? []);
+        }
+
+        // The ratios and the gain share the scale of the slide score.
+        return [.. tallies.DistinctBy(tally => tally.Name)];
+    }
+}

@@ -1,0 +1,12 @@
+namespace Lamella.Protocols;
+
+/// <summary>Writes out what a protocol's recipe implies, so that one line turns any draft into a study with a guarantee.</summary>
+internal static class RecipeSettings
+{
+    public static StudyProtocol Apply(StudyProtocol study, DocumentNode root) => study.Plan.Recipe switch
+    {
+        GuaranteeRecipe => GuaranteeSettings.Apply(study),
+        PrivateStepsRecipe => NoiseSettings.Apply(study, study.Privacy!, root),
+        _ => study,
+    };
+}

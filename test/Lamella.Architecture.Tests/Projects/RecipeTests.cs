@@ -1,0 +1,55 @@
+using System.Text.RegularExpressions;
+
+namespace Lamella.Architecture.Tests;
+
+/// <summary>A recipe decides what kind of study runs, and the older ones stay apart (docs/adr/0044-one-training-plan.md).</summary>
+public sealed partial class RecipeTests
+{
+    /// <summary>The lines that still ask what kind of study they serve. Lower it when you move some into the recipes.</summary>
+    private const int MaxKindTests = 79;
+
+    /// <summary>Where each project chooses its part of a recipe: the rules, the texts, a file's settings, and the worker's sums.</summary>
+    private static readonly string[] Choosers = ["StudyRecipes.cs", "RecipeWording.cs", "RecipeSettings.cs", "TrainingWork.cs"];
+
+    private static readonly List<SourceLine> Lines = ReadSource();
+
+    [Fact]
+    public void Only_the_code_that_chooses_a_recipe_names_a_legacy_type()
+    {
+        var declarations = Lines.Where(line => line.IsLegacy).Select(line => Declaration().Match(line.Text));
+        var types = declarations.Where(match => match.Success).Select(match => match.Groups["name"].Value).ToList();
+        var legacyType = new Regex($@"\b({string.Join('|', types)})\b");
+
+        var naming = Lines.Where(line => !line.IsLegacy && legacyType.IsMatch(line.Text)).Select(line => line.File).Distinct();
+
+        Assert.Contains("PrivateGradient", types);
+        Assert.Equal(Choosers.Order(), naming.Order());
+    }
+
+    [Fact]
+    public void Tests_for_the_kind_of_study_only_become_rarer()
+    {
+        var found = Lines.FindAll(line => KindTest().IsMatch(line.Text));
+
+        Assert.NotEmpty(found);
+        Assert.True(found.Count <= MaxKindTests, $"{found.Count} lines test the kind of study, and at most {MaxKindTests} may. Let the "
+            + "recipe supply what differs:\n" + string.Join('\n', found.Select(line => $"{line.File}: {line.Text.Trim()}")));
+    }
+
+    private static List<SourceLine> ReadSource() =>
+    [
+        .. from file in Directory.EnumerateFiles(Path.Combine(SharedData.RepositoryRoot, "src"), "*.*", SearchOption.AllDirectories)
+           let folders = Path.GetRelativePath(SharedData.RepositoryRoot, file).Split(Path.DirectorySeparatorChar)
+           where Path.GetExtension(file) is ".cs" or ".razor" && !folders.Contains("obj")
+           from text in File.ReadLines(file)
+           select new SourceLine(folders[^1], folders.Contains("Legacy"), text),
+    ];
+
+    [GeneratedRegex(@"^(internal|public) [a-z ]*(class|record|struct|enum|interface) (?<name>\w+)")]
+    private static partial Regex Declaration();
+
+    [GeneratedRegex(@"HasTotals|HasMaskedTotals|IsMasked|\.IsFull:|\.Recipe is |(Guarantee|Analyses|Tariff)( is|:) (not )?(null|\{ )")]
+    private static partial Regex KindTest();
+
+    private sealed record SourceLine(string File, bool IsLegacy, string Text);
+}
