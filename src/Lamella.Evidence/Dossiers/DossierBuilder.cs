@@ -28,6 +28,9 @@ internal static class DossierBuilder
             {
                 Models =
                     protocol.Models?.Select(m => new DossierLine(m.Name, ModelWords.DescribeRelease(protocol.ForModel(m.Name)))).ToList(),
+                Attempts = volume.Attempts,
+                BytesUpInAllAttempts = volume.OverAllAttempts(volume.BytesUp),
+                BytesDownInAllAttempts = volume.OverAllAttempts(volume.BytesDown),
             },
             [.. protocol.Sites.OrderBy(s => s.Id)
                 .Select(s => new DossierSite(s.Id.Value, s.Name, s.Role == SiteRole.Train ? "trains and tests" : "tests only"))],

@@ -132,12 +132,17 @@ internal static class DossierPage
 
     private static XElement Volume(DossierVolume volume) => Part(
         "volume",
-        Facts("The most that any one hospital sends and receives in weights and sums. The signed statements and the requests are not "
-            + "included; with a small model they are larger than the updates.", [
+        Facts("The most that any one hospital sends and receives in weights and sums. The ledger and the requests are not included; "
+            + "with a small model they are larger than the updates. After an interruption, a file may travel again.", [
             ("Model weights exchanged", Number(volume.Parameters)), ("Largest update (weights or sums)", Bytes(volume.LongestUpdate)),
             ("Updates", Number(volume.Updates)),
-            ("Weights and sums sent", Bytes(volume.BytesUp)), ("Weights and sums received", Bytes(volume.BytesDown)),
+            ("Weights and sums sent", DescribeAmount(volume.BytesUp, volume.BytesUpInAllAttempts, volume.Attempts)),
+            ("Weights and sums received", DescribeAmount(volume.BytesDown, volume.BytesDownInAllAttempts, volume.Attempts)),
             .. (volume.Models ?? []).Select(m => ($"Sent for model \u201C{m.Name}\u201D", m.Words))]));
+
+    private static string DescribeAmount(long inOne, long inAll, int attempts) => attempts == 1
+        ? Bytes(inOne)
+        : $"{Bytes(inOne)} in one attempt; {Bytes(inAll)} in the {attempts} attempts that one approval covers";
 
     private static XElement Hospital(DossierTerms hospital) => Part(
         "hospital",

@@ -70,12 +70,19 @@ internal sealed record DossierMessage(string Name, string WhatFor, long MostByte
 /// <summary>A field of a message, and when this study sends it (<see cref="FieldUse"/>).</summary>
 internal sealed record DossierField(string Name, string Words, string InThisStudy);
 
-/// <summary>The most that one training hospital sends and receives, in bytes.</summary>
+/// <summary>The most that one training hospital sends and receives in one attempt, in bytes.</summary>
 internal sealed record DossierVolume(long Parameters, long LongestUpdate, long Updates, long BytesUp, long BytesDown)
 {
     /// <summary>Gets the part of each model in these totals; null (and not written) in a study with one model.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<DossierLine>? Models { get; init; }
+
+    /// <summary>Gets the attempts that one approval covers.</summary>
+    public required int Attempts { get; init; }
+
+    public required long BytesUpInAllAttempts { get; init; }
+
+    public required long BytesDownInAllAttempts { get; init; }
 }
 
 /// <summary>A hospital of the study.</summary>

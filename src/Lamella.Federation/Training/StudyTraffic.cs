@@ -1,41 +1,66 @@
 namespace Lamella.Federation;
 
 /// <summary>
-/// The maximum amount of data that a training site exchanges in a study; without status reports and ledger entries (some kilobytes a
-/// round).
+/// The maximum amount of data that a training site exchanges in one attempt of a study; without status reports and ledger
+/// entries (some kilobytes for each hospital and round).
 /// </summary>
 /// <param name="ParameterCount">Number of shared parameters.</param>
 /// <param name="MaxUpdateBytes">Size of the largest update or file of sums, in bytes.</param>
 /// <param name="UpdateCount">Number of updates and files of sums.</param>
 /// <param name="BytesUp">Size of them all, in bytes.</param>
-/// <param name="BytesDown">Size of all models and controls that the site downloads, in bytes, including the final models to score.</param>
+/// <param name="BytesDown">Size of all files that the site downloads, in bytes.</param>
 public sealed record StudyTraffic(long ParameterCount, long MaxUpdateBytes, long UpdateCount, long BytesUp, long BytesDown)
 {
-    /// <summary>
-    /// Computes the volume of a study. The site receives as many numbers as it sends, in float32, and each run's final model.
-    /// </summary>
+    /// <summary>Gets the attempts that one approval covers. Each can repeat the whole traffic.</summary>
+    internal int Attempts { get; init; } = 1;
+
+    /// <summary>Computes the volume of a study in which no run ends early.</summary>
     public static StudyTraffic Of(StudyProtocol protocol)
     {
         var methods = protocol.Plan.Methods;
-        var received = protocol with
-        {
-            SecureAggregation = null,
-            Analyses = null,
-            Training = protocol.Training with { UpdatePrecision = null },
-            Models = protocol.Models?.Select(m => m with { Training = m.Training with { UpdatePrecision = null } }).ToImmutableArray(),
-        };
-
-        // To repeat the steps of a regression, a site downloads the files of all sites, and the fits.
-        var repeated = methods.Where(m => m.IsRegression && protocol.Plan.Sum.IsMasked)
-            .Sum(m => m.TrainedRuns * (protocol.MainSites.Length + 1L) * m.Releases.Sum(r => r.Count * r.Bytes));
-        // The models of all folds come twice in a round: those in training, and the best so far.
-        var folds = methods.Where(m => m is { AveragesFolds: true, IsRegression: false })
-            .Sum(m => m.TrainedRuns * m.RoundsOfSite * 2 * m.Format.Length);
+        var encoder = protocol.Inputs.Bags?.Extraction?.Weights is { Travels: true } weights ? weights.Bytes : 0;
         return new StudyTraffic(
             UpdateLayout.Parameters(protocol),
             methods.Max(m => Math.Max(m.UpdateBytes, m.Releases.Sum(r => r.Bytes) - m.UpdateBytes)),
             methods.Sum(m => m.TrainedRuns * m.Releases.Sum(r => r.Count)),
             RunLength.BytesOfSite(protocol),
-            RunLength.BytesOfSite(received) + repeated + folds + (protocol.Seeds.Length * received.Plan.Methods.Sum(m => m.Format.Length)));
+            long.CreateSaturating(encoder + methods.Sum(SumDownloads)))
+        {
+            Attempts = Math.Max(1, protocol.Plan.Sum.Attempts),
+        };
+    }
+
+    /// <summary>Gets what some bytes of one attempt can become under one approval.</summary>
+    internal long OverAllAttempts(long bytes) => long.CreateSaturating((Int128)bytes * Attempts);
+
+    /// <summary>A site keeps only the files of its last order, which may be of another run. So each order counts in full.</summary>
+    private static double SumDownloads(TrainingMethod method)
+    {
+        var published = GetPublishedBytes(method);
+        var ofRun = method.Releases.Sum(release => release.Count * (published + GetCheckedBytes(method, release)));
+
+        // Each seed's finished model is fetched once more, to be tested.
+        return (method.TrainedRuns * ofRun) + (method.Plan.Study.Seeds.Length * published);
+    }
+
+    /// <summary>Gets the size of an order's own files: the model, the strategy's control or the fits, and the scale.</summary>
+    private static double GetPublishedBytes(TrainingMethod method)
+    {
+        double model = new VectorFormat(method.Shape.Finished.Shared(), [""]).Length;
+        var control = method.Layout?.Fits?.WeightsBytes ?? (method.Strategy.HasControl ? model : 0);
+        return model + control + RunLength.SumsBytes(method.Model);
+    }
+
+    /// <summary>Gets the size of the files from which a site repeats a round's step (<see cref="MaskedRun.GetPreviousFiles"/>).</summary>
+    private static double GetCheckedBytes(TrainingMethod method, Release release)
+    {
+        if (release.Kind == RoundKind.Tally)
+            return (double)method.Plan.Recipe.SummingSites.Length * release.Bytes;
+        if (!method.RepeatsSteps)
+            return 0;
+
+        var fits = method.Layout!.Fits!;
+        var updates = (double)method.Plan.Study.MainSites.Length * release.Bytes;
+        return updates + fits.WeightsBytes + fits.MemoryBytes;
     }
 }

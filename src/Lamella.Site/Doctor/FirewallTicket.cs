@@ -30,19 +30,19 @@ public static class FirewallTicket
             + $"{CoordinatorProbe.PingInterval.TotalSeconds:0} seconds. Please do not limit the duration of connections, and allow at "
             + "least 60 seconds without traffic. The site reconnects after an interruption.");
         Line("Volume", studies.Count > 0
-            ? "Maximum for the current studies of this site:"
+            ? "Maximum for the current studies of this site, with all attempts that one approval covers:"
             : "This site has no study yet. Example: a model of 1,000,000 numbers, 50 rounds, 3 runs:");
-        text.WriteLine("            study                 a round, each way   out, in all    in, in all");
+        text.WriteLine("            study                    largest update   out, in all    in, in all");
         if (studies.Count == 0)
             Row("example", 4_000_000, 50L * 3 * 4_000_000, 51L * 3 * 4_000_000);
         foreach (var study in studies)
         {
             var volume = StudyTraffic.Of(study);
-            Row(study.Study, volume.MaxUpdateBytes, volume.BytesUp, volume.BytesDown);
+            Row(study.Study, volume.MaxUpdateBytes, volume.OverAllAttempts(volume.BytesUp), volume.OverAllAttempts(volume.BytesDown));
         }
 
         Line("", "In addition: heartbeats of less than 100 bytes every 20 seconds (during training up to one a second), and a few kB of "
-            + "ledger entries a round.");
+            + "ledger entries for each hospital and round. After an interruption, a file may travel again.");
         text.WriteLine();
         Line("What leaves", "Changes of a model's weights, counts and metrics, each of a declared kind and size. No slides, tables or "
             + "patient ids. The hospital's own log records them: lamella site egress show FOLDER.");

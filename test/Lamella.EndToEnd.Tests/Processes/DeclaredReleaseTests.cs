@@ -46,6 +46,8 @@ public sealed class DeclaredReleaseTests : FolderTests
             Assert.All(sent[kind], length => Assert.InRange(length, isJson ? 1 : bytes, bytes));
         }
 
+        var received = events.OfType<UpdateSubmitted>().Where(update => update.Site.Value == "north").Sum(update => update.BytesReceived);
+        Assert.InRange(received, 1, dossier.GetProperty("volume").GetProperty("bytesDown").GetInt64());
         Assert.Empty(records.Select(r => r.Kind).Except(dossier.GetProperty("messages").EnumerateArray().Select(NameOf)));
         var statements = dossier.GetProperty("statements").EnumerateArray().ToDictionary(NameOf);
         foreach (var statement in events.OfType<SiteStatement>().Where(s => s.Site.Value == "north"))
@@ -57,6 +59,34 @@ public sealed class DeclaredReleaseTests : FolderTests
         }
 
         static string NameOf(JsonElement named) => named.GetProperty("name").GetString()!;
+    }
+
+    [Fact]
+    [Trait("Tier", "long")]
+    public async Task A_hospital_receives_no_more_than_the_dossier_states()
+    {
+        // With so many features, the optimiser's memory is far larger than the ledger and TLS, which the relay counts too.
+        const int Features = 200, OtherBytes = 500_000;
+        foreach (var site in DeployedConsortium.Sites)
+            TrainingWays.WriteHospital(PathOf("data"), site, 40, Features);
+        await File.WriteAllTextAsync(PathOf("study.yaml"), Shorten(TrainingWays.TextOf("drafted")));
+        await using var relay = new ShapedRelay(new ConnectionShape()) { Target = Ports.FindFree() };
+        await using var consortium = new DeployedConsortium(PathOf("study.yaml"), PathOf("data"))
+        {
+            Processes = [],
+            Listen = $"127.0.0.1:{relay.Target}",
+            Address = $"127.0.0.1:{relay.Port}",
+            Set = [.. TrainingWays.Settings["drafted"], "reporting.bootstrap=20", $"inputs.bags.dimension={Features}"],
+        };
+
+        await consortium.ProposeAsync();
+        foreach (var site in consortium.Hospitals)
+            await consortium.ApproveAsync(site);
+        await consortium.FetchAsync();
+
+        var dossier = JsonElement.Parse(File.ReadAllText(consortium.PathOf("dossiers", "north", DossierWriter.DocumentName)));
+        var stated = dossier.GetProperty("volume").GetProperty("bytesDown").GetInt64();
+        Assert.InRange(relay.BytesDown / DeployedConsortium.Sites.Count(), stated / 5, stated + OtherBytes);
     }
 
     [Fact]
@@ -83,14 +113,15 @@ public sealed class DeclaredReleaseTests : FolderTests
         Assert.Contains("at most 80 % of", await DeployedConsortium.DoAsync("site", "policy", consortium.PlaceOf("north")));
     }
 
+    /// <summary>Two rounds end before a fit converges, so that the number of files is the declared one.</summary>
+    private static string Shorten(string protocol) => Regex.Replace(protocol, @"\b(rounds|minRounds): \d+", "$1: 2");
+
     private async Task<DeployedConsortium> ProposeAsync(string way, params string[] settings)
     {
         foreach (var site in DeployedConsortium.Sites)
             TrainingWays.WriteHospital(PathOf("data"), site, 40);
 
-        // Two rounds end before a fit converges, so that the number of files is the declared one.
-        var text = Regex.Replace(TrainingWays.TextOf(way), @"\b(rounds|minRounds): \d+", "$1: 2");
-        await File.WriteAllTextAsync(PathOf("study.yaml"), text);
+        await File.WriteAllTextAsync(PathOf("study.yaml"), Shorten(TrainingWays.TextOf(way)));
         var consortium = new DeployedConsortium(PathOf("study.yaml"), PathOf("data"))
         {
             Processes = [],

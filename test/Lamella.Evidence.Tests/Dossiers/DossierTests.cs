@@ -93,7 +93,12 @@ public sealed class DossierTests : IDisposable
         // Three rounds and two seeds of each of two strategies; each run's final model is fetched, too.
         Assert.Equal(12, volume.GetProperty("updates").GetInt64());
         Assert.Equal(6 * (plain + scaffold), volume.GetProperty("bytesUp").GetInt64());
-        Assert.Equal(8 * (plain + scaffold), volume.GetProperty("bytesDown").GetInt64());
+
+        // FedAvg publishes a model, and SCAFFOLD a model and a control of the same size.
+        var shape = UpdateLayout.ShapeOf(DossierExample.Protocol);
+        using var model = new MemoryStream();
+        Safetensors.Write(model, shape.Manifest, shape.InitialWeights(1));
+        Assert.Equal(8 * 3 * model.Length, volume.GetProperty("bytesDown").GetInt64());
         Assert.Equal(scaffold, document.GetProperty("messages").EnumerateArray().Single(m => m.GetProperty("name").GetString() == "update")
             .GetProperty("mostBytes").GetInt64());
     }
@@ -132,8 +137,8 @@ public sealed class DossierTests : IDisposable
             study.proposedBy study.purpose
             study.question study.sha256 study.standing study.title study.written summary.facts[].name summary.facts[].words
             summary.legalBases[].name summary.legalBases[].words summary.recipients[].name summary.recipients[].words
-            summary.risks[].name summary.risks[].words volume.bytesDown volume.bytesUp volume.longestUpdate
-            volume.parameters volume.updates
+            summary.risks[].name summary.risks[].words volume.attempts volume.bytesDown volume.bytesDownInAllAttempts volume.bytesUp
+            volume.bytesUpInAllAttempts volume.longestUpdate volume.parameters volume.updates
             """.Split([' ', '\n', '\r'], StringSplitOptions.RemoveEmptyEntries),
             Paths(document, "").Distinct().Order());
         Assert.All(document.GetProperty("protections").EnumerateArray(),

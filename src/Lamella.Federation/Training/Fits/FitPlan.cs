@@ -40,6 +40,12 @@ public abstract class FitPlan
     /// <summary>Gets the number of values of the largest file of the state.</summary>
     internal long MaxStateValues => Math.Max(weights.TotalCount, memory.TotalCount);
 
+    /// <summary>Gets the size of the file with the weights of all fits, in bytes.</summary>
+    internal long WeightsBytes => new VectorFormat(weights, [""]).Length;
+
+    /// <summary>Gets the size of the file with the optimiser's memory, in bytes.</summary>
+    internal long MemoryBytes => new VectorFormat(memory, [""]).Length;
+
     /// <summary>Gets a numeric outcome; null for other tasks.</summary>
     private protected Variable? Outcome { get; }
 
