@@ -59,7 +59,7 @@ internal sealed class ConsortiumTasks(FederationView view, List<ListedStudy> stu
         if (site.RequestedChange is not null)
             return false;
         if (site.WhyNot is null)
-            return !site.IsConnected;
+            return !site.IsConnected || site.NeedsNewApproval;
         return site.NeedsNewApproval || (site.DeclinedBecause is null && study.Status != StudyStatus.Running);
     }
 

@@ -235,6 +235,7 @@ public sealed class QuestionTests : ConsoleTests
             "--role", "steward", "--yes", "--dossier", review.Split('\n')[0]);
         Assert.Contains("policy: allows this study", check);
         Assert.Contains("The study has epsilon 5", summary);
+        Assert.All(["too few for this guarantee", "Masked sums", "adds all the noise itself"], words => Assert.Contains(words, summary));
         Assert.DoesNotMatch("fit on others|trial split|cross-validation|exact", check + summary);
     }
 

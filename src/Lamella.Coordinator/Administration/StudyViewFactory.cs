@@ -37,7 +37,7 @@ internal sealed class StudyViewFactory(
             AwaitsAdmission = unadmitted.Contains(site) && state.StatusOf(study).IsOpen(),
             Failure = study.Failures.GetValueOrDefault(site),
             LeftOut = study.DescribeLeftOut(state.Sites.GetValueOrDefault(site), now),
-            NeedsNewApproval = Reapprovals.IsDue(state, study, site),
+            NeedsNewApproval = Reapprovals.IsDue(state, study, site) || AttemptRules.GetUncoveredReason(study, site) is not null,
             RequestedChange = study.ChangeRequests.GetValueOrDefault(site)?.Reason,
             DeclinedBecause = study.Answers.GetValueOrDefault(site) switch
             {

@@ -96,6 +96,10 @@ public static class AuditTexts
         if (sums >= High)
             yield return "That is high. To lower it, the researcher can use fewer columns"
                 + (protocol.Split is CrossValidation ? ", fewer seeds" : "")
-                + " or more patients, or add a guarantee to the protocol: privacy: {epsilon: 5}";
+                + " or more patients.";
+
+        // A hospital is told separately whether the study is large enough for a guarantee.
+        if (sums >= High && !isOneHospital)
+            yield return "To measure what differential privacy would cost, check again with --set 'privacy={epsilon: 5}'";
     }
 }

@@ -17,4 +17,6 @@ public sealed record DossierHospital(SiteId Site, string Coordinator, SitePolicy
 
     /// <summary>Gets its other studies and confirmed keys; null if they are unknown.</summary>
     public DossierHistory? History { get; init; }
+
+    internal HospitalSituation Situation { get; init; } = new();
 }

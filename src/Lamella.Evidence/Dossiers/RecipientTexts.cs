@@ -23,6 +23,7 @@ internal static class RecipientTexts
     public static IReadOnlyList<DossierLine> Of(DossierSubject subject)
     {
         var protocol = subject.Protocol;
+        var exposures = subject.Hospital is { } hospital ? protocol.Texts.ListExposures(hospital.Situation) : [];
         return
         [
             new("Only the hospital",
@@ -30,7 +31,7 @@ internal static class RecipientTexts
             new("The coordinator", CoordinatorSees(subject)),
             .. protocol.IsEvaluation || HeldOutTexts.OnlyTallies(subject) ? []
                 : (DossierLine[])[new("The other hospitals", protocol.Texts.DescribePartners())],
-            new("All members", AuditTexts.DescribeUnmasked(protocol)),
+            new("All members", string.Join(' ', exposures.Prepend(AuditTexts.DescribeUnmasked(protocol)))),
             .. protocol.IsEvaluation ? [] : (DossierLine[])
                 [new("Whoever gets the model", "Its weights and the study's report. The coordinator can pass both on."
                     + (!protocol.NeedsSums ? "" : " The sums that scale inputs stay with the members; the model has them only with noise.")

@@ -40,6 +40,8 @@ internal static class SummaryTexts
     public static IReadOnlyList<DossierLine> ListRisks(DossierSubject subject)
     {
         var risks = subject.Protocol.Texts.ListMainRisks(subject).ToList();
+        if (subject.Hospital is { } hospital)
+            risks.AddRange(subject.Protocol.Texts.ListConditions(hospital.Site, hospital.Situation));
         if (subject.Hospital?.PolicyObjection is { } objection)
             risks.Add(new("The hospital's policy", $"It forbids this study: {objection}"));
         return risks;

@@ -2,7 +2,7 @@ namespace Lamella.Evidence;
 
 /// <summary>What a hospital knows about its own part when a data steward signs.</summary>
 /// <param name="Metrics">Those that the approval allows.</param>
-internal sealed record ApprovalFacts(SiteId Site, ImmutableArray<string> Metrics, HospitalTrial Trial)
+internal sealed record ApprovalFacts(SiteId Site, ImmutableArray<string> Metrics, HospitalTrial Trial, HospitalSituation Situation)
 {
     /// <summary>Gets the range of training patients that the approval states.</summary>
     public required (long Least, long Most) Reported { get; init; }

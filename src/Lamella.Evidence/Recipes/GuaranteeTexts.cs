@@ -9,13 +9,15 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
 
     private const string Outside = "The guarantee does not cover a hospital's decisions and failed checks, tissue counts that a steward "
         + "signs, other studies, or the dictionary's codes, typical values and spreads if they were drafted from these patients. Answers "
-        + "to questions, and rounds that a new attempt repeats, cost extra and are booked in the budget.";
+        + "to questions cost extra. So does a new attempt, which needs a new approval.";
 
     public override RecipeFindings Findings => new GuaranteeFindings(Protocol);
 
     private double Epsilon => Plan.Guarantee!.Epsilon;
 
     private string Promise => Plan.Recipe.DescribeGuarantee();
+
+    private EpsilonWords Words => new(Plan);
 
     // 1. The checks
 
@@ -44,8 +46,10 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
 
     public override string SummariseReleases(SiteId site) => "Only sums and counts over patients, with the noise of a guarantee.";
 
-    public override MainRisk FindMainRisk(SiteId site, HospitalTrial? trial) =>
-        new($"Whoever holds patients' data may tell who took part. Differential privacy limits this (epsilon {Epsilon:0.##}).");
+    public override MainRisk FindMainRisk(SiteId site, HospitalTrial? trial, HospitalSituation situation) => new(Words.DescribeBounds());
+
+    public override IEnumerable<DossierLine> ListConditions(SiteId site, HospitalSituation situation) =>
+        Words.ListConditions(site, situation);
 
     public override string NameTrainingUse() => "training";
 
@@ -189,8 +193,8 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
             + "less noise remains than the guarantee needs. In a group of one or two, each hospital adds all of it."),
         new("Some things are outside the guarantee", $"{Outside} The guarantee is weaker for a patient whom two hospitals have, and "
             + "where one record decides whether another takes part, as with a limit in a hospital's map."),
-        new("A new attempt spends more", "When a hospital drops out or a patient withdraws, rounds can be repeated. The study can then "
-            + $"exceed its epsilon, but not the hospital's budget. One approval covers {Plan.Sum.Attempts} attempts."),
+        new("A new attempt needs a new approval", "When a hospital drops out or a patient withdraws, rounds must be repeated, which "
+            + "spends more. So one approval covers one attempt, and the study waits until the hospital has approved again."),
         new("A hospital can spoil the results unnoticed", "Masks and noise also hide a manipulated sum."),
         new("The program could hide data in its sums", "The hospital can protect itself by building the program from source."),
         new("Network traffic reveals activity", "Someone who observes the network sees when a hospital works, and for how long."),
@@ -207,8 +211,8 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
         return $"{marks}{Testing} Her inputs remained in their centre and covariance, and her outcome in the calibration.";
     }
 
-    public override string DescribeExchange() =>
-        $"{DesignText.Exchange}, and updates were summed by secure aggregation. Training had differential privacy with epsilon {Epsilon}.";
+    public override string DescribeExchange(ReportModel report) =>
+        $"{DesignText.Exchange}, and updates were summed by secure aggregation. {Words.DescribeTraining(report)}";
 
     public override string DescribeScopes() => "over all hospitals";
 
@@ -232,10 +236,19 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
     {
         foreach (var sentence in MaskingText.Describe(Protocol))
             yield return sentence;
-        yield return $"The model and the figures over all hospitals have differential privacy (epsilon {Epsilon}, delta 1e-5): each "
-            + "patient added a vector of length at most 1 to each sum, the hospitals added Gaussian noise, and the sums were composed by "
-            + "Gaussian differential privacy (Dong et al. 2022).";
+
+        const string Mechanism = "each patient added a vector of length at most 1 to each sum, the hospitals added Gaussian noise, and "
+            + "the sums were composed by Gaussian differential privacy (Dong et al. 2022).";
+        if (report.Deployment is null)
+        {
+            yield return $"As between real hospitals, {Mechanism} {Words.Simulated}";
+            yield break;
+        }
+
+        yield return $"The model and the figures over all hospitals have differential privacy (epsilon {Epsilon}, delta 1e-5): {Mechanism}";
         yield return Promise.Replace('\'', '\u2019');
+        foreach (var sentence in Words.DescribeAttempts(report.Attempts))
+            yield return sentence;
     }
 
     public override IEnumerable<string> DescribeStatistics(string metric, TalliedFigures figures) =>
@@ -275,13 +288,8 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
             yield return "The model may partly recognise the hospital. Each hospital can compare the figure with its own exact one.";
         }
 
-        if (report.Deployment is null)
-            yield return "This simulation also shows exact counts and results of single hospitals, which the guarantee does not cover.";
-        if (report.Attempts > 1)
-        {
-            yield return $"The study took {report.Attempts} attempts. Each round that was repeated spent its part of epsilon again, "
-                + "within the hospitals\u2019 budgets.";
-        }
+        foreach (var limit in Words.ListLimits(report))
+            yield return limit;
     }
 
     /// <summary>Gets whether the figure counts pairs of patients, and leaving out their own terms decides many of these pairs.</summary>
@@ -299,7 +307,7 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
 
     public override IEnumerable<string> ListPassportTerms(ReportModel report)
     {
-        yield return $"Differential privacy: epsilon {Epsilon:0.##}, delta 0.00001. {Promise} {Disclosure.DescribeCounts(Protocol)}";
+        yield return Words.DescribeModel(report);
         yield return "Figures that would be mostly noise were withheld.";
     }
 }

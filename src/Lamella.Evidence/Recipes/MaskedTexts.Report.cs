@@ -6,7 +6,8 @@ internal partial class MaskedTexts
 
     public override string DescribeSplit() => new DesignText(Protocol).DescribeSplit();
 
-    public override string DescribeExchange() => $"{DesignText.Exchange}, and updates were summed by secure aggregation.";
+    public override string DescribeExchange(ReportModel report) =>
+        $"{DesignText.Exchange}, and updates were summed by secure aggregation.";
 
     public override string DescribeScopes() => "over all hospitals and within hospitals";
 
@@ -40,7 +41,7 @@ internal partial class MaskedTexts
         if (Protocol.IsEvaluation)
             return [];
 
-        var penalty = Plan.Methods[0].ChoosesRidge ? "choice of penalties" : "penalty";
+        var penalty = Plan.Methods is [{ ChoosesRidge: true }, ..] ? "choice of penalties" : "penalty";
         var baselines = new BaselineTrainingText(Protocol, trained, $"the same regression with the same {penalty}");
         return [.. baselines.Describe(), baselines.DescribeChance()];
     }

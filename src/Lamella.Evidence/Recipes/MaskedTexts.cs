@@ -37,7 +37,7 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
         ? "Model updates, and sums, counts and the model's accuracy over groups of patients."
         : "Sums, counts and the model's accuracy over groups of patients.";
 
-    public override MainRisk FindMainRisk(SiteId site, HospitalTrial? trial)
+    public override MainRisk FindMainRisk(SiteId site, HospitalTrial? trial, HospitalSituation situation)
     {
         if (!Trains(site))
             return new(DescribeRevealingResults(site));
@@ -52,10 +52,9 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
 
         if (trial?.Membership?.WorstOutcomes is { } read && AuditTexts.IsRevealing(read))
         {
-            var found = "Whoever holds a patient's other data may read the outcome from the sums. A trial attack was right for "
-                + $"{read.OfMembers} % of the training patients, and for {read.OfOthers} % of others. To limit this, ask for "
-                + "differential privacy.";
-            return new(found, IsGrave: true);
+            var found = $"A member who holds a patient's {NameInputs()} may read her outcome from the sums. A trial attack was right for "
+                + $"{read.OfMembers} % of the training patients, and for {read.OfOthers} % of others.";
+            return new($"{found} {situation.Alternative}".TrimEnd(), IsGrave: true);
         }
 
         if (!isHidden)
@@ -67,7 +66,31 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
 
         var measured = $"Whoever holds patients' data may tell who took part. A trial attack recognised {recognised} %; guessing finds "
             + $"{100 * PrivacyAccountant.FalseAlarms:0} %.";
-        return new(measured, IsGrave: recognised >= GravePercent);
+        return recognised < GravePercent ? new(measured) : new($"{measured} {situation.Alternative}".TrimEnd(), IsGrave: true);
+    }
+
+    private string NameInputs()
+    {
+        if (Protocol.Inputs.Bags is null)
+            return "clinical data";
+        return Protocol.Inputs.Clinical.IsEmpty ? "slides" : "slides and clinical data";
+    }
+
+    /// <summary>Finds whether differential privacy could help, where a trial attack has succeeded.</summary>
+    private static string? FindAlternative(MembershipRisk? risk, HospitalSituation situation)
+    {
+        var revealsOutcomes = risk?.WorstOutcomes is { } read && AuditTexts.IsRevealing(read);
+        return revealsOutcomes || risk?.FromSums >= GravePercent ? situation.Alternative : null;
+    }
+
+    public override IEnumerable<string> ListExposures(HospitalSituation situation)
+    {
+        foreach (var (name, others) in situation.Neighbours)
+        {
+            var company = others.IsEmpty ? "alone" : $"together with those of {string.Join(", ", others)}";
+            yield return $"This hospital trains in only one of this study and the study {name}. Despite the masks, members can take the "
+                + $"difference between their sums, which describes this hospital's patients {company}.";
+        }
     }
 
     public override string NameTrainingUse() => "training and cross-validation";
@@ -102,6 +125,8 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
         }
 
         yield return new("sees it", Disclosure.DescribeAt(Protocol, facts.Site));
+        foreach (var exposure in ListExposures(facts.Situation))
+            yield return new("", exposure);
         if (trains && facts.ReliesOnOthers)
         {
             yield return new("", "so few patients are hidden only by those of the other hospitals: these must be real, and must not "
@@ -111,11 +136,14 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
         yield return DescribeSignedInLine();
         foreach (var (index, risk) in ListTrialResults(facts.Trial).Append(DescribeRevealingResults(facts.Site)).Index())
             yield return new(index == 0 ? "risks" : "", risk);
+        if (FindAlternative(facts.Trial.Membership, facts.Situation) is { } alternative)
+            yield return new("", alternative);
     }
 
     private IEnumerable<DossierLine> ListTrainingTerms()
     {
-        var total = $"{Readable.Bytes(RunLength.BytesOfSite(Protocol))} of updates in total";
+        var period = Plan.Sum.Attempts > 1 ? $"each of up to {Plan.Sum.Attempts} attempts" : "total";
+        var total = $"{Readable.Bytes(RunLength.BytesOfSite(Protocol))} of updates in {period}";
         var update = Protocol.Models is null ? DescribeOneModel() : "one of these models;";
         yield return new("leaves", $"after each round, an update of {update} {total}");
         foreach (var model in Protocol.Models ?? [])
@@ -245,14 +273,16 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
         var results = new DossierLine("Can results reveal a patient?", $"Yes. {DescribeRevealingResults(site)}");
         if (!Trains(site))
             return [new("Training", "No model is trained on the hospital's patients."), results];
-        return
+
+        List<DossierLine> risks =
         [
             new("Can a patient's data be computed?", DescribeRows(subject)),
             new("Can an attacker tell who took part?", DescribeMembership(subject)),
             new("Can an attacker read outcomes?", DescribeOutcomes(subject)),
-            results,
-            .. SummaryTexts.ListHistory(subject, DescribeBudgetUse()),
         ];
+        if (subject.Hospital is { } hospital && FindAlternative(hospital.Membership, hospital.Situation) is { } alternative)
+            risks.Add(new("Is there an alternative?", alternative));
+        return [.. risks, results, .. SummaryTexts.ListHistory(subject, DescribeBudgetUse())];
     }
 
     protected virtual string DescribeRows(DossierSubject subject)
@@ -446,12 +476,13 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
 
     private IEnumerable<DossierLine> ListRisksOfMasks()
     {
+        var attempts = Plan.Sum.Attempts > 1 ? $"{Plan.Sum.Attempts} attempts, of which one may have fewer hospitals" : "one attempt";
         var exactSums = Protocol.NeedsSums && Protocol.Inputs.HasExactSums ? "; sums that scale inputs are exact" : "";
         yield return new("Hospitals that cooperate see more", "They can subtract their own parts from a sum. This hospital's part stays "
             + "mixed with those of the rest; if all others cooperate, they read it.");
         yield return new("Sums with and without a hospital reveal its totals", "This is possible when a hospital drops out, which the "
             + $"coordinator can feign, or across studies. The totals are approximate where there is noise{exactSums}. One approval "
-            + $"covers {Plan.Sum.Attempts} attempts, of which one may have fewer hospitals.");
+            + $"covers {attempts}.");
         yield return new("Accuracy figures are not masked", "Each hospital's figures on the model's accuracy leave under its name, "
             + "without noise. Figures from before and after a withdrawal of consent can reveal that patient's outcome.");
         yield return new("A hospital can spoil the model unnoticed", "Masks also hide a manipulated update.");

@@ -15,6 +15,9 @@ internal abstract class RecipeTexts(StudyProtocol protocol)
 
     // 1. The checks of the researcher and of the hospital
 
+    /// <summary>Names the recipe and what it lacks, if drafts no longer have it; otherwise null.</summary>
+    public virtual string? NameOlderRecipe() => null;
+
     /// <summary>Names the noise in a few words; null without any.</summary>
     public abstract string? NameNoise();
 
@@ -46,7 +49,13 @@ internal abstract class RecipeTexts(StudyProtocol protocol)
 
     /// <summary>Names the gravest risk that applies: patients' values, then their outcomes, then who took part.</summary>
     /// <param name="trial">Null before the hospital has chosen its patients.</param>
-    public abstract MainRisk FindMainRisk(SiteId site, HospitalTrial? trial);
+    public abstract MainRisk FindMainRisk(SiteId site, HospitalTrial? trial, HospitalSituation situation);
+
+    /// <summary>Lists on what a guarantee depends at one hospital; empty without one.</summary>
+    public virtual IEnumerable<DossierLine> ListConditions(SiteId site, HospitalSituation situation) => [];
+
+    /// <summary>Lists what other studies reveal about one hospital together with this one, although masks hide its sums.</summary>
+    public virtual IEnumerable<string> ListExposures(HospitalSituation situation) => [];
 
     /// <summary>Says what the patients outside a test set are for.</summary>
     public abstract string NameTrainingUse();
@@ -116,7 +125,7 @@ internal abstract class RecipeTexts(StudyProtocol protocol)
 
     public abstract string DescribeSplit();
 
-    public abstract string DescribeExchange();
+    public abstract string DescribeExchange(ReportModel report);
 
     /// <summary>Says where performance is measured.</summary>
     public abstract string DescribeScopes();

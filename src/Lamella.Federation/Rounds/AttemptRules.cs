@@ -64,7 +64,7 @@ public static class AttemptRules
         if (study.Attempt is not { } attempt || attempt.Keys.ContainsKey(site) || !attempt.Sites.ContainsKey(site))
             return null;
         var (use, covered) = (study.UseOf(site).Enter(attempt), study.Plan.Sum.Attempts);
-        return use.Attempts > covered ? $"must approve again: its approval covers {covered} attempts"
+        return use.Attempts > covered ? $"must approve again: its approval covers {Readable.Counted(covered, "attempt")}"
             : use.Shortenings > MaxShortenings ? "must approve again: its approval covers one attempt with fewer hospitals" : null;
     }
 

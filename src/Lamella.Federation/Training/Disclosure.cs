@@ -56,10 +56,16 @@ public static class Disclosure
             + "Lamella 0.3.0 or later, which also adds noise to it.";
     }
 
-    /// <summary>A changed record moves a clipped sum twice as far as an added one.</summary>
-    internal static string DescribeEpsilon(double cost) =>
-        "Epsilon compares the study with and without one patient; for a changed record of a known participant it is "
-        + $"{PrivacyAccountant.GetEpsilon(4 * cost, PrivacySpec.Delta):0.#}. ";
+    /// <summary>Says what a guarantee leaves to learn about a patient who is known to take part.</summary>
+    internal static string DescribeOutcomes(double cost)
+    {
+        // A changed record moves a clipped sum twice as far as an added one, and the cost is the square.
+        var ofChange = 4 * cost;
+        var detected = PrivacyAccountant.GetMembersFound(ofChange);
+        return "Whoever knows that a patient took part, and all her other data, detects her outcome from the study in at most "
+            + $"{100 * detected:0} % of the cases, at {100 * PrivacyAccountant.FalseAlarms:0} % false alarms "
+            + $"(epsilon {PrivacyAccountant.GetEpsilon(ofChange, PrivacySpec.Delta):0.#} for a changed record).";
+    }
 
     private static string DescribeTesting(StudyProtocol protocol, SiteId site)
     {

@@ -136,7 +136,7 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
     private IEnumerable<string> Guarantee() =>
     [
         $"# {DraftWords.DescribeMasks(study)}",
-        $"secureAggregation: {{deadlineHours: {study.SecureAggregation!.DeadlineHours}, attempts: {study.SecureAggregation.Attempts}}}",
+        $"secureAggregation: {{deadlineHours: {study.SecureAggregation!.DeadlineHours}}}",
         $"analyses: {{version: {study.Analyses!.Version}}}   # the model's accuracy, from sums that the guarantee covers",
         .. Quorum(),
         "# The guarantee takes the dictionary's codes, typical values and spreads to be public knowledge.",

@@ -19,39 +19,42 @@ internal sealed class ProtectionForecast
     private readonly PrivateRegression method;
     private readonly IReadOnlyDictionary<SiteId, ImmutableArray<long>> outcomes;
 
-    private readonly double loss;
 
     /// <param name="drafted">A draft with either protection, for which <see cref="GuaranteeSettings.Suits"/> holds.</param>
-    /// <param name="outcomes">Each hospital's patients, in the order of <see cref="StudyQuestion.Outcomes"/>; without a test set.</param>
+    /// <param name="outcomes">Each hospital's patients, in the order of <see cref="StudyQuestion.Outcomes"/>; without a test set.
+    /// Empty if they are unknown.</param>
     public ProtectionForecast(StudyProtocol drafted, IReadOnlyDictionary<SiteId, ImmutableArray<long>> outcomes)
     {
         this.outcomes = outcomes;
         HasGuarantee = drafted.Plan.Recipe is GuaranteeRecipe;
         study = GuaranteeSettings.Apply(drafted with { Privacy = drafted.Privacy ?? new() { Epsilon = PrivacySpec.UsualEpsilon } });
         method = (PrivateRegression)study.Plan.Methods[0];
-
-        var sites = study.MainSites.Length;
-        var noise = BoundedSum.GetNoise(method.FitShare, method.Cost) * Math.Sqrt((double)sites / NoiseShares.CountHonest(sites, sites));
-        var columns = InputBlock.List(study).Sum(block => block.Width);
-
-        // A mean over several classes suffers less from the rarest one. A number counts as two equal classes.
-        var weight = CountOutcomes(study.MainSites).Count / 2.0;
-        loss = LossPerNoise * noise * Math.Sqrt(columns) / (weight * Math.Max(1, CountRarest(study.MainSites)));
     }
 
     /// <summary>Gets whether the draft has the guarantee, and not masked sums alone.</summary>
     public bool HasGuarantee { get; }
 
-    public ProtectionChoice Masks => new("Masked sums", DescribeModels(), "The models lose next to nothing.", DescribeLeak(), Warnings: []);
+    public ProtectionChoice Masks =>
+        new("Masked sums (secure aggregation)", DescribeModels(), "The models lose next to nothing.", DescribeLeak(), Warnings: [])
+        {
+            IsChosen = !HasGuarantee,
+        };
 
     public ProtectionChoice Guarantee => new(
-        $"A guarantee with epsilon {study.Privacy!.Epsilon}",
+        $"A guarantee with epsilon {study.Privacy!.Epsilon} (differential privacy)",
         Gives: "One regression, and its accuracy with an interval. No network, curves, ratios, subgroups or figures of single hospitals.",
         Costs: DescribeLoss(),
         Reveals: $"No attacker recognises more than {100 * PrivacyAccountant.GetMembersFound(method.Cost):0} % of the patients, where "
             + $"guessing finds {100 * PrivacyAccountant.FalseAlarms:0} %, if half of the hospitals are honest. This also covers the "
             + "report, and limits what is learned about outcomes.",
-        [.. ListWarnings()]);
+        [.. ListWarnings()])
+    {
+        IsChosen = HasGuarantee,
+    };
+
+    private bool HasCounts => outcomes.Count > 0;
+
+    private int Needed => method.Report.CountNeeded(PatientGroup.Development);
 
     private string RarestWords => study.Task switch
     {
@@ -73,14 +76,27 @@ internal sealed class ProtectionForecast
     public IEnumerable<string> ListLines()
     {
         if (HasGuarantee)
-        {
-            var warnings = Guarantee.Warnings.Select(warning => $"Warning: {warning}");
-            return [$"{Guarantee.Name}: {Guarantee.Gives}", $"  Costs: {Guarantee.Costs}", $"  Reveals: {Guarantee.Reveals}", .. warnings];
-        }
+            return Guarantee.ListLines();
 
         var offer = Guarantee.Warnings.IsEmpty ? Guarantee.Costs : "These patients may be too few for it.";
         return [$"Protection: masked sums. {Masks.Reveals}",
             $"  --epsilon {PrivacySpec.UsualEpsilon} drafts one regression with a guarantee instead. {offer}"];
+    }
+
+    /// <summary>Tells a data steward whether the guarantee could replace masked sums.</summary>
+    public string AdviseSteward()
+    {
+        const string Otherwise = "approve only if you trust the members, or reject the study.";
+        if (!HasCounts)
+        {
+            return $"Differential privacy would need at least about {Needed:N0} {RarestWords} over all hospitals. If the study has "
+                + $"fewer, it is no option: {Otherwise}";
+        }
+
+        var rarest = CountRarest(study.MainSites);
+        if (rarest < Needed || EstimateLoss() > GraveLoss)
+            return $"About {rarest:N0} {RarestWords} are too few for differential privacy. So {Otherwise}";
+        return "The study has enough patients for differential privacy, which would limit this risk. You can ask the researcher for it.";
     }
 
     private string DescribeModels()
@@ -91,7 +107,7 @@ internal sealed class ProtectionForecast
 
     private string DescribeLeak()
     {
-        const string Start = "There is no guarantee.";
+        const string Start = "There is no guarantee. The coordinator and all hospitals are members, and see the sums.";
         if (study.Inputs.Bags is not null)
         {
             return $"{Start} In trials with up to 900 patients, a member who held their slides recognised nearly all of them, and read "
@@ -99,6 +115,12 @@ internal sealed class ProtectionForecast
         }
 
         var columns = CovariateLayout.Columns(study).Length;
+        if (!HasCounts)
+        {
+            return $"{Start} With {Readable.Counted(columns, "column")} and fewer than about {columns / SomeRecognised:N0} patients in "
+                + "all, a member who holds their data is likely to recognise some of them, and to read some outcomes.";
+        }
+
         var patients = Math.Max(1, CountOutcomes(study.MainSites).Sum());
         var found = ((double)columns / patients) switch
         {
@@ -113,8 +135,12 @@ internal sealed class ProtectionForecast
     private string DescribeLoss()
     {
         var smallAreas = study.Inputs.Bags is null ? "" : " It reads the mean of the tiles, and so misses a signal in a small area.";
+        if (!HasCounts)
+            return $"It needs at least about {Needed:N0} {RarestWords} over all hospitals, and loses accuracy.{smallAreas}";
         if (study.Task is RegressionTask)
             return $"The loss of accuracy was not measured for numeric outcomes; 'study check --data' tries it.{smallAreas}";
+
+        var loss = EstimateLoss();
         if (loss > MaxLoss)
             return $"The noise may leave the model near chance.{smallAreas}";
 
@@ -122,21 +148,34 @@ internal sealed class ProtectionForecast
         return $"The regression is likely to lose up to {Math.Ceiling(100 * loss) / 100:0.00} of its {metric}.{smallAreas}";
     }
 
+    /// <summary>Estimates the highest likely loss of AUC or C-index.</summary>
+    private double EstimateLoss()
+    {
+        var sites = study.MainSites.Length;
+        var noise = BoundedSum.GetNoise(method.FitShare, method.Cost) * Math.Sqrt((double)sites / NoiseShares.CountHonest(sites, sites));
+        var columns = InputBlock.List(study).Sum(block => block.Width);
+
+        // A mean over several classes suffers less from the rarest one. A number counts as two equal classes.
+        var weight = CountOutcomes(study.MainSites).Count / 2.0;
+        return LossPerNoise * noise * Math.Sqrt(columns) / (weight * Math.Max(1, CountRarest(study.MainSites)));
+    }
+
     private IEnumerable<string> ListWarnings()
     {
-        var tally = method.Report;
+        if (!HasCounts)
+            yield break;
+
         var rarest = CountRarest(study.MainSites);
-        var needed = tally.CountNeeded(PatientGroup.Development);
         var tooFew = $"About {rarest:N0} {RarestWords} are too few for this guarantee";
-        if (rarest < needed)
-            yield return $"{tooFew}. Below about {needed:N0}, the report may withhold the accuracy as mostly noise. Add patients.";
-        else if (loss > GraveLoss)
+        if (rarest < Needed)
+            yield return $"{tooFew}. Below about {Needed:N0}, the report may withhold the accuracy as mostly noise. Add patients.";
+        else if (EstimateLoss() > GraveLoss)
             yield return $"{tooFew}, unless the signal is strong. Add patients, or use fewer inputs.";
 
         if (study.Split.ReadsMarks || !study.Plan.Groups.HeldOut.Contains(PatientGroup.External))
             yield break;
         var external = CountRarest(study.Plan.Groups.ListSites(PatientGroup.External));
-        var neededThere = tally.CountNeeded(PatientGroup.External);
+        var neededThere = method.Report.CountNeeded(PatientGroup.External);
         if (external < neededThere)
             yield return $"The external validation has about {external:N0} {RarestWords}. Its figure needs about {neededThere:N0}.";
     }
@@ -154,6 +193,3 @@ internal sealed class ProtectionForecast
         return [.. outcomes.Values.First().Select((_, outcome) => Math.Max(0, answers.Sum(counts => counts[outcome])))];
     }
 }
-
-/// <summary>One protection, in sentences for a researcher.</summary>
-internal sealed record ProtectionChoice(string Name, string Gives, string Costs, string Reveals, ImmutableArray<string> Warnings);

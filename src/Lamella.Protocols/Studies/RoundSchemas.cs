@@ -48,7 +48,8 @@ internal static class RoundSchemas
         new("deadlineHours", new NumberSchema(0, 1e5, isMinExclusive: true),
             "How long an absent hospital is waited for before an attempt begins without it. Default: 72."),
         new("attempts", Count(1000),
-            "Attempts that one approval covers; a withdrawal, a restore or a lost hospital ends one. Default: 3."));
+            "Attempts that one approval covers; a withdrawal, a restore or a lost hospital ends one. Default: 3; "
+                + "with privacy always 1."));
 
     /// <summary>The epsilon of differential privacy.</summary>
     public static readonly NumberSchema Epsilon = new(0, 1000, isMinExclusive: true);

@@ -31,6 +31,13 @@ public sealed class SiteAdministration(
     internal Task<DossierHistory> GetHistoryAsync(string study) =>
         site.RunAsync(agent => StudyHistory.Read(agent.View, agent.RequireStudy(study), id, folder));
 
+    /// <summary>Gets what the ledger and the last roll call add to a study's protocol.</summary>
+    internal async Task<HospitalSituation> GetSituationAsync(string study)
+    {
+        var reader = await site.RunAsync(agent => new SituationReader(agent.View, agent.RequireStudy(study), id));
+        return reader.Read(new ConfirmedKeys(folder));
+    }
+
     /// <summary>Gets the approval that waits for a second person; null for none.</summary>
     internal StudyAnswer? FindFirstApproval(string study) => approvals.FindFirst(study);
 

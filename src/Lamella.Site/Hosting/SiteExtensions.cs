@@ -90,7 +90,10 @@ public static class SiteExtensions
         services.AddSingleton(s => SiteIdentity.Open(s.GetRequiredService<SiteFolder>().Identity));
         services.AddSingleton(s => new SitePolicies(
             s.GetRequiredService<SiteFolder>().Policy, s.GetRequiredService<SiteIdentity>().Address, s.GetRequiredService<TimeProvider>(),
-            new PurgeRecords(s.GetRequiredService<SiteFolder>())));
+            new PurgeRecords(s.GetRequiredService<SiteFolder>()))
+        {
+            Site = s.GetRequiredService<SiteIdentity>().Site,
+        });
         services.TryAddSingleton<IExecutor>(CreateExecutor);
         services.AddSingleton<CohortService>();
         services.AddSingleton<SiteRollCalls>();

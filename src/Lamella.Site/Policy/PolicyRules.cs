@@ -92,6 +92,23 @@ public static class PolicyRules
             ? CheckMin("updates.confirmedSites", "a roll call has confirmed", count, policy.MinSites, "hospitals of the sum")
                 + ". Hold one: ./lamella site roll-call FOLDER" : null;
 
+    /// <summary>Gets the reason why an attempt's guarantee rests on unconfirmed hospitals; null if the policy is met.</summary>
+    internal static string? OfNoise(SitePolicy policy, StudyState study, SiteId site, ConfirmedKeys confirmed)
+    {
+        if (!policy.CountsConfirmedSites || study.Attempt is not { } attempt)
+            return null;
+
+        // A hospital that the attempt lacks counts as confirmed, because the others add its part of the noise.
+        var certain = study.SummingSites
+            .Where(other => !attempt.Sites.TryGetValue(other, out var key) || confirmed.IsConfirmed(other, key));
+        if (NoiseReliance.Find(study.Plan, site, certain) is not { } reliance || reliance.Confirmed >= reliance.Needed)
+            return null;
+
+        var missing = Readable.Counted(reliance.Needed - reliance.Confirmed, "hospital");
+        return $"updates.confirmedSites: the guarantee needs the noise of {missing} that no roll call has confirmed. "
+            + "Hold one: ./lamella site roll-call FOLDER";
+    }
+
     /// <summary>Gets the reason why a run does not belong to the approved protocol; null when it does.</summary>
     public static string? OfRun(StudyState study, RunId run) =>
         study.Protocol.Seeds.Contains(run.Seed) ? null : $"its seed {run.Seed} is not in the approved protocol";

@@ -23,6 +23,9 @@ public sealed class SitePolicies : IWorkPolicy
     /// <summary>Gets the coordinator's address, host:port.</summary>
     public string Coordinator { get; }
 
+    /// <summary>Gets the site that applies the policy; null if unknown, and then the rules must hold for every site.</summary>
+    internal SiteId? Site { get; init; }
+
     /// <summary>Applies a policy's limits to a simulation, which has no address, purpose or working hours.</summary>
     public static SitePolicies ForSimulation(SitePolicy policy, TimeProvider time) =>
         new(policy with { Coordinators = ["*"], Studies = ["*"], Purposes = ["*"], WorkFrom = null, WorkUntil = null }, time);
@@ -71,7 +74,7 @@ public sealed class SitePolicies : IWorkPolicy
             var reading = file.Read();
             var against = reading.ObjectionsByStudy.GetOrAdd(study.Study, _ => PolicyRules.OfStudy(reading.Policy, Coordinator, study));
             return against.Count > 0 ? string.Join("; ", against) : PolicyRules.OfSum(reading.Policy, study)
-                ?? (confirmed is null ? null : PolicyRules.OfAttempt(reading.Policy, FindTrainingAttempt(study), confirmed));
+                ?? FindUnconfirmed(reading.Policy, study);
         }
         catch (LamellaException fault)
         {
@@ -139,6 +142,17 @@ public sealed class SitePolicies : IWorkPolicy
         if (study.Attempt is not { } attempt || study.Protocol.IsEvaluation)
             return null;
         return attempt with { Sites = attempt.Sites.RemoveRange(attempt.Sites.Keys.Where(study.IsTester)) };
+    }
+
+    private string? FindUnconfirmed(SitePolicy policy, StudyState study)
+    {
+        if (confirmed is null)
+            return null;
+        if (PolicyRules.OfAttempt(policy, FindTrainingAttempt(study), confirmed) is { } tooFew)
+            return tooFew;
+
+        var sites = Site is { } own ? [own] : study.SummingSites;
+        return sites.Select(site => PolicyRules.OfNoise(policy, study, site, confirmed)).FirstOrDefault(reason => reason is not null);
     }
 
     private string? CheckLimits(StudyState study, UpdateSubmitted u)

@@ -17,6 +17,10 @@ public sealed class ConfirmedKeys(SiteFolder folder)
     /// <exception cref="LamellaException">The file is damaged, or has a newer format.</exception>
     public bool IsConfirmed(SiteId site, string publicKey) => Read()?.GetStatus(site, publicKey) == KeyStatus.Confirmed;
 
+    /// <summary>Gets whether the last roll call confirmed the key that the ledger has for a site.</summary>
+    internal bool IsConfirmed(FederationState view, SiteId site) =>
+        view.Sites.TryGetValue(site, out var known) && IsConfirmed(site, known.PublicKey);
+
     /// <summary>Reads the last confirmation; null before the first.</summary>
     internal KeyConfirmation? Read() => JsonFile.Read<KeyConfirmation>(folder.RollCall, Json,
         "Restore the file from a backup. Or delete it, and repeat the roll call: ./lamella site roll-call FOLDER");

@@ -38,8 +38,9 @@ internal static class SiteApproveVerb
             using var client = SiteVerb.Ask(place);
             var status = await client.GetSiteAsync(cancellation);
             var asked = SiteVerb.StudyNamed(status, parsed.GetRequiredValue(study));
-            var review = await client.PostAsync<StudyReview>("reviews", new ReviewRequest(asked.Study, parsed.GetRequiredValue(cohort)),
+            var current = await client.PostAsync<SiteDossier>("dossiers", new ReviewRequest(asked.Study, parsed.GetRequiredValue(cohort)),
                 cancellation);
+            var review = current.Review;
             var answer = new StudyAnswer
             {
                 Study = asked.Study,
@@ -51,7 +52,7 @@ internal static class SiteApproveVerb
                 Cohort = review.Cohort,
                 Dossier = parsed.GetValue(dossier) ?? review.Hash,
             };
-            StudySummary.Write(status, asked, review, answer, output);
+            StudySummary.Write(status.Federation, current, answer, output);
             if (asked.Metrics.Except(answer.Metrics).Contains(SiteMetrics.Analyses))
                 output.WriteLine($"WARNING: This approval withholds '{SiteMetrics.Analyses}'. "
                     + WithheldAnalyses.DescribeLoss(asked.ReadProtocol(), [new SiteId(status.Site)]));

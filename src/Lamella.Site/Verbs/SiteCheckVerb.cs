@@ -43,6 +43,8 @@ internal static class SiteCheckVerb
     private static void Show(StudyProtocol protocol, StudyCheck result, HealthFinding disk, TextWriter output)
     {
         var found = result.Result;
+        if (protocol.Texts.NameOlderRecipe() is { } older)
+            output.WriteLine($"  older recipe: {older}");
         var isCrossValidated = protocol.Split is CrossValidation && found.Splits.Any(s => !s.Train.IsEmpty);
         if (isCrossValidated)
             output.WriteLine($"  patients: {Counts(found.Splits[0].Train)}; all train, and each is tested "

@@ -6,13 +6,20 @@ namespace Lamella.Site;
 /// <summary>Summarises what a study needs from a hospital, for people to read before they sign.</summary>
 internal static class StudySummary
 {
-    /// <param name="review">The information behind the approval.</param>
     /// <param name="answer">The approval to be signed.</param>
-    public static void Write(SiteStatus status, SiteStudy asked, StudyReview review, StudyAnswer answer, TextWriter output)
+    public static void Write(string federation, SiteDossier dossier, StudyAnswer answer, TextWriter output)
     {
+        var asked = dossier.Study;
         output.WriteLine($"Study {asked.Name} ({Readable.Hash(asked.Study)}), proposed by {EventDescriber.Plain(asked.ProposedBy)}");
-        foreach (var (what, words) in Describe(status.Site, status.Federation, asked, review, answer.Metrics))
+        foreach (var (what, words) in Describe(federation, dossier, answer.Metrics))
             Line(what, words);
+        foreach (var choice in dossier.Situation.Protections.OrderByDescending(choice => choice.IsChosen))
+        {
+            var heading = choice.IsChosen ? "chosen" : "other";
+            foreach (var (index, line) in choice.ListLines().Index())
+                Line(index == 0 ? heading : "", line);
+        }
+
         Line("until", answer.Expires is { } end ? $"{DateTimeOffset.FromUnixTimeMilliseconds(end).AddDays(-1):yyyy-MM-dd}"
             : "you revoke it. Revoking stops the work at once, but does not remove what models have already learned");
         Line("signed", $"{EventDescriber.Plain(answer.By)}, {EventDescriber.Plain(answer.Role)}: this name and role stay in the ledger "
@@ -23,12 +30,13 @@ internal static class StudySummary
 
     /// <summary>Describes the study in lines with a heading; an empty heading continues the one above.</summary>
     /// <param name="metrics">The allowed metrics.</param>
-    public static List<(string What, string Words)> Describe(string site, string federation, SiteStudy asked, StudyReview review,
-        ImmutableArray<string> metrics)
+    public static List<(string What, string Words)> Describe(string federation, SiteDossier dossier, ImmutableArray<string> metrics)
     {
+        var asked = dossier.Study;
+        var review = dossier.Review;
         var lines = new List<(string, string)>();
         var protocol = asked.ReadProtocol();
-        var others = protocol.Sites.Select(s => s.Id.Value).Where(s => s != site).Order(StringComparer.Ordinal).ToList();
+        var others = protocol.Sites.Select(s => s.Id.Value).Where(s => s != dossier.Site.Value).Order(StringComparer.Ordinal).ToList();
         if (asked.Against is { } against)
             Line("POLICY", $"forbids this study, so an approval will be refused: {EventDescriber.Plain(against)}");
         Line("title", EventDescriber.Plain(protocol.Title));
@@ -44,8 +52,10 @@ internal static class StudySummary
             Line("includes", EventDescriber.Plain(string.Join("; ", criteria.Select(c => c.Describe()))));
         Line("reads", string.Join(", ", protocol.Dictionary.Select(v => EventDescriber.Plain(v.Meaning.Length > 0
             ? $"{v.Name} ({v.Meaning})" : v.Name)).Concat(protocol.Inputs.Bags is null ? [] : ["features from slides"])));
-        foreach (var term in protocol.Texts.ListTerms(GetFacts(protocol, new SiteId(site), review, metrics)))
+        foreach (var term in protocol.Texts.ListTerms(GetFacts(protocol, dossier, metrics)))
             Line(term.Name, EventDescriber.Plain(term.Words));
+        foreach (var condition in protocol.Texts.ListConditions(dossier.Site, dossier.Situation))
+            Line("", condition.Words);
         return lines;
 
         void Line(string what, string words) => lines.Add((what, words));
@@ -88,12 +98,13 @@ internal static class StudySummary
             least == most ? Counted(most, "patient") : $"{Number(least)} to {Number(most)} patients";
     }
 
-    private static ApprovalFacts GetFacts(StudyProtocol protocol, SiteId site, StudyReview review, ImmutableArray<string> metrics)
+    private static ApprovalFacts GetFacts(StudyProtocol protocol, SiteDossier dossier, ImmutableArray<string> metrics)
     {
-        var policy = PolicyReader.ParseOrThrow(review.Policy, SiteFolder.PolicyName);
+        var review = dossier.Review;
+        var policy = dossier.ReadPolicy();
         var trains = review.MaxPatients > 0;
         var most = trains ? review.GetReportedPatients(protocol.Plan) : 0;
-        return new ApprovalFacts(site, metrics, review.GetTrial())
+        return new ApprovalFacts(dossier.Site, metrics, review.GetTrial(), dossier.Situation)
         {
             Reported = PolicyRules.GetReportedPatients(policy, protocol, review.MinTrained ?? review.MinPatients, most),
             HasWithdrawals = review.Withdrawn > 0,

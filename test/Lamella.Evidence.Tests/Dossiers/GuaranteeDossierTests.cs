@@ -34,7 +34,7 @@ public sealed class GuaranteeDossierTests : IDisposable
     public void A_report_has_its_figure_with_the_patients_that_it_was_said_to_need(string task)
     {
         var study = new MadeUpPrivateStudy(task, seed: 2);
-        var needed = study.Method.Tally!.Private!.CountNeeded(PatientGroup.Development);
+        var needed = study.Method.Report.CountNeeded(PatientGroup.Development);
         var outcomes = study.Draw(1000).CountBy(patient => patient.Outcome).ToDictionary();
         var share = task switch { "number" => 1, "survival" => outcomes[1] / 1000.0, _ => outcomes.Values.Min() / 1000.0 };
 

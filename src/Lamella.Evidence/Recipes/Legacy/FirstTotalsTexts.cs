@@ -10,6 +10,8 @@ internal class FirstTotalsTexts(StudyProtocol protocol) : MaskedTexts(protocol)
 
     protected bool HasExternal => Protocol.MainSites.Length < Protocol.Sites.Length;
 
+    public override string NameOlderRecipe() => "the totals of 0.3.0, which give held-out patients no masks";
+
     protected override string DescribeTestingTotals(SiteId site) =>
         ", with counts and sums for the report, which have noise but no masks and stand under this hospital's name";
 

@@ -5,8 +5,12 @@ internal sealed class PrivateCountsTexts(StudyProtocol protocol) : PrivateStepsT
 {
     public override RecipeFindings Findings => new PrivateCountsFindings(Protocol);
 
+    public override string NameOlderRecipe() => "private steps, whose guarantee leaves out hospitals that only test";
+
     protected override string DescribeTrainingTotals() =>
         "after training, with the noise of the guarantee: counts of test patients for the report's figures";
+
+    protected override string DescribeTestingTotals(SiteId site) => "";
 
     public override string DescribeSigned()
     {

@@ -7,11 +7,15 @@ internal class PrivateStepsTexts(StudyProtocol protocol) : SignedFiguresTexts(pr
 
     private string Promise => Plan.Recipe.DescribeGuarantee();
 
+    private EpsilonWords Words => new(Plan);
+
     private IEnumerable<PrivateGradient> Methods => Plan.Methods.Cast<PrivateGradient>();
 
     private bool EstimatesScale => Methods.Any(method => method.Scale is not null);
 
     // 1. The checks
+
+    public override string NameOlderRecipe() => "private steps, whose guarantee leaves out the test patients";
 
     public override string NameNoise() => $"differential privacy with epsilon {Privacy.Epsilon:0.##}";
 
@@ -36,13 +40,15 @@ internal class PrivateStepsTexts(StudyProtocol protocol) : SignedFiguresTexts(pr
 
     // 2. The approval
 
-    public override MainRisk FindMainRisk(SiteId site, HospitalTrial? trial)
+    public override MainRisk FindMainRisk(SiteId site, HospitalTrial? trial, HospitalSituation situation)
     {
         if (!Trains(site))
-            return base.FindMainRisk(site, trial);
-        return new("Whoever holds patients' data may tell who took part. "
-            + $"Differential privacy limits this (epsilon {Privacy.Epsilon:0.##}).");
+            return base.FindMainRisk(site, trial, situation);
+        return new(Words.DescribeBounds());
     }
+
+    public override IEnumerable<DossierLine> ListConditions(SiteId site, HospitalSituation situation) =>
+        Words.ListConditions(site, situation);
 
     public override string DescribeRepetition() => "Their privacy costs add up.";
 
@@ -90,8 +96,7 @@ internal class PrivateStepsTexts(StudyProtocol protocol) : SignedFiguresTexts(pr
 
     public override string DescribeSplit() => new DesignText(Protocol) { Strata = ", for each patient independently" }.DescribeSplit();
 
-    public override string DescribeExchange() =>
-        $"{base.DescribeExchange()} Training had differential privacy with epsilon {Privacy.Epsilon}.";
+    public override string DescribeExchange(ReportModel report) => $"{base.DescribeExchange(report)} {Words.DescribeTraining(report)}";
 
     public override string DescribeMissingValues() => DescribeFixedReplacement();
 
@@ -124,12 +129,13 @@ internal class PrivateStepsTexts(StudyProtocol protocol) : SignedFiguresTexts(pr
             yield return sentence;
 
         var shared = Privacy.SharedBy > 1 ? $", shared by {Privacy.SharedBy} models" : "";
-        yield return $"Training had differential privacy for each training patient (epsilon {Privacy.Epsilon}, delta 1e-5{shared}): "
+        var had = report.Deployment is null ? "imitated" : "had";
+        yield return $"Training {had} differential privacy for each training patient (epsilon {Privacy.Epsilon}, delta 1e-5{shared}): "
             + $"{PrivacySpec.Steps} steps of gradient descent with momentum on all patients\u2019 gradients, each clipped to norm "
             + $"{PrivacySpec.Clip}, with Gaussian noise whose multiplier was {Methods.First().RequiredNoise:0.#} in the sum over any half "
             + $"of the hospitals; the last {PrivacySpec.Steps / 2} models were averaged.";
         yield return Disclosure.DescribeCounts(Protocol);
-        yield return Promise.Replace('\'', '\u2019');
+        yield return report.Deployment is null ? Words.Simulated : Promise.Replace('\'', '\u2019');
         if (EstimatesScale)
         {
             yield return $"In a regression, the first {PrivateScale.Steps} of these steps estimated the scale of the inputs instead, from "
@@ -142,10 +148,11 @@ internal class PrivateStepsTexts(StudyProtocol protocol) : SignedFiguresTexts(pr
 
     // 5. The limits
 
+    public override IEnumerable<string> ListLimits(ReportModel report) => base.ListLimits(report).Concat(Words.ListLimits(report));
+
     protected override string DescribeOmittedAnalyses() =>
         "With differential privacy, hospitals send no sums for adjusted ratios, survival curves, subgroups or a table of patients, "
         + "because such sums tie patients to each other or would drown in the noise.";
 
-    protected override string DescribeModelPrivacy(ReportModel report) =>
-        $"Differential privacy: epsilon {Privacy.Epsilon:0.##}, delta 0.00001. {Promise} {Disclosure.DescribeCounts(Protocol)}";
+    protected override string DescribeModelPrivacy(ReportModel report) => Words.DescribeModel(report);
 }

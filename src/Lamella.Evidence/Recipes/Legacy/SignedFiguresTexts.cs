@@ -8,6 +8,8 @@ internal class SignedFiguresTexts(StudyProtocol protocol) : FirstTotalsTexts(pro
     /// <summary>Gets whether hospitals send totals of their own beside their figures.</summary>
     private bool SignsTotals => Protocol.Analyses is not null;
 
+    public override string NameOlderRecipe() => "signed figures, which give real hospitals no result over all patients";
+
     protected override string DescribeCodeCounts() =>
         $"{base.DescribeCodeCounts()}, and sums for the report's table of patients (shares, means, spreads, missing values)";
 

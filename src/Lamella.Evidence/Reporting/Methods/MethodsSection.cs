@@ -88,7 +88,7 @@ internal static class MethodsSection
         if (protocol.IsEvaluation)
             return [$"The hospitals tested a finished {ModelWords.Describe(protocol)}; nothing was trained."];
 
-        var exchange = protocol.Texts.DescribeExchange();
+        var exchange = protocol.Texts.DescribeExchange(view.Model);
         if (view.Findings.Comparisons.Models is not { } models)
             return [$"The hospitals trained one {ModelWords.Describe(protocol)} by federated learning.", exchange];
 

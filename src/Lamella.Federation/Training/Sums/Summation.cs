@@ -10,7 +10,17 @@ internal sealed record Summation(bool IsMasked, int MinSites, int Attempts, Time
     /// <summary>Gets whether masks hide a hospital; those of a single one hide nothing.</summary>
     public bool HidesHospitals => MinSites > 1;
 
-    public static Summation Of(StudyProtocol study) => study.SecureAggregation is not { } masks ? new(false, 1, 0, TimeSpan.Zero)
-        : new(true, Math.Max(Quorum.GetRequiredSites(study), Math.Min(SecureAggregationSpec.UsualMinSites, study.MainSites.Length)),
-            masks.Attempts, TimeSpan.FromHours(Math.Clamp(masks.DeadlineHours, 0, MaskRequirements.MaxDeadlineHours)));
+    public static Summation Of(StudyProtocol study)
+    {
+        if (study.SecureAggregation is not { } masks)
+            return new(false, MinSites: 1, Attempts: 0, TimeSpan.Zero);
+
+        var hiding = Math.Min(SecureAggregationSpec.UsualMinSites, study.MainSites.Length);
+        var minSites = Math.Max(Quorum.GetRequiredSites(study), hiding);
+        var deadline = TimeSpan.FromHours(Math.Clamp(masks.DeadlineHours, 0, MaskRequirements.MaxDeadlineHours));
+
+        // A new attempt repeats rounds, which would spend more than the epsilon that a steward has signed.
+        var attempts = study.Privacy is null ? masks.Attempts : 1;
+        return new(true, minSites, attempts, deadline);
+    }
 }

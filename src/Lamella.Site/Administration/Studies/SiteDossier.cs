@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Site;
 
 /// <summary>Contains what a hospital's people read before they approve a study.</summary>
@@ -8,6 +10,10 @@ public sealed record SiteDossier(SiteId Site, SiteStudy Study, StudyReview Revie
 {
     /// <summary>Gets the hospital's other studies and confirmed keys. They keep changing, so the review's hash omits them.</summary>
     public DossierHistory? History { get; init; }
+
+    /// <summary>Gets what the ledger and the roll call add to the protocol. The hash omits this too.</summary>
+    [JsonInclude]
+    internal HospitalSituation Situation { get; init; } = new();
 
     /// <summary>Writes the dossier as a page and as data, and returns their paths.</summary>
     public (string Page, string Document) Write(string folder, DateTimeOffset now)
@@ -66,6 +72,7 @@ public sealed record SiteDossier(SiteId Site, SiteStudy Study, StudyReview Revie
         {
             Membership = Review.Membership,
             History = History,
+            Situation = Situation,
         },
         WrittenAt = now,
     };

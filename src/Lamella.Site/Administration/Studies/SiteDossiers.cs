@@ -14,6 +14,7 @@ public sealed class SiteDossiers(SiteAdministration administration, SiteHost hos
             IsConfined: executor.JudgeSandbox().Verdict == HealthVerdict.Pass)
         {
             History = await administration.GetHistoryAsync(review.Study),
+            Situation = await administration.GetSituationAsync(review.Study),
         };
     }
 }

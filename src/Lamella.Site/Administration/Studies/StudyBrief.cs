@@ -4,7 +4,7 @@ namespace Lamella.Site;
 
 /// <summary>Puts a study into the five lines that a data steward reads first. <see cref="StudySummary"/> has the details.</summary>
 /// <param name="review">What the check with the hospital's data has found; null before it.</param>
-internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, StudyReview? review)
+internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, StudyReview? review, HospitalSituation situation)
 {
     /// <summary>Number of variables up to which they are named.</summary>
     private const int MaxNames = 5;
@@ -37,9 +37,16 @@ internal sealed class StudyBrief(StudyProtocol protocol, SiteId site, StudyRevie
         return $"{patients}: {ReportFormat.List(read)}.";
     }
 
-    private string DescribeReaders() => $"{ReportFormat.Capital(Disclosure.DescribeAt(protocol, site))}. "
-        + $"All members see {(plan.Recipe.WithholdsScores(trains) ? "the results, with noise" : "this hospital's results")}.";
+    private string DescribeReaders()
+    {
+        var sums = $"{ReportFormat.Capital(Disclosure.DescribeAt(protocol, site))}.";
+        var results = plan.Recipe.WithholdsScores(trains) ? "the results, with noise" : "this hospital's results";
+        return string.Join(' ', [sums, .. protocol.Texts.ListExposures(situation), $"All members see {results}."]);
+    }
 
     /// <inheritdoc cref="RecipeTexts.FindMainRisk"/>
-    public MainRisk FindRisk() => protocol.Texts.FindMainRisk(site, review?.GetTrial());
+    public MainRisk FindRisk() => protocol.Texts.FindMainRisk(site, review?.GetTrial(), situation);
+
+    /// <inheritdoc cref="RecipeTexts.ListConditions"/>
+    public IEnumerable<DossierLine> ListConditions() => protocol.Texts.ListConditions(site, situation);
 }

@@ -10,13 +10,12 @@ internal static class StudyHistory
         var (withoutNoise, keys) = (view.Studies.Values.Where(s => s.Plan.Guarantee is null).ToList(), new ConfirmedKeys(folder));
         bool HasTrained(StudyState other) =>
             other.UseOf(site).Updates > 0 || other.Runs.Any(run => view.RunOf(run).Samples.ContainsKey(site));
-        bool IsConfirmed(SiteId other) => view.Sites.TryGetValue(other, out var known) && keys.IsConfirmed(other, known.PublicKey);
         return new DossierHistory(
             new PrivacyBudget(folder).GetSpent(),
             [.. withoutNoise.Where(s => s.Study != study.Study && HasTrained(s)).Select(s => s.Protocol.Study)
                 .Order(StringComparer.Ordinal)],
             withoutNoise.Where(s => s.Protocol.Task.OutcomeVariables.Intersect(study.Protocol.Task.OutcomeVariables).Any())
                 .Sum(s => s.UseOf(site).LastAttempt),
-            [.. study.TrainingSites.Where(other => other != site && !IsConfirmed(other)).Select(other => other.Value)]);
+            [.. study.TrainingSites.Where(other => other != site && !keys.IsConfirmed(view, other)).Select(other => other.Value)]);
     }
 }

@@ -12,13 +12,15 @@ internal sealed class StudyService(SiteHost host, SiteAdministration administrat
         var view = await host.RunAsync(agent => agent.View);
         var answer = view.Studies[found.Study].Answers.GetValueOrDefault(identity.Site);
         var check = jobs.Find<CheckedStudy>(SubjectOf(found.Study));
+        var situation = await administration.GetSituationAsync(found.Study);
         return new StudyDetails(identity.Site.Value, view.Federation, found, new StudyCohorts(folder).Find(found.Study)?.Cohort,
             [.. new CohortStore(folder).List().Select(cohort => cohort.Name)])
         {
             Matched = answer is null ? matched.Find(view, view.Studies[found.Study].Protocol) : null,
+            Situation = situation,
             CheckJob = check?.Job,
             IsRequestRejected = await host.RunAsync(agent => agent.IsRequestRejected(found.Study)),
-            Checked = found.Purged is null ? Update(check?.Result, found, answer) : null,
+            Checked = found.Purged is null ? Update(check?.Result, found, answer, situation) : null,
             FirstApproval = administration.FindFirstApproval(found.Study),
             Signed = answer is StudyApproved signed ? new SignedTerms(signed.Approver, signed.Metrics) : null,
             IsCheckCurrent = check?.Result?.Dossier is { } read && read.Review.LastAnswer == answer?.Number,
@@ -73,12 +75,12 @@ internal sealed class StudyService(SiteHost host, SiteAdministration administrat
     private static string SubjectOf(string study) => $"check {study}";
 
     /// <summary>Puts the current policy and answer into a check's dossier. What was found in the data depends on neither.</summary>
-    private CheckedStudy? Update(CheckedStudy? check, SiteStudy study, SiteStatement? answer)
+    private CheckedStudy? Update(CheckedStudy? check, SiteStudy study, SiteStatement? answer, HospitalSituation situation)
     {
         if (check?.Dossier is not { } dossier)
             return check;
         var review = dossier.Review with { Policy = FindPolicy() ?? dossier.Review.Policy, LastAnswer = answer?.Number };
-        return check with { Dossier = dossier with { Study = study, Review = review } };
+        return check with { Dossier = dossier with { Study = study, Review = review, Situation = situation } };
     }
 
     /// <summary>Gets the policy's text; null if it is invalid, which <see cref="SiteStudy.Against"/> reports.</summary>
@@ -102,6 +104,8 @@ internal sealed record StudyDetails(string Site, string Federation, SiteStudy St
 {
     /// <summary>Gets what was matched for a question with the same variables; null for nothing, and after a decision.</summary>
     public EarlierMatch? Matched { get; init; }
+
+    public HospitalSituation Situation { get; init; } = new();
 
     /// <summary>Gets the last check since the site started; null for none.</summary>
     public SiteJob? CheckJob { get; init; }

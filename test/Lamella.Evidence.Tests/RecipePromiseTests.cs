@@ -1,0 +1,29 @@
+namespace Lamella.Evidence.Tests;
+
+public sealed class RecipePromiseTests
+{
+    [Theory]
+    [InlineData("drafted-private")]
+    [InlineData("private")]
+    [InlineData("private", "analyses={}")]
+    public void A_simulation_promises_no_guarantee(string way, params string[] settings)
+    {
+        var protocol = TrainingWays.Of(way, [.. settings, "reporting.bootstrap=10"]);
+        var report = ExampleReports.Model(protocol, testPerSite: 10);
+        var texts = protocol.Texts;
+
+        IEnumerable<string>[] places = [texts.ListPassportTerms(report), texts.DescribePrivacy(report), texts.ListLimits(report)];
+
+        Assert.All(places, place => Assert.Contains("This simulation gives no privacy guarantee", string.Join(' ', place)));
+        Assert.All(places, place => Assert.DoesNotMatch("at most \\d+ %|(have|had) differential privacy", string.Join(' ', place)));
+        Assert.Contains("without a guarantee", texts.DescribeExchange(report));
+    }
+
+    [Fact]
+    public void Every_way_but_a_draft_is_named_as_an_older_recipe()
+    {
+        var current = TrainingWays.Settings.Keys.Where(way => TrainingWays.Of(way).Texts.NameOlderRecipe() is null);
+
+        Assert.Equal(["drafted", "drafted-private", "drafted-two"], current);
+    }
+}
