@@ -50,6 +50,7 @@ run_release_checks() {
   [[ ${TMPDIR-} != /dev/shm ]] || unset TMPDIR
   scratch=$(mktemp -d)
   mkdir "$scratch/tool"
+  run_check advisories "$root/eng/check-advisories.sh"
   run_check bundles "$root/lamella" bundle-check
   run_check install-pages check_install_pages
   run_check containers "$root/lamella" bundle-check containers

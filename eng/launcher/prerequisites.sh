@@ -40,7 +40,7 @@ require_system_packages() {
   [[ $libraries == *libstdc++.so.6* ]] || missing+=(libstdc++6)
   [[ $libraries == *libgcc_s.so.1* ]] || missing+=(libgcc-s1)
   [[ $libraries == *libssl.so.3* ]] || missing+=(libssl3)
-  [[ $libraries == *libopenslide.so.[01]* ]] || missing+=(libopenslide0)
+  [[ $libraries == *libopenslide.so.[01]* ]] || offer_openslide
   [[ -e /etc/ssl/certs/ca-certificates.crt || -e /etc/pki/tls/certs/ca-bundle.crt ]] || missing+=(ca-certificates)
   command -v npm >/dev/null || missing+=(npm) # fetches the viewer of slides
   [[ ${#missing[@]} -eq 0 ]] && return 0
@@ -56,6 +56,15 @@ require_system_packages() {
   fi
   echo "Installing system packages: ${missing[*]}" >&2
   install_packages "${missing[@]}"
+}
+
+# Only scanners' formats need it, so the build continues without it.
+offer_openslide() {
+  if [[ $EUID -eq 0 ]] && command -v apt-get >/dev/null; then
+    echo "Installing to read scanners' slides: libopenslide0" >&2
+    install_packages libopenslide0 && return 0
+  fi
+  echo "OpenSlide is missing. The demo runs without it; to read scanners' slides: $(describe_install libopenslide0)" >&2
 }
 
 # Locks a site's worker in. Without it a site begins no work unless its policy allows that.
