@@ -50,6 +50,7 @@ public static class StudyFiles
         }
 
         CoefficientTable.Write(folder, model);
+        FormerFileNames.Write(folder, model.Protocol);
         WriteText(Path.Combine(folder, ProtocolYaml.FileName),
             ProtocolYaml.Write(model.DeclaredProtocol ?? model.Protocol, model.Protocol.Seeds));
         WriteText(Path.Combine(folder, TripodChecklist.FileName), TripodChecklist.Write(model));

@@ -25,7 +25,7 @@ public static class ProtocolReader
         if (protocol is not null && root["tune"] is { } tune)
             protocol = TuneChecks.AddSettings(protocol, tune, setting => Read(text, [.. overrides ?? [], .. setting]), faults);
         var asked = protocol is null ? null : RecipeSettings.Apply(protocol, root);
-        protocol = asked is null || hasRun ? asked : PrivateInputs.Apply(asked);
+        protocol = asked is null || hasRun ? asked : RemovedMasks.Apply(PrivateInputs.Apply(asked));
         foreach (var (key, fault, allowed) in protocol is null ? [] : MaskRequirements.FindConflicts(protocol))
             faults.Add(key.Split('.').Aggregate(root, (node, part) => node[part] ?? node), key, fault, $"Allowed: {allowed}.");
         return new ProtocolReading(faults.Count > 0 ? null : protocol, faults.Sorted())

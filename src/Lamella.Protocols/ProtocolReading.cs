@@ -10,9 +10,17 @@ public sealed record ProtocolReading(StudyProtocol? Protocol, ImmutableArray<Pro
     /// </summary>
     public bool? IsDeployed { get; init; }
 
-    /// <summary>Gets the protocol with the scaling that the file asks for, which differential privacy may replace.</summary>
+    /// <summary>Gets the protocol with the scaling and the totals that the file asks for, which its protection may rule out.</summary>
     internal StudyProtocol? Asked { get; init; }
 
     /// <summary>Gets the warnings about settings of the file that the protocol replaces.</summary>
-    internal IEnumerable<string> Warnings => Asked is null ? [] : PrivateInputs.ListWarnings(Asked);
+    internal IEnumerable<string> Warnings
+    {
+        get
+        {
+            if (Asked is null)
+                return [];
+            return RemovedMasks.FindWarning(Asked) is { } unmasked ? [unmasked] : PrivateInputs.ListWarnings(Asked);
+        }
+    }
 }

@@ -25,6 +25,9 @@ public static class Simulation
             throw new LamellaException(ErrorCodes.OutputNotEmpty, $"The output folder {options.Output} already has a study. One with a "
                 + "custom strategy never continues, because its code may have changed.", "Delete the folder, or choose an empty one.");
 
+        if (RemovedMasks.FindWarning(study.Asked) is { } unmasked)
+            options.Progress.WriteNote(unmasked);
+
         // Seeds that the folder already contains stay in the results.
         var asked = options.Seeds.Count == 0 ? protocol.Seeds
             : protocol.Split is FoldSplit { Seed: null } folds ? folds.RunsOf(options.Seeds) : options.Seeds;

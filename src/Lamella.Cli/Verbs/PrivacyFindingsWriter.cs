@@ -12,8 +12,6 @@ internal static class PrivacyFindingsWriter
         if (protocol.Plan.Guarantee is { } privacy)
         {
             WriteGuarantee(protocol, privacy, output);
-            foreach (var warning in found.Reading.Warnings)
-                output.WriteLine(warning);
             WriteAccuracy(protocol, found, output);
             if (found.Forecasts is [{ Attack: { } attack }])
                 WriteAttack(attack, output);

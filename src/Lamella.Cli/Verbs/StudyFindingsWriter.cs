@@ -21,6 +21,8 @@ internal static class StudyFindingsWriter
             PolicyFindingsWriter.Write(policy, protocol, found.Sites, policyFile, output);
         if (found.OutcomeWarning is { } warning)
             output.WriteLine(warning);
+        foreach (var replaced in found.Reading.Warnings)
+            output.WriteLine(replaced);
         foreach (var doubt in AnalysesRequirements.FindDoubts(protocol))
             output.WriteLine($"Warning: {doubt}");
         if (OverallFigureWarning.Describe(protocol, found.Sites) is { } withheld)

@@ -14,6 +14,8 @@ public static class MaskRequirements
 
     private const string WithoutAnalyses = "or set 'analyses=~'";
 
+    private const string WithoutMasks = "or remove secureAggregation";
+
     /// <summary>Gets the settings of a study that contradict each other.</summary>
     public static IEnumerable<MaskConflict> FindConflicts(StudyProtocol study) => study.EachModel()
         .SelectMany(model => model.Plan.Recipe.ListRequirements(study.Strategies.Length))
@@ -52,16 +54,16 @@ public static class MaskRequirements
     internal static (bool Applies, MaskConflict Conflict)[] OfMaskedTraining(StudyProtocol p) => p.SecureAggregation is null ? [] :
     [
         (p.Aggregation is not null || p.NormFactor is not null, new(p.Aggregation is null ? "normFactor" : "aggregation",
-            "It needs each hospital's update, which masks hide.", $"the weighted mean; {WithoutMasks(p)}")),
-        (p.Late is not null, new("late", "The masks of a round cancel only in that round.", $"without late; {WithoutMasks(p)}")),
+            "It needs each hospital's update, which masks hide.", $"the weighted mean; {WithoutMasks}")),
+        (p.Late is not null, new("late", "The masks of a round cancel only in that round.", $"without late; {WithoutMasks}")),
         (p.Plan.Methods.Any(m => m.TrainsInTurn),
-            new("strategies", "A round of cyclic has one update.", $"another strategy; {WithoutMasks(p)}")),
+            new("strategies", "A round of cyclic has one update.", $"another strategy; {WithoutMasks}")),
         (p.Plan.Methods.Any(m => m.Custom is not null),
-            new("strategies", "Masks need to know how a strategy weighs hospitals.", $"no custom strategy; {WithoutMasks(p)} and privacy")),
+            new("strategies", "Masks need to know how a strategy weighs hospitals.", $"no custom strategy; {WithoutMasks} and privacy")),
         (p.Training.UpdatePrecision == UpdatePrecision.Bfloat16,
-            new("training.updatePrecision", "Masked updates are exact integers.", $"float32; {WithoutMasks(p)}")),
+            new("training.updatePrecision", "Masked updates are exact integers.", $"float32; {WithoutMasks}")),
         (p.Start is not null && !p.IsEvaluation && (p.Privacy is not null || p.Plan.HasRegression),
-            new("start", "Masked regressions and models with noise begin at fixed weights.", $"without start; {WithoutMasks(p)}")),
+            new("start", "Masked regressions and models with noise begin at fixed weights.", $"without start; {WithoutMasks}")),
         (p.Plan.PerturbsGradients && p.Task is SurvivalTask { Loss: CoxLoss.BatchMean },
             new("task.loss", "Secret weights need another loss.", "breslow or exponential; or secureAggregation: {perturbation: off}")),
         (p.Plan.PerturbsGradients && p.Inputs.Standardise == Standardisation.None && HasNumbers(p),
@@ -115,10 +117,7 @@ public static class MaskRequirements
     ];
 
     internal static MaskConflict DescribeSiteRange(StudyProtocol p) =>
-        new("secureAggregation", "Masks hide a hospital among others.", $"2 to {FixedPoint.MaxSites} training sites; {WithoutMasks(p)}");
-
-    private static string WithoutMasks(StudyProtocol p) =>
-        p.Analyses?.Version is not null ? "or remove analyses.version and secureAggregation" : "or remove secureAggregation";
+        new("secureAggregation", "Masks hide a hospital among others.", $"2 to {FixedPoint.MaxSites} training sites; {WithoutMasks}");
 
     /// <summary>Names the split that can replace folds. It keeps a table's own test set.</summary>
     internal static string SingleSplit(StudyProtocol p) =>

@@ -25,7 +25,7 @@ internal class FirstTotalsRecipe(TrainingPlan plan) : MaskedRecipe(plan)
         rows.AddRange(MaskRequirements.OfVersion(Study));
 
         var testSet = new MaskConflict("split.testSet", "A test set beside folds needs totals of its own.",
-            $"with analyses.version={AnalysesSpec.NewestVersion}; or {MaskRequirements.SingleSplit(Study)}");
+            $"with secureAggregation and analyses.version={AnalysesSpec.NewestVersion}; or {MaskRequirements.SingleSplit(Study)}");
         rows.Add((Study.Split is CrossValidation { ReadsMarks: true }, testSet));
         rows.AddRange(MaskRequirements.OfTestSet(Study));
         rows.Add((Study.IsEvaluation && Study.Analyses is not null, new("analyses", TrainsNothing, "without analyses")));
