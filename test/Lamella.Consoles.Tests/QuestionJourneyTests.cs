@@ -138,7 +138,8 @@ public sealed partial class QuestionJourneyTests : Journey
             return "DINOv2-S";
         }
 
-        await Terminal.ShareAsync(PathOf("registry"), PublishedModel.Dinov2().Save(PathOf("tiny")), PathOf("c"), "--license", Markup);
+        await Terminal.ShareAsync(PathOf("registry"), PublishedModel.Dinov2().Save(PathOf("tiny")), PathOf("c"), "--license", Markup,
+            "--send-weights");
         return "tiny";
     }
 

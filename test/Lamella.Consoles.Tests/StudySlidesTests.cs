@@ -151,12 +151,21 @@ public sealed class StudySlidesTests : ConsoleTests
         Assert.Contains("could contain code", await RefuseAsync(pickle));
         Assert.Contains("at most 5.0 GB", await RefuseAsync(PathOf("large.safetensors")));
         Assert.False(Directory.Exists(PathOf("c", "encoders")));
+    }
 
-        var plain = PublishedModel.Timm().Save(PathOf("plain"));
-        static EncoderWeights Find(string path, string like) => new SharedFiles(path, new(null, KnownEncoder.Find(like)), null).Weights;
-        Assert.EndsWith("bioptimus/H0-mini", Find(plain, "H0-mini").DownloadFrom);
-        Assert.False(Find(pickle, "DINOv2-S").Travels);
-        Assert.True(Find(plain, "DINOv2-S").Travels);
+    [Fact]
+    public async Task Restricted_weights_reach_the_coordinator_only_on_request()
+    {
+        var weights = PublishedModel.Dinov2().Save(PathOf("tiny"));
+        Task<string> ShareAsync(params string[] options) =>
+            Terminal.ShareAsync(PathOf("registry"), weights, CoordinatorFolder, ["--license", "For our institute only", .. options]);
+        string[] ListCopies() => Directory.GetFiles(PathOf("c", "encoders"), "*.safetensors", SearchOption.AllDirectories);
+
+        Assert.Contains("--send-weights", await ShareAsync());
+        Assert.Empty(ListCopies());
+
+        await ShareAsync("--send-weights");
+        Assert.Single(ListCopies());
     }
 
     [Fact]

@@ -72,6 +72,7 @@ internal static class EncoderAddVerb
         var outcome = addition switch
         {
             { WasCompleted: true } => "Already registered; added the precision fast8.",
+            { WasVerified: true } => "Already registered; verified its weights.",
             { WasThere: true } => "Already registered; nothing changed.",
             _ => "Added.",
         };

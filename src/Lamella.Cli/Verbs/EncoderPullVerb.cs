@@ -11,7 +11,10 @@ internal static class EncoderPullVerb
             Description = "OWNER/NAME on huggingface.co, or one of: "
                 + $"{string.Join(", ", KnownEncoder.All.Where(known => known.Repository is not null).Select(known => known.Name))}."
         };
-        var revision = new Option<string>("--revision") { Description = "Branch, tag or commit.", DefaultValueFactory = _ => "main" };
+        var revision = new Option<string?>("--revision")
+        {
+            Description = "Branch, tag or commit. Default: the commit whose weights Lamella can verify, or else main."
+        };
         var output = new Option<string?>("--out")
         {
             Description = "Keep the files in this folder, to add them on a machine without a network. Default: delete them once added."
@@ -26,7 +29,8 @@ internal static class EncoderPullVerb
             var (registry, said) = (new EncoderRegistry(folder), parsed.InvocationConfiguration.Output);
             using var mirror = new MirrorClient(parsed.GetValue(endpoint), said);
             var downloader = new ModelDownloader(mirror);
-            var listed = await downloader.ListAsync(repository, parsed.GetRequiredValue(revision), cancellation);
+            var pinned = known is null ? null : EncoderCatalogue.Find(known.Name)!.Revision;
+            var listed = await downloader.ListAsync(repository, parsed.GetValue(revision) ?? pinned ?? "main", cancellation);
             said.WriteLine($"{repository} at {listed.Commit}, {Readable.Bytes(listed.Files.Sum(file => file.Bytes))}");
             var licence = known?.Licence ?? listed.Licence;
             said.WriteLine($"Licence: {licence}. Its terms: {listed.Page}");

@@ -20,11 +20,15 @@ internal static class EncoderShareVerb
         {
             Description = "Where each hospital downloads the weights, if you may not pass them on. With --like, Lamella knows this.",
         };
+        var send = new Option<bool>("--send-weights")
+        {
+            Description = "Pass the weights on although their licence is not known to be permissive. You vouch that you may.",
+        };
         var at = StudyVerbOptions.Coordinator();
         var unconfined = ConfinedWorker.CreateOption();
         var command = new Command("share", "Give an encoder to a coordinator, so that questions can choose it and hospitals get it.")
         {
-            source, at, like, licence, name, scaling, side, precision, download, unconfined,
+            source, at, like, licence, name, scaling, side, precision, download, send, unconfined,
         };
         command.SetAction(async (parsed, cancellation) =>
         {
@@ -37,7 +41,8 @@ internal static class EncoderShareVerb
             using var client = StudyVerbOptions.CreateClient(parsed.GetRequiredValue(at));
             await RequireSupportAsync(client, cancellation);
 
-            var files = new SharedFiles(request.Source, choices, parsed.GetValue(download));
+            var sharing = new SharingTerms(parsed.GetValue(licence), parsed.GetValue(download), parsed.GetValue(send));
+            var files = new SharedFiles(request.Source, choices, sharing);
             var shared = Describe(request, parsed.GetValue(precision), parsed.InvocationConfiguration.Error, cancellation);
             shared = shared with { Weights = files.Weights };
             foreach (var missing in await client.AnnounceAsync(shared, cancellation))
@@ -95,6 +100,11 @@ internal static class EncoderShareVerb
         output.WriteLine(shared.Weights!.DownloadFrom is { } page
             ? $"The coordinator has only the hashes of the weights. Each hospital downloads them from {page}"
             : $"The coordinator passes the weights ({Readable.Bytes(shared.Weights.Bytes)}) on to each hospital that accepts them.");
+        if (shared.Weights.DownloadFrom == SharingTerms.UnknownPage)
+            output.WriteLine("Warning: this licence is not known to allow passing the weights on. Repeat the command with "
+                + "--download-from ADDRESS to name that page, or with --send-weights if you may pass them on.");
+        if (shared.Weights.FindDoubt() is { } doubt)
+            output.WriteLine($"Warning: {doubt} Each hospital needs exactly your file.");
         output.WriteLine("Choose it under 'Ask' in the console, or write this into a question's file:");
         output.WriteLine($"encoder: {shared.Encoder}\nbudget: {TileBudget.Overnight.Name}");
     }

@@ -66,7 +66,9 @@ internal static class EncoderVerb
             output.WriteLine($"like      {known.Name}: {known.Output}; made for tiles of {known.TileSize} px at "
                 + $"{KnownEncoder.MicronsPerPixel} um/px");
         if (EncoderCatalogue.Find(encoder.Like ?? "") is { } named)
-            PrintFacts(output, named);
+            PrintFacts(output, named, encoder.SourceSha256);
+        if (EncoderCatalogue.Recognise(encoder.SourceSha256) is { } published)
+            output.WriteLine($"weights   the published file of {published.Name}, under {published.Licence.Name}");
         foreach (var warning in encoder.ListWarnings())
             output.WriteLine($"warning   {warning}");
         PrintVariant(output, encoder, EncoderPrecision.Fast8);
@@ -75,9 +77,15 @@ internal static class EncoderVerb
         output.WriteLine($"added     {encoder.AddedAt:yyyy-MM-dd HH:mm} UTC");
     }
 
-    private static void PrintFacts(TextWriter output, NamedEncoder named)
+    private static void PrintFacts(TextWriter output, NamedEncoder named, string? sourceSha256)
     {
         output.WriteLine($"cost      {named.Gflop} GFLOP for a tile");
+        if (named.FindDoubt(sourceSha256) is { } doubt)
+        {
+            output.WriteLine($"warning   {doubt}");
+            return;
+        }
+
         if (named.PublishedQuality is { } quality)
             output.WriteLine($"quality   {quality}, as published");
         output.WriteLine($"tested    {(named.HasTestedWeights ? "with" : "without")} its real weights");

@@ -1,14 +1,13 @@
 namespace Lamella.Cli;
 
-/// <summary>Finds the files of an encoder that a researcher shares, and decides whether they travel.</summary>
+/// <summary>Finds the files of an encoder that a researcher shares.</summary>
 internal sealed class SharedFiles
 {
     private readonly Dictionary<WeightsFile, string> paths = [];
 
     /// <param name="source">Published weights, or their folder.</param>
-    /// <param name="downloadFrom">Where hospitals download them; null if they travel, as far as their licence and format allow.</param>
     /// <exception cref="LamellaException">The files are missing or too large, or must not travel.</exception>
-    public SharedFiles(string source, EncoderChoices choices, string? downloadFrom)
+    public SharedFiles(string source, EncoderChoices choices, SharingTerms terms)
     {
         if (!PublishedFiles.Is(source))
             throw new LamellaException(ErrorCodes.EncoderRefused, $"'{source}' is neither a file of weights nor their folder.",
@@ -19,14 +18,14 @@ internal sealed class SharedFiles
         RequireSize(needed.Sum(GetLength));
         foreach (var path in needed)
             paths[new WeightsFile(Path.GetFileName(path), GetLength(path), FileDigest.Sha256(path))] = path;
-        Weights = new EncoderWeights
+        var found = new EncoderWeights
         {
             Files = [.. paths.Keys],
-            DownloadFrom = downloadFrom ?? FindDownload(choices.Like),
             Like = choices.Like?.Name,
             InputSize = choices.InputSide,
             Scaling = choices.Scaling is { } scaling ? YamlText.Of(scaling) : null,
         };
+        Weights = found with { DownloadFrom = terms.FindDownload(found) };
         foreach (var (wrong, _) in ExtractionSchema.FindConflicts(Weights))
             throw new LamellaException(ErrorCodes.EncoderRefused, wrong, "Share the weights as safetensors, or add --download-from.");
     }
@@ -56,12 +55,5 @@ internal sealed class SharedFiles
             throw new LamellaException(ErrorCodes.EncoderRefused,
                 $"The weights have {Readable.Bytes(bytes)}, and a study can bring at most {Readable.Bytes(EncoderWeights.MaxBytes)}.",
                 "Choose a smaller encoder, or ask each hospital to add this one with 'encoder add'.");
-    }
-
-    private string? FindDownload(KnownEncoder? like)
-    {
-        if (like is null || EncoderCatalogue.Find(like.Name) is not { } named)
-            return null;
-        return named.CanTravel && paths.Keys.All(file => file.IsPlain) ? null : named.DownloadPage;
     }
 }

@@ -3,14 +3,14 @@ namespace Lamella.Federation;
 /// <summary>The published encoders that Lamella knows by name. docs/guides/researcher/encoders.md names the sources.</summary>
 internal static class EncoderCatalogue
 {
-    private static readonly EncoderLicence Apache = new("Apache-2.0", IsPermissive: true);
-    private static readonly EncoderLicence Bsd = new("BSD-3-Clause", IsPermissive: true);
-    private static readonly EncoderLicence ApacheForResearch = new("Apache-2.0; its model card says research only", IsPermissive: false);
-    private static readonly EncoderLicence NoDerivatives = new("CC-BY-NC-ND-4.0", IsPermissive: false);
-    private static readonly EncoderLicence Owkin = new("Owkin non-commercial licence", IsPermissive: false);
+    private static readonly EncoderLicence Apache = new("Apache-2.0");
+    private static readonly EncoderLicence Bsd = new("BSD-3-Clause");
+    private static readonly EncoderLicence ApacheForResearch = new("Apache-2.0; its model card says research only");
+    private static readonly EncoderLicence NoDerivatives = new("CC-BY-NC-ND-4.0");
+    private static readonly EncoderLicence Owkin = new("Owkin non-commercial licence");
 
     private static readonly EncoderLicence Mahmood =
-        new("CC-BY-NC-ND-4.0; its terms also cover models trained on its features", IsPermissive: false);
+        new("CC-BY-NC-ND-4.0; its terms also cover models trained on its features");
 
     /// <summary>Gets those that are offered for computers without a GPU, the recommended one first.</summary>
     public static IReadOnlyList<NamedEncoder> Small { get; } =
@@ -20,6 +20,8 @@ internal static class EncoderCatalogue
             Name = "H0-mini",
             Publisher = "Owkin and Bioptimus",
             Repository = "bioptimus/H0-mini",
+            Revision = "5b5cc0505d19ae558270045eb0df8c34df4d9609",
+            WeightsSha256 = "5e4de45a6527a8160f7c21fe3105c987757efe30ce581e1f2cf5809476069ade",
             Licence = NoDerivatives,
             Gflop = 45,
             PublishedQuality = "HEST .396, THUNDER 83.8, PathoROB .815, nanopath .696",
@@ -42,7 +44,7 @@ internal static class EncoderCatalogue
             Name = "Kaiko-S",
             Publisher = "kaiko.ai",
             Repository = "1aurent/vit_small_patch16_224.kaiko_ai_towards_large_pathology_fms",
-            Licence = new("Kaiko Non-Commercial Public License", IsPermissive: false),
+            Licence = new("Kaiko Non-Commercial Public License"),
             Gflop = 8.5,
             PublishedQuality = "eva .756, THUNDER 81.7, nanopath .662",
             Advice = "The download is a third party's copy of vits16.pth from github.com/kaiko-ai/towards_large_pathology_fms.",
@@ -52,7 +54,9 @@ internal static class EncoderCatalogue
             Name = "Lunit-S",
             Publisher = "Lunit",
             Repository = "1aurent/vit_small_patch16_224.lunit_dino",
-            Licence = new("Lunit non-commercial licence", IsPermissive: false),
+            Revision = "9ed09909d93f9d39a092d8e49717ae48f9b44e6f",
+            WeightsSha256 = "a19eb37d6cf038a7e8a34c7e9ec50698d02759b2f49dd799492f6ce7e4cb5937",
+            Licence = new("Lunit non-commercial licence"),
             Gflop = 8.5,
             PublishedQuality = "eva .751, PathoROB .512",
             Advice = "The download is a third party's copy of the weights from github.com/lunit-io/benchmark-ssl-pathology.",
@@ -62,6 +66,8 @@ internal static class EncoderCatalogue
             Name = "DINOv2-S",
             Publisher = "Meta",
             Repository = "facebook/dinov2-small",
+            Revision = "ed25f3a31f01632728cabb09d1542f84ab7b0056",
+            WeightsSha256 = "ae1e99fcefd534ed978cdeb8326f08030c96e28b7a81ffcbc98a857c84d14be1",
             Licence = Apache,
             Gflop = 11,
             PublishedQuality = "nanopath .601",
@@ -80,6 +86,8 @@ internal static class EncoderCatalogue
             Name = "UNI",
             Publisher = "Mahmood Lab",
             Repository = "MahmoodLab/UNI",
+            Revision = "b55a5ec6cade1a39edfe6534189a9b8ca7a022f0",
+            WeightsSha256 = "56ef09b44a25dc5c7eedc55551b3d47bcd17659a7a33837cf9abc9ec4e2ffb40",
             Licence = Mahmood,
             Gflop = 119,
             PublishedQuality = "eva .782, HEST .386, THUNDER 83.5, PathoROB .598",
@@ -90,6 +98,8 @@ internal static class EncoderCatalogue
             Name = "UNI2-h",
             Publisher = "Mahmood Lab",
             Repository = "MahmoodLab/UNI2-h",
+            Revision = "d517a8dd47902dd7c308b3c36f63bce47e7b9a43",
+            WeightsSha256 = "6e077eda234bebc595868d918d3458d9dd32a050199b0ff04443b2f46a0a3b1e",
             Licence = Mahmood,
             Gflop = 361,
             PublishedQuality = "eva .807, THUNDER 85.7, PathoROB .757, nanopath .701",
@@ -100,6 +110,8 @@ internal static class EncoderCatalogue
             Name = "Virchow",
             Publisher = "Paige",
             Repository = "paige-ai/Virchow",
+            Revision = "19eebc84ae33e79f1b2d866e6ff90ae50e522f9a",
+            WeightsSha256 = "3416891b37a2349a2d9ce7ecf00b64a6277011b41351436c1ceb0abb80805408",
             Licence = Apache,
             Gflop = 324,
             IsGated = true,
@@ -109,6 +121,8 @@ internal static class EncoderCatalogue
             Name = "Virchow2",
             Publisher = "Paige",
             Repository = "paige-ai/Virchow2",
+            Revision = "3158645804b69e3f3bc4439d4116edddf0840a72",
+            WeightsSha256 = "8d6cea947eb2418c3b0dff48cfb9b238e47744ab0dfca21b2b0637b140769b4b",
             Licence = NoDerivatives,
             Gflop = 329,
             PublishedQuality = "eva .807, HEST .398, THUNDER 84.8, PathoROB .861",
@@ -119,6 +133,8 @@ internal static class EncoderCatalogue
             Name = "H-optimus-0",
             Publisher = "Bioptimus",
             Repository = "bioptimus/H-optimus-0",
+            Revision = "b145cc1e6c6b30d3251aa8b1f844e6974188a743",
+            WeightsSha256 = "bf47b8467403079798661601b6ab06533be789da48d3f8b510aaefe2fbc55cd3",
             Licence = Apache,
             Gflop = 592,
             IsGated = true,
@@ -128,6 +144,8 @@ internal static class EncoderCatalogue
             Name = "H-optimus-1",
             Publisher = "Bioptimus",
             Repository = "bioptimus/H-optimus-1",
+            Revision = "3592cb220dec7a150c5d7813fb56e68bd57473b9",
+            WeightsSha256 = "c4f1e5b457ddf00679626053b0bf2899be6a19c3a04ad191c87ad1cdfd1abfe1",
             Licence = NoDerivatives,
             Gflop = 592,
             IsGated = true,
@@ -137,6 +155,8 @@ internal static class EncoderCatalogue
             Name = "Phikon",
             Publisher = "Owkin",
             Repository = "owkin/phikon",
+            Revision = "057cc0295895c2df3dd7681a89680da6015cbefe",
+            WeightsSha256 = "d01642bfeb683c6b039622eca273e0a8e4208065a4595b63edba178c1c4cfa68",
             Licence = Owkin,
             Gflop = 34,
             PublishedQuality = "eva .754, HEST .366, THUNDER 80.9, PathoROB .476",
@@ -146,6 +166,8 @@ internal static class EncoderCatalogue
             Name = "Phikon-v2",
             Publisher = "Owkin",
             Repository = "owkin/phikon-v2",
+            Revision = "2ae989a9c40cffaa27f0a6cb29cc94d1d6f9a5fd",
+            WeightsSha256 = "261ae680fa699b3b951597fd57aa19c02ef735805acb104b93af69b36d928569",
             Licence = Owkin,
             Gflop = 119,
         },
@@ -154,6 +176,8 @@ internal static class EncoderCatalogue
             Name = "Prov-GigaPath",
             Publisher = "Microsoft and Providence",
             Repository = "prov-gigapath/prov-gigapath",
+            Revision = "eba85dd46097c3eedfcc2a3a9a930baecb6bcc19",
+            WeightsSha256 = "877947214318afa9e011754b74bbc3894a1f480a253afc7bc8045b8321dedd63",
             Licence = ApacheForResearch,
             Gflop = 447,
             IsGated = true,
@@ -163,7 +187,9 @@ internal static class EncoderCatalogue
             Name = "Midnight",
             Publisher = "kaiko.ai",
             Repository = "kaiko-ai/midnight",
-            Licence = new("MIT", IsPermissive: true),
+            Revision = "adc6b15679c981cce6f9b018bbad09d16eeeda9f",
+            WeightsSha256 = "52c14f20386ca17c2af8a7bf32c31c352668a8fbf6aefc88d86be6eaa0c72ca1",
+            Licence = new("MIT"),
             Gflop = 583,
             PublishedQuality = "eva .800, THUNDER 84.7, nanopath .700",
         },
@@ -172,6 +198,8 @@ internal static class EncoderCatalogue
             Name = "ResNet-50",
             Publisher = "torchvision",
             Repository = "timm/resnet50.tv_in1k",
+            Revision = "78f3ecfdb38e06d9b8397f662e7ab8fee96026fa",
+            WeightsSha256 = "5d061a3c593d795bfe682d9b152bafbcf550579873492def3515b46db1189888",
             Licence = Bsd,
             Gflop = 8.2,
             IsTrainedOnPathology = false,
@@ -181,6 +209,8 @@ internal static class EncoderCatalogue
             Name = "ResNet-50-TRIDENT",
             Publisher = "torchvision",
             Repository = "timm/resnet50.tv_in1k",
+            Revision = "78f3ecfdb38e06d9b8397f662e7ab8fee96026fa",
+            WeightsSha256 = "5d061a3c593d795bfe682d9b152bafbcf550579873492def3515b46db1189888",
             Licence = Bsd,
             Gflop = 6.6,
             PublishedQuality = "HEST .326",
@@ -215,6 +245,9 @@ internal static class EncoderCatalogue
 
         return null;
     }
+
+    /// <summary>Finds the encoder whose published file has a hash; null if none has it.</summary>
+    public static NamedEncoder? Recognise(string? sha256) => All.FirstOrDefault(encoder => encoder.IsPublishedFile(sha256));
 
     private static string Simplify(string name) => string.Concat(name.Where(char.IsLetterOrDigit)).ToUpperInvariant();
 }

@@ -23,6 +23,12 @@ internal sealed record EncoderWeights
     internal bool Travels => DownloadFrom is null;
 
     internal long Bytes => Files.Sum(file => file.Bytes);
+
+    /// <summary>Gets the hash of the file with the tensors; null if they are in several.</summary>
+    internal string? TensorsSha256 => Files.RemoveAll(file => file.IsConfiguration) is [var only] ? only.Sha256 : null;
+
+    /// <summary>Says why they may not be the encoder that <see cref="Like"/> names; null if they are, or if it names none.</summary>
+    internal string? FindDoubt() => EncoderCatalogue.Find(Like ?? "")?.FindDoubt(TensorsSha256);
 }
 
 /// <param name="Name">The file's name, without a folder.</param>

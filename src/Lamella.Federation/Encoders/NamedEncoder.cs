@@ -11,6 +11,12 @@ internal sealed record NamedEncoder
     /// <summary>Gets the name of its weights on huggingface.co.</summary>
     public required string Repository { get; init; }
 
+    /// <summary>Gets the commit of <see cref="Repository"/> that has the published file; null if Lamella knows none.</summary>
+    public string? Revision { get; init; }
+
+    /// <summary>Gets the SHA-256 of the published file of weights; null if Lamella knows none.</summary>
+    public string? WeightsSha256 { get; init; }
+
     public required EncoderLicence Licence { get; init; }
 
     /// <summary>Gets the operations of its linear layers and convolutions for one tile, in billions.</summary>
@@ -38,9 +44,24 @@ internal sealed record NamedEncoder
 
     /// <summary>Gets whether a coordinator may pass the weights on to hospitals. Otherwise each hospital downloads them.</summary>
     public bool CanTravel => Licence.IsPermissive && !IsGated;
-}
 
-/// <summary>The licence of an encoder's weights.</summary>
-/// <param name="Name">Its SPDX identifier, if it has one.</param>
-/// <param name="IsPermissive">Whether anybody may use the weights and pass them on.</param>
-internal sealed record EncoderLicence(string Name, bool IsPermissive);
+    public bool IsPublishedFile(string? sha256) => sha256 is not null && sha256 == WeightsSha256;
+
+    /// <summary>Says why a file may not be this model, in whole sentences; null for the published file.</summary>
+    /// <param name="sha256">The file's hash; null if it is unknown, or if the weights have several files.</param>
+    public string? FindDoubt(string? sha256)
+    {
+        if (IsPublishedFile(sha256))
+            return null;
+        return $"The weights are unverified: {DescribeMismatch(sha256)}. The licence and the published scores of {Name} may not apply.";
+    }
+
+    private string DescribeMismatch(string? sha256)
+    {
+        if (WeightsSha256 is null)
+            return $"Lamella knows no hash of {Name}";
+        if (sha256 is null)
+            return "they were not compared with the published file";
+        return $"their SHA-256 is not that of the published file ({WeightsSha256})";
+    }
+}

@@ -30,6 +30,7 @@ public sealed class NamedEncoderTests : FolderTests
     public void The_real_weights_of_DINOv2_give_the_reference_features(int stride)
     {
         var weights = SharedData.RequireFolder("dinov2-small", "model.safetensors", "reference/features.csv");
+        Assert.Equal("DINOv2-S", EncoderCatalogue.Recognise(FileDigest.Sha256(Path.Combine(weights, "model.safetensors")))?.Name);
         var rows = File.ReadLines(Path.Combine(weights, "reference", "features.csv")).Skip(1).Where((_, i) => i % stride == 0)
             .Select(line => line.Split(',')).ToList();
         var reference = rows.ConvertAll(row => Array.ConvertAll(row[1..], cell => float.Parse(cell, CultureInfo.InvariantCulture)));

@@ -42,6 +42,8 @@ public static class EncoderImport
     {
         var (scaling, like) = choices;
         var files = PublishedFiles.Is(path) ? PublishedFiles.Find(path) : null;
+        var sourceSha256 = files?.Weights is [var only] ? FileDigest.Sha256(only) : null;
+        like?.RequireNoOtherModel(sourceSha256, path);
         var published = files is null ? null : PublishedEncoder.Write(files, choices, EncoderPrecision.Float32, folder);
         var (model, source) = published is null ? (OnnxGuard.Read(path), path) : (published.Model, Path.Combine(folder, "model"));
         var options = new OnnxEncoderOptions
@@ -64,6 +66,7 @@ public static class EncoderImport
             {
                 Scaling = options.Scaling,
                 Like = like?.Name,
+                SourceSha256 = sourceSha256,
                 Blocks = published?.Blocks,
                 Notes = published?.Notes
             };

@@ -183,10 +183,20 @@ public sealed class EncoderRegistry
         if (added.Fast8 is null)
             added = added with { Fast8 = made.Fast8 };
 
+        // Equal weights can come from several files, and the published one verifies them.
+        if (EncoderCatalogue.Recognise(made.SourceSha256) is not null)
+            added = added with { SourceSha256 = made.SourceSha256 };
+
         // Write the record last, because it registers the encoder.
         if (added != there)
             EncoderRecordFile.Write(RecordOf(added), added);
-        return new EncoderAddition(added, WasThere: there is not null) { WasCompleted = there is not null && added != there };
+        if (there is null)
+            return new EncoderAddition(added, WasThere: false);
+        return new EncoderAddition(added, WasThere: true)
+        {
+            WasCompleted = added.Fast8 != there.Fast8,
+            WasVerified = added.SourceSha256 != there.SourceSha256,
+        };
     }
 
     private string RecordOf(RegisteredEncoder encoder) => Path.Combine(folder, encoder.Sha256 + RecordExtension);

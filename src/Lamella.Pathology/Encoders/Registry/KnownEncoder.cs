@@ -146,6 +146,15 @@ public sealed record KnownEncoder(string Name, int InputSide, int Dimension, Inp
             ?? throw new LamellaException(ErrorCodes.UsageWrong, $"Unknown model: '{name}'.",
                 $"Use one of these: {string.Join(", ", All.Select(known => known.Name))}. For another model, leave out --like.");
 
+    /// <summary>Refuses the published file of another model, which can have the same shapes but another scaling or licence.</summary>
+    /// <exception cref="LamellaException">The file is another model's.</exception>
+    internal void RequireNoOtherModel(string? sha256, string path)
+    {
+        if (EncoderCatalogue.Recognise(sha256) is { } other && other.Repository != Repository)
+            throw new LamellaException(ErrorCodes.EncoderRefused, $"'{path}' has the published weights of {other.Name}, not of {Name}.",
+                $"Repeat the command with --like {other.Name}");
+    }
+
     /// <summary>Checks that a file can be this model.</summary>
     /// <exception cref="LamellaException">It cannot; the message lists all differences.</exception>
     internal void Require(OnnxEncoder encoder, string path)

@@ -37,6 +37,13 @@ public sealed record RegisteredEncoder
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Like { get; init; }
 
+    /// <summary>
+    /// Gets the SHA-256 of the file of weights that it was made from; null for an ONNX file, for weights in several parts, and in records
+    /// of release 0.4 or earlier.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? SourceSha256 { get; init; }
+
     /// <summary>Gets the number of blocks, if it was made from published weights; null for an ONNX file.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Blocks { get; init; }
