@@ -1,6 +1,6 @@
 namespace Lamella.Bundles;
 
-/// <summary>Adds installer, wrapper, service, documentation and licences to a bundle.</summary>
+/// <summary>Adds installer, wrapper, service, documentation and Lamella's licence to a bundle.</summary>
 internal static class BundleFrame
 {
     /// <summary>Name of the installer.</summary>
@@ -24,16 +24,6 @@ internal static class BundleFrame
         var docs = Path.Combine(tree.Root, "docs");
         foreach (var page in Directory.EnumerateFiles(docs, "*", SearchOption.AllDirectories))
             CopyPage(page, Path.Combine(folder, "docs", Path.GetRelativePath(docs, page)));
-    }
-
-    /// <summary>Copies the components' licences and notices.</summary>
-    public static void WriteLicences(IEnumerable<Component> components, string folder)
-    {
-        foreach (var component in components)
-        {
-            foreach (var text in component.Texts)
-                Copy(text, Path.Combine(folder, component.TextFolder, Path.GetFileName(text)));
-        }
     }
 
     private static void Fill(SourceTree tree, string template, BundleRole role, string version, string to)

@@ -34,7 +34,8 @@ internal static class BundleMaker
         // 2
         say($"Publishing {role.Project} with its runtime. This can take several minutes ...");
         var program = Path.Combine(stage, "program");
-        var components = NuGetComponents.Read(await ProgramPublisher.PublishAsync(tree, role, program, cancellation)).ToList();
+        var packages = NuGetComponents.Read(await ProgramPublisher.PublishAsync(tree, role, program, cancellation));
+        List<Component> components = [.. packages, .. packages.SelectMany(package => EmbeddedComponents.Of(package, tree))];
 
         // 3
         if (role.HasSlides)
@@ -48,7 +49,7 @@ internal static class BundleMaker
 
         // 4, 5
         BundleFrame.Write(tree, role, Version, stage);
-        BundleFrame.WriteLicences(components, stage);
+        LicenceFolder.Write(components, await StandardLicences.FetchAsync(tree, cancellation), stage);
         await File.WriteAllBytesAsync(Path.Combine(stage, "sbom.spdx.json"), SpdxDocument.Write(name, Version, time, components),
             cancellation);
 

@@ -17,6 +17,12 @@ internal sealed record Component(string Name, string Version, string Purl)
     public IEnumerable<string> LicenceTexts =>
         Texts.Where(t => !Path.GetFileName(t).StartsWith("THIRD", StringComparison.OrdinalIgnoreCase));
 
+    /// <summary>Gets its copyright notice, or else its authors; null if only its texts name them.</summary>
+    public string? Copyright { get; init; }
+
+    /// <summary>Gets where to get its source code; null if unknown.</summary>
+    public string? Source { get; init; }
+
     /// <summary>Gets the SHA-512 of its package in hex; null if unknown.</summary>
     public string? Sha512 { get; init; }
 

@@ -25,11 +25,15 @@ internal static class DebianPackages
     /// </summary>
     public static async Task<Component> ReadAsync(string package, CancellationToken cancellation)
     {
-        var said =
-            (await ChildProgram.RunAsync("dpkg-query", ["-W", "-f", "${Version}\n", $"{package}:amd64"], Remedy, cancellation)).Trim();
+        string[] query = ["-W", "-f", "${Version} ${source:Package} ${source:Version}", $"{package}:amd64"];
+        var fields = (await ChildProgram.RunAsync("dpkg-query", query, Remedy, cancellation)).Trim().Split(' ');
+        var version = fields[0];
+        var source = fields[1];
+        var sourceVersion = fields[2];
         var copyright = $"/usr/share/doc/{package}/copyright";
-        return new Component(package, said, $"pkg:deb/debian/{package}@{Uri.EscapeDataString(said)}?arch=amd64")
+        return new Component(package, version, $"pkg:deb/debian/{package}@{Uri.EscapeDataString(version)}?arch=amd64")
         {
+            Source = $"https://snapshot.debian.org/package/{source}/{Uri.EscapeDataString(sourceVersion)}/",
             Licence = File.Exists(copyright) ? Component.LicenceOf("debian-" + package) : Component.Unknown,
             Texts = File.Exists(copyright) ? [copyright] : [],
         };

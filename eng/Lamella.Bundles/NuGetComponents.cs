@@ -63,13 +63,15 @@ internal static class NuGetComponents
             t => Path.GetFileName(f).StartsWith(t, StringComparison.OrdinalIgnoreCase))).Order(StringComparer.Ordinal).ToList();
         var metadata = XDocument.Load(Directory.EnumerateFiles(folder, "*.nuspec").First()).Root!.Elements()
             .First(e => e.Name.LocalName == "metadata");
-        var licence = metadata.Elements().FirstOrDefault(e => e.Name.LocalName == "license");
+        var licence = Find(metadata, "license");
         if ((string?)licence?.Attribute("type") == "file" && Path.Combine(folder, licence!.Value.Replace('\\', '/')) is var named
             && File.Exists(named) && !texts.Contains(named))
             texts.Add(named);
         var component = new Component(name, version, $"pkg:nuget/{name}@{version}") { Texts = texts };
         return component with
         {
+            Copyright = (Find(metadata, "copyright") ?? Find(metadata, "authors"))?.Value,
+            Source = FindSource(metadata),
             Licence = (string?)licence?.Attribute("type") == "expression" ? licence!.Value.Trim()
                 : component.LicenceTexts.Any() ? Component.LicenceOf(name)
                 : Component.Unknown,
@@ -77,4 +79,19 @@ internal static class NuGetComponents
                 ? Convert.ToHexStringLower(Convert.FromBase64String(File.ReadAllText(sum).Trim())) : null,
         };
     }
+
+    private static string? FindSource(XElement metadata)
+    {
+        var repository = Find(metadata, "repository");
+        var address = (string?)repository?.Attribute("url");
+        if (address is not null && repository!.Attribute("commit") is { } commit)
+            return $"{address} at commit {commit.Value}";
+
+        // TorchSharp's packages name only an organisation as their repository.
+        if (address is null || address.EndsWith('/'))
+            return Find(metadata, "projectUrl")?.Value ?? address;
+        return address;
+    }
+
+    private static XElement? Find(XElement metadata, string name) => metadata.Elements().FirstOrDefault(e => e.Name.LocalName == name);
 }

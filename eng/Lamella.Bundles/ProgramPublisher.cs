@@ -22,7 +22,7 @@ internal static class ProgramPublisher
         [
             "publish", Path.Combine(tree.Root, "src", role.Project), "-c", "Release", "-r", Runtime, "--self-contained", "-o", folder,
             $"-p:ArtifactsPath={tree.Artifacts}", "-p:DebugType=none", "-p:ContinuousIntegrationBuild=true", "-p:RunAnalyzers=false",
-            "-nologo", "-v:minimal",
+            "-p:IsBundle=true", "-nologo", "-v:minimal",
         ], "Correct the error, then repeat the command. If packages are missing, run it once with network access.", cancellation);
         return Path.Combine(tree.Artifacts, "obj", role.Project, "project.assets.json");
     }

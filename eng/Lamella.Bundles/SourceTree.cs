@@ -9,6 +9,9 @@ internal sealed record SourceTree(string Root)
     /// <summary>Gets the folder for build output, separate from that of normal builds.</summary>
     public string Artifacts => Path.Combine(Root, "artifacts", "bundle");
 
+    /// <summary>Gets the folder with what bundles need for licences that packages do not bring.</summary>
+    public string Licences => Path.Combine(Root, "eng", "bundle", "licences");
+
     /// <summary>Finds the source tree that contains this program.</summary>
     /// <exception cref="LamellaException">The program is not in a source tree.</exception>
     public static SourceTree Find()

@@ -3,8 +3,8 @@ namespace Lamella.Bundles;
 /// <summary>Adds bubblewrap, which confines a site's worker, for hospitals without a network.</summary>
 internal static class WorkerLock
 {
-    /// <summary>Path of bubblewrap in a bundle. The installer copies it to machines that lack it.</summary>
-    public const string Place = "tools/bwrap";
+    /// <summary>Path of bubblewrap in a bundle. The site finds it beside its program, so each upgrade replaces it.</summary>
+    public const string Place = "program/bwrap";
 
     private const string Program = "/usr/bin/bwrap";
 

@@ -34,6 +34,10 @@ check_coordinator() {
 }
 
 check_site() {
+  step "its libraries have their licences and sources"
+  [[ -s $folder/licenses/common-licenses/LGPL-2.1 && -s $folder/licenses/standard/GCC-exception-3.1.txt ]]
+  grep 'Source: .*/bubblewrap/' "$folder/licenses/README.txt"
+
   step "an empty folder holds no slides"
   "$lamella" site --help >/dev/null
   mkdir slides
@@ -61,6 +65,10 @@ tar -xzf bundle.tar.gz
 folder=$(echo "$work"/lamella-*-"$role"-linux-x64)
 openssl dgst -sha256 -verify bundle.tar.gz.pub.pem -signature "$folder/SHA256SUMS.sig" "$folder/SHA256SUMS"
 grep -q "$(openssl pkey -pubin -in bundle.tar.gz.pub.pem -outform DER | sha256sum | cut -d' ' -f1)" said
+
+step "its runtime has the patch of Microsoft's packages"
+patch=$(awk '$1 == "Microsoft.Data.Sqlite.Core" { print $2 }' "$folder/licenses/README.txt")
+grep -x "Microsoft.NETCore.App.Runtime.linux-x64 $patch" "$folder/licenses/README.txt"
 
 step "it installs into a folder of its user"
 mkdir prefix

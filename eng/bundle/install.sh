@@ -17,7 +17,7 @@ Installs Lamella $version ($role) on Linux with glibc 2.34 or newer, without a n
 
   $0 --system [--owner NAME] [--prefix DIR]
         once, as root: makes the user lamella, /var/lib/lamella for it, the prefix for its owner NAME (the user of sudo, or root),
-        the command /usr/local/bin/lamella, bubblewrap for a site that has none, and the services lamella-$role*, which are neither enabled nor started
+        the command /usr/local/bin/lamella, and the services lamella-$role*, which are neither enabled nor started
   $0 [--prefix DIR]
         as the owner of the prefix: checks every file and copies the program to DIR/$version, with the link DIR/current to it
 
@@ -52,8 +52,6 @@ check_files() {
   sha256sum --quiet --strict -c SHA256SUMS || fail "files are missing or changed: unpack the archive again"
   [ "$(find . ! -type d ! -name SHA256SUMS ! -name SHA256SUMS.sig | wc -l)" -eq "$(wc -l <SHA256SUMS)" ] || fail "there are files that nobody signed: unpack into an empty folder"
 }
-
-has_bubblewrap() { [ -x /usr/bin/bwrap ] || [ -x /usr/local/bin/bwrap ]; }
 
 # Arguments: the package's names for apt-get, dnf and zypper.
 advise() {
@@ -94,9 +92,6 @@ check_system() {
   require_library libstdc++.so.6 libstdc++6 libstdc++ libstdc++6
   require_library libgcc_s.so.1 libgcc-s1 libgcc libgcc_s1
   require_library libssl.so.3 libssl3 openssl-libs libopenssl3
-  if [ "$role" = site ] && [ "$system" = no ] && ! has_bubblewrap; then
-    echo "Note: bubblewrap is not on this machine, so the worker that trains is not locked in; the step for root puts it there." >&2
-  fi
 }
 
 # The one step for root.
@@ -106,11 +101,6 @@ set_up_system() {
   getent passwd lamella >/dev/null || PATH=$PATH:/usr/sbin useradd --system --user-group --home-dir /var/lib/lamella --no-create-home --shell /usr/sbin/nologin lamella
   install -d -m 700 -o lamella -g lamella /var/lib/lamella
   install -d -m 755 -o "$owner" "$prefix"
-  # The system's own package, where it is installed later, comes first.
-  if [ "$role" = site ] && ! has_bubblewrap; then
-    install -m 755 tools/bwrap /usr/local/bin/bwrap
-    /usr/local/bin/bwrap --version >/dev/null || echo "Note: the bundle's bubblewrap does not start here; $(advise bubblewrap bubblewrap bubblewrap)" >&2
-  fi
   # The manual keeps backups here, and RHEL has no such folder.
   mkdir -p /var/backups
   install -d -m 755 /etc/systemd/system
@@ -140,6 +130,9 @@ copy_program() {
   faults=$(list_loader_faults "$prefix/$version/program")
   [ -z "$faults" ] || fail "native libraries do not load, so $version is not in use. Update the system, or $container. The loader reports:
 $faults"
+  if [ "$role" = site ] && [ ! -x /usr/bin/bwrap ]; then
+    "$prefix/$version/program/bwrap" --version >/dev/null || echo "Note: the bundle's bubblewrap does not start here; $(advise bubblewrap bubblewrap bubblewrap)" >&2
+  fi
   ln -sfn "$version" "$prefix/.current.new"
   mv -T -- "$prefix/.current.new" "$prefix/current"
   if [ "$role" = site ]; then page=install-hospital.md; else page=install-coordinator.md; fi

@@ -29,7 +29,7 @@ prepare_stand_in() {
   cat >old-bwrap <<SCRIPT
 #!/bin/sh
 case "\$*" in *--disable-userns*) echo "bwrap: Unknown option --disable-userns" >&2; exit 1 ;; esac
-exec "$work/bundle/tools/bwrap" "\$@"
+exec "$work/bundle/program/bwrap" "\$@"
 SCRIPT
   chmod +x old-bwrap
   cover "$work/old-bwrap" /usr/bin/bwrap

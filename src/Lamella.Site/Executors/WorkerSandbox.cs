@@ -18,7 +18,11 @@ public sealed class WorkerSandbox
     /// </summary>
     private const string NamespaceLock = "--disable-userns";
 
-    private static readonly string[] Places = ["/usr/bin/bwrap", "/usr/local/bin/bwrap", "/bin/bwrap"];
+    /// <summary>
+    /// The system updates its own package, and each bundle brings a copy. Earlier bundles left one in /usr/local that nothing updates.
+    /// </summary>
+    private static readonly string[] Places =
+        ["/usr/bin/bwrap", "/bin/bwrap", Path.Combine(AppContext.BaseDirectory, "bwrap"), "/usr/local/bin/bwrap"];
 
     /// <summary>Separate namespaces, no capabilities, no terminal; the worker ends with its parent.</summary>
     private static readonly string[] Locks =
@@ -78,7 +82,22 @@ public sealed class WorkerSandbox
             : $"{Description} The policy allows work without it. {obstacle.Remedy}";
 
     /// <summary>Tests the sandbox on this machine.</summary>
-    public static WorkerSandbox Detect() => Detect(Places.FirstOrDefault(File.Exists));
+    public static WorkerSandbox Detect() => DetectFirst(Places);
+
+    /// <summary>Takes the first copy of bubblewrap that works. If none does, the result has the obstacle of the first.</summary>
+    internal static WorkerSandbox DetectFirst(IEnumerable<string> places)
+    {
+        WorkerSandbox? failed = null;
+        foreach (var place in places.Where(File.Exists))
+        {
+            var sandbox = Detect(place);
+            if (sandbox.IsActive)
+                return sandbox;
+            failed ??= sandbox;
+        }
+
+        return failed ?? Detect(bwrap: null);
+    }
 
     /// <summary>Tests the sandbox with a copy of bubblewrap.</summary>
     /// <param name="bwrap">Path of the program; null: it is not installed.</param>

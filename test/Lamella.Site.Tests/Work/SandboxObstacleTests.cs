@@ -5,6 +5,16 @@ public sealed class SandboxObstacleTests : FolderTests
     private const string Denied = "bwrap: setting up uid map: Permission denied";
     private const string AppArmor = "proc/sys/kernel/apparmor_restrict_unprivileged_userns";
 
+    [Fact]
+    public void A_copy_of_bubblewrap_that_fails_gives_way_to_the_next()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "The sandbox needs Linux.");
+
+        Assert.True(WorkerSandbox.DetectFirst(["absent", "/bin/false", "/bin/true"]).IsActive);
+        Assert.DoesNotContain("not installed", WorkerSandbox.DetectFirst(["absent", "/bin/false"]).Description);
+        Assert.Contains("not installed", WorkerSandbox.DetectFirst(["absent"]).Description);
+    }
+
     [Theory]
     [InlineData("bwrap: Unknown option --cap-drop", ".dockerenv", "", "0.6 or newer")]
     [InlineData(Denied, "run/.containerenv", "", "unmask=/proc/*")]
