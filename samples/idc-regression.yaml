@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=lamella-study.schema.json
-# The patients of idc.yaml, with the tiles of each pooled to one row: what 'study new' drafts for feature bags.
+# An older protocol without masks, kept to repeat its results. For a new study, see README.md.
+# The patients of idc.yaml, with the tiles of each pooled to one row.
 #   ./lamella simulate samples/idc-regression.yaml --data <folder of bags; see idc.yaml>
 study: idc
 title: Invasive carcinoma in breast tissue, three stand-in hospitals

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=lamella-study.schema.json
+# An older protocol without masks, kept to repeat its results. For a new study, see README.md.
 # The molecules of musk1.yaml with a regression, whose penalty is chosen on training molecules: a cross-validation within a cross-validation.
 #   ./lamella simulate samples/musk1-regression.yaml --data <folder of bags; see musk1.yaml>
 study: musk1

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=lamella-study.schema.json
+# An older protocol without masks, kept to repeat its results. For a new study, see README.md.
 # MUSK1 (Dietterich et al. 1997): a molecule is a bag of shapes, and smells of musk if one of its shapes does. It is the classic test of
 # attention-based multiple-instance learning; seeds 0 to 9 are one 10-fold cross-validation.
 #   ./lamella bags import ...   writes the bags and patients.csv into a folder (docs/reference/tables.md)

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=lamella-study.schema.json
+# An older protocol without masks, kept to repeat its results. For a new study, see README.md.
 # Slides assembled from real tiles with planted tumour, two simulated hospitals, one bag of tile features per slide.
 #   lamella slides build ..., lamella slides extract ...   create slides and stores for both hospitals (bench/sections/samples.sh has every command)
 #   ./lamella simulate samples/pcam-slides.yaml --data <folder with north/ and south/>
@@ -19,6 +20,7 @@ task: {kind: binary, outcome: label, positive: 1}
 inputs:
   bags: {dimension: 1152}   # SqueezeNet 1.1, ImageNet weights
 split: {kind: column}
+# This head reads only tiles, and has no hidden layer. To add clinical variables, take the models of slides.yaml.
 model:                # the mean of the ten highest tile scores: a few tiles of tumour make a slide positive
   endsInBlocks: true
   blocks:

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=lamella-study.schema.json
+# An older protocol without masks, kept to repeat its results. For a new study, see README.md.
 # The same patients as in tcga-brca.yaml, as a careful analyst would treat them first: a Cox regression with ridge, fitted to its end.
 #   ./lamella simulate samples/tcga-brca-regression.yaml --data <folder of Fed-TCGA-BRCA>
 study: tcga-brca

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=lamella-study.schema.json
+# An older protocol without masks, kept to repeat its results. For a new study, see README.md.
 # Breast cancer survival in six regions, with the patients, splits, model, rounds and learning rates of the published Fed-TCGA-BRCA benchmark
 # (FLamby, NeurIPS 2022), so that results are comparable.
 #   ./lamella simulate samples/tcga-brca.yaml --data <folder of FLamby's fed_tcga_brca>

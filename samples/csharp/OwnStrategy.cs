@@ -16,6 +16,8 @@ internal static class OwnStrategy
     {
         var (data, results) = (Path.Combine(args[0], "data"), Path.Combine(args[0], "results"));
         WriteTables(data);
+
+        // A strategy of your own rules out masks, so this protocol lacks the SecureAggregation and Analyses of a draft.
         var protocol = new StudyProtocol
         {
             Study = "own-strategy",

@@ -26,7 +26,7 @@ public sealed partial class PackageTests : FolderTests
 
         var printed = Run("run", "--project", PathOf("trial"));
         Assert.Equal(2, printed.Split("federated ").Length - 1);
-        Assert.True(File.Exists(PathOf("trial", "results-0.2", "report.html")));
+        Assert.True(File.Exists(PathOf("trial", "results-10", "report.html")));
         Assert.Equal(FrontDoorTests.Types.Order(), Directory.GetDirectories(PathOf("packages"), "lamella.*")
             .SelectMany(package => Directory.GetFiles(Path.Combine(package, Version, "ref"), "*.dll", SearchOption.AllDirectories))
             .SelectMany(ListCompleted).Order());

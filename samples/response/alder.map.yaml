@@ -1,0 +1,2 @@
+tables:
+  - {file: alder.csv, patient: patient}

@@ -1,0 +1,2 @@
+tables:
+  - {file: birch.csv, patient: patient}

@@ -1,0 +1,2 @@
+tables:
+  - {file: cedar.csv, patient: patient}

@@ -1,0 +1,98 @@
+using System.Text.RegularExpressions;
+
+namespace Lamella.Protocols.Tests;
+
+/// <summary>The protocols that users copy have the settings of today's drafts.</summary>
+public sealed partial class CurrentExampleTests
+{
+    private static readonly string[] Hospitals = ["alder", "birch", "cedar"];
+
+    /// <summary>The samples that earlier releases had. Scripts and result folders rely on their hashes.</summary>
+    private static readonly Dictionary<string, string> Released = new()
+    {
+        ["camelyon16.yaml"] = "d09bacc63e51ed73",
+        ["camelyon16-small.yaml"] = "bb7845453a522676",
+        ["idc.yaml"] = "c1162279850d1012",
+        ["idc-regression.yaml"] = "de067a6b57e655d6",
+        ["musk1.yaml"] = "bdc45d231146a0cf",
+        ["musk1-regression.yaml"] = "b4456d7ca2be9284",
+        ["pcam-slides.yaml"] = "0e6f482e96154e35",
+        ["tcga-brca.yaml"] = "ab8da00f8a16edd4",
+        ["tcga-brca-regression.yaml"] = "daa9e09747d50851",
+    };
+
+    [Theory]
+    [MemberData(nameof(SampleTests.Names), MemberType = typeof(SampleTests))]
+    public void A_sample_is_a_current_draft_or_keeps_its_released_hash(string file)
+    {
+        var sample = ProtocolReader.ReadOrThrow(Locate($"samples/{file}"));
+
+        if (Released.TryGetValue(file, out var hash))
+            Assert.StartsWith(hash, ProtocolEncoding.Hash(sample));
+        else
+            AssertIsDraft(sample);
+    }
+
+    [Theory]
+    [InlineData("docs/reference/study-protocol.md")]
+    [InlineData("docs/guides/researcher/csharp.md")]
+    public void The_example_of_a_page_is_a_current_draft(string page)
+    {
+        var example = WholeProtocol().Match(File.ReadAllText(Locate(page))).Value;
+
+        AssertIsDraft(ProtocolReader.ParseOrThrow(example, page));
+    }
+
+    [Fact]
+    public void The_starting_policy_accepts_the_composed_head_of_the_sample_with_slides()
+    {
+        var sample = ProtocolReader.ReadOrThrow(Locate("samples/pcam-slides.yaml"), ["reporting.minimumCell=5", "training.batch=16"]);
+
+        Assert.Empty(PolicyObjections.OfProtocol(StartingPolicy.Value, sample));
+    }
+
+    private static void AssertIsDraft(StudyProtocol example)
+    {
+        var draft = DraftLike(example);
+
+        // Names and variables are the author's own. All other settings must be those of the draft.
+        var expected = draft with
+        {
+            Study = example.Study,
+            Title = example.Title,
+            Question = example.Question,
+            Caution = example.Caution,
+            Dictionary = example.Dictionary,
+            Task = example.Task,
+            Inputs = draft.Inputs with { Clinical = example.Inputs.Clinical },
+            Analyses = draft.Analyses! with { AdjustFor = example.Analyses?.AdjustFor, Subgroups = example.Analyses?.Subgroups },
+        };
+        Assert.Equal(Encoding.UTF8.GetString(ProtocolEncoding.Encode(expected)), Encoding.UTF8.GetString(ProtocolEncoding.Encode(example)));
+        Assert.Empty(PolicyObjections.OfProtocol(StartingPolicy.Value, example));
+    }
+
+    private static StudyProtocol DraftLike(StudyProtocol example)
+    {
+        var options = new DraftOptions
+        {
+            Outcome = "response",
+            BagDimension = example.Inputs.Bags?.Dimension ?? 0,
+            Epsilon = example.Privacy?.Epsilon,
+        };
+        var draft = DraftWriter.Write([.. Hospitals.Select(ReadTable)], options);
+        return ProtocolReader.Read(draft.Protocol, ["title=A study", "question=Why?"]).Protocol!;
+    }
+
+    private static DraftTable ReadTable(string hospital)
+    {
+        var rows = File.ReadLines(Locate($"samples/tutorial/{hospital}.csv")).Select(line => line.Split(',')).ToList();
+        var columns = rows[0].Select((name, index) => new DraftColumn(name, [.. rows.Skip(1).Select(row => row[index])]));
+        return new DraftTable($"{hospital}.csv", [.. columns]) { Site = hospital };
+    }
+
+    private static string Locate(string file) => Path.Combine(SharedData.RepositoryRoot, file);
+
+    /// <summary>Matches from the key <c>study</c> to the end of its block of YAML or of its C# string.</summary>
+    [GeneratedRegex("^ *study: .*?(?=```|\"{3})", RegexOptions.Multiline | RegexOptions.Singleline)]
+    private static partial Regex WholeProtocol();
+}
