@@ -30,8 +30,9 @@ run() { "${lamella[@]}" "$@" >>"$out/log" 2>&1 || { tail -n 5 "$out/log" >&2; ex
 simulate() {
   local name=$1 study=$2 from=$3
   shift 3
-  run simulate "samples/$study.yaml" --data "$from" --out "$out/$name" "$@"
-  (cd "$out" && find "$name" -name '*.safetensors' -not -path '*/passport/*' | LC_ALL=C sort | xargs -r sha256sum) | grep . ||
+  [[ $study == /* ]] || study=samples/$study
+  run simulate "$study.yaml" --data "$from" --out "$out/$name" "$@"
+  (cd "$out" && find "$name" -name '*.safetensors' -not -path '*/passport/*' -not -path 'guarantee/*L-BFGS*' | LC_ALL=C sort | xargs -r sha256sum) | grep . ||
     { echo "No model was written to $out/$name." >&2; exit 1; }
 }
 
@@ -55,6 +56,12 @@ train() {
   # A finished simulation is not trained again, so earlier results would hide a change.
   rm -rf -- "$out"
   mkdir -- "$out"
+
+  # Both programs run the release's draft. A private model's copy under the name L-BFGS is not compared.
+  local draft=$top/release/draft words=(--set title=Response question=Who?)
+  [[ -f $draft.yaml ]] || run study new --table samples/tutorial/{alder,birch,cedar}.csv --outcome response --out "$draft.yaml"
+  simulate drafted "$draft" samples/tutorial "${words[@]}"
+  simulate guarantee "$draft" samples/tutorial "${words[@]}" privacy.epsilon=5
 
   simulate tcga-brca tcga-brca "$data/tabular/flamby/fed_tcga_brca" --seed 42
   simulate camelyon16 camelyon16 "$data/tabular" --seed 42

@@ -36,6 +36,19 @@ public sealed class ReleasedDraftTests
     }
 
     [Fact]
+    public async Task A_private_simulation_opens_and_keeps_its_models()
+    {
+        using var folders = new ReleaseFolders(ReleaseFolders.Latest);
+        var before = folders.HashFiles("drafted", "private", "models");
+
+        await DeployedConsortium.DoAsync("simulate", folders.PathOf("drafted", "finished.yaml"), "--data", folders.PathOf("drafted"),
+            "--out", folders.PathOf("drafted", "private"), "--set", "privacy.epsilon=5");
+
+        Assert.NotEmpty(before);
+        Assert.Empty(before.Except(folders.HashFiles("drafted", "private", "models")));
+    }
+
+    [Fact]
     public async Task A_policy_without_analyses_is_named_before_training_and_its_remedy_restores_the_totals()
     {
         const string Loss = "no totals of any hospital";

@@ -230,6 +230,7 @@ write_drafted_federation() (
   "$program" study watch finished --at hub
   "$program" study fetch finished --at hub --out reported
   "$program" simulate finished.yaml --data . --out simulated
+  "$program" simulate finished.yaml --data . --out private --set privacy.epsilon=5
 
   propose_draft midway
   for site in "${sites[@]}"; do
@@ -243,7 +244,7 @@ write_drafted_federation() (
 
   mkdir -p packed/drafted
   tar -xf folders.tar -C packed/drafted
-  cp -r --parents -t packed/drafted fetched/{models,protocol.yaml,totals.csv} reported simulated finished ./*.csv ./*.yaml
+  cp -r --parents -t packed/drafted fetched/{models,protocol.yaml,totals.csv} reported simulated private finished ./*.csv ./*.yaml
   tar -rf ../folders.tar -C packed drafted
 )
 
