@@ -18,19 +18,35 @@ internal static class PrivacyFindingsWriter
             return;
         }
 
-        if (!found.Sites.Any(s => s.Leak is not null))
+        var training = found.Sites.Where(site => site is { Site.Role: SiteRole.Train, Source: not null }).ToList();
+        if (training.Count == 0)
             return;
-        var rebuilt = found.Sites.Where(s => s.Leak is { Rebuilt: > 0 })
-            .Select(s => $"{s.Leak!.Value.Rebuilt} of {s.Leak.Value.Patients} patients of {s.Site.Id}").ToList();
-        output.WriteLine("Trial attack on each hospital's updates: "
-            + (rebuilt.Count == 0 ? "no patient was reconstructed." : $"it reconstructed {string.Join(", ", rebuilt)}."));
-        output.WriteLine($"  {AuditTexts.DescribeAttacked(protocol)}");
+        WriteRebuilt(protocol, training, output);
         if (found.Faults.Count > 0)
             return;
         foreach (var (index, line) in AuditTexts.DescribeMembership(protocol, found.Membership, isOneHospital: false).Index())
             output.WriteLine(index == 0 ? $"Who took part: {line}" : $"  {line}");
         if (AuditTexts.DescribeOutcomes(found.Membership) is { } outcomes)
             output.WriteLine($"Outcomes: {outcomes}");
+    }
+
+    private static void WriteRebuilt(StudyProtocol protocol, List<SiteCheckResult> training, TextWriter output)
+    {
+        const string Heading = "Trial attack on each hospital's updates:";
+        var untried = training.Where(s => s.Leak is null).Select(s => s.Site.Id).ToList();
+        var rebuilt = training.Where(s => s.Leak is { Rebuilt: > 0 })
+            .Select(s => $"{s.Leak!.Value.Rebuilt} of {s.Leak.Value.Patients} patients of {s.Site.Id}").ToList();
+        if (rebuilt.Count > 0 || untried.Count == 0)
+        {
+            var result = rebuilt.Count == 0 ? "no patient was reconstructed" : $"it reconstructed {string.Join(", ", rebuilt)}";
+            output.WriteLine($"{Heading} {result}.");
+            output.WriteLine($"  {AuditTexts.DescribeAttacked(protocol)}");
+        }
+
+        if (untried.Count == 0)
+            return;
+        output.WriteLine($"{Heading} not tried at {string.Join(", ", untried)}.");
+        output.WriteLine($"  {AuditTexts.UntriedReason}");
     }
 
     private static void WriteGuarantee(StudyProtocol protocol, PrivacySpec privacy, TextWriter output)

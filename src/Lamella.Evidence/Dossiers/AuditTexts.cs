@@ -3,13 +3,17 @@ namespace Lamella.Evidence;
 /// <summary>Describes what the trial attacks found, in the same words for checks, reviews and dossiers.</summary>
 public static class AuditTexts
 {
+    /// <summary>What follows the words that an attack on rows was not tried.</summary>
+    internal const string UntriedReason = "It needs models whose inputs all enter a shared linear layer unchanged, and whose training "
+        + "does not diverge. Assume that the updates can reveal patients' data.";
+
     /// <summary>The percentage of recognised patients from which a remedy is offered.</summary>
     private const int High = 30;
 
     /// <summary>The percentage points above guessing from which outcomes count as revealed.</summary>
     private const int HighGain = 20;
 
-    /// <summary>Describes the attack on a hospital's own rows; null if the study trains without noise and none was run.</summary>
+    /// <summary>Describes the attack on a hospital's own rows; null if nothing is trained.</summary>
     public static string? DescribeRebuilt(StudyProtocol protocol, UpdateLeak? leak) => protocol.Texts.DescribeRebuilt(leak);
 
     /// <summary>Gets the cases in which results reveal a patient.</summary>
@@ -78,6 +82,10 @@ public static class AuditTexts
 
     /// <summary>Gets whether neither the coordinator nor a single other hospital can read a hospital's updates.</summary>
     internal static bool IsHiddenFromAll(StudyProtocol protocol) => protocol.Plan.Sum.MinSites >= SecureAggregationSpec.UsualMinSites;
+
+    /// <summary>Says that the attack on rows was not tried; null if nothing is trained.</summary>
+    internal static string? DescribeUntried(StudyProtocol protocol) =>
+        protocol.IsEvaluation ? null : $"{UpdateLeak.NotTried.Description} {UntriedReason}";
 
     private static IEnumerable<string> DescribeMeasured(StudyProtocol protocol, int patients, int sums, int? model, bool isOneHospital)
     {

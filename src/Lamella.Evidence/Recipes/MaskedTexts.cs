@@ -26,7 +26,8 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
         return $"{training:N0} training patients are cross-validated. The {heldOut:N0} others are in no fold, and test the released model.";
     }
 
-    public override string? DescribeRebuilt(UpdateLeak? leak) => leak is { } found ? AuditTexts.DescribeTrial(Protocol, found) : null;
+    public override string? DescribeRebuilt(UpdateLeak? leak) =>
+        leak is { } found ? AuditTexts.DescribeTrial(Protocol, found) : AuditTexts.DescribeUntried(Protocol);
 
     public override IEnumerable<string> DescribeMembership(MembershipRisk? risk, bool isOneHospital) =>
         AuditTexts.DescribeTrial(Protocol, risk, isOneHospital);

@@ -63,7 +63,7 @@ internal sealed class ManifestBuilder(ModelSpec model, InputSpec inputs, TaskSpe
 
     /// <summary>Gets the form of the input: a slide-level embedding is a vector, unless the head pools over several.</summary>
     private Stage StartOf(BagInput bags) =>
-        bags.Pool is not null || (bags.Kind == BagKind.Slide && !model.Blocks.Any(BlockShapes.NeedsMatrix)) ? Stage.Vector : Stage.Matrix;
+        bags.Pool is not null || (bags.Kind == BagKind.Slide && !model.Blocks.Any(b => b.NeedsMatrix)) ? Stage.Vector : Stage.Matrix;
 
     private ImmutableArray<BlockPlan>? Chain(Extent input, Fusion fusion)
     {
@@ -93,19 +93,33 @@ internal sealed class ManifestBuilder(ModelSpec model, InputSpec inputs, TaskSpe
             var takes = pending && at.Stage == Stage.Vector;
             if (takes)
                 at = at with { Width = at.Width + covariates };
-            if (BlockShapes.FaultOf(block, at, task) is { } fault)
+            if (Validate(block, at) is { } fault)
             {
                 Faults.Add($"Block '{name}': {fault}");
                 return false;
             }
 
-            var parameters = BlockShapes.ParametersOf(block, name, at, task);
-            var next = BlockShapes.OutputOf(block, at, task);
+            var next = block.GetOutput(at, task);
+            var parameters = block.ListParameters(name, at, next);
             plans.Add(new BlockPlan(block, name, at, next, takes, parameters));
             pending &= !takes;
             at = next;
             return true;
         }
+    }
+
+    private static int CountRows(Extent input, int tiles)
+    {
+        if (input.Stage == Stage.Vector)
+            return 1;
+        return input.Rows > 0 ? input.Rows : tiles;
+    }
+
+    private string? Validate(Block block, Extent input)
+    {
+        if (block.NeedsMatrix && input.Stage == Stage.Vector)
+            return "needs tiles, but its input is a vector (or there is no bag).";
+        return block.Validate(input, task);
     }
 
     private void CheckName(string name)
@@ -126,7 +140,7 @@ internal sealed class ManifestBuilder(ModelSpec model, InputSpec inputs, TaskSpe
         }
 
         var tiles = inputs.Bags is not { Kind: BagKind.Tiles, Pool: null } bags ? 1 : bags.MaxTiles > 0 ? bags.MaxTiles : UncappedTiles;
-        var megabytes = blocks.Sum(b => BlockShapes.ActivationsOf(b, tiles)) * sizeof(float) >> 20;
+        var megabytes = blocks.Sum(b => b.Block.CountActivations(b, CountRows(b.In, tiles))) * sizeof(float) >> 20;
         if (megabytes > model.MaxBagMegabytes)
         {
             Faults.Add($"Training on a bag of {tiles:N0} tiles needs about {megabytes:N0} MB; the limit is {model.MaxBagMegabytes:N0} MB.");

@@ -17,33 +17,39 @@ public sealed record PatientLayer(string Weight, string Bias, int First, int Uni
     /// </summary>
     public required bool IsHidden { get; init; }
 
-    /// <summary>Gets the layers of a model that receive patients' values directly.</summary>
+    /// <summary>
+    /// Gets the layers of a model that receive patients' values directly. Layers behind a norm or an activation are not listed, and can
+    /// reveal as much.
+    /// </summary>
     public static IReadOnlyList<PatientLayer> Of(ModelShape shape)
     {
-        var found = new List<PatientLayer>();
-        if (shape.Blocks.FirstOrDefault(b => b.Block is not DropoutBlock) is { } first)
-        {
-            string[] parts = first.Block switch
-            {
-                LinearBlock => [""],
-                GatedAttentionBlock { Gated: true } => [".v", ".u"],
-                GatedAttentionBlock => [".v"],
-                _ => []
-            };
-            var units = first.Block is GatedAttentionBlock attention ? attention.Hidden : first.Out.Width;
-            found.AddRange(parts.Select(p => new PatientLayer($"{first.Name}{p}.weight", $"{first.Name}{p}.bias", 0, units,
-                shape.Input.Stage == Stage.Matrix)
-            { IsHidden = first != shape.Blocks[^1] }));
-        }
-
-        if (shape.Blocks.FirstOrDefault(b => b.TakesCovariates && b.Block is LinearBlock) is { } early)
-            found.Add(new PatientLayer($"{early.Name}.weight", $"{early.Name}.bias", early.In.Width - shape.Covariates, early.Out.Width,
-                false)
-            { IsHidden = early != shape.Blocks[^1] });
-        if (shape.Fusion == Fusion.Late && shape.Manifest.Parameters.Any(p => p.Name == $"{ModelShape.FinalLayer}.bias"))
-            found.Add(new PatientLayer(ModelShape.LateFusionWeight, $"{ModelShape.FinalLayer}.bias", 0, shape.Outputs,
-                false)
-            { IsHidden = false });
+        var found = ListReceivers(shape, firstBlock: 0, firstColumn: 0).ToList();
+        foreach (var (index, early) in shape.Blocks.Index().Where(block => block.Item.TakesCovariates))
+            found.AddRange(ListReceivers(shape, index, firstColumn: early.In.Width - shape.Covariates));
+        if (FindLateFusion(shape) is { } late)
+            found.Add(late);
         return found;
+    }
+
+    /// <summary>Finds the clinical weights of a late fusion; null without them, or without a final layer whose bias they share.</summary>
+    internal static PatientLayer? FindLateFusion(ModelShape shape)
+    {
+        if (shape.Fusion != Fusion.Late || shape.Blocks[^1].Name != ModelShape.FinalLayer)
+            return null;
+        return new(ModelShape.LateFusionWeight, $"{ModelShape.FinalLayer}.bias", 0, shape.Outputs, SeesTiles: false) { IsHidden = false };
+    }
+
+    private static IEnumerable<PatientLayer> ListReceivers(ModelShape shape, int firstBlock, int firstColumn)
+    {
+        if (shape.Blocks.Skip(firstBlock).FirstOrDefault(block => !block.Exposure.PassesInput) is not { } receiver)
+            yield break;
+        foreach (var layer in receiver.Exposure.DirectLayers)
+        {
+            var bias = receiver.Parameters.First(parameter => parameter.Name == $"{layer}.bias");
+            yield return new PatientLayer($"{layer}.weight", bias.Name, firstColumn, bias.Count, receiver.In.Stage == Stage.Matrix)
+            {
+                IsHidden = receiver != shape.Blocks[^1],
+            };
+        }
     }
 }

@@ -64,6 +64,12 @@ internal static class PolicyObjections
                 : testOnly);
         }
 
+        if (patients > 0 && policy.MaxRebuiltPatients is not null && HasUntriedLayer(protocol, rebuilt))
+        {
+            yield return new("updates.maxRebuilt: the trial attack was not tried on a hidden layer that clinical values reach",
+                "Let each input enter a linear layer first, remove training.keepLocal, and lower a learning rate that diverges.");
+        }
+
         if (patients > 0 && CheckPatients(policy, protocol, patients) is { } tooFew)
             yield return new(tooFew, patients < (CountsSum(policy, protocol) ? policy.MinOwnPatients : policy.MinPatients) ? testOnly
                 : "Raise the batch, or the steps of a round.");
@@ -94,6 +100,15 @@ internal static class PolicyObjections
     /// <summary>Gets the reason why the hospitals of a sum have too few training patients together; null if they have enough.</summary>
     public static string? CheckSum(SitePolicy policy, long patients) => patients >= policy.MinPatients ? null
         : CheckMin("updates.minimumPatients", "the sum over all hospitals is based on", patients, policy.MinPatients, "patients");
+
+    /// <summary>A hospital that allows hidden layers relies on the trial attack, unless a guarantee bounds every attack.</summary>
+    private static bool HasUntriedLayer(StudyProtocol protocol, int? rebuilt)
+    {
+        if (protocol.Plan.Guarantee is not null)
+            return false;
+        var withLayer = protocol.EachModel().Select(model => new ModelExposure(model)).Where(model => model.HiddenUnits > 0);
+        return withLayer.Any(model => rebuilt is null || !model.CanBeAttacked);
+    }
 
     private static string? CheckSeen(SitePolicy policy, StudyProtocol protocol, long seen)
     {
@@ -148,16 +163,18 @@ internal static class PolicyObjections
             yield return new($"updates.minimumPatients: one class has more than {MaxWeightRatio} times the weight of another, so an update "
                 + "depends on its few patients", $"Remove {path}training.classWeights.");
 
-        var shape = UpdateLayout.ShapeOf(model);
-        if (PatientLayer.Of(shape).Where(l => l.IsHidden && !l.SeesTiles).Max(l => (int?)l.Units) is not { } width)
+        var exposure = new ModelExposure(model);
+        var width = exposure.HiddenUnits;
+        if (width == 0)
             yield break;
-        var withoutLayer = shape.Input.Stage == Stage.Matrix ? $"Set {(path.Length == 0 ? "inputs." : path)}fusion=late"
-            : $"Use a regression: set '{path}model={{head: linear}}'";
+        var withoutLayer = exposure.StartsWithRow ? $"Use a regression: set '{path}model={{head: linear}}'"
+            : $"Set {(path.Length == 0 ? "inputs." : path)}fusion=late";
         if (width > policy.MaxWidth)
             yield return new(
                 CheckMax("updates.maxWidth", "a hidden layer with clinical values as input has", width, policy.MaxWidth.Value, "units"),
                 withoutLayer);
-        if (model.Model.Blocks.OfType<DropoutBlock>().Max(b => (double?)b.Rate) is { } dropout && dropout > policy.MaxDropout)
+        var dropout = exposure.MaxDropout;
+        if (dropout > policy.MaxDropout)
             yield return new($"updates.maxDropout: the model drops {dropout:0.##} of its units; the maximum is {policy.MaxDropout:0.##}",
                 withoutLayer);
     }

@@ -11,6 +11,10 @@ public readonly record struct UpdateLeak(int Rebuilt, int Patients)
 {
     /// <summary>Gets the result as a sentence.</summary>
     [JsonIgnore]
-    public string Description => $"A trial attack on this hospital's updates reconstructed the data of {Rebuilt} of {Patients} patients, "
-        + "counted over the training sets that it tried.";
+    public string Description => this == NotTried
+        ? "The trial attack on this hospital's updates was not tried."
+        : $"A trial attack on this hospital's updates reconstructed the data of {Rebuilt} of {Patients} patients, "
+            + "counted over the training sets that it tried.";
+
+    internal static UpdateLeak NotTried => new(Rebuilt: 0, Patients: 0);
 }

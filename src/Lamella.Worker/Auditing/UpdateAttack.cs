@@ -19,28 +19,35 @@ public static class UpdateAttack
     private const int Confirmations = 3;
     private const double Movement = 0.1;
 
-    /// <summary>Attacks a site's own updates; returns null if the site only tests or adds noise, or if training diverges.</summary>
+    /// <summary>Attacks a site's own updates.</summary>
+    /// <returns>
+    /// Null if the attack was not tried: the site only tests or adds noise, training diverges, or a model changes an input before its
+    /// first layer. Patients who were reconstructed from another model or input are reported all the same.
+    /// </returns>
     /// <exception cref="LamellaException">The data are missing or invalid.</exception>
     public static UpdateLeak? TryMeasure(StudyProtocol protocol, SiteSpec site, SiteSource source)
     {
         if (site.Role != SiteRole.Train || !protocol.Plan.AttackedMethods.Any())
             return null;
-        try
-        {
-            var shared = source.OpenBags is null ? source.Shared() : source;
-            var leaks = protocol.EachModel().Select(model => Measure(protocol, model, new SiteDataLoader(model, site, shared))).ToList();
-            var patients = leaks.Max(leak => leak.Patients);
-            return new UpdateLeak(Math.Min(patients, leaks.Sum(leak => leak.Rebuilt)), patients);
-        }
-        catch (LamellaException fault) when (fault.Code == ErrorCodes.TrainingDiverged)
-        {
+        var shared = source.OpenBags is null ? source.Shared() : source;
+        var leaks = protocol.EachModel().Select(model => Measure(protocol, model, new SiteDataLoader(model, site, shared))).ToList();
+        var patients = leaks.Max(leak => leak.Patients);
+        var rebuilt = Math.Min(patients, leaks.Sum(leak => leak.Rebuilt));
+        if (rebuilt == 0 && leaks.Contains(UpdateLeak.NotTried))
             return null;
-        }
+        return new UpdateLeak(rebuilt, patients);
     }
 
     /// <summary>Trains with each strategy under the first seeds, and attacks the update of each round.</summary>
     /// <param name="seeds">The hospital's patients under each seed, in the protocol's order.</param>
+    /// <returns>A result about 0 patients if the attack found nobody, but cannot read every input.</returns>
     public static UpdateLeak Measure(StudyProtocol protocol, IReadOnlyList<SiteData> seeds)
+    {
+        var leak = FindAndConfirm(protocol, seeds);
+        return leak.Rebuilt > 0 || new ModelExposure(protocol).CanBeAttacked ? leak : UpdateLeak.NotTried;
+    }
+
+    private static UpdateLeak FindAndConfirm(StudyProtocol protocol, IReadOnlyList<SiteData> seeds)
     {
         var findings = Find(protocol, seeds);
         if (findings.Leak.Rebuilt == 0 || PatientLayer.Of(UpdateLayout.ShapeOf(protocol)).Any(l => l.IsHidden && !l.SeesTiles))
@@ -61,10 +68,22 @@ public static class UpdateAttack
     {
         var seeds = model.Seeds.Take(model.Inputs.Bags is null && model.Split is not CrossValidation ? MaxSeeds : 1)
             .Select(loader.Load).ToList();
-        var leak = Measure(model, seeds);
+        var leak = MeasureUnlessDiverged(model, seeds);
         var exposed = !model.Plan.HasRegression ? 0
             : GradientExposure.Count(study, seeds.ConvertAll(s => s.WithOwnSums().Train));
-        return leak with { Rebuilt = Math.Max(leak.Rebuilt, exposed) };
+        return new UpdateLeak(Math.Max(leak.Rebuilt, exposed), Math.Max(leak.Patients, exposed));
+    }
+
+    private static UpdateLeak MeasureUnlessDiverged(StudyProtocol model, List<SiteData> seeds)
+    {
+        try
+        {
+            return Measure(model, seeds);
+        }
+        catch (LamellaException fault) when (fault.Code == ErrorCodes.TrainingDiverged)
+        {
+            return UpdateLeak.NotTried;
+        }
     }
 
     /// <summary>Moves each clinical value of the training patients at random.</summary>
@@ -117,9 +136,12 @@ public static class UpdateAttack
                 if (sent++ >= RunLength.Visits(protocol, regression))
                     return;
                 var gradient = draws.AddToGradients(Array.ConvertAll(exact, g => (double)g), noise, new RunId("", method.Name, seed), sent);
-                foreach (var row in PatientLayer.Of(shape).SelectMany(l => Candidates(shape.Manifest, l, control, gradient)
-                    .Concat(Candidates(shape.Manifest, l, last, gradient))))
-                    findings.Match(isTile: false, row);
+                foreach (var layer in PatientLayer.Of(shape))
+                {
+                    findings.Match(shape, layer, Candidates(shape.Manifest, layer, control, gradient));
+                    findings.Match(shape, layer, Candidates(shape.Manifest, layer, last, gradient));
+                }
+
                 last = gradient;
             });
             return;
@@ -129,6 +151,9 @@ public static class UpdateAttack
         var kept = spec.Kind == OptimiserKind.Adam ? 1 : Math.Pow(1 - (spec.LearningRate * spec.WeightDecay), steps);
         using var trainer = new LocalTrainer(shape, protocol.Task, protocol.Training, spec, LearningOptions.Default);
         var (weights, state) = (shape.Manifest.InitialWeights(seed), (OptimiserState?)null);
+
+        // While the clinical part learns alone, the layer on tiles has no update to attack.
+        var firstStep = protocol.Model.ClinicalSteps ?? 0;
         for (var round = 0; round < protocol.Training.Rounds && (round == 0 || (round + 1) * steps <= maxSteps); round++)
         {
             var result = trainer.Train(new TrainingJob
@@ -137,20 +162,16 @@ public static class UpdateAttack
                 State = spec.KeepState ? state : null,
                 Examples = patients,
                 Schedule = schedule,
-                FirstStep = (long)round * steps,
+                FirstStep = firstStep + ((long)round * steps),
                 Steps = steps,
-                TotalSteps = (long)protocol.Training.Rounds * steps,
+                TotalSteps = firstStep + ((long)protocol.Training.Rounds * steps),
                 Correction = method.Strategy.Correct(weights.AsMemory(0, control.Length), control, control),
                 Seed = seed,
                 Draws = data.Draws,
             });
             var before = Array.ConvertAll(weights, w => (float)(w * kept));
             foreach (var layer in PatientLayer.Of(shape))
-            {
-                foreach (var row in Candidates(shape.Manifest, layer, before, result.Weights))
-                    findings.Match(layer.SeesTiles, row);
-            }
-
+                findings.Match(shape, layer, Candidates(shape.Manifest, layer, before, result.Weights));
             (weights, state) = (result.Weights, result.State);
         }
     }

@@ -78,6 +78,25 @@ public sealed class UpdateLeakTests : IDisposable
         Assert.StartsWith("updates.minimumPatients:", PolicyRules.OfPatients(Starter(), protocol, 17));
     }
 
+    [Theory]
+    [InlineData("model={blocks: [layerNorm, {linear: 64}, {activation: relu}]}")]
+    [InlineData("model={blocks: [{activation: tanh}, {linear: 64}, {activation: relu}]}")]
+    [InlineData("model={blocks: [{dropout: 0.2}, {linear: 64}, {activation: relu}]}")]
+    [InlineData("training.keepLocal=[hidden1.bias]")]
+    [InlineData("training.optimiser={kind: sgd, learningRate: 10, weightDecay: 100}", "training.roundSteps=50")]
+    public void An_attack_that_cannot_read_a_hidden_layer_is_not_tried_and_the_policy_refuses(params string[] settings)
+    {
+        var protocol = ProtocolReader.ReadOrThrow(hospitals.StudyFile, settings);
+        var site = protocol.Sites[0];
+
+        var leak = UpdateAttack.TryMeasure(protocol, site, Study.Load(hospitals.StudyFile, hospitals.Data).Sites[site.Id]);
+
+        Assert.Null(leak);
+        Assert.Contains("not tried", AuditTexts.DescribeRebuilt(protocol, leak));
+        var objections = PolicyLimits.OfHospital(Starter() with { MaxWidth = null }, protocol, site.Id, patients: 100, rebuilt: null);
+        Assert.Contains(objections, objection => objection.Reason.Contains("not tried"));
+    }
+
     private SitePolicy Starter()
     {
         var file = hospitals.Output("policy.yaml");

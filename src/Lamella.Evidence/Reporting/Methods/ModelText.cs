@@ -8,7 +8,7 @@ internal static class ModelText
     {
         var shape = UpdateLayout.ShapeOf(p);
         var kept = p.Training.KeepLocal.IsEmpty ? "" : $" These stay at each hospital: {string.Join(", ", p.Training.KeepLocal)}.";
-        var chain = p.Model.Blocks.IsEmpty ? "" : $": {string.Join(", ", p.Model.Blocks.Select(Describe))}"
+        var chain = p.Model.Blocks.IsEmpty ? "" : $": {string.Join(", ", p.Model.Blocks.Select(block => block.Describe()))}"
             + (p.Model.EndsInBlocks ? "" : ", linear output layer");
         return $"The model is {Name(p)} with {ReportFormat.Count(shape.Manifest.TotalCount, "parameter")}{chain}.{kept} Loss: {Loss(p)}."
             + (p.Model.Members is { } members ? $" The outputs of {members} such models are averaged." : "");
@@ -41,30 +41,6 @@ internal static class ModelText
             _ => "a network",
         };
     }
-
-    private static string Describe(Block block) => block switch
-    {
-        LinearBlock { Out: 0 } => "linear layer with one value per output",
-        LinearBlock b => $"linear layer ({b.Out})",
-        ActivationBlock { Function: ActivationKind.Relu } => "ReLU",
-        ActivationBlock { Function: ActivationKind.Gelu } => "GELU",
-        ActivationBlock b => $"{b.Function}".ToLowerInvariant(),
-        DropoutBlock b => $"dropout {b.Rate:0.###}",
-        LayerNormBlock => "layer normalisation",
-        GatedAttentionBlock b => $"{(b.Gated ? "gated " : "")}attention pooling ({b.Hidden})",
-        TopBottomBlock b => $"the {b.Top} highest and {b.Bottom} lowest values",
-        PoolBlock { Function: PoolKind.Flatten } => "joined in one row",
-        PoolBlock b => $"{b.Function}".ToLowerInvariant() + " over rows",
-        SelfAttentionBlock b => $"self-attention ({b.Heads} heads{Dropout(b.Dropout)})",
-        FeedForwardBlock b => $"feed-forward layer ({b.Hidden}{Dropout(b.Dropout)})",
-        ClassTokenBlock => "class token",
-        TakeClassTokenBlock => "output of the class token",
-        NystromAttentionBlock b => $"Nystr\u00F6m attention ({b.Heads} heads, {b.Landmarks} landmarks)",
-        PositionConvolutionBlock => "position convolution",
-        _ => block.GetType().Name,
-    };
-
-    private static string Dropout(double rate) => rate > 0 ? $", dropout {rate:0.###}" : "";
 
     private static string Loss(StudyProtocol p) => p.Task switch
     {

@@ -67,7 +67,7 @@ public sealed record SiteDossier(SiteId Site, SiteStudy Study, StudyReview Revie
         Metrics = [.. Study.Metrics],
         Status = $"{DescribeStatus()}, at {Site}",
         Hospital = new DossierHospital(Site, Review.Coordinator, ReadPolicy(), Review.Cohort,
-            StudySummary.DescribePatients(ReadProtocol(), Review), AuditTexts.DescribeRebuilt(ReadProtocol(), Review.Leak), Review.Hash,
+            StudySummary.DescribePatients(ReadProtocol(), Review), DescribeAttack(), Review.Hash,
             DescribeObjections(), Study.WhyNot, Worker, IsConfined)
         {
             Membership = Review.Membership,
@@ -86,4 +86,7 @@ public sealed record SiteDossier(SiteId Site, SiteStudy Study, StudyReview Revie
         { Status: StudyStatus.Approved, WhyNot: not null } => "not approved",
         _ => StatusText.Of(Study.Status),
     };
+
+    /// <summary>A hospital that only tests has no updates to attack.</summary>
+    private string? DescribeAttack() => Review.MaxPatients == 0 ? null : AuditTexts.DescribeRebuilt(ReadProtocol(), Review.Leak);
 }
