@@ -21,6 +21,10 @@ internal static partial class StainColumns
             && (PlainName().IsMatch(words) || values.Exists(Marker().IsMatch));
     }
 
+    /// <summary>Gets whether one patient's cells show that: they name a stain, under a heading that means "stain".</summary>
+    public static bool NamesOwnStains(string column, List<string> cells) =>
+        cells.Exists(cell => Marker().IsMatch(cell) || Stains.IsRoutine(cell)) && PlainName().IsMatch(ColumnName.ToWords(column));
+
     [GeneratedRegex(@"^((slide|histo\w*) )?(stain(s|ing)?|f(\u00e4|ae?)rbung|colou?ra\w+|tinci[o\u00f3]n|kleuring|dye)"
         + @"( ?(type|name|code|method))?\z")]
     private static partial Regex PlainName();

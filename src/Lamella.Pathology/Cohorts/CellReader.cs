@@ -7,6 +7,7 @@ internal sealed class CellReader
     private readonly string[] cells;
     private readonly UnitConversion? conversion;
     private readonly bool holdsDates;
+    private readonly bool isolatesPatients;
     private readonly HashSet<string> missing, missingKeys;
     private readonly Dictionary<string, string> codes = [];
     private readonly Dictionary<string, string> codesByKey;
@@ -17,8 +18,9 @@ internal sealed class CellReader
     private readonly Lazy<string> order;
 
     /// <param name="holdsDates">Whether the cells are dates from which the variable is calculated.</param>
-    public CellReader(DelimitedTable table, string column, Variable variable, SiteMap map, bool holdsDates)
+    public CellReader(DelimitedTable table, string column, Variable variable, SiteMap map, bool holdsDates, bool isolatesPatients)
     {
+        this.isolatesPatients = isolatesPatients;
         (Table, Column, this.variable, this.holdsDates, cells) = (table, column, variable, holdsDates,
             Array.ConvertAll(table.DistinctCells(column), cell => UnitCell.Convert(cell, variable.Unit) ?? cell));
         conversion = holdsDates ? null : map.Convert.GetValueOrDefault(variable.Name);
@@ -40,7 +42,7 @@ internal sealed class CellReader
         isMarkDoubtful = new(() => table is { Separator: ';', Map.IsLiteral: false } && GetMarkOfScale() is null
             && FindMark('.') != FindMark(','));
         fractions = NumberCell.FindFractions(cells);
-        order = new(() => table.Map.Dates.Length > 0 ? table.Map.Dates
+        order = new(() => table.Map.Dates.Length > 0 || isolatesPatients ? table.Map.Dates
             : DateCell.FindOrder(table.Columns.SelectMany(table.DistinctCells).Where(DateCell.IsWritten)));
     }
 
@@ -58,6 +60,13 @@ internal sealed class CellReader
         var (kind, value) = Judge(cell);
         return kind == CellKind.Invalid && UnitCell.Convert(cell, variable.Unit) is { } bare ? Judge(bare)
             : (kind, conversion?.Apply(value) ?? value);
+    }
+
+    /// <summary>Read alone, a cell's own mark is decimal. Other patients' cells can make that an error, but no other number.</summary>
+    private char? GetMark(string cell)
+    {
+        var isOverruled = Table.Map.Decimal is null && mark.Value is { } guessed && !cell.Contains(guessed);
+        return isolatesPatients && isOverruled ? null : mark.Value;
     }
 
     private char? FindMark(char? assumed) => NumberCell.FindMark(cells, Table.Columns.Select(Table.DistinctCells), assumed);
@@ -101,7 +110,7 @@ internal sealed class CellReader
     private (CellKind, double) ReadNumber(string cell)
     {
         var isAmbiguous = NumberCell.IsAmbiguous(cell);
-        var value = NumberCell.Parse(cell, isAmbiguous ? mark.Value : null);
+        var value = NumberCell.Parse(cell, isAmbiguous ? GetMark(cell) : null);
 
         // The engine calculates in float32, so the number must be finite there too.
         return !float.IsFinite((float)value) ? (isAmbiguous ? CellKind.Ambiguous : CellKind.Invalid, double.NaN)

@@ -25,11 +25,19 @@ public static class CohortReader
         var problems = new CohortProblems(site);
         var notes = new List<string>();
         MapValidator.Check(protocol, map, problems);
-        var joined = new JoinedTables(folder, map, problems, notes);                                   // (1)
+        var isolatesPatients = protocol.Plan.Guarantee is not null;
+        var joined = new JoinedTables(folder, map, problems, notes, isolatesPatients);                 // (1)
         var candidates = joined.Patients.Where(known.IsCandidate).ToList();
         if (known.Earlier is { } earlier)
             candidates = UpdateCandidates.Select(protocol, candidates, earlier, () => ListEligible(protocol, site, map, folder), notes);
         var selected = new SelectedPatients(protocol, map, folder, joined, candidates, problems, notes); // (2)
+        if (isolatesPatients)
+        {
+            IsolationChecks.CheckLimit(map, problems);
+            if (protocol.Stain is not null)
+                IsolationChecks.CheckCopies(selected.Slides, joined, problems);
+        }
+
         var patients = selected.Patients;
         var withdrawn = Withdrawals.List(map, selected.FirstIds);
         ImmutableArray<CohortPatient> consenting = [.. patients.Where(patient => !withdrawn.Contains(patient.Id))];
@@ -148,11 +156,12 @@ public static class CohortReader
     /// Reads the patients whom a study would have, as its training set, which may be empty. Those who withdrew consent are counted nowhere.
     /// </summary>
     /// <exception cref="LamellaException">The tables or the map are invalid. The message lists all errors.</exception>
-    internal static Cohort ReadEligible(StudyProtocol protocol, SiteId site, SiteMap map, string folder, EarlierPatients? earlier = null)
+    internal static Cohort ReadEligible(StudyProtocol protocol, SiteId site, SiteMap map, string folder, bool isolatesPatients,
+        EarlierPatients? earlier = null)
     {
         var problems = new CohortProblems(site);
         MapValidator.Check(protocol, map, problems);
-        var joined = new JoinedTables(folder, map, problems, []);
+        var joined = new JoinedTables(folder, map, problems, [], isolatesPatients);
         var consenting = joined.Patients.Except(map.Without, ComposedText.Comparer).ToList();
         if (earlier is not null)
             consenting.RemoveAll(earlier.Contains);
@@ -170,7 +179,7 @@ public static class CohortReader
 
     /// <summary>Includes those who withdrew consent, because a withdrawal must move no other patient.</summary>
     private static IEnumerable<string> ListEligible(StudyProtocol protocol, SiteId site, SiteMap map, string folder) =>
-        ReadEligible(protocol, site, map with { Without = [] }, folder).Train.Select(patient => patient.Id);
+        ReadEligible(protocol, site, map with { Without = [] }, folder, isolatesPatients: false).Train.Select(patient => patient.Id);
 
     private static (ImmutableArray<CohortPatient> Train, ImmutableArray<CohortPatient> Test) Split(
         OuterSplit split, StudyProtocol protocol, DrawSource draws, SiteMap map, bool external, List<CohortPatient> patients,

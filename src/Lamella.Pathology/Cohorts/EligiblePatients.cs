@@ -63,7 +63,7 @@ internal sealed class EligiblePatients
         var column = VariableReader.SourceOf(map, name).To[0];
         return joined.Select(column, table =>
         {
-            var cells = new CellReader(table, column, variable, map, holdsDates: false);
+            var cells = new CellReader(table, column, variable, map, holdsDates: false, joined.IsolatesPatients);
             return new RowCondition(table, column, criterion.DescribeExclusion(), Judge)
             {
                 IsAboutSlides = SlideColumns.DescribesSlides(name) || SlideColumns.DescribesSlides(column),
@@ -71,7 +71,10 @@ internal sealed class EligiblePatients
 
             bool? Judge(TableRow row)
             {
-                var value = cells.Read(table.Cell(row, column)).Value;
+                var cell = table.Cell(row, column);
+                var (kind, value) = cells.Read(cell);
+                if (joined.IsolatesPatients && kind is CellKind.Ambiguous or CellKind.Invalid && NumberCell.IsAmbiguous(cell))
+                    joined.RequireDecimalMark(table, column);
                 return double.IsNaN(value) ? null : criterion.Includes(variable, value);
             }
         });

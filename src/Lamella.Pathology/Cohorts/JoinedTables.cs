@@ -20,8 +20,9 @@ internal sealed class JoinedTables
     /// <summary>
     /// Reads and joins the tables. Adds errors to <paramref name="problems"/> and excluded rows to <paramref name="notes"/>.
     /// </summary>
-    public JoinedTables(string folder, SiteMap map, CohortProblems problems, List<string> notes)
+    public JoinedTables(string folder, SiteMap map, CohortProblems problems, List<string> notes, bool isolatesPatients = false)
     {
+        IsolatesPatients = isolatesPatients;
         (this.map, this.problems) = (map, problems);
         foreach (var entry in map.Tables)
         {
@@ -54,6 +55,8 @@ internal sealed class JoinedTables
             rowsOf.Add(new(grouped, grouped.Comparer));
         }
 
+        if (isolatesPatients)
+            IsolationChecks.CheckTables(tables, problems);
         foreach (var (column, values) in map.Where.OrderBy(filter => filter.Key, StringComparer.Ordinal))
             Filter(column, values);
         Patients = [.. rowsOf[0].Keys.Where(p => PassesFilter(p)).Order(StringComparer.Ordinal)];
@@ -62,6 +65,12 @@ internal sealed class JoinedTables
 
     /// <summary>Gets the patients' ids in ordinal order.</summary>
     public IReadOnlyList<string> Patients { get; }
+
+    /// <summary>
+    /// Gets whether each patient is read from her own rows and the map alone, as differential privacy needs. What only other patients'
+    /// rows could decide is then an error.
+    /// </summary>
+    public bool IsolatesPatients { get; }
 
     public IReadOnlyList<DelimitedTable> Tables => tables;
 
@@ -95,6 +104,11 @@ internal sealed class JoinedTables
         return null;
     }
 
+    /// <summary>Adds the error that a criterion cannot judge a row, which matters also where no variable is read from that row.</summary>
+    public void RequireDecimalMark(DelimitedTable table, string column) => problems.Add(ErrorCodes.CodeUnknown,
+        $"Column '{column}' of {table.Map.File} has numbers with an unclear mark. {IsolationChecks.Reason}",
+        "Write its numbers without marks between thousands.");
+
     /// <summary>Gets a patient's selected rows in one of the tables.</summary>
     public List<TableRow> RowsOf(DelimitedTable table, string patient) => rowsOf[tables.IndexOf(table)].GetValueOrDefault(patient) ?? [];
 
@@ -103,7 +117,17 @@ internal sealed class JoinedTables
         allRowsOf[tables.IndexOf(table)].GetValueOrDefault(patient) ?? [];
 
     /// <summary>Lists the conditions so far on the rows of a table.</summary>
-    public IEnumerable<RowCondition> ConditionsOf(DelimitedTable table) => conditions.Where(condition => condition.Table == table);
+    /// <param name="patient">The only patient whose rows show whether a condition divides patients; null for all.</param>
+    public IEnumerable<RowCondition> ConditionsOf(DelimitedTable table, string? patient)
+    {
+        List<List<TableRow>> surveyed = patient is null ? [.. allRowsOf[tables.IndexOf(table)].Values] : [AllRowsOf(table, patient)];
+        foreach (var condition in conditions.Where(condition => condition.Table == table))
+        {
+            var divides = surveyed.Exists(rows => rows.Count > 1 && rows.Select(condition.Judge).OfType<bool>().Distinct().Count() > 1);
+            if (divides || !condition.IsRepeated)
+                yield return condition with { DividesPatients = divides };
+        }
+    }
 
     /// <summary>Applies a criterion: a patient who has a row that meets it loses the rows that fail it.</summary>
     /// <returns>False if no table has the column.</returns>
@@ -122,20 +146,14 @@ internal sealed class JoinedTables
     {
         if (TableWith(column) is not { } table)
             return null;
-        var condition = Survey(describe(table));
+        var condition = describe(table);
         conditions.Add(condition);
 
         // The hospital's slide table may state for each slide what a patient table states once. A store has an archive's words for it.
         var isRepeated = SlideTable is not null && SlideTable != table && !IsStore && SlideTable.Has(column);
-        if (isRepeated && Survey(describe(SlideTable!)) is { DividesPatients: true } onSlides)
-            conditions.Add(onSlides);
+        if (isRepeated)
+            conditions.Add(describe(SlideTable!) with { IsRepeated = true });
         return condition;
-    }
-
-    private RowCondition Survey(RowCondition condition)
-    {
-        bool IsDivided(List<TableRow> rows) => rows.Count > 1 && rows.Select(condition.Judge).OfType<bool>().Distinct().Count() > 1;
-        return condition with { DividesPatients = allRowsOf[tables.IndexOf(condition.Table)].Values.Any(IsDivided) };
     }
 
     private DelimitedTable? TableWith(string column)

@@ -54,6 +54,7 @@ internal sealed class OutcomeReader
     public void Report(CohortProblems problems, List<string> notes)
     {
         columns.ForEach(column => column.Report(problems, notes));
+        unsure?.ReportGuesses(problems);
         notes.AddRange(unsure?.ListWarnings() ?? []);
         if (wrongEvents > 0)
             problems.Add(ErrorCodes.CodeUnknown, $"Variable '{columns[1].Variable.Name}' is not 0 or 1 "

@@ -8,6 +8,9 @@ internal sealed record RowCondition(DelimitedTable Table, string Column, string 
     /// <summary>Gets whether its name says that it is about the kind of slide.</summary>
     public bool IsAboutSlides { get; init; } = SlideColumns.DescribesSlides(Column);
 
+    /// <summary>Gets whether it is on a column that the slide table repeats from a patient table.</summary>
+    public bool IsRepeated { get; init; }
+
     /// <summary>Gets whether some patient has a row that meets it and one that fails it.</summary>
     public bool DividesPatients { get; init; }
 

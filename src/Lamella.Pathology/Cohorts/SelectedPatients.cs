@@ -34,7 +34,7 @@ internal sealed class SelectedPatients
         Slides = Slides.ConvertAll(MarkIfExcluded);
         if (protocol.Stain is not null && Slides.Count > 0)
         {
-            FirstIds = SlideCopies.LeaveOut(Slides, outcomes);
+            FirstIds = SlideCopies.LeaveOut(Slides, outcomes, joined.IsolatesPatients);
             ExcludeWithoutSlides(protocol);
             Patients.RemoveAll(patient => eligible.Reasons.ContainsKey(patient.Id));
         }

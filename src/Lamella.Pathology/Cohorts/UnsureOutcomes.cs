@@ -11,6 +11,7 @@ internal sealed class UnsureOutcomes
     private readonly string column;
     private readonly string variable;
     private readonly RedcapForm<TableRow> form;
+    private readonly RedcapForm<TableRow> isolatedForm;
     private readonly List<string> openCells;
     private readonly bool excludesEmptyForms;
     private readonly bool isConfirmed;
@@ -20,6 +21,7 @@ internal sealed class UnsureOutcomes
     private readonly List<string> found = [];
 
     private int incompleteForms;
+    private int guessedForms;
 
     public UnsureOutcomes(StudyProtocol protocol, SiteMap map, JoinedTables joined, Variable outcome, DelimitedTable table, string column)
     {
@@ -29,6 +31,7 @@ internal sealed class UnsureOutcomes
         variable = outcome.Name;
         isEvent = protocol.Task is SurvivalTask;
         form = new RedcapForm<TableRow>(table.Columns, column, table.Rows, table.Cell);
+        isolatedForm = new RedcapForm<TableRow>(table.UniqueColumns, column, rows: null, table.Cell);
         excludesEmptyForms = outcome.Missing.Concat(map.MissingIn.GetValueOrDefault(variable, [])).Contains(RedcapNames.EmptyForm);
         isConfirmed = map.Confirmed.Contains(variable);
 
@@ -42,6 +45,8 @@ internal sealed class UnsureOutcomes
     public bool Accepts(string patient, bool isNegative)
     {
         var rows = joined.RowsOf(table, patient);
+        if (joined.IsolatesPatients && excludesEmptyForms && form.IsUnanswered(rows) != isolatedForm.IsUnanswered(rows))
+            guessedForms++;
         if (form.IsUnanswered(rows))
         {
             if (!excludesEmptyForms)
@@ -55,6 +60,16 @@ internal sealed class UnsureOutcomes
         else if (form.IsIncomplete(rows))
             incompleteForms++;
         return true;
+    }
+
+    /// <summary>Reports the forms that count as answered or empty only because of how other patients' forms are marked.</summary>
+    public void ReportGuesses(CohortProblems problems)
+    {
+        if (guessedForms == 0)
+            return;
+        problems.Add(ErrorCodes.MapInvalid,
+            $"For {Readable.Counted(guessedForms, "patient")}, the form of '{column}' may be empty or say no. {IsolationChecks.Reason}",
+            $"Mark the answered forms as complete. Or delete the empty ones, and remove '{RedcapNames.EmptyForm}' from the map.");
     }
 
     public IEnumerable<string> ListWarnings()

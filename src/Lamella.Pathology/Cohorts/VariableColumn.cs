@@ -18,7 +18,7 @@ internal sealed class VariableColumn
     {
         (this.joined, this.task, this.variable, this.holdsDates) = (joined, task, variable, holdsDates);
         reader = !map.Absent.Contains(variable.Name) && joined.Require(column, $"variable '{variable.Name}'") is { } table
-            ? new CellReader(table, column, variable, map, holdsDates) : null;
+            ? new CellReader(table, column, variable, map, holdsDates, joined.IsolatesPatients) : null;
     }
 
     /// <summary>Gets the variable, its column and its file, for a message.</summary>

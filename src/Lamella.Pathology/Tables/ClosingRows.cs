@@ -20,8 +20,7 @@ internal static partial class ClosingRows
             var (column, label) = rows[i].Cells.Index().First(c => c.Item.Length > 0);
             if (rows.Count(r => At(r, column) == label) > 1)
                 break;
-            var isFootnote = Filled(rows[i]) == 1 && width > 2 && label.Count(c => c == ' ') > 1;
-            if (Total().IsMatch(label) || (isFootnote && start == i + 1))
+            if (Total().IsMatch(label) || (IsFootnote(rows[i], label, width) && start == i + 1))
                 start = i;
             else if (rows.Count - i > MaxTotals || label.Any(char.IsDigit) || 2 * rows.Count(r => At(r, column).Any(char.IsDigit)) <= i)
                 break;
@@ -31,6 +30,12 @@ internal static partial class ClosingRows
 
         return rows[start..];
     }
+
+    /// <summary>Gets whether a row is a total or a footnote by its own cells, wherever it stands.</summary>
+    public static bool IsLabelled(TableRow row, string label, int width) => Total().IsMatch(label) || IsFootnote(row, label, width);
+
+    private static bool IsFootnote(TableRow row, string label, int width) =>
+        Filled(row) == 1 && width > 2 && label.Count(c => c == ' ') > 1;
 
     /// <summary>Gets whether most numbers of a row, and at least two, are the rounded sum or mean of their column.</summary>
     private static bool Summarises(TableRow row, List<TableRow> above)

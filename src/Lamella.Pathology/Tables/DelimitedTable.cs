@@ -6,6 +6,7 @@ namespace Lamella.Pathology;
 public sealed class DelimitedTable
 {
     private readonly TableLayout layout;
+    private readonly IEnumerable<TableGuess> guesses;
     private readonly Dictionary<string, int> index, indexIgnoringCase;
     private readonly ConcurrentDictionary<string, string[]> distinct = new();
 
@@ -20,6 +21,8 @@ public sealed class DelimitedTable
             .Where(same => !map.IsLiteral && same.Count() == 1 && !layout.Repeated.Contains(same.Key))
             .ToDictionary(same => same.Key, same => same.First(), StringComparer.OrdinalIgnoreCase);
         Columns = [.. layout.Columns.Except(layout.Repeated).Where(name => name.Length > 0 || Rows.Any(row => Cell(row, name).Length > 0))];
+        UniqueColumns = [.. layout.Columns.CountBy(name => name).Where(same => same is { Key: not "", Value: 1 }).Select(same => same.Key)];
+        guesses = content.Guesses;
         HeaderRow = layout.Header.First > 0 ? layout.Header.Line : null;
         SheetsNote = OtherSheets.Count == 0 ? null
             : $"Sheet '{Sheet}' of {map.File} is read, not {string.Join(", ", OtherSheets.Select(s => $"'{s}'"))}.";
@@ -55,6 +58,9 @@ public sealed class DelimitedTable
 
     /// <summary>Gets the one of the <see cref="Notes"/> which says that letters are probably misread; else null.</summary>
     internal string? EncodingDoubt { get; }
+
+    /// <summary>Gets the names that occur once. <see cref="Columns"/> also has a repeated one, as long as all its cells agree.</summary>
+    internal IReadOnlyList<string> UniqueColumns { get; }
 
     /// <summary>Reads a table. Detects what the map does not state.</summary>
     /// <param name="map">The file and its format.</param>
@@ -93,7 +99,14 @@ public sealed class DelimitedTable
     internal bool HasAny(string column) => index.ContainsKey(column);
 
     /// <summary>Gets the text of a cell, trimmed.</summary>
-    public string Cell(TableRow row, string column) => row.Cells[index.TryGetValue(column, out var at) ? at : indexIgnoringCase[column]];
+    public string Cell(TableRow row, string column) => row.Cells[IndexOf(column)];
+
+    /// <summary>Gets a column's name as the header spells it.</summary>
+    internal string NameOf(string column) => layout.Columns[IndexOf(column)];
+
+    /// <summary>Lists what was decided from several patients' rows. The table must have the map's column of ids.</summary>
+    internal IEnumerable<TableGuess> ListGuesses() =>
+        layout.FindGuessedRows(IndexOf(Map.Patient)) is { } ofRows ? guesses.Append(ofRows) : guesses;
 
     /// <summary>Gets the error of a column that is needed although several have its name; null for any other.</summary>
     internal LamellaException? GetNameFault(string column) =>
@@ -114,4 +127,6 @@ public sealed class DelimitedTable
         TableLimits.RequireSize(map, length);
         return length == 0 ? [] : File.ReadAllBytes(path);
     }
+
+    private int IndexOf(string column) => index.TryGetValue(column, out var at) ? at : indexIgnoringCase[column];
 }

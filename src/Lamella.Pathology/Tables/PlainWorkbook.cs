@@ -59,6 +59,9 @@ internal sealed class PlainWorkbook
                 + $"{first}. To calculate them, open the workbook in Excel and save it; in LibreOffice, press Ctrl+Shift+F9 before saving.";
     }
 
+    /// <inheritdoc cref="SheetSurvey.Stray"/>
+    public CellPlace? FindStray(string sheet) => sheets.Values.FirstOrDefault(s => s.Name == sheet).Survey?.Stray;
+
     private static bool IsXml(ZipArchiveEntry entry) => Path.GetExtension(entry.Name) is ".xml" or ".rels";
 
     private static XElement? Load(ZipArchive zip, string part)

@@ -16,4 +16,6 @@ internal sealed record TableContent(List<TableRow> Rows, List<string> Notes)
 
     /// <summary>Gets the advice for text whose letters are probably misread; else null.</summary>
     public string? EncodingDoubt { get; init; }
+
+    public IEnumerable<TableGuess> Guesses { get; init; } = [];
 }

@@ -9,6 +9,9 @@ internal sealed class TableLayout
 
     private readonly TableMap map;
 
+    /// <summary>The rows that are kept or skipped by comparison with others.</summary>
+    private readonly List<TableRow> compared = [];
+
     /// <param name="all">The rows of the file; at least one.</param>
     /// <param name="faults">Receives rows of another length, and a missing header.</param>
     public TableLayout(List<TableRow> all, TableMap map, List<LamellaException> faults)
@@ -24,6 +27,7 @@ internal sealed class TableLayout
                 Notes.Add($"The column names of {map.File} are joined from lines {LinesOf([all[Header.First], all[Header.Last]])}.");
             Skip(Rows.FindAll(IsComment), "comments");
             Skip(Rows.FindAll(r => r.Cells.SequenceEqual(all[Header.Last].Cells)), "repeated column names");
+            compared = [.. all[(Header.First + 1)..(Header.Last + 1)], .. Rows];
             Skip([.. Rows.Take(2).TakeWhile(IsDescription)], "labels or units of the columns");
             Skip(ClosingRows.Find(Rows, Columns.Length), "totals or footnotes");
             NameBlankColumns();
@@ -56,6 +60,21 @@ internal sealed class TableLayout
         $"Invalid table '{map.File}', line {line}: {reason}.",
         "Correct the line. If the column names are missing, add them as the first line. If they are in another line, name it with "
             + "--header-row, or headerRow in the map. If the separator was not recognised, add a first line such as: sep=;");
+
+    /// <summary>Finds the rows that were skipped although their id may be a patient's, or kept although it is a label.</summary>
+    public TableGuess? FindGuessedRows(int idColumn)
+    {
+        var kept = Rows.Select(row => row.Line).ToHashSet();
+        var guessed = compared.FindAll(row =>
+        {
+            var id = At(row, idColumn);
+            var isLabel = id == Columns[idColumn] || PatientColumnName.IsUsual(id) || ClosingRows.IsLabelled(row, id, Columns.Length);
+            return id.Length > 0 && isLabel == kept.Contains(row.Line);
+        });
+        if (guessed.Count == 0)
+            return null;
+        return new($"these lines may be patients or remarks: {LinesOf(guessed)}", "Delete the lines that are no patients.");
+    }
 
     private bool IsComment(TableRow row) => row.Cells[0].StartsWith('#') && Columns.Length > 1
         && (Filled(row) == 1 || row.Cells.Count != Columns.Length);

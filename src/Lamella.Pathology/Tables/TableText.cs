@@ -1,3 +1,4 @@
+using System.Text.Unicode;
 using CsvHelper;
 
 namespace Lamella.Pathology;
@@ -52,8 +53,12 @@ internal static class TableText
         }
 
         var notes = new List<string>();
+        var guesses = new List<TableGuess>();
+        if (MixesEncodings(bytes, map))
+            guesses.Add(new("some lines are UTF-8, and others are not", "Correct the letters, and save the table as CSV UTF-8."));
         if (strays.Count > 0)
         {
+            guesses.Add(new($"quotation marks enclose the lines {strays[0].First} to {strays[0].Last}", "Delete these marks."));
             notes.Add($"Read in {map.File} as rows, although quotation marks enclose them: lines "
                 + $"{string.Join(", ", strays.Take(MaxShown).Select(s => $"{s.First} to {s.Last}"))}"
                 + $"{(strays.Count > MaxShown ? $" and {strays.Count - MaxShown} more places" : "")}.");
@@ -61,6 +66,9 @@ internal static class TableText
 
         if (!map.IsLiteral && WriteTableFormat.HasRowNames(rows, map, used, isQuoted: text.StartsWith('"')))
         {
+            // If all rows ended in an empty cell, that would be taken for a further separator.
+            if (rows.Exists(row => row.Cells[^1].Length == 0))
+                guesses.Add(new("the header is one cell shorter than the rows", "Give every column a name."));
             rows[0] = rows[0] with { Cells = ["", .. rows[0].Cells] };
             notes.Add($"The header of {map.File} is one cell shorter than its rows, so the first column is read as R's row names.");
         }
@@ -68,6 +76,7 @@ internal static class TableText
         return new TableContent(rows, notes)
         {
             Separator = used,
+            Guesses = guesses,
             EncodingDoubt = map.IsLiteral || map.Encoding.Length > 0 || !TextBytes.IsLikelyMisread(bytes) ? null
                 : $"The letters of {map.File} are probably misread: it is neither UTF-8 nor like Western text. Save it as CSV UTF-8, "
                     + "or name its encoding in the table's entry of the map, for example encoding: shift_jis.",
@@ -110,6 +119,21 @@ internal static class TableText
         return top.Contains('"') ? top.Replace('"', '\'') + text[top.Length..] : text;
     }
 
+    /// <summary>One invalid byte makes the whole file Windows-1252, which changes the letters of the lines that are UTF-8.</summary>
+    private static bool MixesEncodings(ReadOnlySpan<byte> bytes, TableMap map)
+    {
+        var hasMark = bytes.StartsWith(Encoding.UTF8.Preamble);
+        if ((map.Encoding.Length > 0 && !hasMark) || bytes is [0xFF, 0xFE, ..] or [0xFE, 0xFF, ..] || Utf8.IsValid(bytes))
+            return false;
+        foreach (var line in bytes.SplitAny("\r\n"u8))
+        {
+            if (!Ascii.IsValid(bytes[line]) && Utf8.IsValid(bytes[line]))
+                return true;
+        }
+
+        return false;
+    }
+
     private static string Decode(byte[] bytes, TableMap map)
     {
         var stated = TextBytes.FindEncoding(map.Encoding);
@@ -117,7 +141,7 @@ internal static class TableText
         if (text.Contains('\0'))
             throw new LamellaException(ErrorCodes.TableUnreadable, $"'{map.File}' is neither a text file nor a workbook.",
                 "Export the table as CSV or .xlsx.");
-        if (stated is UTF8Encoding && bytes is not [0xFF or 0xFE, ..] && !System.Text.Unicode.Utf8.IsValid(bytes))
+        if (stated is UTF8Encoding && bytes is not [0xFF or 0xFE, ..] && !Utf8.IsValid(bytes))
             throw new LamellaException(ErrorCodes.TableUnreadable, $"'{map.File}' is not UTF-8, although the map gives this encoding.",
                 "In the site's map, remove 'encoding' or name the file's own, such as windows-1252.");
         return text;

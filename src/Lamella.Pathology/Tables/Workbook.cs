@@ -61,8 +61,19 @@ internal static partial class Workbook
                 + "To leave patients out, delete their rows, or select patients with --include or the map's 'where'.");
         if (chosen.Filled > 0)
             notes.Add($"In {map.File}, a cell that is merged over several rows counts for each of them.");
+
+        var guesses = new List<TableGuess>();
+        if (sheets.Count(sheet => sheet.IsVisible == chosen.IsVisible && HasPatients(sheet.Rows, map)) > 1)
+        {
+            guesses.Add(new("several sheets have the patients' ids",
+                $"Save the sheet alone, or add to the table's entry in the site's map: sheet: {DataDoubt.Quote(chosen.Name)}"));
+        }
+
+        if (plain.FindStray(chosen.Name) is { } stray)
+            guesses.Add(new($"cell {stray} lies far from the table", "Delete it, or the empty rows and columns before it."));
         return new TableContent(chosen.Rows, notes)
         {
+            Guesses = guesses,
             Sheet = chosen.Name,
             OtherSheets = [.. sheets.Where(s => s.Name != chosen.Name && s.Rows.Count > 0).Select(s => s.Name)],
         };

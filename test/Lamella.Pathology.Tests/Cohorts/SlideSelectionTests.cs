@@ -144,6 +144,14 @@ public sealed class SlideSelectionTests : SlideCohortTests
         Assert.Equal(["a2", "b1", "b2"], PredictionSlides.Select(Protocol, Map, Folder, [])!.Select(slide => slide.Slide));
     }
 
+    [Fact]
+    public void A_store_without_stains_gets_a_warning_also_if_each_patient_has_one_slide()
+    {
+        Write("patients.csv", "id,relapse\na,yes\nb,no");
+        UseStore("slide,patient\nx,a\ny,b");
+        Assert.Contains("repeat 'slides extract'", Assert.Single(Read().SlideWarnings));
+    }
+
     private void Select(bool isFilter)
     {
         if (isFilter)

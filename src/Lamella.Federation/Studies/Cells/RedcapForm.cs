@@ -18,7 +18,8 @@ internal sealed class RedcapForm<TRow>
     private readonly bool showsEmptiness;
 
     /// <param name="outcome">One of the columns.</param>
-    public RedcapForm(IReadOnlyList<string> columns, string outcome, IEnumerable<TRow> rows, Func<TRow, string, string> cellOf)
+    /// <param name="rows">The rows that show whether the project marks its forms as complete; null to take that for granted.</param>
+    public RedcapForm(IReadOnlyList<string> columns, string outcome, IEnumerable<TRow>? rows, Func<TRow, string, string> cellOf)
     {
         this.cellOf = cellOf;
         this.outcome = outcome;
@@ -30,8 +31,8 @@ internal sealed class RedcapForm<TRow>
         choices = RedcapNames.QuestionOf(outcome) is { } question ? fields.FindAll(name => RedcapNames.QuestionOf(name) == question) : [];
 
         // Some projects never mark a form as complete. There, a form is empty if it lacks what answered ones have, such as a date.
-        var answered = rows.Where(HasTick).ToList();
-        keepsStatus = 2 * answered.Count(IsIncomplete) < answered.Count;
+        var answered = rows?.Where(HasTick).ToList() ?? [];
+        keepsStatus = rows is null || 2 * answered.Count(IsIncomplete) < answered.Count;
         showsEmptiness = 2 * answered.Count(HasOtherEntry) > answered.Count;
     }
 

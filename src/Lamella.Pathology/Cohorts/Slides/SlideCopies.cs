@@ -23,12 +23,14 @@ internal static class SlideCopies
     /// </summary>
     /// <param name="slides">In ordinal order of their patients. Copies are marked in place.</param>
     /// <param name="outcomes">The outcome of each patient with a used slide.</param>
+    /// <param name="isolatesPatients">Whether only the slides of one patient are compared.</param>
     /// <returns>For each further id of a patient, the id that stays.</returns>
-    public static Dictionary<string, string> LeaveOut(List<StudySlide> slides, IReadOnlyDictionary<string, float> outcomes)
+    public static Dictionary<string, string> LeaveOut(List<StudySlide> slides, IReadOnlyDictionary<string, float> outcomes, bool isolatesPatients)
     {
         var firstIds = new Dictionary<string, string>();
         var used = Enumerable.Range(0, slides.Count).Where(i => slides[i].IsUsed).ToList();
-        foreach (var same in Find(used, i => slides[i]))
+        var compared = used.GroupBy(i => isolatesPatients ? slides[i].Patient : "");
+        foreach (var same in compared.SelectMany(some => Find([.. some], i => slides[i])))
         {
             var ids = same.ConvertAll(i => slides[i].Patient);
             var isDisputed = ids.Select(id => outcomes[id]).Distinct().Count() > 1;

@@ -12,16 +12,20 @@ internal sealed class SlideRows
     private readonly JoinedTables joined;
     private readonly Lazy<string?> column;
     private readonly bool isSlideTable;
+    private readonly bool isOnePatient;
 
-    public SlideRows(JoinedTables joined, DelimitedTable table, SiteMap map, IEnumerable<StudySlide> slides)
+    /// <param name="patient">The only patient whose rows may be looked at; null for all.</param>
+    public SlideRows(JoinedTables joined, DelimitedTable table, SiteMap map, IEnumerable<StudySlide> slides, string? patient)
     {
+        isOnePatient = patient is not null;
         this.joined = joined;
         Table = table;
         isSlideTable = table == joined.SlideTable;
         var patients = slides.GroupBy(slide => slide.Patient).Where(own => joined.AllRowsOf(table, own.Key).Count > 0).ToList();
         column = new(() => isSlideTable || map.Slides is null ? map.Slides?.Slide : FindColumn([.. patients.Take(MaxSampled)]));
         var withSeveral = patients.FindAll(own => own.Count() > 1);
-        var conditions = joined.ConditionsOf(table).Select(c => MarksSlides(c, withSeveral) ? c with { DividesPatients = true } : c);
+        var conditions = joined.ConditionsOf(table, patient)
+            .Select(c => MarksSlides(c, withSeveral) ? c with { DividesPatients = true } : c);
         Conditions = [.. conditions.Where(condition => condition.SelectsSlides)];
     }
 
@@ -45,7 +49,8 @@ internal sealed class SlideRows
     private bool MarksSlides(RowCondition condition, List<IGrouping<string, StudySlide>> patients)
     {
         // A column with several values, such as the hospital, may be stated once for all slides of a patient.
-        if (patients.Count == 0 || !(condition.IsAboutSlides || ListValues(condition.Column, Table.Rows).Count == 1))
+        bool HasOneValue() => !isOnePatient && ListValues(condition.Column, Table.Rows).Count == 1;
+        if (patients.Count == 0 || !(condition.IsAboutSlides || HasOneValue()))
             return false;
         bool IsTicked(StudySlide slide) => Of(slide).Exists(row => condition.Judge(row) is true);
         return patients.Exists(own => own.Any(IsTicked) && own.Any(slide => !IsTicked(slide) && Of(slide).Count > 0));
@@ -59,11 +64,29 @@ internal sealed class SlideRows
 
     private string? FindColumn(List<IGrouping<string, StudySlide>> patients)
     {
+        if (isOnePatient)
+            return FindOwnColumn([.. patients.SelectMany(own => own)]);
+
         int CountNamed(string candidate) => patients.Count(own => own.Any(slide => Find(slide, candidate).Count > 0));
 
         // Slides with small numbers for names match some cells of any column, but not those of most patients.
         var best = Table.Columns.Where(candidate => candidate != Table.Map.Patient && Table.Has(candidate)).MaxBy(CountNamed);
         return best is not null && 2 * CountNamed(best) > patients.Count ? best : null;
+    }
+
+    /// <summary>Finds the column that names most of one patient's slides. A small number counts only under a heading for slides.</summary>
+    private string? FindOwnColumn(List<StudySlide> own)
+    {
+        const int MaxChanceDigits = 3;
+        int CountNamed(string candidate)
+        {
+            var isForSlides = candidate.Contains("slide", StringComparison.OrdinalIgnoreCase);
+            var distinctive = own.Where(slide => isForSlides || slide.Name.Length > MaxChanceDigits || !slide.Name.All(char.IsDigit));
+            return distinctive.Count(slide => Find(slide, candidate).Count > 0);
+        }
+
+        var best = Table.UniqueColumns.Where(candidate => candidate != Table.Map.Patient).MaxBy(CountNamed);
+        return best is not null && CountNamed(best) > 0 ? best : null;
     }
 
     /// <summary>Gets a slide's name without the ending of its file or bag, which tables may or may not have.</summary>

@@ -1,19 +1,14 @@
 namespace Lamella.Pathology;
 
-/// <summary>
-/// Selects a study's slides among those of its patients. The map's filter and the protocol's criteria have selected rows, and a slide
-/// follows the rows that name it. Then the stain must be the study's.
-/// </summary>
+/// <summary>Selects a study's slides among those of its patients, and warns where unwanted ones may remain.</summary>
 internal sealed class SlideSelection
 {
     private readonly StudyProtocol protocol;
     private readonly SiteMap map;
     private readonly JoinedTables joined;
-    private readonly List<SlideRows> tables;
-    private readonly ILookup<string, StudySlide> listed;
 
-    /// <summary>The tables that state stains, each with its column. The slide table comes last.</summary>
-    private readonly OrderedDictionary<SlideRows, string> stainColumns = [];
+    /// <summary>The rules that all rows suggest. If patients are isolated, they only give warnings.</summary>
+    private readonly SlideRules overall;
 
     /// <exception cref="LamellaException">The slide table is missing or invalid.</exception>
     public SlideSelection(StudyProtocol protocol, SiteMap map, string folder, JoinedTables joined)
@@ -22,16 +17,10 @@ internal sealed class SlideSelection
         this.map = map;
         this.joined = joined;
         SlideOwnerTable.Validate(folder, map, joined.SlideTable);
-        listed = ListedSlides.Read(folder, map, joined.SlideTable).ToLookup(slide => slide.Patient, ComposedText.Comparer);
+        var listed = ListedSlides.Read(folder, map, joined.SlideTable).ToLookup(slide => slide.Patient, ComposedText.Comparer);
         var slides = joined.Patients.SelectMany(id => listed[id], (id, slide) => slide with { Patient = id }).ToList();
-        tables = [.. joined.Tables.Select(table => new SlideRows(joined, table, map, slides))];
-        foreach (var rows in protocol.Stain is null ? [] : tables)
-        {
-            if (FindStainColumn(rows.Table) is { } column)
-                stainColumns[rows] = column;
-        }
-
-        Slides = slides.ConvertAll(Judge);
+        overall = new SlideRules(protocol, map, joined, slides, patient: null);
+        Slides = joined.IsolatesPatients ? [.. slides.GroupBy(s => s.Patient).SelectMany(JudgeAlone)] : slides.ConvertAll(overall.Judge);
     }
 
     /// <summary>Gets the slides of all patients who pass the map's filter.</summary>
@@ -51,16 +40,15 @@ internal sealed class SlideSelection
     {
         if (protocol.Stain is not null && map.Columns.TryGetValue(Stains.Column, out var mapped))
             joined.Require(mapped, "the slides' stain");
-        var used = Slides.Where(slide => slide.IsUsed).ToLookup(slide => slide.Patient);
-        var withSeveral = patients.Select(id => used[id].ToList()).Where(own => own.Count > 1).ToList();
-        if (withSeveral.Count == 0)
-            return [];
+        if (joined.IsolatesPatients)
+            IsolationChecks.CheckSlideTable(map, joined, problems);
 
-        var mixtures = new SlideMixtures(withSeveral);
-        var warnings = mixtures.ReportUnnamed(tables, problems);
-        foreach (var rows in tables.Where(rows => withSeveral.Exists(own => joined.AllRowsOf(rows.Table, own[0].Patient).Count > 1)))
-            warnings.AddRange(mixtures.Describe(rows, stainColumns.GetValueOrDefault(rows)));
-        if (joined.IsStore && Stains.Selects(protocol.Stain) && stainColumns.Count == 0)
+        var usedOf = Slides.Where(slide => slide.IsUsed).ToLookup(slide => slide.Patient);
+        var used = patients.Select(id => usedOf[id].ToList()).ToList();
+        var warnings = ReviewMixtures(used.FindAll(own => own.Count > 1), problems);
+        if (joined.IsolatesPatients)
+            warnings.AddRange(DescribeUnusedGuesses(used.SelectMany(own => own)));
+        if (joined.IsStore && Stains.Selects(protocol.Stain) && overall.StainColumnOf.Count == 0)
         {
             warnings.Add($"Warning: no table states the slides' stain, so all count as {protocol.Stain}. If 0.3.0 or earlier made the "
                 + "store, repeat 'slides extract': it records the stains, and encodes nothing again.");
@@ -69,52 +57,35 @@ internal sealed class SlideSelection
         return warnings;
     }
 
-    /// <summary>Finds a table's column of stains. A store has its own, whatever the map calls the hospital's.</summary>
-    private string? FindStainColumn(DelimitedTable table)
-    {
-        if (map.Columns.TryGetValue(Stains.Column, out var mapped) && table.Has(mapped))
-            return mapped;
-        if (table.Has(Stains.Column))
-            return Stains.Column;
-        bool HoldsStains(string column) => StainColumns.HoldsStains(column, [.. table.DistinctCells(column)], table.Rows.Count);
-        return mapped is null ? table.Columns.Where(table.Has).FirstOrDefault(HoldsStains) : null;
-    }
+    private IEnumerable<StudySlide> JudgeAlone(IGrouping<string, StudySlide> own) =>
+        own.Select(new SlideRules(protocol, map, joined, [.. own], own.Key).Judge);
 
-    private StudySlide Judge(StudySlide slide)
+    private List<string> ReviewMixtures(List<List<StudySlide>> withSeveral, CohortProblems problems)
     {
-        foreach (var rows in tables.Where(rows => rows.Conditions.Count > 0 && rows.NamesSlides))
+        if (withSeveral.Count == 0)
+            return [];
+        var mixtures = new SlideMixtures(withSeveral);
+        var warnings = mixtures.ReportUnnamed(overall.Tables, problems);
+        foreach (var rows in overall.Tables)
         {
-            var own = rows.Of(slide);
-            if (own.Count == 0)
-                return slide.Mark(SlideUse.NotSelected, $"no row states its '{rows.Conditions[0].Column}'");
-            foreach (var condition in rows.Conditions)
-            {
-                own = own.FindAll(condition.IsMetBy);
-                if (own.Count == 0)
-                    return slide.Mark(SlideUse.NotSelected, condition.Reason);
-            }
+            if (withSeveral.Exists(own => joined.AllRowsOf(rows.Table, own[0].Patient).Count > 1))
+                warnings.AddRange(mixtures.Describe(rows, overall.StainColumnOf.GetValueOrDefault(rows)));
         }
 
-        return HasOtherStain(slide) ? slide.Mark(SlideUse.OtherStain, $"another stain than {protocol.Stain}") : slide;
+        return warnings;
     }
 
-    /// <summary>Gets whether any table states another stain for a slide.</summary>
-    private bool HasOtherStain(StudySlide slide)
+    /// <summary>Warns of the used slides that a guess from other patients' rows would leave out.</summary>
+    private IEnumerable<string> DescribeUnusedGuesses(IEnumerable<StudySlide> used)
     {
-        foreach (var (rows, column) in stainColumns)
+        var doubtful = used.Select(overall.Judge).Where(slide => !slide.IsUsed);
+        foreach (var ((use, reason), count) in doubtful.CountBy(slide => (slide.Use, slide.Reason)))
         {
-            var own = rows.NamesSlides ? rows.Of(slide) : joined.RowsOf(rows.Table, slide.Patient);
-            var stated = rows.ListValues(column, own);
-            if (stated.Count == 0)
-                continue;
-            if (!stated.Exists(stain => Stains.Matches(protocol.Stain, stain)))
-                return true;
-
-            // The hospital's word on this very slide overrules the colours. An accession number may name several slides.
-            if (rows.NamesSlides && listed[slide.Patient].Count(other => other.Name == slide.Name) == 1)
-                return false;
+            var remedy = use == SlideUse.OtherStain
+                ? $"add to the site's map: columns: {{{Stains.Column}: {DataDoubt.Quote(overall.StainColumnOf.Values.First())}}}"
+                : "give each slide a row with its name, and fill in that column.";
+            yield return $"Warning: the study uses {Readable.Counted(count, "slide")} that may be unwanted ({reason}). "
+                + $"{IsolationChecks.Reason} To exclude them, {remedy}";
         }
-
-        return false;
     }
 }
