@@ -60,8 +60,12 @@ public static class AuditTexts
         if (protocol.IsEvaluation)
             return [];
         const string Assume = "Assume that whoever holds patients' data can tell who took part.";
+        const string Untried = $"The trial attack was not tried on a network that diverges or does not learn. {Assume}";
         return risk switch
         {
+            { HasUntriedModel: true, FromSums: { } sums } =>
+                [Untried, .. DescribeMeasured(protocol, risk.Patients, sums, risk.FromModel, isOneHospital)],
+            { HasUntriedModel: true } => [Untried],
             null => ["Whoever holds patients' data may be able to tell who took part. A training "
                 + "hospital measures this on its own patients (site check)."],
             { FromSums: { } sums } => DescribeMeasured(protocol, risk.Patients, sums, risk.FromModel, isOneHospital),

@@ -18,8 +18,14 @@ public sealed class JobsCheck(string site) : IDoctorCheck
         ? Judge(SiteFolder.Locate(site)) : new HealthFinding(Name, HealthVerdict.NotTried, "No job folders yet."));
 
     /// <summary>Judges who can open the job folders; a failure prevents work.</summary>
-    internal static HealthFinding Judge(SiteFolder folder) => GetBlockingFault(folder) is { } fault ? HealthFinding.Of("jobs", fault)
-        : new("jobs", HealthVerdict.Pass, "Only the site's account can open the job folders.");
+    internal static HealthFinding Judge(SiteFolder folder)
+    {
+        if (GetBlockingFault(folder) is { } fault)
+            return HealthFinding.Of("jobs", fault);
+        if (folder.HasSharedJobs && !OperatingSystem.IsLinux())
+            return new("jobs", HealthVerdict.NotTried, "The owner of job folders on a shared disk is checked only on Linux.");
+        return new("jobs", HealthVerdict.Pass, "Only the site's account can open the job folders.");
+    }
 
     /// <summary>Gets the error that prevents work; null when the job folders are there and only the site's account can open them.</summary>
     internal static LamellaException? GetBlockingFault(SiteFolder folder)

@@ -17,12 +17,16 @@ internal sealed class EgressRules(IWorkPolicy? policy, TimeProvider time)
         if (run is { } named && !state.Runs.ContainsKey(named))
             return (ErrorCodes.NotApproved, "its run is unknown at this site");
         if ((run?.ProtocolSha256 ?? (statement as DataChecked)?.Study) is not { } hash)
-            return null;
+            return NeedsNoApproval(statement) ? null : (ErrorCodes.NotApproved, "no rule allows a statement of its kind");
         var study = state.Studies[hash];
         if (GetApprovalReason(study, state.Sites.GetValueOrDefault(statement.Site), statement) is { } reason)
             return (ErrorCodes.NotApproved, reason);
         return Forbid(policy?.GetBlockingReason(study, statement));
     }
+
+    /// <summary>Gets whether a statement is a decision of the hospital, or has nothing that was computed from patients.</summary>
+    private static bool NeedsNoApproval(SiteStatement statement) => statement is StudyApproved or StudyRefused or ApprovalRevoked
+        or ChangeRequested or QuestionAnswered { Counts: null } or HeadSeen or MaskKeyOffered or WorkFailed;
 
     private static (string Code, string Reason)? Forbid(string? against) =>
         against is null ? null : (ErrorCodes.PolicyRefused, $"this hospital's policy forbids it: {against}");

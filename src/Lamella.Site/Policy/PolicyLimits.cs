@@ -18,6 +18,12 @@ public static class PolicyLimits
     /// <param name="risk">What it measured on its own patients; null for nothing.</param>
     public static IEnumerable<PolicyObjection> OfAudit(SitePolicy policy, MembershipRisk? risk)
     {
+        if (risk is { HasUntriedModel: true } && policy.MaxOutcomesRevealed is not null)
+        {
+            yield return new("updates.maxOutcomesRevealed: the trial attack was not tried on a network that diverges or does not learn",
+                "Lower its learning rate, or choose another head.");
+        }
+
         if (risk?.WorstOutcomes is { } worst && worst.GetRevealed() > policy.MaxOutcomesRevealed)
             yield return new($"updates.maxOutcomesRevealed: an attacker can read the outcomes of {worst.OfMembers} % of the training "
                 + $"patients and of {worst.OfOthers} % of others; the maximum difference is {policy.MaxOutcomesRevealed}",

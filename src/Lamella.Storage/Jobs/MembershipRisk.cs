@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Storage;
 
 /// <summary>
@@ -17,6 +19,11 @@ public sealed record MembershipRisk(int Patients, int? FromSums, int? FromModel)
 
     /// <summary>Gets the same for the model that reveals most beyond prediction, whether regression or network.</summary>
     public OutcomeRisk? WorstOutcomes { get => field ?? Outcomes; init; }
+
+    /// <summary>Gets whether a network could not be attacked, so that the figures leave it out.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool HasUntriedModel { get; init; }
 }
 
 /// <summary>

@@ -20,6 +20,9 @@ internal sealed class NetworkAttack
     private readonly List<Example> patients;
     private readonly int[] places;
 
+    /// <summary>Whether any output has depended on the attacked layer. Otherwise the guesses are blind.</summary>
+    private bool hasGradients;
+
     private NetworkAttack(TrainingMethod method, LocalTrainer trainer, IReadOnlyList<Example> all)
     {
         this.method = method;
@@ -34,7 +37,7 @@ internal sealed class NetworkAttack
 
     private int Outputs => method.Shape.Outputs;
 
-    /// <summary>Attacks the first rounds; returns null without patients, and if training diverges.</summary>
+    /// <summary>Attacks the first rounds; returns null without patients.</summary>
     public static MembershipRisk? TryMeasure(TrainingMethod method, IReadOnlyList<Example> patients)
     {
         if (patients.Count == 0)
@@ -43,6 +46,7 @@ internal sealed class NetworkAttack
         var attack = new NetworkAttack(method, trainer, patients);
         var scores = new MemberScores();
         var guesses = new OutcomeGuesses();
+        var untried = new MembershipRisk(patients.Count, FromSums: null, FromModel: null) { HasUntriedModel = true };
         try
         {
             attack.AddScores(trainingHalf: 0, scores, guesses);
@@ -50,9 +54,11 @@ internal sealed class NetworkAttack
         }
         catch (LamellaException fault) when (fault.Code == ErrorCodes.TrainingDiverged)
         {
-            return null;
+            return untried;
         }
 
+        if (!attack.hasGradients)
+            return untried;
         int? recognised = patients.Count < MembershipRisk.MinPatients ? null : scores.GetPercentFound();
         var outcomes = guesses.ToRisk();
         // What chance adds to one half it takes from the other, so outsiders can score below guessing, which is always open to an attacker.
@@ -111,6 +117,7 @@ internal sealed class NetworkAttack
             var result = trainer.Train(job);
             float[] midway = [.. result.Weights.Select((after, i) => (job.Weights.Span[i] + after) / 2)];
             var gradients = trainer.GetOutputGradients(midway, patients, places, job.Draws);
+            hasGradients |= gradients.Any(gradient => TensorPrimitives.SumOfSquares<double>(gradient) > 0);
             TensorPrimitives.Add(residuals, Solve(gradients, UndoOptimiser(job, result)), residuals);
             var state = method.Optimiser.KeepState ? result.State : null;
             job = job with { Weights = result.Weights, State = state, FirstStep = job.FirstStep + job.Steps };

@@ -17,6 +17,7 @@ public static class PrivacyAudit
             : new MembershipRisk(risks.Min(r => r.Patients), risks.Max(r => r.FromSums), risks.Max(r => r.FromModel))
             {
                 Outcomes = risks.Select(r => r.Outcomes).MaxBy(outcomes => outcomes?.OfMembers),
+                HasUntriedModel = risks.Exists(r => r.HasUntriedModel),
                 WorstOutcomes = risks.Select(r => r.WorstOutcomes).MaxBy(outcomes => outcomes?.GetRevealed()),
             };
     }

@@ -36,9 +36,14 @@ public static class OnnxCheck
                 "Do not use the ONNX file. Predict with the weights: ./lamella predict PASSPORT --map MAP --out OUT.");
     }
 
-    /// <summary>Gets the largest difference; not a number if a value is not.</summary>
-    private static double Compare(float[] expected, IEnumerable<float> actual) =>
-        expected.Zip(actual, (e, a) => Math.Abs((double)e - a) / Math.Max(1, Math.Abs(e))).Aggregate(0.0, Math.Max);
+    /// <summary>Gets the largest difference; not a number if a value is not, or if there are no pairs of values to compare.</summary>
+    private static double Compare(float[] expected, IEnumerable<float> actual)
+    {
+        var found = actual.ToList();
+        if (found.Count == 0 || found.Count != expected.Length)
+            return double.NaN;
+        return expected.Zip(found, (e, a) => Math.Abs((double)e - a) / Math.Max(1, Math.Abs(e))).Aggregate(0.0, Math.Max);
+    }
 
     /// <summary>Gets a patient's data as they were before scaling.</summary>
     private static Dictionary<string, float[]> InputsOf(Example patient, Standardiser? scale)

@@ -97,6 +97,20 @@ public sealed class UpdateLeakTests : IDisposable
         Assert.Contains(objections, objection => objection.Reason.Contains("not tried"));
     }
 
+    [Fact]
+    public void A_limit_on_outcomes_refuses_a_network_whose_audit_diverges()
+    {
+        string[] settings = ["training.optimiser={kind: sgd, learningRate: 10, weightDecay: 100}", "training.roundSteps=50"];
+        var study = Study.Load(hospitals.StudyFile, hospitals.Data, settings);
+        var site = study.Protocol.Sites[0];
+
+        var risk = PrivacyAudit.MeasureMembership(study.Protocol, [(site, study.Sites[site.Id])]);
+
+        Assert.Contains("not tried", AuditTexts.DescribeMembership(study.Protocol, risk, isOneHospital: true).First());
+        Assert.Contains("not tried", Assert.Single(PolicyLimits.OfAudit(Starter() with { MaxOutcomesRevealed = 100 }, risk)).Reason);
+        Assert.Empty(PolicyLimits.OfAudit(Starter(), risk));
+    }
+
     private SitePolicy Starter()
     {
         var file = hospitals.Output("policy.yaml");

@@ -62,6 +62,13 @@ public class OnnxModelTests
     }
 
     [Fact]
+    public void A_comparison_of_no_patients_does_not_pass()
+    {
+        var study = StudyOf(Small("deepmil"), new InputSpec { Bags = new BagInput { Dimension = Features } }, Tasks[0]);
+        Assert.ThrowsCode(ErrorCodes.ExportDiffers, () => Check(study, patients: []));
+    }
+
+    [Fact]
     public void A_study_that_scales_its_inputs_needs_the_scale()
     {
         var study = StudyOf(Small("deepmil"),
@@ -71,13 +78,13 @@ public class OnnxModelTests
         Assert.ThrowsCode(ErrorCodes.ManifestMismatch, () => OnnxModel.Write(Stream.Null, study, weights.AsSpan(1), ScalesOf(study)));
     }
 
-    private static void Check(StudyProtocol study, ulong otherSeed = 1)
+    private static void Check(StudyProtocol study, ulong otherSeed = 1, Example[]? patients = null)
     {
         var manifest = UpdateLayout.ShapeOf(study).Manifest;
         var scales = ScalesOf(study);
         using var file = new MemoryStream();
         OnnxModel.Write(file, study, manifest.InitialWeights(1), scales);
-        OnnxCheck.Compare(file.ToArray(), study, manifest.InitialWeights(otherSeed), scales);
+        OnnxCheck.Compare(file.ToArray(), study, manifest.InitialWeights(otherSeed), scales, patients);
     }
 
     /// <summary>Clinical values, tiles, tiles with each set of statistics, and slide embeddings, alone and fused.</summary>
