@@ -67,6 +67,14 @@ internal sealed class DraftTask
         return [keys.Count - positive, positive];
     }
 
+    /// <summary>Marks the cells with the event or the positive class. Until that class is named, the first of two codes is it.</summary>
+    public bool[] MarkEvents(IEnumerable<string> cells)
+    {
+        string[] codes = Spec is SurvivalTask ? ["1"] : [.. Positives.DefaultIfEmpty(Codes[0])];
+        var keys = codes.Select(code => CodeNormaliser.KeyOf(code)).ToHashSet();
+        return [.. cells.Select(cell => keys.Contains(CodeNormaliser.KeyOf(cell)))];
+    }
+
     private static SurvivalTask BuildSurvival(DraftPlan plan)
     {
         var competes = plan.Tables.Any(table => SurvivalColumns.CensorsFurtherStatus(table, plan.Event!));

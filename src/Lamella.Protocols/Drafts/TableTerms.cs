@@ -9,6 +9,12 @@ internal sealed class TableTerms(DraftPlan plan, ImmutableArray<Variable> dictio
 
     private readonly string?[] outcomes = Read(plan.Outcome ?? plan.Event!);
 
+    /// <summary>Whether each row has the event, or any code of the positive class.</summary>
+    private readonly bool[] isEvent = plan.Task.MarkEvents((plan.Outcome ?? plan.Event!).Cells);
+
+    /// <summary>The follow-up in each row; null unless it is a survival study.</summary>
+    private readonly double[]? times = plan.Time is null ? null : DraftGuess.ValuesOf(plan.Time, []);
+
     /// <summary>Tries age first, then the other predictors in the table's order, and keeps each that the patients can still bear.</summary>
     /// <param name="hasScore">Whether the score of the slides is a further term.</param>
     public List<Variable> Choose(bool hasScore)
@@ -54,6 +60,7 @@ internal sealed class TableTerms(DraftPlan plan, ImmutableArray<Variable> dictio
         var hospitals = sites.Select(site => plan.HospitalOf(site.Table, site.Cell)).ToHashSet();
         var rows = Enumerable.Range(0, plan.Rows.Count)
             .Where(row => plan.Rows[row].IsIncluded && outcomes[row] is not null)
+            .Where(row => times is null || !double.IsNaN(times[row]))
             .Where(row => hospitals.Contains(plan.Rows[row].Hospital))
             .Where(row => plan.Split is null || SplitMarks.IsTraining(plan.Split.Cells[row]));
         return [.. rows.DistinctBy(row => plan.Rows[row])];
@@ -62,11 +69,11 @@ internal sealed class TableTerms(DraftPlan plan, ImmutableArray<Variable> dictio
     private IEnumerable<List<int>> ByHospital(List<int> patients) =>
         patients.GroupBy(row => plan.Rows[row].Hospital).Select(own => own.ToList());
 
-    /// <summary>Counts the patients who lack the most frequent outcome.</summary>
+    /// <summary>Counts the patients with the event, however many they are. For classes, it counts those of the rarer one.</summary>
     private int CountEvents(List<int> patients)
     {
-        var mostFrequent = patients.CountBy(row => outcomes[row]!).Select(outcome => outcome.Value).DefaultIfEmpty().Max();
-        return patients.Count - mostFrequent;
+        var events = patients.Count(row => isEvent[row]);
+        return times is null ? Math.Min(events, patients.Count - events) : events;
     }
 
     /// <summary>The rule of events per variable: terms = events / events per term.</summary>
@@ -91,18 +98,17 @@ internal sealed class TableTerms(DraftPlan plan, ImmutableArray<Variable> dictio
     }
 
     /// <summary>
-    /// Gets whether no term follows from the others or from the hospital. It tries a logistic regression that is stratified by hospital.
+    /// Gets whether no term follows from the others or from the hospital. It tries the study's regression, stratified by hospital.
     /// </summary>
     private bool AreDistinct(List<Candidate> candidates, List<int> patients)
     {
-        var usualOutcome = patients.CountBy(row => outcomes[row]!).MaxBy(outcome => outcome.Value).Key;
         var hospitals = ByHospital(patients).Select(own => own.ConvertAll(ToFitRow)).ToList();
 
         // A code without events loses its information only as the fit proceeds.
         var coefficients = new double[CountTerms(candidates)];
         for (var i = 0; i < StratifiedFit.Steps; i++)
         {
-            var derivatives = hospitals.ConvertAll(own => new Stratum(own, coefficients).DeriveLogistic());
+            var derivatives = hospitals.ConvertAll(own => Derive(new Stratum(own, coefficients)));
             var totals = derivatives[0].Select((_, cell) => derivatives.Sum(own => own[cell]));
             var step = new NewtonStep([.. totals], coefficients.Length);
 
@@ -114,10 +120,12 @@ internal sealed class TableTerms(DraftPlan plan, ImmutableArray<Variable> dictio
 
         return true;
 
+        double[] Derive(Stratum hospital) => times is null ? hospital.DeriveLogistic() : hospital.DeriveCox();
+
         FitRow ToFitRow(int row)
         {
             var terms = candidates.SelectMany(candidate => ClinicalTerms.Encode(candidate.Variable, candidate.GetValue(row))!);
-            return new FitRow([.. terms], outcomes[row] != usualOutcome, 0);
+            return new FitRow([.. terms], isEvent[row], times?[row] ?? 0);
         }
     }
 

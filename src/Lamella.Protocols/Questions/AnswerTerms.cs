@@ -7,7 +7,7 @@ internal static class AnswerTerms
     /// <param name="hasScore">Whether the score of the slides is a further term.</param>
     public static List<Variable> Choose(Feasibility found, bool hasScore)
     {
-        var events = found.Outcomes.Min();
+        var events = found.Question.Task is SurvivalTask ? found.Outcomes[1] : found.Outcomes.Min();
         var room = Math.Min(AnalysesSpec.MaxTerms, (int)(events / StratifiedFit.EventsPerTerm) - (hasScore ? 1 : 0));
         var mayLack = (1 - DraftAnalyses.MinComplete) * found.Eligible;
         List<Variable> chosen = [];

@@ -155,6 +155,16 @@ public sealed class AnswerDrafterTests
         Assert.All(guarantee.Warnings, found => Assert.StartsWith(warning!, found));
     }
 
+    [Fact]
+    public void The_deaths_decide_how_many_terms_a_survival_study_has()
+    {
+        var asked = Ask(Counts(300) with { Outcomes = [4, 296] });
+        var survival = asked with { Question = asked.Question with { Task = new SurvivalTask("months", "response") } };
+
+        Assert.Empty(AnswerTerms.Choose(new Feasibility(asked), hasScore: false));
+        Assert.Equal(3, AnswerTerms.Choose(new Feasibility(survival), hasScore: false).Count);
+    }
+
     private static QuestionCounts Counts(long patients) =>
         new([0, 0, 0], [patients / 2, patients / 2], [[0], [0], [0, patients / 2, patients / 2]], Slides);
 
