@@ -27,7 +27,7 @@ internal sealed class MadeUpPrivateStudy
                 _ => sample.Task,
             },
             Split = new CrossValidation(),
-            Analyses = new AnalysesSpec { Version = 2 },
+            Analyses = new AnalysesSpec { Version = 2, CountOutliers = task == "number" ? true : null },
             Privacy = new PrivacySpec { Epsilon = epsilon },
         });
     }

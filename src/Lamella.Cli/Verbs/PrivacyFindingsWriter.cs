@@ -18,6 +18,8 @@ internal static class PrivacyFindingsWriter
             return;
         }
 
+        if (MergedCodes.FindWarning(protocol, mayLoseCode: _ => true) is { } ofCodes)
+            output.WriteLine($"Warning: {ofCodes}");
         var training = found.Sites.Where(site => site is { Site.Role: SiteRole.Train, Source: not null }).ToList();
         if (training.Count == 0)
             return;

@@ -192,7 +192,7 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
             + "a test set or an external validation. If more than half of such a group are invented or cooperate with the coordinator, "
             + "less noise remains than the guarantee needs. In a group of one or two, each hospital adds all of it."),
         new("Some things are outside the guarantee", $"{Outside} The guarantee is weaker for a patient whom two hospitals have, and "
-            + "where one record decides whether another takes part, as with a limit in a hospital's map."),
+            + "for one who has two ids."),
         new("A new attempt needs a new approval", "When a hospital drops out or a patient withdraws, rounds must be repeated, which "
             + "spends more. So one approval covers one attempt, and the study waits until the hospital has approved again."),
         new("A hospital can spoil the results unnoticed", "Masks and noise also hide a manipulated sum."),
@@ -273,36 +273,16 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
             + "whether its predictions are calibrated. Counts of patients over all hospitals have noise.";
         if (Protocol.Task is RegressionTask)
         {
-            yield return "The guarantee limits each patient\u2019s influence, so extreme outcomes count less. If the outcome is skewed "
-                + "or has outliers, the ordinary R\u00b2 can lie below the stated interval. Each hospital sees its own exact value.";
+            var outcome = Protocol.Analyses!.CountOutliers is true ? "has too few outliers to be noticed" : "is skewed or has outliers";
+            yield return "The guarantee limits each patient\u2019s influence, so extreme outcomes count less. If the outcome "
+                + $"{outcome}, the ordinary R\u00b2 can lie below the stated interval. Each hospital sees its own exact value.";
         }
 
-        if (RanksTiesByOutcome(Protocol))
-        {
-            yield return "All predictors are categories, so many patients have the same inputs. Testing a training patient without her "
-                + "own contribution ranks such patients in the wrong order. The exact figures of single hospitals can therefore be too "
-                + "low by about 0.1. Rely on the figure over all hospitals, although the model may partly recognise the hospital.";
-        }
-        else if (Protocol.MainSites.Length > 1)
-        {
+        if (Protocol.MainSites.Length > 1)
             yield return "The model may partly recognise the hospital. Each hospital can compare the figure with its own exact one.";
-        }
 
         foreach (var limit in Words.ListLimits(report))
             yield return limit;
-    }
-
-    /// <summary>Gets whether the figure counts pairs of patients, and leaving out their own terms decides many of these pairs.</summary>
-    private static bool RanksTiesByOutcome(StudyProtocol protocol)
-    {
-        if (protocol.Task is RegressionTask || protocol.Inputs.Bags is not null)
-            return false;
-        var predictors = protocol.Dictionary.Where(variable => protocol.Inputs.Clinical.Contains(variable.Name));
-        if (predictors.Any(variable => variable.Type == VariableType.Number))
-            return false;
-
-        // With one column, an own term changes only the model's length, which the test restores.
-        return InputBlock.List(protocol)[0].Width > 1;
     }
 
     public override IEnumerable<string> ListPassportTerms(ReportModel report)

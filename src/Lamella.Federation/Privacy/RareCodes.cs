@@ -31,6 +31,9 @@ public sealed class RareCodes
     private readonly double cap;
     private readonly bool hasTable;
 
+    /// <summary>The variables whose dropped codes get substitutes (<see cref="MergedCodes"/>).</summary>
+    private readonly List<Variable> merged;
+
     public RareCodes(StudyProtocol model)
     {
         var variables = model.Inputs.Clinical.Select(name => model.Dictionary.First(v => v.Name == name));
@@ -42,6 +45,8 @@ public sealed class RareCodes
                     where first < second && columns[first].Variable.Name != columns[second].Variable.Name
                     select (first, second)];
         (Table, common, hasTable) = (new FirstTable(model), model.Plan.CommonCode, model.Analyses is null);
+        merged = model.Plan.MergesRareCodes ? [.. MergedCodes.ListMergeable(model.Dictionary, model.Inputs.Clinical)] : [];
+
         // The cap leaves some patients in a count when a hospital subtracts its own. A single hospital must reach the minimum alone.
         cap = model.MainSites.Length == 1 && NoiseShares.EachAddsAll(model) ? SureCount : Cap;
         ParameterSpec counts = new("counts", [columns.Length + pairs.Length, 2], InitLaw.Zeros, 0);
@@ -97,8 +102,9 @@ public sealed class RareCodes
         foreach (var (place, (first, second)) in pairs.Index())
             isDropped[second] |= !isDropped[first] && IsRare(columns.Length + place);
 
-        // All patients less those with the remaining codes are those with the dropped ones.
-        foreach (var codes in Enumerable.Range(0, columns.Length).GroupBy(c => columns[c].Variable.Name))
+        // All patients less those with the remaining codes are those with the dropped ones, unless these were merged.
+        var unmerged = Enumerable.Range(0, columns.Length).Where(c => !merged.Contains(columns[c].Variable));
+        foreach (var codes in unmerged.GroupBy(c => columns[c].Variable.Name))
         {
             if (codes.Any(c => isDropped[c]) && codes.Any(c => !isDropped[c]) && codes.All(c => !isDropped[c] || totals[2 * c] < MinCount))
                 isDropped[codes.Last(c => !isDropped[c])] = true;

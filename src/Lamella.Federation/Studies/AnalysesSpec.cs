@@ -31,6 +31,9 @@ public sealed record AnalysesSpec
     /// <summary>Gets the rising times at which survival is estimated; null: round times that fit the dictionary.</summary>
     public ImmutableArray<double>? Times { get; init; }
 
+    /// <summary>Gets whether a private R² is withheld if many patients have extreme errors; null: they are not counted.</summary>
+    public bool? CountOutliers { get; init; }
+
     /// <summary>Gets whether the tally is that of version 2 or later.</summary>
     internal bool IsFull => Version >= 2;
 

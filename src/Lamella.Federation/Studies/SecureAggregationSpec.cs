@@ -15,6 +15,12 @@ public sealed record SecureAggregationSpec
     /// </summary>
     public int? CommonCode { get; init; }
 
+    /// <summary>
+    /// Gets whether a rare code is merged with its neighbour on a scale, or else counts as unknown. Null: it shares its weight with the
+    /// variable's last code.
+    /// </summary>
+    public bool? MergeRareCodes { get; init; }
+
     /// <summary>Gets how long an absent hospital is waited for before an attempt begins without it.</summary>
     public double DeadlineHours { get; init; } = 72;
 

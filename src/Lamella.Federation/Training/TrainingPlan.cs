@@ -62,6 +62,9 @@ internal sealed class TrainingPlan
     /// <summary>Gets the size from which one hospital's group keeps a column that is counted; null if none does.</summary>
     public int? CommonCode => Study.SecureAggregation?.CommonCode;
 
+    /// <inheritdoc cref="SecureAggregationSpec.MergeRareCodes"/>
+    public bool MergesRareCodes => Study.SecureAggregation?.MergeRareCodes is true;
+
     /// <summary>Gets whether hospitals report their number of training patients only with noise, and rounded up.</summary>
     public bool RoundsCounts => Guarantee is not null;
 

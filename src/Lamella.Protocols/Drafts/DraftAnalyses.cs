@@ -12,6 +12,9 @@ internal static class DraftAnalyses
     public static AnalysesSpec Build(DraftBasis basis, IReadOnlySet<SiteId> training, bool hasBags)
     {
         var analyses = new AnalysesSpec { Version = AnalysesSpec.NewestVersion };
+        if (basis.Task is RegressionTask)
+            return analyses with { CountOutliers = true };
+
         var time = FindScaledTime(basis);
         var hasRatios = basis.Task is BinaryTask || time is not null;
         if (!hasRatios)

@@ -91,5 +91,9 @@ internal sealed class DraftBuilder(DraftBasis basis, DraftOptions options)
         };
     }
 
-    private SecureAggregationSpec BuildMasks() => new() { CommonCode = basis.Clinical.IsEmpty ? null : RareCodes.MinCommon };
+    private SecureAggregationSpec BuildMasks() => new()
+    {
+        CommonCode = basis.Clinical.IsEmpty ? null : RareCodes.MinCommon,
+        MergeRareCodes = MergedCodes.ListMergeable(basis.Dictionary, basis.Clinical).Any() ? true : null,
+    };
 }

@@ -118,6 +118,7 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
         string?[] lines =
         [
             $"  version: {analyses.Version}",
+            DescribeOutliers(analyses),
             analyses.Thresholds is not { } cuts ? null : $"  thresholds: {List(cuts)}   # the probabilities from which a doctor would act",
             analyses.AdjustFor is not { } terms ? null
                 : $"  adjustFor: {ListOf(terms)}   # CHECK: the established factors, for the table of odds or hazard ratios",
@@ -129,6 +130,9 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
         return ["analyses:   # figures and curves over all hospitals, from totals with noise", .. lines.OfType<string>()];
     }
 
+    private static string? DescribeOutliers(AnalysesSpec analyses) =>
+        analyses.CountOutliers is true ? "  countOutliers: true   # with privacy, R2 is withheld if outliers would distort it" : null;
+
     private string[] Quorum() => study.Quorum.Sites > 0
         ? [$"quorum: {{sites: {study.Quorum.Sites}}}   # after the deadline, the study runs if so many hospitals remain"]
         : [];
@@ -137,7 +141,8 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
     [
         $"# {DraftWords.DescribeMasks(study)}",
         $"secureAggregation: {{deadlineHours: {study.SecureAggregation!.DeadlineHours}}}",
-        $"analyses: {{version: {study.Analyses!.Version}}}   # the model's accuracy, from sums that the guarantee covers",
+        "analyses: " + MapOf($"version: {study.Analyses!.Version}", study.Analyses.CountOutliers is true ? "countOutliers: true" : "")
+            + "   # the model's accuracy, from sums that the guarantee covers",
         .. Quorum(),
         "# The guarantee takes the dictionary's codes, typical values and spreads to be public knowledge.",
         $"privacy: {{epsilon: {study.Privacy!.Epsilon}}}   # a guarantee for each patient; smaller is safer, and costs more accuracy",
@@ -148,8 +153,9 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
     {
         var masks = study.SecureAggregation!;
         var commonCode = masks.CommonCode is { } common ? $"commonCode: {common}" : "";
+        var merging = masks.MergeRareCodes is true ? "mergeRareCodes: true" : "";
         yield return $"# {DraftWords.DescribeMasks(study)}";
-        yield return "secureAggregation: " + MapOf($"deadlineHours: {masks.DeadlineHours}, attempts: {masks.Attempts}", commonCode)
+        yield return "secureAggregation: " + MapOf($"deadlineHours: {masks.DeadlineHours}, attempts: {masks.Attempts}", commonCode, merging)
             + "   # regressions also get perturbation: secret weights and a little noise";
         foreach (var line in Analyses(study.Analyses!).Concat(Quorum()))
             yield return line;

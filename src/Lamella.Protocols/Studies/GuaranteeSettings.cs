@@ -24,8 +24,8 @@ internal static class GuaranteeSettings
         Task = ChooseTask(study),
         Split = ChooseSplit(study.Split),
         Seeds = [study.Seeds[0]],
-        SecureAggregation = (study.SecureAggregation ?? new()) with { Blur = false, CommonCode = null },
-        Analyses = new AnalysesSpec { Version = study.Analyses!.Version },
+        SecureAggregation = (study.SecureAggregation ?? new()) with { Blur = false, CommonCode = null, MergeRareCodes = null },
+        Analyses = new AnalysesSpec { Version = study.Analyses!.Version, CountOutliers = study.Analyses.CountOutliers },
         Baselines = new BaselineSpec { Local = false, Ensemble = false, Pooled = false },
         Reporting = study.Reporting with { Verdict = null, ProbabilityBins = null },
     };

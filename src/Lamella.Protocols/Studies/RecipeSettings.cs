@@ -7,6 +7,9 @@ internal static class RecipeSettings
     {
         GuaranteeRecipe => GuaranteeSettings.Apply(study),
         PrivateStepsRecipe => NoiseSettings.Apply(study, study.Privacy!, root),
+
+        // Only the guarantee counts outliers. Elsewhere, the key would hold back sites of 0.4.0 for nothing.
+        _ when study.Analyses is { CountOutliers: not null } analyses => study with { Analyses = analyses with { CountOutliers = null } },
         _ => study,
     };
 }

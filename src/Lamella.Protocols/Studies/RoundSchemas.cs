@@ -45,6 +45,9 @@ internal static class RoundSchemas
         new("commonCode", Count(1_000_000),
             "A code stays in the model if this many patients of one hospital have it. By default, a code needs patients of several "
                 + "hospitals."),
+        new("mergeRareCodes", new FlagSchema(),
+            "With true, a rare stage or grade is merged with its neighbour, and any other rare code counts as unknown. By default, a "
+                + "rare code is scored like the last code of its variable."),
         new("deadlineHours", new NumberSchema(0, 1e5, isMinExclusive: true),
             "How long an absent hospital is waited for before an attempt begins without it. Default: 72."),
         new("attempts", Count(1000),

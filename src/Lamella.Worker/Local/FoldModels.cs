@@ -43,10 +43,11 @@ public static class FoldModels
             [.. all.AsSpan((fold is null ? 0 : FoldFits.IndexOf(protocol, run.Seed, fold.Value)) * plan.Size, plan.Size)]);
     }
 
-    /// <summary>Scores each patient [n, outputs] with a private regression's last state, without her own term.</summary>
+    /// <summary>Scores each patient [n, outputs] with a private regression's last state, without her own term unless she ties.</summary>
     internal static float[] Score(PrivateRegression method, float[] state, IEnumerable<FitPatient> patients)
     {
-        var outputs = patients.SelectMany(method.Recipe.Model.OpenOutputs(Vectors.Widen(state)));
+        var published = Vectors.Widen(state);
+        var outputs = TiedPatients.Mark(method, published, [.. patients]).SelectMany(method.Recipe.Model.OpenOutputs(published));
         return OutputScores.Of(method.Model.Task, [.. outputs.Select(output => (float)output)]);
     }
 

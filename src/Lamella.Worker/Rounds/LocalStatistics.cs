@@ -32,13 +32,13 @@ internal sealed class LocalStatistics(TrainingMethod method, SiteData data)
         return draws.AddToCounts([.. counts, .. table], NoiseShares.Count(protocol, attempt.Sites));
     }
 
-    /// <summary>Gets the patients with 0 in the columns that the attempt has dropped.</summary>
+    /// <summary>Gets the patients as they train without the columns that the attempt has dropped.</summary>
     public SiteExamples Hide(SiteExamples patients, ImmutableArray<string> dropped)
     {
         if (hidden is { } known && ReferenceEquals(known.Patients, patients) && known.Dropped.SequenceEqual(dropped))
             return known.Shown;
-        var isDropped = CovariateLayout.Columns(protocol).Select(dropped.Contains).ToArray();
-        var shown = patients with { Train = [.. patients.Train.Select(patient => WithZeros(patient, isDropped))] };
+        var merged = new MergedCodes(protocol, dropped);
+        var shown = patients with { Train = [.. patients.Train.Select(p => p with { Covariates = merged.Recode(p.Covariates.Span) })] };
         hidden = (patients, dropped, shown);
         return shown;
     }
@@ -84,10 +84,4 @@ internal sealed class LocalStatistics(TrainingMethod method, SiteData data)
     }
 
     private static double[] RowOf(CohortPatient patient) => [.. patient.Values, patient.OutcomeValue];
-
-    private static Example WithZeros(Example patient, bool[] isDropped)
-    {
-        var covariates = patient.Covariates.ToArray().Select((value, column) => isDropped[column] ? 0 : value);
-        return patient with { Covariates = covariates.ToArray() };
-    }
 }

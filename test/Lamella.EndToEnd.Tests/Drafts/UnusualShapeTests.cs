@@ -55,23 +55,22 @@ public sealed class UnusualShapeTests : TableDraftTests
         Assert.Contains("makes large errors count less", report);
         Assert.DoesNotContain("rely on its interval", report);
         var passport = PassportFolder.Open(Path.Combine(outcome.Folder, "passport")).Passport;
-        Assert.Contains(passport.Limits, limit => limit.Contains("If the outcome is skewed"));
+        Assert.Contains(passport.Limits, limit => limit.Contains("too few outliers to be noticed"));
     }
 
-    [Theory]
-    [InlineData(4, true)]
-    [InlineData(2, false)]
-    [Trait("Tier", "long")]
-    public async Task Under_a_guarantee_the_report_says_when_ties_lower_the_figures_of_single_hospitals(int codes, bool warns)
+    [Fact]
+    public async Task Under_a_guarantee_patients_with_the_same_inputs_tie_at_all_hospitals()
     {
         string[] grades = ["low", "high", "middle", "mixed"];
-        var table = WriteAs("table.csv", ("patient", i => $"p{i}"), ("hospital", i => $"h{i % 3}"), ("grade", i => grades[i % codes]),
+        var table = WriteAs("table.csv", ("patient", i => $"p{i}"), ("hospital", i => $"h{i % 3}"), ("grade", i => grades[i % 4]),
             ("outcome", Outcome));
         DraftFrom(table, "--outcome outcome --epsilon 8");
 
         var outcome = await SimulateAsync(Drafted);
 
-        Assert.Equal(warns, File.ReadAllText(outcome.ReportFile).Contains("All predictors are categories"));
+        var file = Directory.GetFiles(Path.Combine(outcome.Folder, "predictions"), "federated*")[0];
+        var lines = File.ReadLines(file).Select(line => line.Split(',').ToList()).ToList();
+        Assert.Equal(grades.Length, lines.Skip(1).DistinctBy(cells => cells[lines[0].IndexOf("score")]).Count());
     }
 
     [Theory]

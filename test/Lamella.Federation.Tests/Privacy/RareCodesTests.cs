@@ -61,6 +61,50 @@ public sealed class RareCodesTests
         ], described.AsEnumerable());
     }
 
+    [Fact]
+    public void A_code_that_is_merged_takes_no_other_with_it() =>
+        Assert.Equal(["grade=1"], Dropped((_, i) => [i < 1 ? 0 : 1 + (i % 2), i / 2 % 2, i / 4 % 2, i], new() { MergeRareCodes = true }));
+
+    /// <summary>Sites of later releases must give the same answers.</summary>
+    [Theory]
+    [InlineData("I,II,III,IV", "I", "II")]
+    [InlineData("Stage IIB,Stage IIIA,Stage IIIC,Stage IV", "Stage IIIA", "Stage IIIC")]
+    [InlineData("pT1,pT2,pT4,pTis", "pTis", "pT1")]
+    [InlineData("high,low,medium", "high", "medium")]
+    [InlineData("mild,moderate,none,severe", "none", "mild")]
+    [InlineData("40-59,60+,<40", "<40", "40-59")]
+    [InlineData("10,6,7,9", "10", "9")]
+    [InlineData("G1,G2,G3", "G2", "G1")]
+    [InlineData("G1,G2,G3,GX", "GX", null)]
+    [InlineData("ductal,lobular,mucinous", "mucinous", null)]
+    public void A_rare_step_joins_the_nearest_and_any_other_code_is_unknown(string codes, string rare, string? neighbour)
+    {
+        var expected = neighbour is null ? $"v={rare} counted as unknown" : $"v={rare} was merged with v={neighbour}";
+        Assert.Equal([expected], Merge(codes, rare).Describe());
+    }
+
+    [Fact]
+    public void No_column_or_difference_of_columns_singles_out_a_merged_code()
+    {
+        var merged = Merge("1,2,3,other", "1", "other");
+
+        Assert.Equal([0.5f, 0.5f, 0, 0], merged.Recode([1, 0, 0, 0]));
+        Assert.Equal([0.5f, 0.5f, 0, 0], merged.Recode([0, 1, 0, 0]));
+        Assert.Equal([0, 0, 1, 0], merged.Recode([0, 0, 1, 0]));
+        Assert.Equal([0.25f, 0.25f, 0.5f, 0], merged.Recode([0, 0, 0, 1]));
+    }
+
+    private static MergedCodes Merge(string codes, params string[] rare)
+    {
+        var study = Study with
+        {
+            Dictionary = [Code("v", codes.Split(','))],
+            Inputs = new InputSpec { Clinical = ["v"] },
+            SecureAggregation = new() { MergeRareCodes = true },
+        };
+        return new MergedCodes(study, [.. rare.Select(code => $"v={code}")]);
+    }
+
     private static Variable Code(string name, params string[] codes) =>
         new() { Name = name, Type = VariableType.Code, Codes = [.. codes], KnownAt = KnownAt.Diagnosis };
 

@@ -166,6 +166,26 @@ public sealed class PrivateRegressionTests
         Assert.Equal(exact, figures.Average()!.Value, 0.01);
     }
 
+    [Theory]
+    [InlineData("skewed")]
+    [InlineData("low outliers")]
+    [InlineData("normal")]
+    public void An_R2_is_withheld_only_if_outliers_would_distort_it(string kind)
+    {
+        var study = new MadeUpPrivateStudy("number", seed: 11);
+        var patients = study.Draw(2000).Select((patient, i) => kind switch
+        {
+            "skewed" => patient with { Outcome = Math.Exp(0.9 * patient.Outcome) / 5 },
+            "low outliers" when i % 40 == 0 => patient with { Outcome = -12 },
+            _ => patient,
+        }).ToList();
+        var state = new PrivateFit(study.Method).Try(patients, seed: 11);
+
+        var figures = Enumerable.Range(0, 10).Select(_ => study.Report(state, patients).Overall);
+
+        Assert.All(figures, figure => Assert.Equal(kind == "normal", figure is not null));
+    }
+
     [Fact]
     public void An_outcome_that_hardly_varies_has_no_R2()
     {

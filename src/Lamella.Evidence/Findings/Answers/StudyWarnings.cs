@@ -53,6 +53,17 @@ internal static class StudyWarnings
                 + "slides, reward a model for recognising the hospital. Run the study again in an empty folder before you cite them.");
         }
 
+        foreach (var group in results.Model.ListGroups().Where(group => group.HasOutliers))
+        {
+            yield return new(WarningKind.Model, $"The R\u00B2 of the {GroupWords.Of(group.Group).Name} is withheld, because the outcome "
+                + "is skewed or has outliers. The guarantee limits their influence, which would distort R\u00B2. Put the logarithm of the "
+                + "outcome into the tables, and predict that.");
+        }
+
+        bool LostCode(Variable variable) => CovariateLayout.Columns([variable], [variable.Name]).Any(results.Model.DroppedColumns.Contains);
+        if (MergedCodes.FindWarning(results.Protocol, LostCode) is { } ofCodes)
+            yield return new(WarningKind.Model, ofCodes);
+
         // The totals judge the number of tiles in the same way in a simulation and between hospitals.
         var tiles = figures.Find(FigureKind.TileCount);
         if (TileCountWarning.Of(tiles) is { } byTiles)

@@ -62,6 +62,12 @@ internal static class MethodsSection
     {
         if (view.Model.DroppedColumns.IsEmpty)
             return null;
+        if (view.Protocol.Plan.MergesRareCodes && !view.Protocol.Inputs.Clinical.IsEmpty)
+        {
+            var treatments = new MergedCodes(view.Protocol, view.Model.DroppedColumns).Describe();
+            return $" To protect patients, rare or redundant values got no weight of their own: {string.Join("; ", treatments)}.";
+        }
+
         return " To protect patients, the federated models ignored rare or redundant values, and so treated such codes of a variable as "
             + $"one: {string.Join("; ", view.Model.DroppedColumns)}.";
     }

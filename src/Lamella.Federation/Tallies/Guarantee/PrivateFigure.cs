@@ -23,10 +23,13 @@ internal abstract class PrivateFigure(bool isClinical)
     /// <param name="share">What the sums cost together.</param>
     public abstract IEnumerable<ReportSum> Declare(double share);
 
-    /// <summary>Reads the figure; null if the outcome varies too little for one.</summary>
+    /// <summary>Reads the figure; null if the outcome varies too little for one, or has outliers.</summary>
     /// <param name="getNoise">Gets the standard deviation of the noise on a total, by its name.</param>
     /// <param name="relativeCountNoise">That of the rarest outcome's count, over this count.</param>
     public abstract Estimate? Read(TallyTotals totals, Func<string, double> getNoise, double relativeCountNoise);
+
+    /// <summary>Gets whether limiting each patient's influence would distort the figure. Ranks have no outliers.</summary>
+    public virtual bool HasOutliers(TallyTotals totals, Func<string, double> getNoise) => false;
 
     protected static double CountPatients(TallyTotals totals) => PrivateTally.ReadOutcomes(totals).Sum();
 

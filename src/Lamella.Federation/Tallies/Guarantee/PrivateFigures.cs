@@ -16,5 +16,6 @@ internal sealed class PrivateFigures(StudyProtocol model, StudyTally tally, Pati
         Hospitals = Tally.Hospitals.Length;
         Overall = WithVarianceFactor(report.ReadModel(Totals, Group));
         Clinical = WithVarianceFactor(report.ReadClinical(Totals, Group));
+        HasOutliers = report.HasOutliers(Totals, Group);
     }
 }

@@ -11,7 +11,7 @@ internal sealed class PrivateRSquared(StudyProtocol model, bool isClinical) : Pr
     /// <summary>The outcome, and the pair of squares, that a patient sends with the length 1.</summary>
     private const double MaxOutcome = 3, MaxSquares = 6;
 
-    /// <summary>Influences are clipped at so many mean squared errors. They are about symmetric, so that hardly moves their mean.</summary>
+    /// <summary>Influences are clipped at so many mean squared errors. Without outliers, that hardly moves their mean.</summary>
     private const double MaxInfluence = 3;
 
     /// <summary>Noise must not bring the rough variance, or u, near 0.</summary>
@@ -20,7 +20,20 @@ internal sealed class PrivateRSquared(StudyProtocol model, bool isClinical) : Pr
     /// <summary>R² divides by the outcome's variance, which must therefore be over three times its noise.</summary>
     private const double MaxRelativeNoise = 0.3;
 
+    /// <summary>An outlier's squared error is above so many mean squared errors: her error is four times the usual one.</summary>
+    private const double OutlierSquare = 16;
+
+    /// <summary>R² is withheld if the outliers exceed this share of the patients by so many standard deviations of the noise.</summary>
+    private const double MaxOutlierShare = 0.004, OutlierMargin = 2.5;
+
+    /// <summary>About how far clipping moves R², over the share of outliers. It is measured on skewed and heavy-tailed outcomes.</summary>
+    private const double BiasPerOutlierShare = 6;
+
+    /// <summary>An outlier divides her vector's length between her influence and the count, so the count costs no privacy.</summary>
+    private static readonly double OutlierWeight = Math.Sqrt(0.5);
+
     private readonly Variable outcome = TallyPlan.ScaleOf(model);
+    private readonly bool countsOutliers = model.Analyses?.CountOutliers is true;
 
     /// <summary>The noise of the mean and the variance adds about a quarter.</summary>
     public override double UsualInfluence => 1.25 * MaxInfluence;
@@ -35,15 +48,14 @@ internal sealed class PrivateRSquared(StudyProtocol model, bool isClinical) : Pr
         {
             Open = totals => patient => Vectors.Multiply(GetSquares(patient, totals), 1 / MaxSquares),
         };
-        yield return new ReportSum(InfluenceName, Round: 2, Cells: 1, (1 - CentrePart - RoughPart) * share, Words)
+        yield return new ReportSum(InfluenceName, Round: 2, Cells: countsOutliers ? 2 : 1, (1 - CentrePart - RoughPart) * share, Words)
         {
-            Open = totals =>
-            {
-                var (variance, unexplained) = ReadRough(totals);
-                return patient => [Vectors.Dot(GetSquares(patient, totals), [-unexplained, 1]) / (MaxInfluence * unexplained * variance)];
-            },
+            Open = OpenInfluence,
         };
     }
+
+    public override bool HasOutliers(TallyTotals totals, Func<string, double> getNoise) =>
+        ReadOutlierShare(totals, discount: OutlierMargin * getNoise(InfluenceName)) > MaxOutlierShare;
 
     public override Estimate? Read(TallyTotals totals, Func<string, double> getNoise, double relativeCountNoise)
     {
@@ -52,7 +64,7 @@ internal sealed class PrivateRSquared(StudyProtocol model, bool isClinical) : Pr
         var bound = MaxInfluence * rough * roughVariance;
         var variance = RefineVariance(totals, rough, meanInfluence: bound * totals[InfluenceName][0] / patients);
         var relativeNoise = MaxSquares * getNoise(RoughName) / (patients * variance);
-        if (relativeNoise > MaxRelativeNoise)
+        if (relativeNoise > MaxRelativeNoise || HasOutliers(totals, getNoise))
             return null;
 
         var unit = bound / (patients * variance);
@@ -68,7 +80,8 @@ internal sealed class PrivateRSquared(StudyProtocol model, bool isClinical) : Pr
         var ofRoughSums = 1.5 * relativeNoise * relativeNoise * unexplained;
         var ofMean = Math.Sqrt(2) * inflation * unexplained;
         var ofClipping = 0.5 * unexplained * Math.Sqrt(Math.Abs(1 - unexplained) / patients);
-        double[] errors = [unit * getNoise(InfluenceName), ofClipping, ofStep, ofRoughSums, ofMean];
+        var ofOutliers = BiasPerOutlierShare * ReadOutlierShare(totals, discount: getNoise(InfluenceName));
+        double[] errors = [unit * getNoise(InfluenceName), ofClipping, ofStep, ofRoughSums, ofMean, ofOutliers];
 
         // The variance of R² for normal values is 4 R² u² / n (Olkin and Finn 1995). A useless model's R² varies too.
         var sampling = 4 * Math.Max(0.1, Math.Abs(1 - unexplained)) * unexplained * unexplained / patients;
@@ -85,6 +98,24 @@ internal sealed class PrivateRSquared(StudyProtocol model, bool isClinical) : Pr
         var fitted = (means[0] + (rough * (means[1] - meanInfluence))) / (1 + (rough * rough));
         return Math.Max(MinVariance, fitted);
     }
+
+    private Func<ReportPatient, double[]> OpenInfluence(TallyTotals totals)
+    {
+        var (variance, unexplained) = ReadRough(totals);
+        return patient =>
+        {
+            var squares = GetSquares(patient, totals);
+            var influence = Vectors.Dot(squares, [-unexplained, 1]) / (MaxInfluence * unexplained * variance);
+            if (!countsOutliers)
+                return [influence];
+            var isOutlier = squares[1] > OutlierSquare * unexplained * variance;
+            return isOutlier ? [OutlierWeight * Math.Clamp(influence, -1, 1), OutlierWeight] : [influence, 0];
+        };
+    }
+
+    /// <param name="discount">The part of their total that is put down to noise.</param>
+    private double ReadOutlierShare(TallyTotals totals, double discount) =>
+        countsOutliers ? Math.Max(0, totals[InfluenceName][1] - discount) / OutlierWeight / CountPatients(totals) : 0;
 
     private double[] ReadMeanSquares(TallyTotals totals) =>
         Vectors.Multiply(totals[RoughName].AsSpan(), MaxSquares / CountPatients(totals));

@@ -59,6 +59,9 @@ internal sealed class PrivateTally
     /// <summary>Reads the clinical model's figure; null if there is no such model, or the figure would be mostly noise.</summary>
     public Estimate? ReadClinical(TallyTotals totals, PatientGroup group) => Read(ofClinical, totals, group, MaxClinicalNoise);
 
+    /// <inheritdoc cref="PrivateFigure.HasOutliers"/>
+    public bool HasOutliers(TallyTotals totals, PatientGroup group) => ofModel.HasOutliers(totals, name => GetNoise(name, totals, group));
+
     /// <summary>Gets the standard deviation of the noise on each of <see cref="ReadOutcomes"/>.</summary>
     public double GetCountNoise(TallyTotals totals, PatientGroup group) => GetNoise(OutcomesName, totals, group);
 

@@ -20,6 +20,7 @@ internal class MaskedRegression(TrainingMethod method, double noise, int extra =
 
     private readonly Lbfgs optimiser = new(method.Regression!, Pairs, MinChange * noise);
     private readonly ImmutableArray<string> columns = CovariateLayout.Columns(method.Model);
+    private readonly StudyProtocol model = method.Model;
     private readonly int width = method.Shape.Blocks[0].In.Width, outputs = method.Shape.Outputs;
 
     /// <summary>Cox's loss does not depend on the bias, whose gradient would be noise alone.</summary>
@@ -42,6 +43,10 @@ internal class MaskedRegression(TrainingMethod method, double noise, int extra =
     private protected override bool TryStep(Span<float> current, SummedGradient gradient, Memory<float>[] remembered)
     {
         var dropped = gradient.Dropped.Select(name => width - columns.Length + columns.IndexOf(name)).ToHashSet();
+        var merged = new MergedCodes(model, gradient.Dropped);
+        foreach (var ofOutput in ListClinicalWeights())
+            merged.CollectGradients(gradient.Sums.AsSpan(ofOutput));
+
         var (slides, clinical) = GetPenalties(gradient.Fit, gradient.Patients);
         var (descent, scaled, scales) = (new double[Parameters], new float[Parameters], new double[Parameters]);
         var (start, squares, decrease, free) = (GetFirstWeights(0), 0.0, 0.0, 0);
@@ -53,7 +58,12 @@ internal class MaskedRegression(TrainingMethod method, double noise, int extra =
             // In the outcome's own numbers, first steps would be too short to tell curvature from noise.
             (scales[i], scaled[i]) = (penalty.Scale, (float)((current[i] - start[i]) / Unit / penalty.Scale));
             if (isBias ? !hasBias : dropped.Count > 0 && dropped.Contains(i % width))
+            {
+                // The optimiser must not see the weight that a dropped code copies from others.
+                scaled[i] = 0;
                 continue;
+            }
+
             var slope = -gradient.Sums[i] - (isBias ? 0 : penalty.Ridge * current[i] / Unit);
             (descent[i], squares, free) = (slope * penalty.Scale, squares + (slope * slope), free + 1);
             decrease += slope * slope / penalty.Curvature;
@@ -64,8 +74,14 @@ internal class MaskedRegression(TrainingMethod method, double noise, int extra =
         optimiser.Apply(scaled, descent, [], Array.ConvertAll(remembered, vector => vector[..Parameters]), current[..Parameters]);
         for (var i = 0; i < Parameters; i++)
             current[i] = (float)(start[i] + (current[i] * Unit * scales[i]));
+        foreach (var ofOutput in ListClinicalWeights())
+            merged.ShareWeights(current[ofOutput]);
         return true;
     }
+
+    /// <summary>Lists where each output's clinical weights are. They follow those of the slides.</summary>
+    private IEnumerable<Range> ListClinicalWeights() =>
+        Enumerable.Range(1, outputs).Select(row => new Range((row * width) - columns.Length, row * width));
 
     /// <param name="Ridge">The weight of half the squared weights, beside the sum of the patients' losses.</param>
     /// <param name="Curvature">The least curvature of the penalised loss that a fit assumes when it ends.</param>

@@ -39,6 +39,6 @@ internal static class GuaranteeRequirements
         study.Inputs is { SmallestGroup: null, Bags: null or { Standardise: null } }
         && study.Inputs is { Standardise: Standardisation.Declared } or { Standardise: Standardisation.None, Clinical.IsEmpty: true }
         && study.SecureAggregation is { Blur: false }
-        && study.Analyses == new AnalysesSpec { Version = study.Analyses!.Version }
+        && study.Analyses == new AnalysesSpec { Version = study.Analyses!.Version, CountOutliers = study.Analyses.CountOutliers }
         && study.Baselines is { Local: false, Pooled: false, FineTuned: not true, LeftOut: not true };
 }

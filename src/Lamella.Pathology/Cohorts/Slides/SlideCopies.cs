@@ -25,7 +25,8 @@ internal static class SlideCopies
     /// <param name="outcomes">The outcome of each patient with a used slide.</param>
     /// <param name="isolatesPatients">Whether only the slides of one patient are compared.</param>
     /// <returns>For each further id of a patient, the id that stays.</returns>
-    public static Dictionary<string, string> LeaveOut(List<StudySlide> slides, IReadOnlyDictionary<string, float> outcomes, bool isolatesPatients)
+    public static Dictionary<string, string> LeaveOut(List<StudySlide> slides, IReadOnlyDictionary<string, float> outcomes,
+        bool isolatesPatients)
     {
         var firstIds = new Dictionary<string, string>();
         var used = Enumerable.Range(0, slides.Count).Where(i => slides[i].IsUsed).ToList();

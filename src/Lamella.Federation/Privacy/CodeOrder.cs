@@ -1,0 +1,49 @@
+using System.Text.RegularExpressions;
+
+namespace Lamella.Federation;
+
+/// <summary>
+/// Recognises codes that are steps of a scale, such as stages and grades. Sites of all releases must merge the same codes, so a change of
+/// these rules needs a new protocol key (docs/adr/0036-ledger-formats.md).
+/// </summary>
+internal static partial class CodeOrder
+{
+    /// <summary>A letter divides a step, as in IIIB, so it moves a code much less than a step does.</summary>
+    private const double Substep = 0.01;
+
+    private static readonly string[] Numerals = ["is", "i", "ii", "iii", "iv", "v"];
+
+    private static readonly string[][] Words =
+    [
+        ["none", "absent", "negative", "very low"],
+        ["low", "mild", "weak", "well", "small", "early"],
+        ["intermediate", "medium", "middle", "moderate", "moderately"],
+        ["high", "severe", "strong", "marked", "poor", "poorly", "large", "late", "advanced"],
+        ["very high", "undifferentiated"],
+    ];
+
+    /// <summary>Gets a code's place on its scale; null if it names no step, like "ductal" or "TX".</summary>
+    public static double? FindPlace(string code)
+    {
+        var text = AroundStep().Replace(code.ToLowerInvariant().Replace('_', ' '), "");
+        var ofWord = Array.FindIndex(Words, words => words.Contains(text));
+        if (ofWord >= 0)
+            return ofWord;
+        if (Step().Match(text) is not { Success: true } match)
+            return null;
+
+        var step = match.Groups["step"].Value;
+        double place = char.IsAsciiDigit(step[0]) ? int.Parse(step, CultureInfo.InvariantCulture) : Array.IndexOf(Numerals, step);
+        if (match.Groups["letter"].Value is [var letter])
+            place += Substep * (letter - 'a' + 1);
+        return text[0] is '<' or '\u2264' ? place - Substep : place;
+    }
+
+    [GeneratedRegex(@"^((ajcc|figo|who|ecog|grade|group|stage|stadium|gleason|isup|score|class|rcb|trg)[ -]?)+"
+        + @"|^y?[cp]?[tnmg](?=[0-9]|is\z)|[ -](grade|risk|differentiated)\z")]
+    private static partial Regex AroundStep();
+
+    // Such as 2, 1b, IIIC1, 3+, 40-49 or <40.
+    [GeneratedRegex(@"^[<>=\u2264\u2265 ]*(?<step>[0-9]{1,3}|is|i{1,3}|iv|v) ?((?<letter>[a-d])[0-9]?|mic?|[-+\u2013].*|%)?\z")]
+    private static partial Regex Step();
+}
