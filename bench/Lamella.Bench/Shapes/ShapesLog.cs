@@ -8,6 +8,7 @@ internal sealed class ShapesLog(TextWriter output)
     private readonly List<ulong> failed = [];
     private readonly List<NullAnswer> answers = [];
     private readonly List<SlideClaim> slideClaims = [];
+    private readonly List<FigureError> errors = [];
 
     public static string DescribeCoverage(IReadOnlyList<StudyShape> shapes)
     {
@@ -24,6 +25,8 @@ internal sealed class ShapesLog(TextWriter output)
         shapes.Add(shape);
         seconds.Add(elapsedSeconds);
         var breaches = ShapeRules.Judge(trail);
+        if (!breaches.Exists(breach => breach.Message.StartsWith(ShapeRules.Unreadable, StringComparison.Ordinal)))
+            errors.AddRange(FigureError.Read(trail));
         var nullAnswers = NullAnswer.Read(trail).ToList();
         answers.AddRange(nullAnswers);
         var claims = nullAnswers.Where(answer => answer.IsYes).Select(answer => answer.Claim).ToList();
@@ -50,6 +53,10 @@ internal sealed class ShapesLog(TextWriter output)
         var rates = new SlideClaimRates(slideClaims);
         foreach (var line in rates.Describe())
             output.WriteLine(line);
+        var means = MeanError.List(errors);
+        foreach (var mean in means.Where(mean => mean.IsJudged))
+            output.WriteLine(mean.IsBiased ? $"FAILED {mean}" : $"{mean}");
+        output.WriteLine($"Not judged, because too few studies have them: {means.Count(mean => !mean.IsJudged)} mean errors.");
         var excesses = FalseClaims.Judge(answers).ToList();
         foreach (var excess in excesses)
             output.WriteLine($"FAILED {excess}");
@@ -59,6 +66,7 @@ internal sealed class ShapesLog(TextWriter output)
         [
             BenchmarkRow.AtMost("shapes/failed", failed.Count, "studies", 0),
             BenchmarkRow.AtMost("shapes/too many false claims", excesses.Count, "groups", 0),
+            BenchmarkRow.AtMost("shapes/biased figures", means.Count(mean => mean.IsBiased), "figures", 0),
             .. answers.GroupBy(answer => answer.Claim).SelectMany(CountClaims),
             .. rates.ToRows(),
             BenchmarkRow.Plain("shapes/median time", seconds.Order().ElementAtOrDefault(seconds.Count / 2), "s"),

@@ -10,7 +10,7 @@ internal static class AllowedError
     private const double Misleading = 0.1;
 
     /// <summary>What sorting scores into ranges may change.</summary>
-    private const double Binning = 0.01;
+    public const double Binning = 0.01;
 
     /// <summary>Gets the error of a figure from totals. Their noise is constant, so it weighs less the more patients there are.</summary>
     public static double OfNoisyFigure(int informativePatients, string scope)
@@ -20,9 +20,32 @@ internal static class AllowedError
         return Math.Min(Misleading, Binning + (noise / informativePatients));
     }
 
-    /// <summary>Gets the error of a figure under the guarantee, whose noise is that of up to four patients.</summary>
-    public static double OfPrivateFigure(int informativePatients) => Math.Min(Misleading, Binning + (4 * 4.0 / informativePatients));
+    /// <summary>Gets the error of a figure under the guarantee: four standard deviations of its noise at epsilon 5.</summary>
+    public static double OfPrivateFigure(int informativePatients, StudyShape shape, string group)
+    {
+        // The noise, in informative patients. That of R² is twice that of an AUC.
+        var noise = (shape.Has(Trait.Number) ? 8 : 4) * GetNoiseFactor(shape, group);
+        return Math.Min(Misleading, Binning + (4 * noise / informativePatients));
+    }
 
     /// <summary>Gets the error of a count from totals: about four standard deviations of a sum of a few noisy cells.</summary>
-    public static int OfNoisyCount(StudyShape shape) => shape.Has(Trait.Privacy) ? 75 : 12;
+    public static double OfNoisyCount(StudyShape shape, string group = StatedFigure.Overall)
+    {
+        if (!shape.Has(Trait.Privacy))
+            return 12;
+
+        // Each outcome's count has the noise sqrt(2) / (mu sqrt(share)), with mu = 1.12 and the share 0.18 * 0.08.
+        const double CellNoise = 10.5;
+        var classes = shape.Has(Trait.Classes) ? 3 : 2;
+        var cells = shape.Has(Trait.Number) ? 1 : classes;
+        return 4 * CellNoise * Math.Sqrt(cells) * GetNoiseFactor(shape, group);
+    }
+
+    /// <summary>Gets a report's noise, relative to that of training patients with slides, whose share of the cost is 0.18.</summary>
+    private static double GetNoiseFactor(StudyShape shape, string group)
+    {
+        if (group != StatedFigure.Overall)
+            return Math.Sqrt(0.18);
+        return shape.Has(Trait.TableOnly) ? Math.Sqrt(0.18 / 0.35) : 1;
+    }
 }

@@ -1,8 +1,10 @@
 namespace Lamella.Bench;
 
-/// <summary>The rules for a single study. <see cref="FalseClaims"/> has the rule for a whole run.</summary>
+/// <summary>The rules for a single study. <see cref="FalseClaims"/> and <see cref="MeanError"/> judge a whole run.</summary>
 internal static class ShapeRules
 {
+    public const string Unreadable = "The output is unreadable";
+
     private static readonly IShapeRule[] All =
     [
         new NoCrashRule(), new RemedyRule(), new ReportRule(), new HeadlineRule(), new FigureRule(), new CountRule(), new SplitRule(),
@@ -22,7 +24,7 @@ internal static class ShapeRules
             }
             catch (Exception fault)
             {
-                breaches.Add(new RuleBreach(name, $"The output is unreadable: {fault.Message}"));
+                breaches.Add(new RuleBreach(name, $"{Unreadable}: {fault.Message}"));
             }
         }
 

@@ -27,7 +27,10 @@ internal sealed record ShapedHospital(string Name, int Patients, double Level)
     {
         var random = new RandomStream(shape.Seed, "hospitals", Purposes.Synthetic, 0);
         var count = CountTraining(shape);
-        var patients = 180 + random.NextInt(160);
+
+        // Under the guarantee, the noise of a small study would hide any error.
+        var scale = shape.Has(Trait.Privacy) ? 8 : 1;
+        var patients = scale * (180 + random.NextInt(160));
 
         // Lopsided sizes follow Zipf's law: the k-th hospital has a share in proportion to 1 / k^1.3.
         var shares = Enumerable.Range(1, count).Select(k => shape.Has(Trait.Lopsided) ? Math.Pow(k, -1.3) : 1).ToList();
@@ -44,12 +47,15 @@ internal sealed record ShapedHospital(string Name, int Patients, double Level)
         }
 
         if (shape.HasAny(Trait.External, Trait.SplitByHospital, Trait.LaterValidation))
-            hospitals.AddRange(Testing.Select(name => new ShapedHospital(name, 40 + random.NextInt(50), random.NextDouble() - 0.5)));
+            hospitals.AddRange(Testing.Select(name => DrawTesting(name, minPatients: 40)));
         if (shape.Has(Trait.AlsoExternal))
-            hospitals.Add(new(BesideTestSet, 60 + random.NextInt(50), random.NextDouble() - 0.5));
+            hospitals.Add(DrawTesting(BesideTestSet, minPatients: 60));
         if (shape.Has(Trait.WithoutHospital))
             hospitals.Add(new(Unwanted, 30, 0));
         return hospitals;
+
+        ShapedHospital DrawTesting(string name, int minPatients) =>
+            new(name, scale * (minPatients + random.NextInt(50)), random.NextDouble() - 0.5);
     }
 
     private static int CountTraining(StudyShape shape)

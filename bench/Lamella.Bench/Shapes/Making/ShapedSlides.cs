@@ -33,6 +33,13 @@ internal sealed class ShapedSlides(StudyShape shape, string folder)
         return lines;
     }
 
+    /// <summary>Deletes the rows of the patients' second ids.</summary>
+    public void DeleteCopies()
+    {
+        var table = Path.Combine(folder, ShapedPatients.Table);
+        File.WriteAllLines(table, Array.FindAll(File.ReadAllLines(table), line => line[0] != 'Q'));
+    }
+
     /// <summary>Gets a patient's rows in the table, and writes their bags. The first wanted slide has its bag already.</summary>
     public List<OrderedDictionary<string, string>> Expand(OrderedDictionary<string, string> patient)
     {

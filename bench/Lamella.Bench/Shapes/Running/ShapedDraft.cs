@@ -62,6 +62,12 @@ internal sealed class ShapedDraft(StudyShape shape, string folder, UserTerminal 
             return true;
         }
 
+        if (refusal.Contains(RemedyRule.OneIdEach))
+        {
+            new ShapedSlides(shape, folder).DeleteCopies();
+            return true;
+        }
+
         if (refusal.Contains(RemedyRule.Hopeless))
             return false;
         var advised = Regex.Matches(refusal, @"\b[Ss]et(?: '(?<setting>[^']+)'| (?<setting>[\w.-]+=\S*[^\s.,;]))+")

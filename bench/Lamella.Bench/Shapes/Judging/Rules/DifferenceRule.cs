@@ -3,21 +3,26 @@ namespace Lamella.Bench;
 /// <summary>The differences that totals give, from the clinical model and from own models, agree with the predictions of both.</summary>
 internal sealed class DifferenceRule : IShapeRule
 {
-    public IEnumerable<string> Judge(StudyTrail trail)
+    public IEnumerable<string> Judge(StudyTrail trail) =>
+        from found in Recompute(trail)
+        where found.Exact is null || Math.Abs(found.Exact.Value - found.Stated) > found.Allowed
+        select $"{found.Name} is {found.Stated:0.000}, but the predictions give {found.Exact:0.000} (allowed: {found.Allowed:0.000}).";
+
+    public static List<Difference> Recompute(StudyTrail trail)
     {
         if (trail.ReadResults() is not { } study)
             return [];
         var models = study.ListModels().Where(model => model.HasTotals && model.Tested.Count > 0).ToList();
         var clinical = models.Find(model => Path.GetFileName(model.FullName) == "clinical")?.Tested ?? [];
         var isNumber = trail.Shape.Has(Trait.Number);
-        var breaches = new List<string>();
+        var found = new List<Difference>();
         foreach (var model in models)
         {
-            breaches.AddRange(Compare(model, "minus-clinical-model", clinical, rows => model.Measure(rows, isWithinHospitals: true)));
-            breaches.AddRange(Compare(model, "minus-own-models", model.ReadOwnPredictions(), rows => MeasureAgainstOwn(rows, isNumber)));
+            found.AddRange(Compare(model, "minus-clinical-model", clinical, rows => model.Measure(rows, isWithinHospitals: true)));
+            found.AddRange(Compare(model, "minus-own-models", model.ReadOwnPredictions(), rows => MeasureAgainstOwn(rows, isNumber)));
         }
 
-        return breaches;
+        return found;
     }
 
     /// <summary>Ranks are compared within each fold of a hospital. For a number, knowing the hospital's level is a merit.</summary>
@@ -27,7 +32,7 @@ internal sealed class DifferenceRule : IShapeRule
         return isNumber ? PlainMetrics.RSquared(strata, centresErrors: false) : PlainMetrics.Concordance(strata, isStratified: true);
     }
 
-    private static IEnumerable<string> Compare(ResultFolder model, string kind, List<TestedPatient> other,
+    private static IEnumerable<Difference> Compare(ResultFolder model, string kind, List<TestedPatient> other,
         Func<List<TestedPatient>, double?> measure)
     {
         var byPatient = other.ToDictionary(row => (row.Id, row.Seed));
@@ -38,8 +43,10 @@ internal sealed class DifferenceRule : IShapeRule
             var rows = model.SelectGroup(group).FindAll(row => byPatient.ContainsKey((row.Id, row.Seed)));
             var difference = measure(rows) - measure(rows.ConvertAll(row => byPatient[(row.Id, row.Seed)]));
             var allowed = AllowedError.OfNoisyFigure(model.CountInformative(rows), group);
-            if (difference is null || Math.Abs(difference.Value - stated) > allowed)
-                yield return $"{kind} ({group}) is {stated:0.000}, but the predictions give {difference:0.000} (allowed: {allowed:0.000}).";
+            yield return new Difference($"{kind} ({group})", stated, difference, allowed);
         }
     }
+
+    /// <param name="Exact">What the predictions give; null if they have nothing to compare.</param>
+    internal sealed record Difference(string Name, double Stated, double? Exact, double Allowed);
 }

@@ -25,7 +25,7 @@ internal sealed class FigureRule : IShapeRule
         var overFolds = parts.Average(part => part.GroupBy(row => (row.Seed, row.Fold)).Average(fold => results.Measure(fold, isWithin)));
         var allowed = isNoisy ? AllowedError.OfNoisyFigure(results.CountInformative(rows), figure.Group) : AllowedError.Rounding;
         if (isNoisy && shape.Has(Trait.Privacy))
-            allowed = AllowedError.OfPrivateFigure(results.CountInformative(rows));
+            allowed = AllowedError.OfPrivateFigure(results.CountInformative(rows), shape, figure.Group);
         bool Agrees(double? value) => value is not null && Math.Abs(value.Value - figure.Value) <= allowed;
         if (!Agrees(overSeeds) && (isNoisy || shape.Has(Trait.Number) || !Agrees(overFolds)))
             yield return $"is {figure.Value:0.000}, but the predictions give {overSeeds:0.000} (allowed: {allowed:0.000}).";
@@ -36,7 +36,7 @@ internal sealed class FigureRule : IShapeRule
         // Where seeds test different patients, a count is that of one seed, or that of all together.
         var fewest = comparable.Sum(own => own.CountBy(row => row.Seed).Min(seed => seed.Value));
         var most = rows.DistinctBy(row => row.Id).Count();
-        var slack = isNoisy ? AllowedError.OfNoisyCount(shape) : 0;
+        var slack = isNoisy ? AllowedError.OfNoisyCount(shape, figure.Group) : 0;
         if (figure.Patients < fewest - slack || figure.Patients > most + slack)
             yield return $"names {figure.Patients} patients, but {most} have predictions.";
         if (!isWithin && (figure.Hospitals < comparable.Count || figure.Hospitals > results.Trains.Count))

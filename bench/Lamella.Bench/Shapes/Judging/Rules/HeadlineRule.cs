@@ -9,8 +9,8 @@ internal sealed class HeadlineRule : IShapeRule
     /// <summary>The count of events has twice the noise. Below this many, a C-index may be withheld if the check has said so.</summary>
     private const int EnoughEvents = 35;
 
-    /// <summary>At epsilon 5, the noise is that of up to four patients, and the count that it is divided by errs by up to 30.</summary>
-    private const int EnoughUnderGuarantee = 130;
+    /// <summary>What docs/guides/researcher/protection.md promises for the rarest class at epsilon 5.</summary>
+    private const int EnoughUnderGuarantee = 100;
 
     public IEnumerable<string> Judge(StudyTrail trail)
     {
@@ -62,9 +62,9 @@ internal sealed class HeadlineRule : IShapeRule
     {
         if (trail.Shape.Has(Trait.Privacy) && results.Report.Text.Contains("the figure would be mostly noise"))
         {
-            // A held-out group has less than half the noise, and R2 has three times that of an AUC.
+            // A held-out group has less than half the noise, and R2 is promised from 400 patients, of whom half count.
             var needed = group == StatedFigure.Overall ? EnoughUnderGuarantee : EnoughUnderGuarantee / 2;
-            return trail.Shape.Has(Trait.Number) ? 3 * needed : needed;
+            return trail.Shape.Has(Trait.Number) ? 2 * needed : needed;
         }
 
         var subject = group switch

@@ -6,6 +6,9 @@ internal sealed class RemedyRule : IShapeRule
     /// <summary>The refusal for which no setting is a remedy.</summary>
     public const string Hopeless = "No hospital would be left to train";
 
+    /// <summary>The remedy for copied slides under the guarantee.</summary>
+    public const string OneIdEach = "Keep each person under one id";
+
     public IEnumerable<string> Judge(StudyTrail trail)
     {
         // Earlier policies demand ten training patients of each hospital, which thirty equal hospitals may all lack.
@@ -14,8 +17,8 @@ internal sealed class RemedyRule : IShapeRule
             yield break;
         var refusals = trail.Commands.Where(command => command.Exit == 1 && (command.Is("study new") || command.Is("study check")));
 
-        // A remedy that drafts another model starts again, so the new draft may need a remedy of its own.
-        var ofLastDraft = refusals.SkipWhile(refusal => refusal.Output.Contains("--head")).ToList();
+        // A remedy that drafts another model, or from another table, starts again, so the new draft may need a remedy of its own.
+        var ofLastDraft = refusals.SkipWhile(refusal => refusal.Output.Contains("--head") || refusal.Output.Contains(OneIdEach)).ToList();
         if (ofLastDraft.Count > 1)
             yield return $"The pasted remedy is refused: {ofLastDraft[1].Error}";
         else if (!trail.Commands.Any(command => command.Is("study check") && command.Exit == 0))
