@@ -25,7 +25,7 @@ public static class CohortReader
         var problems = new CohortProblems(site);
         var notes = new List<string>();
         MapValidator.Check(protocol, map, problems);
-        var isolatesPatients = protocol.Plan.Guarantee is not null;
+        var isolatesPatients = protocol.Plan.Recipe.IsolatesPatients;
         var joined = new JoinedTables(folder, map, problems, notes, isolatesPatients);                 // (1)
         var candidates = joined.Patients.Where(known.IsCandidate).ToList();
         if (known.Earlier is { } earlier)

@@ -17,7 +17,7 @@ internal static class UpdateCandidates
         }
 
         // Differential privacy covers the difference between two studies, but only if no patient decides whether others take part.
-        if (protocol.Plan.Guarantee is not null)
+        if (protocol.Plan.Recipe.IsolatesPatients)
             return candidates;
 
         var added = listEligible().Where(patient => !earlier.Contains(patient)).ToHashSet();

@@ -104,9 +104,8 @@ internal static class PolicyObjections
     /// <summary>A hospital that allows hidden layers relies on the trial attack, unless a guarantee bounds every attack.</summary>
     private static bool HasUntriedLayer(StudyProtocol protocol, int? rebuilt)
     {
-        if (protocol.Plan.Guarantee is not null)
-            return false;
-        var withLayer = protocol.EachModel().Select(model => new ModelExposure(model)).Where(model => model.HiddenUnits > 0);
+        var models = protocol.Plan.AttackedMethods.Select(method => new ModelExposure(method.Model));
+        var withLayer = models.Where(model => model.HiddenUnits > 0);
         return withLayer.Any(model => rebuilt is null || !model.CanBeAttacked);
     }
 
