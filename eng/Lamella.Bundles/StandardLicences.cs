@@ -24,9 +24,11 @@ internal sealed class StandardLicences(string folder)
     /// <exception cref="LamellaException">The list lacks the licence.</exception>
     public string ReadText(string name)
     {
-        // The list has this exception only under its former name.
-        var listed = name == "GCC-exception-3.1" ? "GPL-3.0-with-GCC-exception" : name;
-        var file = Path.Combine(folder, listed + ".json");
+        // The list has this exception only under its former name, after a placeholder for the GPL.
+        if (name == "GCC-exception-3.1")
+            return ReadText("GPL-3.0-with-GCC-exception").Replace("insert GPL v3 text here", "").TrimStart();
+
+        var file = Path.Combine(folder, name + ".json");
         if (!File.Exists(file))
             throw BundleFault.Of($"The text of the licence {name} is missing.", "Raise the version of the list in eng/bundle/licences.");
         return JsonElement.Parse(File.ReadAllText(file)).GetProperty("licenseText").GetString()!;
