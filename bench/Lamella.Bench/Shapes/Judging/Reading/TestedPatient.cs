@@ -24,7 +24,10 @@ internal sealed record TestedPatient(double Outcome, double? Time, IReadOnlyList
         var folder = Path.Combine(results, "predictions");
         if (!Directory.Exists(folder))
             return [];
-        var rows = Directory.GetFiles(folder, arm + "-*.csv").SelectMany(PlainCsv.Read);
+
+        // A private study writes the same file under two names.
+        var files = Directory.GetFiles(folder, arm + "-*.csv").DistinctBy(File.ReadAllText);
+        var rows = files.SelectMany(PlainCsv.Read);
         return [.. rows.Where(row => row["split"] is "test" or OutOfFold).Select(Parse)];
     }
 
