@@ -58,16 +58,35 @@ internal static class PlainMetrics
         var comparable = 0.0;
         foreach (var stratum in strata)
         {
-            var signs = (from score in scores
-                         from a in stratum
-                         from b in stratum
-                         where shouldBeHigher(a, b, score)
-                         select a.Scores[score].CompareTo(b.Scores[score])).ToList();
             var weight = (double)strata[0].Count / stratum.Count;
-            ordered += weight * signs.Sum(sign => (sign + 1) / 2.0);
-            comparable += weight * signs.Count;
+            foreach (var score in scores)
+            {
+                var pairs = CountPairs([.. stratum], score, shouldBeHigher);
+                ordered += weight * pairs.Ordered;
+                comparable += weight * pairs.Comparable;
+            }
         }
 
         return comparable > 0 ? ordered / comparable : null;
+    }
+
+    private static (double Ordered, long Comparable) CountPairs(TestedPatient[] patients, int score,
+        Func<TestedPatient, TestedPatient, int, bool> shouldBeHigher)
+    {
+        var values = Array.ConvertAll(patients, patient => patient.Scores[score]);
+        var ordered = 0.0;
+        var comparable = 0L;
+        for (var a = 0; a < patients.Length; a++)
+        {
+            for (var b = 0; b < patients.Length; b++)
+            {
+                if (!shouldBeHigher(patients[a], patients[b], score))
+                    continue;
+                ordered += (values[a].CompareTo(values[b]) + 1) / 2.0;
+                comparable++;
+            }
+        }
+
+        return (ordered, comparable);
     }
 }
