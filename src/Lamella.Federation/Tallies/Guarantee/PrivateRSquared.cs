@@ -14,6 +14,9 @@ internal sealed class PrivateRSquared(StudyProtocol model, bool isClinical) : Pr
     /// <summary>Influences are clipped at so many mean squared errors. Without outliers, that hardly moves their mean.</summary>
     private const double MaxInfluence = 3;
 
+    /// <summary>From so many patients times mu on, the noise is under half of its limit, and influences are clipped less.</summary>
+    private const double LargeStudy = 900;
+
     /// <summary>Noise must not bring the rough variance, or u, near 0.</summary>
     private const double MinVariance = 0.2, MinUnexplained = 0.2;
 
@@ -34,6 +37,7 @@ internal sealed class PrivateRSquared(StudyProtocol model, bool isClinical) : Pr
 
     private readonly Variable outcome = TallyPlan.ScaleOf(model);
     private readonly bool countsOutliers = model.Analyses?.CountOutliers is true;
+    private readonly double mu = Math.Sqrt(model.Plan.Guarantee!.GetCost());
 
     /// <summary>The noise of the mean and the variance adds about a quarter.</summary>
     public override double UsualInfluence => 1.25 * MaxInfluence;
@@ -61,7 +65,7 @@ internal sealed class PrivateRSquared(StudyProtocol model, bool isClinical) : Pr
     {
         var patients = CountPatients(totals);
         var (roughVariance, rough) = ReadRough(totals);
-        var bound = MaxInfluence * rough * roughVariance;
+        var bound = GetClip(totals) * rough * roughVariance;
         var variance = RefineVariance(totals, rough, meanInfluence: bound * totals[InfluenceName][0] / patients);
         var relativeNoise = MaxSquares * getNoise(RoughName) / (patients * variance);
         if (relativeNoise > MaxRelativeNoise || HasOutliers(totals, getNoise))
@@ -99,13 +103,22 @@ internal sealed class PrivateRSquared(StudyProtocol model, bool isClinical) : Pr
         return Math.Max(MinVariance, fitted);
     }
 
+    /// <summary>Gets where influences are clipped. If that grows with the root of the patients, both bias and noise shrink.</summary>
+    private double GetClip(TallyTotals totals)
+    {
+        if (!countsOutliers)
+            return MaxInfluence;
+        return MaxInfluence * Math.Sqrt(Math.Max(1, mu * CountPatients(totals) / LargeStudy));
+    }
+
     private Func<ReportPatient, double[]> OpenInfluence(TallyTotals totals)
     {
         var (variance, unexplained) = ReadRough(totals);
+        var bound = GetClip(totals) * unexplained * variance;
         return patient =>
         {
             var squares = GetSquares(patient, totals);
-            var influence = Vectors.Dot(squares, [-unexplained, 1]) / (MaxInfluence * unexplained * variance);
+            var influence = Vectors.Dot(squares, [-unexplained, 1]) / bound;
             if (!countsOutliers)
                 return [influence];
             var isOutlier = squares[1] > OutlierSquare * unexplained * variance;
