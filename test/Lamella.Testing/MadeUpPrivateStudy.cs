@@ -54,7 +54,7 @@ internal sealed class MadeUpPrivateStudy
         var sites = Protocol.Plan.Groups.ListSites(group);
         var plan = Method.Tally!;
         var tallied =
-            new TalliedPatients(new ScoredPatients([], [])) { Standardised = ReportPatient.Score(Method.Recipe, state, patients) };
+            new TalliedPatients(new ScoredPatients([], [])) { Standardised = ReportPatient.Score(Method.Schedule, state, patients) };
         var totals = ImmutableArray<TallyTotal>.Empty;
         for (var round = 0; round < plan.Rounds; round++)
         {

@@ -149,7 +149,7 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
         var method = (PrivateRegression)Plan.Methods[0];
         var hasHeldOut = !Plan.Groups.HeldOut.IsEmpty;
         List<DossierShare> shares = [new("The hospital's number of training patients", TrainingPlan.CountShare, HeldOut: 0)];
-        foreach (var sums in method.Recipe.Sums.GroupBy(sum => sum.Words, sum => sum.Share))
+        foreach (var sums in method.Schedule.Sums.GroupBy(sum => sum.Words, sum => sum.Share))
             shares.Add(new($"Fit: {sums.Key}", method.FitShare * sums.Sum(), HeldOut: 0));
         foreach (var sums in method.Report.Sums.GroupBy(sum => sum.Words, sum => sum.Share))
             shares.Add(new($"Report: {sums.Key}", method.ReportShare * sums.Sum(), hasHeldOut ? sums.Sum() : 0));

@@ -62,7 +62,7 @@ internal static class DraftWords
     {
         if (study.Plan.Methods is [PrivateRegression method])
         {
-            yield return $"How well the model predicts{(method.Recipe.Clinical is null ? "" : ", and how well the variables do alone")}.";
+            yield return $"How well the model predicts{(method.Schedule.Clinical is null ? "" : ", and how well the variables do alone")}.";
             yield break;
         }
 

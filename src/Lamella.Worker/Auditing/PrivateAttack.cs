@@ -44,14 +44,14 @@ internal sealed class PrivateAttack(PrivateRegression method, IReadOnlyList<FitP
         var files = new Dictionary<int, double[]>();
         var members = patients.Where((_, index) => isMember[index]).ToList();
         var state = Vectors.Widen(new PrivateFit(method).Try(members, seed, files.Add));
-        var residuals = ToMatrix(patients.Select(patient => method.Recipe.Outcome.GetFirstResiduals(state, patient)));
+        var residuals = ToMatrix(patients.Select(patient => method.Schedule.Outcome.GetFirstResiduals(state, patient)));
 
         // In units of the noise, the kernels have the products of the patients' vectors, and the others their products with the sums.
         var ofMoments = Matrix<double>.Build.Dense(patients.Count, patients.Count);
         var ofDirections = ofMoments.Clone();
         var inMoments = Vector<double>.Build.Dense(patients.Count);
         var inDirections = residuals * 0;
-        foreach (var (index, block) in method.Recipe.Blocks.Index())
+        foreach (var (index, block) in method.Schedule.Blocks.Index())
         {
             var moments = ReadTotal(files, BlockFit.MomentsRound, index);
             var matrix = SymmetricMatrix.Unpack(moments.Cells);
@@ -92,7 +92,7 @@ internal sealed class PrivateAttack(PrivateRegression method, IReadOnlyList<FitP
 
     private NoisyTotal ReadTotal(Dictionary<int, double[]> files, int round, int block)
     {
-        var sums = method.Recipe.Sums.Where(sum => sum.Round == round).ToList();
+        var sums = method.Schedule.Sums.Where(sum => sum.Round == round).ToList();
         var start = sums.Take(block).Sum(sum => sum.Cells);
         return new NoisyTotal(files[round][start..(start + sums[block].Cells)], method.GetTotalNoise(sums[block]));
     }

@@ -47,7 +47,7 @@ public static class FoldModels
     internal static float[] Score(PrivateRegression method, float[] state, IEnumerable<FitPatient> patients)
     {
         var published = Vectors.Widen(state);
-        var outputs = TiedPatients.Mark(method, published, [.. patients]).SelectMany(method.Recipe.Model.OpenOutputs(published));
+        var outputs = TiedPatients.Mark(method, published, [.. patients]).SelectMany(method.Schedule.Model.OpenOutputs(published));
         return OutputScores.Of(method.Model.Task, [.. outputs.Select(output => (float)output)]);
     }
 

@@ -63,7 +63,8 @@ public sealed class PublishedScaleTests : FolderTests
         var model = TrainedModel.Open(passport);
 
         Assert.DoesNotContain(StartSpec.ScalingName, passport.Passport.Files.Keys);
-        Assert.Contains(passport.Passport.Privacy, line => line.Contains("at most 44 %", StringComparison.Ordinal));
+        Assert.StartsWith("Differential privacy: none. This simulation gives no privacy guarantee", passport.Passport.Privacy[1]);
+        Assert.Contains("at most 44 %", Disclosure.DescribeGuarantee(TrainingWays.Of("private")));
         Assert.InRange(GetShareFound(Hospitals.SelectMany(Score), [.. Score("others")], model.Weights), 0, 0.44);
 
         IEnumerable<Func<float[], double>> Score(string site) => ReadRows(site).Zip(

@@ -97,7 +97,7 @@ public sealed class DossierTests : IDisposable
         // FedAvg publishes a model, and SCAFFOLD a model and a control of the same size.
         var shape = UpdateLayout.ShapeOf(DossierExample.Protocol);
         using var model = new MemoryStream();
-        Safetensors.Write(model, shape.Manifest, shape.InitialWeights(1));
+        Safetensors.Write(model, shape.Manifest, new float[shape.Manifest.TotalCount]);
         Assert.Equal(8 * 3 * model.Length, volume.GetProperty("bytesDown").GetInt64());
         Assert.Equal(scaffold, document.GetProperty("messages").EnumerateArray().Single(m => m.GetProperty("name").GetString() == "update")
             .GetProperty("mostBytes").GetInt64());

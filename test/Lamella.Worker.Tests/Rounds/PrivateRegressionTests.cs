@@ -25,7 +25,7 @@ public sealed class PrivateRegressionTests
             var usual = study.Draw(1)[0];
             float[] row = [.. usual.Row.ToArray().Select(value => (float)Spoil(value, 0.15))];
             List<FitPatient> all = [.. others, new FitPatient(row, Spoil(usual.Outcome, 0.2), Spoil(usual.Time, 0.2))];
-            foreach (var round in study.Method.Recipe.Sums.GroupBy(sum => sum.Round))
+            foreach (var round in study.Method.Schedule.Sums.GroupBy(sum => sum.Round))
             {
                 var change = Subtract(fit.Sum(round.Key, state, all, _ => 0, random), fit.Sum(round.Key, state, others, _ => 0, random));
                 foreach (var sum in round)
@@ -40,7 +40,7 @@ public sealed class PrivateRegressionTests
             var earlier =
                 new TallyTotals([.. totals.Select(total => total with { Cells = [.. total.Cells.Select(c => Spoil(c, spoilt))] })]);
             TalliedPatients Score(List<FitPatient> patients) =>
-                new(new ScoredPatients([], [])) { Standardised = ReportPatient.Score(study.Method.Recipe, state, patients) };
+                new(new ScoredPatients([], [])) { Standardised = ReportPatient.Score(study.Method.Schedule, state, patients) };
             moves.AddRange(study.Method.Tally!.All.Select(tally =>
                 Vectors.GetLength(Subtract(tally.Sum(Score(all), earlier), tally.Sum(Score(others), earlier)))));
         }
@@ -58,7 +58,7 @@ public sealed class PrivateRegressionTests
     {
         var method = new MadeUpPrivateStudy("binary", seed: 1, hospitals).Method;
         var plan = method.Tally!;
-        var ofFit = method.Recipe.Sums.Select(sum => method.GetNoise(sum, present));
+        var ofFit = method.Schedule.Sums.Select(sum => method.GetNoise(sum, present));
         var ofReport = plan.All.Where(tally => tally.Group == PatientGroup.Development).Select(t => t.Noise * plan.GetNoiseFactor(present));
         var training = ofFit.Concat(ofReport).Sum(noise => 1 / (honest * noise * noise)) + (TrainingPlan.CountShare * method.Cost);
         var external = plan.All.Where(tally => tally.Group == PatientGroup.External)
@@ -87,7 +87,7 @@ public sealed class PrivateRegressionTests
         Assert.InRange(reported.Clinical!.Value, 0.05, truth - 0.05);
         var row = Vectors.Widen(unseen[0].Row.Span);
         var released = Vectors.Dot(row, Vectors.Widen(state)) + state[row.Length * study.Protocol.Task.Outputs];
-        Assert.Equal(study.Method.Recipe.Model.OpenOutputs(Vectors.Widen(state))(unseen[0])[0], released, 1e-4);
+        Assert.Equal(study.Method.Schedule.Model.OpenOutputs(Vectors.Widen(state))(unseen[0])[0], released, 1e-4);
     }
 
     [Fact]
@@ -107,7 +107,7 @@ public sealed class PrivateRegressionTests
         var patients = study.Draw(400).ConvertAll(patient =>
             patient with { Row = (float[])[.. patient.Row.Span[..^1], MathF.Sign(patient.Row.Span[^1])] });
         var state = new PrivateFit(study.Method).Try(patients, seed: 10);
-        var score = study.Method.Recipe.Clinical!.OpenOutputs(Vectors.Widen(state));
+        var score = study.Method.Schedule.Clinical!.OpenOutputs(Vectors.Widen(state));
 
         var byCode = patients.GroupBy(patient => patient.Row.Span[^1]).ToList();
 

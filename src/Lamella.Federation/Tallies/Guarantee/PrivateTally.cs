@@ -21,7 +21,7 @@ internal sealed class PrivateTally
         this.method = method;
         var model = method.Model;
         ofModel = PrivateFigure.Create(model, isClinical: false);
-        ofClinical = method.Recipe.Clinical is null ? null : PrivateFigure.Create(model, isClinical: true);
+        ofClinical = method.Schedule.Clinical is null ? null : PrivateFigure.Create(model, isClinical: true);
 
         var classes = model.Task is RegressionTask ? 1 : Math.Max(2, model.Task.Outputs);
         var outcomes = new ReportSum(OutcomesName, Round: 0, classes, OutcomesShare, "the number of tested patients and their outcomes")
@@ -122,11 +122,11 @@ internal sealed record ReportSum(string Name, int Round, int Cells, double Share
 internal sealed record ReportPatient(double Outcome, double Time, double[] Model, double[] Clinical)
 {
     /// <param name="published">The last state of the fit.</param>
-    public static List<ReportPatient> Score(PrivateRecipe recipe, float[] published, IEnumerable<FitPatient> patients)
+    public static List<ReportPatient> Score(PrivateSchedule schedule, float[] published, IEnumerable<FitPatient> patients)
     {
         var state = Vectors.Widen(published);
-        var model = recipe.Model.OpenStandardised(state);
-        var clinical = recipe.Clinical?.OpenStandardised(state);
+        var model = schedule.Model.OpenStandardised(state);
+        var clinical = schedule.Clinical?.OpenStandardised(state);
         return [.. patients.Select(patient =>
             new ReportPatient(patient.Outcome, patient.Time, model(patient), clinical?.Invoke(patient) ?? []))];
     }

@@ -1,8 +1,8 @@
 namespace Lamella.Federation;
 
-/// <summary>Runs a <see cref="PrivateRecipe"/> in rounds. A round's file has its sums one after the other, and then zeros.</summary>
+/// <summary>Runs a <see cref="PrivateSchedule"/> in rounds. A round's file has its sums one after the other, and then zeros.</summary>
 internal sealed class PrivateFit(PrivateRegression method)
-    : FitPlan(method.Shape, fits: 1, outcome: null, extra: method.Recipe.StateSize - method.Shape.Manifest.TotalCount, vectors: 1)
+    : FitPlan(method.Shape, fits: 1, outcome: null, extra: method.Schedule.StateSize - method.Shape.Manifest.TotalCount, vectors: 1)
 {
     /// <summary>Gets the file of some patients for a round.</summary>
     /// <param name="published">The state that the coordinator has published. Any values are safe.</param>
@@ -12,7 +12,7 @@ internal sealed class PrivateFit(PrivateRegression method)
         var state = Vectors.Widen(published);
         var file = new double[Size];
         var next = 0;
-        foreach (var sum in method.Recipe.Sums.Where(sum => sum.Round == round))
+        foreach (var sum in method.Schedule.Sums.Where(sum => sum.Round == round))
         {
             var deviation = getNoise(sum);
             foreach (var cell in BoundedSum.Add(sum.Cells, patients.Select(sum.Open(state))))
@@ -45,14 +45,14 @@ internal sealed class PrivateFit(PrivateRegression method)
     {
         var state = Vectors.Widen(current);
         var next = 0;
-        foreach (var sum in method.Recipe.Sums.Where(sum => sum.Round == gradient.Round))
+        foreach (var sum in method.Schedule.Sums.Where(sum => sum.Round == gradient.Round))
         {
             sum.Apply(state, new NoisyTotal(gradient.Sums[next..(next + sum.Cells)], method.GetTotalNoise(sum)));
             next += sum.Cells;
         }
 
         if (gradient.Round == PrivateRegression.Rounds)
-            method.Recipe.WriteModel(state);
+            method.Schedule.WriteModel(state);
         for (var i = 0; i < state.Length; i++)
             current[i] = (float)state[i];
         return true;

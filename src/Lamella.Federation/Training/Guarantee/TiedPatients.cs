@@ -17,7 +17,7 @@ internal static class TiedPatients
             return patients;
 
         var sizes = patients.CountBy(KeyOf).ToDictionary();
-        var optimism = OptimismPerColumn * InputBlock.List(method.Model)[0].Width / method.Recipe.Outcome.CountPatients(state);
+        var optimism = OptimismPerColumn * InputBlock.List(method.Model)[0].Width / method.Schedule.Outcome.CountPatients(state);
         return patients.Select(patient =>
         {
             // A pair in the wrong order scores half less than a tie. The smaller of the two biases is accepted.

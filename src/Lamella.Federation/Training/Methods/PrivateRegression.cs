@@ -23,7 +23,7 @@ internal sealed class PrivateRegression(TrainingPlan plan, StrategySpec spec) : 
 
     public double FitShare => 1 - TrainingPlan.CountShare - ReportShare;
 
-    public PrivateRecipe Recipe => field ??= new PrivateRecipe(Model);
+    public PrivateSchedule Schedule => field ??= new PrivateSchedule(Model);
 
     /// <summary>Gets the sums from which the report follows.</summary>
     public PrivateTally Report => field ??= new PrivateTally(this);
@@ -45,7 +45,7 @@ internal sealed class PrivateRegression(TrainingPlan plan, StrategySpec spec) : 
             return new RoundShares(ReportShare * ofReport, HeldOut: ofReport);
         }
 
-        var ofFit = FitShare * Recipe.Sums.Where(sum => sum.Round == round).Sum(sum => sum.Share);
+        var ofFit = FitShare * Schedule.Sums.Where(sum => sum.Round == round).Sum(sum => sum.Share);
         return new RoundShares(round == 1 ? ofFit + TrainingPlan.CountShare : ofFit, HeldOut: 0);
     }
 

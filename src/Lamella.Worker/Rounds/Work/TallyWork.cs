@@ -59,7 +59,7 @@ internal sealed class TallyWork(LocalStatistics statistics) : IRoundWork
             if (statistics.Method is PrivateRegression method)
             {
                 // Nothing else about these patients is in reach of the sums.
-                var standardised = ReportPatient.Score(method.Recipe, weights, PrivateRegressionWork.ReadRows(patients, round.Trainer));
+                var standardised = ReportPatient.Score(method.Schedule, weights, PrivateRegressionWork.ReadRows(patients, round.Trainer));
                 groups[group] = new TalliedPatients(new ScoredPatients([], [])) { Standardised = standardised };
                 continue;
             }

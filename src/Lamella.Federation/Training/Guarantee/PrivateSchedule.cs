@@ -4,7 +4,7 @@ namespace Lamella.Federation;
 /// Lists the sums of a private regression. Round 1 counts the outcomes. Rounds 1 to 5 fit a score to the slides and one to the table, and
 /// the others weigh and calibrate these scores. The result is an ordinary linear model on unscaled features.
 /// </summary>
-internal sealed class PrivateRecipe
+internal sealed class PrivateSchedule
 {
     private const double CombinationShare = 0.04, ClinicalShare = 0.01;
 
@@ -14,7 +14,7 @@ internal sealed class PrivateRecipe
     private readonly int width;
     private readonly Range modelWeights;
 
-    public PrivateRecipe(StudyProtocol model)
+    public PrivateSchedule(StudyProtocol model)
     {
         var layout = new StateLayout();
         width = (model.Inputs.Bags?.Dimension ?? 0) + CovariateLayout.Columns(model).Length;
