@@ -132,6 +132,8 @@ public sealed record ModelPassport
         };
         passport = ReportBasis.Of(model).AddOrigin(passport);
         var warnings = findings.Warnings.Where(warning => warning.Kind != WarningKind.Origin).Select(warning => warning.Text);
+        if (MethodsSection.DescribeDropped(model) is { } rare)
+            warnings = warnings.Append(rare.Trim());
         return passport with { Limits = [.. warnings, .. passport.Limits] };
     }
 

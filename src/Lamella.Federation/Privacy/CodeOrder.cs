@@ -15,7 +15,7 @@ internal static partial class CodeOrder
 
     private static readonly string[][] Words =
     [
-        ["none", "absent", "negative", "very low"],
+        ["none", "absent", "negative", "very low", "ta", "pta"],
         ["low", "mild", "weak", "well", "small", "early"],
         ["intermediate", "medium", "middle", "moderate", "moderately"],
         ["high", "severe", "strong", "marked", "poor", "poorly", "large", "late", "advanced"],
@@ -29,21 +29,35 @@ internal static partial class CodeOrder
         var ofWord = Array.FindIndex(Words, words => words.Contains(text));
         if (ofWord >= 0)
             return ofWord;
+        if (GleasonPatterns().IsMatch(text))
+        {
+            // The sum is the score, and 4+3 is worse than 3+4.
+            var primary = text[0] - '0';
+            var secondary = text[^1] - '0';
+            return primary + secondary + (Substep * primary);
+        }
+
         if (Step().Match(text) is not { Success: true } match)
             return null;
 
         var step = match.Groups["step"].Value;
-        double place = char.IsAsciiDigit(step[0]) ? int.Parse(step, CultureInfo.InvariantCulture) : Array.IndexOf(Numerals, step);
+        double place = char.IsAsciiDigit(step[0]) ? double.Parse(step, CultureInfo.InvariantCulture) : Array.IndexOf(Numerals, step);
         if (match.Groups["letter"].Value is [var letter])
             place += Substep * (letter - 'a' + 1);
+        if (match.Groups["part"].Value is [var part])
+            place += Substep * (part - '0') / 10;
         return text[0] is '<' or '\u2264' ? place - Substep : place;
     }
 
-    [GeneratedRegex(@"^((ajcc|figo|who|ecog|grade|group|stage|stadium|gleason|isup|score|class|rcb|trg)[ -]?)+"
+    [GeneratedRegex(@"^((ajcc|figo|who|ecog|grad[eo]?|grau|group|stage|stadium|gleason|isup|score|class|rcb|trg)[ -]?)+"
         + @"|^y?[cp]?[tnmg](?=[0-9]|is\z)|[ -](grade|risk|differentiated)\z")]
     private static partial Regex AroundStep();
 
-    // Such as 2, 1b, IIIC1, 3+, 40-49 or <40.
-    [GeneratedRegex(@"^[<>=\u2264\u2265 ]*(?<step>[0-9]{1,3}|is|i{1,3}|iv|v) ?((?<letter>[a-d])[0-9]?|mic?|[-+\u2013].*|%)?\z")]
+    [GeneratedRegex(@"^[1-5] ?\+ ?[1-5]\z")]
+    private static partial Regex GleasonPatterns();
+
+    // Such as 2, 1b, IIIC1, 3+, 40-49 or <2.5 cm.
+    [GeneratedRegex(@"^[<>=\u2264\u2265 ]*(?<step>[0-9]{1,3}(\.[0-9]+)?|is|i{1,3}|iv|v) ?"
+        + @"((?<letter>[a-d])(?<part>[0-9])?|mic?|[-+\u2013].*|%|[cm]m|years?)?\z")]
     private static partial Regex Step();
 }

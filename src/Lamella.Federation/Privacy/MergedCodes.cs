@@ -106,9 +106,12 @@ internal sealed class MergedCodes
 
         // Of two neighbours that are equally near, the lower one is chosen.
         var steps = kept.Where(column => places[column] is not null).OrderBy(column => places[column]).ToList();
+
+        // "Small" and "large" among other types of tumour are no scale.
+        var isScale = 2 * places.Values.Count(place => place is not null) > places.Count;
         foreach (var column in columns.Except(kept))
         {
-            if (places[column] is { } place && steps.Count > 0)
+            if (isScale && places[column] is { } place && steps.Count > 0)
                 substitutes[column] = [steps.MinBy(step => Math.Abs(places[step]!.Value - place))];
             else
                 substitutes[column] = kept;

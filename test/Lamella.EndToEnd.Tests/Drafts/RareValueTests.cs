@@ -20,6 +20,7 @@ public sealed class RareValueTests : TableDraftTests
         Assert.Equal(risks["T1"], risks["Tis"], 0.05);
         Assert.Equal(risks["T3"], risks["T4"], 0.05);
         Assert.Contains("extent=Tis was merged with extent=T1", File.ReadAllText(outcome.ReportFile));
+        Assert.Contains("extent=Tis was merged", File.ReadAllText(Path.Combine(outcome.Folder, "passport", "card.html")));
     }
 
     [Fact]

@@ -75,6 +75,12 @@ public sealed class RareCodesTests
     [InlineData("40-59,60+,<40", "<40", "40-59")]
     [InlineData("10,6,7,9", "10", "9")]
     [InlineData("G1,G2,G3", "G2", "G1")]
+    [InlineData("3+4,4+3,4+4,4+5", "4+5", "4+4")]
+    [InlineData("IA1,IA2,IA3,IB", "IA3", "IA2")]
+    [InlineData("T1,T2,Ta", "Ta", "T1")]
+    [InlineData("Grad 1,Grad 2,Grad 3", "Grad 1", "Grad 2")]
+    [InlineData("2.5-5 cm,<2.5 cm,>5 cm", "<2.5 cm", "2.5-5 cm")]
+    [InlineData("adeno,large,small,squamous", "large", null)]
     [InlineData("G1,G2,G3,GX", "GX", null)]
     [InlineData("ductal,lobular,mucinous", "mucinous", null)]
     public void A_rare_step_joins_the_nearest_and_any_other_code_is_unknown(string codes, string rare, string? neighbour)

@@ -14,7 +14,7 @@ internal static class MethodsSection
             El("h3", "Patients"),
             El("p", string.Join(' ', DescribePatients(view))),
             El("h3", "Outcome and predictors"),
-            El("p", PredictorText.Outcome(view.Protocol), " ", PredictorText.Summarise(view.Protocol), DescribeDropped(view)),
+            El("p", PredictorText.Outcome(view.Protocol), " ", PredictorText.Summarise(view.Protocol), DescribeDropped(view.Model)),
             El("h3", "Models and training"),
             El("p", string.Join(' ', DescribeTraining(view))),
             El("h3", "Statistical analysis"),
@@ -58,18 +58,19 @@ internal static class MethodsSection
         }
     }
 
-    private static string? DescribeDropped(ReportView view)
+    /// <summary>Says what became of rare values, after a space; null without any.</summary>
+    public static string? DescribeDropped(ReportModel report)
     {
-        if (view.Model.DroppedColumns.IsEmpty)
+        if (report.DroppedColumns.IsEmpty)
             return null;
-        if (view.Protocol.Plan.MergesRareCodes && !view.Protocol.Inputs.Clinical.IsEmpty)
+        if (report.Protocol.Plan.MergesRareCodes && !report.Protocol.Inputs.Clinical.IsEmpty)
         {
-            var treatments = new MergedCodes(view.Protocol, view.Model.DroppedColumns).Describe();
+            var treatments = new MergedCodes(report.Protocol, report.DroppedColumns).Describe();
             return $" To protect patients, rare or redundant values got no weight of their own: {string.Join("; ", treatments)}.";
         }
 
         return " To protect patients, the federated models ignored rare or redundant values, and so treated such codes of a variable as "
-            + $"one: {string.Join("; ", view.Model.DroppedColumns)}.";
+            + $"one: {string.Join("; ", report.DroppedColumns)}.";
     }
 
     private static string DescribeSize(ReportView view)
