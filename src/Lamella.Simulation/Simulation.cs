@@ -52,10 +52,10 @@ public static class Simulation
         SimulatedRosters.RequireSameSlides(folder, widest.Cohorts);
         var writers = models.ConvertAll(m => m.CreateWriter(folder.Enter(PlaceOf(m.Protocol))));
         var places = models.Select(m => folder.Enter(PlaceOf(m.Protocol))).Append(folder);
-        if (places.Any(place => ResultsPassport.HasExactSums(place.FullName)))
+        var reasons = places.Select(place => ResultsPassport.FindReplacementReason(place.FullName));
+        if (reasons.OfType<string>().FirstOrDefault() is { } reason)
         {
-            options.Progress.WriteNote("The passport in this folder has exact sums, from which patients can be recognised. It gets sums "
-                + "with noise. Replace every copy that you gave away, and do not share the one in 'earlier'.");
+            options.Progress.WriteNote($"{reason} Replace every copy that you gave away, and do not share the one in 'earlier'.");
         }
         else if (writers.TrueForAll(w => w.ReadFinished() is not null) && models.Select(m => m.CreateWriter(folder).ReadFinished())
             .FirstOrDefault(outcome => outcome is not null) is { } finished)

@@ -27,6 +27,11 @@ internal static class PassportVerb
                 Console.WriteLine($"WARNING: {StartSpec.ScalingName} has exact sums, from which patients can be recognised. Do not pass "
                     + "this model on. Those who ran the study get one with noise if they repeat "
                     + (facts.IsSimulated ? "'simulate' with this version." : "'study fetch' at an upgraded coordinator."));
+            if (passport.HasFalseGuarantee)
+                Console.WriteLine("WARNING: the passport states an epsilon, but a simulation has no privacy guarantee. Do not publish this "
+                    + "model as private. Repeating 'simulate' with this version corrects the passport.");
+            if (MergedCodes.FindWarning(passport.ReadProtocol(), _ => true) is { } ofCodes)
+                Console.WriteLine(EventDescriber.Plain($"Look for rare values in the study's report. {ofCodes}"));
             if (!passport.HasOwnOnnx())
                 Console.WriteLine(DescribeOther(PassportFolder.Onnx));
             else if (passport.ReadOnnx() is { } onnx)

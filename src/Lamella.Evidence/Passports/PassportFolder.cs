@@ -55,6 +55,10 @@ public sealed class PassportFolder
     /// <summary>Gets whether the folder has the sums that scale the inputs without noise, as releases up to 0.2.0 write them.</summary>
     internal bool HasExactSums => Passport.TrainedSha256 is null && File.Exists(Path.Combine(folder, Totals));
 
+    /// <summary>Gets whether a simulation's passport states an epsilon, as releases up to 0.4.0 write it.</summary>
+    internal bool HasFalseGuarantee =>
+        Passport.IsSimulated && Passport.Privacy.Any(line => line.StartsWith("Differential privacy: epsilon", StringComparison.Ordinal));
+
     /// <summary>Writes a passport's folder.</summary>
     /// <param name="folder">Created if missing; earlier files are replaced.</param>
     /// <param name="weights">The model's file.</param>

@@ -21,19 +21,27 @@ public static class ResultsPassport
     public static string Describe(string results) => GetMissingReason(results) is { } reason ? $"No model for other patients. {reason}"
         : $"Model: {Path.Combine(results, FolderName)} (simulated, signed by no federation)";
 
-    /// <summary>Gets whether the passport in a study's results has exact sums. A damaged one with any sums counts too.</summary>
-    internal static bool HasExactSums(string results)
+    /// <summary>Says why the passport in a simulation's results must be replaced; null if it can stay.</summary>
+    internal static string? FindReplacementReason(string results)
     {
+        const string ExactSums = "The passport in this folder has exact sums, from which patients can be recognised. It gets sums with "
+            + "noise.";
+        const string FalseGuarantee = "The passport in this folder promises differential privacy, which a simulation does not have. It "
+            + "is corrected.";
         var folder = Path.Combine(results, FolderName);
-        if (!File.Exists(Path.Combine(folder, StartSpec.ScalingName)))
-            return false;
+        if (!Directory.Exists(folder))
+            return null;
         try
         {
-            return PassportFolder.Open(folder).HasExactSums;
+            var passport = PassportFolder.Open(folder);
+            if (passport.HasExactSums)
+                return ExactSums;
+            return passport.HasFalseGuarantee ? FalseGuarantee : null;
         }
         catch (LamellaException fault) when (fault.Code is ErrorCodes.PassportInvalid or ErrorCodes.FileMissing)
         {
-            return true;
+            // Nobody can tell whether the sums of a damaged passport have noise.
+            return File.Exists(Path.Combine(folder, StartSpec.ScalingName)) ? ExactSums : null;
         }
     }
 

@@ -49,6 +49,6 @@ public sealed partial class DecideOnceTests
         && (PrivacyKey().IsMatch(line) || TypeTest.IsMatch(line));
 
     /// <summary>A passport has a list of sentences of the same name.</summary>
-    [GeneratedRegex(@"(?<!passport)\.(Privacy|SecureAggregation)\b|[{,] (Privacy|SecureAggregation)[.:]")]
+    [GeneratedRegex(@"(?<![pP]assport)\.(Privacy|SecureAggregation)\b|[{,] (Privacy|SecureAggregation)[.:]")]
     private static partial Regex PrivacyKey();
 }

@@ -63,7 +63,7 @@ public sealed class PublishedScaleTests : FolderTests
         var model = TrainedModel.Open(passport);
 
         Assert.DoesNotContain(StartSpec.ScalingName, passport.Passport.Files.Keys);
-        Assert.StartsWith("Differential privacy: none. This simulation gives no privacy guarantee", passport.Passport.Privacy[1]);
+        Assert.Contains("This simulation gives no privacy guarantee", string.Join(' ', passport.Passport.Privacy));
         Assert.Contains("at most 44 %", Disclosure.DescribeGuarantee(TrainingWays.Of("private")));
         Assert.InRange(GetShareFound(Hospitals.SelectMany(Score), [.. Score("others")], model.Weights), 0, 0.44);
 

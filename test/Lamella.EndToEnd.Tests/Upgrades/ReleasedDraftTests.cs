@@ -36,14 +36,17 @@ public sealed class ReleasedDraftTests
     }
 
     [Fact]
-    public async Task A_private_simulation_opens_and_keeps_its_models()
+    public async Task A_private_simulation_keeps_its_models_and_loses_its_promise_of_a_guarantee()
     {
         using var folders = new ReleaseFolders(ReleaseFolders.Latest);
         var before = folders.HashFiles("drafted", "private", "models");
+        var passport = folders.PathOf("drafted", "private", ResultsPassport.FolderName);
+        Assert.True(PassportFolder.Open(passport).HasFalseGuarantee);
 
         await DeployedConsortium.DoAsync("simulate", folders.PathOf("drafted", "finished.yaml"), "--data", folders.PathOf("drafted"),
             "--out", folders.PathOf("drafted", "private"), "--set", "privacy.epsilon=5");
 
+        Assert.False(PassportFolder.Open(passport).HasFalseGuarantee);
         Assert.NotEmpty(before);
         Assert.Empty(before.Except(folders.HashFiles("drafted", "private", "models")));
     }
