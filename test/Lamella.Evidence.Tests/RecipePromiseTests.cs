@@ -19,6 +19,18 @@ public sealed class RecipePromiseTests
         Assert.Contains("without a guarantee", texts.DescribeExchange(report));
     }
 
+    [Theory]
+    [InlineData("drafted-private", 1)]
+    [InlineData("drafted-two", 0)]
+    public void A_report_on_slides_says_if_the_number_of_tiles_was_not_checked(string way, int sentences)
+    {
+        var report = ExampleReports.Model(TrainingWays.Of(way, "reporting.bootstrap=10"), testPerSite: 10);
+        var measured = new ReportedFigure(FigureKind.TileCount, "") { Value = 0.5 };
+
+        Assert.Equal(sentences, new ReportView(report).Findings.Limits.Count(limit => limit.Contains("was not tried")));
+        Assert.Empty(StudyLimits.ListUntried(report, [measured]));
+    }
+
     [Fact]
     public void Every_way_but_a_draft_is_named_as_an_older_recipe()
     {

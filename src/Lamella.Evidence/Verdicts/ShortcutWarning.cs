@@ -36,6 +36,9 @@ internal static class ShortcutWarning
             + $"(role: external).{Advice(comparisons, inputs)}";
     }
 
+    /// <summary>Gets whether a simulation has tested a model on the number of tiles.</summary>
+    public static bool HasTriedTiles(StudyComparisons comparisons) => Find(comparisons, ShortcutNames.TileCount)?.Low is not null;
+
     /// <summary>
     /// Scaling bags at each hospital is no remedy: where hospitals differ in outcome, it removes disease too. Nor is leaving out predictors
     /// from a model that does as well within hospitals.

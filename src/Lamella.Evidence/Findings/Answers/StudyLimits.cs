@@ -64,4 +64,12 @@ public static class StudyLimits
         limits.AddRange(MeasuredLimits.OfRuns(results));
         return limits;
     }
+
+    /// <summary>Lists the check for a shortcut that a report lacks, so that nobody takes its silence for a result.</summary>
+    internal static IEnumerable<string> ListUntried(ReportModel report, ImmutableArray<ReportedFigure> figures)
+    {
+        var isChecked = figures.Find(FigureKind.TileCount) is not null || ShortcutWarning.HasTriedTiles(report.Comparisons);
+        if (report.Protocol.Inputs.Bags is { Kind: BagKind.Tiles } && !isChecked)
+            yield return "Whether the number of tiles alone predicts the outcome was not tried. The model may see how large the tissue is.";
+    }
 }

@@ -83,7 +83,13 @@ internal abstract class FindingsReader(ResultIndex results)
             Tissue = TissueAnswer.Read(model, IsAtChance),
             Remarks = [.. together.Sentences.Skip(AnswerSentences)],
             Warnings = [.. StudyWarnings.List(results, figures)],
-            Limits = [.. StudyLimits.OfEveryStudy(results, IsAtChance), .. ListLimits(), StudyLimits.Research],
+            Limits =
+            [
+                .. StudyLimits.OfEveryStudy(results, IsAtChance),
+                .. StudyLimits.ListUntried(model, figures),
+                .. ListLimits(),
+                StudyLimits.Research,
+            ],
             Methods = [.. DescribeMethods(), .. TissueSection.DescribeMethod(model)],
             Patients = CountAllPatients(tallied),
             Groups = groups,
