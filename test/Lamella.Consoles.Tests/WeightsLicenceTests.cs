@@ -1,4 +1,3 @@
-using Lamella.Cli;
 using Lamella.Pathology;
 
 namespace Lamella.Consoles.Tests;

@@ -98,7 +98,7 @@ internal static class EncoderShareVerb
     {
         output.WriteLine($"Shared {shared.Encoder}: {shared.Dimension} features in {shared.Precision}. Licence: {shared.Licence}.");
         output.WriteLine(shared.Weights!.DownloadFrom is { } page
-            ? $"The coordinator has only the hashes of the weights. Each hospital downloads them from {page}"
+            ? $"Only the hashes of the weights were sent. Each hospital downloads them from {page}"
             : $"The coordinator passes the weights ({Readable.Bytes(shared.Weights.Bytes)}) on to each hospital that accepts them.");
         if (shared.Weights.DownloadFrom == SharingTerms.UnknownPage)
             output.WriteLine("Warning: this licence is not known to allow passing the weights on. Repeat the command with "
