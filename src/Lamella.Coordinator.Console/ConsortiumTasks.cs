@@ -48,7 +48,10 @@ internal sealed class ConsortiumTasks(FederationView view, List<ListedStudy> stu
         foreach (var study in view.Studies.Where(study => !study.IsOver))
         {
             foreach (var site in study.Sites.Where(site => IsAwaited(study, site)))
-                yield return (site.Site, $"{site.WhyNot ?? "is not connected"}: {study.Name}", StudyPage.AddressOf(study.Study));
+            {
+                var reason = site.WhyNot ?? (site.NeedsNewApproval ? "must approve again" : "is not connected");
+                yield return (site.Site, $"{reason}: {study.Name}", StudyPage.AddressOf(study.Study));
+            }
         }
     }
 

@@ -57,7 +57,7 @@ internal static class SummaryTexts
         var spent = history.SpentEpsilon > 0 ? $"up to {history.SpentEpsilon:0.##}" : "nothing";
         yield return new("Privacy budget",
             $"The policy lets studies with noise spend epsilon {policy.Budget:0.##} of each patient; {spent} is spent. {use}");
-        yield return new("Other studies without noise", history.StudiesWithoutNoise.IsEmpty ? "None in this federation's ledger."
+        yield return new("Other studies without noise", history.StudiesWithoutNoise.IsEmpty ? "This hospital has trained in none."
             : $"{List(history.StudiesWithoutNoise)}. No guarantee covers what they reveal.");
         if (subject.Protocol.Plan.Protection == Protection.Perturbation)
             yield return new("Earlier attempts", (history.EarlierAttempts == 0 ? "None" : $"Up to {history.EarlierAttempts}")

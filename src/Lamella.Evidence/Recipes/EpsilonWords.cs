@@ -9,12 +9,19 @@ internal sealed class EpsilonWords(TrainingPlan plan)
     public string Simulated => $"This simulation gives no privacy guarantee. It shows what the noise of epsilon {guarantee.Epsilon:0.##} "
         + "costs, but that noise follows from the public seed, so anyone can draw it again.";
 
-    public string DescribeBounds()
+    public string DescribeBounds(HospitalSituation situation)
     {
-        var recognised = PrivacyAccountant.GetMembersFound(guarantee.GetCost());
-        return $"Differential privacy (epsilon {guarantee.Epsilon:0.##}) limits what is learned, but does not prevent it. Whoever holds "
-            + $"patients' data recognises at most {100 * recognised:0} % of those who took part; guessing finds "
-            + $"{100 * PrivacyAccountant.FalseAlarms:0} %. {Disclosure.DescribeOutcomes(guarantee.GetCost())}";
+        var cost = situation.Attempts * guarantee.GetCost();
+        var epsilon = situation.Attempts == 1
+            ? $"{guarantee.Epsilon:0.##}"
+            : $"{PrivacyAccountant.GetEpsilon(cost, PrivacySpec.Delta):0.#} over {situation.Attempts} attempts";
+        var text = $"Differential privacy (epsilon {epsilon}) limits what is learned, but does not prevent it. Whoever holds patients' "
+            + $"data recognises at most {100 * PrivacyAccountant.GetMembersFound(cost):0} % of those who took part; guessing finds "
+            + $"{100 * PrivacyAccountant.FalseAlarms:0} %. {Disclosure.DescribeOutcomes(cost)}";
+        if (situation.StudiesWithoutNoise.IsEmpty)
+            return text;
+        return $"{text} These bounds do not cover what this hospital's studies without a guarantee have revealed: "
+            + $"{string.Join(", ", situation.StudiesWithoutNoise)}.";
     }
 
     /// <inheritdoc cref="RecipeTexts.ListConditions"/>
@@ -22,13 +29,14 @@ internal sealed class EpsilonWords(TrainingPlan plan)
     {
         if (NoiseReliance.Find(plan, site, situation.Confirmed) is not { } reliance)
             yield break;
-        yield return new("Whom it relies on", DescribeReliance(reliance));
-        if (situation.Attempts == 0)
-            yield break;
+        if (situation.Attempts > 1)
+        {
+            var count = situation.HasEnded ? "This hospital took part in up to" : "With a further approval, the study can take";
+            yield return new("Repeated rounds", $"{count} {situation.Attempts} attempts, and repeated rounds spend epsilon again. "
+                + $"In all, the study then has at most {Describe(situation.Attempts)}.");
+        }
 
-        var entered = Readable.Counted(situation.Attempts, "attempt");
-        yield return new("A further approval", $"This hospital has taken part in up to {entered}. A further approval allows one more, "
-            + $"which repeats rounds. In all, the study then has at most {Describe(situation.Attempts + 1)}.");
+        yield return new("Whom it relies on", DescribeReliance(reliance, situation.Attempts));
     }
 
     /// <summary>Says what several attempts have spent together; empty for one.</summary>
@@ -41,9 +49,15 @@ internal sealed class EpsilonWords(TrainingPlan plan)
         }
     }
 
-    public string DescribeTraining(ReportModel report) => report.Deployment is null
-        ? $"Training imitated differential privacy with epsilon {guarantee.Epsilon}, with public noise and so without a guarantee."
-        : $"Training had differential privacy with epsilon {guarantee.Epsilon}.";
+    public string DescribeTraining(ReportModel report)
+    {
+        if (report.Deployment is null)
+            return $"Training imitated differential privacy with epsilon {guarantee.Epsilon}, with public noise and so without a "
+                + "guarantee.";
+
+        var promise = $"Training had differential privacy with epsilon {guarantee.Epsilon}.";
+        return string.Join(' ', DescribeAttempts(report.Attempts).Prepend(promise));
+    }
 
     /// <summary>Lists why results have less than the protocol's guarantee.</summary>
     public IEnumerable<string> ListLimits(ReportModel report) =>
@@ -59,7 +73,7 @@ internal sealed class EpsilonWords(TrainingPlan plan)
         return string.Join(' ', [promise, Disclosure.DescribeCounts(plan.Study), .. DescribeAttempts(report.Attempts)]);
     }
 
-    private string DescribeReliance(NoiseReliance reliance)
+    private string DescribeReliance(NoiseReliance reliance, int attempts)
     {
         if (reliance.Needed == 1)
             return "This hospital adds all the noise itself, so the guarantee needs no other hospital, confirmed or not.";
@@ -68,7 +82,7 @@ internal sealed class EpsilonWords(TrainingPlan plan)
             + $"Confirmed as real: {reliance.Confirmed}, counting this one.";
         if (reliance.Confirmed >= reliance.Needed)
             return text;
-        return $"{text} If the coordinator has invented the others, the study has {Describe(reliance.CostFactor)}. "
+        return $"{text} If the coordinator has invented the others, the study has {Describe(attempts * reliance.CostFactor)}. "
             + "A roll call confirms them.";
     }
 

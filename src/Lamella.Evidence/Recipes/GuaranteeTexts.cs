@@ -46,7 +46,8 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
 
     public override string SummariseReleases(SiteId site) => "Only sums and counts over patients, with the noise of a guarantee.";
 
-    public override MainRisk FindMainRisk(SiteId site, HospitalTrial? trial, HospitalSituation situation) => new(Words.DescribeBounds());
+    public override MainRisk FindMainRisk(SiteId site, HospitalTrial? trial, HospitalSituation situation) =>
+        new(Words.DescribeBounds(situation));
 
     public override IEnumerable<DossierLine> ListConditions(SiteId site, HospitalSituation situation) =>
         Words.ListConditions(site, situation);

@@ -6,8 +6,13 @@ internal sealed record HospitalSituation
     /// <summary>Gets the hospitals whose keys it has confirmed.</summary>
     public ImmutableArray<SiteId> Confirmed { get; init; } = [];
 
-    /// <summary>Gets an upper bound of the attempts of this study that it has entered.</summary>
-    public int Attempts { get; init; }
+    /// <summary>Gets the most attempts that it takes part in: those so far and, in an open study, that of a new approval.</summary>
+    public int Attempts { get; init; } = 1;
+
+    public bool HasEnded { get; init; }
+
+    /// <inheritdoc cref="DossierHistory.StudiesWithoutNoise"/>
+    public ImmutableArray<string> StudiesWithoutNoise { get; init; } = [];
 
     /// <summary>Gets the other studies whose sums differ from this one's by the hospital's patients.</summary>
     public ImmutableArray<NeighbouringStudy> Neighbours { get; init; } = [];
@@ -20,4 +25,5 @@ internal sealed record HospitalSituation
 }
 
 /// <param name="Others">The further hospitals that train in only one of the two studies.</param>
-internal sealed record NeighbouringStudy(string Name, ImmutableArray<SiteId> Others);
+/// <param name="HasTrained">Whether the hospital trained in that study, and not in this one.</param>
+internal sealed record NeighbouringStudy(string Name, ImmutableArray<SiteId> Others, bool HasTrained);

@@ -86,11 +86,14 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
 
     public override IEnumerable<string> ListExposures(HospitalSituation situation)
     {
-        foreach (var (name, others) in situation.Neighbours)
+        foreach (var (name, others, hasTrained) in situation.Neighbours)
         {
             var company = others.IsEmpty ? "alone" : $"together with those of {string.Join(", ", others)}";
-            yield return $"This hospital trains in only one of this study and the study {name}. Despite the masks, members can take the "
-                + $"difference between their sums, which describes this hospital's patients {company}.";
+            var history = hasTrained
+                ? $"This hospital trained in the study '{name}', and the others now train without it."
+                : $"Other hospitals have run the study '{name}' without this one.";
+            yield return $"{history} Despite the masks, members can take the difference between the two studies' sums, which describes "
+                + $"this hospital's patients {company}.";
         }
     }
 

@@ -57,7 +57,7 @@ internal sealed class GuaranteeRecipe(TrainingPlan plan) : StudyRecipe(plan)
         var recognised = PrivacyAccountant.GetMembersFound(cost);
         var text = $"Whoever holds patients' data can recognise at most {100 * recognised:0} % of the patients, "
             + $"at {100 * PrivacyAccountant.FalseAlarms:0} % false alarms, if half of the training hospitals are real and honest. "
-            + $"{Disclosure.DescribeOutcomes(cost)} The guarantee covers the model, the report and the numbers of patients.";
+            + $"{Disclosure.DescribeEpsilon(cost)} The guarantee covers the model, the report and the numbers of patients.";
         if (Plan.Groups.HeldOut.IsEmpty)
             return text;
         return $"{text} A patient who is only tested has the same guarantee, if half of the hospitals in her group are real and honest.";

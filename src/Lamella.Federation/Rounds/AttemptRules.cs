@@ -77,7 +77,7 @@ public static class AttemptRules
         var left = study.Plan.Sum.Attempts - used;
         return $"attempt {attempt.Number} with {Names(attempt.Sites.Keys)}"
             + (attempt.Reason.Length > 0 ? $", because {attempt.Reason}" : "")
-            + (left is null ? "" : left < 0 ? "; it needs a new approval"
+            + (left is null ? "" : left < 0 ? "; the study needs a new approval"
                 : "; a withdrawal, a restore or a lost hospital begins a new attempt, "
                     + (left == 0 ? "which needs a new approval" : $"and the approval covers {left} more"));
     }

@@ -59,13 +59,18 @@ public static class Disclosure
     /// <summary>Says what a guarantee leaves to learn about a patient who is known to take part.</summary>
     internal static string DescribeOutcomes(double cost)
     {
-        // A changed record moves a clipped sum twice as far as an added one, and the cost is the square.
-        var ofChange = 4 * cost;
-        var detected = PrivacyAccountant.GetMembersFound(ofChange);
+        var detected = PrivacyAccountant.GetMembersFound(GetCostOfChange(cost));
         return "Whoever knows that a patient took part, and all her other data, detects her outcome from the study in at most "
-            + $"{100 * detected:0} % of the cases, at {100 * PrivacyAccountant.FalseAlarms:0} % false alarms "
-            + $"(epsilon {PrivacyAccountant.GetEpsilon(ofChange, PrivacySpec.Delta):0.#} for a changed record).";
+            + $"{100 * detected:0} % of the cases, at {100 * PrivacyAccountant.FalseAlarms:0} % false alarms.";
     }
+
+    /// <summary>Names the two studies that epsilon compares, and then says the same about outcomes in words.</summary>
+    internal static string DescribeEpsilon(double cost) =>
+        "Epsilon compares the study with and without one patient; for a changed record of a known participant it is "
+        + $"{PrivacyAccountant.GetEpsilon(GetCostOfChange(cost), PrivacySpec.Delta):0.#}. {DescribeOutcomes(cost)}";
+
+    /// <summary>A changed record moves a clipped sum twice as far as an added one, and the cost is the square.</summary>
+    private static double GetCostOfChange(double cost) => 4 * cost;
 
     private static string DescribeTesting(StudyProtocol protocol, SiteId site)
     {

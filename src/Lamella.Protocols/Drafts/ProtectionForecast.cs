@@ -95,7 +95,11 @@ internal sealed class ProtectionForecast
 
         var rarest = CountRarest(study.MainSites);
         if (rarest < Needed || EstimateLoss() > GraveLoss)
-            return $"About {rarest:N0} {RarestWords} are too few for differential privacy. So {Otherwise}";
+        {
+            return $"All hospitals together have about {rarest:N0} {RarestWords}, too few for differential privacy to give a useful "
+                + $"result. So {Otherwise}";
+        }
+
         return "The study has enough patients for differential privacy, which would limit this risk. You can ask the researcher for it.";
     }
 
@@ -168,9 +172,9 @@ internal sealed class ProtectionForecast
         var rarest = CountRarest(study.MainSites);
         var tooFew = $"About {rarest:N0} {RarestWords} are too few for this guarantee";
         if (rarest < Needed)
-            yield return $"{tooFew}. Below about {Needed:N0}, the report may withhold the accuracy as mostly noise. Add patients.";
+            yield return $"{tooFew}. Below about {Needed:N0}, the report may withhold the accuracy as mostly noise.";
         else if (EstimateLoss() > GraveLoss)
-            yield return $"{tooFew}, unless the signal is strong. Add patients, or use fewer inputs.";
+            yield return $"{tooFew}, unless the signal is strong. The study needs more patients, or fewer inputs.";
 
         if (study.Split.ReadsMarks || !study.Plan.Groups.HeldOut.Contains(PatientGroup.External))
             yield break;

@@ -69,7 +69,9 @@ public sealed class StewardRiskTests : FolderTests
         ledger.Append(new AttemptOpened(study, 2, [.. Sites[..3]], ""));
 
         Assert.StartsWith("must approve again", AttemptRules.GetUncoveredReason(ledger.State.Studies[study], Own));
-        Assert.Contains("In all, the study then has at most epsilon 7.5", Brief(study).ListConditions().Last().Words);
+        Assert.Contains("In all, the study then has at most epsilon 7.5", Brief(study).ListConditions().First().Words);
+        Assert.Contains("invented the others, the study has epsilon 11.5", Brief(study).ListConditions().Last().Words);
+        Assert.All(["7.5 over 2 attempts", "at most 97 %"], bound => Assert.Contains(bound, Brief(study).FindRisk().Words));
     }
 
     [Theory]
@@ -86,7 +88,7 @@ public sealed class StewardRiskTests : FolderTests
     }
 
     [Theory]
-    [InlineData(12, "About 36 patients of the rarer class are too few for differential privacy")]
+    [InlineData(12, "about 36 patients of the rarer class, too few for differential privacy")]
     [InlineData(400, "You can ask the researcher for it")]
     [InlineData(null, "If the study has fewer, it is no option")]
     public void Differential_privacy_is_suggested_only_where_the_answers_show_enough_patients(int? positives, string advice)

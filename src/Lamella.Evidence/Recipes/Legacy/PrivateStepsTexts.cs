@@ -44,7 +44,7 @@ internal class PrivateStepsTexts(StudyProtocol protocol) : SignedFiguresTexts(pr
     {
         if (!Trains(site))
             return base.FindMainRisk(site, trial, situation);
-        return new(Words.DescribeBounds());
+        return new(Words.DescribeBounds(situation));
     }
 
     public override IEnumerable<DossierLine> ListConditions(SiteId site, HospitalSituation situation) =>

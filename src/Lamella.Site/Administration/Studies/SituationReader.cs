@@ -9,10 +9,14 @@ internal sealed class SituationReader(FederationState view, StudyState study, Si
     public HospitalSituation Read(ConfirmedKeys keys)
     {
         var forecast = ForecastProtections();
+        var hasEnded = !view.StatusOf(study).IsOpen();
+        var entered = study.UseOf(site).LastAttempt;
         return new HospitalSituation
         {
             Confirmed = [.. study.SummingSites.Where(other => keys.IsConfirmed(view, other))],
-            Attempts = study.UseOf(site).LastAttempt,
+            Attempts = hasEnded ? Math.Max(1, entered) : entered + 1,
+            HasEnded = hasEnded,
+            StudiesWithoutNoise = StudyHistory.ListTrainedWithoutNoise(view, study, site),
             Neighbours = [.. ListNeighbours().OrderBy(neighbour => neighbour.Name, StringComparer.Ordinal)],
             Protections = forecast is null ? [] : [forecast.Masks, forecast.Guarantee],
             Alternative = forecast?.AdviseSteward(),
@@ -32,7 +36,7 @@ internal sealed class SituationReader(FederationState view, StudyState study, Si
             var hasSameOutcome = other.Protocol.Task.OutcomeVariables.SequenceEqual(protocol.Task.OutcomeVariables);
             var isClose = hasSameOutcome && changed.Count < SecureAggregationSpec.UsualMinSites;
             if (isClose || protocol.Updates == Readable.Hash(other.Study))
-                yield return new NeighbouringStudy(other.Protocol.Study, [.. changed.Remove(site)]);
+                yield return new NeighbouringStudy(other.Protocol.Study, [.. changed.Remove(site)], earlier.Contains(site));
         }
     }
 

@@ -31,7 +31,7 @@ internal sealed class StudyService(SiteHost host, SiteAdministration administrat
     /// <exception cref="LamellaException">The study has neither, or its data do not fit any more.</exception>
     public async Task<SiteDossier> GetDossierAsync(string study, CancellationToken cancellation) => await ShowAsync(study) switch
     {
-        { Checked.Dossier: { } dossier } => dossier,
+        { Checked.Dossier: { } dossier } => dossier with { History = await administration.GetHistoryAsync(dossier.Review.Study) },
         { Cohort: { } cohort } details => await dossiers.CreateAsync(new ReviewRequest(details.Study.Study, cohort), cancellation),
         _ => throw new LamellaException(ErrorCodes.RequestRefused, "The study has no dossier yet.", "Check it with your data first."),
     };

@@ -32,7 +32,7 @@ internal class PrivateStepsRecipe(TrainingPlan plan) : SignedFiguresRecipe(plan)
         var sums = Study.NeedsSums ? ", nor the exact sums that scale inputs, from which patients can be recognised" : "";
         return $"Whoever holds patients' data can recognise at most {100 * recognised:0} % of the training patients, "
             + $"at {100 * PrivacyAccountant.FalseAlarms:0} % false alarms, if half of the study's hospitals are real and honest. "
-            + $"{Disclosure.DescribeOutcomes(cost)} {DescribeTestPatients()}{sums}.";
+            + $"{Disclosure.DescribeEpsilon(cost)} {DescribeTestPatients()}{sums}.";
     }
 
     protected virtual string DescribeTestPatients() => "The guarantee does not cover the results on test patients";
