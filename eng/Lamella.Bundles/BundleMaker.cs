@@ -35,7 +35,8 @@ internal static class BundleMaker
         say($"Publishing {role.Project} with its runtime. This can take several minutes ...");
         var program = Path.Combine(stage, "program");
         var packages = NuGetComponents.Read(await ProgramPublisher.PublishAsync(tree, role, program, cancellation));
-        List<Component> components = [.. packages, .. packages.SelectMany(package => EmbeddedComponents.Of(package, tree))];
+        var mklLicence = role.HasSlides ? await MklLicence.FetchAsync(tree, say, cancellation) : [];
+        List<Component> components = [.. packages, .. packages.SelectMany(package => EmbeddedComponents.Of(package, mklLicence))];
 
         // 3
         if (role.HasSlides)

@@ -3,7 +3,7 @@ namespace Lamella.Bundles;
 /// <summary>Lists the libraries inside native packages whose licences and sources the packages do not declare.</summary>
 internal static class EmbeddedComponents
 {
-    public static IReadOnlyList<Component> Of(Component package, SourceTree tree) => package.Name switch
+    public static IReadOnlyList<Component> Of(Component package, string[] mklLicence) => package.Name switch
     {
         "libtorch-cpu-linux-x64" =>
         [
@@ -22,7 +22,7 @@ internal static class EmbeddedComponents
             new("Intel-MKL", $"in-libtorch-{package.Version}", "pkg:generic/intel-mkl")
             {
                 Licence = Component.LicenceOf("Intel-Simplified-Software-License"),
-                Texts = [Path.Combine(tree.Licences, "intel-mkl.txt")],
+                Texts = [.. mklLicence],
                 Copyright = "Intel Corporation",
                 Source = "not published",
             },
