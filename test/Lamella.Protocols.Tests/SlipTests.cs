@@ -30,7 +30,7 @@ public sealed class SlipTests
             var (line, changed) = (1 + text.AsSpan(0, at).Count('\n'), text[..at] + sign + text[(at + 1)..]);
             var faults = file.EndsWith(".map.yaml", StringComparison.Ordinal) ? MapReader.Read(changed).Faults
                 : ProtocolReader.Read(changed).Faults;
-            if (faults.Length > 0 && !faults.Any(f => IsRight(f.Line, line, changed)))
+            if (faults.Length > 0 && !HidesNeededKey(text, at, changed) && !faults.Any(f => IsRight(f.Line, line, changed)))
                 wrong.Add($"line {line}, '{sign}' for character {at - text.LastIndexOf('\n', Math.Max(at - 1, 0))}: {faults[0]}");
         }
 
@@ -60,6 +60,12 @@ public sealed class SlipTests
     }
 
     private static int IndentOf(string line) => line.Length - line.TrimStart().Length;
+
+    /// <summary>
+    /// A slip at the end of a comment pulls the next key into it. The YAML stays valid, so the fault is where that key is needed.
+    /// </summary>
+    private static bool HidesNeededKey(string text, int at, string changed) =>
+        text[at] == '\n' && text[..at].Split('\n')[^1].Contains('#') && FaultsOf(changed.Split('\n')).IsEmpty;
 
     private static ImmutableArray<ProtocolFault> FaultsOf(string[] lines)
     {
