@@ -53,10 +53,11 @@ public static class StudyFiles
         FormerFileNames.Write(folder, model.Protocol);
         WriteText(Path.Combine(folder, ProtocolYaml.FileName),
             ProtocolYaml.Write(model.DeclaredProtocol ?? model.Protocol, model.Protocol.Seeds));
-        WriteText(Path.Combine(folder, TripodChecklist.FileName), TripodChecklist.Write(model));
-        if (model.Protocol is { Analyses: not null, Task: BinaryTask or SurvivalTask })
-            WriteText(Path.Combine(folder, RemarkChecklist.FileName), RemarkChecklist.Write(model, view.Findings));
         var page = ReportWriter.Write(Path.Combine(folder, ReportWriter.FileName), view);
+        var contents = new ReportContents(view, page);
+        WriteText(Path.Combine(folder, TripodChecklist.FileName), TripodChecklist.Write(contents));
+        if (model.Protocol is { Analyses: not null, Task: BinaryTask or SurvivalTask })
+            WriteText(Path.Combine(folder, RemarkChecklist.FileName), RemarkChecklist.Write(contents));
         FigureFiles.Write(Path.Combine(folder, FigureFiles.FolderName), page);
         ResultsFile.Write(Path.Combine(folder, ResultsFile.ResultsName), model.Results);
     }

@@ -23,7 +23,7 @@ internal static class EffectTables
                 StudyTables.Write(Path.Combine(folder, name), ["hospitals", .. heads], rows);
         }
 
-        WriteTable(EffectsName, ["analysis", "term", "unit", .. RatioHeads], ListRatios);
+        WriteTable(EffectsName, ["analysis", "term", "unit", .. RatioHeads, "adjustedFor"], ListRatios);
         WriteTable(SubgroupsName, ["variable", "group", .. RatioHeads, "metric", "value", "valueLow", "valueHigh"],
             effects => ListSubgroups(effects, findings.Metric));
         WriteTable(SurvivalName, ["group", "time", "atRisk", "survival", "low", "high"], ListSurvival);
@@ -36,7 +36,11 @@ internal static class EffectTables
         foreach (var (analysis, terms) in analyses)
         {
             foreach (var term in terms)
-                yield return [analysis, term.Name, term.Unit, .. GetCells(term)];
+            {
+                // Every regression is stratified by hospital.
+                var others = analysis == "adjusted" ? terms.Select(other => other.Name).Except([term.Name]) : [];
+                yield return [analysis, term.Name, term.Unit, .. GetCells(term), string.Join("; ", others.Prepend("hospital"))];
+            }
         }
     }
 

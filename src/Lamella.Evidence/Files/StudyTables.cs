@@ -11,7 +11,7 @@ internal static class StudyTables
     /// <summary>Writes every metric of every arm, averaged over seeds. Only the first metric has intervals of means.</summary>
     public static void WriteSummary(string folder, ReportModel model) => Write(
         Path.Combine(folder, SummaryName),
-        ["arm", "strategy", "scope", "metric", "mean", "sd", "low", "high", "seeds", "patients", "withheld"],
+        ["arm", "strategy", "scope", "metric", "mean", "sd", "low", "high", "seeds", "patients", "withheld", "level"],
         from arm in model.Comparisons.Summaries
         let runs = model.Results.Runs.Where(r => r.Arm == arm.Arm && r.Strategy == arm.Strategy).ToList()
         from metric in MetricSet.For(model.Protocol.Task).Metrics.Select(m => m.Name)
@@ -20,9 +20,11 @@ internal static class StudyTables
         let isFirst = metric == model.Comparisons.Metric
         where isFirst || values.Count > 0
         let only = values.Count == 1 ? values[0] : null
+        let level = (isFirst ? arm.Level : null) ?? ReportFormat.UsualLevel
+        let low = isFirst ? arm.Low : only?.Low
         select (object?[])[
             arm.Arm, arm.Strategy, arm.Scope, metric, isFirst ? arm.Mean : spread.Mean, isFirst ? arm.Sd : spread.Deviation,
-            isFirst ? arm.Low : only?.Low, isFirst ? arm.High : only?.High, isFirst ? arm.Seeds : spread.Count, arm.N, arm.Withheld]);
+            low, isFirst ? arm.High : only?.High, isFirst ? arm.Seeds : spread.Count, arm.N, arm.Withheld, low is null ? null : level]);
 
     /// <summary>Writes the differences between federated and other arms, with the verdicts.</summary>
     public static void WriteComparisons(string folder, StudyComparisons comparisons) => Write(

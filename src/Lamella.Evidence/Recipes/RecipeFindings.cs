@@ -120,10 +120,6 @@ internal class RecipeFindings(StudyProtocol protocol)
     public virtual string? SummariseSlides(ReportFindings findings) =>
         new SlidesAnswer(protocol, findings.Comparisons, findings.Figures).DescribeEffect();
 
-    /// <summary>Says how an adjusted ratio differs from that answer, after a space.</summary>
-    public virtual string NoteAdjustment() =>
-        " Here the slide score is adjusted only for the terms of this table; the summary accounts for all clinical data.";
-
     /// <summary>Completes "it is", for a primary model that the results have chosen.</summary>
     public virtual string DescribeChoice(string metric) =>
         $"the model on slides with the best {metric} (a more complex one must lead by {StudyModels.MinLead})";

@@ -19,7 +19,15 @@ internal sealed class ResultTables(TerminalTable terminal)
             terminal.WriteRow(protocol.IsEvaluation ? "finished model" : "federated", columns.Select(column => Show(Find(column.Scope))));
         foreach (var model in study.Models ?? [])
             terminal.WriteRow(NameModel(model), columns.Select(column => Show(model.FindSummary(column.Scope))));
-        terminal.WriteRow("level of the intervals", columns.Select(column => ReportFormat.Level(Find(column.Scope)?.Level)));
+        terminal.WriteRow("level of the intervals", columns.Select(column => ListLevels(column.Scope)));
+
+        // Where the models differ in level, each has its own, in the order of the rows.
+        string ListLevels(string scope)
+        {
+            var summaries = study.Models?.Select(model => model.FindSummary(scope)) ?? [Find(scope)];
+            var levels = summaries.Select(summary => ReportFormat.Level(summary?.Level)).ToList();
+            return levels.Distinct().Count() == 1 ? levels[0] : string.Join(", ", levels);
+        }
     }
 
     /// <summary>Writes the models of a study without totals, and then the arms of the primary one.</summary>

@@ -9,7 +9,7 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
 
     private readonly StudyProtocol protocol = model.Report.Protocol;
 
-    /// <summary>Where these figures choose the primary model, intervals have Bonferroni's correction for two candidates.</summary>
+    /// <summary>Where these figures choose the primary model, verdicts have Bonferroni's correction for two candidates.</summary>
     private readonly bool isChosen = study.Primary == StudyModels.ByResult && study.ListCandidates().Length > 1;
 
     private double? Level => isChosen ? 0.975 : null;
@@ -114,13 +114,13 @@ internal sealed class TalliedComparer(StudyProtocol study, ModelReport model, Ta
         return Summarise(scope, new PartEstimate(group.Overall, group.Hospitals, group.Patients), group.IsHeldOut ? null : Level);
     }
 
-    /// <param name="level">The widened level; null for the usual one.</param>
+    /// <param name="level">The level at which the figure is judged against chance; null for the usual one.</param>
     private ArmSummary Summarise(string scope, PartEstimate part, double? level)
     {
-        var interval = part.Figure.GetMetricInterval(level is null ? Interval.Z95 : Z);
+        var shown = ShownInterval.Choose(part.Figure, ReportFormat.Chance(Metric), level ?? ReportFormat.UsualLevel);
         var summary = new ArmSummary(ArmNames.Federated, model.Name, scope, part.Figure.Value, Sd: null,
-            interval.Low, interval.High, Seeds: 1, part.Patients);
-        return summary with { Sites = part.Hospitals, Level = level };
+            shown.Interval.Low, shown.Interval.High, Seeds: 1, part.Patients);
+        return summary with { Sites = part.Hospitals, Level = shown.Level is ReportFormat.UsualLevel ? null : shown.Level };
     }
 
     private ArmComparison Compare(PartEstimate difference, string against, string arm, double? margin)

@@ -4,13 +4,16 @@ namespace Lamella.Evidence;
 /// <param name="dropped">The columns that the models have dropped.</param>
 internal sealed class AdjustmentText(StudyProtocol model, ImmutableArray<string> dropped)
 {
-    /// <summary>Of a longer list, the first page only counts the rest.</summary>
+    /// <summary>Of a longer list, the answer only counts the rest.</summary>
     private const int MaxNamed = 12;
 
     private readonly SlideGain? gain = model.Plan.Methods[0].Tally?.SlideGain;
 
     /// <summary>Gets what follows "beyond".</summary>
     public string Subject => gain is null ? ListLabels(model.Analyses!.AdjustFor!.Value) : "the clinical data";
+
+    /// <summary>Gets what follows "adjusted for".</summary>
+    public string Terms => gain is null ? $"the hospital and for {Subject}" : "the hospital and all clinical predictors";
 
     public IEnumerable<string> Describe()
     {
@@ -23,7 +26,7 @@ internal sealed class AdjustmentText(StudyProtocol model, ImmutableArray<string>
             yield break;
         }
 
-        yield return $"It accounts for the hospital and for {ListLabels(gain.Mirror.Variables)}.";
+        yield return $"It accounts for {ListLabels(gain.Mirror.Variables)}.";
         if (!dropped.IsEmpty)
             yield return $"That includes the rare or redundant values that the models omit: {List(dropped)}.";
         if (!gain.Mirror.LeftOut.IsEmpty)

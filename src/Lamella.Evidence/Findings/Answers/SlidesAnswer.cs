@@ -30,17 +30,18 @@ internal sealed class SlidesAnswer(StudyProtocol study, StudyComparisons compari
         var isExact = model.Plan.Methods[0].Tally!.SlideGain is not null && study.Split is CrossValidation;
         var noun = study.Plan.Groups.Further.IsEmpty ? "patient" : "training patient";
         var patients = (isExact ? "" : "about ") + ReportFormat.Count(effect.Patients, noun);
+        var basis = $"among {patients}, adjusted for {new AdjustmentText(model, Dropped).Terms}";
         var level = ReportFormat.Level(effect.Level);
         if (effect.Kind == FigureKind.SlideSlope)
         {
             var change = $"{ReportFormat.Difference(effect.Value)} {new StudyWords(model).UnitOf(model.Task.OutcomeVariables[0])}".Trim();
             return $"Its adjusted effect on the outcome is {change} per standard deviation ({level} interval "
-                + $"{ReportFormat.Range(effect.Low, effect.High, signed: true)}), among {patients}.";
+                + $"{ReportFormat.Range(effect.Low, effect.High, signed: true)}), {basis}.";
         }
 
         var range = $"{ReportFormat.Ratio(effect.Low!.Value)} to {ReportFormat.Ratio(effect.High!.Value)}";
         var text = $"Its adjusted {ReportFormat.RatioName(study.Task)} is {ReportFormat.Ratio(effect.Value!.Value)} per standard "
-            + $"deviation ({level} interval {range}), among {patients}.";
+            + $"deviation ({level} interval {range}), {basis}.";
         if (comparisons.SlideEffect!.Class is { } clearest)
             text += $" That is for {ReportFormat.Quote(clearest)}, the clearest class; the interval allows for this choice.";
         return text;
@@ -126,6 +127,9 @@ internal sealed class SlidesAnswer(StudyProtocol study, StudyComparisons compari
     {
         if (VerdictText.HasTooFewSeeds(study, undecided))
             return $"An answer needs at least {MeanDifference.MinSeeds} seeds.";
+        var hasWithin = (figures.Find(FigureKind.WithinHospitals) ?? figures.Find(FigureKind.MeanOfHospitals)) is not null;
+        if (undecided.IsAtChance is true && !hasWithin)
+            return "An answer needs a figure within hospitals that is above chance.";
         if (undecided.IsAtChance is true)
             return "The model with slides may be no better than chance within hospitals.";
         if (undecided.IsUnfinished is true)

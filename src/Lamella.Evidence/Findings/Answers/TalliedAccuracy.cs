@@ -58,10 +58,8 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
         var chance = ReportFormat.Chance(metric);
         if (figure.Low <= chance)
             return [figure.High < chance ? "That is worse than guessing." : "Guessing may do as well."];
-        if (figure.Hospitals < 2 || recipe.FindOmission(FigureKind.WithinHospitals) is not null)
+        if (figure.Hospitals < 2 || FindWithin(figure.Kind) is not { } within)
             return [];
-        if (FindWithin(figure.Kind) is not { } within)
-            return FindGroup(figure.Kind) is null ? [] : ["This may only reflect the hospital: too few patients of one hospital differ."];
 
         var hospitalGain = figure.Value - within.Value;
         var value = ReportFormat.Value(within.Value);
@@ -74,8 +72,15 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
 
     private IEnumerable<string> DescribeWithin(ReportedFigure figure)
     {
-        if (FindWithin(figure.Kind) is not { } within || figure.Hospitals < 2)
+        if (figure.Hospitals < 2)
             yield break;
+        if (FindWithin(figure.Kind) is not { } within)
+        {
+            if (FindGroup(figure.Kind) is not null && recipe.FindOmission(FigureKind.WithinHospitals) is null)
+                yield return "A figure within hospitals would need more patients of the same hospital who differ in outcome.";
+            yield break;
+        }
+
         yield return "Within hospitals, where a model gains nothing by recognising the hospital, it reached "
             + $"{ReportFormat.ValueWithInterval(within)}.";
         if (within.Hospitals < figure.Hospitals)

@@ -1,5 +1,3 @@
-using MathNet.Numerics.Distributions;
-
 namespace Lamella.Evidence;
 
 /// <summary>Warns where the totals show that the number of tiles alone predicts the outcome.</summary>
@@ -21,16 +19,15 @@ internal static class TileCountWarning
         var clearest = parts.MaxBy(part => Math.Abs(part.Figure.Value - Chance) / part.Figure.StandardError);
         if (clearest is null)
             return null;
-        var level = 1 - (FalseAlarms / check.Figures.Length);
-        var interval = clearest.Figure.GetMetricInterval(z: Normal.InvCDF(0, 1, (1 + level) / 2));
+        var shown = ShownInterval.Choose(clearest.Figure, Chance, strictLevel: 1 - (FalseAlarms / check.Figures.Length));
         const string Method = "Share of the pairs within hospitals in which the patient with more tiles has the class, the earlier event "
             + "or the higher number.";
         return new ReportedFigure(FigureKind.TileCount, Method)
         {
             Value = Math.Max(0, clearest.Figure.Value),
-            Low = Math.Max(0, interval.Low),
-            High = interval.High,
-            Level = level,
+            Low = Math.Max(0, shown.Interval.Low),
+            High = shown.Interval.High,
+            Level = shown.Level,
             Patients = totals.Within.Patients,
             Hospitals = clearest.Hospitals,
         };

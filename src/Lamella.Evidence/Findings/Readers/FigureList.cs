@@ -93,7 +93,8 @@ internal sealed class FigureList(StudyProtocol protocol, StudyComparisons compar
     {
         var effect = comparisons.SlideEffect;
         var figure = Create(FigureKind.SlideRatio, hospitals: null, ListSitesInFit(model));
-        figure = figure with { Patients = effect?.Patients ?? 0, Verdict = effect?.Verdict };
+        var method = $"{figure.Method} It is adjusted for {new AdjustmentText(model, dropped: []).Terms}.";
+        figure = figure with { Method = method, Patients = effect?.Patients ?? 0, Verdict = effect?.Verdict };
         return Fill(figure, effect?.Ratio, effect?.Low, effect?.High, effect?.Level);
     }
 

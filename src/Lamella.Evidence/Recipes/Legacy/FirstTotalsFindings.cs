@@ -7,8 +7,6 @@ internal class FirstTotalsFindings(StudyProtocol protocol) : RecipeFindings(prot
 
     public override IReadOnlyList<ModelReport> ShareBaseline(IReadOnlyList<ModelReport> models) => models;
 
-    public override string NoteAdjustment() => "";
-
     public override string DescribeChoice(string metric) => $"the model on slides with the best {metric}";
 
     public override string DescribeAbsentExternal(string shortage, bool hasOverall) => hasOverall

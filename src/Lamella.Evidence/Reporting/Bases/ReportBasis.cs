@@ -11,9 +11,6 @@ internal abstract class ReportBasis
     /// <summary>Gets how many models each hospital has tested; empty if nobody is waited for.</summary>
     public virtual ImmutableArray<SiteScoringStatus> ScoringStatuses => [];
 
-    /// <summary>Gets the items of TRIPOD+AI whose answers differ.</summary>
-    public abstract IEnumerable<(string Item, string Asks, string Place, string Authors)> ChecklistItems { get; }
-
     public static ReportBasis Of(ReportModel model) => model.Deployment is { } ledger ? new SignedBasis(ledger) : new SimulatedBasis();
 
     /// <summary>Says what shows that the analyses were not chosen after the results.</summary>

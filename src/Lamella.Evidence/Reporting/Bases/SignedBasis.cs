@@ -22,8 +22,6 @@ internal sealed class SignedBasis(Deployment ledger) : ReportBasis
 
     public override ImmutableArray<SiteScoringStatus> ScoringStatuses => ledger.ScoringStatuses;
 
-    public override IEnumerable<(string Item, string Asks, string Place, string Authors)> ChecklistItems => TripodChecklist.Deployed();
-
     public override BaselineSpec GetBaselines(StudyProtocol protocol) => Capability.WithoutSkipped(protocol.Baselines);
 
     /// <summary>Hospitals report each fold.</summary>

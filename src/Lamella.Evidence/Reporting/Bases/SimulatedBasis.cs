@@ -25,8 +25,6 @@ internal sealed class SimulatedBasis : ReportBasis
         ("Pooled", "One model trained on all data in one place. Only a simulation can do this."),
     ];
 
-    public override IEnumerable<(string Item, string Asks, string Place, string Authors)> ChecklistItems => TripodChecklist.Simulated();
-
     public override BaselineSpec GetBaselines(StudyProtocol protocol) => protocol.Baselines;
 
     /// <summary>The folds of a seed are one result.</summary>

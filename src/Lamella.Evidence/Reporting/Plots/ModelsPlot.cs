@@ -14,10 +14,9 @@ internal static class ModelsPlot
         var wide = Draw(view, "models", models, width: 720, left: 190, right: 545, above: 0);
         var narrow = Draw(view, "models-narrow", models, width: 350, left: 16, right: 334, above: 15);
         var title = $"{view.MetricName} of {(models.Count > 1 ? "each" : "the")} federated model.";
-        var levels = models.SelectMany(model => model.Figures).Select(figure => ReportFormat.Level(figure.Level)).Distinct().ToList();
-        var legend = levels is [var level]
-            ? $" Lines: {level} intervals."
-            : $" Lines: {levels.Min()} intervals for held-out patients, and {levels.Max()} for the others.";
+        var legend = " Lines: 95 % intervals.";
+        if (models.SelectMany(model => model.Figures).Max(figure => figure.Level) is { } level)
+            legend += $" * {ReportFormat.Level(level)} interval: allowing for the choice of a model, this figure may be chance.";
         if (models.Count > 1)
             legend += " All models were tested on the same patients, so their differences are more certain than the lines suggest.";
         return Figure(Svg.FitScreen(wide, narrow), El("b", title), legend);
@@ -79,7 +78,11 @@ internal static class ModelsPlot
     private static string NameOf(ReportView view, ArmSummary figure) =>
         ReportFormat.Capital(GroupWords.ListScopes(view.Protocol).First(scope => scope.Scope == figure.Scope).Name);
 
-    private static string Show(ArmSummary figure) => $"{ReportFormat.Value(figure.Mean)} ({ReportFormat.Range(figure.Low, figure.High)})";
+    private static string Show(ArmSummary figure)
+    {
+        var mark = figure.Level is null ? "" : "*";
+        return $"{ReportFormat.Value(figure.Mean)} ({ReportFormat.Range(figure.Low, figure.High)}){mark}";
+    }
 
     private sealed record Model(string Name, ArmSummary[] Figures);
 }

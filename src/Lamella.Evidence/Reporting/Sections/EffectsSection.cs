@@ -28,10 +28,7 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
             return null;
 
         var heading = effects.HasSlideScore ? "What the slides add" : $"{ratio}s of the clinical variables";
-        var introduction = view.Basis.DescribeFixing();
-        if (view.Protocol.Plan.Methods[0].Tally!.SlideGain is not null)
-            introduction += " These ratios are adjusted only for each other. That in the summary accounts for all clinical data.";
-        return Section("effects", heading, El("p", introduction), ListRatios());
+        return Section("effects", heading, El("p", view.Basis.DescribeFixing()), ListRatios());
     }
 
     public XElement? BuildSubgroups()
@@ -101,13 +98,27 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
             + "regressions with it.";
         if (effects.HasSlideScore && effects.VarianceFactor > 1)
             caption += " The variance of the slide score is doubled for the cross-validation.";
-        if (effects.HasSlideScore && !effects.Adjusted.IsEmpty && !view.Protocol.IsEvaluation)
-            caption += view.Protocol.Texts.Findings.NoteAdjustment();
+        caption += DescribeAdjustment();
         if (effects.Alone.Concat(effects.Adjusted).Any(effect => effect.Ratio is null))
             caption += withheldNote;
 
-        string[] heads = effects.Adjusted.IsEmpty ? ["Term", ratio] : ["Term", "Alone", "Adjusted"];
+        string[] heads = effects.Adjusted.IsEmpty ? ["Term", ratio] : ["Term", "Alone", "Adjusted for the other terms"];
         return Table(caption, heads, effects.Alone.Select(BuildRatioRow));
+    }
+
+    /// <summary>Says what the ratios are adjusted for, and why the summary has another one, after a space.</summary>
+    private string DescribeAdjustment()
+    {
+        if (effects.Adjusted.IsEmpty)
+            return "";
+
+        var terms = effects.Adjusted.Select(effect => words.LabelOf(effect.Name)).Distinct().ToList();
+        var text = $" The adjusted ratios come from one regression on {ReportFormat.List(terms)}.";
+        var hasOwnFit = view.Protocol.Plan.Methods[0].Tally!.SlideGain is not null;
+        if (!hasOwnFit || view.Findings.Figures.Find(FigureKind.SlideRatio)?.Value is not { } ofSummary)
+            return text;
+        return $"{text} The summary\u2019s {ReportFormat.Ratio(ofSummary)} comes from another regression, on the training patients, which "
+            + "adjusts the slide score for all clinical predictors at once.";
     }
 
     private object?[] BuildRatioRow(Effect alone, int term)

@@ -91,9 +91,9 @@ internal static class ModelsSection
             if (ListModels(view).Any(model => model.Overall is null))
                 return "This choice is provisional: not every model has a figure over all patients.";
             var rule = $"By the protocol\u2019s rule, it is {study.Texts.Findings.DescribeChoice(view.MetricName)}";
-            return study.Plan.Groups.Further.IsEmpty
-                ? $"{rule}; intervals are widened for this choice."
-                : $"{rule} in the cross-validation, whose intervals are widened for this choice. Held-out patients had no part in it.";
+            var where = study.Plan.Groups.Further.IsEmpty ? "" : " in the cross-validation; held-out patients had no part in the choice";
+            return $"{rule}{where}. Verdicts allow for this choice by wider intervals. Other intervals have 95 %, unless only the wider "
+                + "one includes chance.";
         }
 
         if (ListModels(view).Any(model => model.ValidationLoss is null))

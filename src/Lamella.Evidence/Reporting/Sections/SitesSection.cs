@@ -11,6 +11,8 @@ internal static class SitesSection
         var scopes = view.Scopes().Select(scope => new ScopeRows(scope.Name, [.. ListRows(view, scope.Scope)]));
         var groups = scopes.Where(group => group.Rows.Length > 0).ToList();
         var small = view.Layout.PlotsSmallHospitals ? [] : groups.FindAll(group => group.Rows[0].Summary.Mean is null);
+        var subgroups = view.Protocol.Analyses is null ? SubgroupTable.Build(view) : null;
+        subgroups?.Add(At("id", "groups"));
         return Section(
             "sites",
             "Results at each hospital",
@@ -18,7 +20,7 @@ internal static class SitesSection
             NameSmallHospitals(view, small),
             EstimateNext(view),
             BuildFineTuned(view),
-            view.Protocol.Analyses is null ? SubgroupTable.Build(view) : null);
+            subgroups);
     }
 
     private static IEnumerable<(string Label, ArmSummary Summary)> ListRows(ReportView view, string scope)

@@ -1,0 +1,68 @@
+namespace Lamella.Evidence;
+
+/// <summary>What a written report really has, so that a checklist cites nothing that was only planned.</summary>
+internal sealed class ReportContents(ReportView view, XElement page)
+{
+    private const string Noisy = "exact counts, since those of the report carry noise";
+
+    public ReportView View => view;
+
+    public bool HasPatientTable => !view.Model.Patients.IsEmpty || !view.Model.SummedPatients.IsEmpty;
+
+    /// <summary>Gets whether the table of patients has columns for training and test patients.</summary>
+    public bool ComparesGroups
+    {
+        get
+        {
+            if (view.Model.SummedPatients.IsEmpty)
+                return HasPatientTable && view.Protocol.Split is not CrossValidation && !view.Protocol.IsEvaluation;
+            return Groups.Length > 1 && Groups.All(group => !group.Characteristics.IsEmpty);
+        }
+    }
+
+    /// <summary>Gets whether the same patients trained and were tested, so that there are no groups to compare.</summary>
+    public bool IsOnlyCrossValidated =>
+        view.Protocol.Split is CrossValidation { TestSet: not true } && view.Protocol.Sites.All(site => site.Role == SiteRole.Train);
+
+    public bool HasCalibration => HasFigure("calibration") || HasFigure("calibration-1") || HasFigure("scatter");
+
+    public bool HasSubgroups => HasFigure("subgroups") || HasFigure("subgroup-effects");
+
+    public bool HasDetectable => view.Findings.Comparisons.Comparisons.Any(difference => difference.Detectable is not null);
+
+    private ImmutableArray<GroupFindings> Groups => view.Findings.Groups;
+
+    /// <summary>Gets whether the report has a plot, by the id of its title.</summary>
+    public bool HasFigure(string name) => HasPart($"{name}-t");
+
+    public bool HasPart(string id) => page.Descendants().Attributes("id").Any(attribute => attribute.Value == id);
+
+    /// <summary>Says what the flow of patients lacks; empty for nothing.</summary>
+    public string FindFlowGap() => HasFigure("flow") ? FindCountGap() : "who was excluded at each hospital";
+
+    /// <summary>Says what the table of patients lacks; empty for nothing.</summary>
+    public string FindTableGap()
+    {
+        if (!HasPatientTable)
+            return "characteristics and missing values, which stay at the hospitals";
+        if (view.Model.SummedPatients.IsEmpty)
+            return "";
+        return Groups.IsEmpty ? Noisy : FindCountGap();
+    }
+
+    /// <summary>Says what the numbers of patients and events lack; empty for nothing.</summary>
+    public string FindEventGap()
+    {
+        var hasEvents = Groups.IsEmpty ? !view.Model.Patients.IsEmpty : Groups.All(group => !group.Outcomes.IsEmpty);
+        return hasEvents || view.Protocol.Task is RegressionTask ? FindCountGap() : "the exact number of events in each group";
+    }
+
+    private string FindCountGap()
+    {
+        if (Groups.Any(group => group.Flow?.CountNoise > 0))
+            return Noisy;
+
+        var lacksHospitals = view.Findings.Warnings.Any(warning => warning.Kind == WarningKind.MissingHospitals);
+        return lacksHospitals || Groups.Any(group => group.Flow is null) ? "exact counts of the patients whom the totals lack" : "";
+    }
+}

@@ -1,0 +1,76 @@
+namespace Lamella.Evidence.Tests;
+
+/// <summary>A name means one number, and a report claims only what it has.</summary>
+public sealed class OneNumberTests : FolderTests
+{
+    private static readonly StudyProtocol Tallied =
+        TrainingWays.Of("perturbed-tallied", "reporting.bootstrap=10", "analyses.adjustFor=[age, grade]");
+
+    [Theory]
+    [InlineData(0.10, 0.95)]
+    [InlineData(0.21, 0.975)]
+    [InlineData(-0.21, 0.975)]
+    [InlineData(0.23, 0.95)]
+    public void An_interval_is_widened_only_where_that_decides_about_chance(double value, double level)
+    {
+        // With a standard error of .1, the margins are .196 and .224.
+        var shown = ShownInterval.Choose(new Estimate(value, 0.01, 0), chance: 0, strictLevel: 0.975);
+
+        Assert.Equal(level, shown.Level);
+        Assert.Equal(value > 0.224, shown.Interval.Low > 0);
+    }
+
+    [Fact]
+    public void A_missing_figure_within_hospitals_raises_no_doubt()
+    {
+        var findings = FindingsReader.Read(CreateReport());
+        var figures = findings.Figures.RemoveAll(figure => figure.Kind == FigureKind.WithinHospitals);
+
+        var answer = new TalliedAccuracy(Tallied, figures, findings.Groups).Read();
+
+        Assert.EndsWith(").", answer.Headline);
+        Assert.Contains("A figure within hospitals would need more patients", string.Concat(answer.Sentences));
+    }
+
+    [Fact]
+    public void Each_ratio_says_what_it_is_adjusted_for()
+    {
+        StudyFiles.Write(Folder, CreateReport(), []);
+
+        var lastColumn = File.ReadLines(PathOf("effects.csv")).Select(line => line.Split(',')[^1].Trim('"'));
+
+        Assert.Equal(["adjustedFor", "hospital", "hospital", "hospital; grade", "hospital; age"], lastColumn);
+        Assert.Contains("one regression on age and grade", File.ReadAllText(PathOf(ReportWriter.FileName)));
+    }
+
+    [Fact]
+    public void Counts_with_noise_meet_the_checklists_only_in_part()
+    {
+        StudyFiles.Write(Folder, CreateReport(), []);
+
+        Assert.All(["20a", "20b", "21"], item => Assert.Contains("exact counts", ReadItem(TripodChecklist.FileName, item).Authors));
+        Assert.All(["12", "13"], item => Assert.Contains("exact counts", ReadItem(RemarkChecklist.FileName, item).Authors));
+        Assert.All(["12e", "23a", "23b"], item => Assert.Empty(ReadItem(TripodChecklist.FileName, item).Authors));
+    }
+
+    [Fact]
+    public void A_checklist_cites_no_withheld_result()
+    {
+        var protocol = ExampleStudies.Protocol(new BinaryTask("y", "yes"), minimumCell: 500, seeds: 1);
+
+        StudyFiles.Write(Folder, ExampleReports.Model(protocol, testPerSite: 10), []);
+
+        Assert.All(["12d", "23a", "23b"], item => Assert.Empty(ReadItem(TripodChecklist.FileName, item).Place));
+        Assert.Contains("calibration", ReadItem(TripodChecklist.FileName, "12e").Authors);
+    }
+
+    private static ReportModel CreateReport() =>
+        ModelComparer.Compare(Tallied, [new ModelReport(ExampleTallies.AddTo(ExampleReports.Model(Tallied)), [])])[0].Report;
+
+    private ChecklistItem ReadItem(string file, string item)
+    {
+        var rows = File.ReadLines(PathOf(file)).Select(line => line.Split('|', StringSplitOptions.TrimEntries));
+        var cells = rows.Single(row => row.ElementAtOrDefault(1) == item);
+        return new ChecklistItem(item, cells[2], cells[3], cells[4]);
+    }
+}
