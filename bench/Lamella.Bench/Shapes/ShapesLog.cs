@@ -9,6 +9,7 @@ internal sealed class ShapesLog(TextWriter output)
     private readonly List<NullAnswer> answers = [];
     private readonly List<SlideClaim> slideClaims = [];
     private readonly List<FigureError> errors = [];
+    private readonly List<ExactError> exactErrors = [];
 
     public static string DescribeCoverage(IReadOnlyList<StudyShape> shapes)
     {
@@ -26,7 +27,11 @@ internal sealed class ShapesLog(TextWriter output)
         seconds.Add(elapsedSeconds);
         var breaches = ShapeRules.Judge(trail);
         if (!breaches.Exists(breach => breach.Message.StartsWith(ShapeRules.Unreadable, StringComparison.Ordinal)))
+        {
             errors.AddRange(FigureError.Read(trail));
+            exactErrors.AddRange(ExactRule.Measure(trail));
+        }
+
         var nullAnswers = NullAnswer.Read(trail).ToList();
         answers.AddRange(nullAnswers);
         var claims = nullAnswers.Where(answer => answer.IsYes).Select(answer => answer.Claim).ToList();
@@ -69,6 +74,7 @@ internal sealed class ShapesLog(TextWriter output)
             BenchmarkRow.AtMost("shapes/biased figures", means.Count(mean => mean.IsBiased), "figures", 0),
             .. answers.GroupBy(answer => answer.Claim).SelectMany(CountClaims),
             .. rates.ToRows(),
+            .. ExactError.Summarise(ShapesCommand.Name, exactErrors),
             BenchmarkRow.Plain("shapes/median time", seconds.Order().ElementAtOrDefault(seconds.Count / 2), "s"),
             BenchmarkRow.Plain("shapes/total processor time", processorSeconds, "s"),
         ];

@@ -23,7 +23,7 @@ internal sealed record TallyErrors(double Auc, double Roc, double Calibration, d
         var (bins, totals) = (figures.Plan.Bins, figures.Totals);
         var (table, places, calls) = (bins.ReadTable(totals, totals, 0), bins.Place(all, totals, 0).ToList(), totals[ConfusionCounts.Name]);
         double GetRate(bool isEvent, int from) => places.Where(p => p.IsEvent == isEvent).Average(p => p.Score >= from ? 1.0 : 0);
-        var roc = new TalliedCurves(figures).GetRoc(0).Select((point, i) =>
+        var roc = new TalliedCurves(figures).Points.GetRoc(0).Select((point, i) =>
             Math.Max(Math.Abs(point.X - GetRate(false, table.Bins - i)), Math.Abs(point.Y - GetRate(true, table.Bins - i))));
         var calibration = Enumerable.Range(0, table.Bins).Chunk(table.Bins / 5).Select(fifth =>
             Math.Abs((fifth.Sum(bin => table[0, true, bin]) / fifth.Sum(bin => table[0, true, bin] + table[0, false, bin]))

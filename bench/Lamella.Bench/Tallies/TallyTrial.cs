@@ -23,13 +23,13 @@ internal static class TallyTrial
     };
 
     /// <param name="draw">Decides the noise.</param>
-    public static TalliedFigures Run(StudyProtocol model, IReadOnlyList<TalliedPatients> hospitals, int draw)
+    public static TalliedFigures Run(StudyProtocol model, IReadOnlyList<TalliedPatients> hospitals, int draw, ExactOrder? exact = null)
     {
         var (plan, totals) = (model.Plan.Methods[0].Tally!, ImmutableArray<TallyTotal>.Empty);
         var sites = hospitals.Select((_, i) => new SiteId($"h{i}")).ToList();
         for (var round = 0; round < plan.Rounds; round++)
         {
-            var order = new AttemptOrder(1, sites.Count, [], false) { Tally = totals };
+            var order = new AttemptOrder(1, sites.Count, [], false) { Tally = totals, Exact = exact };
             var files = hospitals.Zip(sites, (patients, site) => plan.Sum(round, patients, order, new Blur(site, site, draw, []), ""))
                 .ToList();
             totals = totals.AddRange(plan.Read(round, [.. files[0].Select((_, cell) => files.Sum(file => (double)file[cell]))]));

@@ -58,7 +58,7 @@ internal static class StudyTables
             return;
         Write(Path.Combine(folder, TotalsName), ["site", "tally", "cell", "total"],
             from part in tally.Hospitals.Concat(tally.External).Select(h => (Site: h.Site.Value, h.Totals))
-                .Prepend((Site: "", tally.Totals))
+                .Prepend((Site: "", Totals: model.Protocol.Plan.Methods[0].Tally!.SelectSent(tally.Totals)))
             from total in part.Totals
             from cell in total.Cells.Index()
             select (string[])[part.Site, total.Name, $"{cell.Index}", $"{cell.Item}"]);

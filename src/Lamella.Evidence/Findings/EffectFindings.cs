@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using MathNet.Numerics.Distributions;
 
 namespace Lamella.Evidence;
@@ -40,7 +41,22 @@ internal sealed record EffectFindings
 
     /// <summary>Gets the test of the risk groups; null if it would be mostly noise.</summary>
     public required LogRankTest? LogRank { get; init; }
+
+    /// <summary>Gets whether the sizes of regressions and subgroups have no noise.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsExact { get; init; }
+
+    /// <summary>Gets whether the survival curves follow from exact counts too.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasExactCurves { get; init; }
+
+    /// <summary>Gets the predicted beside the observed survival of the risk groups; null without exact curves.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public SurvivalCalibration? Calibration { get; init; }
 }
+
+/// <summary>The shares of the risk groups without the event at one time, from the lowest risk.</summary>
+internal sealed record SurvivalCalibration(double Time, ImmutableArray<CalibrationGroup> Groups);
 
 /// <summary>The odds or hazard ratio of a term, with Wald's 95 % interval and test.</summary>
 /// <param name="Unit">The step that it is about, such as "per 10 years".</param>
@@ -75,8 +91,9 @@ internal sealed record Effect(string Name, string Unit, double? LogRatio, double
     }
 }
 
-/// <summary>Patients and their events, counted with noise.</summary>
-internal sealed record GroupSize(int Patients, int Events);
+/// <summary>Patients and their events.</summary>
+/// <param name="Events">Null beside exact totals, where their number could set a few patients apart.</param>
+internal sealed record GroupSize(int Patients, int? Events);
 
 /// <summary>The results of a subgroup.</summary>
 /// <param name="Figure">The task's first metric within hospitals, with its 95 % interval; null if it is withheld.</param>

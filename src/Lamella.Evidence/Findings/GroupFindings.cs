@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Evidence;
 
 /// <summary>What the totals say about one group of patients, besides its main figure and its ratios.</summary>
@@ -19,6 +21,18 @@ internal sealed record GroupFindings(PatientGroup Group)
     public double? MedianFollowUp { get; init; }
 
     public ImmutableArray<TableRowSummary> Characteristics { get; init; } = [];
+
+    /// <summary>Gets the same rows with counts and quartiles; null unless the totals are exact.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<CharacteristicRow>? CountedCharacteristics { get; init; }
+
+    /// <summary>Gets whether the group's counts have no noise.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsExact => Flow is { CountNoise: 0 };
+
+    /// <inheritdoc cref="TalliedFigures.Objection"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ExactObjection? Objection { get; init; }
 
     public required PredictionCurves Curves { get; init; }
 

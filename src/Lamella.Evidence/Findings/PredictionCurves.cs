@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Evidence;
 
 /// <summary>The curves and tables of a task, from counts by range of score. What the task does not have is empty.</summary>
@@ -10,6 +12,10 @@ internal sealed record PredictionCurves(double CountNoise, bool IsWithinHospital
 
     /// <summary>Gets why there are tables, but no curves.</summary>
     public string? CurvesAbsence { get; init; }
+
+    /// <summary>Gets whether the curves are fitted to noisy sums, beside exact totals.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsSmoothed { get; init; }
 
     /// <summary>Gets the area under the ROC curve, as the study reports it.</summary>
     public double? Auc { get; init; }
@@ -35,8 +41,8 @@ internal sealed record PredictionCurves(double CountNoise, bool IsWithinHospital
     /// <summary>Gets the rates at each threshold, or of each class against the others.</summary>
     public ImmutableArray<DiagnosticRates> Rates { get; init; } = [];
 
-    /// <summary>Gets the patients by true class, and then by predicted class.</summary>
-    public ImmutableArray<ImmutableArray<int>> Confusion { get; init; } = [];
+    /// <summary>Gets the patients by true class, and then by predicted class; null where too few were given that class.</summary>
+    public ImmutableArray<ImmutableArray<int?>> Confusion { get; init; } = [];
 
     /// <summary>Gets the mean measured number against the mean prediction, for groups of patients.</summary>
     public ImmutableArray<PlotPoint> Means { get; init; } = [];
@@ -61,4 +67,11 @@ internal sealed record DiagnosticRates(string Name)
 
     /// <summary>Gets the net benefit at a threshold; null for a class.</summary>
     public double? NetBenefit { get; init; }
+
+    /// <summary>Gets the two-by-two table; null unless it was counted exactly.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Calls? Counts { get; init; }
 }
+
+/// <summary>Patients by their outcome and by what the model calls them.</summary>
+internal readonly record struct Calls(double TrueNegatives, double FalsePositives, double FalseNegatives, double TruePositives);

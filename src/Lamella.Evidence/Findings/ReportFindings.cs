@@ -103,7 +103,8 @@ internal sealed record FlowCounts(
 {
     /// <summary>Gets the number of slides of each use; null if the study does not count them.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public ImmutableSortedDictionary<SlideUse, double>? Slides { get; init; }
+    public ImmutableSortedDictionary<SlideUse, double?>? Slides { get; init; }
 }
 
-internal sealed record ExcludedCount(string Reason, double Patients);
+/// <param name="Patients">Null for an exact count below the smallest cell.</param>
+internal sealed record ExcludedCount(string Reason, double? Patients);

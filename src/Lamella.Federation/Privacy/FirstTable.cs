@@ -15,6 +15,9 @@ public sealed class FirstTable(StudyProtocol model)
     /// <summary>Gets the number of sums: all patients, then those of each variable and of the outcome.</summary>
     public int Length => 1 + variables.Sum(LengthOf);
 
+    /// <summary>Gets the clinical variables and then the outcome, as in a patient's row.</summary>
+    internal IReadOnlyList<Variable> Variables => variables;
+
     private int Minimum => Math.Max(1, model.Reporting.MinimumCell);
 
     /// <summary>Sums a hospital's patients.</summary>
@@ -94,7 +97,8 @@ public sealed class FirstTable(StudyProtocol model)
         };
     }
 
-    private static double Short(double value) =>
+    /// <summary>Rounds to three significant digits.</summary>
+    internal static double Short(double value) =>
         double.Parse(value.ToString("G3", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
 }
 

@@ -13,6 +13,9 @@ internal class MaskedRecipe(TrainingPlan plan) : StudyRecipe(plan)
 
     public override ImmutableArray<SiteId> ChargedSites => [];
 
+    /// <summary>In a single split, totals of all patients and of the tested ones could differ by a few.</summary>
+    public override bool PermitsExactTotals => Study.Analyses?.Exact is true && (Study.Split is CrossValidation || Study.IsEvaluation);
+
     public override List<(bool Applies, MaskConflict Conflict)> ListRequirements(int models)
     {
         var rows = MaskRequirements.OfMasks(Study).ToList();

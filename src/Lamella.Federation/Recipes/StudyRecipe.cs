@@ -24,6 +24,9 @@ internal abstract class StudyRecipe(TrainingPlan plan)
     /// <summary>Gets how many times the usual number of patients the report's figures need, to stand out from the noise.</summary>
     public virtual int PatientFactor => 1;
 
+    /// <summary>Gets whether the hospitals are asked to count without noise (<see cref="ExactVote"/>).</summary>
+    public virtual bool PermitsExactTotals => false;
+
     /// <summary>Gets whether no patient may decide how another is read, or whether another takes part.</summary>
     public bool IsolatesPatients => Protection == Protection.DifferentialPrivacy;
 

@@ -16,6 +16,11 @@ public sealed record AttemptOrder(int Number, int Sites, ImmutableArray<string> 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<SiteId>? Members { get; init; }
 
+    /// <summary>Gets what the site has decided about exact totals; null if it does not agree to them.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal ExactOrder? Exact { get; init; }
+
     /// <summary>Gets whether the site has taken no part in the training.</summary>
     internal bool IsForTester { get; init; }
 

@@ -1,7 +1,7 @@
 namespace Lamella.Federation;
 
 /// <summary>
-/// Asks for figures over all hospitals, which come from masked sums with noise after each model's training (docs/explanations/tally.md).
+/// Asks for figures over all hospitals, which come from masked sums after each model's training (docs/explanations/tally.md).
 /// </summary>
 public sealed record AnalysesSpec
 {
@@ -15,6 +15,9 @@ public sealed record AnalysesSpec
     /// those who train, and the score of the slides is adjusted for all clinical data.
     /// </summary>
     public int? Version { get; init; }
+
+    /// <summary>Gets whether counts are exact wherever all hospitals agree to that; null: all totals carry noise.</summary>
+    public bool? Exact { get; init; }
 
     /// <summary>Gets the probabilities from which a patient of a binary task is called positive; null: none.</summary>
     public ImmutableArray<double>? Thresholds { get; init; }

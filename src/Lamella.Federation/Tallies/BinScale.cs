@@ -23,13 +23,13 @@ internal readonly record struct BinScale(double Mean, double Deviation, int Bins
     }
 
     /// <summary>Reads the mean and the standard deviation from the totals of <see cref="Sum"/>.</summary>
-    public static BinScale Read(ReadOnlySpan<double> sums, double patients, double unit, int bins)
+    public static BinScale Read(ReadOnlySpan<double> sums, double patients, double unit, int bins, double noise = Tally.SumNoise)
     {
         var mean = sums[0] / patients;
         var variance = (sums[1] / patients) - (mean * mean);
 
         // Noise can make the variance negative, so it is at least what noise alone would give.
-        var minVariance = Tally.SumNoise / patients;
+        var minVariance = noise / patients;
         var deviation = Math.Sqrt(Math.Max(variance, minVariance));
         return new BinScale(unit * mean, unit * deviation, bins);
     }

@@ -16,8 +16,8 @@ internal sealed class CohortCounts(StudyProtocol model)
             "1 if included, or else at the first reason for exclusion", CountFlow);
         var characteristics = Tally.OfCounts(TableName, round: 0, cells: table.Length,
             "1 at each code and the outcome; each number and its square, scaled", SumCharacteristics);
-        yield return flow with { IsAboutModel = false };
-        yield return characteristics with { IsAboutModel = false };
+        yield return flow with { IsAboutModel = false, ExactNoise = 0 };
+        yield return characteristics with { IsAboutModel = false, Use = TallyUse.WithNoise };
         if (SlideCounts.IsDeclared(model))
             yield return SlideCounts.Declare();
     }
@@ -42,7 +42,7 @@ internal sealed class CohortCounts(StudyProtocol model)
 
     /// <summary>Reads the patients of each outcome, with which the table ends.</summary>
     public int[] CountOutcomes(TallyTotals totals, int patients) =>
-        WholeCounts.Fit(totals[TableName][^Math.Max(2, model.Task.Outputs)..], patients);
+        totals.IsExact ? ExactBins.ReadOutcomes(totals) : WholeCounts.Fit(totals[TableName][^Math.Max(2, model.Task.Outputs)..], patients);
 
     private double[] CountFlow(TalliedPatients patients, TallyTotals earlier)
     {

@@ -4,25 +4,28 @@ namespace Lamella.Federation;
 internal sealed class ConfusionCounts(StudyProtocol model)
 {
     public const string Name = "calls";
+    public const string Words = "1 at the true and the predicted class";
 
     private readonly ImmutableArray<double> thresholds = model.Analyses!.Thresholds ?? [];
     private readonly int classes = model.Task.Outputs;
 
     public IEnumerable<Tally> Declare()
     {
-        const string Words = "1 at the true and the predicted class";
         if (model.Task is MulticlassTask)
-            yield return Tally.OfCounts(Name, round: 1, cells: classes * classes, Words, CountClasses);
+            yield return Declare(classes * classes, (patients, _) => CountMatrix(patients.Scored, classes));
         else if (!thresholds.IsEmpty)
-            yield return Tally.OfCounts(Name, round: 1, cells: 4 * thresholds.Length, Words, CountAtThresholds);
+            yield return Declare(4 * thresholds.Length, CountAtThresholds);
     }
 
-    private double[] CountClasses(TalliedPatients patients, TallyTotals earlier)
+    public static double[] CountMatrix(ScoredPatients patients, int classes)
     {
-        if (patients.Scored.Count == 0)
+        if (patients.Count == 0)
             return new double[classes * classes];
-        return [.. Classification.Confusion(patients.Scored).Cast<int>().Select(count => (double)count)];
+        return [.. Classification.Confusion(patients).Cast<int>().Select(count => (double)count)];
     }
+
+    private static Tally Declare(int cells, PatientSum sum) =>
+        Tally.OfCounts(Name, round: 1, cells, Words, sum) with { Use = TallyUse.NoisyOutcomes };
 
     private double[] CountAtThresholds(TalliedPatients patients, TallyTotals earlier)
     {

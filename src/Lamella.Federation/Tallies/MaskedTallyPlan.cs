@@ -4,8 +4,11 @@ namespace Lamella.Federation;
 internal sealed class MaskedTallyPlan : TallyPlan
 {
     public MaskedTallyPlan(StudyProtocol model)
-        : base(model, new ScoreBins(model))
+        : base(model, model.Plan.Recipe.PermitsExactTotals ? new ExactBins(model) : new ScoreBins(model))
     {
+        if (Bins is ExactBins exact)
+            Exact = new ExactTallies(model, exact, Effects);
+
         HasBrierScore = model.Task is BinaryTask or MulticlassTask;
         if (model.Task is BinaryTask)
             Slope = new CalibrationSlope(Bins);
@@ -33,6 +36,14 @@ internal sealed class MaskedTallyPlan : TallyPlan
     protected override IEnumerable<Tally> Declare()
     {
         var tallies = Model.IsEvaluation ? [] : Declare(PatientGroup.Development);
+
+        // The vote comes first. A held-out group takes it in the round in which it counts its patients.
+        if (Exact is not null)
+        {
+            var groups = Model.Plan.Groups.Further.Prepend(Model.Plan.Groups.Main);
+            tallies = [.. groups.Select(ExactVote.Declare), .. tallies.Select(tally => tally with { Round = tally.Round + 1 })];
+        }
+
         foreach (var group in Model.Plan.Groups.HeldOut)
             tallies.AddRange(new HeldOutTallies(Model, group).Declare(Declare(group)));
         return tallies;
@@ -57,6 +68,7 @@ internal sealed class MaskedTallyPlan : TallyPlan
         }
 
         // The ratios and the gain share the scale of the slide score.
-        return [.. tallies.DistinctBy(tally => tally.Name)];
+        tallies = [.. tallies.DistinctBy(tally => tally.Name)];
+        return Exact?.Extend(tallies) ?? tallies;
     }
 }

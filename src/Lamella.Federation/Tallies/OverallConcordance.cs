@@ -20,8 +20,10 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
     {
         var round = bins.TableRound + 1;
         yield return Tally.OfSums(ResidualsName, round, cells: bins.Tables,
-            "the share of pairs with all patients that the score orders rightly, less their mean", SumResiduals).WithExternalHospitals();
-        yield return Tally.OfSums(SquaresName, round, cells: 1, "the square of that share", SumSquaredResiduals).WithExternalHospitals();
+            "the share of pairs with all patients that the score orders rightly, less their mean", SumResiduals)
+            .WithExactNoise(Tally.FineNoise).WithExternalHospitals();
+        yield return Tally.OfSums(SquaresName, round, cells: 1, "the square of that share", SumSquaredResiduals)
+            .WithExactNoise(Tally.SlightNoise).WithExternalHospitals();
     }
 
     public Estimate? Read(TallyTotals totals, TallyTotals reference, int minimumCell) =>
@@ -31,6 +33,7 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
     public Estimate? Read(TallyTotals totals, TallyTotals reference, int minimumCell, int[]? patientsByClass)
     {
         var k = ScoreBins.CountPatients(totals) / ScoreBins.CountPatients(reference);
+        var countNoise = totals.PlainCountNoise;
         var classes = bins.Tables;
         var classSizes = new List<(double With, double Without)>();
         var value = 0.0;
@@ -39,7 +42,7 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
         foreach (var (output, training) in ReadReferences(reference).Index())
         {
             var table = bins.ReadTable(totals, reference, output);
-            if (table.HasSmallClass(minimumCell, totals.CountNoise))
+            if (table.HasSmallClass(minimumCell, countNoise))
                 return null;
             classSizes.Add(table.GetClassSizes());
 
@@ -59,13 +62,13 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
             foreach (var cell in difference.Cells)
             {
                 var derivative = training.GetResidual(difference.CountPairsWith(cell.Middle));
-                fromCounts += Math.Pow(derivative * totals.CountNoise / pairs / classes, 2);
+                fromCounts += Math.Pow(derivative * countNoise / pairs / classes, 2);
             }
 
             // The step from c is divided by a noisy number of pairs. That matters where events are few, so that c is far off.
             var step = (secondTerm / classes) + (weight * totals[ResidualsName][output]);
-            var fromPairs = Math.Pow(step * byOutcome.GetNoiseOfPairs(totals.CountNoise) / pairs, 2);
-            noiseVariance += Math.Pow(weight * totals.SumNoise, 2) + fromCounts + fromPairs;
+            var fromPairs = Math.Pow(step * byOutcome.GetNoiseOfPairs(countNoise) / pairs, 2);
+            noiseVariance += Math.Pow(weight * totals.FineNoise, 2) + fromCounts + fromPairs;
         }
 
         if (noiseVariance > MaxNoise * MaxNoise)
@@ -76,8 +79,15 @@ internal sealed class OverallConcordance(ScoreBins bins) : IOverallFigure
         return new Estimate(Math.Clamp(value, 0, 1), samplingVariance, noiseVariance)
         {
             ClassSizes = [.. classSizes],
-            VarianceNoise = summedWeights * summedWeights * totals.SumNoise,
+            VarianceNoise = summedWeights * summedWeights * totals.SlightNoise,
         };
+    }
+
+    /// <summary>Reads the AUC of one class against the others, in a group that was compared with its own table.</summary>
+    public double ReadOutput(TallyTotals totals, int output)
+    {
+        var reference = new ReferenceTable(bins.ReadTable(totals, totals, output));
+        return Math.Clamp(reference.Concordance + (reference.MaxInfluence * totals[ResidualsName][output]), 0, 1);
     }
 
     /// <summary>Creates a table of one bin, with the patients without and with an output's class.</summary>

@@ -12,7 +12,7 @@ internal sealed class OverallRSquared(ScoreBins bins) : IOverallFigure
     public IEnumerable<Tally> Declare()
     {
         yield return Tally.OfSums(SumsName, round: 1, cells: 3, "the outcome, its square and the squared error, scaled and clipped",
-            SumOutcomesAndErrors).WithExternalHospitals();
+            SumOutcomesAndErrors).WithExactNoise(Tally.SlightNoise).WithExternalHospitals();
         yield return Tally.OfSums(SquaresName, round: 2, cells: 1, "the square of what the patient changes in R\u00B2",
             SumSquaredInfluences).WithExternalHospitals();
     }
@@ -26,12 +26,12 @@ internal sealed class OverallRSquared(ScoreBins bins) : IOverallFigure
             return null;
 
         // Infinitesimal jackknife: the variance is the sum of the patients' squared influences.
-        var samplingVariance = totals.GetSquares(SquaresName) / (totalSquares * totalSquares);
+        var samplingVariance = Math.Max(totals[SquaresName][0], totals.SumNoise) / (totalSquares * totalSquares);
 
         // Delta method. With u = RSS / TSS, the derivatives of u, times TSS, are 1 by RSS, -u by sum(y^2), 2 u mean by sum(y), and
         // -u mean^2 by n.
-        var fromSums = totals.SumNoise * totals.SumNoise * (1 + (unexplained * unexplained * (1 + (4 * mean * mean))));
-        var fromCount = Math.Pow(totals.CountNoise * unexplained * mean * mean, 2);
+        var fromSums = totals.SlightNoise * totals.SlightNoise * (1 + (unexplained * unexplained * (1 + (4 * mean * mean))));
+        var fromCount = Math.Pow(totals.PlainCountNoise * unexplained * mean * mean, 2);
         var noiseVariance = (fromSums + fromCount) / (totalSquares * totalSquares);
         return new Estimate(Math.Min(1, 1 - unexplained), samplingVariance, noiseVariance);
     }

@@ -15,6 +15,9 @@ internal readonly record struct PairCounts(double Concordant, double Comparable)
 /// <param name="counts">[times, outcomes, bins]; the event is the second outcome.</param>
 internal sealed class PairTable(double[] counts, int times, int bins)
 {
+    /// <summary>Cells that were fitted to an exact number add up to it within this.</summary>
+    private const double Rounding = 1e-6;
+
     public int Times => times;
 
     public int Bins => bins;
@@ -49,7 +52,8 @@ internal sealed class PairTable(double[] counts, int times, int bins)
         // Noise must not lift a small group over the limit, so the limit rises by the standard deviation of a group's size.
         var sizeNoise = countNoise * Math.Sqrt(times * bins);
         var sizes = GetClassSizes();
-        return Math.Min(sizes.With, sizes.Without) < Math.Max(2, minimumCell) + sizeNoise;
+        var limit = Math.Max(2, minimumCell) + sizeNoise - Rounding;
+        return sizes.With < limit || sizes.Without < limit;
     }
 
     /// <summary>Shifts the cells of each outcome equally, so that they add up to a total with less noise.</summary>
@@ -69,8 +73,10 @@ internal sealed class PairTable(double[] counts, int times, int bins)
     {
         var concordant = 0.0;
         var comparable = 0.0;
-        foreach (var (other, count) in Cells)
+        for (var cell = 0; cell < counts.Length; cell++)
         {
+            var other = GetMiddle(cell);
+            var count = counts[cell];
             var shouldBeHigher = GetChanceOfEarlierEvent(patient, other);
             var shouldBeLower = GetChanceOfEarlierEvent(other, patient);
             var isHigher = GetChanceAbove(patient.Score - other.Score);

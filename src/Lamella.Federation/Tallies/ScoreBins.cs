@@ -26,7 +26,7 @@ internal class ScoreBins(StudyProtocol model)
     /// <summary>Gets the round that fills the tables.</summary>
     public virtual int TableRound => 2;
 
-    private bool IsSurvival => task is SurvivalTask;
+    protected bool IsSurvival => task is SurvivalTask;
 
     private int TimeIntervals => IsSurvival ? 5 : 1;
 
@@ -47,22 +47,21 @@ internal class ScoreBins(StudyProtocol model)
     public static double ToLogit(float probability) =>
         Math.Log(Math.Max(probability, MinProbability) / Math.Max(1.0 - probability, MinProbability));
 
-    public virtual IScale GetScale(TallyTotals totals, int output)
-    {
-        var histogram = totals[Ranks].AsSpan(output * RankScale.Ranges, RankScale.Ranges);
-        return new RankScale(GetFineScale(totals, output), histogram, CountBins(totals));
-    }
+    public virtual IScale GetScale(TallyTotals totals, int output) => GetRankScale(totals, output, CountBins(totals));
 
     /// <summary>Gets the mean and the deviation of the transformed scores.</summary>
-    public BinScale GetNormalScale(TallyTotals totals, int output) =>
-        BinScale.Read(totals[Scores].AsSpan(2 * output, 2), CountPatients(totals), ScoreUnit, CountBins(totals));
+    public BinScale GetNormalScale(TallyTotals totals, int output)
+    {
+        var noise = totals.IsExact ? Tally.FineNoise : Tally.SumNoise;
+        return BinScale.Read(totals[Scores].AsSpan(2 * output, 2), CountPatients(totals), ScoreUnit, CountBins(totals), noise);
+    }
 
     /// <summary>Widens a scale whose scores were clipped in their sums.</summary>
     public virtual BinScale CorrectClipping(BinScale scale, double unit) => scale.WidenIfClipped(unit);
 
     /// <summary>Reads the counts of an output.</summary>
     /// <param name="scales">The totals that have fixed the bins.</param>
-    public PairTable ReadTable(TallyTotals totals, TallyTotals scales, int output)
+    public virtual PairTable ReadTable(TallyTotals totals, TallyTotals scales, int output)
     {
         var bins = CountBins(scales);
         var counts = totals[Counts].AsSpan(output * TableCells, TimeIntervals * 2 * bins);
@@ -76,10 +75,10 @@ internal class ScoreBins(StudyProtocol model)
     public double ReadOutcomeSum(TallyTotals totals, int bin) => totals[Predicted][MaxBins + bin];
 
     /// <summary>Gets where the patients lie in the table of an output.</summary>
-    public IEnumerable<PairPoint> Place(ScoredPatients patients, TallyTotals totals, int output)
+    public virtual IEnumerable<PairPoint> Place(ScoredPatients patients, TallyTotals totals, int output)
     {
         var scoreScale = GetScale(totals, output);
-        var eventClass = task is MulticlassTask ? output : 1;
+        var eventClass = ClassOf(output);
         foreach (var (row, score) in TransformScores(patients, output).Index())
         {
             var time = IsSurvival ? GetTimeScale(totals).PlaceOf(TransformTime(patients.Time[row])) : 0.5;
@@ -94,7 +93,7 @@ internal class ScoreBins(StudyProtocol model)
     protected virtual IEnumerable<Tally> DeclareScales()
     {
         yield return Tally.OfCounts(Patients, round: 0, cells: 1, "1, if the patient is tested", (patients, _) => [patients.Scored.Count])
-            .WithExternalHospitals();
+            .WithExactNoise(0).WithExternalHospitals();
         yield return DeclareScores();
         if (IsSurvival)
             yield return Tally.OfSums(Times, round: 0, cells: 2, "the root of the follow-up time and its square, clipped", SumTimes);
@@ -102,7 +101,7 @@ internal class ScoreBins(StudyProtocol model)
     }
 
     protected virtual Tally DeclareScores() =>
-        Tally.OfSums(Scores, round: 0, cells: 2 * Tables, "the score and its square, clipped", SumScores);
+        Tally.OfSums(Scores, round: 0, cells: 2 * Tables, "the score and its square, clipped", SumScores).WithExactNoise(Tally.FineNoise);
 
     protected virtual IEnumerable<Tally> DeclareTables()
     {
@@ -125,6 +124,15 @@ internal class ScoreBins(StudyProtocol model)
         }
     }
 
+    /// <summary>Gets the outcome that an output predicts.</summary>
+    protected int ClassOf(int output) => task is MulticlassTask ? output : 1;
+
+    protected RankScale GetRankScale(TallyTotals totals, int output, int bins)
+    {
+        var histogram = totals[Ranks].AsSpan(output * RankScale.Ranges, RankScale.Ranges);
+        return new RankScale(GetFineScale(totals, output), histogram, bins);
+    }
+
     private BinScale GetFineScale(TallyTotals totals, int output) =>
         GetNormalScale(totals, output).WidenIfClipped(ScoreUnit) with { Bins = RankScale.Ranges };
 
@@ -138,7 +146,8 @@ internal class ScoreBins(StudyProtocol model)
     /// <summary>Inverts <see cref="TransformTime"/>.</summary>
     public double RestoreTime(double root) => Math.Pow(Math.Max(0, root), 2) * declared.Typical!.Value;
 
-    private IEnumerable<double> TransformScores(ScoredPatients patients, int output) => patients.GetScores(output).Select(TransformScore);
+    protected IEnumerable<double> TransformScores(ScoredPatients patients, int output) =>
+        patients.GetScores(output).Select(TransformScore);
 
     /// <summary>Puts a score on a scale on which scores are about normal.</summary>
     public double TransformScore(float score) => task switch

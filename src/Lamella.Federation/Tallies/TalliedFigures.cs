@@ -22,6 +22,9 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
     /// <inheritdoc cref="Estimate.VarianceFactor"/>
     public double VarianceFactor => model.Split is CrossValidation && !IsHeldOut ? 2 : 1;
 
+    /// <summary>Gets why the totals are not exact; null if they are, or if the protocol permits no exact ones.</summary>
+    public ExactObjection? Objection => Plan.Exact is null ? null : ExactVote.FindObjection(Totals);
+
     /// <summary>Gets the tested patients.</summary>
     public int Patients { get; protected set; }
 
@@ -87,7 +90,16 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
     {
         if (!HasCharacteristics)
             return [];
+        if (Totals.IsExact)
+            return [.. ReadExactCharacteristics().Select(row => row.Summary)];
         return Plan.Cohort.ReadTable(Totals, IsCountExact ? Patients : null);
+    }
+
+    /// <summary>Reads that table with its counts and quartiles, from exact totals.</summary>
+    public ImmutableArray<CharacteristicRow> ReadExactCharacteristics()
+    {
+        var variables = Plan.Exact!.Characteristics.Read(Totals);
+        return [.. variables.SelectMany(variable => CharacteristicRow.List(variable, Patients, model.Reporting.MinimumCell))];
     }
 
     protected virtual void ReadEstimates()
@@ -129,6 +141,9 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
 
     private int CountPatients()
     {
+        // A held-out group that is too small has sent only its size.
+        if (Plan.Exact is not null && Totals.IsExact && Totals[ScoreBins.Patients][0] > 0)
+            return (int)ScoreBins.CountPatients(Totals);
         if (IsHeldOut)
             return HeldOutTallies.ReadSize(Totals).Patients;
         if (IsCountExact)
@@ -166,7 +181,7 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
     private (double With, double Without)[] ListCommonClasses()
     {
         var tables = Enumerable.Range(0, Plan.Bins.Tables).Select(output => Plan.Bins.ReadTable(Totals, Totals, output));
-        var common = tables.Where(table => !table.HasSmallClass(model.Reporting.MinimumCell, Totals.CountNoise));
+        var common = tables.Where(table => !table.HasSmallClass(model.Reporting.MinimumCell, Totals.PlainCountNoise));
         return [.. common.Select(table => table.GetClassSizes())];
     }
 

@@ -12,6 +12,12 @@ internal sealed record Tally(string Name, int Round, int Cells, double Noise, st
 {
     public const double CountNoise = 1, SumNoise = 0.2;
 
+    /// <summary>Beside exact totals, the noise on the few sums behind a headline. It does not show in three decimals.</summary>
+    public const double FineNoise = 0.002;
+
+    /// <summary>Beside exact totals, the noise on the sums behind a mean or the width of an interval.</summary>
+    public const double SlightNoise = 0.02;
+
     /// <summary>How many standard deviations of its noise the weight of a figure must have.</summary>
     public const double MinSignal = 5;
 
@@ -19,6 +25,17 @@ internal sealed record Tally(string Name, int Round, int Cells, double Noise, st
     public const int MinGroup = 20;
 
     public PatientGroup Group { get; init; }
+
+    /// <summary>Gets what takes the place of <see cref="Noise"/> where the group's totals are exact; null if it stays.</summary>
+    public double? ExactNoise { get; init; }
+
+    /// <summary>Gets whether each hospital adds a figure of its own, which an exact sum could be solved for.</summary>
+    public bool IsByHospital { get; init; }
+
+    public TallyUse Use { get; init; }
+
+    /// <summary>Gets whether it is an <see cref="ExactVote"/>.</summary>
+    public bool IsVote { get; init; }
 
     /// <summary>Gets whether it depends on the model. Other tallies are the same for all models of a study.</summary>
     public bool IsAboutModel { get; init; } = true;
@@ -33,6 +50,41 @@ internal sealed record Tally(string Name, int Round, int Cells, double Noise, st
     /// <summary>Declares a tally with <see cref="SumNoise"/>.</summary>
     public static Tally OfSums(string name, int round, int cells, string words, PatientSum sum) =>
         new(name, round, cells, SumNoise, words, sum);
+
+    /// <summary>Declares counts that leave only where the totals are exact.</summary>
+    public static Tally OfExactCounts(string name, int round, int cells, string words, PatientSum sum) =>
+        new(name, round, cells, Noise: 0, words, sum) { Use = TallyUse.Exact };
+
+    /// <summary>Declares exact counts that leave only for the primary model.</summary>
+    public static Tally OfExactOutcomes(string name, int round, int cells, string words, PatientSum sum) =>
+        new(name, round, cells, Noise: 0, words, sum) { Use = TallyUse.ExactOutcomes };
+
+    /// <summary>Counts how many patients are in each cell.</summary>
+    public static double[] Count(IEnumerable<int> cellOfEach, int cells)
+    {
+        var counts = new double[cells];
+        foreach (var cell in cellOfEach)
+            counts[cell]++;
+        return counts;
+    }
+
+    public bool IsSent(bool isExact, bool isPrimary) => Use switch
+    {
+        TallyUse.WithNoise => !isExact,
+        TallyUse.Exact => isExact,
+        TallyUse.ExactOutcomes => isExact && isPrimary,
+        TallyUse.NoisyOutcomes => !(isExact && isPrimary),
+        _ => true,
+    };
+
+    /// <param name="ofGroup">The earlier totals of its group.</param>
+    public double GetNoise(TallyTotals ofGroup)
+    {
+        var isExact = IsByHospital ? ofGroup.IsExactByHospital : ofGroup.IsExact;
+        return isExact ? ExactNoise ?? Noise : Noise;
+    }
+
+    public Tally WithExactNoise(double? noise) => this with { ExactNoise = noise };
 
     public Tally WithExternalHospitals() => this with { IsExternal = true };
 }

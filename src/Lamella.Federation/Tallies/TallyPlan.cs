@@ -48,6 +48,12 @@ internal abstract class TallyPlan
 
     public bool HasBrierScore { get; protected init; }
 
+    /// <summary>Gets what a group with exact totals adds; null if the protocol permits none.</summary>
+    public ExactTallies? Exact { get; protected init; }
+
+    /// <summary>Gets the first round that depends on which model is the primary one; null if none does.</summary>
+    public int? PrimaryRound => Exact is null ? null : ExactTallies.PrimaryRound + 1;
+
     /// <summary>Gets whether patients are scored again without their clinical values.</summary>
     public bool NeedsSlideScores => Effects.NeedsSlideScores || SlideGain is not null;
 
@@ -135,14 +141,40 @@ internal abstract class TallyPlan
         var hospitals = attempt.Members?.Count(Model.Plan.Groups.ListSites(group).Contains) ?? attempt.Sites;
         var noise = new NoiseSource(draws, GetNoiseFactor(hospitals, group), $"{subject}:{earlierHash}");
 
+        var ofGroup = new TallyTotals(earlier).Below(HeldOutTallies.PrefixOf(group));
+        var isExact = ofGroup.IsExact;
+        if (isExact)
+            ExactVote.RequireOwnConsent(attempt.Exact, group, patients);
+
         var file = new List<float>();
         foreach (var tally in All)
         {
-            var isDue = tally.Round == round && tally.Group == group;
-            file.AddRange(isDue ? SumWithNoise(tally, patients, earlier, noise) : new float[tally.Cells]);
+            var isDue = tally.Round == round && tally.Group == group && tally.IsSent(isExact, attempt.Exact is { IsPrimary: true });
+            if (!isDue)
+                file.AddRange(new float[tally.Cells]);
+            else if (tally.IsVote)
+                file.AddRange(ExactVote.Cast(attempt.Exact, group, patients, Model.Reporting.MinimumCell));
+            else
+                file.AddRange(SumWithNoise(tally with { Noise = tally.GetNoise(ofGroup) }, patients, earlier, noise));
         }
 
         return [.. file];
+    }
+
+    /// <summary>Reads the figure that chooses the primary model. It needs only the rounds before <see cref="PrimaryRound"/>.</summary>
+    public double? ReadChoiceFigure(StudyTally tally) => ReadFigures(tally, Model.Plan.Groups.Main).Overall?.Value;
+
+    /// <summary>Leaves out the totals that no hospital has filled in.</summary>
+    public ImmutableArray<TallyTotal> SelectSent(ImmutableArray<TallyTotal> totals)
+    {
+        var unsent = new HashSet<string>();
+        foreach (var tallies in All.GroupBy(tally => tally.Group))
+        {
+            var ofGroup = new TallyTotals(totals).Below(HeldOutTallies.PrefixOf(tallies.Key));
+            unsent.UnionWith(tallies.Where(tally => !tally.IsSent(ofGroup.IsExact, ofGroup.HasExactOutcomes)).Select(tally => tally.Name));
+        }
+
+        return totals.RemoveAll(total => unsent.Contains(total.Name));
     }
 
     /// <summary>Takes all rounds at a hospital outside a masked sum; null if it has too few patients to send any totals alone.</summary>

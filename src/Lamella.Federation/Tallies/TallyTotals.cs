@@ -6,11 +6,29 @@ internal sealed class TallyTotals(ImmutableArray<TallyTotal> totals, double nois
 {
     public double NoiseFactor => noiseFactor;
 
-    /// <summary>Gets the standard deviation of the noise on each count.</summary>
+    /// <summary>Gets the standard deviation of the noise on each count that has any.</summary>
     public double CountNoise => noiseFactor * Tally.CountNoise;
 
     /// <summary>Gets the standard deviation of the noise on each other sum.</summary>
     public double SumNoise => noiseFactor * Tally.SumNoise;
+
+    /// <summary>Gets the standard deviation of the noise on a sum behind a headline.</summary>
+    public double FineNoise => IsExact ? noiseFactor * Tally.FineNoise : SumNoise;
+
+    /// <summary>Gets the standard deviation of the noise on a sum behind a mean, or behind the width of its interval.</summary>
+    public double SlightNoise => IsExact ? noiseFactor * Tally.SlightNoise : SumNoise;
+
+    /// <summary>Gets the standard deviation of the noise on the counts that are exact where the totals are.</summary>
+    public double PlainCountNoise => IsExact ? 0 : CountNoise;
+
+    /// <summary>Gets whether the group's hospitals have agreed on exact totals.</summary>
+    public bool IsExact => Contains(ExactVote.Name) && ExactVote.FindObjection(this) is null;
+
+    /// <summary>Gets whether that holds for the figures within hospitals too. Each hospital must reach the smallest cell.</summary>
+    public bool IsExactByHospital => IsExact && !ExactVote.HasSmallHospitals(this);
+
+    /// <summary>Gets whether they have also counted outcomes by the model's score, as for the primary model.</summary>
+    public bool HasExactOutcomes => Contains(ExactTallies.PrimaryName) && this[ExactTallies.PrimaryName][0] > 0;
 
     /// <summary>Gets the totals of each hospital if they answered alone, each with scales and steps of its own; else these.</summary>
     public IReadOnlyList<TallyTotals> Parts { get => field ?? [this]; private init; }
@@ -42,6 +60,5 @@ internal sealed class TallyTotals(ImmutableArray<TallyTotal> totals, double nois
         return new TallyTotals([.. selected.Select(total => total with { Name = total.Name[prefix.Length..] })], noiseFactor);
     }
 
-    /// <summary>Gets a sum of squares, which noise must not bring near 0.</summary>
-    public double GetSquares(string name) => Math.Max(this[name][0], SumNoise);
+    public bool Contains(string name) => totals.Any(total => total.Name == name);
 }

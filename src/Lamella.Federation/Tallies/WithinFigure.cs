@@ -18,16 +18,21 @@ internal sealed class WithinFigure(string name, string words, Func<TalliedPatien
     /// <summary>Gets the largest possible figure, which noise may exceed.</summary>
     public double MaxValue { get; init; } = 1;
 
+    /// <summary>Gets whether it keeps its noise beside exact totals.</summary>
+    public bool KeepsNoise { get; init; }
+
     public IEnumerable<Tally> Declare()
     {
-        yield return Tally.OfSums(name, round: 1, cells: 2, $"a share in {words}, and in its weight", SumParts);
+        yield return Sharpen(Tally.OfSums(name, round: 1, cells: 2, $"a share in {words}, and in its weight", SumParts), Tally.FineNoise);
         if (HasSizes)
         {
-            yield return Tally.OfCounts(patientsName, round: 1, cells: 1, "1 if the hospital has such a figure", CountPatients);
+            var patients = Tally.OfCounts(patientsName, round: 1, cells: 1, "1 if the hospital has such a figure", CountPatients);
+            yield return patients with { ExactNoise = 0, IsByHospital = true };
             yield return new Tally(hospitalsName, Round: 1, Cells: 1, Noise: 0, Words: "", CountHospital);
         }
 
-        yield return Tally.OfSums(squaresName, round: 2, cells: 1, "the square of that share", SumSquaredInfluences);
+        var squares = Tally.OfSums(squaresName, round: 2, cells: 1, "the square of that share", SumSquaredInfluences);
+        yield return Sharpen(squares, Tally.SlightNoise);
     }
 
     /// <summary>Reads the figure; null if it would be mostly noise.</summary>
@@ -38,16 +43,19 @@ internal sealed class WithinFigure(string name, string words, Func<TalliedPatien
         if (weight < Tally.MinSignal * totals.SumNoise)
             return null;
 
+        var isNoisy = KeepsNoise || !totals.IsExactByHospital;
+        var noise = isNoisy ? totals.SumNoise : totals.FineNoise;
+        var squaresNoise = isNoisy ? totals.SumNoise : totals.SlightNoise;
         var value = Math.Min(MaxValue, numerator / weight);
         var inverseSquaredWeight = 1 / (weight * weight);
-        var samplingVariance = inverseSquaredWeight * totals.GetSquares(squaresName);
+        var samplingVariance = inverseSquaredWeight * Math.Max(totals[squaresName][0], squaresNoise);
 
         // Delta method: noise of variance s^2 on both A and B gives A / B the variance s^2 (1 + (A / B)^2) / B^2.
-        var noiseVariance = inverseSquaredWeight * totals.SumNoise * totals.SumNoise * (1 + (value * value));
+        var noiseVariance = inverseSquaredWeight * noise * noise * (1 + (value * value));
         return new Estimate(value, samplingVariance, noiseVariance)
         {
             VarianceFactor = varianceFactor,
-            VarianceNoise = inverseSquaredWeight * totals.SumNoise,
+            VarianceNoise = inverseSquaredWeight * squaresNoise,
         };
     }
 
@@ -62,6 +70,8 @@ internal sealed class WithinFigure(string name, string words, Func<TalliedPatien
         var patients = (int)Math.Round(Math.Max(0, totals[patientsName][0]));
         return new PartEstimate(figure, hospitals, patients);
     }
+
+    private Tally Sharpen(Tally tally, double noise) => KeepsNoise ? tally : tally with { ExactNoise = noise, IsByHospital = true };
 
     private double[] SumParts(TalliedPatients patients, TallyTotals earlier)
     {

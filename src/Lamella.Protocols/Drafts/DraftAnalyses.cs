@@ -6,12 +6,15 @@ internal static class DraftAnalyses
     /// <summary>The share of the patients who must have all variables that are adjusted for.</summary>
     public const double MinComplete = 0.85;
 
+    /// <summary>With up to so many training patients, a third risk group would end the survival curves early.</summary>
+    private const int MaxSmallStudy = 300;
+
     /// <summary>Gets whether a variable is adjusted for before any other.</summary>
     public static bool IsAge(string name) => name.StartsWith("age", StringComparison.OrdinalIgnoreCase);
 
     public static AnalysesSpec Build(DraftBasis basis, IReadOnlySet<SiteId> training, bool hasBags)
     {
-        var analyses = new AnalysesSpec { Version = AnalysesSpec.NewestVersion };
+        var analyses = new AnalysesSpec { Version = AnalysesSpec.NewestVersion, Exact = true };
         if (basis.Task is RegressionTask)
             return analyses with { CountOutliers = true };
 
@@ -29,7 +32,10 @@ internal static class DraftAnalyses
 
         if (time is null)
             return analyses with { Thresholds = [0.2, 0.5] };
-        return analyses with { RiskGroups = RiskGroups.Usual, Times = RiskGroups.GetUsualTimes(time) };
+
+        var patients = basis.Hospitals.Where(hospital => training.Contains(hospital.Id)).Sum(hospital => hospital.ForTraining);
+        var groups = patients > MaxSmallStudy ? RiskGroups.Usual : 2;
+        return analyses with { RiskGroups = groups, Times = RiskGroups.GetUsualTimes(time) };
     }
 
     /// <summary>Finds the time of a survival study; null for other tasks, or if it has no scale from which to choose intervals.</summary>

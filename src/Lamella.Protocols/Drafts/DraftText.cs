@@ -118,6 +118,7 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
         string?[] lines =
         [
             $"  version: {analyses.Version}",
+            analyses.Exact is true ? "  exact: true   # counts have no noise if all hospitals allow it" : null,
             DescribeOutliers(analyses),
             analyses.Thresholds is not { } cuts ? null : $"  thresholds: {List(cuts)}   # the probabilities from which a doctor would act",
             analyses.AdjustFor is not { } terms ? null
@@ -127,7 +128,7 @@ internal sealed class DraftText(DraftBasis basis, DraftSizes sizes)
             analyses.RiskGroups is not { } count ? null : $"  riskGroups: {count}",
             analyses.Times is not { } times ? null : $"  times: {List(times)}   # at which survival is estimated",
         ];
-        return ["analyses:   # figures and curves over all hospitals, from totals with noise", .. lines.OfType<string>()];
+        return ["analyses:   # figures and curves over all hospitals, from masked totals", .. lines.OfType<string>()];
     }
 
     private static string? DescribeOutliers(AnalysesSpec analyses) =>

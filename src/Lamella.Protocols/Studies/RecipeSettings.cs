@@ -7,9 +7,11 @@ internal static class RecipeSettings
     {
         GuaranteeRecipe => GuaranteeSettings.Apply(study),
         PrivateStepsRecipe => NoiseSettings.Apply(study, study.Privacy!, root),
-
-        // Only the guarantee counts outliers. Elsewhere, the key would hold back sites of 0.4.0 for nothing.
-        _ when study.Analyses is { CountOutliers: not null } analyses => study with { Analyses = analyses with { CountOutliers = null } },
+        _ when study.Analyses is { } analyses => study with { Analyses = WithoutIdleKeys(study, analyses) },
         _ => study,
     };
+
+    /// <summary>A key without effect would hold back sites of 0.4.0 for nothing. Only the guarantee counts outliers.</summary>
+    private static AnalysesSpec WithoutIdleKeys(StudyProtocol study, AnalysesSpec analyses) =>
+        analyses with { CountOutliers = null, Exact = study.Plan.Recipe.PermitsExactTotals ? true : null };
 }

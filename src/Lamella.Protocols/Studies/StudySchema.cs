@@ -55,6 +55,9 @@ internal static class StudySchema
         new("version", new IntegerSchema(AnalysesSpec.NewestVersion, AnalysesSpec.NewestVersion),
             "With 2, held-out patients get the same masked totals as those who train, and the slides are compared with all clinical "
                 + "data. It needs masks, and allows them for any number of hospitals. Default: the totals of Lamella 0.3.0."),
+        new("exact", new FlagSchema(),
+            "With true, counts have no noise if all hospitals allow exact totals, and no difference would expose a few patients. It has "
+                + "no effect with privacy, with a single split, or without version 2."),
         new("countOutliers", new FlagSchema(),
             "With true and privacy, the hospitals count extreme errors of a predicted number, and R2 is withheld if there are many."),
         new("thresholds", new ListSchema(new NumberSchema(0, 1, isMinExclusive: true, isMaxExclusive: true), 1, AnalysesSpec.MaxThresholds),

@@ -21,6 +21,8 @@ internal static class ShapeChoices
         [Trait.FromAnswers] = [Trait.OwnSplit, Trait.OwnSplitWithVal, Trait.SplitByHospital],
         [Trait.FromTable] = [Trait.WithoutHospital],
         [Trait.OnlySimulated] = [Trait.Processes, Trait.FirstPolicy, Trait.SecondPolicy, Trait.ThirdPolicy],
+        [Trait.SmallStudy] = [Trait.Thirty, Trait.Privacy],
+        [Trait.NoisyTotals] = [Trait.OnlySimulated],
         [Trait.ManyColumns] = [Trait.SlidesOnly],
         [Trait.AlsoExternal] = [Trait.DraftedSplit, Trait.External, Trait.LaterValidation, Trait.FromAnswers],
     };
@@ -57,6 +59,8 @@ internal static class ShapeChoices
         [(Trait.OneSlide, 4), (Trait.TwoBlocks, 1), (Trait.IncludedBiopsies, 1), (Trait.FilteredBiopsies, 1), (Trait.Immunostains, 1)],
         [(Trait.NoCopies, 2), (Trait.CopiedSlides, 1)],
         [(Trait.FixedTable, 4), (Trait.GrowingTable, 1)],
+        [(Trait.UsualSize, 3), (Trait.SmallStudy, 2)],
+        [(Trait.ExactTotals, 3), (Trait.NoisyTotals, 1)],
     ];
 
     /// <summary>Lists the pairs of traits that one study can have.</summary>

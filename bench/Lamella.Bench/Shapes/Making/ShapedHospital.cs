@@ -30,7 +30,9 @@ internal sealed record ShapedHospital(string Name, int Patients, double Level)
 
         // Under the guarantee, the noise of a small study would hide any error.
         var scale = shape.Has(Trait.Privacy) ? 8 : 1;
-        var patients = scale * (180 + random.NextInt(160));
+        var patients = scale * ((shape.Has(Trait.SmallStudy) ? 60 : 180) + random.NextInt(160));
+        if (shape.Has(Trait.SmallStudy) && shape.Has(Trait.Three))
+            count += random.NextInt(3);
 
         // Lopsided sizes follow Zipf's law: the k-th hospital has a share in proportion to 1 / k^1.3.
         var shares = Enumerable.Range(1, count).Select(k => shape.Has(Trait.Lopsided) ? Math.Pow(k, -1.3) : 1).ToList();

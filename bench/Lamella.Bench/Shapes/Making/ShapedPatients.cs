@@ -75,7 +75,7 @@ internal sealed class ShapedPatients(StudyShape shape, string folder)
 
         // Naming a hospital as external overrules the marks of its patients.
         var mark = hospital.Name == ShapedHospital.BesideTestSet ? "" : row.GetValueOrDefault("split", "");
-        patients.Add(new(id, hospital.Name, mark, isIncluded && row["outcome"].Length > 0, isComplete) { Slides = slides });
+        patients.Add(new(id, hospital.Name, mark, isIncluded && row["outcome"].Length > 0, isComplete) { Slides = slides, Cells = row });
         return row;
     }
 
@@ -107,7 +107,8 @@ internal sealed class ShapedPatients(StudyShape shape, string folder)
         if (shape.Has(Trait.Survival))
         {
             // Exponential times, censored evenly between 20 and 100 months.
-            var meanMonths = shape.Has(Trait.RareClass) ? 600 : 60;
+            var usualMonths = shape.Has(Trait.SmallStudy) ? 200 : 60;
+            var meanMonths = shape.Has(Trait.RareClass) ? 600 : usualMonths;
             var death = -meanMonths * Math.Log(1 - random.NextDouble()) / Math.Exp(risk);
             var lastContact = 20 + (80 * random.NextDouble());
             row["months"] = $"{0.1 + Math.Min(death, lastContact):0.0}";
@@ -135,7 +136,8 @@ internal sealed class ShapedPatients(StudyShape shape, string folder)
             return latent > -0.8 ? "middle" : "low";
         }
 
-        if (latent < (isRare ? 2.3 : 0))
+        var usualCut = shape.Has(Trait.SmallStudy) ? 1.2 : 0;
+        if (latent < (isRare ? 2.3 : usualCut))
             return "no";
         return shape.Has(Trait.MergedClasses) && Happens(0.5) ? "partly" : "yes";
     }

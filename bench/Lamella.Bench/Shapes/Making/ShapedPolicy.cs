@@ -47,6 +47,10 @@ internal static class ShapedPolicy
             return First;
         if (shape.Has(Trait.SecondPolicy))
             return Second;
-        return shape.Has(Trait.ThirdPolicy) ? Third : DefaultPolicy.CreateText(Loopback);
+        if (shape.Has(Trait.ThirdPolicy))
+            return Third;
+
+        var starting = DefaultPolicy.CreateText(Loopback);
+        return shape.Has(Trait.NoisyTotals) ? starting.Replace(", exact-totals", "") : starting;
     }
 }

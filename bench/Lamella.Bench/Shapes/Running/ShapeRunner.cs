@@ -76,6 +76,7 @@ internal sealed class ShapeRunner(StudyTrail trail, UserTerminal terminal)
         var map = (await File.ReadAllTextAsync(draft.GetMap(first))).Replace(ShapedPatients.Table, ShapedPatients.LaterTable);
         foreach (var hospital in ShapedHospital.Testing)
             await File.WriteAllTextAsync(Path.Combine(maps, hospital + ".map.yaml"), map.Replace(first, hospital));
+        await terminal.TypeAsync(["study", "check", protocol, .. draft.Hospitals]);
         await terminal.TypeAsync(["simulate", protocol, .. draft.Hospitals, "--out", trail.Validation]);
     }
 }

@@ -12,7 +12,7 @@ internal static class OutcomeText
             yield break;
         var about = group.Flow?.CountNoise is 0 ? "" : "about ";
         if (!group.Outcomes.IsEmpty)
-            yield return $"Of these patients, {about}{CountOutcomes(protocol, group)}.";
+            yield return $"Of these patients, {(group.IsExact ? "" : "about ")}{CountOutcomes(protocol, group)}.";
         if (DescribeFollowUp(protocol, group) is { } followUp)
             yield return followUp;
     }

@@ -35,6 +35,8 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
             Outcomes = hasSmallOutcome ? [] : [.. outcomes],
             MedianFollowUp = totals.Plan.FollowUp?.Read(totals.Totals, totals.Patients),
             Characteristics = totals.ReadCharacteristics(),
+            CountedCharacteristics = totals.Totals.IsExact ? totals.ReadExactCharacteristics() : null,
+            Objection = totals.Objection,
             ClinicalCurves = clinicalCurves,
         };
     }
@@ -75,6 +77,9 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
         };
     }
 
+    private double? HideSmall(double count) =>
+        totals.Totals.IsExact && ShownCount.IsSmall(count, protocol.Reporting.MinimumCell) ? null : count;
+
     private FlowCounts ReadFlow()
     {
         var flow = totals.Plan.Cohort.ReadFlow(totals.Totals);
@@ -83,10 +88,10 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
             Analysed: totals.IsCountExact ? totals.Patients : Math.Round(flow.Included),
             Tested: totals.Patients,
             IsExact: totals.IsCountExact,
-            Excluded: [.. flow.Excluded.Select(group => new ExcludedCount(group.Reason, group.Patients))],
-            CountNoise: totals.Totals.CountNoise)
+            Excluded: [.. flow.Excluded.Select(group => new ExcludedCount(group.Reason, HideSmall(group.Patients)))],
+            CountNoise: totals.Totals.PlainCountNoise)
         {
-            Slides = totals.Plan.Cohort.ReadSlides(totals.Totals),
+            Slides = totals.Plan.Cohort.ReadSlides(totals.Totals)?.ToImmutableSortedDictionary(use => use.Key, use => HideSmall(use.Value)),
         };
     }
 }

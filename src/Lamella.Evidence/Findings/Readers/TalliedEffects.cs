@@ -25,7 +25,9 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
         var group = new TalliedEffects(model, figures.Totals, figures.VarianceFactor, figures.Patients) { Events = figures.Outcomes?[1] };
         var isAlone = !figures.IsMasked || (figures.IsHeldOut && figures.Hospitals == 1);
         var effects = group.Read(figures.Group, figures.Hospitals, isAlone);
-        yield return figures.HasEnoughForCurves() ? effects : effects with { Curves = [] };
+        if (figures.Totals.IsExact)
+            effects = new ExactEffects(model, figures).Apply(effects);
+        yield return figures.HasEnoughForCurves() ? effects : effects with { Curves = [], Calibration = null };
 
         var hospitals = figures.Tally.External.RemoveAll(hospital => TallyRules.IsSilentAlone(hospital.Patients));
         if (hospitals.IsEmpty)
@@ -57,7 +59,7 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
         return new GroupSize((int)Math.Round(patients), (int)Math.Round(events));
     }
 
-    private static string NameGroup(int group, int groups)
+    public static string NameGroup(int group, int groups)
     {
         string[] names = groups switch
         {
@@ -114,8 +116,8 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
         if (figure is null || score.Size is null)
             return new SubgroupEffect(group.Variable.Name, group.Label, score, Figure: null);
 
-        var events = Math.Max(2, score.Size.Events);
-        var others = Math.Max(2, score.Size.Patients - score.Size.Events);
+        var events = Math.Max(2, score.Size.Events!.Value);
+        var others = Math.Max(2, score.Size.Patients - score.Size.Events!.Value);
         var share = figure with { Value = Math.Max(0, figure.Value), ClassSizes = [(events, others)] };
         var interval = share.GetInterval();
         return new SubgroupEffect(group.Variable.Name, group.Label, score, new MeanInterval(share.Value, interval.Low, interval.High));
@@ -136,14 +138,14 @@ internal sealed class TalliedEffects(StudyProtocol model, TallyTotals totals, do
     {
         if (Events is not { } allEvents)
             return sizes;
-        var events = WholeCounts.Fit([.. sizes.Select(size => size.Events)], allEvents);
-        var others = WholeCounts.Fit([.. sizes.Select(size => size.Patients - size.Events)], tested - allEvents);
+        var events = WholeCounts.Fit([.. sizes.Select(size => size.Events!.Value)], allEvents);
+        var others = WholeCounts.Fit([.. sizes.Select(size => size.Patients - size.Events!.Value)], tested - allEvents);
         return [.. events.Zip(others, (with, without) => new GroupSize(with + without, with))];
     }
 
     private IEnumerable<RiskCurve> ReadCurves()
     {
-        if (plan.RiskGroups is not { } groups)
+        if (plan.RiskGroups is not { } groups || totals.HasExactOutcomes)
             yield break;
         var sizes = FitToAll([.. Enumerable.Range(0, groups.Count).Select(group => Round(groups.CountGroup(totals, group)))]);
         foreach (var (group, size) in sizes.Index())

@@ -1,9 +1,11 @@
 namespace Lamella.Evidence;
 
-/// <summary>Derives proportions from the noisy counts of a tally.</summary>
+/// <summary>Derives proportions from the counts of a tally.</summary>
 internal sealed class TalliedRates(TalliedFigures figures)
 {
-    /// <summary>Gets the confusion matrices. Each row adds up to the patients of its class, where these are known.</summary>
+    private bool IsExact => figures.Totals.HasExactOutcomes;
+
+    /// <summary>Gets the noisy confusion matrices. Each row adds up to the patients of its class, where these are known.</summary>
     private ImmutableArray<double> Counts
     {
         get
@@ -25,7 +27,9 @@ internal sealed class TalliedRates(TalliedFigures figures)
     {
         const double Z = Interval.Z95;
         var patients = some.Patients + others.Patients;
-        if (patients < Tally.MinGroup)
+
+        // Exact counts reach the smallest cell, unless they are 0.
+        if (patients < (IsExact ? 1 : Tally.MinGroup))
             return null;
 
         // A larger variance is that of fewer patients, so n is the effective sample size.
@@ -46,9 +50,14 @@ internal sealed class TalliedRates(TalliedFigures figures)
     {
         foreach (var (i, threshold) in thresholds.Index())
         {
-            var cells = Counts.Slice(4 * i, 4);
-            var calls = new Calls(TrueNegatives: cells[0], FalsePositives: cells[1], FalseNegatives: cells[2], TruePositives: cells[3]);
-            var benefit = GetNetBenefit(calls.TruePositives, calls.FalsePositives, cells.Sum(), threshold);
+            if (ReadCalls(i) is not { } calls)
+            {
+                yield return new DiagnosticRates($"{threshold}");
+                continue;
+            }
+
+            var patients = calls.TrueNegatives + calls.FalsePositives + calls.FalseNegatives + calls.TruePositives;
+            var benefit = GetNetBenefit(calls.TruePositives, calls.FalsePositives, patients, threshold);
             yield return GetRates($"{threshold}", calls, otherClasses: 1) with { NetBenefit = benefit };
         }
     }
@@ -56,40 +65,73 @@ internal sealed class TalliedRates(TalliedFigures figures)
     /// <summary>Reads each class against the others.</summary>
     public IEnumerable<DiagnosticRates> ReadClasses(ImmutableArray<string> classes)
     {
-        var matrix = Counts.Chunk(classes.Length).ToArray();
+        var matrix = ReadMatrix(classes.Length);
+        var patients = IsExact ? figures.Patients : Counts.Sum();
         foreach (var (c, name) in classes.Index())
         {
-            var truePositives = matrix[c][c];
-            var falseNegatives = matrix[c].Sum() - truePositives;
-            var falsePositives = matrix.Sum(row => row[c]) - truePositives;
-            var trueNegatives = Counts.Sum() - truePositives - falseNegatives - falsePositives;
+            if (matrix[c][c] is not { } truePositives)
+            {
+                yield return new DiagnosticRates(name);
+                continue;
+            }
+
+            var withClass = IsExact ? figures.Outcomes![c] : matrix[c].Sum()!.Value;
+            var falseNegatives = withClass - truePositives;
+            var falsePositives = matrix.Sum(row => row[c]!.Value) - truePositives;
+            var trueNegatives = patients - truePositives - falseNegatives - falsePositives;
             yield return GetRates(name, new Calls(trueNegatives, falsePositives, falseNegatives, truePositives), classes.Length - 1);
         }
     }
 
-    public ImmutableArray<ImmutableArray<int>> ReadConfusion(int classes)
+    public ImmutableArray<ImmutableArray<int?>> ReadConfusion(int classes)
     {
-        var whole = Counts.Select(count => (int)Math.Max(0, Math.Round(count)));
-        return [.. whole.Chunk(classes).Select(row => row.ToImmutableArray())];
+        static int? Round(double? count) => count is null ? null : (int)Math.Max(0, Math.Round(count.Value));
+
+        return [.. ReadMatrix(classes).Select(row => row.Select(Round).ToImmutableArray())];
+    }
+
+    private double?[][] ReadMatrix(int classes)
+    {
+        var cells = IsExact ? figures.Plan.Exact!.Confusion!.Read(figures.Totals) : Counts.Cast<double?>();
+        return [.. cells.Chunk(classes)];
+    }
+
+    /// <summary>Reads the table at one of the thresholds; null if it would set a few patients apart.</summary>
+    private Calls? ReadCalls(int threshold)
+    {
+        if (!IsExact)
+        {
+            var cells = Counts.Slice(4 * threshold, 4);
+            return new Calls(TrueNegatives: cells[0], FalsePositives: cells[1], FalseNegatives: cells[2], TruePositives: cells[3]);
+        }
+
+        var joined = figures.Plan.Exact!.Ranges!;
+        if (joined.CountBelowThresholds(figures.Totals)[threshold] is not { } border)
+            return null;
+
+        var ranges = joined.Read(figures.Totals, output: 0);
+        var below = ScoreRange.Join(ranges[..border]);
+        var above = ScoreRange.Join(ranges[border..]);
+        return new Calls(below.Others, FalsePositives: above.Others, FalseNegatives: below.Outcomes, TruePositives: above.Outcomes);
     }
 
     private DiagnosticRates GetRates(string name, Calls calls, int otherClasses)
     {
-        var truePositives = new NoisyCount(calls.TruePositives);
-        var falseNegatives = new NoisyCount(calls.FalseNegatives, Cells: otherClasses);
-        var falsePositives = new NoisyCount(calls.FalsePositives, Cells: otherClasses);
-        var trueNegatives = new NoisyCount(calls.TrueNegatives, Cells: otherClasses * otherClasses);
+        var noisyCells = IsExact ? 0 : 1;
+        var truePositives = new NoisyCount(calls.TruePositives, noisyCells);
+        var falseNegatives = new NoisyCount(calls.FalseNegatives, noisyCells * otherClasses);
+        var falsePositives = new NoisyCount(calls.FalsePositives, noisyCells * otherClasses);
+        var trueNegatives = new NoisyCount(calls.TrueNegatives, noisyCells * otherClasses * otherClasses);
         return new DiagnosticRates(name)
         {
+            Counts = IsExact ? calls : null,
             Sensitivity = GetProportion(truePositives, falseNegatives),
             Specificity = GetProportion(trueNegatives, falsePositives),
             PositivePredictiveValue = GetProportion(truePositives, falsePositives),
             NegativePredictiveValue = GetProportion(trueNegatives, falseNegatives),
         };
     }
-
-    private readonly record struct Calls(double TrueNegatives, double FalsePositives, double FalseNegatives, double TruePositives);
 }
 
-/// <summary>A sum of cells of a tally, each of which has noise of its own.</summary>
+/// <summary>A sum of cells of a tally, each of which has noise of its own. An exact count has no such cells.</summary>
 internal readonly record struct NoisyCount(double Patients, int Cells = 1);

@@ -57,7 +57,8 @@ internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) :
             if (rarest is not < StudyLimits.EnoughEvents)
                 continue;
             var where = Protocol.Plan.Groups.Further.IsEmpty ? "" : $" in the {GroupWords.Of(group.Group).Name}";
-            small.Add($"about {rarest:0}{where}");
+            var about = group.Totals.IsExact ? "" : "about ";
+            small.Add($"{about}{rarest:0}{where}");
         }
 
         foreach (var group in Results.Model.ListGroups().Where(group => group is { HasOnlySize: true, Patients: > 0 }))

@@ -18,19 +18,22 @@ internal static class CalibrationPlot
 
     /// <param name="subject">What is calibrated.</param>
     /// <param name="words">Further sentences, after a space.</param>
-    public static XElement Draw(string id, ImmutableArray<CalibrationGroup> groups, string subject, string words = "")
+    public static XElement Draw(string id, ImmutableArray<CalibrationGroup> groups, string subject, string words = "") => Figure(
+        DrawPlot(id, groups, "Predicted probability", "Share that was positive"),
+        El("b", "Calibration"),
+        $" of {subject}: {ReportFormat.Count(groups.Length, "group")} of patients by predicted "
+            + $"probability, with 95 % intervals. On the dotted line, the predicted probability equals the observed share.{words}");
+
+    public static XElement DrawPlot(string id, ImmutableArray<CalibrationGroup> groups, string predictedTitle, string observedTitle)
     {
         var x = new Axis(0, 1, Left, Right);
         var y = new Axis(0, 1, Bottom, Top);
-        var content = PredictionSection.UnitFrame(x, y, Left, Bottom, "Predicted probability", "Share that was positive").ToList();
+        var content = PredictionSection.UnitFrame(x, y, Left, Bottom, predictedTitle, observedTitle).ToList();
         content.AddRange(groups.Select(g => Svg.Line(x[g.Predicted], y[g.Low], x[g.Predicted], y[g.High], "interval federated")));
         content.Add(Svg.Path(groups.Select(g => (x[g.Predicted], y[g.Observed])), "curve thin federated"));
         content.AddRange(groups.Select(g => Svg.Mark("federated", x[g.Predicted], y[g.Observed])));
-        return Figure(
-            Svg.Plot(id, Size, Bottom + 44, "Calibration",
-                string.Join("; ", groups.Select(g => $"predicted {g.Predicted:0.00}, observed {g.Observed:0.00}")), content),
-            El("b", "Calibration"),
-            $" of {subject}: {ReportFormat.Count(groups.Length, "group")} of patients by predicted "
-                + $"probability, with 95 % intervals. On the dotted line, the predicted probability equals the observed share.{words}");
+
+        var description = string.Join("; ", groups.Select(g => $"predicted {g.Predicted:0.00}, observed {g.Observed:0.00}"));
+        return Svg.Plot(id, Size, Bottom + 44, "Calibration", description, content);
     }
 }

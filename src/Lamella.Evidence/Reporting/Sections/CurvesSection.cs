@@ -20,6 +20,8 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
         _ => "Predicted against measured",
     };
 
+    private int SmallestCell => Math.Max(2, view.Protocol.Reporting.MinimumCell);
+
     private string Subject => group.Group == PatientGroup.Development ? "the federated model" : "the released model";
 
     /// <summary>Gets the name of the model in a legend, which also says whom a figure is about if it stands alone.</summary>
@@ -32,12 +34,10 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
         if (curves.Absence is not null)
             return [El("p", Class("withheld"), curves.Absence)];
 
-        var introduction = El("p", "No prediction for a single patient is needed for these figures. They follow from counts over all "
-            + $"hospitals by range of score, each with noise of about {curves.CountNoise:0.0}. Groups of fewer than {Tally.MinGroup} "
-            + "patients are left out.");
+        var introduction = El("p", DescribeSource());
         return view.Protocol.Task switch
         {
-            BinaryTask => [introduction, DrawTwoClasses(), BuildCalibration(), BuildThresholds()],
+            BinaryTask => [introduction, DrawTwoClasses(), BuildCalibration(), BuildThresholds(), BuildCounts("Threshold")],
             MulticlassTask task => [introduction, .. BuildClasses(task), BuildCalibration()],
             SurvivalTask => [DescribeFollowUp(), .. new SurvivalSection(view, view.Findings.EffectsOf(group.Group)).Build()],
             _ => [introduction, ScatterPlot.Draw(view.Protocol, ToPairs(curves.Means), grouped: true, Subject, idPrefix)],
@@ -52,10 +52,7 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
     private static object?[] BuildRow(DiagnosticRates rates)
     {
         MeanInterval?[] shares = [rates.Sensitivity, rates.Specificity, rates.PositivePredictiveValue, rates.NegativePredictiveValue];
-        List<object?> cells = [rates.Name, .. shares.Select(BuildShare)];
-        if (rates.NetBenefit is not null)
-            cells.Add(ReportFormat.Value(rates.NetBenefit));
-        return [.. cells];
+        return [rates.Name, .. shares.Select(BuildShare)];
     }
 
     private static object?[] BuildCalibrationRow(string name, PredictionCurves model) =>
@@ -95,7 +92,9 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
         List<PlotCurve> lines = [new("federated", $"{ModelName}: AUC {ReportFormat.Value(curves.Auc)}", ToPairs(positive.Roc))];
         if (group.ClinicalCurves is { Classes: [var ofClinical] } clinical)
             lines.Add(new PlotCurve("local", $"{ClinicalName}: AUC {ReportFormat.Value(clinical.Auc)}", ToPairs(ofClinical.Roc)));
-        return RocPlot.Draw(lines, ", with a point between each two ranges of score.", idPrefix);
+
+        var smoothed = group.ClinicalCurves is { IsSmoothed: true } ? " That of the clinical data is smoothed." : "";
+        return RocPlot.Draw(lines, $", with a point between each two ranges of score.{smoothed}", idPrefix);
     }
 
     private XElement? DrawDecisionCurve()
@@ -129,15 +128,56 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
     {
         if (curves.Rates.IsEmpty)
             return null;
-        return Table("Patients are called positive from a predicted probability that the protocol fixed beforehand. With 95 % intervals.",
-            ["Threshold", .. RateHeads, "Net benefit"], curves.Rates.Select(BuildRow));
+
+        var caption = "Patients are called positive from a predicted probability that the protocol fixed beforehand. With 95 % intervals.";
+        if (curves.Rates.Any(rates => rates.NetBenefit is null))
+            caption += $" Too few: fewer than {SmallestCell} patients lie on one side of the threshold, or between the two.";
+
+        var rows = curves.Rates.Select(rates => BuildRow(rates).Append(ReportFormat.Value(rates.NetBenefit)).ToArray());
+        return Table(caption, ["Threshold", .. RateHeads, "Net benefit"], rows);
     }
 
-    private IEnumerable<XElement> BuildClasses(MulticlassTask task)
+    private XElement? BuildCounts(string head)
     {
-        yield return ConfusionTable.Draw(task, curves.Confusion, minimum: 1, "counts are approximate");
+        var rows = new List<object?[]>();
+        foreach (var rates in curves.Rates)
+        {
+            if (rates.Counts is not { } calls)
+                continue;
+
+            double[] cells = [calls.TruePositives, calls.FalsePositives, calls.FalseNegatives, calls.TrueNegatives];
+            rows.Add([rates.Name, .. cells.Select(count => $"{count:#,0}")]);
+        }
+
+        string[] heads = [head, "True positive", "False positive", "False negative", "True negative"];
+        return rows.Count == 0 ? null : Table("The two-by-two tables behind these rates, in patients.", heads, rows);
+    }
+
+    private string DescribeSource()
+    {
+        if (curves.IsSmoothed)
+            return "The curves are smoothed, because a second exact table of outcomes could single out patients.";
+        if (group.IsExact)
+            return $"These figures follow from totals over all hospitals, in ranges of score with at least {SmallestCell} patients.";
+        return "No prediction for a single patient is needed for these figures. They follow from counts over all hospitals by range of "
+            + $"score, each with noise of about {curves.CountNoise:0.0}. Groups of fewer than {Tally.MinGroup} patients are left out.";
+    }
+
+    private string DescribeConfusion()
+    {
+        if (curves.CountNoise > 0)
+            return "counts are approximate";
+        if (curves.Confusion[0].Contains(null))
+            return $"a dash hides a class that was predicted for fewer than {SmallestCell} patients, or would give such a one away";
+        return "counts are exact";
+    }
+
+    private IEnumerable<XElement?> BuildClasses(MulticlassTask task)
+    {
+        yield return ConfusionTable.Draw(task, curves.Confusion, minimum: 1, DescribeConfusion());
         yield return Table("Each class against the others; a patient is given the class with the highest probability. With 95 % intervals.",
             ["Class", .. RateHeads], curves.Rates.Select(BuildRow));
+        yield return BuildCounts("Class");
 
         var rocs = curves.Classes.Select((one, i) => new PlotCurve(Styles[i % Styles.Length], one.Name, ToPairs(one.Roc)));
         var calibrations = curves.Classes.Select((one, i) =>

@@ -3,12 +3,14 @@ namespace Lamella.Evidence;
 /// <summary>Shows the survival of groups by predicted risk, and compares them.</summary>
 internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
 {
+    private int MinAtRisk => effects.HasExactCurves ? Math.Max(2, view.Protocol.Reporting.MinimumCell) : Tally.MinGroup;
+
     public IEnumerable<XElement> Build()
     {
         if (effects.Curves.Any(curve => curve.Points.Count > 1))
-            return [DrawCurves(), BuildTable()];
+            return [DrawCurves(), BuildTable(), .. BuildCalibration()];
 
-        var reason = $"There are no survival curves: each risk group has fewer than {Tally.MinGroup} patients at risk.";
+        var reason = $"There are no survival curves: each risk group has fewer than {MinAtRisk} patients at risk.";
         return [El("p", Class("withheld"), reason)];
     }
 
@@ -16,8 +18,7 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
     {
         var id = $"{view.GetIdPrefix(effects.Group)}survival";
         var test = effects.LogRank is null ? "" : $"Log-rank {ReportFormat.P(effects.LogRank.P)}, stratified by hospital";
-        var legend = " Kaplan-Meier curves by the actuarial method, with 95 % intervals. They are estimated at the marks, and end when "
-            + $"fewer than {Tally.MinGroup} patients are at risk. Counts are approximate.";
+        var legend = DescribeCurves();
         if (effects.LogRank is not null && effects.Hospitals > 1)
         {
             legend += " The curves pool the hospitals, but the test compares only patients of the same hospital. If curves lie apart "
@@ -29,8 +30,37 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
 
         if (new StudyWords(view.Protocol).CompetingEvents is { } competing)
             legend += $" {competing}";
-        var plot = ActuarialPlot.Draw(id, effects.Curves, SurvivalPlot.TimeTitle(view), test);
+        var times = view.Protocol.Plan.Methods[0].Tally!.Effects.RiskGroups!.Times;
+        var plot = new ActuarialPlot(effects, times, SurvivalPlot.TimeTitle(view), test).Draw(id);
         return Figure(plot, El("b", "Survival by predicted risk."), legend);
+    }
+
+    private string DescribeCurves()
+    {
+        if (effects.HasExactCurves)
+        {
+            return $" Kaplan-Meier curves with 95 % intervals. Each step joins at least {MinAtRisk} patients, so survival is estimated at "
+                + "the marks, and a number at risk between two marks is a lower limit.";
+        }
+
+        return " Kaplan-Meier curves by the actuarial method, with 95 % intervals. They are estimated at the marks, and end when "
+            + $"fewer than {MinAtRisk} patients are at risk. Counts are approximate.";
+    }
+
+    private IEnumerable<XElement> BuildCalibration()
+    {
+        if (effects.Calibration is not { } calibration)
+            yield break;
+
+        var variable = view.Protocol.Task.OutcomeVariables[0];
+        var unit = new StudyWords(view.Protocol).UnitOf(variable);
+        var time = unit.Length > 0 ? $"{calibration.Time:#,0.###} {unit}" : $"{variable} = {calibration.Time:#,0.###}";
+        var id = $"{view.GetIdPrefix(effects.Group)}calibration";
+        var plot = CalibrationPlot.DrawPlot(id, calibration.Groups, $"Predicted survival at {time}", "Observed survival");
+        var values = effects.Curves.Zip(calibration.Groups, (curve, group) =>
+            $" {curve.Name}: {group.Predicted:0.00} predicted, {group.Observed:0.00} observed ({group.Low:0.00} to {group.High:0.00}).");
+        var legend = $" with 95 % intervals. The model assumes a constant hazard.{string.Concat(values)}";
+        yield return El("div", Class("pair"), Figure(plot, El("b", $"Calibration of survival at {time},"), legend));
     }
 
     private XElement BuildTable()
@@ -49,7 +79,7 @@ internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
 
     private object?[] BuildRow(RiskCurve curve, int group)
     {
-        var events = curve.Size.Patients < Tally.MinGroup ? ReportFormat.Dash : $"{curve.Size.Events:#,0}";
+        var events = curve.Size.Patients < MinAtRisk || curve.Size.Events is null ? ReportFormat.Dash : $"{curve.Size.Events:#,0}";
         var ratio = group == 0 ? El("td", "1") : EffectsSection.BuildCell(effects.RiskGroups[group - 1]);
         return [curve.Name, $"{curve.Size.Patients:#,0}", events, ratio];
     }

@@ -1,10 +1,14 @@
+using static Lamella.Evidence.FlowPlot;
+
 namespace Lamella.Evidence;
 
 /// <summary>Draws how many patients were found, excluded for each reason, and analysed, over all hospitals.</summary>
 internal static class PatientFlow
 {
-    private const double Width = 340, Row = 17, Padding = 10, Gap = 18, Stem = 24, Indent = 48;
-    private const int MaxLineLength = 42;
+    private const double Indent = 48;
+    private const string CrossValidated = "each trained and was tested in cross-validation";
+
+    private static readonly string SlidesRemark = $" At most {SlideCounts.MaxOfPatient} slides of a patient count in each box.";
 
     /// <summary>Builds the figure; null if nobody was excluded, or hospitals kept that to themselves.</summary>
     public static XElement? Build(ReportView view)
@@ -36,25 +40,38 @@ internal static class PatientFlow
         var sets = $"{sites.Sum(site => site.TrainPatients):#,0} for training, {sites.Sum(site => site.TestPatients):#,0} for testing";
         var use = view.Protocol.Split is CrossValidation ? "each tested in cross-validation" : sets;
         boxes.Add(new Box(0, $"Analysed: {analysed:#,0}", use));
-        return Draw(boxes, reasons.Exists(IsSmall) ? $" Withheld: the number would reveal a group of fewer than {minimum} patients." : "");
+        var remark = reasons.Exists(IsSmall) ? $" Withheld: the number would reveal a group of fewer than {minimum} patients." : "";
+        return Draw(Id, boxes, remark);
     }
 
-    /// <summary>Builds the figure from a study's totals.</summary>
+    /// <summary>Builds the figure from a study's totals. Where totals can be exact, the external hospitals get one of their own.</summary>
     public static XElement BuildFromTotals(ReportView view)
     {
-        var groups = view.Findings.Groups.RemoveAll(group => group.Flow is null);
+        var isSeparate = view.Protocol.Plan.Recipe.PermitsExactTotals;
+        var counted = view.Findings.Groups.Where(group => group.Flow is not null);
+        var parts = counted.GroupBy(group => isSeparate && group.Group == PatientGroup.External);
+        var figures = parts.Select(groups => BuildPart(view, [.. groups])).ToList();
+        return figures is [var only] ? only : El("div", Class("pair"), figures);
+    }
+
+    private static XElement BuildPart(ReportView view, List<GroupFindings> groups)
+    {
         var flow = groups.Select(group => group.Flow!).Aggregate(Add);
+        var id = view.GetIdPrefix(groups[0].Group) + Id;
+        if (flow.CountNoise == 0)
+            return BuildExact(view.Protocol, groups, flow, id);
+
 
         // Noise alone could give a count within three standard deviations of 0. Only the protocol's own criteria keep their box then.
         var minShown = Math.Ceiling(3 * flow.CountNoise);
-        var found = flow.Analysed + flow.Excluded.Where(group => group.Patients >= minShown).Sum(group => Math.Round(group.Patients));
+        var found = flow.Analysed + flow.Excluded.Where(group => group.Patients >= minShown).Sum(group => Round(group.Patients));
         var isOnlyTraining = groups is [{ Group: PatientGroup.Development }];
         var hospitals = isOnlyTraining ? ReportFormat.Count(flow.Hospitals, "training hospital") : "the hospitals";
         List<Box> boxes = [new(0, $"Patients found: about {found:#,0}", $"in the tables of {hospitals}")];
         foreach (var (reason, patients) in flow.Excluded)
         {
             if (patients >= minShown)
-                boxes.Add(new Box(Indent, $"Excluded: about {Math.Round(patients):#,0}", ExclusionReasons.Describe(view.Protocol, reason)));
+                boxes.Add(new Box(Indent, $"Excluded: about {Round(patients):#,0}", ExclusionReasons.Describe(view.Protocol, reason)));
             else if (ExclusionReasons.ListCriteria(view.Protocol.Include, view.Protocol.RequireSlides is true).Contains(reason))
                 boxes.Add(new Box(Indent, "Excluded: none or a few", reason));
         }
@@ -62,33 +79,63 @@ internal static class PatientFlow
         if (!isOnlyTraining)
             boxes.Add(new Box(0, $"Analysed: {flow.Analysed:#,0}", string.Join("; ", groups.Select(DescribeGroup))));
         else if (flow.IsExact)
-            boxes.Add(new Box(0, $"Analysed: {flow.Analysed:#,0}", "each trained and was tested in cross-validation"));
+            boxes.Add(new Box(0, $"Analysed: {flow.Analysed:#,0}", CrossValidated));
         else
             boxes.Add(new Box(0, $"Analysed: about {flow.Analysed:#,0}", $"about {flow.Tested:#,0} of them for testing"));
         var remark = $" The counts carry noise of about {flow.CountNoise:0.0}, so a reason that excludes fewer than {minShown} may be "
             + "missing.";
         if (flow.Slides is null)
-            return Draw(boxes, remark);
+            return Draw(id, boxes, remark);
         AddSlides(boxes, view.Protocol, flow, minShown);
-        return Draw(boxes, $"{remark} At most {SlideCounts.MaxOfPatient} slides of a patient count in each box.");
+        return Draw(id, boxes, remark + SlidesRemark);
     }
+
+    private static XElement BuildExact(StudyProtocol protocol, List<GroupFindings> groups, FlowCounts flow, string id)
+    {
+        var smallestCell = protocol.Reporting.MinimumCell;
+        ShownCount Show(double? count) => count is null ? ShownCount.Small(smallestCell) : new ShownCount((int)count, (int)count);
+
+        var parts = flow.Excluded.Select(group => Show(group.Patients)).Append(Show(flow.Analysed)).ToList();
+        var found = new ShownCount(parts.Sum(part => part.Low), parts.Sum(part => part.High));
+        var role = groups[0].Group == PatientGroup.External ? "external hospital" : "training hospital";
+        var hospitals = groups.Count == 1 ? ReportFormat.Count(flow.Hospitals, role) : "the hospitals";
+        List<Box> boxes = [new(0, $"Patients found: {found}", $"in the tables of {hospitals}")];
+
+        var criteria = ExclusionReasons.ListCriteria(protocol.Include, protocol.RequireSlides is true);
+        foreach (var (reason, patients) in flow.Excluded.Where(group => group.Patients != 0 || criteria.Contains(group.Reason)))
+            boxes.Add(new Box(Indent, $"Excluded: {Show(patients)}", ExclusionReasons.Describe(protocol, reason)));
+
+        var use = groups is [{ Group: PatientGroup.Development }] ? CrossValidated : string.Join("; ", groups.Select(DescribeGroup));
+        var remark = found.Value is null ? $" A range hides a count below {smallestCell}." : "";
+        if (flow.Slides is { } slides)
+        {
+            foreach (var (reason, count) in slides.Where(one => one.Key != SlideUse.Used && one.Value != 0))
+                boxes.Add(new Box(Indent, $"Slides left out: {Show(count)}", DescribeUnused(protocol, reason)));
+            use += $"; {Show(slides[SlideUse.Used])} slides";
+            remark += SlidesRemark;
+        }
+
+        boxes.Add(new Box(0, $"Analysed: {flow.Analysed:#,0}", use));
+        return Draw(id, boxes, remark);
+    }
+
+    private static double Round(double? count) => Math.Round(count ?? 0);
+
+    private static string DescribeUnused(StudyProtocol protocol, SlideUse use) => use switch
+    {
+        SlideUse.OtherStain => $"another stain than {protocol.Stain}",
+        SlideUse.Copy => "copies of other slides",
+        _ => "not selected by the criteria, or by a hospital's filter",
+    };
 
     /// <summary>Adds the slides that were left out above the last box, and those that were used to it.</summary>
     private static void AddSlides(List<Box> boxes, StudyProtocol protocol, FlowCounts flow, double minShown)
     {
         foreach (var (use, count) in flow.Slides!.Where(slides => slides.Key != SlideUse.Used && slides.Value >= minShown))
-        {
-            var reason = use switch
-            {
-                SlideUse.OtherStain => $"another stain than {protocol.Stain}",
-                SlideUse.Copy => "copies of other slides",
-                _ => "not selected by the criteria, or by a hospital's filter",
-            };
-            boxes.Insert(boxes.Count - 1, new Box(Indent, $"Slides left out: about {Math.Round(count):#,0}", reason));
-        }
+            boxes.Insert(boxes.Count - 1, new Box(Indent, $"Slides left out: about {Round(count):#,0}", DescribeUnused(protocol, use)));
 
         // Each patient has a slide, and a few more could be noise alone.
-        var used = Math.Round(flow.Slides![SlideUse.Used]);
+        var used = Round(flow.Slides![SlideUse.Used]);
         var shown = used - flow.Analysed >= minShown ? used : flow.Analysed;
         boxes[^1] = boxes[^1] with { Text = $"{boxes[^1].Text}; about {shown:#,0} slides" };
     }
@@ -103,49 +150,4 @@ internal static class PatientFlow
     };
 
     private static string DescribeGroup(GroupFindings group) => $"{GroupWords.Of(group.Group).Name}: {group.Flow!.Analysed:#,0}";
-
-    private static XElement Draw(List<Box> boxes, string remark)
-    {
-        var shapes = new List<XElement>();
-        var y = 1.0;
-        var stemTop = 0.0;
-        foreach (var (left, head, text) in boxes)
-        {
-            var lines = Wrap(text);
-            var height = ((lines.Count + 1) * Row) + (2 * Padding) - 4;
-            shapes.Add(Svg.Rect(left + 1, y, Width - left - 2, height, "box"));
-            shapes.Add(Svg.Text(left + Padding, y + Padding + 11, head, "strong"));
-            shapes.AddRange(lines.Select((line, i) => Svg.Text(left + Padding, y + Padding + 11 + ((i + 1) * Row), line, "small")));
-            if (left > 0)
-                shapes.Add(Svg.Line(Stem, y + (height / 2), left + 1, y + (height / 2), "axis"));
-            else if (stemTop == 0)
-                stemTop = y + height;
-            else
-                shapes.AddRange([Svg.Line(Stem, stemTop, Stem, y, "axis"),
-                    Svg.Path([(Stem - 4, y - 7), (Stem, y), (Stem + 4, y - 7)], "")]);
-            y += height + Gap;
-        }
-
-        return Figure(
-            Svg.Plot("flow", Width, y - Gap + 1, "Flow of patients", string.Join(". ", boxes.Select(b => $"{b.Head}, {b.Text}")), shapes),
-            El("b", "Flow of patients."), " Each is counted under the first reason that excludes them. A patient is also excluded if the "
-                + "value for a criterion is unknown."
-                + remark);
-    }
-
-    private static List<string> Wrap(string text)
-    {
-        var lines = new List<string>();
-        foreach (var word in text.Split(' ').SelectMany(word => word.Chunk(MaxLineLength)).Select(letters => new string(letters)))
-        {
-            if (lines.Count > 0 && lines[^1].Length + word.Length < MaxLineLength)
-                lines[^1] += " " + word;
-            else
-                lines.Add(word);
-        }
-
-        return lines;
-    }
-
-    private sealed record Box(double Left, string Head, string Text);
 }

@@ -1,6 +1,6 @@
 namespace Lamella.Evidence;
 
-/// <summary>Shows the first table of a study from sums with noise, with a column for each group of patients.</summary>
+/// <summary>Shows the first table of a study from totals, with a column for each group of patients.</summary>
 internal sealed class SummedPatientTable(ReportView view)
 {
     private readonly List<GroupFindings> heldOut = [.. view.Findings.Groups.Skip(1).Where(group => !group.Characteristics.IsEmpty)];
@@ -23,10 +23,16 @@ internal sealed class SummedPatientTable(ReportView view)
             var protocol = view.Protocol;
             var whose = heldOut.Count == 0 && !protocol.IsEvaluation ? " of the training hospitals" : "";
             var cell = Math.Max(1, protocol.Reporting.MinimumCell);
+            if (Counted.Any(rows => rows is not null))
+                return DescribeCounted(whose, cell);
             return $"{protocol.Texts.Findings.CaptionPatients(whose)} Withheld: a group has fewer than {cell} patients, or the others "
                 + "would reveal one. patients.csv has the same table.";
         }
     }
+
+    /// <summary>Gets the exact rows of each column; null for a group whose totals have noise.</summary>
+    private IEnumerable<ImmutableArray<CharacteristicRow>?> Counted =>
+        heldOut.Prepend(view.Findings.Groups.FirstOrDefault()).Select(group => group?.CountedCharacteristics);
 
     public IEnumerable<string[]> ListRows()
     {
@@ -35,8 +41,39 @@ internal sealed class SummedPatientTable(ReportView view)
         {
             var cells = columns.ConvertAll(column => column.FirstOrDefault(row => row.Label == label));
             var head = cells.Exists(cell => cell?.Mean is not null) ? $"{label}, mean (SD)" : label;
-            yield return [head, .. cells.Select(Show)];
+            yield return [head, .. cells.Zip(Counted, (cell, rows) => rows is null ? Show(cell) : ShowExact(Find(rows, label)))];
+
+            var quartiles = Counted.Select(rows => Find(rows, label)?.Quartiles).ToList();
+            if (quartiles.Exists(known => known is not null))
+                yield return [$"{label}, median (quartiles)", .. quartiles.Select(ShowQuartiles)];
         }
+    }
+
+    private static CharacteristicRow? Find(ImmutableArray<CharacteristicRow>? rows, string label) =>
+        rows?.FirstOrDefault(row => row.Summary.Label == label);
+
+    private static string ShowQuartiles(ImmutableArray<double>? quartiles) =>
+        quartiles is [var lower, var median, var upper] ? $"{median} ({lower} to {upper})" : ReportFormat.Dash;
+
+    private static string ShowExact(CharacteristicRow? row) => row switch
+    {
+        null or { Patients.Value: 0 } => "0",
+        { Patients: null } => Show(row.Summary),
+        { Patients.Value: null } => $"{row.Patients}",
+        _ => $"{row.Patients} ({Show(row.Summary)})",
+    };
+
+    private string DescribeCounted(string whose, int smallestCell)
+    {
+        var rows = Counted.SelectMany(column => column ?? []).ToList();
+        var caption = $"Patients{whose}, as counts with percentages.";
+        if (rows.Exists(row => row.Quartiles is not null))
+            caption += " Medians and quartiles are interpolated in narrow ranges.";
+        if (rows.Exists(row => row.Patients is { Value: null }))
+            caption += $" A range hides a count below {smallestCell}, or one that would give it away.";
+        if (Counted.Any(column => column is null))
+            caption += " A column without counts carries noise.";
+        return $"{caption} patients.csv has the same table.";
     }
 
     /// <summary>Only a group with missing values has a row for them, which keeps its place after the variable.</summary>

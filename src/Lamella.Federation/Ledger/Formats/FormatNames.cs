@@ -45,7 +45,7 @@ internal static class FormatNames
             "updates", "clinical",
             "task.competingEvents", "stain", "extraction", "bags.extraction",
         ]),
-        (6, ["secureAggregation.mergeRareCodes", "analyses.countOutliers"]),
+        (6, ["secureAggregation.mergeRareCodes", "analyses.countOutliers", "analyses.exact"]),
     ];
 
     private static readonly FrozenDictionary<string, int> Formats =

@@ -8,13 +8,15 @@ internal static class BrierScore
 {
     private const string Name = "brier";
 
-    public static Tally Declare() => Tally.OfSums(Name, round: 0, cells: 2, "the squared error of the probability, and its square", Sum);
+    public static Tally Declare() =>
+        Tally.OfSums(Name, round: 0, cells: 2, "the squared error of the probability, and its square", Sum)
+            .WithExactNoise(Tally.SlightNoise);
 
     public static Estimate Read(TallyTotals totals, int patients)
     {
         var mean = Math.Max(0, totals[Name][0] / patients);
         var varianceOfPatient = Math.Max(0, (totals[Name][1] / patients) - (mean * mean));
-        return new Estimate(mean, varianceOfPatient / patients, Math.Pow(totals.SumNoise / patients, 2));
+        return new Estimate(mean, varianceOfPatient / patients, Math.Pow(totals.SlightNoise / patients, 2));
     }
 
     private static double[] Sum(TalliedPatients patients, TallyTotals earlier)

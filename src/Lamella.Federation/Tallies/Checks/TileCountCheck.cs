@@ -21,7 +21,10 @@ internal sealed class TileCountCheck
         Figures.SelectMany(figure => figure.Declare()).Select(tally => tally with { IsAboutModel = false });
 
     private WithinFigure CreateFigure(int output) =>
-        new($"tile-count-{output + 1}", "how well the number of tiles predicts", patients => GetParts(patients, output));
+        new($"tile-count-{output + 1}", "how well the number of tiles predicts", patients => GetParts(patients, output))
+        {
+            KeepsNoise = true,
+        };
 
     private List<HospitalPart> GetParts(TalliedPatients patients, int output)
     {

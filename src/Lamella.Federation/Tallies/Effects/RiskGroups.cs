@@ -12,15 +12,20 @@ internal sealed class RiskGroups
     /// <summary>The quantiles of the normal distribution that give two, three and four equal groups.</summary>
     private static readonly double[][] Borders = [[0], [-0.4307, 0.4307], [-0.6745, 0, 0.6745]];
 
+    private readonly StudyProtocol model;
     private readonly FoldScale score;
 
     public RiskGroups(StudyProtocol model, FoldScale score)
     {
+        this.model = model;
         this.score = score;
         Count = model.Analyses!.RiskGroups ?? Usual;
         Times = model.Analyses.Times ?? GetUsualTimes(TallyPlan.ScaleOf(model));
         var terms = Enumerable.Range(1, Count - 1).Select(group => new FitTerm(Variable: null, group));
-        Fit = new StratifiedFit("risk-groups", model, [.. terms], ListDesignRows);
+        Fit = new StratifiedFit("risk-groups", model, [.. terms], ListDesignRows)
+        {
+            FirstRound = model.Plan.Recipe.PermitsExactTotals ? RangeTally.Round + 1 : FoldScale.Rounds,
+        };
     }
 
     public int Count { get; }
@@ -47,7 +52,7 @@ internal sealed class RiskGroups
             "1 at the risk group, the interval of time and the outcome", CountOutcomes);
         var missed = Tally.OfCounts(MissedName, FoldScale.Rounds, cells: Count * Times.Length,
             "if censored, how much more or less than half of that interval the patient missed", SumMissed);
-        return [counts, missed, .. Fit.Declare()];
+        return [counts with { Use = TallyUse.NoisyOutcomes }, missed with { Use = TallyUse.NoisyOutcomes }, .. Fit.Declare()];
     }
 
     /// <summary>Reads the survival of a group, from 0 for the lowest risk.</summary>
@@ -95,6 +100,9 @@ internal sealed class RiskGroups
 
     private IEnumerable<int> AssignGroups(TalliedPatients patients, TallyTotals earlier)
     {
+        if (earlier.IsExact)
+            return model.Plan.Methods[0].Tally!.Exact!.Survival!.AssignGroups(patients, earlier);
+
         var borders = Borders[Count - 2];
         return score.Standardise(patients, earlier).Select(risk => borders.Count(border => risk >= border));
     }

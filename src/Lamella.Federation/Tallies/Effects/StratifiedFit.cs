@@ -23,6 +23,7 @@ internal sealed class StratifiedFit(string name, StudyProtocol model, ImmutableA
     private const double MaxHidden = 0.1;
 
     private readonly string patientsName = $"{name}-patients";
+    private readonly string sizeName = $"{name}-size";
 
     public ImmutableArray<FitTerm> Terms => terms;
 
@@ -42,6 +43,12 @@ internal sealed class StratifiedFit(string name, StudyProtocol model, ImmutableA
         var hasScore = terms.Any(term => term.IsFromScore);
         return DeclareSteps().Select(tally => tally with { IsAboutModel = hasScore });
     }
+
+    /// <summary>Declares the exact number of its patients. Their events keep noise, since they may differ from all by one patient.</summary>
+    public Tally DeclareSize() => Tally.OfExactCounts(sizeName, FirstRound, cells: 1, "1 in each small regression that includes the patient",
+        (patients, earlier) => [listDesignRows(patients, earlier).Count(row => row is not null)]);
+
+    public int ReadSize(TallyTotals totals) => (int)totals[sizeName][0];
 
     /// <summary>Reads the patients of the fit and their events, with noise.</summary>
     public (double Patients, double Events) Count(TallyTotals totals) => (totals[patientsName].Sum(), totals[patientsName][1]);

@@ -18,7 +18,7 @@ internal sealed class Subgroup
 
         const string Words = "the hospital's figure in the patient's subgroups";
         var name = $"subgroup:{variable.Name}:{level + 1}";
-        Figure = new WithinFigure($"{name}-within", Words, patients => GetParts(patients, metrics)) { HasSizes = false };
+        Figure = new WithinFigure($"{name}-within", Words, patients => GetParts(patients, metrics)) { HasSizes = false, KeepsNoise = true };
         Fit = new StratifiedFit(name, model, [FitTerm.Score], (patients, earlier) => ListDesignRows(patients, earlier, score));
     }
 
@@ -54,7 +54,7 @@ internal sealed class Subgroup
 
     public IEnumerable<Tally> Declare() => Figure.Declare().Concat(Fit.Declare());
 
-    private bool Contains(TalliedPatients patients, int row)
+    public bool Contains(TalliedPatients patients, int row)
     {
         var value = patients.Analysed[row][column];
         if (double.IsNaN(value))

@@ -8,7 +8,13 @@ internal sealed class HeldOutTallies(StudyProtocol model, PatientGroup group)
 {
     private const string SizeName = "size";
 
-    private readonly string prefix = $"{ScopeNames.Of(group)}:";
+    private readonly string prefix = PrefixOf(group);
+
+    /// <summary>Gets how the names of a group's totals begin.</summary>
+    public static string PrefixOf(PatientGroup group) => group == PatientGroup.Development ? "" : $"{ScopeNames.Of(group)}:";
+
+    /// <summary>Gets whether a group's totals lack the hospitals below the smallest cell.</summary>
+    public static bool LeavesOutSmallHospitals(TallyTotals ofGroup) => ofGroup.Contains(SizeName) && !HidesSmallHospitals(ofGroup);
 
     /// <summary>Reads the patients and hospitals in a group's totals. Both are exact.</summary>
     public static (int Patients, int Hospitals) ReadSize(TallyTotals ofGroup)

@@ -8,4 +8,7 @@ internal sealed record KnownPatient(string Id, string Hospital, string Mark, boo
 {
     /// <summary>Gets the slides that the study should use; one empty name in a study without slides.</summary>
     public IReadOnlyList<string> Slides { get; init; } = [""];
+
+    /// <summary>Gets the patient's row of the table, by column.</summary>
+    public IReadOnlyDictionary<string, string> Cells { get; init; } = new Dictionary<string, string>();
 }

@@ -23,4 +23,6 @@ internal enum Trait
     OneSlide, TwoBlocks, IncludedBiopsies, FilteredBiopsies, Immunostains,
     NoCopies, CopiedSlides,
     FixedTable, GrowingTable,
+    UsualSize, SmallStudy,
+    ExactTotals, NoisyTotals,
 }

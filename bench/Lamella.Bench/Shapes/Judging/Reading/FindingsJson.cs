@@ -27,6 +27,16 @@ internal sealed class FindingsJson(string file)
         Questions.Select(question => root[question]).Append(root["tissue"]?["answer"])
             .Select(answer => (string?)answer?["headline"]).OfType<string>().Select(ReportPage.Normalise);
 
+    /// <summary>Lists the groups that have a flow of patients, each with its scope and its effects.</summary>
+    public IEnumerable<(string Scope, JsonNode Group, JsonNode Effects)> ListCountedGroups()
+    {
+        foreach (var (i, group) in (root["groups"]?.AsArray() ?? []).Index().Where(one => one.Item!["flow"] is not null))
+        {
+            var name = $"{group!["group"]}";
+            yield return (i == 0 ? StatedFigure.Overall : name, group, root["effects"]!.AsArray().First(one => $"{one!["group"]}" == name)!);
+        }
+    }
+
     /// <summary>Lists the figures about the federated model alone, without differences and ratios.</summary>
     public IEnumerable<StatedFigure> ListFigures()
     {

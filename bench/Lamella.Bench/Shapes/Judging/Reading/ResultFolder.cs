@@ -16,12 +16,14 @@ internal sealed class ResultFolder(string folder, string simulated, StudyShape s
     public Dictionary<string, bool> Trains => field ??= Regex.Matches(Protocol, @"\bid: ([\w-]+),.*?\brole: (\w+)")
         .ToDictionary(site => site.Groups[1].Value, site => site.Groups[2].Value == "train");
 
-    /// <summary>Gets whether the figures over several hospitals come from totals with noise, which cover the lowest seed.</summary>
+    /// <summary>Gets whether the figures over several hospitals come from totals, which cover the lowest seed.</summary>
     public bool HasTotals => File.Exists(Path.Combine(folder, "totals.csv")) && Protocol.Contains("secureAggregation:")
         && !Report.Text.Contains("This report has no totals");
 
     /// <summary>Gets whether the table's test patients are held out beside a cross-validation.</summary>
     public bool HasTestSet => Protocol.Contains("testSet: true");
+
+    public bool IsCrossValidated => Protocol.Contains("kind: cross-validation");
 
     private string OutsideTestSet => field ??= Regex.Match(Protocol, @"outsideTestSet: \[.*?\]").Value;
 

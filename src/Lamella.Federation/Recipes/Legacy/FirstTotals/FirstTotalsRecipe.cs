@@ -5,6 +5,8 @@ namespace Lamella.Federation;
 /// </summary>
 internal class FirstTotalsRecipe(TrainingPlan plan) : MaskedRecipe(plan)
 {
+    public override bool PermitsExactTotals => false;
+
     public override ImmutableArray<SiteId> SummingSites => Study.IsEvaluation ? [] : Study.MainSites;
 
     /// <summary>Gets the fewest training hospitals that may use masks.</summary>

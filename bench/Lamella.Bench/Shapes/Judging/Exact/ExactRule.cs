@@ -1,0 +1,101 @@
+using System.Text.Json.Nodes;
+
+namespace Lamella.Bench;
+
+/// <summary>Totals are exact where all hospitals consent, and only there. Each count that follows from them is true.</summary>
+internal sealed class ExactRule : IShapeRule
+{
+    /// <summary>The largest smallest cell of any shape. A smaller hospital may keep its group's totals noisy.</summary>
+    private const int LargestCell = 10;
+
+    /// <summary>Measures the figures of each model once, and the curves of the primary one.</summary>
+    public static IEnumerable<ExactError> Measure(StudyTrail trail)
+    {
+        foreach (var study in trail.Shape.Has(Trait.Number) ? [] : trail.ReadAllResults())
+        {
+            var models = study.ListModels().DistinctBy(model => model.Tested.Sum(row => row.Scores[0]));
+            foreach (var group in models.SelectMany(ListGroups).Where(group => group.IsExact))
+            {
+                var figure = group.Results.ReadFindings()!.ListFigures().FirstOrDefault(stated => stated.Scope == group.Scope);
+                foreach (var error in group.Compared.Measure(figure?.Value, isPrimary: group.Results == study))
+                    yield return error;
+            }
+        }
+    }
+
+    public IEnumerable<string> Judge(StudyTrail trail)
+    {
+        var consents = trail.Shape.Has(Trait.StartingPolicy) && trail.Shape.Has(Trait.ExactTotals);
+        var known = trail.Patients.ToDictionary(patient => patient.Id);
+        foreach (var group in trail.ReadAllResults().SelectMany(study => study.ListModels()).SelectMany(ListGroups))
+        {
+            var hasSmallHospital = group.Rows.CountBy(row => row.Hospital).Any(hospital => hospital.Value < LargestCell);
+            if (group.IsExact && !consents)
+                yield return $"The totals ({group.Scope}) are exact without consent.";
+            if (!group.IsExact && consents && !hasSmallHospital && group.Results.IsCrossValidated)
+                yield return $"The totals ({group.Scope}) are not exact, although all hospitals consent.";
+            if (!group.IsExact)
+                continue;
+
+            var members = group.Rows.ConvertAll(row => known[row.Id]);
+            var wrong = group.Compared.FindFalseCounts().Concat(JudgeTable(group, members)).Concat(JudgeSubgroups(group, known));
+            foreach (var message in wrong.Concat(JudgeFlow(group, trail)))
+                yield return $"{group.Scope}: {message}";
+        }
+    }
+
+    private static IEnumerable<StatedGroup> ListGroups(ResultFolder results)
+    {
+        foreach (var (scope, group, effects) in results.ReadFindings()?.ListCountedGroups() ?? [])
+            yield return new StatedGroup(results, scope, group, effects);
+    }
+
+    private static IEnumerable<string> JudgeTable(StatedGroup group, List<KnownPatient> members)
+    {
+        foreach (var row in group.Group["countedCharacteristics"]!.AsArray().Where(row => row!["patients"] is not null))
+        {
+            var label = $"{row!["summary"]!["label"]}";
+            var parts = label.Replace(", missing", ": ").Split(": ");
+            if (parts[0] == "outcome" || !members[0].Cells.ContainsKey(parts[0]))
+                continue;
+
+            var count = members.Count(patient => patient.Cells[parts[0]] == parts[1]);
+            if (count < (int)row["patients"]!["low"]! || count > (int)row["patients"]!["high"]!)
+                yield return $"'{label}' is given as {row["patients"]!.ToJsonString()}, but is {count}.";
+        }
+    }
+
+    /// <summary>Judges the subgroups by code.</summary>
+    private static IEnumerable<string> JudgeSubgroups(StatedGroup group, Dictionary<string, KnownPatient> known)
+    {
+        foreach (var level in group.Effects["subgroups"]!.AsArray())
+        {
+            var rows = group.Rows.FindAll(row => known[row.Id].Cells.GetValueOrDefault($"{level!["variable"]}") == $"{level["label"]}");
+            if (rows.Count == 0 || level!["score"]!["size"] is not { } size)
+                continue;
+
+            var events = rows.Count(row => row.Outcome == 1);
+            if ((int)size["patients"]! != rows.Count || ((int?)size["events"] ?? events) != events)
+                yield return $"The subgroup {level["label"]} is given as {size.ToJsonString()}, but has {events} of {rows.Count}.";
+        }
+    }
+
+    /// <summary>Judges the exclusions where none is hidden, and the group has whole hospitals.</summary>
+    private static IEnumerable<string> JudgeFlow(StatedGroup group, StudyTrail trail)
+    {
+        var stated = group.Group["flow"]!["excluded"]!.AsArray().Select(reason => (double?)reason!["patients"]).ToList();
+        var hospitals = group.Rows.Select(row => row.Hospital).ToHashSet();
+        var excluded = trail.Patients.Count(patient => hospitals.Contains(patient.Hospital) && !patient.IsEligible);
+        if (!group.Results.HasTestSet && !stated.Contains(null) && stated.Sum() != excluded)
+            yield return $"The flow excludes {stated.Sum()} patients, but {excluded} are not eligible.";
+    }
+
+    private sealed record StatedGroup(ResultFolder Results, string Scope, JsonNode Group, JsonNode Effects)
+    {
+        public List<TestedPatient> Rows { get; } = Results.SelectGroup(Scope);
+
+        public bool IsExact => Group["isExact"] is not null;
+
+        public ExactGroup Compared => new(Group, Effects, Rows);
+    }
+}

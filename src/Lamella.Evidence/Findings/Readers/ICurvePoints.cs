@@ -1,0 +1,22 @@
+namespace Lamella.Evidence;
+
+/// <summary>Gives the points of a group's curves, from its totals by range of score.</summary>
+internal interface ICurvePoints
+{
+    /// <summary>Groups that are closed when they reach a seventh of the patients end with about a fifth.</summary>
+    const int MaxGroups = 7;
+
+    /// <summary>Gets the ROC curve of an output, with a point at each border between two ranges.</summary>
+    ImmutableArray<PlotPoint> GetRoc(int output);
+
+    /// <summary>Gets the share of positive patients, and the mean predicted probability.</summary>
+    (double Observed, double Predicted) ReadShares();
+
+    IEnumerable<PlotPoint> ReadDecisionCurve();
+
+    /// <summary>Gets the observed share of positive patients, and their mean predicted probability, in each group.</summary>
+    IEnumerable<CalibrationGroup> ReadCalibration(int output);
+
+    /// <summary>Gets the mean outcome against the mean prediction of each group, both in the declared scale.</summary>
+    IEnumerable<PlotPoint> ReadMeans();
+}

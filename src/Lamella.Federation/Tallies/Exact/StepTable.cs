@@ -1,0 +1,71 @@
+namespace Lamella.Federation;
+
+/// <summary>
+/// Estimates a group's survival at the ends of its intervals. With d events and c censored patients among n at risk, an interval has the
+/// factor <c>1 - d / (n - s c)</c>. Here s is the share of pairs in which the censored patient leaves before the event. The actuarial
+/// method takes s = 1/2, while the measured s comes close to the estimate of Kaplan and Meier (1958).
+/// </summary>
+/// <param name="ends">The ends of the narrow ranges.</param>
+/// <param name="order">The noisy sum of <see cref="GetOrderShare"/> in each interval.</param>
+internal sealed class StepTable(ImmutableArray<double> ends, RangeCounts leaving, ImmutableArray<int> borders,
+    ImmutableArray<double> events, ImmutableArray<double> order)
+{
+    public int Patients => leaving.Patients;
+
+    public int Events => (int)events.Sum();
+
+    /// <summary>
+    /// Gets what a patient adds to s, scaled to lie between -1 and 1. As for an AUC, <c>s - 1/2</c> is the mean rank of the events minus
+    /// that of the censored patients. Nothing is added where all have the same outcome.
+    /// </summary>
+    public static double GetOrderShare(double rank, bool isEvent, double events, double censored)
+    {
+        var weight = isEvent ? 1 / events : -1 / censored;
+        return (rank - 0.5) * weight * GetOrderScale(events, censored);
+    }
+
+    /// <summary>Reads the survival at 0, at each interval's end, and at those stated times at which it is known.</summary>
+    /// <param name="varianceFactor">The factor on Greenwood's variance.</param>
+    public List<SurvivalPoint> ReadSurvival(IReadOnlyList<double> statedTimes, double varianceFactor)
+    {
+        var steps = ReadSteps(varianceFactor);
+        List<SurvivalPoint> points = [steps[0]];
+        for (var border = 1; border < leaving.Ranges; border++)
+        {
+            var time = ends[border - 1];
+            var isWanted = borders.Contains(border) || statedTimes.Contains(time);
+            if (isWanted && leaving.FindEqual(borders, border) is { } step && step < steps.Count)
+                points.Add(steps[step] with { Time = time });
+        }
+
+        return points;
+    }
+
+    private static double GetOrderScale(double events, double censored) => 2 * Math.Min(events, censored);
+
+    /// <summary>The last interval has no end, and so no step.</summary>
+    private List<SurvivalPoint> ReadSteps(double varianceFactor)
+    {
+        List<SurvivalPoint> steps = [new(Time: 0, Patients, Survival: 1, Low: 1, High: 1)];
+        var greenwoodVariance = 0.0;
+        for (var interval = 0; interval < borders.Length - 2; interval++)
+        {
+            var before = steps[^1];
+            var size = leaving.CountBetween(borders[interval], borders[interval + 1]);
+            var censored = size - events[interval];
+            var scale = Math.Max(1, GetOrderScale(events[interval], censored));
+            var censoredFirst = Math.Clamp(0.5 + (order[interval] / scale), 0, 1);
+
+            var exposed = before.AtRisk - (censoredFirst * censored);
+            var survivors = exposed - events[interval];
+            var survival = before.Survival * survivors / exposed;
+            greenwoodVariance += events[interval] / (exposed * survivors);
+
+            var margin = Math.Exp(Interval.Z95 * Math.Sqrt(varianceFactor * greenwoodVariance));
+            var end = ends[borders[interval + 1] - 1];
+            steps.Add(new SurvivalPoint(end, before.AtRisk - size, survival, survival / margin, Math.Min(1, survival * margin)));
+        }
+
+        return steps;
+    }
+}
