@@ -35,7 +35,11 @@ internal sealed class FetchedResults : IDisposable
         {
             var (outcome, _) = await StudyDownload.FetchAsync(client, progress.Study, CreatePath(), CancellationToken.None);
             var findings = await File.ReadAllBytesAsync(Path.Combine(outcome.Folder, ReportFindings.FileName));
-            return new FetchedStudy(progress.Study, outcome.Folder, ReportAnswers.Read(findings));
+            var address = $"{StudyPage.AddressOf(progress.Study.Study)}/results/{ReportWriter.FileName}";
+            return new FetchedStudy(progress.Study, outcome.Folder, ReportAnswers.Read(findings))
+            {
+                Summary = ReportSummary.Read(outcome.ReportFile, address),
+            };
         }
         finally
         {

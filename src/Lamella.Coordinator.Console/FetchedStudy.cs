@@ -4,6 +4,9 @@ namespace Lamella.Coordinator.Console;
 /// <param name="Folder">The folder that <c>study fetch</c> would write.</param>
 internal sealed record FetchedStudy(StudyView Study, string Folder, ReportAnswers Answers)
 {
+    /// <summary>Gets the markup of the report's summary.</summary>
+    public required string Summary { get; init; }
+
     /// <summary>Gets the path of a model's passport (null: the primary one's) within the folder; null if it has none.</summary>
     public string? FindPassport(string? model)
     {

@@ -14,7 +14,7 @@ internal sealed class LearningPlot(string model, IReadOnlyList<RunProgress> runs
     public string Caption => $"{model}: {(HasLoss ? "loss" : "change of the weights")} by round";
 
     /// <summary>Gets the plots of the models that have something to draw.</summary>
-    public static List<LearningPlot> Of(IEnumerable<RunProgress> runs) => [.. runs.Where(run => run.Rounds.Any(r => Main(r) is not null))
+    public static List<LearningPlot> Of(IEnumerable<RunProgress> runs) => [.. runs.Where(run => run.Rounds.Any(HasValue))
         .GroupBy(run => run.Strategy).Select(model => new LearningPlot(model.Key, [.. model]))];
 
     /// <returns>SVG markup, whose texts are escaped.</returns>
@@ -30,7 +30,10 @@ internal sealed class LearningPlot(string model, IReadOnlyList<RunProgress> runs
             Svg.Path(run.Rounds.Where(r => of(r) is { } value && double.IsFinite(value)).Select(r => (x[r.Round], y[of(r)!.Value])), style);
     }
 
-    private static double? Main(RoundView round) => round.Loss ?? round.Change;
+    private static bool HasValue(RoundView round) => round.Loss is not null || round.Change is not null;
+
+    /// <summary>A plot has one quantity, so a round without it is left out.</summary>
+    private double? Main(RoundView round) => HasLoss ? round.Loss : round.Change;
 
     private double? Validation(RoundView round) => HasLoss ? round.ValidationLoss : null;
 }

@@ -12,10 +12,10 @@ internal static class FigureFiles
     private const int Columns = 3;
     private static readonly XNamespace Space = "http://www.w3.org/2000/svg";
 
-    /// <summary>Writes every figure of the page. Panels of one figure become one file.</summary>
+    /// <summary>Writes every figure with a title, which the summary's lack. Panels of one figure become one file.</summary>
     public static void Write(string folder, XElement page)
     {
-        foreach (var figure in page.Descendants("figure").Where(f => f.Descendants("svg").Any()))
+        foreach (var figure in page.Descendants("figure").Where(f => f.Descendants("svg").Elements("title").Any()))
         {
             var plots = figure.Descendants("svg").Where(p => p.Attribute("class")?.Value != Svg.Narrow).ToList();
             var drawing = Draw(plots, [.. figure.Descendants("li").Select((item, i) => LegendItem(item, i * LegendRow))]);

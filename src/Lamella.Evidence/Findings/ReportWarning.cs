@@ -1,9 +1,15 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Evidence;
 
 /// <summary>Something that a reader must know beside the answers.</summary>
 /// <param name="Title">A few words that stand before the text; may be empty.</param>
 internal sealed record ReportWarning(WarningKind Kind, string Text, string Title = "")
 {
+    /// <summary>Gets the few words that name it on the first page.</summary>
+    [JsonIgnore]
+    public string Brief { get; init; } = Text;
+
     public override string ToString() => Title.Length == 0 ? Text : $"{Title} {Text}";
 }
 

@@ -42,8 +42,8 @@ internal sealed record ReportLayout
             + "alone. Hospitals with few patients have long lines. Compare hospitals by their lines, not only by their marks.",
     };
 
-    /// <summary>Gets what builds the tables and plots that follow the summary's answers.</summary>
-    public Func<ReportView, IEnumerable<XElement?>> BuildOverview { get; init; } = SummarySection.BuildOverview;
+    /// <summary>Gets what builds the tables and plots that follow the first answer.</summary>
+    public Func<ReportView, IEnumerable<XElement?>> BuildOverview { get; init; } = AnswersSection.BuildOverview;
 
     public required Func<ReportView, XElement> BuildResults { get; init; }
 

@@ -26,12 +26,24 @@ internal static class ReportStyle
         nav a:hover{text-decoration:underline}
         footer{margin-top:3rem;padding-bottom:3rem;border-top:1px solid var(--rule)}
         .summary h2{margin-top:1.75rem}
-        .verdict,.overall{margin:.6rem 0 1.2rem;padding:1rem 1.2rem;border-radius:.5rem;
-          border-left:.35rem solid var(--soft);background:var(--panel)}
-        .verdict.better{background:var(--good);border-color:var(--goodink)}
-        .verdict.worse{background:var(--bad);border-color:var(--badink)}
-        .verdict .headline,.overall .lead{margin-top:0;font-size:1.25rem;line-height:1.35;font-weight:700;text-wrap:balance}
-        .verdict p:last-child,.overall p:last-child{margin-bottom:0}
+        .paper header{padding-top:2rem}
+        .paper h1{font-size:clamp(1.4rem,4.5vw,2rem)}
+        .question{margin:.3rem 0;font-style:italic;line-height:1.4}
+        .paper .byline{margin:.3rem 0}
+        .paper header .notice{max-width:none;margin:.5rem 0;padding:.4rem .8rem;font-size:.85rem}
+        .paper #summary h2,.paper #warnings h2{margin:1rem 0 .6rem;padding-top:.5rem;border-top:2px solid var(--ink);font-size:1.1rem}
+        #warnings .notice{max-width:none;margin:.5rem 0}
+        .paper nav{padding:0}
+        .article,.appendix{counter-reset:figure table}
+        .article figure,.appendix figure{counter-increment:figure}
+        .article .table,.appendix .table{counter-increment:table}
+        .paper figcaption::before,.paper .caption::before{color:var(--ink);font-weight:700}
+        .article figcaption::before{content:'Figure ' counter(figure) '. '}
+        .article .caption::before{content:'Table ' counter(table) '. '}
+        .appendix figcaption::before{content:'Figure S' counter(figure) '. '}
+        .appendix .caption::before{content:'Table S' counter(table) '. '}
+        .appendix{margin-top:4rem;padding-top:.75rem;border-top:2px solid var(--ink)}
+        #supplement h2{margin-top:0;border:0}
         .tiles{display:grid;grid-template-columns:repeat(auto-fit,minmax(10rem,1fr));gap:.75rem;margin:1.25rem 0;font-family:var(--sans)}
         .tiles div{padding:.7rem .85rem .8rem;border:1px solid var(--rule);border-top:.25rem solid var(--soft);border-radius:.4rem}
         .tiles .federated{border-top-color:var(--federated)}
@@ -124,20 +136,23 @@ internal static class ReportStyle
         .glossary dd{margin:0}
         svg.narrow{display:none}
         @media (max-width:40rem){svg.narrow{display:block}svg:has(+ svg.narrow){display:none}
-        body{font-size:1rem}header{padding-top:1.75rem}.glossary{grid-template-columns:1fr;gap:.1rem}
+        body{font-size:1rem}header,.paper header{padding-top:1.25rem}.glossary{grid-template-columns:1fr;gap:.1rem}
         .glossary dd{margin-bottom:.7rem}
-        .summary table{font-size:.8rem}.summary th,.summary td{padding-right:0;padding-left:.5rem;white-space:normal}
-        .summary th:first-child{min-width:0;padding-left:0}.summary table .small{font-size:.7rem}
+        #answers table{font-size:.8rem}#answers th,#answers td{padding-right:0;padding-left:.5rem;white-space:normal}
+        #answers th:first-child{min-width:0;padding-left:0}#answers table .small{font-size:.7rem}
         .plot svg:not(.panels svg,.pair svg){min-width:34rem}.plot svg:has(rect.box){min-width:0}
         .panels{grid-template-columns:repeat(auto-fill,minmax(9.5rem,1fr))}}
         @media print{:root{--paper:#fff;--ink:#000;--soft:#444;--rule:#ccc;--panel:#f4f4f4;--link:#000;--federated:#0072b2;
         --ensemble:#00805e;--local:#c2570c;--pooled:#4a4f57;
         --low:#0072b2;--high:#c2570c;--good:#e3f3ec;--goodink:#08573f;--bad:#fbe9e1;--badink:#8a3205;--warn:#fdf3d8;--warnink:#6a4b00}
         @page{margin:18mm}*{print-color-adjust:exact;-webkit-print-color-adjust:exact}body{font-size:10.5pt}
-        header,main,footer{max-width:none;padding:0}nav,.skip{display:none}
-        h2,h3{break-after:avoid}figure,.verdict,.overall,.tiles,tr,.notice{break-inside:avoid}
+        header,.paper header,main,footer{max-width:none;padding:0}nav,.skip{display:none}
+        .article,.appendix{break-before:page}.appendix,.article #methods h2{margin-top:0}
+        .paper h1{font-size:18pt}.article h2,.appendix h2{margin-top:1.5rem;font-size:14pt}
+        h2,h3,.caption{break-after:avoid}figure,.key-result,.tiles,tr,.notice{break-inside:avoid}
         .scroll,.plot{overflow:visible;background:none}
-        table{font-size:8.5pt}
+        table,.article figcaption,.appendix figcaption,.paper .caption{font-size:8.5pt}
+        body.paper{font-size:9.5pt}.paper .sub{font-size:7pt}.article .table{break-inside:avoid}
         th,td{padding:.3rem .45rem;white-space:normal}}
         """;
 }

@@ -13,68 +13,101 @@ public static class ReportWriter
 
     internal static XElement Write(string path, ReportView view)
     {
-        var sections = ListSections(view).Where(entry => entry.Section is not null).ToList();
-        var links = sections.Select(entry => El("a", At("href", "#" + entry.Section!.Attribute("id")!.Value), entry.Title));
+        var main = ListMainPart(view).Where(entry => entry.Section is not null).ToList();
+        var supplement = ListSupplement(view).ToList();
+        var links = main.Concat(supplement).Select(entry => El("a", At("href", "#" + entry.Section!.Attribute("id")!.Value), entry.Title));
+        var content = El(
+            "main",
+            SummarySection.Build(view),
+            WarningsSection.Build(view),
+            El("nav", At("aria-label", "Contents"), links),
+            El("div", Class("article"), main.Select(entry => entry.Section)),
+            El("div", Class("appendix"), El("p", Class("kicker"), "Supplement"), supplement.Select(entry => entry.Section)));
         var body = El(
             "body",
-            El("a", At("href", "#summary"), Class("skip"), "Skip to the summary"),
+            Class("paper"),
+            El("a", At("href", $"#{SummarySection.Id}"), Class("skip"), "Skip to the summary"),
             BuildHeader(view),
-            El("nav", At("aria-label", "Contents"), links),
-            El("main", sections.Select(entry => entry.Section)),
+            content,
             El("footer", El("p", $"Lamella study report, {view.Protocol.Study}. For research, not for diagnosis.")));
         var page = El("html", At("lang", "en"), Head(view.Protocol.Title), body);
         DurableFile.Replace(path, stream => Html.Write(stream, page));
         return page;
     }
 
-    /// <summary>Lists the sections with their titles in the table of contents. One that the study does not have is null.</summary>
-    private static IEnumerable<(string Title, XElement? Section)> ListSections(ReportView view)
+    /// <summary>Lists the sections in a paper's order, with their short titles. One that the study does not have is null.</summary>
+    private static IEnumerable<(string Title, XElement? Section)> ListMainPart(ReportView view)
     {
         var findings = view.Findings;
-        yield return ("Summary", SummarySection.Build(view));
+        yield return ("Methods", MethodsSection.Build(view));
         yield return ("Who took part", ParticipationSection.Build(view));
-        yield return ("Results", view.Layout.BuildResults(view));
-
-        foreach (var heldOut in view.Protocol.Texts.Findings.SelectDetailed(findings.Groups))
-            yield return (ReportFormat.Capital(GroupWords.Of(heldOut.Group).Name), HeldOutSection.Build(view, heldOut));
+        yield return ("Main results", AnswersSection.Build(view));
+        yield return ("Performance", view.Layout.BuildResults(view));
+        var predictions = findings.Groups is [var main, ..] ? new CurvesSection(view, main).Build() : view.Basis.BuildPredictions(view);
+        yield return ("Curves", NameMainGroup(view, predictions));
         foreach (var training in findings.Effects.Take(1))
         {
             var section = new EffectsSection(view, training);
-            yield return ($"{ReportFormat.Capital(training.RatioName)}s", section.BuildRatios());
-            yield return ("Subgroups", section.BuildSubgroups());
+            yield return ($"{ReportFormat.Capital(training.RatioName)}s", NameMainGroup(view, section.BuildRatios()));
+            yield return ("Subgroups", NameMainGroup(view, section.BuildSubgroups()));
         }
 
+        foreach (var heldOut in view.Protocol.Texts.Findings.SelectDetailed(findings.Groups))
+            yield return (ReportFormat.Capital(GroupWords.Of(heldOut.Group).Name), HeldOutSection.Build(view, heldOut));
+        foreach (var external in findings.Effects.ExceptBy(findings.Groups.Select(group => group.Group), effects => effects.Group))
+            yield return ("External hospitals", new EffectsSection(view, external).BuildExternal());
         yield return ("By hospital", SitesSection.Build(view));
         if (!view.Protocol.IsEvaluation)
-        {
             yield return ("Disease or hospital?", view.Layout.BuildShortcuts(view));
+        yield return ("Limits", Section("limits", "What cannot be concluded", El("ul", findings.Limits.Select(limit => El("li", limit)))));
+    }
+
+    private static IEnumerable<(string Title, XElement? Section)> ListSupplement(ReportView view)
+    {
+        yield return ("Supplement", SupplementSection.Build(view));
+        if (!view.Protocol.IsEvaluation)
+        {
+            yield return ("Rounds", ParticipationSection.BuildRoundsSection(view));
             yield return ("Learning", LearningSection.Build(view));
         }
 
-        var predictions = findings.Groups is [var main, ..] ? new CurvesSection(view, main).Build() : view.Basis.BuildPredictions(view);
-        yield return ("Predictions", predictions);
-        foreach (var external in findings.Effects.ExceptBy(findings.Groups.Select(group => group.Group), effects => effects.Group))
-            yield return ("External hospitals", new EffectsSection(view, external).BuildExternal());
-
         yield return ("Network", TrafficSection.Build(view));
-        yield return ("Methods", MethodsSection.Build(view));
-        yield return ("Supplement", SupplementSection.Build(view));
         yield return ("Terms", GlossarySection.Build(view));
         yield return (view.Basis.Words.OriginTitle, ProvenanceSection.Build(view));
+    }
+
+    /// <summary>Says whom a section is about, where held-out groups have figures of the same names.</summary>
+    private static XElement? NameMainGroup(ReportView view, XElement? section)
+    {
+        if (view.Findings.Effects.Length > 1)
+            section?.Element("h2")!.Add($" ({GroupWords.Development.Name})");
+        return section;
     }
 
     private static XElement BuildHeader(ReportView view) => El(
         "header",
         El("p", Class("kicker"), $"{view.Basis.Words.Kicker} \u00B7 {view.Protocol.Study}"),
         El("h1", view.Protocol.Title),
+        El("p", Class("question"), GetQuestion(view.Protocol)),
         El("p", Class("byline"), string.Join(" \u00B7 ", ListByline(view))),
-        SummarySection.BuildWarnings(view, WarningKind.Origin));
+        view.Findings.Warnings.Where(warning => warning.Kind == WarningKind.Origin).Select(WarningsSection.BuildNotice),
+        ModelsSection.BuildSubject(view));
+
+    private static string GetQuestion(StudyProtocol protocol)
+    {
+        if (protocol.Question.Length > 0)
+            return protocol.Question;
+        if (protocol.IsEvaluation)
+            return "How well does a finished model work for the patients of these hospitals?";
+        return $"Does a model for \u201C{protocol.Title}\u201D improve when hospitals train it together instead of alone?";
+    }
 
     private static IEnumerable<string> ListByline(ReportView view)
     {
         yield return ReportFormat.Count(view.Protocol.Sites.Length, "hospital");
         yield return view.Basis.DescribeSize(view);
-        yield return ReportFormat.Count(view.Protocol.Seeds.Length, "seed");
+        if (view.Protocol.Seeds.Length > 1)
+            yield return ReportFormat.Count(view.Protocol.Seeds.Length, "seed");
         if (view.Model.Written.Length > 0)
             yield return view.Model.Written;
     }

@@ -37,7 +37,7 @@ public sealed class OtherUnitTests : TableDraftTests
 
         Assert.Equal(30, Protocol.Dictionary.Single(v => v.Name == "marker").Typical!.Value, 1.0);
         Assert.Contains("Warning for h2: The values of 'marker' are about 100 times too large", printed);
-        Assert.Contains("100 times too large", File.ReadAllText(Path.Combine(outcome.Folder, ReportWriter.FileName)).Split("Question")[0]);
+        Assert.Contains("100 times too large", File.ReadAllText(Path.Combine(outcome.Folder, ReportWriter.FileName)).Split("<nav")[0]);
         Assert.Equal(values[2], ValueOf("marker", 2), 1e-6);
     }
 

@@ -90,7 +90,7 @@ public sealed class HeldOutReportTests : DraftTests
 
         var outcome = await SimulateAsync(study, NoBaselines);
 
-        Assert.Contains("This mostly reflects the hospital", ReadFindings(outcome).Accuracy!.Headline);
+        Assert.Contains("which mostly reflects the hospital", ReadFindings(outcome).Accuracy!.Headline);
     }
 
     [Fact]

@@ -76,6 +76,8 @@ public sealed class RecordedReportTests : FolderTests
         {
             if (element.Name.LocalName is "h2" or "h3" or "p" or "li" or "dd" or "figcaption" or "desc")
                 yield return element.Value.Trim();
+            if (element.Name.LocalName == "svg" && element.Attribute("aria-label") is { } label)
+                yield return label.Value;
             if (element.Name.LocalName == "tr")
                 yield return string.Join(" | ", element.DescendantNodes().OfType<XText>().Select(text => text.Value));
         }
@@ -108,7 +110,9 @@ public sealed class RecordedReportTests : FolderTests
     private void Read(string study, string results)
     {
         var html = string.Join('\n', File.ReadLines(Path.Combine(results, "report.html")).Skip(1));
-        var texts = ListTexts(XElement.Parse(html, LoadOptions.PreserveWhitespace)).Distinct().ToList();
+        var page = XElement.Parse(html, LoadOptions.PreserveWhitespace);
+        FirstPageRules.AssertKept(page);
+        var texts = ListTexts(page).Distinct().ToList();
         AssertFindingsMatch(results, texts);
         lines.AddRange(texts.Select(text => (study, text)));
     }

@@ -19,7 +19,7 @@ public sealed class WithheldFigureTests : DraftTests
         Assert.Equal("This study has no AUC over all patients.", Text(findings.GetProperty("accuracy"), "headline"));
         Assert.Contains("too few patients of one of the classes", Text(Figure(findings, "overall"), "absence"));
         Assert.InRange(Figure(findings, "within-hospitals").GetProperty("low").GetDouble(), 0.6, 1);
-        Assert.DoesNotContain("may not tell", Text(findings.GetProperty("together"), "headline"));
+        Assert.DoesNotContain("or lower", Text(findings.GetProperty("together"), "headline"));
     }
 
     [Fact]

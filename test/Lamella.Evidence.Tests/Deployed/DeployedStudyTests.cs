@@ -88,13 +88,15 @@ public sealed class DeployedStudyTests : FolderTests
             new TilesReviewed(site, number, seen, example.Runs.First(), new TileCounts(10, 2, 0.8, categories)));
         Send(DeployedExample.North, new("tumour", 30, 10, 20), new("stroma", 10, 10, 20), new("fat", 0, 0, 20), new("other", 0, 0, 0));
         Send(DeployedExample.Port, new("tumour", 20, 10, 10), new("other", 10, 20, 50));
-        var summary = Write(example).Descendants("section").Single(s => s.Attribute("id")?.Value == "summary");
+        var page = Write(example);
+        var answers = page.Descendants("section").Single(s => s.Attribute("id")?.Value == "answers");
+        FirstPageRules.AssertKept(page.Root!);
 
         // Tumour in tiles that raise results: (24 * (30/40 - 20/60) + 20 * (20/30 - 10/60)) / 44.
-        Assert.Contains("Which tissue does the model rely on?The model relies most on tumour, whose tiles raise", summary.Value);
-        Assert.Contains("45 more show this tissue", summary.Value);
-        Assert.Contains("both hospitals agree", summary.Value);
-        Assert.Contains("fixed before the results", summary.Value);
+        Assert.Contains("Which tissue does the model rely on?The model relies most on tumour, whose tiles raise", answers.Value);
+        Assert.Contains("45 more show this tissue", answers.Value);
+        Assert.Contains("both hospitals agree", answers.Value);
+        Assert.Contains("fixed before the results", answers.Value);
         Assert.True(File.Exists(PathOf("out", "figures", "tissue-excess.svg")));
         Assert.True(ReportFindings.Read(PathOf("out"), example.Protocol).Tissue!.Effects[0].IsShown);
     }
@@ -132,7 +134,7 @@ public sealed class DeployedStudyTests : FolderTests
     public void The_figure_of_single_hospitals_names_those_with_an_answer()
     {
         var page = Write(new DeployedExample(seeds: 5, verdict: new VerdictSpec()).Score(All));
-        var caption = page.Descendants("figure").First().Element("figcaption")!.Value;
+        var caption = page.Descendants("figure").First(figure => figure.Descendants("desc").Any()).Element("figcaption")!.Value;
         Assert.Contains("Hospital A (better), Hospital B (better).", caption);
         Assert.DoesNotContain("Hospital C", caption);
     }
@@ -155,8 +157,8 @@ public sealed class DeployedStudyTests : FolderTests
         var example = new DeployedExample().Score(All);
         var page = Write(example);
         Assert.Equal(
-            ["summary", "participation", "arms", "sites", "learning", "predictions", "traffic", "methods", "supplement", "glossary",
-                "provenance"],
+            ["summary", "methods", "participation", "answers", "arms", "predictions", "sites", "limits", "supplement", "rounds", "learning",
+                "traffic", "glossary", "provenance"],
             page.Descendants("section").Select(s => s.Attribute("id")!.Value));
         var origin = page.Descendants("section").Single(s => s.Attribute("id")!.Value == "provenance").Value;
         Assert.Contains("Four rivers", origin);

@@ -22,7 +22,7 @@ public sealed class LopsidedStudyTests : FolderTests
         Assert.StartsWith(overall, terminal.ToString());
         Assert.Contains($"in about {100 * auc:0} of 100 pairs", summary.Value);
         Assert.Equal(VerdictKind.Better, FindingsReader.Read(model).Figures.Find(FigureKind.MinusOwnModels)!.Verdict);
-        Assert.StartsWith("Only 1 of 4 hospitals could be compared. There, on average", Box(summary, "verdict notshown").Value);
+        Assert.StartsWith("Only 1 of 4 hospitals could be compared; there, on average", Box(summary, "verdict notshown").Value);
         Assert.Contains("averaged over 1 of 4 hospitals with 60 test patients", summary.Value);
         Assert.All(Box(summary, "tiles").Elements(), tile => Assert.EndsWith("mean of 1 of 4 hospitals", tile.Value));
         Assert.Matches("hospitals in the mean +1 of 4", terminal.ToString());
@@ -114,6 +114,10 @@ public sealed class LopsidedStudyTests : FolderTests
 
     private static XElement Box(XElement summary, string style) => summary.Descendants().Single(e => e.Attribute("class")?.Value == style);
 
-    private XElement Summary(ReportModel model) =>
-        ReportWriter.Write(PathOf("report.html"), model).Descendants("section").Single(s => s.Attribute("id")!.Value == "summary");
+    /// <summary>Gets the answers with their evidence and limits.</summary>
+    private XElement Summary(ReportModel model)
+    {
+        var sections = ReportWriter.Write(PathOf("report.html"), model).Descendants("section");
+        return new XElement("div", sections.Where(section => section.Attribute("id")!.Value is "summary" or "answers" or "limits"));
+    }
 }

@@ -23,12 +23,12 @@ public sealed class ReportWriterTests : FolderTests
         var page = Write(ExampleReports.Model(ExampleStudies.Protocol(task, seeds: 2), testPerSite: 30));
         Assert.Equal(
             [
-                "summary", "participation", "arms", "sites", "shortcuts", "learning", "predictions", "traffic", "methods", "supplement",
-                "glossary", "provenance",
+                "summary", "methods", "participation", "answers", "arms", "predictions", "sites", "shortcuts", "limits", "supplement",
+                "rounds", "learning", "traffic", "glossary", "provenance",
             ],
             page.Descendants("section").Select(s => s.Attribute("id")!.Value));
-        Assert.Contains(page.Descendants("svg"),
-            s => s.Attribute("aria-labelledby")!.Value.StartsWith(plot + "-t", StringComparison.Ordinal) || plot.Length == 0);
+        Assert.Contains(page.Descendants("svg").Attributes("aria-labelledby"),
+            label => label.Value.StartsWith(plot + "-t", StringComparison.Ordinal) || plot.Length == 0);
         Assert.Equal(task is MulticlassTask, page.Descendants("div").Any(d => d.Attribute("class")?.Value == "confusion"));
     }
 
@@ -52,7 +52,10 @@ public sealed class ReportWriterTests : FolderTests
         var ids = page.Descendants().Attributes("id").Select(a => a.Value).ToArray();
         Assert.Equal(ids.Length, ids.Distinct().Count());
         Assert.All(page.Descendants("a"), a => Assert.Contains(a.Attribute("href")!.Value[1..], ids));
-        Assert.All(page.Descendants("svg"), s => Assert.All([s.Element("title")!, s.Element("desc")!], e => Assert.NotEqual("", e.Value)));
+        var pictures = Section(page, "summary").Descendants("svg").ToList();
+        Assert.All(pictures, picture => Assert.NotEmpty(picture.Attribute("aria-label")!.Value));
+        Assert.All(page.Descendants("svg").Except(pictures),
+            s => Assert.All([s.Element("title")!, s.Element("desc")!], e => Assert.NotEqual("", e.Value)));
         Assert.DoesNotContain("NaN", page.Root!.Value);
     }
 
@@ -80,14 +83,13 @@ public sealed class ReportWriterTests : FolderTests
     }
 
     [Fact]
-    public void A_model_at_chance_is_called_that_before_the_answer_and_its_calibration_is_no_topic()
+    public void A_model_at_chance_is_called_that_in_the_answer_and_its_calibration_is_no_topic()
     {
         var page = Write(ExampleReports.Model(ExampleStudies.Protocol(Binary, seeds: 5), federatedGain: -1.3));
-        var headline = page.Descendants("p").Single(p => p.Attribute("class")?.Value == "headline").Value;
+        var headline = page.Descendants("p").Last(p => p.Attribute("class")?.Value == "headline").Value;
         var answer = VerdictText.GetHeadline(VerdictKind.Worse);
-        Assert.EndsWith(answer, headline);
-        Assert.NotEqual(answer, headline);
-        Assert.DoesNotContain("calibration slope", Section(page, "summary").Value);
+        Assert.Equal($"{answer[..^1]}, and its AUC may be 0.5 or lower.", headline);
+        Assert.DoesNotContain("calibration slope", Section(page, "answers").Value);
     }
 
     [Fact]
@@ -151,8 +153,8 @@ public sealed class ReportWriterTests : FolderTests
     public void A_run_that_fell_short_is_not_hidden()
     {
         var page = Write(ExampleReports.Model(ExampleStudies.Protocol(Binary, seeds: 2), testPerSite: 15));
-        var section = Section(page, "participation").Value;
-        Assert.Contains("1 of 4 federated runs", section);
+        var section = Section(page, "rounds").Value;
+        Assert.Contains("1 of 4 federated runs", Section(page, "participation").Value);
         Assert.Contains("18 of 20, 2 late", section);
         Assert.Contains("no progress for four of its own steps", section);
     }
@@ -172,20 +174,37 @@ public sealed class ReportWriterTests : FolderTests
         var protocol = ExampleStudies.Protocol(Binary, seeds: 1);
         protocol = protocol with { Reporting = protocol.Reporting with { PermuteOutcome = true } };
         var page = Write(ExampleReports.Model(protocol, testPerSite: 15) with { SyntheticData = true });
-        var limits = Section(page, "summary").Elements("ul").Last().Elements("li").Select(l => l.Value).ToArray();
+        Assert.Contains("Negative control.", page.Descendants("header").Single().Value);
+        var limits = Section(page, "limits").Elements("ul").Last().Elements("li").Select(l => l.Value).ToArray();
         Assert.Contains("computer-generated", limits[0]);
         Assert.Contains("negative control", limits[1]);
+    }
+
+    [Fact]
+    public void Many_long_warnings_are_named_in_the_summary_and_follow_it_in_full()
+    {
+        var wordy = string.Join(' ', Enumerable.Repeat("word", 300));
+        var model = ExampleReports.Model(ExampleStudies.Protocol(Binary, seeds: 1) with { Question = wordy }, testPerSite: 15);
+
+        var page = Write(model with
+        {
+            Comparisons = model.Comparisons with { Warning = wordy },
+            Doubts = [.. Enumerable.Range(1, 30).Select(i => $"{i} {wordy}")],
+        });
+
+        Assert.Contains("31 warnings A predictor may give away the outcome.", Section(page, "summary").Value);
+        Assert.Equal(31, Section(page, "summary").ElementsAfterSelf().First().Elements("p").Count(notice => notice.Value.Contains(wordy)));
     }
 
     private XDocument Write(ReportModel model)
     {
         var path = PathOf(ReportWriter.FileName);
-        ReportWriter.Write(path, model);
+        FirstPageRules.AssertKept(ReportWriter.Write(path, model));
         return XDocument.Parse(File.ReadAllText(path)["<!DOCTYPE html>\n".Length..]);
     }
 
     private static string Answer(XDocument page) =>
-        page.Descendants("p").Single(p => p.Attribute("class")?.Value == "headline").Parent!.Attribute("class")!.Value["verdict ".Length..];
+        page.Descendants("p").Last(p => p.Attribute("class")?.Value == "headline").Parent!.Attribute("class")!.Value["key-result ".Length..];
 
     private static XElement Section(XDocument page, string id) => page.Descendants("section").Single(s => s.Attribute("id")!.Value == id);
 }

@@ -22,7 +22,7 @@ public sealed class TissueRankingTests
         var hospital = Hospital(new("tumour", 500, 0, 300), new("stroma", 0, 400, 560), new("fat", 0, 100, 140));
         var effects = Rank(hospital, hospital, hospital);
         Assert.Equal("tumour", Assert.Single(effects, effect => effect.IsShown).Tissue);
-        Assert.EndsWith("and all 3 hospitals agree.", TissueAnswer.Conclude(effects, "it"));
+        Assert.Contains("and all 3 hospitals agree.", TissueAnswer.Conclude(effects, "it"));
     }
 
     [Fact]

@@ -4,8 +4,8 @@ using System.Xml.Linq;
 namespace Lamella.Bench;
 
 /// <summary>What a reader sees first in a report.</summary>
-/// <param name="Answer">The first line of the summary's first answer.</param>
-/// <param name="Value">The first AUC or C-index in the summary's first box; null if it has no such figure.</param>
+/// <param name="Answer">The first verdict, which the summary and the main results share.</param>
+/// <param name="Value">The first AUC or C-index in the first answer; null if it has no such figure.</param>
 /// <param name="Cohort">The study's size, below its title; null if the report does not count patients.</param>
 internal sealed partial record FirstPage(string Answer, double? Value, GroupSize? Cohort)
 {

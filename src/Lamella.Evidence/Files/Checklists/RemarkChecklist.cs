@@ -20,7 +20,7 @@ internal static class RemarkChecklist
         var hasFollowUp = report.View.Findings.Groups.Any(group => group.MedianFollowUp is not null);
         var assay = hasSlides ? "staining, scanners and quality control" : "how each predictor was measured";
 
-        yield return new("1", "marker, objectives, hypotheses", "Report, \"Summary\" (question); protocol.yaml", "why this marker");
+        yield return new("1", "marker, objectives, hypotheses", "Report, below the title; protocol.yaml", "why this marker");
         yield return new("2", "patients, their source and criteria", $"{Methods} (patients); {People}",
             "the disease\u2019s stage, and how hospitals chose their patients");
         yield return new("3", "treatments", "", "treatments received, and how they were chosen");

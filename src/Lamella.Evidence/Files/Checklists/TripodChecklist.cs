@@ -27,11 +27,11 @@ internal static class TripodChecklist
     private static ChecklistItem[] ListFixed(StudyProtocol p) =>
     [
         new("1", "title: model, population, outcome", $"protocol.yaml: {p.Title}", "a title that names all three"),
-        new("2", "abstract", "Report, \"Summary\" (question, answer, numbers)", "the abstract"),
+        new("2", "abstract", "Report, \"Summary\" (answers, numbers)", "the abstract"),
         new("3a", "medical background, earlier models", "", "both"),
         new("3b", "target population, purpose, users", "", "where in care the model would be used, and by whom"),
         new("3c", "known inequalities between groups", "", "inequalities in this disease and its care"),
-        new("4", "objectives", "Report, \"Summary\" (question)"),
+        new("4", "objectives", "Report, the question below the title"),
         new("5a", "sources of data", $"{People}: {string.Join(", ", p.Sites.Select(s => s.Name.Length > 0 ? s.Name : s.Id.Value))}",
             "how the data were collected"),
         new("5b", "dates of the data", "", "first and last inclusion, end of follow-up"),

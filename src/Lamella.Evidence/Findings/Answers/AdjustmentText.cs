@@ -7,10 +7,23 @@ internal sealed class AdjustmentText(StudyProtocol model, ImmutableArray<string>
     /// <summary>Of a longer list, the answer only counts the rest.</summary>
     private const int MaxNamed = 12;
 
+    /// <summary>The first page only counts variables whose names take more characters.</summary>
+    private const int MaxSubjectLength = 50;
+
     private readonly SlideGain? gain = model.Plan.Methods[0].Tally?.SlideGain;
 
     /// <summary>Gets what follows "beyond".</summary>
-    public string Subject => gain is null ? ListLabels(model.Analyses!.AdjustFor!.Value) : "the clinical data";
+    public string Subject
+    {
+        get
+        {
+            if (gain is not null)
+                return "the clinical data";
+            var variables = model.Analyses!.AdjustFor!.Value;
+            var names = ListLabels(variables);
+            return names.Length <= MaxSubjectLength ? names : ReportFormat.Count(variables.Length, "clinical variable");
+        }
+    }
 
     /// <summary>Gets what follows "adjusted for".</summary>
     public string Terms => gain is null ? $"the hospital and for {Subject}" : "the hospital and all clinical predictors";
@@ -19,6 +32,7 @@ internal sealed class AdjustmentText(StudyProtocol model, ImmutableArray<string>
     {
         if (gain is null)
         {
+            yield return $"It accounts for {ListLabels(model.Analyses!.AdjustFor!.Value)}.";
             var omitted = model.Inputs.Clinical.RemoveRange(model.Analyses!.AdjustFor!.Value);
             if (!omitted.IsEmpty)
                 yield return $"It is not adjusted for {ListLabels(omitted)}.";

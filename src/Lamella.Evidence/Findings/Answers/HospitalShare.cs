@@ -19,7 +19,8 @@ internal readonly record struct HospitalShare(int InMean, int All)
     public string Answer(string word, string answer) => IsMinority ? Answer($"There, {answer}") : $"{word}: {answer}";
 
     /// <summary>Gets an answer without a yes or no.</summary>
-    public string Answer(string answer) => IsMinority ? $"Only {this} could be compared. {answer}" : answer;
+    public string Answer(string answer) =>
+        IsMinority ? $"Only {this} could be compared; {char.ToLowerInvariant(answer[0])}{answer[1..]}" : answer;
 
     /// <summary>Gets what the verdict of these hospitals shows for the whole study.</summary>
     public VerdictKind? Generalise(VerdictKind? verdict) => IsMinority ? VerdictKind.NotShown : verdict;

@@ -54,7 +54,7 @@ internal static class MeasuredLimits
             + "beforehand.";
     }
 
-    private static bool WasTestedElsewhere(ResultIndex results)
+    public static bool WasTestedElsewhere(ResultIndex results)
     {
         if (results.Protocol.IsEvaluation)
             return true;

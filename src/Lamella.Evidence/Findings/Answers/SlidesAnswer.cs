@@ -82,7 +82,8 @@ internal sealed class SlidesAnswer(StudyProtocol study, StudyComparisons compari
     {
         var adjustment = new AdjustmentText(model, Dropped);
         var claim = $"the slide score is associated with the outcome beyond {adjustment.Subject}.";
-        var headline = effect.Verdict == VerdictKind.Better ? $"Yes: {claim}" : $"This study does not show that {claim}";
+        var subject = study.Plan.Groups.Further.IsEmpty ? "This study" : "Among its training patients, this study";
+        var headline = effect.Verdict == VerdictKind.Better ? $"Yes: {claim}" : $"{subject} does not show that {claim}";
         List<string> sentences = [string.Join(' ', [DescribeEffect(), .. adjustment.Describe()])];
         if (effect.Verdict == VerdictKind.Better && TileCountWarning.Of(figures.Find(FigureKind.TileCount)) is not null)
             sentences.Insert(0, "The slides may add only the amount of tissue, because their number of tiles predicts the outcome too.");

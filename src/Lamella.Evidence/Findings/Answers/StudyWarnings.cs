@@ -3,6 +3,8 @@ namespace Lamella.Evidence;
 /// <summary>Lists what a reader must know beside the answers, in the order of the report.</summary>
 internal static class StudyWarnings
 {
+    private const string LacksHospitals = "The totals lack at least one hospital.";
+
     public static IEnumerable<ReportWarning> List(ResultIndex results, ImmutableArray<ReportedFigure> figures) =>
         [.. ListOrigin(results.Model), .. ListData(results), .. ListModel(results, figures)];
 
@@ -25,6 +27,8 @@ internal static class StudyWarnings
 
         if (model.SyntheticData)
             yield return new(WarningKind.Origin, "The patients or tissue in this report are computer-generated.", "Synthetic data.");
+        if (model.Protocol.Reporting.PermuteOutcome)
+            yield return new(WarningKind.Origin, "The outcomes were shuffled before training.", "Negative control.");
         if (model.Protocol.Caution.Length > 0)
             yield return new(WarningKind.Origin, model.Protocol.Caution, "Caution.");
     }
@@ -33,15 +37,16 @@ internal static class StudyWarnings
     {
         var leak = results.Model.Comparisons.Warning ?? LeakWarning.Of(results.Model);
         if (leak is not null)
-            yield return new(WarningKind.Leak, leak);
+            yield return new(WarningKind.Leak, leak) { Brief = "A predictor may give away the outcome." };
         foreach (var doubt in results.Model.Doubts)
-            yield return new(WarningKind.Data, doubt);
+            yield return new(WarningKind.Data, doubt) { Brief = "A hospital\u2019s values look unusual." };
         if (DescribeMissingHospitals(results) is { } missing)
-            yield return new(WarningKind.MissingHospitals, missing);
+            yield return new(WarningKind.MissingHospitals, missing) { Brief = LacksHospitals };
         foreach (var group in results.Model.ListGroups().Where(group => group.UnhiddenPatients > 0 && !group.HasOnlySize))
         {
-            yield return new(WarningKind.MissingHospitals, $"The figures of the {GroupWords.Of(group.Group).Name} lack a hospital with "
-                + $"fewer than {results.Protocol.Reporting.MinimumCell} patients, because a sum over two hospitals cannot hide it.");
+            var text = $"The figures of the {GroupWords.Of(group.Group).Name} lack a hospital with "
+                + $"fewer than {results.Protocol.Reporting.MinimumCell} patients, because a sum over two hospitals cannot hide it.";
+            yield return new(WarningKind.MissingHospitals, text) { Brief = LacksHospitals };
         }
     }
 
@@ -49,32 +54,34 @@ internal static class StudyWarnings
     {
         if (results.Model.HasUncentredTotals)
         {
-            yield return new(WarningKind.Model, "Lamella 0.3.0 started this study. Its R\u00B2 within hospitals, and any answer about the "
-                + "slides, reward a model for recognising the hospital. Run the study again in an empty folder before you cite them.");
+            const string Text = "Lamella 0.3.0 started this study. Its R\u00B2 within hospitals, and any answer about the "
+                + "slides, reward a model for recognising the hospital. Run the study again in an empty folder before you cite them.";
+            yield return new(WarningKind.Model, Text) { Brief = "Repeat this study before citing it." };
         }
 
         foreach (var group in results.Model.ListGroups().Where(group => group.HasOutliers))
         {
-            yield return new(WarningKind.Model, $"The R\u00B2 of the {GroupWords.Of(group.Group).Name} is withheld, because the outcome "
+            var text = $"The R\u00B2 of the {GroupWords.Of(group.Group).Name} is withheld, because the outcome "
                 + "is skewed or has outliers. The guarantee limits their influence, which would distort R\u00B2. Put the logarithm of the "
-                + "outcome into the tables, and predict that.");
+                + "outcome into the tables, and predict that.";
+            yield return new(WarningKind.Model, text) { Brief = "The outcome is skewed." };
         }
 
         bool LostCode(Variable variable) => CovariateLayout.Columns([variable], [variable.Name]).Any(results.Model.DroppedColumns.Contains);
         if (MergedCodes.FindWarning(results.Protocol, LostCode) is { } ofCodes)
-            yield return new(WarningKind.Model, ofCodes);
+            yield return new(WarningKind.Model, ofCodes) { Brief = "Rare codes may be scored wrongly." };
 
         // The totals judge the number of tiles in the same way in a simulation and between hospitals.
         var tiles = figures.Find(FigureKind.TileCount);
         if (TileCountWarning.Of(tiles) is { } byTiles)
-            yield return new(WarningKind.Model, byTiles);
+            yield return new(WarningKind.Model, byTiles) { Brief = "The amount of tissue alone predicts the outcome." };
         if (ShortcutWarning.Of(results.Model.Comparisons, results.Protocol.Inputs, judgesTiles: tiles is null) is { } shortcut)
-            yield return new(WarningKind.Model, shortcut);
+            yield return new(WarningKind.Model, shortcut) { Brief = "The model may recognise something other than disease." };
 
         // The answer about an unfinished training already gives overfitting as its reason.
         var isUnfinished = results.OwnModels is [{ IsUnfinished: true }, ..];
         if (results.Main is not null && !isUnfinished && TrainingAdvice.IsOverfitted(results.Model, results.Main))
-            yield return new(WarningKind.Model, TrainingAdvice.ForOverfitted(results.Protocol));
+            yield return new(WarningKind.Model, TrainingAdvice.ForOverfitted(results.Protocol)) { Brief = "The model overfits." };
     }
 
     /// <summary>Names the hospitals whose patients are not in the totals; null if there are none.</summary>

@@ -19,14 +19,14 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
         var headline = $"This study has no {ReportFormat.Metric(metric)} over all patients.";
         if (known is [var lead, ..])
         {
-            headline = string.Join(' ', [DescribeFigure(lead), .. DescribeDoubt(lead)]);
+            headline = DescribeFigure(lead);
             var group = FindGroup(lead.Kind);
             paragraphs.Add([.. OutcomeText.Describe(protocol, group), .. AccuracyAnswer.Explain(protocol, lead.Value!.Value)]);
             paragraphs.Add([.. recipe.DescribeTest(lead.Kind), .. DescribeWithin(lead), .. OutcomeText.DescribeCalibration(group?.Curves)]);
         }
 
         foreach (var other in known.Skip(1))
-            paragraphs.Add([DescribeFigure(other), .. DescribeDoubt(other), .. recipe.DescribeTest(other.Kind), .. DescribeWithin(other)]);
+            paragraphs.Add([DescribeFigure(other), .. recipe.DescribeTest(other.Kind), .. DescribeWithin(other)]);
         paragraphs.Add(DescribeAbsent(FigureKind.Overall));
         paragraphs.AddRange(GroupWords.HeldOut.Select(words => DescribeAbsent(words.Kind)));
         if (known.Count == 0)
@@ -39,7 +39,7 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
     private string DescribeFigure(ReportedFigure figure)
     {
         var patients = recipe.CountPatients(figure.Patients);
-        var result = $"model reached {ReportFormat.Metric(metric)} {ReportFormat.ValueWithInterval(figure)}.";
+        var result = $"model reached {ReportFormat.Metric(metric)} {ReportFormat.ValueWithInterval(figure)}{DescribeDoubt(figure)}.";
         if (figure.Kind == FigureKind.TestSet)
             return $"On the test set of {patients} of {ReportFormat.Count(figure.Hospitals, "hospital")}, the released {result}";
         if (figure.Kind == FigureKind.External)
@@ -52,22 +52,22 @@ internal sealed class TalliedAccuracy(StudyProtocol protocol, ImmutableArray<Rep
 
     private int CountExternal() => FigureList.ListExternalSites(protocol).Count;
 
-    /// <summary>Says so if a figure does not beat chance, or does so mainly by telling hospitals apart.</summary>
-    private IEnumerable<string> DescribeDoubt(ReportedFigure figure)
+    /// <summary>Gets a clause if a figure does not beat chance, or does so mainly by telling hospitals apart.</summary>
+    private string DescribeDoubt(ReportedFigure figure)
     {
         var chance = ReportFormat.Chance(metric);
         if (figure.Low <= chance)
-            return [figure.High < chance ? "That is worse than guessing." : "Guessing may do as well."];
+            return figure.High < chance ? ", which is worse than guessing" : ", so guessing may do as well";
         if (figure.Hospitals < 2 || FindWithin(figure.Kind) is not { } within)
-            return [];
+            return "";
 
         var hospitalGain = figure.Value - within.Value;
         var value = ReportFormat.Value(within.Value);
         if (hospitalGain > (figure.Value - chance) / 2)
-            return [$"This mostly reflects the hospital: among patients of the same hospital it is {value}."];
+            return $", which mostly reflects the hospital: within hospitals it is {value}";
         if (hospitalGain > MinHospitalGain && within.Low <= chance)
-            return [$"This may reflect the hospital: among patients of the same hospital it is {value}, which may be chance."];
-        return [];
+            return $", which may reflect the hospital: within hospitals it is {value}, and may be chance";
+        return "";
     }
 
     private IEnumerable<string> DescribeWithin(ReportedFigure figure)

@@ -14,19 +14,22 @@ internal static class TissueAnswer
             return model.CanAskTissue ? DescribeOpen(model.TissueQuestion) : null;
 
         var effects = TissueRanking.Rank(question.Kinds, model.TileReviews);
-        var sentences = new List<string>();
+        var sentences = DescribeStrength(effects).ToList();
         if (model.ReviewedModel is { } other)
             sentences.Add($"This answer is about the model {ReportFormat.Quote(other)}, which reads tiles.");
         else if (isAtChance)
             sentences.Add("The model may predict no better than chance, so what it relies on says nothing about the disease.");
         sentences.Add(string.Join(' ', DescribeReading(model, question)));
-        var headline = Conclude(effects, NamePrediction(model.Protocol, question));
+        var headline = GetHeadline(effects, NamePrediction(model.Protocol, question));
         return new TissueFindings(new ReportAnswer(Question, headline, sentences, Verdict: null), question, effects);
     }
 
-    /// <summary>Gets the conclusion in one sentence: direction, strength, interval, and whether the hospitals agree.</summary>
+    /// <summary>Gets the conclusion: direction, strength, interval, and whether the hospitals agree.</summary>
     /// <param name="prediction">What the tissue raises or lowers.</param>
-    public static string Conclude(ImmutableArray<TissueEffect> effects, string prediction)
+    public static string Conclude(ImmutableArray<TissueEffect> effects, string prediction) =>
+        string.Join(' ', DescribeStrength(effects).Prepend(GetHeadline(effects, prediction)));
+
+    private static string GetHeadline(ImmutableArray<TissueEffect> effects, string prediction)
     {
         if (effects.IsEmpty)
             return "Not shown: each kind of tissue was seen in too few patients to be counted.";
@@ -37,10 +40,16 @@ internal static class TissueAnswer
         var direction = first.Raises ? "raise" : "lower";
         var isTwoWay = effects.Count(effect => effect.Tissue == first.Tissue) > 1;
         var opposite = isTwoWay ? " in some patients and do the opposite in others" : "";
-        var interval = $"{InPoints(first.Excess.Low)} to {InPoints(first.Excess.High)}";
-        return $"The model relies most on {first.Tissue}, whose tiles {direction} {prediction}{opposite}: of 100 decisive tiles, "
-            + $"{InPoints(first.Excess.Mean)} more show this tissue than of 100 random ones (95 % interval {interval}), "
-            + $"{DescribeAgreement(first)}.";
+        return $"The model relies most on {first.Tissue}, whose tiles {direction} {prediction}{opposite}, {DescribeAgreement(first)}.";
+    }
+
+    private static IEnumerable<string> DescribeStrength(ImmutableArray<TissueEffect> effects)
+    {
+        if (effects is not [{ IsShown: true, Excess: var excess }, ..])
+            yield break;
+
+        yield return $"Of 100 decisive tiles, {InPoints(excess.Mean)} more show this tissue than of 100 random ones (95 % interval "
+            + $"{InPoints(excess.Low)} to {InPoints(excess.High)}).";
     }
 
     /// <summary>Formats an excess with its interval, in tiles of 100.</summary>

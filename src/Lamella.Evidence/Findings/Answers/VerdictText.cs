@@ -14,23 +14,23 @@ internal static class VerdictText
         return difference.Verdict ?? VerdictKind.NotShown;
     }
 
-    /// <summary>Gets the answer, which begins with a warning where the federated model may be no better than chance.</summary>
+    /// <summary>Gets the answer, which says so where the federated model may be no better than chance.</summary>
     public static ReportAnswer Answer(StudyProtocol protocol, ArmComparison? difference, IReadOnlyList<string> sentences)
     {
         var kind = GetKind(difference);
         var hospitals = new HospitalShare(difference?.Sites, protocol);
-        var headline = new List<string>();
+        var headline = GetHeadline(kind, hospitals);
         if (difference?.IsAtChance is true)
         {
             var metric = MetricSet.For(protocol.Task).Primary.Name;
-            headline.Add($"The federated model may not tell the outcomes apart: its {ReportFormat.Metric(metric)} may be "
-                + $"{ReportFormat.Chance(metric)} or lower.");
-            if (kind != VerdictKind.Worse)
-                headline.Add("So the comparison says little.");
+            var where = protocol.Plan.Groups.Further.IsEmpty ? "" : " among training patients";
+            var doubt = $"{ReportFormat.Metric(metric)}{where} may be {ReportFormat.Chance(metric)} or lower";
+            headline = kind == VerdictKind.Worse
+                ? $"{headline.TrimEnd('.')}, and its {doubt}."
+                : hospitals.Answer($"The comparison says little, because the federated model\u2019s {doubt}.");
         }
 
-        headline.Add(GetHeadline(kind, hospitals));
-        return new ReportAnswer("Does training together help here?", string.Join(' ', headline), sentences, hospitals.Generalise(kind));
+        return new ReportAnswer("Does training together help here?", headline, sentences, hospitals.Generalise(kind));
     }
 
     public static string GetHeadline(VerdictKind kind, HospitalShare hospitals = default) => kind switch
@@ -38,7 +38,7 @@ internal static class VerdictText
         VerdictKind.Better => hospitals.Answer("Yes", DescribeAverage("better")),
         VerdictKind.Worse => hospitals.Answer("No", DescribeAverage("worse")),
         VerdictKind.NotInferior => hospitals.Answer(
-            "The federated model is not inferior to the hospitals\u2019 own models. This study does not show that it is better."),
+            "The federated model is not inferior to the hospitals\u2019 own models, but this study does not show that it is better."),
         VerdictKind.NotShown => hospitals.Answer(
             "This study does not show whether the federated model is better for the hospitals\u2019 patients than their own models."),
         VerdictKind.Unknown => "This study cannot say whether training together helps.",

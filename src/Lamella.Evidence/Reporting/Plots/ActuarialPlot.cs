@@ -11,7 +11,7 @@ internal sealed class ActuarialPlot(EffectFindings effects, ImmutableArray<doubl
     private const double MinGap = 0.15;
 
     /// <summary>The style classes of one to four groups, from the lowest risk.</summary>
-    private static readonly string[][] Kinds =
+    public static readonly string[][] Kinds =
         [["federated"], ["federated", "local"], ["federated", "pooled", "local"], ["federated", "ensemble", "pooled", "local"]];
 
     private readonly ImmutableArray<RiskCurve> groups = effects.Curves;

@@ -51,7 +51,7 @@ internal static class DeployedArms
         }
 
         var hasIntervals = all.Exists(difference => difference.Low is not null);
-        var intervals = hasIntervals ? "Their intervals are in the summary." : "Differences have no intervals: see Methods.";
+        var intervals = hasIntervals ? "Their intervals are under Main results." : "Differences have no intervals: see Methods.";
         var caption = $"Difference in {view.MetricName}, federated model minus the hospital\u2019s own model, on that hospital\u2019s test "
             + $"patients. {intervals}";
         return Table(caption, ["Hospital", .. strategies], rows);

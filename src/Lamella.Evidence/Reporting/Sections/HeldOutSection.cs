@@ -11,7 +11,7 @@ internal static class HeldOutSection
             return Section(words.Key, heading, El("p", Class("withheld"), view.Findings.Figures.FindAbsence(words.Kind)));
 
         var introduction = $"These {ReportFormat.Count(flow.Tested, "patient")} of {ReportFormat.Count(flow.Hospitals, "hospital")} took "
-            + "no part in training, or in the choice of a model. The other sections are about the training patients.";
+            + "no part in training, or in the choice of a model.";
         var curves = new CurvesSection(view, group);
         var effects = new EffectsSection(view, view.Findings.EffectsOf(group.Group));
         return Section(

@@ -3,14 +3,12 @@ namespace Lamella.Evidence;
 /// <summary>Shows the models of a study with several side by side. In a study with one, each part is null.</summary>
 internal static class ModelsSection
 {
-    /// <summary>Says which model the page is about.</summary>
+    /// <summary>Says so if the page is not about the primary model.</summary>
     public static XElement? BuildSubject(ReportView view)
     {
         var shown = view.Findings.Comparisons.FindShownModel();
-        if (shown is null)
+        if (shown is null || shown.IsPrimary)
             return null;
-        if (shown.IsPrimary)
-            return El("p", "The answers are about the primary model, the ", El("b", shown.Description), $". {DescribeChoice(view)}");
 
         var notice = $"This page is about the {shown.Description}. The study is answered by its primary model, ";
         return El("p", Class("notice"), notice, BuildLink(view, FindPrimary(view)), ".");
@@ -24,7 +22,7 @@ internal static class ModelsSection
 
         var columns = ModelColumn.List(models, view.Protocol);
         var caption = $"All federated models, on the same test patients ({view.MetricName}). Each name leads to that model\u2019s report. "
-            + "Choosing the best one after seeing this table overstates its performance, unless the intervals allow for that choice.";
+            + "Intervals have 95 % unless they name another level. The best of several figures tends to overstate its model.";
         var heads = columns.Select(column => ReportFormat.Capital(column.Head)).Prepend("Model");
         return Table(caption, heads, models.Select(model => BuildRow(view, model, columns)));
     }
@@ -75,11 +73,11 @@ internal static class ModelsSection
     private static XElement BuildCell(ModelResult model, ModelColumn column)
     {
         var (value, range) = column.Of(model);
-        var level = range is null ? null : El("span", Class("sub"), $"{ReportFormat.Level(column.GetLevel(model))} interval");
-        return El("td", value, BuildSecondLine(range), level);
+        var level = column.GetLevel(model) is { } unusual ? $"({ReportFormat.Level(unusual)})" : null;
+        return El("td", El("b", value), BuildSecondLine(range), BuildSecondLine(level));
     }
 
-    private static XElement[] BuildSecondLine(string? text) => text is null ? [] : [El("br"), El("span", Class("small"), text)];
+    private static XElement? BuildSecondLine(string? text) => text is null ? null : El("span", Class("sub"), text);
 
     private static string DescribeChoice(ReportView view)
     {

@@ -18,9 +18,14 @@ internal static partial class ParticipationSection
             view.Findings.Groups is [{ Flow: not null }, ..] ? PatientFlow.BuildFromTotals(view) : PatientFlow.Build(view),
             BuildNotes(view),
             BuildCharacteristics(view),
-            BuildEndings(view.Model.Endings),
-            view.Protocol.IsEvaluation ? null : Collapse("Rounds of each hospital", hospitals, BuildRounds(view)),
-            BuildReasons(view));
+            BuildEndings(view.Model.Endings));
+    }
+
+    /// <summary>Builds the supplement's section on the rounds.</summary>
+    public static XElement BuildRoundsSection(ReportView view)
+    {
+        var table = Collapse("Rounds of each hospital", view.Protocol.Sites.Length, BuildRounds(view));
+        return Section("rounds", "Rounds of training", table, BuildReasons(view));
     }
 
     private static XElement Collapse(string title, int rows, XElement table) =>
@@ -28,14 +33,11 @@ internal static partial class ParticipationSection
 
     private static XElement BuildCharacteristics(ReportView view)
     {
-        static XElement BuildTable(string caption, IEnumerable<string> heads, List<string[]> rows) =>
-            Collapse("Characteristics of the patients", rows.Count, Table(caption, heads, rows));
-
         var protocol = view.Protocol;
         if (!view.Model.SummedPatients.IsEmpty)
         {
             var summed = new SummedPatientTable(view);
-            return BuildTable(summed.Caption, summed.Heads, [.. summed.ListRows()]);
+            return Table(summed.Caption, summed.Heads, [.. summed.ListRows()]);
         }
 
         if (view.Model.Patients.IsEmpty)
@@ -51,7 +53,7 @@ internal static partial class ParticipationSection
             caption += $" Withheld: a group has fewer than {protocol.Reporting.MinimumCell} patients, or the total would reveal one.";
 
         var patients = new PatientTable(view.Model);
-        return BuildTable(caption, patients.Heads(view.SiteName), [.. patients.Rows()]);
+        return Table(caption, patients.Heads(view.SiteName), [.. patients.Rows()]);
     }
 
     /// <summary>Lists each of the hospitals' notes once.</summary>

@@ -1,6 +1,6 @@
 namespace Lamella.Evidence;
 
-/// <summary>Shows the figure under the summary's answer about tissue, and describes its method.</summary>
+/// <summary>Shows the figure under the answer about tissue, and describes its method.</summary>
 internal static class TissueSection
 {
     /// <summary>Builds what follows the answer; null if no hospital has sent counts.</summary>
@@ -58,7 +58,7 @@ internal static class TissueSection
         return plot.Draw(groups);
     }
 
-    private static ForestRow ToRow(TissueEffect effect) => ToRow(effect.Tissue, effect.Excess) with
+    public static ForestRow ToRow(TissueEffect effect) => ToRow(effect.Tissue, effect.Excess) with
     {
         Note = effect.Raises ? "raises" : "lowers",
         Kind = effect.IsShown ? ArmNames.Federated : ArmNames.Pooled,

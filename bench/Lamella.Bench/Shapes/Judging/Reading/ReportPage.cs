@@ -10,10 +10,10 @@ internal sealed class ReportPage(string file)
 
     public string Text => field ??= GetText(page.Descendants("body").Single());
 
-    /// <summary>Gets the first sentence of each box of the summary.</summary>
-    public List<string> Answers => [.. Boxes.Select(box => GetText(box.Elements("p").First()))];
+    /// <summary>Gets the sentence of each answer in the summary.</summary>
+    public List<string> Answers => [.. page.Descendants("p").Where(p => p.Attribute("class")?.Value == "headline").Select(GetText)];
 
-    /// <summary>Gets the figures that the summary's first box gives in sentences; the first is the headline.</summary>
+    /// <summary>Gets the figures that the first of the main results gives in sentences; the first is the headline.</summary>
     public List<StatedFigure> Figures => field ??= [.. ReadFigures()];
 
     private IEnumerable<XElement> Boxes =>

@@ -1,0 +1,202 @@
+namespace Lamella.Evidence;
+
+/// <summary>Draws the figure on which each answer of the summary rests. An answer without a figure gets null.</summary>
+internal sealed class SummaryPictures(ReportView view)
+{
+    private const int MaxHospitals = 6, MaxTissues = 3;
+
+    private readonly ReportFindings findings = view.Findings;
+    private readonly ImmutableArray<ReportedFigure> figures = view.Findings.Figures;
+
+    /// <summary>Gets the group that the first sentence is about; null if the totals do not describe it.</summary>
+    private GroupFindings? LeadingGroup
+    {
+        get
+        {
+            var heldOut = GroupWords.HeldOut.FirstOrDefault(words => figures.Find(words.Kind) is not null);
+            return findings.Groups.FirstOrDefault(group => heldOut is null || group.Group == heldOut.Group);
+        }
+    }
+
+    /// <summary>Gets whom the verdicts are about.</summary>
+    private string JudgedPatients => view.Protocol.MainSites.Length < view.Protocol.Sites.Length || findings.Groups.Length > 1
+        ? ReportFormat.Capital(GroupWords.Development.Name)
+        : "Within hospitals";
+
+    public XElement? DrawAccuracy()
+    {
+        var group = LeadingGroup;
+        var panel = group is null ? null : new CurvePanel(view, group);
+        var curve = panel?.Draw();
+        var caption = $"{ReportFormat.Capital(ModelWords.Describe(view.Protocol))}.";
+        if (curve is not null)
+            caption += findings.Groups.Length > 1 ? $" {panel!.Name}: {GroupWords.Of(group!.Group).Name}." : $" {panel!.Name}.";
+        caption += DescribeEvents(group);
+        return Compose($"{caption} Bars: 95 % intervals.", curve, DrawMetric([.. ListAccuracies()]));
+    }
+
+    public XElement? DrawTogether()
+    {
+        if (view.Protocol.IsEvaluation)
+            return DrawHospitals();
+
+        // Without a figure over all patients, this is the first answer, and also shows how well the model does.
+        var mean = findings.Accuracy is null ? figures.Find(FigureKind.MeanOfHospitals) : null;
+        var ofMean = mean is null ? null : DrawMetric([ToRow($"Mean of {new HospitalShare(mean.Hospitals, view.Protocol)}", mean)]);
+        if (figures.Find(FigureKind.MinusOwnModels) is not { } difference)
+            return Compose("Federated model.", ofMean);
+
+        var caption = $"Federated minus own models{DescribeInterval(difference)}{ExplainVerdict(findings.Comparisons.FindOverOwn()!)}";
+        return Compose(caption, ofMean, DrawDifference(difference));
+    }
+
+    public XElement? DrawSlides()
+    {
+        if ((figures.Find(FigureKind.SlideRatio) ?? figures.Find(FigureKind.SlideSlope)) is { } effect)
+            return DrawSlideEffect(effect);
+        if (figures.Find(FigureKind.MinusClinicalModel) is { } difference)
+        {
+            var reason = ExplainVerdict(findings.Comparisons.FindShownModel()!.OverClinical!);
+            return Compose($"With minus without slides{DescribeInterval(difference)}{reason}", DrawDifference(difference));
+        }
+
+        var group = LeadingGroup;
+        if (group?.Figures.Find(FigureKind.ClinicalModel) is not { } clinical)
+            return null;
+        var words = GroupWords.Of(group.Group);
+        ForestRow[] rows = [ToRow("With slides", figures.Find(words.Kind)), ToRow("Clinical data alone", clinical) with { Kind = "local" }];
+        return Compose($"{ReportFormat.Capital(words.Name)}; 95 % intervals.", DrawMetric(rows));
+    }
+
+    public XElement? DrawTissue()
+    {
+        var tissue = findings.Tissue!;
+        var rows = tissue.Effects.Take(MaxTissues).Select(TissueSection.ToRow)
+            .Select(row => row with { Name = $"{row.Name} ({row.Note})" });
+        var caption = view.Model.ReviewedModel is { } other ? $"Model {ReportFormat.Quote(other)}; 95 % intervals." : "95 % intervals.";
+        if (tissue.Question is { IsPrespecified: false })
+            caption += " Exploratory.";
+        if (view.Model.TileReviews.Any(review => review.Counts.IsAutomatic is true))
+            caption += " A program named tiles.";
+        return Compose(caption, new IntervalPanel("Excess among 100 decisive tiles", reference: 0).Draw([.. rows]));
+    }
+
+    private static XElement? Compose(string caption, params XElement?[] panels) =>
+        Array.TrueForAll(panels, panel => panel is null) ? null : El("figure", El("div", panels), El("figcaption", caption));
+
+    private static string DescribeInterval(ReportedFigure figure) =>
+        figure.Low is null ? "." : $"; {ReportFormat.Level(figure.Level)} interval.";
+
+    private static ForestRow ToRow(string name, ReportedFigure? figure)
+    {
+        if (figure?.Value is not { } value)
+            return new ForestRow(name, Estimate: null, "no figure");
+
+        var level = figure.Level > ReportFormat.UsualLevel ? $" ({ReportFormat.Level(figure.Level)} bar)" : "";
+        return new ForestRow(name, new MeanInterval(value, figure.Low, figure.High), ReportFormat.Value(value) + level);
+    }
+
+    private static ForestRow ToEffectRow(string name, ReportedFigure effect)
+    {
+        if (effect.Kind == FigureKind.SlideRatio)
+            return ForestRow.Of(name, new OddsRatio(effect.Value!.Value, new Interval(effect.Low!.Value, effect.High!.Value)));
+
+        var range = effect.Low is null ? "" : $" ({ReportFormat.Range(effect.Low, effect.High, signed: true)})";
+        return ToRow(name, effect) with { Shown = ReportFormat.Difference(effect.Value) + range };
+    }
+
+    /// <summary>Says what decided besides the dotted line, after a space; empty if nothing did.</summary>
+    private string ExplainVerdict(ArmComparison difference)
+    {
+        if (difference.IsUnfinished is true)
+            return " Training had not finished.";
+        if (difference.Verdict == VerdictKind.NotInferior)
+            return $" Margin: \u2212{view.Protocol.Reporting.Verdict!.Margin:0.###}.";
+        if (difference.Verdict is not null && VerdictText.HasTooFewSeeds(view.Protocol, difference))
+            return " Too few seeds.";
+        return difference is { IsAtChance: true, Low: > 0 } ? " Not shown to beat chance." : "";
+    }
+
+    /// <summary>Counts the events of a group, after a space; empty if it has no such count.</summary>
+    private string DescribeEvents(GroupFindings? group)
+    {
+        if (group is not { Outcomes: [_, var events] })
+            return "";
+
+        var about = group.Flow?.CountNoise is 0 ? "" : "About ";
+        var noun = view.Protocol.Task is SurvivalTask ? "event" : "positive patient";
+        return $" {about}{ReportFormat.Count(events, noun)}.";
+    }
+
+    /// <summary>Says so, after a space, if the leading held-out group speaks against the verdict on the slides.</summary>
+    private string DescribeDissent(VerdictKind? verdict)
+    {
+        if (LeadingGroup is not { Group: not PatientGroup.Development } group)
+            return "";
+
+        var gain = group.Figures.Find(FigureKind.MinusClinicalModel);
+        var name = ReportFormat.Capital(GroupWords.Of(group.Group).Name);
+        if (gain?.High < 0)
+            return $" {name}: worse with slides.";
+        return gain?.Low > 0 && verdict != VerdictKind.Better ? $" {name}: better with slides." : "";
+    }
+
+    /// <summary>Lists each group, the strictest test first. The leading group also has its figures for comparison.</summary>
+    private IEnumerable<ForestRow> ListAccuracies()
+    {
+        var main = GroupWords.Development with { Name = GroupWords.NameMain(view.Protocol) };
+        var asked = GroupWords.HeldOut.Append(main).Where(words => figures.Any(figure => figure.Kind == words.Kind)).ToList();
+        var leading = asked.Find(words => figures.Find(words.Kind) is not null) ?? main;
+        foreach (var words in asked)
+        {
+            yield return ToRow(ReportFormat.Capital(words.Name), figures.Find(words.Kind));
+            if (words != leading)
+                continue;
+            if (LeadingGroup?.Figures.Find(FigureKind.WithinHospitals) is { } within)
+                yield return ToRow("\u2003within hospitals", within) with { Kind = "pooled" };
+            if (FindClinical(words == main ? ScopeNames.Pooled : words.Key) is { } clinical)
+                yield return ToRow("\u2003clinical data alone", clinical) with { Kind = "local" };
+        }
+    }
+
+    private ReportedFigure? FindClinical(string scope)
+    {
+        var name = view.Model.Clinical?.Protocol.Strategies[0].Name;
+        if (findings.Comparisons.Models?.FirstOrDefault(model => model.Name == name)?.FindSummary(scope) is not { } known)
+            return null;
+        return new(FigureKind.ClinicalModel, Method: "") { Value = known.Mean, Low = known.Low, High = known.High, Level = known.Level };
+    }
+
+    private XElement? DrawMetric(ForestRow[] rows) =>
+        new IntervalPanel($"{view.MetricName} (dotted: chance)", ReportFormat.Chance(view.Metric)) { Best = 1 }.Draw(rows);
+
+    private XElement? DrawDifference(ReportedFigure difference)
+    {
+        var hospitals = new HospitalShare(difference.Hospitals, view.Protocol);
+        var row = ToEffectRow(hospitals.IsPart ? $"{hospitals}" : JudgedPatients, difference);
+        return new IntervalPanel($"Difference in {view.MetricName}", reference: 0).Draw([row]);
+    }
+
+    private XElement? DrawSlideEffect(ReportedFigure effect)
+    {
+        var isRatio = effect.Kind == FigureKind.SlideRatio;
+        var reference = isRatio ? 1 : 0;
+        var name = isRatio ? ReportFormat.Capital(ReportFormat.RatioName(view.Protocol.Task)) : "Change of the outcome";
+        var caption = $"Adjusted for {new AdjustmentText(view.Protocol, dropped: []).Terms}{DescribeInterval(effect)}";
+        if (findings.Comparisons.SlideEffect?.Class is { } clearest)
+            caption += $" Class: {clearest}.";
+        if (effect.High < reference)
+            caption += " The score points the wrong way.";
+        var panel = new IntervalPanel($"{name} per standard deviation", reference);
+        return Compose(caption + DescribeDissent(effect.Verdict), panel.Draw([ToEffectRow(JudgedPatients, effect)]));
+    }
+
+    private XElement? DrawHospitals()
+    {
+        var known = view.Protocol.MainSites.Select(site => figures.Find(site)).OfType<ReportedFigure>();
+        var rows = known.OrderByDescending(figure => figure.Value).Select(one => ToRow(view.SiteName(one.Sites!.Value[0]), one)).ToArray();
+        if (rows.Length > MaxHospitals)
+            return Compose("The highest and the lowest result; 95 % intervals.", DrawMetric([rows[0], rows[^1]]));
+        return Compose("Bars: 95 % intervals.", DrawMetric(rows));
+    }
+}

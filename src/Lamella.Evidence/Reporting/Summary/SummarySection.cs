@@ -1,0 +1,65 @@
+namespace Lamella.Evidence;
+
+/// <summary>Builds the first page: one sentence and one picture for each question. The coordinator's console shows it too.</summary>
+internal static class SummarySection
+{
+    public const string Id = "summary";
+
+    /// <summary>The usual limit of an abstract. Headings, captions and warnings count; the labels within a picture do not.</summary>
+    public const int MaxWords = 250;
+
+    public static XElement Build(ReportView view)
+    {
+        var findings = view.Findings;
+        var pictures = new SummaryPictures(view);
+        var answers = El(
+            "div",
+            Class("glance"),
+            BuildAnswer(findings.Accuracy, pictures.DrawAccuracy),
+            BuildAnswer(findings.Together, pictures.DrawTogether),
+            BuildAnswer(findings.Slides, pictures.DrawSlides),
+            BuildAnswer(findings.Tissue?.Answer, pictures.DrawTissue));
+        var summary = Section(Id, "Summary", answers, BuildLimits(view));
+        answers.AddBeforeSelf(BuildWarnings(view, room: MaxWords - CountWords(summary)));
+        return summary;
+    }
+
+    private static int CountWords(XElement part) => part.DescendantNodes().OfType<XText>()
+        .Where(text => !text.Ancestors("svg").Any())
+        .Sum(text => text.Value.Split(' ', StringSplitOptions.RemoveEmptyEntries).Length);
+
+    private static XElement? BuildAnswer(ReportAnswer? answer, Func<XElement?> draw)
+    {
+        if (answer is null)
+            return null;
+
+        var style = $"key-result {answer.Verdict}".TrimEnd().ToLowerInvariant();
+        return El("div", Class(style), El("h3", answer.Question), El("p", Class("headline"), answer.Headline), draw());
+    }
+
+    /// <summary>Names as many warnings as there are words left for. The next section has all of them in full.</summary>
+    private static XElement? BuildWarnings(ReportView view, int room)
+    {
+        var warnings = WarningsSection.List(view);
+        if (warnings.Count == 0)
+            return null;
+
+        var link = El("a", At("href", $"#{WarningsSection.Id}"), ReportFormat.Count(warnings.Count, "warning"));
+        var notice = El("p", Class("notice"), link);
+        foreach (var brief in warnings.Select(warning => warning.Brief).Distinct())
+        {
+            var sentence = El("span", $" {brief}");
+            if (CountWords(notice) + CountWords(sentence) > room)
+                break;
+            notice.Add(sentence);
+        }
+
+        return notice;
+    }
+
+    private static XElement BuildLimits(ReportView view)
+    {
+        var untested = MeasuredLimits.WasTestedElsewhere(view) ? null : "No external validation. ";
+        return El("p", Class("caveat"), untested, "For research only. ", El("a", At("href", "#limits"), "All limits"));
+    }
+}
