@@ -59,7 +59,7 @@ internal sealed class ReportContents(ReportView view, XElement page)
 
     private string FindCountGap()
     {
-        if (Groups.Any(group => group.Flow?.CountNoise > 0))
+        if (Groups.Any(group => group is { Flow: not null, IsExact: false }))
             return Noisy;
 
         var lacksHospitals = view.Findings.Warnings.Any(warning => warning.Kind == WarningKind.MissingHospitals);

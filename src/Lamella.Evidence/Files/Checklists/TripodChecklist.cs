@@ -57,7 +57,7 @@ internal static class TripodChecklist
             + "outcomes"),
         new("19", "patient and public involvement", "", "how patients took part in planning, or that they did not"),
         new("22", "the full model", "models (weights), protocol.yaml (structure); coefficients.csv of a clinical regression",
-            (p.Task is SurvivalTask ? "the baseline hazard, which the model does not have; " : "") + "whether and how others may use the "
+            (p.Task is SurvivalTask ? "a baseline hazard that varies over time; " : "") + "whether and how others may use the "
                 + "model"),
         new("24", "results of updating", p.Baselines.FineTuned is true ? "summary.csv (fine-tuned)" : "The model was not updated"),
         new("25", "interpretation", "Report, \"Summary\" (answer)", "what the results mean beside earlier studies"),
@@ -128,6 +128,8 @@ internal static class TripodChecklist
         {
             BinaryTask => "A probability; the threshold is 0.5 unless the report names another",
             MulticlassTask => "A probability of each class; the highest one is the prediction",
+            SurvivalTask when view.Findings.Effects.Any(effects => effects.Calibration is not null) =>
+                "A log-risk, higher is worse; the calibration turns it into survival at a time, assuming a constant hazard",
             SurvivalTask => "A log-risk, higher is worse; it is no probability of survival at a time",
             _ => "A number in the unit of the outcome",
         };

@@ -10,9 +10,9 @@ internal static class OutcomeText
         yield return $"The model predicts {words.Outcome}.";
         if (group is null)
             yield break;
-        var about = group.Flow?.CountNoise is 0 ? "" : "about ";
+        var about = group.IsExact ? "" : "about ";
         if (!group.Outcomes.IsEmpty)
-            yield return $"Of these patients, {(group.IsExact ? "" : "about ")}{CountOutcomes(protocol, group)}.";
+            yield return $"Of these patients, {about}{CountOutcomes(protocol, group)}.";
         if (DescribeFollowUp(protocol, group) is { } followUp)
             yield return followUp;
     }

@@ -75,7 +75,7 @@ internal sealed class CurvePanel(ReportView view, GroupFindings group)
         if (groups.IsEmpty || groups.Any(risk => risk.Points.Count < 2))
             return null;
 
-        var kinds = ActuarialPlot.Kinds[groups.Length - 2];
+        var kinds = ActuarialPlot.Kinds[groups.Length - 1];
         var curves = groups.Zip(kinds, (risk, kind) => new PlotCurve(kind, risk.Name.Split(' ')[0], [.. ListSteps(risk)])).ToList();
         var x = Across(0, groups.Max(risk => risk.Points[^1].Time), ticks: 3);
         var y = Upwards(0, 1, ticks: 2);

@@ -123,7 +123,7 @@ internal sealed class SummaryPictures(ReportView view)
         if (group is not { Outcomes: [_, var events] })
             return "";
 
-        var about = group.Flow?.CountNoise is 0 ? "" : "About ";
+        var about = group.IsExact ? "" : "About ";
         var noun = view.Protocol.Task is SurvivalTask ? "event" : "positive patient";
         return $" {about}{ReportFormat.Count(events, noun)}.";
     }
