@@ -73,16 +73,20 @@ public static class Simulation
 
         // A model on slides is compared with its clinical baseline, which therefore comes first.
         var ordered = models.OrderBy(m => protocol.ClinicalBaselineOf(m.Protocol.Strategies[0].Name) is not null);
+        var choice = protocol.Models is not null && protocol.Plan.Recipe.PermitsExactTotals ? new SimulatedChoice(protocol) : null;
+        var undecided = new List<SimulatedModel>();
         foreach (var (i, model) in ordered.Index())
         {
             if (protocol.Models is not null)
                 options.Progress.WriteNote($"Model {i + 1} of {models.Count}: {ModelWords.Describe(model.Protocol)}");
-            var trainer = new ArmTrainer(options, gate, bags)
-            {
-                ReadClinical = protocol.ClinicalBaselineOf(model.Protocol.Strategies[0].Name) is not { } clinical ? null
-                    : seed => folder.Enter(PlaceOf(protocol.ForModel(clinical))).ReadPredictions(new(ArmNames.Federated, clinical, seed)),
-            };
-            await model.TrainAsync(folder.Enter(PlaceOf(model.Protocol)), trainer, cancellation);
+            if (!await TrainAsync(model))
+                undecided.Add(model);
+        }
+
+        foreach (var model in undecided)
+        {
+            options.Progress.WriteNote($"Last totals: {ModelWords.Describe(model.Protocol)}");
+            await TrainAsync(model);
         }
 
         var reports = ModelComparer.Compare(protocol, writers.ConvertAll(w => w.Describe(data)));
@@ -91,6 +95,17 @@ public static class Simulation
         if (protocol.Models is not null)
             folder.CopyModel(PlaceOf(reports.Single(r => r.IsPrimary).Report.Protocol), protocol.Study);
         return StudyFiles.Write(folder.FullName, reports);
+
+        Task<bool> TrainAsync(SimulatedModel model)
+        {
+            var trainer = new ArmTrainer(options, gate, bags)
+            {
+                Choice = choice,
+                ReadClinical = protocol.ClinicalBaselineOf(model.Protocol.Strategies[0].Name) is not { } clinical ? null
+                    : seed => folder.Enter(PlaceOf(protocol.ForModel(clinical))).ReadPredictions(new(ArmNames.Federated, clinical, seed)),
+            };
+            return model.TrainAsync(folder.Enter(PlaceOf(model.Protocol)), trainer, cancellation);
+        }
 
         string PlaceOf(StudyProtocol model) =>
             protocol.Models is null ? "" : Path.Combine(StudyFiles.ByModelName, model.Strategies[0].Name);

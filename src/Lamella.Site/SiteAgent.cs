@@ -24,7 +24,7 @@ public sealed class SiteAgent
         copy = new LedgerCopy(setup.LedgerStore, setup.Coordinator, setup.Site, setup.Signer.PublicKey);
         statements = new SiteStatements(setup, copy);
         ledger = new LedgerFollower(setup.Site, copy, statements);
-        training = new TrainingScheduler(setup.Site, setup.Policy, order => OnAssigned(order));
+        training = new TrainingScheduler(setup.Site, setup.Policy, order => OnAssigned(order)) { AmendOrder = setup.AmendOrder };
         scoring = new ScoringScheduler(setup.ScoresModels, setup.Site, setup.Policy, order => OnAssigned(order));
         heartbeats = new Heartbeats(setup, copy, training);
         rules = new EgressRules(setup.Policy, setup.Time);

@@ -81,6 +81,7 @@ internal sealed class SmallFederation : IDisposable
         var samples = Hospitals.ToDictionary(h => new SiteId(h.Site), h => (1L, (long)h.Patients.Count));
         await using var federation = new InProcessFederation(folder.FullName, Protocol, samples, handlers, TimeProvider.System);
         var result = await federation.RunAsync(RunId, finished ?? (_ => { }), cancellation);
+        Assert.NotNull(result);
         using var file = federation.Blobs.OpenRead(result.Model);
         return (result, Safetensors.Read(file, shared, "model"));
     }

@@ -94,13 +94,14 @@ public sealed class RoundRunner(CoordinatorLedger ledger, IRoundRules rules, IBl
         ValidateLate(jobs.PlanOf(ledger.State.StudyOf(id).Protocol, id), run, now);
     }
 
-    /// <summary>Gets the round that can open now; null while the run waits for a key, or for the model that it is compared with.</summary>
+    /// <summary>Gets the round that can open now; null while the run waits for a key, or for the models that it is compared with.</summary>
     private int? FindNextRound(RunPlan plan, RunState run)
     {
         var study = ledger.State.StudyOf(run.Run);
         var next = RunLength.GetNextRound(study.Protocol, run, plan.TotalRounds);
-        return study.Attempt?.HasAllKeys is false || (next > plan.TotalRounds && TallyRules.AwaitsBaseline(ledger.State, run.Run)) ? null
-            : next;
+        if (study.Attempt?.HasAllKeys is false || PrimaryChoice.AwaitsCandidates(ledger.State, run))
+            return null;
+        return next > plan.TotalRounds && TallyRules.AwaitsBaseline(ledger.State, run.Run) ? null : next;
     }
 
     private bool EndIfDue(RunPlan plan, RunState run, long now)

@@ -14,7 +14,8 @@ public static class ModelComparer
             return completed;
 
         var byName = completed.ToDictionary(model => model.Name);
-        var primary = study.ChoosePrimary(name => GetLoss(study, byName[name]));
+        var chosen = completed.Find(model => model.Report.Tally is { IsChosen: true });
+        var primary = chosen?.Name ?? study.ChoosePrimary(name => GetLoss(study, byName[name]));
         ImmutableArray<ModelResult> overview = [.. completed.Select(model => Summarise(study, model, model.Name == primary, byName))];
         return completed.ConvertAll(model => AddOverview(study, model, overview));
     }

@@ -31,4 +31,7 @@ public sealed record AttemptOrder(int Number, int Sites, ImmutableArray<string> 
     /// <summary>Gets the state of the run, whose last step the site repeats; the worker does not get it.</summary>
     [JsonIgnore]
     public RunState? Run { get; init; }
+
+    /// <summary>Gets the site's view of the federation, from which the order follows; the worker does not get it.</summary>
+    internal FederationState? View { get; init; }
 }

@@ -78,6 +78,7 @@ internal static class RunReducer
             "The selected sites are not those of the strategy.");
         var sites = e.Invited.Select(s => new SiteInRound(s, SiteStage.Invited))
             .Concat(e.Excluded.Select(x => new SiteInRound(x.Site, SiteStage.Excluded, x.Reason))).ToList();
+        run = PrimaryChoice.Record(state, run);
         return run with { CurrentRound = round with { Sites = round.Sites.AddRange(sites.Select(s => KeyValuePair.Create(s.Site, s))) } };
     }
 

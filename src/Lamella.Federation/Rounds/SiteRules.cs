@@ -115,7 +115,19 @@ public static class SiteRules
                     IsForTester = study.IsTester(me),
                     Members = isTally && !study.Plan.Groups.HeldOut.IsEmpty ? study.ListMasking(RoundKind.Tally) : null,
                     Tally = isTally ? masks.Tally : null,
+                    Exact = isTally ? CreateExactOrder(study, run, approval) : null,
+                    View = view,
                 },
         };
+    }
+
+    /// <summary>Gets what the ledger says about exact totals. A hospital adds what its register objects to.</summary>
+    private static ExactOrder? CreateExactOrder(StudyState study, RunState run, StudyApproved approval)
+    {
+        if (!study.Plan.Recipe.PermitsExactTotals)
+            return null;
+
+        var isPrimary = PrimaryChoice.IsDue(study, run) && PrimaryChoice.IsPrimary(study.Protocol, run.Run.Strategy, run.Masks!.Primary);
+        return new ExactOrder(approval.Metrics.Contains(SiteMetrics.ExactTotals), Exposed: [], isPrimary);
     }
 }

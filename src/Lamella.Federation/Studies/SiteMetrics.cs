@@ -24,6 +24,9 @@ public static class SiteMetrics
     /// <summary>The site's part in the masked totals of <see cref="AnalysesSpec"/>; without it, the site adds only noise.</summary>
     public const string Analyses = "analyses";
 
+    /// <summary>Consent to counts without noise in these totals. Unless all sites give it, all add noise.</summary>
+    internal const string ExactTotals = "exact-totals";
+
     /// <summary>Says in plain words what a figure is; its name if it is unknown.</summary>
     public static string Describe(string metric) => metric switch
     {
@@ -34,6 +37,7 @@ public static class SiteMetrics
         TestCalibration => "whether predicted risks match the test patients' outcomes",
         TileCounts => "counts of the tissue that pathologists name",
         Analyses => "noisy totals for the report's figures, curves, adjusted ratios and subgroups",
+        ExactTotals => "exact counts in the report's totals, where the smallest cell counts patients of any outcome",
         QuestionCounts.Metric => "noisy counts of patients that answer a question",
         _ => metric,
     };
@@ -43,6 +47,7 @@ public static class SiteMetrics
         [.. AskedInRounds(protocol).Append(TestMetrics)
             .Concat(protocol.Seeds.Any(seed => SiteCalibration.IsAsked(protocol, seed)) ? [TestCalibration] : [])
             .Concat(protocol.Reporting.TileCategories is null ? [] : [TileCounts])
+            .Concat(protocol.Plan.Recipe.PermitsExactTotals ? [ExactTotals] : [])
             .Order(StringComparer.Ordinal)];
 
     /// <summary>Gets the figures that a protocol's rounds request.</summary>
@@ -65,4 +70,8 @@ public static class SiteMetrics
     /// <summary>Gets the figures without which a site cannot take part.</summary>
     public static ImmutableArray<string> NeededBy(StudyProtocol protocol) =>
         protocol.IsEvaluation ? [TestMetrics] : [.. AskedInRounds(protocol).Where(m => m is not (TrainingLoss or Analyses))];
+
+    /// <summary>Lists the figures that an approval can withhold. Without consent to exact totals, they still leave, with noise.</summary>
+    internal static IEnumerable<string> ListOptional(StudyProtocol protocol) =>
+        AskedBy(protocol).Remove(ExactTotals).Except(NeededBy(protocol));
 }

@@ -76,13 +76,26 @@ public static class StudyModels
         study.Primary is ByValidation or ByResult && study.Models!.Value.All(m => m.Name != study.Primary);
 
     /// <summary>Gets the primary model of a deployed study by its ledger; null in a study with one model, and while it trains.</summary>
-    public static string? FindPrimary(FederationState state, StudyState study) =>
-        study.Protocol.Models is null || study.Runs.Any(state.OpenRuns.Contains) ? null : study.Protocol.ChoosePrimary(name =>
-            study.Runs.Where(r => r.Strategy == name).Select(state.RunOf).ToList() is var runs && runs.TrueForAll(r => r.IsScorable)
-                    ? study.Protocol.Primary == ByResult
-                        ? -runs.Max(r => StudyTally.Read(study, r)?.GetFigures(study.Protocol.ForModel(name)).Overall?.Value)
-                        : runs.Average(r => r.BestModel?.Loss)
-                    : null);
+    public static string? FindPrimary(FederationState state, StudyState study)
+    {
+        var protocol = study.Protocol;
+        if (protocol.Models is null || study.Runs.Any(state.OpenRuns.Contains))
+            return null;
+
+        var runs = study.Runs.ToLookup(run => run.Strategy, state.RunOf);
+        if (PrimaryChoice.FindRecorded(state, study) is { } chosen && runs[chosen].Any(run => StudyTally.Read(study, run) is not null))
+            return chosen;
+        return protocol.ChoosePrimary(ReadLoss);
+
+        double? ReadLoss(string name)
+        {
+            if (!runs[name].All(run => run.IsScorable))
+                return null;
+            if (protocol.Primary != ByResult)
+                return runs[name].Average(run => run.BestModel?.Loss);
+            return -runs[name].Max(run => StudyTally.Read(study, run)?.GetFigures(protocol.ForModel(name)).Overall?.Value);
+        }
+    }
 
     /// <summary>Gets whether the models of a proposed study match its strategies, and can be trained.</summary>
     internal static bool AreValid(StudyProtocol study) => study.Models is not { } models ? study.Primary is null

@@ -17,6 +17,10 @@ internal sealed record StudyTally(
     [JsonIgnore]
     public ImmutableDictionary<PatientGroup, double> ClinicalWithin { get; init; } = [];
 
+    /// <summary>Gets whether a rule has made its model the primary one during the tally (<see cref="PrimaryChoice"/>).</summary>
+    [JsonIgnore]
+    public bool IsChosen { get; init; }
+
     /// <summary>Reads the tally of a run; null if it has none, or has not finished.</summary>
     public static StudyTally? Read(StudyState study, RunState run)
     {
@@ -26,15 +30,17 @@ internal sealed record StudyTally(
     }
 
     /// <summary>Reads the masked totals of a run; null until their last round.</summary>
-    public static StudyTally? ReadMasked(StudyState study, RunState run)
+    public static StudyTally? ReadMasked(StudyState study, RunState run) => TallyRules.HasEnded(study, run) ? ReadSoFar(study, run) : null;
+
+    /// <summary>Reads the masked totals of the rounds that a run has finished.</summary>
+    public static StudyTally ReadSoFar(StudyState study, RunState run)
     {
-        if (!TallyRules.HasEnded(study, run))
-            return null;
         var external = ReadSignedTotals(study, run, SiteRole.External);
         var main = ReadMembers(study, run, study.Plan.Groups.Main);
         return new StudyTally(run.Masks!.Tally, main.Summed, main.Hospitals, external)
         {
             Further = [.. study.Plan.Groups.Further.Select(group => ReadMembers(study, run, group))],
+            IsChosen = run.Masks.Primary == run.Run.Strategy,
         };
     }
 

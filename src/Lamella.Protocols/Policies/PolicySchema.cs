@@ -16,7 +16,7 @@ internal static class PolicySchema
     public static readonly string[] Metrics =
     [
         SiteMetrics.TrainingLoss, SiteMetrics.HoldoutLoss, SiteMetrics.ColumnSums, SiteMetrics.TestMetrics, SiteMetrics.TestCalibration,
-        SiteMetrics.TileCounts, SiteMetrics.Analyses, QuestionCounts.Metric,
+        SiteMetrics.TileCounts, SiteMetrics.Analyses, SiteMetrics.ExactTotals, QuestionCounts.Metric,
     ];
 
     /// <summary>The whole file.</summary>

@@ -21,9 +21,10 @@ internal static class StartingPolicy
 
         # The figures that may leave, besides weights.
         # analyses: noisy totals for curves, adjusted ratios and subgroups. They can reveal a patient to whoever knows all others.
+        # exact-totals: their counts have no noise if all hospitals agree. There, smallestCell counts patients of any outcome.
         # feasibility: noisy counts of patients, when a steward answers a researcher's question.
         # tile-counts: counts of the tissue that pathologists name. A steward reads and signs them before they leave.
-        metrics: [training-loss, holdout-loss, column-sums, test-metrics, analyses, feasibility, tile-counts]
+        metrics: [training-loss, holdout-loss, column-sums, test-metrics, analyses, exact-totals, feasibility, tile-counts]
         smallestCell: 5             # minimum number of patients of each class behind a reported number
         tellCounts: false           # true: the coordinator gets the number of patients from 'site check'
 

@@ -86,8 +86,12 @@ internal sealed class ArmRunner(ArmContext context, ulong seed)
         }
         else
         {
-            (model, var run) = await new FederatedArm(context, key, strategy).RunAsync(cancellation);
-            (status, outcomes) = (run.Status, [.. run.Rounds]);
+            if (await new FederatedArm(context, key, strategy).RunAsync(cancellation) is not { } finished)
+                return;
+
+            model = finished.Model;
+            status = finished.Run.Status;
+            outcomes = [.. finished.Run.Rounds];
         }
 
         using var trainer = context.CreateTrainer(protocol.Training.Optimiser, protocol.Training.Batch);

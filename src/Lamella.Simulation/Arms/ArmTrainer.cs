@@ -11,10 +11,14 @@ internal sealed class ArmTrainer(SimulationOptions options, SemaphoreSlim gate, 
     /// <inheritdoc cref="StudyHandlers.ReadClinical"/>
     public Func<ulong, PredictionTable>? ReadClinical { get; init; }
 
+    /// <summary>Gets the choice among the study's models; null unless their tallies need it.</summary>
+    public SimulatedChoice? Choice { get; init; }
+
     /// <summary>Trains the arms that are not finished.</summary>
     /// <param name="data">The patients for each seed.</param>
-    public async Task TrainAsync(Study study, IReadOnlyDictionary<ulong, StudyData> data, OutputFolder folder, ArmSelection selection,
-        CancellationToken cancellation)
+    /// <returns>False if an arm waits for the <see cref="Choice"/>.</returns>
+    public async Task<bool> TrainAsync(Study study, IReadOnlyDictionary<ulong, StudyData> data, OutputFolder folder,
+        ArmSelection selection, CancellationToken cancellation)
     {
         var protocol = study.Protocol;
         var shape = UpdateLayout.ShapeOf(protocol);
@@ -25,7 +29,7 @@ internal sealed class ArmTrainer(SimulationOptions options, SemaphoreSlim gate, 
         };
         var samples = protocol.Sites.ToDictionary(s => s.Id, s => SamplesOf(s.Id, protocol, data.Values));
         await using var federation = new InProcessFederation(folder.PathOf("state", "federation"), protocol, samples, handlers,
-            options.Time, options.Policy);
+            options.Time, options.Policy, handlers.ScoresModels ? Choice : null);
         foreach (var file in study.ModelFiles)
             federation.Import(file);
         List<ArmRunner> seeds = [.. data.Select(seed => new ArmRunner(
@@ -33,12 +37,17 @@ internal sealed class ArmTrainer(SimulationOptions options, SemaphoreSlim gate, 
         seeds.ForEach(seed => seed.ReportPlan());
         await RunSeedsAsync(seeds, cancellation);
         if (!handlers.ScoresModels)
-            return;
+            return true;
+        if (federation.AwaitsChoice)
+            return false;
+
         handlers.OnTested();
-        var (state, run) = (await federation.WhenScoredAsync(cancellation),
-            new RunId(study.ProtocolSha256, protocol.Strategies[0].Name, data.Keys.Min()));
+        var state = await federation.WhenScoredAsync(cancellation);
+        var run = new RunId(study.ProtocolSha256, protocol.Strategies[0].Name, data.Keys.Min());
+        Choice?.Record(state, run);
         if (state.Runs.GetValueOrDefault(run) is { } ended && StudyTally.Read(state.StudyOf(run), ended) is { } tally)
             JsonFile.Replace(folder.PathOf(TallyFile), tally);
+        return true;
     }
 
     /// <summary>Counts the rounds and passes of a protocol's arms under one seed, for the progress bar.</summary>

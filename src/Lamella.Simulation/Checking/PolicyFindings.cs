@@ -32,6 +32,6 @@ public sealed record PolicyFindings(IReadOnlyList<PolicyObjection> Refusals, boo
             refusals.Add(new($"quorum.sites: only {left} hospitals would then train", $"Also set {quorum}"));
         return new PolicyFindings(refusals, isBinding, !protocol.IsEvaluation && left == 0,
             [.. Capability.Skipped(protocol).Select(c => c.Key)],
-            [.. SiteMetrics.AskedBy(protocol).Except(SiteMetrics.NeededBy(protocol)).Except(policy.Metrics)]);
+            [.. SiteMetrics.ListOptional(protocol).Except(policy.Metrics)]);
     }
 }

@@ -31,6 +31,7 @@ internal sealed class InProcessSite : ICoordinatorConnection, IAsyncDisposable
             ScoresModels = work.ScoresModels,
             Policy = policy,
             Masks = masks,
+            AmendOrder = federation.AddChoice,
             Connection = this,
             Time = time,
         });

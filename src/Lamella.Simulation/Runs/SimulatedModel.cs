@@ -37,7 +37,8 @@ internal sealed class SimulatedModel
     public StudyWriter CreateWriter(OutputFolder folder) => new(study, options, folder, data);
 
     /// <summary>Trains and tests the arms that are not finished.</summary>
-    public async Task TrainAsync(OutputFolder folder, ArmTrainer trainer, CancellationToken cancellation)
+    /// <returns>False if the model waits for the choice of the primary one.</returns>
+    public async Task<bool> TrainAsync(OutputFolder folder, ArmTrainer trainer, CancellationToken cancellation)
     {
         var earlier = EarlierReports.Keep(folder.FullName);
         if (Protocol.Inputs.SmallestGroup is not null)
@@ -49,8 +50,8 @@ internal sealed class SimulatedModel
                 + "count.");
         options.Progress.OnPlanned(data.Sum(seed => UnitsOfSeed(Protocol) - (ArmPlanner.CountCentralUnits(Protocol)
             * ArmRunner.TrainedArms(Protocol, seed.Key).Count(arm => !seed.Value.Trains(arm.Key)))));
-        if (Protocol.Tune is null)
-            await trainer.TrainAsync(study, data, folder, ArmSelection.All, cancellation);
+        if (Protocol.Tune is null && !await trainer.TrainAsync(study, data, folder, ArmSelection.All, cancellation))
+            return false;
         foreach (var (seed, seedData) in data)
         {
             if (Protocol.Tune is { } tune)
@@ -59,6 +60,8 @@ internal sealed class SimulatedModel
                 EnsembleArm.Score(Protocol, seed, seedData, folder);
             await new LeftOutArm(study, folder, trainer).TrainAsync(seed, seedData, cancellation);
         }
+
+        return true;
     }
 
     /// <summary>Lets own models that were trained on hidden values train again, since they would overstate the federation's gain.</summary>

@@ -6,7 +6,7 @@ internal static class MissingMetrics
     /// <summary>Warns of the figures that a study requests and can run without; null if the policy allows them all.</summary>
     public static string? GetWarning(SitePolicy policy, StudyProtocol protocol, SiteId site, bool isOnPage = false)
     {
-        var missing = SiteMetrics.AskedBy(protocol).Except(SiteMetrics.NeededBy(protocol)).Except(policy.Metrics).ToList();
+        var missing = SiteMetrics.ListOptional(protocol).Except(policy.Metrics).ToList();
         if (missing.Count == 0)
             return null;
         var names = missing.Select(metric => $"'{metric}' ({SiteMetrics.Describe(metric)})");
@@ -18,6 +18,10 @@ internal static class MissingMetrics
         return $"{warning} To allow these figures, change the policy ({SiteFolder.PolicyName}) before you approve. The new line is "
             + FormatLine(policy, missing);
     }
+
+    /// <summary>Leaves out a consent to exact totals that the policy does not give, so that the study runs with noise.</summary>
+    public static ImmutableArray<string> LimitConsent(SitePolicy policy, ImmutableArray<string> metrics) =>
+        policy.Metrics.Contains(SiteMetrics.ExactTotals) ? metrics : metrics.Remove(SiteMetrics.ExactTotals);
 
     /// <summary>Gets the policy's line of metrics with some more.</summary>
     public static string FormatLine(SitePolicy policy, IEnumerable<string> added) =>

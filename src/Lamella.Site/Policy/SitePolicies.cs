@@ -123,7 +123,7 @@ public sealed class SitePolicies : IWorkPolicy
     {
         UpdateSubmitted or ModelScored or TilesReviewed or DataChecked when HasEnded(study) => "the study's data were purged here",
         UpdateSubmitted u => PolicyRules.OfRun(study, u.Run) ?? GetBlockingReason(study)
-            ?? (HasTotals(study, u) ? GetBlockingReason(SiteMetrics.Analyses) : null) ?? CheckLimits(study, u),
+            ?? CheckTotals(study, u) ?? CheckLimits(study, u),
         ModelScored m => PolicyRules.OfRun(study, m.Run) ?? GetBlockingReason(study)
             ?? GetBlockingReason(SiteMetrics.TestMetrics)
             ?? (m.Calibration is null ? null : GetBlockingReason(SiteMetrics.TestCalibration))
@@ -165,9 +165,17 @@ public sealed class SitePolicies : IWorkPolicy
         return PolicyRules.OfUpdate(Read(), study with { Protocol = study.Protocol.ForModel(u.Run.Strategy) }, u.Round, made);
     }
 
-    private static bool HasTotals(StudyState study, UpdateSubmitted update) =>
-        study.Plan[update.Run.Strategy].KindOf(update.Round) == RoundKind.Tally
-        && study.Answers.GetValueOrDefault(update.Site) is StudyApproved approval && approval.Metrics.Contains(SiteMetrics.Analyses);
+    /// <summary>A policy may have been narrowed since the approval.</summary>
+    private string? CheckTotals(StudyState study, UpdateSubmitted update)
+    {
+        if (study.Plan[update.Run.Strategy].KindOf(update.Round) != RoundKind.Tally)
+            return null;
+        if (study.Answers.GetValueOrDefault(update.Site) is not StudyApproved approval || !approval.Metrics.Contains(SiteMetrics.Analyses))
+            return null;
+
+        var approved = approval.Metrics.Intersect([SiteMetrics.Analyses, SiteMetrics.ExactTotals]);
+        return approved.Select(GetBlockingReason).FirstOrDefault(reason => reason is not null);
+    }
 
     private string? GetBlockingReason(string metric) => Read().Metrics.Contains(metric) ? null : $"metrics: {metric} is not in the list";
 

@@ -7,6 +7,9 @@ internal sealed class TrainingScheduler(SiteId site, IWorkPolicy? policy, Action
     private readonly FairQueue queue = new();
     private int edition;
 
+    /// <inheritdoc cref="SiteAgentDependencies.AmendOrder"/>
+    public Func<RoundOrder, RoundOrder?> AmendOrder { get; init; } = order => order;
+
     public RetrySchedule Retries { get; } = new();
 
     /// <summary>Gets the current order with its finished and total steps; null for none.</summary>
@@ -27,7 +30,7 @@ internal sealed class TrainingScheduler(SiteId site, IWorkPolicy? policy, Action
             Stop();
         if (Current is not null || !mayBegin)
             return null;
-        var readyOrders = SiteRules.GetRoundOrders(view, site, now).Where(CanStart);
+        var readyOrders = SiteRules.GetRoundOrders(view, site, now).Where(CanStart).Select(AmendOrder).OfType<RoundOrder>();
         return queue.TakeNext(readyOrders, order => order.Run.ProtocolSha256);
 
         bool CanStart(RoundOrder order) => Retries.CanRetry(order.Run, order.Round, now)

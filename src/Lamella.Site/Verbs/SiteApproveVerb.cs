@@ -47,7 +47,7 @@ internal static class SiteApproveVerb
                 Kind = StudyAnswerKind.Approve,
                 By = parsed.GetRequiredValue(by),
                 Role = parsed.GetRequiredValue(role),
-                Metrics = Allowed(asked, parsed.GetValue(without) ?? []),
+                Metrics = MissingMetrics.LimitConsent(current.ReadPolicy(), Allowed(asked, parsed.GetValue(without) ?? [])),
                 Expires = end,
                 Cohort = review.Cohort,
                 Dossier = parsed.GetValue(dossier) ?? review.Hash,

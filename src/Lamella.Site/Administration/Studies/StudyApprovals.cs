@@ -90,6 +90,7 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
                 }
 
                 // A3 apply the policy
+                answer = answer with { Metrics = MissingMetrics.LimitConsent(policies.Read(), answer.Metrics) };
                 policies.Require(study, answer.By, account, answer.Metrics, review.MinTrained ?? review.MinPatients, review.Leak?.Rebuilt,
                     review.Membership);
                 if (review.ReleaseConflict is { } conflict)
