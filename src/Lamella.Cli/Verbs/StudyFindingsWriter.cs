@@ -25,14 +25,17 @@ internal static class StudyFindingsWriter
             output.WriteLine(replaced);
         foreach (var doubt in AnalysesRequirements.FindDoubts(protocol))
             output.WriteLine($"Warning: {doubt}");
-        if (OverallFigureWarning.Describe(protocol, found.Sites) is { } withheld)
+        var cohorts = found.Sites.Select(site => site.Cohort).OfType<Cohort>().ToList();
+        foreach (var note in ExactTotalsNotes.List(protocol, cohorts, found.AllowsExact))
+            output.WriteLine(note);
+        if (OverallFigureWarning.Describe(protocol, found.Sites, found.AllowsExact) is { } withheld)
             output.WriteLine($"Warning: {withheld}");
-        foreach (var shortage in FigureShortage.OfHeldOut(protocol, [.. found.Sites.Select(site => site.Cohort).OfType<Cohort>()]))
+        foreach (var shortage in FigureShortage.OfHeldOut(protocol, cohorts, found.AllowsExact))
             output.WriteLine($"Warning: {shortage}");
         if (found.Sites.Count > 0)
             WriteSites(protocol, found, isVerbose, output);
         PrivacyFindingsWriter.Write(protocol, found, output);
-        foreach (var line in SiteDoubts.Describe(found.Sites.Select(s => s.Cohort).OfType<Cohort>(), withRemedy: true))
+        foreach (var line in SiteDoubts.Describe(cohorts, withRemedy: true))
             output.WriteLine(line);
         foreach (var line in SiteNotes.Describe(found.Faults.Select(f => (f.Site, $"{f.Fault.Code}: {f.Fault.Fault}\n  {f.Fault.Remedy}")),
             isVerbose))

@@ -47,7 +47,7 @@ internal static class StudyUpdates
             Updates = asked.Question.Updates,
             Inputs = AddNoiseToSums(earlier.Inputs),
         };
-        copy = FitToSites(copy);
+        copy = AskForExactTotals(FitToSites(copy));
         var text = ProtocolYaml.Write(copy, copy.Seeds);
         var protocol = AnswerDrafter.Read(text);
 
@@ -63,6 +63,13 @@ internal static class StudyUpdates
         if (inputs.Bags is not { Standardise: Standardisation.Reusable } bags)
             return inputs;
         return inputs with { Bags = bags with { Standardise = Standardisation.Noisy } };
+    }
+
+    /// <summary>Asks for exact totals as a new draft does, if the study's recipe permits them.</summary>
+    private static StudyProtocol AskForExactTotals(StudyProtocol copy)
+    {
+        var exact = copy with { Analyses = (copy.Analyses ?? new AnalysesSpec()) with { Exact = true } };
+        return exact.Plan.Recipe.PermitsExactTotals ? exact : copy;
     }
 
     private static void RequireSameModels(DraftChoices choices)

@@ -62,7 +62,7 @@ internal sealed class FormatGuard(KnownPrograms programs, CoordinatorFolder fold
     private LamellaException HeldBack(LedgerEvent e, LedgerFormat format, List<(SiteId Site, KnownProgram Program)> outdated)
     {
         var names = format.Names.Where(n => outdated.Exists(s => n.Value > s.Program.Format && !HasMet(s.Program, n.Value, format.Study)))
-            .Select(n => n.Key);
+            .Select(n => n.Key).ToList();
         var request = e switch { StudyProposed => "The proposal", QuestionAsked or TissueAsked => "The question", _ => null };
         var assumption = outdated.Where(s => !s.Program.CanSkip && format.Number <= KnownProgram.MaxUnreportedFormat)
             .Select(s => " A site whose './lamella site --help' lists review-tiles needs no upgrade for this; any other would stop. Ask, "
@@ -73,6 +73,7 @@ internal sealed class FormatGuard(KnownPrograms programs, CoordinatorFolder fold
             $"{request ?? "An entry of the ledger"} is held back: it needs ledger format {format.Number} "
                 + $"({string.Join(", ", names)}), and may stop these sites: "
                 + $"{string.Join(", ", outdated.Select(s => $"{s.Site} ({s.Program.Describe()})"))}.",
-            UpgradeRemedy + (request is not null ? " When they have connected, try again." : "") + assumption);
+            UpgradeRemedy + (request is not null ? " When they have connected, try again." : "") + assumption
+                + (e is StudyProposed ? OptionalKeys.DescribeRemoval(names) : ""));
     }
 }

@@ -5,8 +5,6 @@ internal static class DataTexts
 {
     public const string Home = "at the hospital; never in a message";
 
-    public const string Summed = "at the hospital; sums over patients leave with a little noise: see the remaining risks";
-
     public const string SumsLeave =
         "the count, the sum and the sum of squares over all patients leave the hospital before the first round";
 
@@ -89,7 +87,7 @@ internal static class DataTexts
         var protocol = subject.Protocol;
         var isPredictor = protocol.Inputs.Clinical.Contains(variable.Name);
         if (!isPredictor && !protocol.Task.OutcomeVariables.Contains(variable.Name))
-            return IsAnalysed(protocol, variable) ? Summed : Home;
+            return IsAnalysed(protocol, variable) ? DescribeSummed(protocol) : Home;
         return protocol.Texts.Locate(subject, variable);
     }
 
@@ -97,6 +95,9 @@ internal static class DataTexts
         + (IsAnalysed(protocol, variable) ? "; it has a ratio or subgroups in the report" : "")
         + string.Concat((protocol.Include ?? []).Where(c => c.Variable == variable.Name)
             .Select(c => $"; only patients with {c.Describe()} are included, so every count and result tells about them"));
+
+    public static string DescribeSummed(StudyProtocol protocol) =>
+        $"at the hospital; sums over patients leave with a little {Disclosure.NameNoise(protocol)}: see the remaining risks";
 
     private static bool IsAnalysed(StudyProtocol protocol, Variable variable) =>
         protocol.Analyses?.ListVariables().Contains(variable.Name) is true;

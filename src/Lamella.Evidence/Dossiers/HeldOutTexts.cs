@@ -24,12 +24,13 @@ internal static class HeldOutTexts
     /// <summary>Describes the message with the totals of a hospital that does not train.</summary>
     public static UpdateMessage DescribeUpdate(DossierSubject subject)
     {
-        var protection = IsAlone(subject) ? "noise. All members can read them" : "noise and masks";
+        var noise = Disclosure.NameNoise(subject.Protocol);
+        var protection = IsAlone(subject) ? $"{noise}. All members can read them" : $"{noise} and masks";
         var recipient = IsAlone(subject)
             ? "the coordinator; the totals reach all members through the ledger"
             : "the coordinator and the study's other hospitals";
         var whatFor = $"Sends counts and sums over the tested patients, with {protection}. It changes no model.";
-        return new(whatFor, recipient, "counts and sums, with noise");
+        return new(whatFor, recipient, $"counts and sums, with {noise}");
     }
 
     /// <summary>Gets whether a dossier's hospital is the only one in its group.</summary>

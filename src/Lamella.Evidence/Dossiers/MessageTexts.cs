@@ -45,6 +45,7 @@ internal static class MessageTexts
         select new DossierRelease(method.Name, NameOf(release.Kind), what, runs * release.Count, release.Bytes, plan.Sum.HidesHospitals,
             release.Protection switch
             {
+                _ when release.Kind == RoundKind.Tally && plan.Recipe.PermitsExactTotals => Disclosure.NameNoise(plan.Study),
                 Protection.Perturbation => "perturbed, without a guarantee",
                 Protection.DifferentialPrivacy => "differential privacy",
                 Protection.None => "no noise",

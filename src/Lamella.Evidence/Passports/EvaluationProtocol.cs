@@ -23,7 +23,7 @@ internal static class EvaluationProtocol
         var tallied = plain with
         {
             SecureAggregation = new SecureAggregationSpec(),
-            Analyses = (trained.Analyses ?? new AnalysesSpec()) with { Version = AnalysesSpec.NewestVersion },
+            Analyses = (trained.Analyses ?? new AnalysesSpec()) with { Version = AnalysesSpec.NewestVersion, Exact = true },
         };
         return MaskRequirements.FindConflicts(tallied).Any() ? plain : tallied;
     }

@@ -22,6 +22,9 @@ internal sealed record HospitalSituation
 
     /// <summary>Gets whether differential privacy could replace masked sums here, in sentences; null if it is no option.</summary>
     public string? Alternative { get; init; }
+
+    /// <summary>Gets whether the totals will be exact; null before a check with a cohort, and unless the protocol permits it.</summary>
+    public TotalsForecast? Totals { get; init; }
 }
 
 /// <param name="Others">The further hospitals that train in only one of the two studies.</param>

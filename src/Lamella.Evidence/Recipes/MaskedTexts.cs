@@ -10,6 +10,10 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
 
     public override RecipeFindings Findings => new(Protocol);
 
+    private bool MayBeExact => Plan.Recipe.PermitsExactTotals;
+
+    private string NoiseOfTotals => Disclosure.NameNoise(Protocol);
+
     // 1. The checks
 
     public override string? NameNoise() => Plan.PerturbsGradients ? "regressions are perturbed, which is no guarantee" : null;
@@ -97,6 +101,9 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
         }
     }
 
+    public override IEnumerable<DossierLine> ListConditions(SiteId site, HospitalSituation situation) =>
+        situation.Totals is { } totals ? [new("Exact totals", totals.Describe(Protocol.Reporting.MinimumCell))] : [];
+
     public override string NameTrainingUse() => "training and cross-validation";
 
     public override string DescribeFolds(string validation) => $"{DescribeOwnTest()} (cross-validation){validation}";
@@ -177,7 +184,7 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
         "before training, and changed a little at random: how often each code occurs, to leave out rare ones";
 
     protected virtual string? DescribeTrainingTotals() =>
-        "after training, with noise: counts and sums for the report's figures, curves and table of patients";
+        $"after training, with {NoiseOfTotals}: counts and sums for the report's figures, curves and table of patients";
 
     private IEnumerable<DossierLine> ListTestingTerms(SiteId site)
     {
@@ -194,7 +201,7 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
     }
 
     protected virtual string DescribeTestingTotals(SiteId site) => HeldOutTexts.IsAlone(Protocol, site)
-        ? ", with counts and sums for the report, which have noise and which all members can read"
+        ? $", with counts and sums for the report, which have {NoiseOfTotals} and which all members can read"
         : ", with a key for masks, and masked counts and sums for the report's figures, curves and table of patients";
 
     private string DescribeMetrics(ImmutableArray<string> metrics)
@@ -235,6 +242,8 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
 
     protected virtual string? SummariseRiskOfTotals(SiteId? site)
     {
+        if (MayBeExact)
+            return HeldOutTexts.IsAlone(Protocol, site) ? $"All members read the hospital's totals. {ExactTexts.Risk}" : ExactTexts.Risk;
         if (!HeldOutTexts.IsAlone(Protocol, site))
             return "Whoever knows all other patients in a total can read a patient's outcome from it.";
         return "All members can read the hospital's totals. Despite their noise, whoever knows its other patients can read a patient's "
@@ -262,11 +271,13 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
 
     public override string DescribePartners() => Protocol.MainSites.Length switch
     {
-        1 => "The final model, and the training hospital's totals for the report, with noise.",
+        1 => $"The final model, and the training hospital's totals for the report, with {NoiseOfTotals}.",
         2 => "Masks hide a hospital's sums from the server, but not from the other training hospital. Each therefore adds the full "
-            + "noise, and the trial attack and the policy's minimum of patients apply to it alone.",
+            + "noise, and the trial attack and the policy's minimum of patients apply to it alone."
+            + (MayBeExact ? " With exact totals, each reads the other's counts without noise." : ""),
         _ => "The same sums. Hospitals that cooperate can subtract their own parts; this hospital's part stays mixed with the rest, "
-            + "unless all others cooperate. Comparing sums with and without a hospital shows its approximate totals.",
+            + "unless all others cooperate. Comparing sums with and without a hospital shows its approximate totals."
+            + (MayBeExact ? " Two studies with exact totals show its exact counts." : ""),
     };
 
     // The dossier: the risks on the page that is signed
@@ -317,7 +328,7 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
     {
         const string Trained = "at the hospital; no message lists it, but a model update may reveal it: see the remaining risks";
         if (HeldOutTexts.OnlyTallies(subject))
-            return DataTexts.Summed;
+            return DataTexts.DescribeSummed(Protocol);
         if (Protocol.IsEvaluation)
             return DataTexts.Home;
 
@@ -357,7 +368,8 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
 
     // The dossier: protections and records
 
-    public override string DescribeSmallestCell(int cell) => $"Results on fewer than {cell:N0} patients of a class are withheld.";
+    public override string DescribeSmallestCell(int cell) => $"Results on fewer than {cell:N0} patients of a class are withheld."
+        + (MayBeExact ? " In exact totals, the smallest cell counts patients of any outcome." : "");
 
     public override IEnumerable<DossierProtection> ListProtections(DossierSubject subject)
     {
@@ -408,8 +420,11 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
     protected virtual IEnumerable<DossierProtection> ProtectTotals(DossierSubject subject)
     {
         var noise = $"noise of {Tally.CountNoise} to each count and {Tally.SumNoise} to each other sum";
-        yield return new("Noise on totals", On,
-            $"{TallyTexts.Describe(subject, noise)} Hospitals that have such a figure are counted without noise. {TallyTexts.OnlyNoise}");
+        var exception = MayBeExact ? "This holds unless the totals are exact. " : "";
+        yield return new("Noise on totals", On, $"{exception}{TallyTexts.Describe(subject, noise)} Hospitals that have such a figure are "
+            + $"counted without noise. {TallyTexts.OnlyNoise}");
+        foreach (var protection in MayBeExact ? ExactTexts.ListProtections(Protocol.Reporting.MinimumCell, On) : [])
+            yield return protection;
     }
 
     protected virtual string DescribeLastStep() => "It also repeats the last step, and each sum of the totals that the next one uses.";
@@ -507,6 +522,8 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
         }
 
         yield return new("The report's totals carry no guarantee", $"{text} {DescribeHeldOutTotals(subject)}".TrimEnd());
+        foreach (var risk in MayBeExact ? ExactTexts.ListRisks() : [])
+            yield return risk;
     }
 
     protected virtual string? DescribeHeldOutTotals(DossierSubject subject)
@@ -516,14 +533,14 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
             return null;
         if (HeldOutTexts.OnlyTallies(subject) && HeldOutTexts.IsAlone(subject))
         {
-            return "No other hospital's patients are in this hospital's totals, so all members can read them, with the noise. They count "
-                + $"its patients exactly; with fewer than {Tally.MinGroup} patients they contain nothing else. {NoMinimum}";
+            return $"No other hospital's patients are in this hospital's totals, so all members can read them, with the {NoiseOfTotals}. "
+                + $"They count its patients exactly; with fewer than {Tally.MinGroup} patients they contain nothing else. {NoMinimum}";
         }
 
         return "A test set and the hospitals that only test have totals of their own, which count their patients exactly. "
             + $"A group of fewer than {Tally.MinGroup} patients sends nothing else. If only one hospital has such patients, masks do "
-            + "not hide its totals; if two have, each can read the other's, with the noise. A hospital with fewer patients than the "
-            + $"smallest cell then adds only their number. {NoMinimum}";
+            + $"not hide its totals; if two have, each can read the other's, with the {NoiseOfTotals}. A hospital with fewer patients "
+            + $"than the smallest cell then adds only their number. {NoMinimum}";
     }
 
     protected virtual string NameStatedCount() => "its number of training patients";

@@ -31,6 +31,9 @@ public sealed record MaskedRun(int Attempt)
     /// <summary>Gets the sites whose patients are in the totals; the others added only noise.</summary>
     internal ImmutableArray<SiteId> Tallied { get; init; } = [];
 
+    /// <summary>Gets the sites whose patients are in exact totals of any attempt.</summary>
+    internal ImmutableHashSet<SiteId> CountedExactly { get; init; } = [];
+
     /// <summary>Gets the last round of this attempt whose step the sites repeat; null for none.</summary>
     public RoundState? Previous { get; init; }
 

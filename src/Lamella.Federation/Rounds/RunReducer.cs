@@ -244,6 +244,7 @@ internal static class RunReducer
         {
             Previous = round,
             TallyRounds = run.Masks.TallyRounds + 1,
+            CountedExactly = run.Masks.CountedExactly.Union(ExactRules.ListSending(study, run)),
             TallyLackedSite = run.Masks.TallyLackedSite || lacksSite,
         };
         return run with { CurrentRound = null, Masks = masks };

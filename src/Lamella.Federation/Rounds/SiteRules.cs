@@ -128,6 +128,6 @@ public static class SiteRules
             return null;
 
         var isPrimary = PrimaryChoice.IsDue(study, run) && PrimaryChoice.IsPrimary(study.Protocol, run.Run.Strategy, run.Masks!.Primary);
-        return new ExactOrder(approval.Metrics.Contains(SiteMetrics.ExactTotals), Exposed: [], isPrimary);
+        return new ExactOrder(SiteMetrics.AllowExactTotals(approval.Metrics), Exposed: [], isPrimary);
     }
 }

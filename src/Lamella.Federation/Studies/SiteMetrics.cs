@@ -74,4 +74,7 @@ public static class SiteMetrics
     /// <summary>Lists the figures that an approval can withhold. Without consent to exact totals, they still leave, with noise.</summary>
     internal static IEnumerable<string> ListOptional(StudyProtocol protocol) =>
         AskedBy(protocol).Remove(ExactTotals).Except(NeededBy(protocol));
+
+    /// <summary>Gets whether the metrics of a policy or an approval let a hospital agree to exact totals.</summary>
+    internal static bool AllowExactTotals(ImmutableArray<string> metrics) => metrics.Contains(Analyses) && metrics.Contains(ExactTotals);
 }

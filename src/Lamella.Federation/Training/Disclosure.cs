@@ -33,13 +33,18 @@ public static class Disclosure
     internal static string DescribeHeldOut(StudyProtocol protocol, PatientGroup group)
     {
         var totals = group == PatientGroup.TestSet ? "the totals of the test set" : "the totals of the external validation";
+        var noise = NameNoise(protocol);
         return protocol.Plan.Groups.ListSites(group).Length switch
         {
-            1 => $"{totals} come from one hospital, so all members can read them, with noise",
-            2 => $"{totals} have noise, and masks hide a hospital's part from the coordinator, but not from the other hospital",
-            var sites => $"{totals} have noise and masks: members see only their sum over up to {sites} hospitals",
+            1 => $"{totals} come from one hospital, so all members can read them, with {noise}",
+            2 => $"{totals} have {noise}, and masks hide a hospital's part from the coordinator, but not from the other hospital",
+            var sites => $"{totals} have {noise} and masks: members see only their sum over up to {sites} hospitals",
         };
     }
+
+    /// <summary>Names the noise on a study's totals.</summary>
+    internal static string NameNoise(StudyProtocol protocol) =>
+        protocol.Plan.Recipe.PermitsExactTotals ? "noise (or exact counts, if all hospitals agree)" : "noise";
 
     /// <summary>Describes what the differential privacy of a study promises, and what it leaves out.</summary>
     public static string DescribeGuarantee(StudyProtocol protocol) => protocol.Plan.Recipe.DescribeGuarantee();

@@ -39,6 +39,9 @@ public sealed record Cohort(SiteId Site, ImmutableArray<CohortPatient> Train, Im
     /// <summary>Gets all selected patients before they were divided; empty if a roster was read.</summary>
     internal ImmutableArray<CohortPatient> Selected { get; init; } = [];
 
+    /// <summary>Gets why each other patient of the tables was not selected; empty if a roster was read.</summary>
+    internal IReadOnlyDictionary<string, string> Reasons { get; init; } = ImmutableDictionary<string, string>.Empty;
+
     /// <summary>Gets the slides of all patients in the tables, used or not; empty if the study reads none.</summary>
     internal ImmutableArray<StudySlide> Slides { get; init; } = [];
 

@@ -4,7 +4,7 @@ namespace Lamella.Pathology;
 /// Reads a site's tables into a cohort: (1) join and filter the tables, (2) select patients and slides, and read them, (3) split
 /// patients into training and test sets, (4) apply the map's limit and the protocol's negative control, and divide the training patients
 /// once more where settings are chosen, (5) remove excluded patients. Step 5 comes last, so that an exclusion does not move other patients
-/// between the sets.
+/// between the sets. Whoever withdrew consent before the study began is left out from the start.
 /// </summary>
 public static class CohortReader
 {
@@ -27,7 +27,8 @@ public static class CohortReader
         MapValidator.Check(protocol, map, problems);
         var isolatesPatients = protocol.Plan.Recipe.IsolatesPatients;
         var joined = new JoinedTables(folder, map, problems, notes, isolatesPatients);                 // (1)
-        var candidates = joined.Patients.Where(known.IsCandidate).ToList();
+        var uncounted = ListWithOtherIds(protocol, site, map with { Without = known.Withdrawn }, folder);
+        var candidates = joined.Patients.Where(id => known.IsCandidate(id) && !uncounted.Contains(id)).ToList();
         if (known.Earlier is { } earlier)
             candidates = UpdateCandidates.Select(protocol, candidates, earlier, () => ListEligible(protocol, site, map, folder), notes);
         var selected = new SelectedPatients(protocol, map, folder, joined, candidates, problems, notes); // (2)
@@ -99,6 +100,7 @@ public static class CohortReader
             Gaps = gaps,
             Doubts = selected.Doubts,
             Excluded = [.. excluded.Where(e => e.Patients > 0)],
+            Reasons = selected.Reasons,
             Selected = [.. selected.Patients],
             Slides = [.. selected.Slides],
             FirstIds = selected.FirstIds,
@@ -174,12 +176,25 @@ public static class CohortReader
             Summed = [],
             Doubts = selected.Doubts,
             Excluded = [.. selected.Excluded],
+            FirstIds = selected.FirstIds,
         };
     }
 
     /// <summary>Includes those who withdrew consent, because a withdrawal must move no other patient.</summary>
     private static IEnumerable<string> ListEligible(StudyProtocol protocol, SiteId site, SiteMap map, string folder) =>
         ReadEligible(protocol, site, map with { Without = [] }, folder, isolatesPatients: false).Train.Select(patient => patient.Id);
+
+    /// <summary>Lists a map's withdrawals with all ids under which the tables have these patients. Copied slides link such ids.</summary>
+    private static HashSet<string> ListWithOtherIds(StudyProtocol protocol, SiteId site, SiteMap map, string folder)
+    {
+        if (map.Without.IsEmpty || protocol.Stain is null)
+            return map.Without.ToHashSet(ComposedText.Comparer);
+
+        var firstIds = ReadEligible(protocol, site, map with { Without = [] }, folder, protocol.Plan.Recipe.IsolatesPatients).FirstIds;
+        var withdrawn = Withdrawals.List(map, firstIds);
+        withdrawn.UnionWith([.. firstIds.Keys.Where(id => withdrawn.Contains(firstIds[id]))]);
+        return withdrawn;
+    }
 
     private static (ImmutableArray<CohortPatient> Train, ImmutableArray<CohortPatient> Test) Split(
         OuterSplit split, StudyProtocol protocol, DrawSource draws, SiteMap map, bool external, List<CohortPatient> patients,

@@ -15,6 +15,9 @@ internal sealed record KnownPatients
     /// <inheritdoc cref="TrainedPatients.Earlier"/>
     public EarlierPatients? Earlier { get; init; }
 
+    /// <inheritdoc cref="TrainedPatients.Withdrawn"/>
+    public ImmutableArray<string> Withdrawn { get; init; } = [];
+
     /// <summary>Removes the test patients whom the model has seen, under their own id or under another.</summary>
     public ImmutableArray<CohortPatient> WithoutTrained(ImmutableArray<CohortPatient> test, List<StudySlide> slides, List<string> notes)
     {

@@ -53,6 +53,9 @@ internal sealed class SelectedPatients
 
     public ImmutableArray<DataDoubt> Doubts { get; }
 
+    /// <inheritdoc cref="EligiblePatients.Reasons"/>
+    public IReadOnlyDictionary<string, string> Reasons => eligible.Reasons;
+
     /// <summary>Gets those notes which warn that the study may use slides that it does not want.</summary>
     public ImmutableArray<string> SlideWarnings { get; } = [];
 

@@ -20,7 +20,7 @@ internal static class UpdateCandidates
         if (protocol.Plan.Recipe.IsolatesPatients)
             return candidates;
 
-        var added = listEligible().Where(patient => !earlier.Contains(patient)).ToHashSet();
+        var added = listEligible().Intersect(candidates).Where(patient => !earlier.Contains(patient)).ToHashSet();
         var count = $"New since the earlier study: {Readable.Counted(added.Count, "patient")}.";
         if (added.Count == 0 || added.Count >= protocol.Reporting.MinimumCell)
         {

@@ -4,18 +4,18 @@ namespace Lamella.Simulation;
 internal static class OverallFigureWarning
 {
     /// <returns>Null if there are enough patients, or if the study has no totals, so that each hospital has a note of its own.</returns>
-    public static string? Describe(StudyProtocol protocol, IReadOnlyList<SiteCheckResult> sites)
+    public static string? Describe(StudyProtocol protocol, IReadOnlyList<SiteCheckResult> sites, bool consent)
     {
         if (protocol.Plan.Recipe.NeedsOwnScores(trains: true) || protocol.IsEvaluation)
             return null;
         if (sites.Count == 0 || sites.Any(site => site.Cohort is null))
             return null;
-        var tested = sites.Where(site => site.Site.Role == SiteRole.Train).SelectMany(site => site.Cohort!.Test).ToList();
-        if (tested.Count == 0)
+        var tested = sites.Where(site => site.Site.Role == SiteRole.Train).Select(site => site.Cohort!.Test).ToList();
+        if (tested.TrueForAll(own => own.IsEmpty))
             return "The training hospitals have no test patients, so the report will have no figure over them and no verdict. "
                 + "To test them, draft the study again with 'study new'.";
 
-        if (FigureShortage.Find(protocol, tested, PatientGroup.Development) is not { } shortage)
+        if (FigureShortage.Find(protocol, tested, PatientGroup.Development, consent) is not { } shortage)
             return null;
         var remedy = protocol.Task is MulticlassTask ? "Add patients, or merge classes with 'study new --positive'." : "Add patients.";
         return $"The figure over all patients may be withheld, because the training hospitals test {shortage}. {remedy}";

@@ -29,6 +29,7 @@ public static class StudyChecker
         return new StudyFindings(reading)
         {
             Sites = sites,
+            AllowsExact = policy is null || SiteMetrics.AllowExactTotals(policy.Metrics),
             SlideNotes = cohorts.Exists(c => !c.Slides.IsEmpty) ? [RosterRows.Summarise(cohorts), .. shared.ListWarnings()] : [],
             Policy = policy is null ? null
                 : PolicyFindings.Of(policy, protocol, sites, isBinding: policyFile is not null || reading.IsDeployed is true),

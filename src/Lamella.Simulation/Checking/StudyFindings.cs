@@ -10,6 +10,9 @@ public sealed record StudyFindings(ProtocolReading Reading)
     /// <summary>Gets whether hospitals would accept the study; null if it is meant only for simulation.</summary>
     public PolicyFindings? Policy { get; init; }
 
+    /// <summary>Gets whether the hospitals' policy allows exact totals.</summary>
+    internal bool AllowsExact { get; init; }
+
     /// <summary>Gets the warning of predictors that give away the outcome; null for none.</summary>
     public string? OutcomeWarning { get; init; }
 

@@ -38,6 +38,23 @@ public sealed class SiteAdministration(
         return reader.Read(new ConfirmedKeys(folder));
     }
 
+    /// <summary>Predicts whether a study's totals will be exact; null if its protocol does not permit it, or it has ended.</summary>
+    /// <param name="patients">The hospital's training patients, or its test patients if it only tests.</param>
+    internal async Task<TotalsForecast?> ForecastTotalsAsync(string hash, string cohort, long patients, CancellationToken cancellation)
+    {
+        var view = await site.RunAsync(agent => agent.View);
+        var study = view.Studies[hash];
+        if (!study.Plan.Recipe.PermitsExactTotals || !view.StatusOf(study).IsOpen())
+            return null;
+
+        var partners = ExactRules.ListGroups(study.Protocol, id).SelectMany(study.Plan.Groups.ListSites).Distinct();
+        var signed = partners.Select(partner => study.ApprovalOf(partner, view.Time)).OfType<StudyApproved>();
+        var dissenting = signed.Where(approval => !SiteMetrics.AllowExactTotals(approval.Metrics)).Select(approval => approval.Site);
+        var earlier = await cohorts.CreateGuard(view, study, id, new CohortStore(folder).Require(cohort), cancellation).ForecastAsync();
+        var isSmall = patients < study.Protocol.Reporting.MinimumCell;
+        return new TotalsForecast(SiteMetrics.AllowExactTotals(policies.Read().Metrics), [.. dissenting], isSmall, earlier);
+    }
+
     /// <summary>Gets the approval that waits for a second person; null for none.</summary>
     internal StudyAnswer? FindFirstApproval(string study) => approvals.FindFirst(study);
 
@@ -84,7 +101,13 @@ public sealed class SiteAdministration(
         }
 
         log.Checked(study.Protocol.Study, code.Length == 0 ? "no problems" : code);
-        return new StudyCheck(found, against, code, reported) { Warning = MissingMetrics.GetWarning(policies.Read(), study.Protocol, id) };
+        var counted = patients > 0 ? patients : found.Splits.Take(1).Sum(split => split.Test.Values.Sum());
+        var totals = code.Length == 0 ? await ForecastTotalsAsync(study.Study, cohort.Name, counted, cancellation) : null;
+        return new StudyCheck(found, against, code, reported)
+        {
+            Warning = MissingMetrics.GetWarning(policies.Read(), study.Protocol, id),
+            Totals = totals?.Describe(study.Protocol.Reporting.MinimumCell),
+        };
     }
 
     /// <summary>

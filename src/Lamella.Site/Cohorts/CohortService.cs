@@ -193,6 +193,7 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
             Map = cohort.ToMap(),
             MapFile = cohort.MapFile,
             Trained = trained,
+            AllowsExact = SiteMetrics.AllowExactTotals(new PolicyFile(folder.Policy).ReadLastValid()?.Metrics ?? []),
         };
         return Questions.AskAsync(job, result => result.Check is { } check && WorkerResultValidator.IsValid(check) ? check : null, null,
             cancellation);
@@ -251,14 +252,20 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
         return new TrainedPatients([.. store.List().Select(c => c.NameKey)], names) { Slides = [.. slides] };
     }
 
-    /// <summary>Gets those patients, and all of the study that is being updated; null if there are neither.</summary>
+    /// <summary>Gets those patients, all of the study that is being updated, and the earlier withdrawals; null for nobody.</summary>
     internal TrainedPatients? GetTrained(StudyState study, SiteId site)
     {
         var trained = GetTrained(study);
-        if (FindEarlier(study.Updated, site) is not { } earlier)
+        var earlier = FindEarlier(study.Updated, site);
+        var withdrawn = ListUncounted(study);
+        if (earlier is null && withdrawn.IsEmpty)
             return trained;
-        return (trained ?? new TrainedPatients([], [])) with { Earlier = earlier };
+        return (trained ?? new TrainedPatients([], [])) with { Earlier = earlier, Withdrawn = withdrawn };
     }
+
+    /// <inheritdoc cref="TrainedPatients.Withdrawn"/>
+    private ImmutableArray<string> ListUncounted(StudyState study) =>
+        bindings.FindWithdrawn(study.Study) ?? [.. store.ListExcluded().Order(StringComparer.Ordinal)];
 
     /// <summary>Finds the hospital's patients in a study that is being updated; null if it took no part.</summary>
     internal EarlierPatients? FindEarlier(UpdatedStudy? updated, SiteId site)
@@ -352,6 +359,11 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
         throw new LamellaException(ErrorCodes.CohortChanged, $"Cohort '{cohort.Name}' changed while the worker read it.",
             "Restore the earlier files, or approve the study again.");
     }
+
+    /// <summary>Creates what compares a study's totals on a cohort with those that have left.</summary>
+    internal ExactTotalsGuard CreateGuard(FederationState view, StudyState study, SiteId site, SiteCohort cohort,
+        CancellationToken cancellation) =>
+        new(new ReleaseRegister(folder), view, study, site, key => DescribeAsync(cohort, key, UseOf(study, site), cancellation));
 
     /// <summary>Gets a study with the site's own draws, for a job.</summary>
     internal StudyUse UseOf(StudyState study, SiteId site) =>

@@ -12,7 +12,32 @@ public sealed partial class StudyCohorts(SiteFolder folder)
 
     /// <param name="fingerprint">The cohort's fingerprint at the review.</param>
     public void Bind(string protocolSha256, string cohort, string fingerprint) =>
-        JsonFile.Replace(FileOf(protocolSha256), new CohortBinding(cohort, fingerprint) { SelectsSlides = true }, Json);
+        Bind(protocolSha256, cohort, fingerprint, withdrawn: []);
+
+    /// <param name="withdrawn">Those who have withdrawn consent so far; only the first approval records them.</param>
+    internal void Bind(string protocolSha256, string cohort, string fingerprint, ImmutableArray<string> withdrawn)
+    {
+        var binding = new CohortBinding(cohort, fingerprint)
+        {
+            SelectsSlides = true,
+            Withdrawn = FindWithdrawn(protocolSha256) ?? withdrawn,
+        };
+        JsonFile.Replace(FileOf(protocolSha256), binding, Json);
+    }
+
+    /// <summary>Finds who had withdrawn consent at a study's first approval; null before it.</summary>
+    internal ImmutableArray<string>? FindWithdrawn(string protocolSha256)
+    {
+        try
+        {
+            return Find(protocolSha256)?.Withdrawn;
+        }
+        catch (LamellaException)
+        {
+            // A new approval is the remedy for a damaged record, so it must not need that record.
+            return [];
+        }
+    }
 
     /// <summary>Gets the cohort of a study; null when it was never approved.</summary>
     public CohortBinding? Find(string protocolSha256) => JsonFile.Read<CohortBinding>(FileOf(protocolSha256), Json,
@@ -32,4 +57,8 @@ public sealed record CohortBinding(string Cohort, string Fingerprint)
     /// <summary>Gets whether filters selected slides when it was approved; false for approvals of 0.3.0 or earlier.</summary>
     [JsonInclude]
     internal bool SelectsSlides { get; init; }
+
+    /// <summary>Gets who is in none of the study's counts. Approvals of 0.4.0 or earlier name nobody, and so keep their sets.</summary>
+    [JsonInclude]
+    internal ImmutableArray<string> Withdrawn { get; init; } = [];
 }

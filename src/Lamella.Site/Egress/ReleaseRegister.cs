@@ -7,10 +7,13 @@ namespace Lamella.Site;
 /// (<c>studies/PROTOCOLHASH.told</c>), and so are counts of the tiles that decide its results (<c>studies/PROTOCOLHASH.tiles</c>). Counts
 /// for another study are rejected if they are about any of the same patients: the difference could tell what one's tissue shows.
 /// Sums with noise are stored for each extraction contract, and repeated, so that their noise cannot be averaged away.
+/// The patients of exact totals are recorded for the <see cref="ReleaseComparer"/>.
 /// </summary>
 public sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
 {
-    private readonly Lock writing = new();
+    /// <summary>Rounds and people's requests open the same file on different threads.</summary>
+    private static readonly Lock Writing = new();
+
     private readonly byte[] newSalt = RandomNumberGenerator.GetBytes(32);
 
     /// <summary>Opens the register in a site's folder.</summary>
@@ -30,7 +33,7 @@ public sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
     {
         get
         {
-            lock (writing)
+            lock (Writing)
             {
                 // Later readers must find the same key.
                 if (records.Read<Register>(folder.Releases) is null)
@@ -48,7 +51,7 @@ public sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
     /// (<see cref="ErrorCodes.SumsReleased"/>).</exception>
     public ColumnSums? Find(StudyProtocol protocol, SiteMap map, IEnumerable<string> patients)
     {
-        lock (writing)
+        lock (Writing)
             return Ask(Read(), protocol, map, patients).Stored;
     }
 
@@ -61,7 +64,7 @@ public sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
     /// (<see cref="ErrorCodes.SumsReleased"/>).</exception>
     public ColumnSums Release(StudyProtocol protocol, SiteMap map, IEnumerable<string> patients, ColumnSums sums)
     {
-        lock (writing)
+        lock (Writing)
         {
             var register = Read();
             var (asked, numbers, stored) = Ask(register, protocol, map, patients);
@@ -79,7 +82,7 @@ public sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
     {
         if (!protocol.Inputs.HasNoisySums)
             return Find(protocol, summed.Map, summed.Patients);
-        lock (writing)
+        lock (Writing)
         {
             var noisy = FindScale(Read(), summed);
             if (noisy is null || !protocol.Inputs.HasExactSums)
@@ -102,7 +105,7 @@ public sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
     /// <summary>Gets whether every column of these sums is registered; other sums may not leave.</summary>
     public bool Contains(ColumnSums sums)
     {
-        lock (writing)
+        lock (Writing)
         {
             var register = Read();
             var released = register.Sums.SelectMany(r => r.Columns.Values).Concat(register.Scales.SelectMany(r => r.Columns));
@@ -129,7 +132,7 @@ public sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
     /// <see cref="NameKey"/>.</param>
     public void Record(string study, TileCounts counts, IEnumerable<IEnumerable<string>> groups)
     {
-        lock (writing)
+        lock (Writing)
         {
             var register = Read();
             records.Replace(folder.Releases, register with { Tissues = register.Tissues.Add(SetsOf(groups)) });
@@ -140,6 +143,15 @@ public sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
 
     /// <summary>Lists the pseudonyms of the patients whose tiles a study has counted.</summary>
     internal IEnumerable<string> ListCounted() => Read().Tissues.SelectMany(release => release.Take(1)).SelectMany(patients => patients);
+
+    internal ExactRecords ReadTotals() => Read().Totals;
+
+    /// <summary>Registers exact totals before they are sent.</summary>
+    internal void Record(ExactRecords totals)
+    {
+        lock (Writing)
+            records.Replace(folder.Releases, Read() with { Totals = totals });
+    }
 
     /// <summary>Checks that counts are about other patients than all earlier ones.</summary>
     /// <param name="groups">The patients of each kind of count, as <see cref="PatientPseudonym"/> names them under
@@ -159,7 +171,7 @@ public sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
 
     private ColumnSums ReleaseScale(SummedPatients summed, ColumnSums sums)
     {
-        lock (writing)
+        lock (Writing)
         {
             var register = Read();
             if (FindScale(register, summed) is { } stored)
@@ -266,6 +278,8 @@ public sealed class ReleaseRegister(SiteFolder folder, IRecordStore records)
         public ImmutableArray<ImmutableArray<ImmutableHashSet<string>>> Tissues { get; init; } = [];
 
         public ImmutableArray<ReleasedScale> Scales { get; init; } = [];
+
+        public ExactRecords Totals { get; init; } = new([], []);
     }
 
     /// <summary>Contains noisy sums over the bags of one contract.</summary>

@@ -43,6 +43,7 @@ internal static class WorkerResultValidator
             && cohort.Splits.All(s => s is { Train: >= 0 and <= MaxPatients, Test: >= 0 and <= MaxPatients, Trained: >= 0 }
                 && ArePlaces(s.Trains) && ArePlaces(s.Tests) && ArePlaces(s.Summed))
             && cohort.Roster is null or { Patients.IsDefault: false, Slides.IsDefault: false, Draws.IsDefault: false }
+            && (cohort.Groups ?? []).All(IsValid)
             && (cohort.Contract is null || IsHash(cohort.Contract))
             && cohort.Leak is null or { Rebuilt: >= 0, Patients: > 0 }
             && cohort.Membership is null or { Patients: >= 0, FromSums: null or (>= 0 and <= 100), FromModel: null or (>= 0 and <= 100) }
@@ -53,6 +54,9 @@ internal static class WorkerResultValidator
     /// <summary>Gets whether findings contain no code of the worker's own, which would be sent to the coordinator.</summary>
     public static bool IsValid(CohortCheck check) =>
         !check.Faults.IsDefault && check.Faults.All(f => f is not null && KnownCodes.Contains(f.Code));
+
+    private static bool IsValid(StampedPatients patients) => patients is { Names.IsDefault: false, Stamps: not null, Excluded: not null }
+        && patients.Stamps.Values.All(stamps => stamps?.Length == patients.Names.Length);
 
     private static bool IsHash(string text) => text.Length == 2 * SHA256.HashSizeInBytes && text.All(char.IsAsciiHexDigitLower);
 }

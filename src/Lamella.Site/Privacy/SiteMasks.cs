@@ -84,7 +84,8 @@ public sealed class SiteMasks(SiteId site, IMaskStore store)
         var record => record,
     };
 
-    private static LamellaException Ended(StudyState study, string reason) => new(ErrorCodes.AttemptEnded,
+    /// <summary>Gets the error with which the site leaves an attempt.</summary>
+    internal static LamellaException Ended(StudyState study, string reason) => new(ErrorCodes.AttemptEnded,
         $"This site leaves attempt {study.Attempt!.Number} of study {study.Protocol.Study}: {reason}. Others do not learn the reason.",
         new NextStep("A new attempt begins by itself. To see whether it needs a new approval", "site status"));
 }

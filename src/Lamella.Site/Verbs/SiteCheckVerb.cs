@@ -69,6 +69,8 @@ internal static class SiteCheckVerb
         if (result.PolicyObjection is not null || !found.Splits.IsEmpty)
             output.WriteLine(result.PolicyObjection is { } against ? $"  policy: forbids this study: {EventDescriber.Plain(against)}"
                 : "  policy: allows this study");
+        if (result.Totals is { } totals)
+            output.WriteLine($"  totals: {EventDescriber.Plain(totals)}");
         foreach (var warning in new[] { result.Warning, found.HeldOutWarning }.OfType<string>())
             output.WriteLine($"  WARNING  {warning}");
         foreach (var fault in found.Faults)

@@ -64,12 +64,12 @@ internal static class StudySummary
     /// <summary>Says how many patients a study uses in all.</summary>
     public static string CountPatients(StudyProtocol protocol, StudyReview review) => review.Remaining is { } remaining
         ? $"{Counted(remaining, "patient")}, not counting {Number(review.Withdrawn)} who withdrew consent"
-        : Counted(review.Patients.Max(s => protocol.Split is CrossValidation ? Math.Max(s.Train, s.Test) : s.Train + s.Test), "patient");
+        : Counted(CountDrawn(protocol, review), "patient");
 
     /// <summary>Describes the patients that a study uses.</summary>
     public static string DescribePatients(StudyProtocol protocol, StudyReview review)
     {
-        // The sets were drawn with the excluded patients, so their sizes would contradict the total.
+        // The sets may have been drawn with the excluded patients, so their sizes would contradict the total.
         if (review.Remaining is not null)
             return CountPatients(protocol, review);
         var (least, most) = (review.Patients.Min(s => s.Test), review.Patients.Max(s => s.Test));
@@ -98,6 +98,9 @@ internal static class StudySummary
             least == most ? Counted(most, "patient") : $"{Number(least)} to {Number(most)} patients";
     }
 
+    private static long CountDrawn(StudyProtocol protocol, StudyReview review) =>
+        review.Patients.Max(s => protocol.Split is CrossValidation ? Math.Max(s.Train, s.Test) : s.Train + s.Test);
+
     private static ApprovalFacts GetFacts(StudyProtocol protocol, SiteDossier dossier, ImmutableArray<string> metrics)
     {
         var review = dossier.Review;
@@ -107,7 +110,7 @@ internal static class StudySummary
         return new ApprovalFacts(dossier.Site, metrics, review.GetTrial(), dossier.Situation)
         {
             Reported = PolicyRules.GetReportedPatients(policy, protocol, review.MinTrained ?? review.MinPatients, most),
-            HasWithdrawals = review.Withdrawn > 0,
+            HasWithdrawals = review.Remaining < CountDrawn(protocol, review),
             ReliesOnOthers = trains && review.MaxPatients < policy.MinPatients && PolicyObjections.CountsSum(policy, protocol),
         };
     }

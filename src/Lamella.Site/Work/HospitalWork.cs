@@ -38,6 +38,13 @@ internal sealed class HospitalWork(SiteFolder folder, SiteId site, CohortService
     public async Task<(UpdateMade? Report, Stream? File)> TrainAsync(RoundOrder order, Action<JobProgress> progress,
         CancellationToken cancellation)
     {
+        if (order.Attempt is { Exact: { } exact } attempt)
+        {
+            var (cohort, _) = await RequireApprovedAsync(cancellation);
+            var guard = cohorts.CreateGuard(attempt.View!, study, site, cohort, cancellation);
+            order = order with { Attempt = attempt with { Exact = await guard.DecideAsync(exact, attempt.Run!) } };
+        }
+
         var result = await RunAsync(order, new RoundJob(await CreateJobAsync(cancellation), order), progress, cancellation);
         return (result.Update, JobFolder.OpenRegularFile(new JobFolder(folder.JobsOf(study.Study)).UpdateOf(order)));
     }

@@ -24,6 +24,10 @@ public sealed record CohortDescription(string Fingerprint, ImmutableArray<string
     /// <summary>Gets the study's roster; null unless the job asks for it.</summary>
     [JsonInclude]
     internal Roster? Roster { get; init; }
+
+    /// <summary>Gets the patients of each group's totals; null unless the study permits exact ones, and patients are named.</summary>
+    [JsonInclude]
+    internal ImmutableArray<StampedPatients>? Groups { get; init; }
 }
 
 /// <summary>

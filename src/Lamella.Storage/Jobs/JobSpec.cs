@@ -198,6 +198,11 @@ public sealed record StudyUse(JsonElement Protocol, SiteId Site, byte[]? Secret,
 /// <summary>Tries a study out on a cohort: reads what it would read and takes a few training steps.</summary>
 public sealed record CheckJob : JobSpec
 {
+    /// <summary>Gets whether the hospital's policy allows exact totals.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool AllowsExact { get; init; }
+
     /// <inheritdoc cref="StudyUse.Trained"/>
     public TrainedPatients? Trained { get; init; }
 

@@ -16,5 +16,10 @@ public sealed record TrainedPatients(ImmutableArray<byte[]> NameKeys, ImmutableH
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal EarlierPatients? Earlier { get; init; }
 
+    /// <summary>Gets the ids of those who withdrew consent before the study's first approval, and are in none of its counts.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal ImmutableArray<string>? Withdrawn { get; init; }
+
     public bool Contains(string patient) => NameKeys.Any(key => Names.Contains(PatientPseudonym.Of(key, patient)));
 }

@@ -1,13 +1,17 @@
 namespace Lamella.Worker;
 
-/// <summary>Tells before a study whether a group of patients is too small for a figure from totals with noise.</summary>
+/// <summary>Tells before a study whether a group of patients is too small for a figure from totals.</summary>
 internal static class FigureShortage
 {
     /// <summary>Says what some tested patients lack, as in "fewer than 35 patients with the event"; null if they suffice.</summary>
-    public static string? Find(StudyProtocol protocol, IReadOnlyList<CohortPatient> tested, PatientGroup group)
+    /// <param name="hospitals">The tested patients of each hospital.</param>
+    /// <param name="consent">Whether the hospitals agree to exact totals.</param>
+    public static string? Find(StudyProtocol protocol, List<ImmutableArray<CohortPatient>> hospitals, PatientGroup group, bool consent)
     {
         var task = protocol.Task;
-        var needed = TallyOf(protocol).CountNeeded(group);
+        var tested = hospitals.SelectMany(own => own).ToList();
+        var isExact = consent && protocol.Plan.Recipe.PermitsExactTotals && !ExposesSmallHospitals(protocol, hospitals);
+        var needed = isExact ? protocol.Reporting.MinimumCell : TallyOf(protocol).CountNeeded(group);
 
         // A C-index needs no censored patients.
         if (task is SurvivalTask)
@@ -17,8 +21,22 @@ internal static class FigureShortage
         return MinimumCell.GetSuppressionReason(task, outcomes, needed);
     }
 
+    public static bool ExposesSmallHospitals(StudyProtocol protocol, List<ImmutableArray<CohortPatient>> hospitals) =>
+        ExactVote.ExposesSmallHospitals(hospitals.ConvertAll(own => own.Length), protocol.Reporting.MinimumCell);
+
+    public static string NameOf(PatientGroup group) => group switch
+    {
+        PatientGroup.Development => "the training patients",
+        PatientGroup.TestSet => "the test set",
+        _ => "the external validation",
+    };
+
+    /// <summary>Selects a hospital's patients of a group that it belongs to.</summary>
+    public static ImmutableArray<CohortPatient> Select(Cohort cohort, PatientGroup group) =>
+        group == PatientGroup.Development || cohort.Train.IsEmpty ? cohort.Test : cohort.HeldOut;
+
     /// <summary>Warns of each held-out group that is too small. It skips a group unless all its cohorts are at hand.</summary>
-    public static IEnumerable<string> OfHeldOut(StudyProtocol protocol, IReadOnlyList<Cohort> cohorts)
+    public static IEnumerable<string> OfHeldOut(StudyProtocol protocol, IReadOnlyList<Cohort> cohorts, bool consent)
     {
         foreach (var group in protocol.Plan.Groups.HeldOut)
         {
@@ -27,24 +45,24 @@ internal static class FigureShortage
             if (ofGroup.Count < sites.Length)
                 continue;
 
-            var name = group == PatientGroup.TestSet ? "the test set" : "the external validation";
-            var tested = ListSummed(protocol, ofGroup);
-            if (tested.Count < TallyOf(protocol).MinHeldOutPatients)
+            var name = NameOf(group);
+            var hospitals = ListSummed(protocol, ofGroup, group);
+            var tested = hospitals.Sum(own => own.Length);
+            if (tested < TallyOf(protocol).MinHeldOutPatients)
                 yield return $"The report will have no curves or joint figure for {name}, because its totals would cover "
-                    + $"{Readable.Counted(tested.Count, "patient")}; the minimum is {Tally.MinGroup}. Add patients or hospitals to it.";
-            else if (Find(protocol, tested, group) is { } shortage)
+                    + $"{Readable.Counted(tested, "patient")}; the minimum is {Tally.MinGroup}. Add patients or hospitals to it.";
+            else if (Find(protocol, hospitals, group, consent) is { } shortage)
                 yield return $"The figure for {name} may be withheld, because it has {shortage}. Add patients or hospitals to it.";
         }
     }
 
-    private static TallyPlan TallyOf(StudyProtocol protocol) => protocol.Plan.Methods[0].Tally!;
-
-    /// <summary>Lists the held-out patients who enter the totals. Those of a very small hospital need two others to hide them.</summary>
-    private static List<CohortPatient> ListSummed(StudyProtocol protocol, List<Cohort> cohorts)
+    /// <summary>Lists each hospital's patients in a group's totals. Very few held-out ones need two other hospitals to hide them.</summary>
+    public static List<ImmutableArray<CohortPatient>> ListSummed(StudyProtocol protocol, IEnumerable<Cohort> cohorts, PatientGroup group)
     {
-        var hospitals = cohorts.Select(cohort => cohort.Train.IsEmpty ? cohort.Test : cohort.HeldOut).Where(own => !own.IsEmpty).ToList();
-        var needed = TallyOf(protocol).CountNeededAtHospital(hospitals.Count);
-        hospitals.RemoveAll(own => own.Length < needed);
-        return [.. hospitals.SelectMany(own => own)];
+        var hospitals = cohorts.Select(cohort => Select(cohort, group)).Where(own => !own.IsEmpty).ToList();
+        var needed = group == PatientGroup.Development ? 0 : TallyOf(protocol).CountNeededAtHospital(hospitals.Count);
+        return hospitals.FindAll(own => own.Length >= needed);
     }
+
+    private static TallyPlan TallyOf(StudyProtocol protocol) => protocol.Plan.Methods[0].Tally!;
 }

@@ -15,6 +15,7 @@ internal static class CohortDescriber
         int? remaining = null;
         Roster? roster = null;
         string? contract = null;
+        ImmutableArray<StampedPatients>? groups = null;
         if (job.Study is { } use)
         {
             var protocol = use.ReadProtocol();
@@ -32,6 +33,8 @@ internal static class CohortDescriber
                     cohort.RequireNoDoubts();
                 if (job.NameKey is not null && protocol.Inputs.HasNoisySums && !cohort.Summed.IsEmpty)
                     contract ??= ReadContract(loader, cohort);
+                if (job is { NameKey: { } key, MakesRoster: false } && protocol.Plan.Recipe.PermitsExactTotals)
+                    groups ??= [.. new PatientStamper(protocol, job.Map, source.Folder, cohort, key).StampGroups()];
                 var tested = cohort.DrawnTests.AddRange(cohort.DrawnHeldOut);
                 splits.Add(new SplitDescription(
                     seed, cohort.Drawn.Length, tested.Length, loader.GetReportedCounts(cohort).Train, PlacesOf(cohort.Drawn),
@@ -50,6 +53,7 @@ internal static class CohortDescriber
             Membership = membership,
             Remaining = remaining,
             Roster = roster,
+            Groups = groups,
             Contract = contract,
         };
     }

@@ -64,7 +64,7 @@ internal static class StudyTrial
             MinTrained = trained.Min(),
             Membership = membership,
             Doubts = doubts,
-            HeldOutWarning = patients is null ? null : FigureShortage.OfHeldOut(protocol, [patients]).FirstOrDefault(),
+            HeldOutWarning = patients is null ? null : FigureShortage.OfHeldOut(protocol, [patients], job.AllowsExact).FirstOrDefault(),
         };
 
         void Try(Action look)

@@ -37,6 +37,7 @@ public sealed class SiteDataLoader(StudyProtocol protocol, SiteSpec site, SiteSo
             IsTrained = source.Trained is { } trained ? trained.Contains : null,
             TrainedSlides = source.Trained?.Slides ?? [],
             Earlier = source.Trained?.Earlier,
+            Withdrawn = source.Trained?.Withdrawn ?? [],
         };
         return CohortReader.ReadWith(protocol, site.Id, source.Map, source.Folder, seed, draws, known);
     }

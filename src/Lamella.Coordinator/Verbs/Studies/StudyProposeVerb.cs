@@ -65,6 +65,7 @@ internal static class StudyProposeVerb
         if (unknown.Count > 0)
             throw new LamellaException(ErrorCodes.VersionRefused,
                 $"The coordinator's version of Lamella is too old for these keys of the protocol: {string.Join(", ", unknown)}.",
-                "Nothing was proposed. Ask its operator to upgrade the coordinator (docs/guides/administrator/upgrade.md).");
+                "Nothing was proposed. Ask its operator to upgrade the coordinator (docs/guides/administrator/upgrade.md)."
+                    + OptionalKeys.DescribeRemoval(unknown));
     }
 }

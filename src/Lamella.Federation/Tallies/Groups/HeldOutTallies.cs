@@ -26,6 +26,9 @@ internal sealed class HeldOutTallies(StudyProtocol model, PatientGroup group)
     /// <summary>Counts a group's patients, including those of hospitals that are too small to be in its other totals.</summary>
     public static int CountAll(TallyTotals ofGroup) => (int)ofGroup[SizeName][0];
 
+    /// <summary>Gets whether any of a group's hospitals has patients, but fewer than the smallest cell.</summary>
+    public static bool HasSmallHospitals(TallyTotals ofGroup) => ofGroup[SizeName][1] > ofGroup[SizeName][3];
+
     public IEnumerable<Tally> Declare(IEnumerable<Tally> tallies)
     {
         yield return new Tally(prefix + SizeName, Round: 0, Cells: 4, Noise: 0, Words: "", CountSize) { Group = group };

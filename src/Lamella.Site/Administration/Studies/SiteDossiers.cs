@@ -10,11 +10,13 @@ public sealed class SiteDossiers(SiteAdministration administration, SiteHost hos
     {
         var review = await administration.ReviewAsync(request, cancellation);
         var status = await host.GetStatusAsync();
+        var patients = review.MaxPatients > 0 ? review.MaxPatients : review.Patients[0].Test;
+        var totals = await administration.ForecastTotalsAsync(review.Study, review.Cohort, patients, cancellation);
         return new SiteDossier(new SiteId(status.Site), status.Studies.Single(s => s.Study == review.Study), review, executor.Description,
             IsConfined: executor.JudgeSandbox().Verdict == HealthVerdict.Pass)
         {
             History = await administration.GetHistoryAsync(review.Study),
-            Situation = await administration.GetSituationAsync(review.Study),
+            Situation = await administration.GetSituationAsync(review.Study) with { Totals = totals },
         };
     }
 }

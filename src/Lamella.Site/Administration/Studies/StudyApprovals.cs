@@ -54,6 +54,7 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
             Patients = [.. use.Splits.Select(s => new SplitSize(s.Seed, s.Train, s.Test))],
             Withdrawn = own.Exclusions.Length,
             Remaining = use.Remaining,
+            Uncounted = trained?.Withdrawn ?? [],
             Leak = use.Leak,
             Membership = use.Membership,
             MinTrained = use.Splits.Min(s => s.Trained),
@@ -102,7 +103,7 @@ public sealed class StudyApprovals(SiteFolder folder, SiteId site, SitePolicies 
                 }
 
                 // Bind the cohort before the first order can arrive. The ledger gets both approvers.
-                cohorts.Bind(answer.Study, review.Cohort, review.Fingerprint);
+                cohorts.Bind(answer.Study, review.Cohort, review.Fingerprint, review.Uncounted);
                 var (by, role) = first is null ? (answer.By, answer.Role) : ($"{first.By}; {answer.By}", $"{first.Role}; {answer.Role}");
                 var (least, most) = PolicyRules.GetReportedPatients(
                     policies.Read(), study.Protocol, review.MinTrained ?? review.MinPatients, review.GetReportedPatients(study.Plan));

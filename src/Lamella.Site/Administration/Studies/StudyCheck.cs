@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Site;
 
 /// <summary>Contains the result of checking a study at a hospital.</summary>
@@ -8,4 +10,8 @@ public sealed record StudyCheck(CohortCheck Result, string? PolicyObjection, str
 {
     /// <summary>Gets the warning of requested figures that the policy withholds; null for none.</summary>
     public string? Warning { get; init; }
+
+    /// <summary>Gets whether the totals will be exact, and why; null unless the protocol permits it.</summary>
+    [JsonInclude]
+    internal string? Totals { get; init; }
 }

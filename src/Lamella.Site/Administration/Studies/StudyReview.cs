@@ -24,12 +24,15 @@ public sealed record StudyReview
     /// <summary>Gets the number of patients that the study uses, for each seed.</summary>
     public required ImmutableArray<SplitSize> Patients { get; init; }
 
-    /// <summary>Gets the number of excluded patients; <see cref="Patients"/> includes them.</summary>
+    /// <summary>Gets the number of excluded patients; <see cref="Patients"/> includes those since the first approval.</summary>
     public required int Withdrawn { get; init; }
 
     /// <summary>Gets the number of patients that the study uses without them; null if nobody is excluded.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Remaining { get; init; }
+
+    /// <summary>Gets the ids of those whom <see cref="Patients"/> does not count. They stay in the site's process.</summary>
+    internal ImmutableArray<string> Uncounted { get; init; } = [];
 
     /// <summary>Gets what a simulated attack found in the hospital's updates; null when the hospital sends none.</summary>
     public required UpdateLeak? Leak { get; init; }

@@ -80,7 +80,10 @@ internal sealed class StudyService(SiteHost host, SiteAdministration administrat
         if (check?.Dossier is not { } dossier)
             return check;
         var review = dossier.Review with { Policy = FindPolicy() ?? dossier.Review.Policy, LastAnswer = answer?.Number };
-        return check with { Dossier = dossier with { Study = study, Review = review, Situation = situation } };
+        dossier = dossier with { Study = study, Review = review };
+        if (dossier.Situation.Totals is { } totals && study.Status.IsOpen())
+            situation = situation with { Totals = totals with { IsAllowed = SiteMetrics.AllowExactTotals(dossier.ReadPolicy().Metrics) } };
+        return check with { Dossier = dossier with { Situation = situation } };
     }
 
     /// <summary>Gets the policy's text; null if it is invalid, which <see cref="SiteStudy.Against"/> reports.</summary>

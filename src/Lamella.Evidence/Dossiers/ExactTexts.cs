@@ -1,0 +1,36 @@
+namespace Lamella.Evidence;
+
+/// <summary>Tells hospitals what exact totals contain, and what they can reveal.</summary>
+internal static class ExactTexts
+{
+    public const string Risk = "Whoever knows all other patients in a total can read a patient's outcome from it. With exact totals, her "
+        + "predictors can be enough.";
+
+    public static IEnumerable<DossierProtection> ListProtections(int cell, string state)
+    {
+        yield return new("Limits on exact totals", state,
+            $"Totals are exact only if all hospitals of a group approve '{SiteMetrics.ExactTotals}'. These then have no noise: counts of "
+            + "one variable, such as exclusions, codes, missing values and events; counts by range of score, time and value, without "
+            + $"outcomes; and, for the primary model alone, outcomes in ranges of at least {cell:N0} patients of any outcome, and the "
+            + "events of subgroups where no subtraction leaves fewer patients. The first histogram of scores, the other models' tables "
+            + "of outcomes and the sums of regressions keep their noise. The few sums behind a headline or a mean keep very little. The "
+            + "report hides small counts, but the ledger and totals.csv contain them.");
+        yield return new("Register of exact totals", state,
+            "The site compares its patients and their values with those of each earlier exact total. Unless they are the same, or differ "
+            + $"by at least {cell:N0} patients, all hospitals add noise. Hospitals that join or leave count too. After a withdrawal or a "
+            + "lost hospital, the study repeats no sum exactly.");
+    }
+
+    public static IEnumerable<DossierLine> ListRisks()
+    {
+        yield return new("Exact totals can reveal a patient's outcome",
+            "Whoever holds a patient's predictors can find her range of scores. If all patients in it have the same outcome, hers is "
+            + "certain, as with any published ROC curve. Held-out patients and patients in studies on tables lose protection by this; on "
+            + "slides, the training sums already reveal more. In a group of two hospitals, each can subtract its own counts and read the "
+            + "other's, however small they are. With one, all members read them.");
+        yield return new("Several studies reveal more than one",
+            "The register compares two studies at a time, so three or more can still be combined to isolate a patient. Another model on "
+            + "the same patients has other ranges, and two ranges can differ by one patient. Noise after an exact total only blurs "
+            + "their difference. Ask why a further study on the same patients is needed.");
+    }
+}

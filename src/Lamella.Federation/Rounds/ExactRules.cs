@@ -1,0 +1,59 @@
+namespace Lamella.Federation;
+
+/// <summary>Reads from a run's ledger whose patients are in exact totals.</summary>
+internal static class ExactRules
+{
+    /// <summary>Lists the groups in which a hospital may have patients, the main one first.</summary>
+    public static ImmutableArray<PatientGroup> ListGroups(StudyProtocol study, SiteId site)
+    {
+        var groups = study.Plan.Groups;
+        return [.. groups.Further.Prepend(groups.Main).Where(group => groups.ListSites(group).Contains(site))];
+    }
+
+    /// <summary>Gets whether a group's next round sends exact totals. A small held-out group has sent only its size.</summary>
+    public static bool SendsExact(StudyState study, RunState run, PatientGroup group)
+    {
+        if (!study.Plan.Recipe.PermitsExactTotals || run.Masks is not { TallyRounds: > 0 } masks)
+            return false;
+        if (ExactVote.FindObjection(masks.Tally, group) is not null)
+            return false;
+        return group == PatientGroup.Development || HeldOutTallies.ReadSize(SelectTotals(masks, group)).Patients >= Tally.MinGroup;
+    }
+
+    /// <summary>Lists the hospitals that send exact totals in a run's next round.</summary>
+    public static IEnumerable<SiteId> ListSending(StudyState study, RunState run)
+    {
+        var groups = study.Plan.Groups;
+        var exact = groups.Further.Prepend(groups.Main).Where(group => SendsExact(study, run, group));
+        return exact.SelectMany(groups.ListSites).Where(study.Attempt!.Sites.ContainsKey);
+    }
+
+    /// <summary>Lists the hospitals of a group's totals, with what the ledger says about their sizes so far.</summary>
+    /// <param name="run">Null before the study has begun.</param>
+    public static ImmutableArray<CountedHospital> ListHospitals(StudyState study, RunState? run, PatientGroup group)
+    {
+        var sites = study.Plan.Groups.ListSites(group).Where(site => study.Attempt?.Sites.ContainsKey(site) ?? true);
+        return [.. sites.Select(site => new CountedHospital(site, CountFew(site)))];
+
+        int? CountFew(SiteId site)
+        {
+            if (run is null)
+                return 0;
+            if (group == PatientGroup.Development)
+            {
+                var signed = run.Samples.GetValueOrDefault(site);
+                return signed < study.Protocol.Reporting.MinimumCell ? (int)signed : 0;
+            }
+
+            // The size of a held-out group shows that some of its hospitals are small, but not which.
+            return run.Masks!.TallyRounds > 0 && HeldOutTallies.HasSmallHospitals(SelectTotals(run.Masks, group)) ? null : 0;
+        }
+    }
+
+    private static TallyTotals SelectTotals(MaskedRun masks, PatientGroup group) =>
+        new TallyTotals(masks.Tally).Below(HeldOutTallies.PrefixOf(group));
+}
+
+/// <summary>A hospital whose patients are in a total.</summary>
+/// <param name="FewPatients">Their number if it is below the smallest cell, and otherwise 0; null if either may be true.</param>
+internal sealed record CountedHospital(SiteId Site, int? FewPatients);
