@@ -1,0 +1,134 @@
+namespace Lamella.EndToEnd.Tests;
+
+/// <summary>Studies in one federation never give two exact totals that differ by a few patients.</summary>
+[Trait("Tier", "long")]
+public sealed class ExactTotalsTests : DraftTests
+{
+    private static readonly string[] All = ["h0", "h1", "h2", "h3", "h4"];
+
+    private DeployedConsortium consortium = null!;
+
+    [Fact]
+    public async Task Totals_have_noise_after_a_withdrawal_a_small_difference_or_without_consent()
+    {
+        var study = Draft(new RandomConsortium(4) { Sizes = [50, 40, 3, 3, 3], HasOddHospitals = false });
+        await using var running = new DeployedConsortium(study.File, Folder) { Hospitals = All, Processes = ["h0"] };
+        consortium = running;
+        await consortium.ProposeAsync();
+        Assert.Contains("will be exact", await ApproveAsync("small", All));
+        Assert.Null((await FinishAsync("small")).Objection);
+
+        await ProposeAsync("fewer", "sites=[{id: h0}, {id: h1}, {id: h2}, {id: h3}]", "quorum.sites=4");
+        Assert.Contains("difference from those of small could expose", await ApproveAsync("fewer", All[..^1]));
+        Assert.Equal(ExactObjection.Difference, (await FinishAsync("fewer")).Objection);
+
+        var policy = new SiteFolder(consortium.PlaceOf("h0")).Policy;
+        var starting = File.ReadAllText(policy);
+        File.WriteAllText(policy, starting.Replace("exact-totals, ", ""));
+        await ProposeAsync("unwilling");
+        Assert.Contains("policy does not allow exact ones", await ApproveAsync("unwilling", All));
+        Assert.Equal(ExactObjection.NoConsent, (await FinishAsync("unwilling")).Objection);
+        File.WriteAllText(policy, starting);
+
+        // The same patients get exact totals again, until one withdraws after the first of them.
+        var votes = WithdrawDuringTally();
+        await ProposeAsync("again");
+        Assert.Contains("exact totals on these patients: small.", await ApproveAsync("again", All));
+        Assert.Equal(ExactObjection.Difference, (await FinishAsync("again")).Objection);
+        Assert.Equal([true, false], votes);
+
+        await ProposeAsync("later");
+        await ApproveAsync("later", All);
+        var later = await FinishAsync("later");
+        Assert.Equal(ExactObjection.Difference, later.Objection);
+        Assert.Equal(98, later.Patients);
+
+        // One changed value counts like a patient, and a lost register like any difference.
+        await ProposeAsync("unsigned");
+        await consortium.HearOfStudyAsync("h0", "unsigned");
+        string[] check = ["site", "check", consortium.PlaceOf("h0"), "unsigned", "--cohort", "all"];
+        Assert.Contains("will be exact", await DeployedConsortium.DoAsync(check));
+        var rows = File.ReadAllLines(PathOf("patients.csv"));
+        rows[1] = string.Join(',', rows[1].Split(',').Select((cell, column) => column == 2 ? "" : cell));
+        File.WriteAllLines(PathOf("patients.csv"), rows);
+        Assert.Contains("difference from those of small and again", await DeployedConsortium.DoAsync(check));
+        File.Delete(new SiteFolder(consortium.PlaceOf("h0")).Releases);
+        Assert.Contains("lost its record", await DeployedConsortium.DoAsync(check));
+    }
+
+    [Fact]
+    public async Task Only_the_primary_model_has_exact_outcomes_and_a_simulation_has_the_same_totals()
+    {
+        var study = Draft(WithSlides(4, 40, 30));
+        await using var running = new DeployedConsortium(study.File, Folder) { Hospitals = All[..2], Processes = [], Set = ShortNetwork };
+        consortium = running;
+        await consortium.ProposeAsync();
+        await ApproveAsync("small", All[..2]);
+        await consortium.FetchAsync();
+        await consortium.SimulateAsync(policy: "starting");
+
+        var state = ReadLedger("fetched");
+        var exact = Assert.Single(state.Runs.Values, run => new TallyTotals(run.Masks!.Tally).HasExactOutcomes);
+        Assert.Equal(exact.Run.Strategy, StudyFiles.Read(consortium.PathOf("fetched"))!.Comparisons.Model);
+        Assert.Equal(exact.Run.Strategy, StudyFiles.Read(consortium.PathOf("simulated"))!.Comparisons.Model);
+        Assert.All(state.Runs.Keys, run => Assert.Equal(ReadTotals("fetched", run), ReadTotals("simulated", run)));
+
+        string ReadTotals(string results, RunId run) =>
+            File.ReadAllText(consortium.PathOf(results, StudyFiles.ByModelName, run.Strategy, "totals.csv"));
+    }
+
+    /// <summary>Lets a patient of h1 withdraw when the first totals after a vote are known.</summary>
+    /// <returns>Receives, for each vote from now on, whether it is for exact totals.</returns>
+    private List<bool> WithdrawDuringTally()
+    {
+        var votes = new List<bool>();
+        var cohorts = new CohortStore(new SiteFolder(consortium.PlaceOf("h1")));
+        consortium.OnEvent = e =>
+        {
+            if (e is not RoundAggregated { Totals.Tally: { } totals })
+                return;
+            if (totals.Any(total => total.Name == ExactVote.Name))
+                votes.Add(ExactVote.FindObjection(totals, PatientGroup.Development) is null);
+            else if (cohorts.Require("all") is { Exclusions.IsEmpty: true } cohort)
+                cohorts.Save(cohort with { Exclusions = [new CohortExclusion("h1-7", "Dr h1", "withdrew", DateTimeOffset.UnixEpoch)] });
+        };
+        return votes;
+    }
+
+    private Task<string> ProposeAsync(string name, params string[] settings) => DeployedConsortium.DoAsync(["study", "propose",
+        PathOf("small.yaml"), "--at", consortium.Coordinator, "--purpose", "more", "--by", "test", "--set", $"study={name}", .. settings]);
+
+    /// <returns>What the first hospital's steward reads.</returns>
+    private async Task<string> ApproveAsync(string name, string[] sites)
+    {
+        var texts = new List<string>();
+        foreach (var site in sites)
+        {
+            await consortium.HearOfStudyAsync(site, name);
+            if (name == consortium.Name)
+            {
+                var map = PathOf(name, $"{site}.map.yaml");
+                await DeployedConsortium.DoAsync("site", "cohort", "add", consortium.PlaceOf(site), "all", "--map", map, "--data", Folder);
+            }
+
+            texts.Add(await consortium.ReadAndApproveAsync(site, name, "Dr " + site));
+        }
+
+        return texts[0];
+    }
+
+    private async Task<TalliedFigures> FinishAsync(string name)
+    {
+        await DeployedConsortium.DoAsync("study", "watch", name, "--at", consortium.Coordinator);
+        await DeployedConsortium.DoAsync("study", "fetch", name, "--at", consortium.Coordinator, "--out", consortium.PathOf(name));
+        var state = ReadLedger(name);
+        var study = state.Studies.Values.Single(known => known.Protocol.Study == name);
+        return StudyTally.Read(study, state.RunOf(study.Runs[0]))!.GetFigures(study.Protocol);
+    }
+
+    private FederationState ReadLedger(string results)
+    {
+        using var ledger = LedgerSource.Open(consortium.PathOf(results, StudyDownload.Ledger));
+        return ledger.Aggregate(FederationState.Empty, (before, entry) => before.Apply(entry));
+    }
+}
