@@ -25,7 +25,7 @@ internal static class ExactRules
     {
         var groups = study.Plan.Groups;
         var exact = groups.Further.Prepend(groups.Main).Where(group => SendsExact(study, run, group));
-        return exact.SelectMany(groups.ListSites).Where(study.Attempt!.Sites.ContainsKey);
+        return exact.SelectMany(group => groups.ListSites(group)).Where(study.Attempt!.Sites.ContainsKey);
     }
 
     /// <summary>Lists the hospitals of a group's totals, with what the ledger says about their sizes so far.</summary>

@@ -47,7 +47,7 @@ public sealed class SiteAdministration(
         if (!study.Plan.Recipe.PermitsExactTotals || !view.StatusOf(study).IsOpen())
             return null;
 
-        var partners = ExactRules.ListGroups(study.Protocol, id).SelectMany(study.Plan.Groups.ListSites).Distinct();
+        var partners = ExactRules.ListGroups(study.Protocol, id).SelectMany(group => study.Plan.Groups.ListSites(group)).Distinct();
         var signed = partners.Select(partner => study.ApprovalOf(partner, view.Time)).OfType<StudyApproved>();
         var dissenting = signed.Where(approval => !SiteMetrics.AllowExactTotals(approval.Metrics)).Select(approval => approval.Site);
         var earlier = await cohorts.CreateGuard(view, study, id, new CohortStore(folder).Require(cohort), cancellation).ForecastAsync();

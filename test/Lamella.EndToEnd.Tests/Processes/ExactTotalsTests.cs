@@ -65,6 +65,12 @@ public sealed class ExactTotalsTests : DraftTests
         await consortium.ProposeAsync();
         await ApproveAsync("small", All[..2]);
         await consortium.FetchAsync();
+
+        // The simulation is interrupted when the network has ended, and its rival still waits for the choice.
+        using var stop = new CancellationTokenSource();
+        var loaded = Study.Load(study.File, Folder, ShortNetwork).WithDrawsOf(consortium.PathOf());
+        var options = new SimulationOptions { Output = consortium.PathOf("simulated"), Progress = new StopBeforeLastTotals(stop) };
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Simulation.Simulation.RunAsync(loaded, options, stop.Token));
         await consortium.SimulateAsync(policy: "starting");
 
         var state = ReadLedger("fetched");
@@ -130,5 +136,14 @@ public sealed class ExactTotalsTests : DraftTests
     {
         using var ledger = LedgerSource.Open(consortium.PathOf(results, StudyDownload.Ledger));
         return ledger.Aggregate(FederationState.Empty, (before, entry) => before.Apply(entry));
+    }
+
+    private sealed class StopBeforeLastTotals(CancellationTokenSource stop) : ISimulationProgress
+    {
+        public void WriteNote(string text)
+        {
+            if (text.StartsWith("Last totals", StringComparison.Ordinal))
+                stop.Cancel();
+        }
     }
 }

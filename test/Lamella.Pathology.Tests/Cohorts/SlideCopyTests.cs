@@ -41,6 +41,20 @@ public sealed class SlideCopyTests : SlideCohortTests
         Assert.Equal("c d", Ids(Read()));
     }
 
+    [Theory]
+    [InlineData("a")]
+    [InlineData("b")]
+    public void A_withdrawal_before_the_study_leaves_the_patient_in_no_count_under_either_id(string id)
+    {
+        WriteBag("b1", TilesOf("a1"));
+        var site = new SiteId("north");
+
+        var cohort = CohortReader.ReadWith(Protocol, site, Map, Folder, seed: 1, site, new KnownPatients { Withdrawn = [id] });
+
+        Assert.Equal(["c", "d"], cohort.Drawn.Union(cohort.DrawnTests).Order());
+        Assert.Empty(cohort.Excluded);
+    }
+
     [Fact]
     public void A_protocol_without_a_stain_keeps_its_patients_and_is_warned()
     {

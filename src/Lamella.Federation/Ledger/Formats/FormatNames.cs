@@ -45,7 +45,7 @@ internal static class FormatNames
             "updates", "clinical",
             "task.competingEvents", "stain", "extraction", "bags.extraction",
         ]),
-        (6, ["secureAggregation.mergeRareCodes", "analyses.countOutliers", "analyses.exact"]),
+        (6, ["secureAggregation.mergeRareCodes", "analyses.countOutliers", "analyses.exact", "study-proposed.metrics: exact-totals"]),
     ];
 
     private static readonly FrozenDictionary<string, int> Formats =
