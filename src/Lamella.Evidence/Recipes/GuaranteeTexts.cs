@@ -217,7 +217,7 @@ internal sealed class GuaranteeTexts(StudyProtocol protocol) : RecipeTexts(proto
 
     public override string DescribeScopes() => "over all hospitals";
 
-    public override string DescribeIntervals(double varianceFactor) =>
+    public override string DescribeIntervals(ReportFindings findings) =>
         "Counts and sums carried Gaussian noise to protect patients, and the intervals include it.";
 
     public override string DescribeMissingValues() =>

@@ -11,10 +11,11 @@ internal partial class MaskedTexts
 
     public override string DescribeScopes() => "over all hospitals and within hospitals";
 
-    public override string DescribeIntervals(double varianceFactor)
+    public override string DescribeIntervals(ReportFindings findings)
     {
         const string Noise = "Counts and sums carried Gaussian noise to protect patients, and the intervals include it.";
-        return varianceFactor > 1 ? $"{Noise} Variances that depend on cross-validated scores were doubled." : Noise;
+        var counts = ExactText.DescribeCounts(findings.Groups) ?? Noise;
+        return findings.Effects[0].VarianceFactor > 1 ? $"{counts} Variances that depend on cross-validated scores were doubled." : counts;
     }
 
     public override string DescribeMissingValues()
@@ -115,8 +116,10 @@ internal partial class MaskedTexts
     private string DescribeFigures(TalliedFigures figures)
     {
         var text = "Figures, curves and tables over all hospitals follow from masked sums, to which the hospitals added Gaussian noise of "
-            + $"standard deviation {figures.Totals.CountNoise:0.0} on counts and {figures.Totals.SumNoise:0.00} on other sums. "
-            + DescribeOverall(Protocol.Task);
+            + $"standard deviation {figures.Totals.CountNoise:0.0} on counts and {figures.Totals.SumNoise:0.00} on other sums. ";
+        if (figures.Totals.IsExact)
+            text = ExactText.DescribeTotals(Protocol, figures.Totals);
+        text += DescribeOverall(Protocol.Task, figures.Totals.IsExact);
         if (figures.VarianceFactor > 1)
         {
             text += " Variances over patients were doubled, because in a cross-validation each patient\u2019s outcome shapes the scores "
@@ -128,7 +131,7 @@ internal partial class MaskedTexts
         return $"{text} The variance of the noise was added. Each hospital calculated its own result on its own patients{withheld}.";
     }
 
-    private static string DescribeOverall(TaskSpec task)
+    private static string DescribeOverall(TaskSpec task, bool isExact)
     {
         if (task is RegressionTask)
         {
@@ -136,7 +139,9 @@ internal partial class MaskedTexts
                 + "jackknife.";
         }
 
-        return "Patients were counted by outcome and range of score, and each was then compared with that table, which removes the error "
+        var table = isExact ? "Outcomes were tabulated by rank from such a series" : "Patients were counted by outcome and range of score";
+        var each = isExact ? "each patient" : "each";
+        return $"{table}, and {each} was then compared with that table, which removes the error "
             + "of ranges and noise to the first order. The interval is a score interval (Newcombe 2006) with the variance of Hanley and "
             + "McNeil (1982) or, where it is larger, of DeLong et al. (1988). Proportions have Wilson intervals.";
     }

@@ -155,7 +155,16 @@ internal class RecipeFindings(StudyProtocol protocol)
     }
 
     /// <summary>Says what a withheld figure needs.</summary>
-    public virtual string DescribeNeed(bool isHeldOut) => DescribeNeed(isHeldOut, "the noise that protects patients");
+    public virtual string DescribeNeed(bool isHeldOut)
+    {
+        if (!protocol.Plan.Recipe.PermitsExactTotals)
+            return DescribeNeed(isHeldOut, "the noise that protects patients");
+
+        var group = isHeldOut ? protocol.Plan.Groups.HeldOut[0] : PatientGroup.Development;
+        var needed = protocol.Plan.Methods[0].Tally!.CountNeeded(group);
+        var inAll = isHeldOut ? $", and {Tally.MinGroup} patients in all" : "";
+        return $"The figure needs at least {ExactBins.GetSmallestCell(protocol)} of them{inAll}. Totals with noise need about {needed}.";
+    }
 
     /// <param name="shortage">What their totals lack.</param>
     /// <param name="hasOverall">Whether the training hospitals have their figure.</param>

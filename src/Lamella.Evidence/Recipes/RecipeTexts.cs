@@ -131,7 +131,7 @@ internal abstract class RecipeTexts(StudyProtocol protocol)
     public abstract string DescribeScopes();
 
     /// <summary>Says what the intervals of figures from totals allow for.</summary>
-    public abstract string DescribeIntervals(double varianceFactor);
+    public abstract string DescribeIntervals(ReportFindings findings);
 
     public abstract string DescribeMissingValues();
 

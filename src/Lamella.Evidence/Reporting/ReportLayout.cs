@@ -14,8 +14,8 @@ internal sealed record ReportLayout
             + "differ in their patients, so compare models within a hospital.",
         Terms =
         [
-            ("Totals", "Sums over the patients of all hospitals. Each hospital adds a little noise to its part and masks it, so that only "
-                + "the sum can be read. Counts are therefore approximate."),
+            ("Totals", "Sums over the patients of all hospitals. Each hospital masks its part, so that only the sum can be read. "
+                + "The methods say which totals carry noise."),
             ("Within hospitals", "A figure that compares only patients of the same hospital. Larger hospitals weigh more."),
         ],
     };

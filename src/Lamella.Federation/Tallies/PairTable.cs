@@ -49,12 +49,13 @@ internal sealed class PairTable(double[] counts, int times, int bins)
     /// <param name="countNoise">The standard deviation of each count.</param>
     public bool HasSmallClass(int minimumCell, double countNoise)
     {
-        // Noise must not lift a small group over the limit, so the limit rises by the standard deviation of a group's size.
-        var sizeNoise = countNoise * Math.Sqrt(times * bins);
         var sizes = GetClassSizes();
-        var limit = Math.Max(2, minimumCell) + sizeNoise - Rounding;
+        var limit = GetSmallestClass(minimumCell, countNoise) - Rounding;
         return sizes.With < limit || sizes.Without < limit;
     }
+
+    /// <summary>Noise must not lift a small group over the limit, so the limit rises by the standard deviation of a group's size.</summary>
+    public double GetSmallestClass(int minimumCell, double countNoise) => Math.Max(2, minimumCell) + (countNoise * Math.Sqrt(times * bins));
 
     /// <summary>Shifts the cells of each outcome equally, so that they add up to a total with less noise.</summary>
     public PairTable ShiftTo(double events, double others)

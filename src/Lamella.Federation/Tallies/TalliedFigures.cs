@@ -153,7 +153,7 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
 
     protected virtual Estimate? ReadOverall()
     {
-        if (HasRareOutcome())
+        if (HasRareOutcome() || HasFewEventsForBins())
             return null;
         if (model.Task is not SurvivalTask && Plan.Overall is OverallConcordance auc)
             return WithVarianceFactor(auc.Read(Totals, reference: Totals, model.Reporting.MinimumCell, Outcomes));
@@ -170,6 +170,16 @@ internal class TalliedFigures(StudyProtocol model, StudyTally tally, PatientGrou
             return false;
         var fewest = model.Task is SurvivalTask ? outcomes[1] : outcomes.Min();
         return fewest < model.Reporting.MinimumCell;
+    }
+
+    /// <summary>Noise on the many bins of a C-index can feign enough events, and so hide how uncertain the figure is.</summary>
+    private bool HasFewEventsForBins()
+    {
+        if (model.Task is not SurvivalTask || Totals.IsExact || Outcomes is not { } outcomes)
+            return false;
+
+        var table = Plan.Bins.ReadTable(Totals, Totals, output: 0);
+        return outcomes[1] < table.GetSmallestClass(model.Reporting.MinimumCell, Totals.CountNoise);
     }
 
     private bool HasEnoughHeldOutEvents() =>

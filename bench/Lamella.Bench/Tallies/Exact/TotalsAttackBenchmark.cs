@@ -5,7 +5,7 @@ internal sealed class TotalsAttackBenchmark : IBenchmark
 {
     private const int Studies = 30;
 
-    private static readonly int[] Sizes = [60, 120, 300];
+    private static readonly int[] Sizes = [60, 120];
 
     public string Name => "totals-attack";
 

@@ -12,6 +12,9 @@ public static class StudyLimits
     internal const string Simulated =
         "All sites were simulated on one computer. The results cover the method and the data, not networks, firewalls or staff.";
 
+    internal const string ConstantHazard =
+        "The predicted survival assumes a constant hazard. Its calibration was measured at one time, and only for whole risk groups.";
+
     internal const string Ranks =
         "The model ranks patients by risk. It gives no probability of survival, and its calibration was not measured.";
 

@@ -40,7 +40,8 @@ internal sealed class FigureNotes(StudyProtocol protocol, FigureSource source)
     public string DescribeMethod(FigureKind kind, int hospitals)
     {
         var centring = DescribeCentring(protocol.Task);
-        var pooling = IsTallied ? "from totals with noise" : "from their predictions, averaged over seeds";
+        var totals = protocol.Plan.Recipe.PermitsExactTotals ? "from masked totals" : "from totals with noise";
+        var pooling = IsTallied ? totals : "from their predictions, averaged over seeds";
         var mean = IsTallied ? $"each weighted by {DescribeWeight(protocol.Task)}" : "each with the same weight, and over seeds";
         return kind switch
         {

@@ -48,7 +48,7 @@ internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) :
         if (IsHeldOutAtChance is true && !IsDevelopmentAtChance)
             yield return "The held-out test does not confirm the model: it may tell those patients apart no better than chance.";
         if (Protocol.Task is SurvivalTask)
-            yield return StudyLimits.Ranks;
+            yield return Results.Model.ListGroups().Any(HasCalibration) ? StudyLimits.ConstantHazard : StudyLimits.Ranks;
 
         var small = new List<string>();
         foreach (var group in Results.Model.ListGroups())
@@ -70,7 +70,7 @@ internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) :
                 + "differences may be due to chance.";
         }
 
-        foreach (var limit in Protocol.Texts.ListLimitsOfTotals())
+        foreach (var limit in DescribeNoise())
             yield return limit;
         if (Results.Model.Deployment is null)
             yield return StudyLimits.Simulated;
@@ -82,6 +82,18 @@ internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) :
 
     protected override IEnumerable<string> DescribeMethods() =>
         [.. Protocol.Texts.DescribeStatistics(Results.MetricName, totals)];
+
+    private static bool HasCalibration(TalliedFigures group) =>
+        group.Plan.Exact?.Survival is { } survival && group.Totals.HasExactOutcomes && group.HasEnoughForCurves()
+        && survival.ReadPredicted(group.Totals) is not null;
+
+    private IEnumerable<string> DescribeNoise()
+    {
+        var groups = Results.Model.ListGroups().Where(group => !group.HasOnlySize).ToList();
+        var reasons = ExactText.ExplainNoise(Protocol, groups).ToList();
+        var isAllExact = totals.Plan.Exact is not null && reasons.Count == 0;
+        return isAllExact ? [] : reasons.Concat(Protocol.Texts.ListLimitsOfTotals());
+    }
 
     private double? CountRarest(TalliedFigures group)
     {

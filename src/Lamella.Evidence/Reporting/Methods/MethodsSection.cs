@@ -6,7 +6,7 @@ internal static class MethodsSection
     public static XElement Build(ReportView view)
     {
         var version = typeof(MethodsSection).Assembly.GetName().Version?.ToString(3);
-        var effects = view.Findings.Effects.IsEmpty ? [] : TallyText.DescribeEffects(view.Protocol);
+        var effects = view.Findings.Effects.IsEmpty ? [] : TallyText.DescribeEffects(view);
         return Section(
             "methods",
             "Methods",
@@ -116,6 +116,6 @@ internal static class MethodsSection
         if (view.Findings.Effects.IsEmpty)
             return text;
 
-        return text + view.Protocol.Texts.DescribeIntervals(view.Findings.Effects[0].VarianceFactor);
+        return text + view.Protocol.Texts.DescribeIntervals(view.Findings);
     }
 }

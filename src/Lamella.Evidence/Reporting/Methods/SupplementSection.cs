@@ -29,7 +29,7 @@ internal static class SupplementSection
 
     private static XElement? BuildFits(ReportView view)
     {
-        if (view.Findings.Effects.IsEmpty || view.Protocol.Task is RegressionTask || !TallyText.DescribeEffects(view.Protocol).Any())
+        if (view.Findings.Effects.IsEmpty || view.Protocol.Task is RegressionTask || !TallyText.DescribeEffects(view).Any())
             return null;
         return El("p", view.Protocol.Texts.DescribeFits());
     }

@@ -8,20 +8,16 @@ internal static class TallyText
         : $"The main result is the {metric} of the released model over the held-out patients";
 
     /// <summary>Describes the ratios, risk groups and subgroups, a paragraph for those that the study has.</summary>
-    public static IEnumerable<string> DescribeEffects(StudyProtocol protocol)
+    public static IEnumerable<string> DescribeEffects(ReportView view)
     {
+        var protocol = view.Protocol;
         var plan = protocol.Plan.Methods[0].Tally!.Effects;
         if (!plan.Alone.IsEmpty)
             yield return DescribeRatios(protocol, plan.HasSlideScore);
         if (protocol.Plan.Methods[0].Tally!.SlideGain is not null)
             yield return DescribeGain(protocol.Task);
         if (plan.RiskGroups is { } groups)
-        {
-            yield return $"Patients were divided into {groups.Count} groups by their standardised predicted risk, at quantiles of the "
-                + "normal distribution. Survival was estimated by the actuarial form of the Kaplan-Meier method, and compared by a "
-                + "log-rank test stratified by hospital.";
-        }
-
+            yield return DescribeRiskGroups(groups.Count, view.Findings.Effects);
         if (protocol.Analyses!.Subgroups is { } subgroups)
         {
             var variables = ReportFormat.List([.. subgroups.Select(group => group.Variable)]);
@@ -40,6 +36,19 @@ internal static class TallyText
         return $"Scores were standardised {standardised}. In regressions they were clipped at {FoldScale.Bound} "
             + $"standard deviations, and numbers at {FoldScale.Bound} declared spreads from their typical value. {strata} Coefficients "
             + $"follow from {StratifiedFit.Steps} Newton steps on summed gradients and information matrices, and have Wald intervals.";
+    }
+
+    private static string DescribeRiskGroups(int count, ImmutableArray<EffectFindings> groups)
+    {
+        const string ByNormal = "by their standardised predicted risk, at quantiles of the normal distribution";
+        const string Actuarial = "the actuarial form of the Kaplan-Meier method";
+        var cuts = groups[0].IsExact ? "of about equal size by their predicted risk" : ByNormal;
+        var method = groups[0].HasExactCurves ? "the Kaplan-Meier method on short intervals" : Actuarial;
+        var text = $"Patients were divided into {count} groups {cuts}. Survival was estimated by {method}, and compared by a log-rank test "
+            + "stratified by hospital.";
+        if (groups.Any(group => group.Calibration is not null))
+            text += " For calibration, each group\u2019s mean predicted survival at one time was compared with that estimate.";
+        return text;
     }
 
     private static string DescribeGain(TaskSpec task)

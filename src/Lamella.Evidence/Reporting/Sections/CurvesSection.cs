@@ -20,7 +20,7 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
         _ => "Predicted against measured",
     };
 
-    private int SmallestCell => Math.Max(2, view.Protocol.Reporting.MinimumCell);
+    private int SmallestCell => ExactBins.GetSmallestCell(view.Protocol);
 
     private string Subject => group.Group == PatientGroup.Development ? "the federated model" : "the released model";
 

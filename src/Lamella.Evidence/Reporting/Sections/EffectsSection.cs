@@ -55,7 +55,16 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
         return Section("external", "Analyses at the external hospitals", El("p", introduction), content);
     }
 
-    private static string DescribeSize(GroupSize? size) => size is null ? "" : $"{size.Events:#,0} / {size.Patients:#,0}";
+    private static string DescribeSize(GroupSize? size) =>
+        size is null ? "" : $"{size.Events?.ToString("#,0") ?? ReportFormat.Dash} / {size.Patients:#,0}";
+
+    /// <summary>Says how to read the counts beside some ratios, after a space.</summary>
+    private string NoteCounts(IEnumerable<Effect> terms)
+    {
+        if (!effects.IsExact)
+            return " Counts are approximate.";
+        return terms.Any(term => term.Size?.Events is null) ? " A count is left out where it could set a few patients apart." : "";
+    }
 
     private static ForestRow CreateRatioRow(string name, Effect effect) =>
         ForestRow.Of(name, effect.GetRatio()) with { Note = DescribeSize(effect.Size) };
@@ -86,7 +95,8 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
         }
 
         var title = effects.Adjusted.IsEmpty ? $"{ratio}s." : $"{ratio}s, alone and adjusted for each other.";
-        var legend = " Only patients of the same hospital are compared. Lines: 95 % intervals. Counts are approximate.";
+        var legend = " Only patients of the same hospital are compared. Lines: 95 % intervals.";
+        legend += NoteCounts(effects.Alone.Concat(effects.Adjusted));
         if (effects.HasSlideScore)
             legend += " The slide score is the part of the model\u2019s score that comes from the slides.";
         return Figure(CreateRatioPlot("effects", $"{ratio}s, alone and adjusted").Draw(terms), El("b", title), legend);
@@ -149,7 +159,7 @@ internal sealed class EffectsSection(ReportView view, EffectFindings effects)
         {
             Heads = (CountHead, $"{metric} (95 % interval)"),
         };
-        var legend = " within hospitals. Lines: 95 % intervals. Counts are approximate.";
+        var legend = " within hospitals. Lines: 95 % intervals." + NoteCounts(effects.Subgroups.Select(group => group.Score));
         if (effects.Subgroups.Any(group => group.Figure is null))
             legend += withheldNote;
         return Figure(plot.Draw(GroupByVariable(CreateMetricRow)), El("b", $"{metric} of the model in subgroups,"), legend);

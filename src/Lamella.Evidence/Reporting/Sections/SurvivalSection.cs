@@ -3,7 +3,7 @@ namespace Lamella.Evidence;
 /// <summary>Shows the survival of groups by predicted risk, and compares them.</summary>
 internal sealed class SurvivalSection(ReportView view, EffectFindings effects)
 {
-    private int MinAtRisk => effects.HasExactCurves ? Math.Max(2, view.Protocol.Reporting.MinimumCell) : Tally.MinGroup;
+    private int MinAtRisk => effects.HasExactCurves ? ExactBins.GetSmallestCell(view.Protocol) : Tally.MinGroup;
 
     public IEnumerable<XElement> Build()
     {

@@ -49,7 +49,8 @@ internal sealed class HospitalTable(ReportView view)
     private IEnumerable<Column> ListExclusions()
     {
         var reasons = sites.SelectMany(site => site.Excluded).Select(group => group.Reason).Distinct().ToList();
-        if (reasons.Count == 0)
+        var withholding = sites.FindAll(site => site.WithholdsExclusions(minimum));
+        if (reasons.Count == 0 || reasons.Exists(reason => FollowsFromTotals(withholding, site => site.CountExcluded(reason))))
             yield break;
 
         int CountFound(SiteSummary site) => site.CountPatients(protocol) + reasons.Sum(site.CountExcluded);
@@ -71,6 +72,10 @@ internal sealed class HospitalTable(ReportView view)
         }
 
         yield return CreateCount("Patients", site => site.TestPatients);
+
+        var withholding = sites.FindAll(site => site.WithholdsOutcomes(minimum, isTest: true));
+        if (Outcomes.Any(label => FollowsFromTotals(withholding, site => Count(site, label, isTest: true))))
+            yield break;
         foreach (var label in Outcomes)
             yield return new(label, site => ShowOutcome(site, label, isTest: true));
     }
@@ -90,6 +95,13 @@ internal sealed class HospitalTable(ReportView view)
             yield return new($"{label} (train / test)",
                 site => El("td", ShowOutcome(site, label, isTest: false), " / ", ShowOutcome(site, label, isTest: true)), total);
         }
+    }
+
+    /// <summary>Gets whether a group's exact total, less the hospitals that show their counts, would leave a small count.</summary>
+    private bool FollowsFromTotals(List<SiteSummary> withholding, Func<SiteSummary, int> count)
+    {
+        var byRole = withholding.GroupBy(site => DescribeRole(protocol, site.Site));
+        return view.Findings.Groups.Any(group => group.IsExact) && byRole.Any(own => ShownCount.IsSmall(own.Sum(count), minimum));
     }
 
     private Column CreateCount(string head, Func<SiteSummary, int> count) =>

@@ -31,8 +31,7 @@ internal sealed class ExactBins : ScoreBins
 
     public RangeTally TimeRanges { get; }
 
-    /// <summary>Gets the fewest patients to whom an outcome is tied. It is never one, whatever the protocol says.</summary>
-    public int SmallestCell => Math.Max(2, model.Reporting.MinimumCell);
+    public int SmallestCell => GetSmallestCell(model);
 
     /// <summary>Gets the protocol's thresholds on the scale of the ranges.</summary>
     public ImmutableArray<double> Thresholds => [.. (model.Analyses!.Thresholds ?? []).Select(cut => TransformScore((float)cut))];
@@ -40,6 +39,9 @@ internal sealed class ExactBins : ScoreBins
     private int SeriesCells => SmoothTable.CountCells(IsSurvival);
 
     private int Classes => Math.Max(2, Tables);
+
+    /// <summary>Gets the fewest patients to whom an outcome is tied. It is never one, whatever the protocol says.</summary>
+    public static int GetSmallestCell(StudyProtocol model) => Math.Max(2, model.Reporting.MinimumCell);
 
     /// <summary>Reads the patients of each class, or without and with the event.</summary>
     public static int[] ReadOutcomes(TallyTotals totals) => [.. totals[OutcomesName].Select(count => (int)count)];
