@@ -80,7 +80,7 @@ public sealed class ExactTotalsTests
         var rates = new TalliedCurves(figures).Read(Binary).Rates;
 
         Assert.NotNull(rates[0].Counts);
-        Assert.Equal(hasTable ? above : null, rates[1].Counts?.TruePositives + rates[1].Counts?.FalsePositives);
+        Assert.Equal(hasTable ? above : (double?)null, rates[1].Counts?.TruePositives + rates[1].Counts?.FalsePositives);
         Assert.All(figures.Plan.Exact!.Ranges!.Read(figures.Totals, 0), range => Assert.True(range.Patients >= 5));
     }
 

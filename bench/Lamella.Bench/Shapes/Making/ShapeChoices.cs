@@ -59,7 +59,7 @@ internal static class ShapeChoices
         [(Trait.OneSlide, 4), (Trait.TwoBlocks, 1), (Trait.IncludedBiopsies, 1), (Trait.FilteredBiopsies, 1), (Trait.Immunostains, 1)],
         [(Trait.NoCopies, 2), (Trait.CopiedSlides, 1)],
         [(Trait.FixedTable, 4), (Trait.GrowingTable, 1)],
-        [(Trait.SmallStudy, 1), (Trait.UsualSize, 2)],
+        [(Trait.UsualSize, 1), (Trait.SmallStudy, 1)],
         [(Trait.ExactTotals, 3), (Trait.NoisyTotals, 1)],
     ];
 

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 
 namespace Lamella.Bench;
 
@@ -10,8 +11,6 @@ internal sealed class SmallStudy
 {
     /// <summary>The models: on clinical data alone, and two that also read the same lesion in the slides.</summary>
     public const int Clinical = 0, Primary = 1, Models = 3;
-
-    private static readonly JsonSerializerOptions AsFindings = new(JsonSerializerDefaults.Web);
 
     private readonly int seed;
     private readonly List<Patient> patients = [];
@@ -38,7 +37,7 @@ internal sealed class SmallStudy
 
     public static TaskSpec Survival { get; } = new SurvivalTask("months", "y", CoxLoss.Exponential) { TypicalTime = 60 };
 
-    public StudyProtocol Protocol { get; init; }
+    public StudyProtocol Protocol { get; }
 
     public List<TalliedPatients> ListHospitals(int model) =>
         [.. patients.GroupBy(patient => patient.Hospital).Select(own => Describe([.. own], model))];
@@ -49,18 +48,22 @@ internal sealed class SmallStudy
     /// <summary>Sets a model's findings beside its predictions.</summary>
     public ExactGroup Compare(int model, TalliedFigures figures)
     {
-        var group = new GroupFindings(figures.Group) { Curves = new TalliedCurves(figures).Read(Protocol), Outcomes = [.. figures.Outcomes!] };
+        var curves = new TalliedCurves(figures).Read(Protocol);
+        var group = new GroupFindings(figures.Group) { Curves = curves, Outcomes = [.. figures.Outcomes!] };
         var effects = TalliedEffects.List(Protocol, figures).Single();
         var rows = patients.ConvertAll(one =>
             new TestedPatient(one.Outcome, Protocol.Task is SurvivalTask ? one.Time : null, [.. Score(one.Risks[model])]));
-        return new ExactGroup(JsonSerializer.SerializeToNode(group, AsFindings)!, JsonSerializer.SerializeToNode(effects, AsFindings)!, rows);
+        return new ExactGroup(ToJson(group), ToJson(effects), rows);
     }
+
+    private static JsonNode ToJson(object findings) => JsonSerializer.SerializeToNode(findings, JsonSerializerOptions.Web)!;
 
     private static StudyProtocol Describe(TaskSpec task)
     {
         static Variable Number(string name, double typical, double spread) =>
             new() { Name = name, Type = VariableType.Number, Typical = typical, Spread = spread, KnownAt = KnownAt.Diagnosis };
-        static Variable Code(string name) => new() { Name = name, Type = VariableType.Code, Codes = ["0", "1"], KnownAt = KnownAt.Diagnosis };
+        static Variable Code(string name) =>
+            new() { Name = name, Type = VariableType.Code, Codes = ["0", "1"], KnownAt = KnownAt.Diagnosis };
 
         var analyses = new AnalysesSpec { Version = AnalysesSpec.NewestVersion, Exact = true };
         if (task is not MulticlassTask)
@@ -95,7 +98,8 @@ internal sealed class SmallStudy
         {
             var death = -task.TypicalTime!.Value * Math.Log(1 - chance) / Math.Exp(baseRisk + risk);
             var lastContact = 5 + (90 * random.NextDouble());
-            return new Patient(hospital, values, risks, death < lastContact ? 1 : 0, (float)Math.Round(0.1 + Math.Min(death, lastContact), 1));
+            var time = (float)Math.Round(0.1 + Math.Min(death, lastContact), 1);
+            return new Patient(hospital, values, risks, death < lastContact ? 1 : 0, time);
         }
 
         var shares = Score(risk);
@@ -121,7 +125,8 @@ internal sealed class SmallStudy
     {
         float[]? times = Protocol.Task is SurvivalTask ? [.. own.Select(patient => patient.Time)] : null;
         var scores = own.SelectMany(patient => Score(patient.Risks[model]));
-        return new TalliedPatients(new ScoredPatients([.. own.Select(patient => patient.Outcome)], [.. scores], Protocol.Task.Outputs, times))
+        var outcomes = own.Select(patient => patient.Outcome);
+        return new TalliedPatients(new ScoredPatients([.. outcomes], [.. scores], Protocol.Task.Outputs, times))
         {
             Analysed = own.ConvertAll(patient => patient.Values.ToImmutableArray()),
             Rows = own.ConvertAll(patient => patient.Values.Append(patient.Outcome).ToArray()),

@@ -44,8 +44,9 @@ internal sealed class StratifiedFit(string name, StudyProtocol model, ImmutableA
         return DeclareSteps().Select(tally => tally with { IsAboutModel = hasScore });
     }
 
-    /// <summary>Declares the exact number of its patients. Their events keep noise, since they may differ from all by one patient.</summary>
-    public Tally DeclareSize() => Tally.OfExactCounts(sizeName, FirstRound, cells: 1, "1 in each small regression that includes the patient",
+    /// <summary>Declares its exact size. The events keep their noise, since the fit may lack a single patient.</summary>
+    public Tally DeclareSize() => Tally.OfExactCounts(sizeName, FirstRound, cells: 1,
+        "1 in each small regression that includes the patient",
         (patients, earlier) => [listDesignRows(patients, earlier).Count(row => row is not null)]);
 
     public int ReadSize(TallyTotals totals) => (int)totals[sizeName][0];

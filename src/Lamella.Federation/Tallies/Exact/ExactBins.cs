@@ -90,12 +90,17 @@ internal sealed class ExactBins : ScoreBins
 
     private SmoothTable CreateTable(TallyTotals totals) => new(IsSurvival, CountPatients(totals));
 
-    private ImmutableArray<double> ReadSeries(TallyTotals totals, int output) => totals[SeriesName].Slice(output * SeriesCells, SeriesCells);
+    private ImmutableArray<double> ReadSeries(TallyTotals totals, int output) =>
+        totals[SeriesName].Slice(output * SeriesCells, SeriesCells);
 
     private int CountEvents(TallyTotals totals, int output) => ReadOutcomes(totals)[ClassOf(output)];
 
-    private RangeTally CreateScoreRanges(int output) => new($"score-ranges-{output + 1}", "score",
-        MaxScoreRanges + AnalysesSpec.MaxThresholds, totals => ProposeScores(totals, output), patients => TransformScores(patients, output));
+    private RangeTally CreateScoreRanges(int output) => new(
+        $"score-ranges-{output + 1}",
+        "score",
+        cells: MaxScoreRanges + AnalysesSpec.MaxThresholds,
+        totals => ProposeScores(totals, output),
+        patients => TransformScores(patients, output));
 
     private ProposedRanges ProposeScores(TallyTotals totals, int output)
     {

@@ -50,6 +50,7 @@ internal sealed class ExactConfusion(int classes, int smallestCell)
     private double[] CountMatrix(TalliedPatients patients, TallyTotals earlier)
     {
         var hidden = ListHiddenColumns(earlier);
-        return [.. ConfusionCounts.CountMatrix(patients.Scored, classes).Select((count, cell) => hidden.Contains(cell % classes) ? 0 : count)];
+        var counts = ConfusionCounts.CountMatrix(patients.Scored, classes);
+        return [.. counts.Select((count, cell) => hidden.Contains(cell % classes) ? 0 : count)];
     }
 }

@@ -42,7 +42,7 @@ internal sealed class ExactSurvival(SurvivalTask task, ExactBins bins, RiskGroup
         int FindNearest(double below) => Enumerable.Range(0, counts.Ranges).MinBy(border => Math.Abs(counts.CountBelow(border) - below));
     }
 
-    /// <summary>Reads the table of each risk group, from the lowest risk. Equal scores can leave the last groups without patients.</summary>
+    /// <summary>Reads the table of each risk group, from the lowest risk. Equal scores can leave the last groups empty.</summary>
     public List<StepTable> Read(TallyTotals totals)
     {
         var plan = Plan(totals);

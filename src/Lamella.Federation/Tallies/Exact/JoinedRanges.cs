@@ -29,7 +29,7 @@ internal sealed class JoinedRanges(StudyProtocol model, ExactBins bins) : IOutco
 
         if (model.Task is RegressionTask)
         {
-            var measured = Tally.OfSums(MeasuredName, bins.TableRound, Cells, "the outcome, scaled, at the range of the score", SumOutcomes);
+            var measured = Tally.OfSums(MeasuredName, bins.TableRound, Cells, "the scaled outcome, at that range", SumOutcomes);
             yield return measured with { Use = TallyUse.Exact };
         }
         else if (model.Task is BinaryTask)
@@ -95,8 +95,13 @@ internal sealed class JoinedRanges(StudyProtocol model, ExactBins bins) : IOutco
         return Array.ConvertAll(narrow.Assign(patients.Scored, totals), range => RangeCounts.FindJoined(borders, range));
     }
 
-    private double[] SumPredictions(TalliedPatients patients, TallyTotals earlier) =>
-        [.. Enumerable.Range(0, bins.Tables).SelectMany(output => Sum(patients.Scored.GetScores(output), Assign(patients, earlier, output)))];
+    private double[] SumPredictions(TalliedPatients patients, TallyTotals earlier)
+    {
+        var sums = new List<double>();
+        for (var output = 0; output < bins.Tables; output++)
+            sums.AddRange(Sum(patients.Scored.GetScores(output), Assign(patients, earlier, output)));
+        return [.. sums];
+    }
 
     private double[] SumOutcomes(TalliedPatients patients, TallyTotals earlier) =>
         Sum(patients.Scored.Outcome, Assign(patients, earlier, output: 0));

@@ -24,7 +24,7 @@ internal sealed class RangeCounts
 
     public int CountBetween(int start, int end) => below[end] - below[start];
 
-    /// <summary>Chooses the borders of joined ranges, with the two outer ones. No range has fewer patients than the smallest cell.</summary>
+    /// <summary>Chooses the borders of joined ranges, with the two outer ones. Each range reaches the smallest cell.</summary>
     /// <param name="preferred">Borders that are kept wherever the smallest cell permits, the most important first.</param>
     /// <param name="wanted">The patients that any other border needs on both sides.</param>
     public ImmutableArray<int> Join(IEnumerable<int> preferred, int smallestCell, int wanted)

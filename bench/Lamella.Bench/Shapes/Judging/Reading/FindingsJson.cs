@@ -33,7 +33,8 @@ internal sealed class FindingsJson(string file)
         foreach (var (i, group) in (root["groups"]?.AsArray() ?? []).Index().Where(one => one.Item!["flow"] is not null))
         {
             var name = $"{group!["group"]}";
-            yield return (i == 0 ? StatedFigure.Overall : name, group, root["effects"]!.AsArray().First(one => $"{one!["group"]}" == name)!);
+            var effects = root["effects"]!.AsArray().First(one => $"{one!["group"]}" == name)!;
+            yield return (i == 0 ? StatedFigure.Overall : name, group, effects);
         }
     }
 
