@@ -220,7 +220,7 @@ public sealed partial class JourneyTests : Journey
 
         await Operator.SeeAsync("Read the report");
         await Assertions.Expect(Operator.Page.Locator("tr", new() { HasText = "cedar" }).Locator(".badge")).ToHaveTextAsync("Connected");
-        await Assertions.Expect(Operator.Page.Locator("#summary svg").First).ToBeVisibleAsync();
+        await Assertions.Expect(Operator.Page.Locator("#summary")).ToBeVisibleAsync();
         await Assertions.Expect(Operator.Page.Locator(".curves")).ToHaveCountAsync(0);
         await Operator.InspectAsync("study-ended");
         await Operator.ClickAsync("Read the report");

@@ -28,6 +28,7 @@ public sealed partial class QuestionJourneyTests
         await Operator.SeeAsync("at 2 of 4 hospitals");
         await Assertions.Expect(Operator.Page.Locator("#tissue")).ToContainTextAsync("birch, elm");
         await Operator.SeeAsync("The model relies most on lymphocytes");
+        await Assertions.Expect(Operator.Page.Locator("#summary svg").Last).ToContainTextAsync("lymphocytes");
         await Operator.InspectAsync("tissue-conclusion");
         await Operator.ClickAsync("Read the report");
         await Operator.SeeAsync("chosen after the results");

@@ -37,7 +37,8 @@ internal static class BaselineText
             return $"{reached}; {finding}.";
 
         // The difference comes from the predictions, so it need not match a federated figure with noise.
-        var link = results.Model.Source == FigureSource.Totals ? ". Without the noise of the totals," : ";";
+        var hasNoise = results.Model.Source == FigureSource.Totals && !results.Model.ReadTotals()!.Totals.IsExact;
+        var link = hasNoise ? ". Without the noise of the totals," : ";";
         var excludesZero = difference.Low > 0 || difference.High < 0;
         var conclusion = excludesZero ? "" : ", so the study does not show a difference";
         return $"{reached}{link} {finding}{conclusion}.";

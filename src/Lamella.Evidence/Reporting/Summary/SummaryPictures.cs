@@ -73,7 +73,9 @@ internal sealed class SummaryPictures(ReportView view)
         var tissue = findings.Tissue!;
         var rows = tissue.Effects.Take(MaxTissues).Select(TissueSection.ToRow)
             .Select(row => row with { Name = $"{row.Name} ({row.Note})" });
-        var caption = view.Model.ReviewedModel is { } other ? $"Model {ReportFormat.Quote(other)}; 95 % intervals." : "95 % intervals.";
+        var caption = $"Reviewed at {new HospitalShare(view.Model.TileReviews.Length, view.Protocol.Sites.Length)}; 95 % intervals.";
+        if (view.Model.ReviewedModel is { } other)
+            caption += $" Model: {other}.";
         if (tissue.Question is { IsPrespecified: false })
             caption += " Exploratory.";
         if (view.Model.TileReviews.Any(review => review.Counts.IsAutomatic is true))
