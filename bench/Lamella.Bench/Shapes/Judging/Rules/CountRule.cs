@@ -3,6 +3,8 @@ namespace Lamella.Bench;
 /// <summary>The sections of a report count the same patients, and these are the eligible patients of the table.</summary>
 internal sealed class CountRule : IShapeRule
 {
+    private const string ExternalChart = "external-flow.svg";
+
     public IEnumerable<string> Judge(StudyTrail trail) => trail.ReadAllResults().SelectMany(results => Judge(trail, results));
 
     /// <summary>A hospital that only belongs to the test set has no use for patients who are marked for training.</summary>
@@ -35,6 +37,10 @@ internal sealed class CountRule : IShapeRule
         var fewest = sizes.Take(covered ?? sizes.Count).Sum();
         var most = sizes.TakeLast(covered ?? sizes.Count).Sum();
         var analysed = Find("Analysed: (about )?#");
+
+        // External hospitals can have a chart of their own, which leaves their patients out of the first.
+        if (covered is null && File.Exists(Path.Combine(results.FullName, "figures", ExternalChart)))
+            analysed += results.SelectGroup(StatedFigure.External).Count;
         if (analysed < fewest - slack || analysed > most + slack)
             yield return $"The flow chart counts {analysed} patients, but its hospitals have {fewest} to {most}.";
 
