@@ -204,7 +204,8 @@ public sealed class ReportWriterTests : FolderTests
     }
 
     private static string Answer(XDocument page) =>
-        page.Descendants("p").Last(p => p.Attribute("class")?.Value == "headline").Parent!.Attribute("class")!.Value["key-result ".Length..];
+        page.Descendants("p").Last(p => p.Attribute("class")?.Value == "headline").Parent!
+            .Attribute("class")!.Value["key-result ".Length..];
 
     private static XElement Section(XDocument page, string id) => page.Descendants("section").Single(s => s.Attribute("id")!.Value == id);
 }
