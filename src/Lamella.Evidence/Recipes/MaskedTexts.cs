@@ -242,8 +242,10 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
 
     protected virtual string? SummariseRiskOfTotals(SiteId? site)
     {
+        if (MayBeExact && HeldOutTexts.IsAlone(Protocol, site))
+            return $"All members can read the hospital's totals. {ExactTexts.Risk}";
         if (MayBeExact)
-            return HeldOutTexts.IsAlone(Protocol, site) ? $"All members read the hospital's totals. {ExactTexts.Risk}" : ExactTexts.Risk;
+            return ExactTexts.Risk;
         if (!HeldOutTexts.IsAlone(Protocol, site))
             return "Whoever knows all other patients in a total can read a patient's outcome from it.";
         return "All members can read the hospital's totals. Despite their noise, whoever knows its other patients can read a patient's "
@@ -277,7 +279,7 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
             + (MayBeExact ? " With exact totals, each reads the other's counts without noise." : ""),
         _ => "The same sums. Hospitals that cooperate can subtract their own parts; this hospital's part stays mixed with the rest, "
             + "unless all others cooperate. Comparing sums with and without a hospital shows its approximate totals."
-            + (MayBeExact ? " Two studies with exact totals show its exact counts." : ""),
+            + (MayBeExact ? " If both have exact totals, it shows its exact counts." : ""),
     };
 
     // The dossier: the risks on the page that is signed
@@ -420,7 +422,7 @@ internal partial class MaskedTexts(StudyProtocol protocol) : RecipeTexts(protoco
     protected virtual IEnumerable<DossierProtection> ProtectTotals(DossierSubject subject)
     {
         var noise = $"noise of {Tally.CountNoise} to each count and {Tally.SumNoise} to each other sum";
-        var exception = MayBeExact ? "This holds unless the totals are exact. " : "";
+        var exception = MayBeExact ? "Exact totals, described next, lack some of this noise. " : "";
         yield return new("Noise on totals", On, $"{exception}{TallyTexts.Describe(subject, noise)} Hospitals that have such a figure are "
             + $"counted without noise. {TallyTexts.OnlyNoise}");
         foreach (var protection in MayBeExact ? ExactTexts.ListProtections(Protocol.Reporting.MinimumCell, On) : [])

@@ -46,6 +46,22 @@ public sealed class HospitalCheckTests : DraftTests
         Assert.Contains("REFUSED: hospitals under the starting policy", check.Output);
     }
 
+    [Theory]
+    [InlineData(30, true, "The totals will have exact counts")]
+    [InlineData(30, false, "will have noise, because the policy does not allow exact ones")]
+    [InlineData(3, true, "would expose hospitals with fewer than 5 such patients: h2.")]
+    public void The_check_predicts_whether_totals_are_exact(int third, bool consents, string words)
+    {
+        var study = Draft(new RandomConsortium(4) { Sizes = [40, 30, third], HasOddHospitals = false });
+        var policy = DefaultPolicy.CreateText("*");
+        File.WriteAllText(PathOf("policy.yaml"), consents ? policy : policy.Replace("exact-totals, ", ""));
+
+        var check = study.Check("--policy", PathOf("policy.yaml"));
+
+        AssertPasses(check);
+        Assert.Contains(words, check.Output);
+    }
+
     [Fact]
     public void A_hospitals_own_policy_counts_what_all_models_send()
     {

@@ -87,7 +87,7 @@ public sealed class SiteDoctorTests : FolderTests
             studies: ["*"]
             purposes: ["*"]
             approval: {names: ["*"], accounts: ["*"]}
-            metrics: [training-loss, holdout-loss, column-sums, test-metrics, analyses, feasibility]
+            metrics: [training-loss, holdout-loss, column-sums, test-metrics, analyses, exact-totals, feasibility]
             updates:
               minimumPatients: 10
             """;
