@@ -241,6 +241,36 @@ public sealed class QuestionTests : ConsoleTests
 
     [Fact]
     [Trait("Tier", "long")]
+    public async Task The_approval_page_predicts_exact_totals_and_follows_the_policy()
+    {
+        await PutQuestionAsync(Question);
+        await AddCohortAsync(Map);
+        await AnswerAsync("first");
+        await ReadAnswerAsync("first");
+        var researcher = await (await StartAsync(CoordinatorConsole.Kind)).EnterAsync("researcher");
+        await researcher.SendAsync("/questions/first/draft?study=chosen&predictor=age", "/questions/first/proposal");
+        await Eventually.HoldsAsync(async () => (await SiteHost.GetStatusAsync()).Studies.Count == 2);
+        var chosen = Coordinator.State.Studies.Values.Single(study => study.Protocol.Study == "chosen");
+        var options = new ConsoleOptions(Site.FullName, Terminal.ChooseAddress());
+        var link = DemoAccounts.Create(options, "reader", "A data steward", ["steward"]);
+        await StartAsync(SiteConsole.Kind, _ => options);
+        using var playwright = await Playwright.CreateAsync();
+        await using var browser = await BrowserPerson.LaunchAsync(playwright);
+        var steward = await BrowserPerson.OpenAsync(browser, $"{link}");
+        await steward.ClickAsync("Continue");
+
+        await steward.Page.GotoAsync($"{new Uri(new Uri(steward.Page.Url), $"/studies/{Readable.Hash(chosen.Study)}")}");
+        await steward.ClickAsync("Check with the same data");
+        await steward.SeeAsync("The counts in the totals will be exact");
+
+        await File.WriteAllTextAsync(Site.Policy, (await File.ReadAllTextAsync(Site.Policy)).Replace("exact-totals", ""));
+        await steward.Page.ReloadAsync();
+        await steward.SeeAsync("policy does not allow exact ones");
+        await steward.InspectAsync("totals-forecast");
+    }
+
+    [Fact]
+    [Trait("Tier", "long")]
     public async Task One_button_changes_the_protection_in_a_browser()
     {
         await PutQuestionAsync(Question);

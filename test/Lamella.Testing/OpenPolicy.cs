@@ -8,8 +8,8 @@ public static class OpenPolicy
         studies: ["*"]
         purposes: ["*"]
         approval: {names: ["*"], accounts: ["*"]}
-        metrics: [training-loss, holdout-loss, column-sums, test-metrics, test-calibration, tile-counts, analyses, exact-totals,
-          feasibility]
+        metrics: [training-loss, holdout-loss, column-sums, test-metrics, test-calibration, tile-counts, analyses, feasibility,
+          exact-totals]
         smallestCell: 1
         confinement: optional
         updates: {minimumPatients: 1, maximumParameters: 100000000, roundBytes: 1000000000, studyBytes: 1000000000000}

@@ -10,11 +10,12 @@ public sealed class HeldOutDraftTests : TableDraftTests
     public void The_check_counts_the_test_set_and_warns_if_it_is_small(int tested, string words)
     {
         DraftFrom(WriteWithTestSet(tested));
-        var check = Drafted.Check();
+        var check = Drafted.Check("--set", "analyses.exact=~");
 
         AssertPasses(check);
         Assert.Contains(words, check.Output);
         Assert.Equal(tested < 60, check.Output.Contains("Warning: The"));
+        Assert.Equal(tested < 20, Drafted.Check().Output.Contains("Warning: The"));
     }
 
     [Theory]
@@ -53,9 +54,13 @@ public sealed class HeldOutDraftTests : TableDraftTests
         Assert.Contains("80 patients: 50 for training and cross-validation, and 30 in the test set", read["h0"]);
         Assert.Contains("the other training hospital can read them too", read["h0"]);
         Assert.Contains("come from one hospital, so all members can read them", read["h2"]);
-        Assert.Contains("whoever knows its other patients can read a patient's outcome", read["h2"]);
+        Assert.Contains("Whoever knows all other patients in a total can read a patient's outcome", read["h2"]);
         Assert.All(["update", "masked"], word => Assert.DoesNotContain(word, read["h2"]));
         Assert.Equal(await consortium.FetchAsync(), await consortium.SimulateAsync(policy: "starting"));
+
+        // No register objects to a first study, so each group is as exact as in the simulation.
+        var totals = File.ReadAllText(consortium.PathOf("fetched", "totals.csv"));
+        Assert.Equal(File.ReadAllText(consortium.PathOf("simulated", "totals.csv")), totals);
     }
 
     private string WriteWithTestSet(int tested) => Write(("split", i => i < tested ? "test" : "train"), ("outcome", Outcome));

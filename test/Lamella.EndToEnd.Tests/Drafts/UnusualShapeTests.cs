@@ -81,7 +81,7 @@ public sealed class UnusualShapeTests : TableDraftTests
     {
         DraftFrom(Write(("days", i => $"{100 + (i * 37 % 900)}"), ("death", i => i < events ? "1" : "0")), "--time days --event death");
 
-        Assert.Equal(warns, Drafted.Check().Output.Contains("fewer than 35 patients with the event"));
+        Assert.Equal(warns, Drafted.Check("--set", "analyses.exact=~").Output.Contains("fewer than 35 patients with the event"));
     }
 
     [Theory]
@@ -91,7 +91,7 @@ public sealed class UnusualShapeTests : TableDraftTests
     {
         DraftFrom(Write(("outcome", i => i < patients ? "rare" : $"usual{i % 2}")));
 
-        Assert.Equal(warns, Drafted.Check().Output.Contains("over all patients may be withheld"));
+        Assert.Equal(warns, Drafted.Check("--set", "analyses.exact=~").Output.Contains("over all patients may be withheld"));
     }
 
     [Fact]

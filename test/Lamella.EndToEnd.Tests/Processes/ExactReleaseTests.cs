@@ -2,7 +2,7 @@ namespace Lamella.EndToEnd.Tests;
 
 /// <summary>Studies in one federation never give two exact totals that differ by a few patients.</summary>
 [Trait("Tier", "long")]
-public sealed class ExactTotalsTests : DraftTests
+public sealed class ExactReleaseTests : DraftTests
 {
     private static readonly string[] All = ["h0", "h1", "h2", "h3", "h4"];
 
