@@ -152,6 +152,18 @@ public sealed class ExactTotalsTests
     }
 
     [Fact]
+    public void The_median_follow_up_is_that_of_the_reverse_Kaplan_Meier_curve()
+    {
+        // Ten patients die in the first months, and the others are followed for 11 to 90.
+        var protocol = new SmallStudy(SmallStudy.Survival, 60, seed: 1).Protocol;
+        float[] times = [.. Enumerable.Range(1, 90)];
+        var scored = new ScoredPatients([.. times.Select(time => time <= 10 ? 1 : 0)], [.. times.Select(MathF.Sin)], 1, times);
+        var figures = TallyTrial.Run(protocol, [Create(90, _ => 0) with { Scored = scored }], 1, AsPrimary);
+
+        Assert.Equal(50.5, figures.Plan.Exact!.Survival!.ReadFollowUp(figures.Totals)!.Value, tolerance: 1);
+    }
+
+    [Fact]
     public void A_class_that_few_patients_are_given_hides_the_next_smallest_too()
     {
         var protocol = new SmallStudy(SmallStudy.Classes, 60, seed: 1).Protocol;

@@ -33,7 +33,8 @@ internal sealed class GroupReader(ReportModel report, TalliedFigures totals)
             ClinicalWithin = clinicalWithin?.Figure.Value,
             Flow = ReadFlow(),
             Outcomes = hasSmallOutcome ? [] : [.. outcomes],
-            MedianFollowUp = totals.Plan.FollowUp?.Read(totals.Totals, totals.Patients),
+            MedianFollowUp = totals.Plan.Exact?.Survival?.ReadFollowUp(totals.Totals)
+                ?? totals.Plan.FollowUp?.Read(totals.Totals, totals.Patients),
             Characteristics = totals.ReadCharacteristics(),
             CountedCharacteristics = totals.Totals.IsExact ? totals.ReadExactCharacteristics() : null,
             Objection = totals.Objection,

@@ -14,19 +14,21 @@ internal sealed class MedianFollowUp(ScoreBins bins)
     /// <summary>Reads the median in the unit of the time; null if it lies in the last interval, which has no end.</summary>
     public double? Read(TallyTotals totals, int patients)
     {
-        var counts = WholeCounts.Fit(totals[Name], patients);
-        var atRisk = patients;
+        var counts = WholeCounts.Fit(totals[Name], patients).Chunk(2).Select(pair => ((double)pair[0], (double)pair[1]));
+        return FindMedian([.. counts]) is { } place ? bins.RestoreTime(GetScale(totals).ValueAt(place)) : null;
+    }
+
+    /// <summary>Finds the interval of the median, and as a fraction its place in it; null for the last interval.</summary>
+    public static double? FindMedian(List<(double Censored, double Events)> intervals)
+    {
+        var atRisk = intervals.Sum(interval => interval.Censored + interval.Events);
         var followed = 1.0;
-        for (var interval = 0; interval < Intervals - 1 && atRisk > 0; interval++)
+        for (var interval = 0; interval < intervals.Count - 1 && atRisk > 0; interval++)
         {
-            var censored = counts[2 * interval];
-            var events = counts[(2 * interval) + 1];
-            var followedAtEnd = followed * (1 - (censored / (atRisk - (events / 2.0))));
+            var (censored, events) = intervals[interval];
+            var followedAtEnd = followed * (1 - (censored / (atRisk - (events / 2))));
             if (followedAtEnd <= 0.5)
-            {
-                var fraction = (followed - 0.5) / (followed - followedAtEnd);
-                return bins.RestoreTime(GetScale(totals).ValueAt(interval + fraction));
-            }
+                return interval + ((followed - 0.5) / (followed - followedAtEnd));
 
             followed = followedAtEnd;
             atRisk -= censored + events;

@@ -66,6 +66,28 @@ internal sealed class ExactSurvival(SurvivalTask task, ExactBins bins, RiskGroup
         return (time, [.. plan.Leaving.Zip(totals[PredictedName], (group, sum) => Math.Clamp(sum / group.Patients, 0, 1))]);
     }
 
+    /// <summary>Reads the median follow-up from the exact tables; null without them, or if it lies beyond their end.</summary>
+    public double? ReadFollowUp(TallyTotals totals)
+    {
+        if (!totals.HasExactOutcomes)
+            return null;
+
+        var tables = Read(totals);
+        var starts = Plan(totals).Times.Edges.Insert(0, 0);
+        var ranges = new List<(double Censored, double Events)>();
+        for (var range = 0; range < starts.Length; range++)
+        {
+            var ofGroups = tables.ConvertAll(table => table.EstimateLeaving(range));
+            ranges.Add((ofGroups.Sum(group => group.Censored), ofGroups.Sum(group => group.Events)));
+        }
+
+        if (MedianFollowUp.FindMedian(ranges) is not { } place)
+            return null;
+
+        var found = (int)Math.Ceiling(place) - 1;
+        return double.Lerp(starts[found], starts[found + 1], place - found);
+    }
+
     public int?[] AssignMixedCells(TalliedPatients patients, TallyTotals totals)
     {
         var plan = Plan(totals);

@@ -41,6 +41,15 @@ internal sealed class StepTable(ImmutableArray<double> ends, RangeCounts leaving
         return points;
     }
 
+    /// <summary>Estimates who leaves in a narrow range, with the share of events that its interval has.</summary>
+    public (double Censored, double Events) EstimateLeaving(int range)
+    {
+        var interval = RangeCounts.FindJoined(borders, range);
+        var share = events[interval] / leaving.CountBetween(borders[interval], borders[interval + 1]);
+        var patients = leaving.CountBetween(range, range + 1);
+        return ((1 - share) * patients, share * patients);
+    }
+
     private static double GetOrderScale(double events, double censored) => 2 * Math.Min(events, censored);
 
     /// <summary>The last interval has no end, and so no step.</summary>
