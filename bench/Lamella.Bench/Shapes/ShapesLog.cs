@@ -74,7 +74,7 @@ internal sealed class ShapesLog(TextWriter output)
             BenchmarkRow.AtMost("shapes/biased figures", means.Count(mean => mean.IsBiased), "figures", 0),
             .. answers.GroupBy(answer => answer.Claim).SelectMany(CountClaims),
             .. rates.ToRows(),
-            .. ExactError.Summarise(ShapesCommand.Name, exactErrors),
+            .. ErrorPercentiles.Summarise(ShapesCommand.Name, exactErrors),
             BenchmarkRow.Plain("shapes/median time", seconds.Order().ElementAtOrDefault(seconds.Count / 2), "s"),
             BenchmarkRow.Plain("shapes/total processor time", processorSeconds, "s"),
         ];

@@ -183,6 +183,6 @@ public sealed class ExactTotalsTests
     {
         var rows = Enumerable.Range(0, count).Select(i => new double[] { 31 + i, i % 2, i % 3 == 0 ? 1 : 0 }).ToList();
         var scored = new ScoredPatients([.. rows.Select(row => (float)row[2])], [.. rows.Select((_, i) => (float)score(i))]);
-        return new TalliedPatients(scored) { Rows = rows, Analysed = [.. rows.Select(row => row[..2].ToImmutableArray())] };
+        return new TalliedPatients(scored) { Rows = rows, Analysed = [.. rows.Select(row => row.Take(2).ToImmutableArray())] };
     }
 }

@@ -26,6 +26,6 @@ internal sealed class ExactBenchmark(int studies) : IBenchmark
     {
         var trials = TallyTrial.Repeat(studies, seed => Try(task, seed));
         var counts = BenchmarkRow.AtMost($"{Name}/{name}/false counts", trials.Sum(trial => trial.FalseCounts), "counts", 0);
-        return ExactError.Summarise($"{Name}/{name}", trials.SelectMany(trial => trial.Errors)).Prepend(counts);
+        return ErrorPercentiles.Summarise($"{Name}/{name}", trials.SelectMany(trial => trial.Errors)).Prepend(counts);
     }
 }

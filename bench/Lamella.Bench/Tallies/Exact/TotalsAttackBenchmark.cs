@@ -5,6 +5,9 @@ internal sealed class TotalsAttackBenchmark : IBenchmark
 {
     private const int Studies = 30;
 
+    /// <summary>Guessing also reads the sums of all regressions, which takes far longer.</summary>
+    private const int GuessedStudies = 10;
+
     private static readonly int[] Sizes = [60, 120];
 
     public string Name => "totals-attack";
@@ -55,7 +58,7 @@ internal sealed class TotalsAttackBenchmark : IBenchmark
         var isolated = TallyTrial.Repeat(Studies, seed => CountIsolated(new SmallStudy(tasks[seed % 3], size, seed), seed / 2 % 2));
         yield return BenchmarkRow.AtMost($"{Name}/{size}/isolated", isolated.Sum(), "patients", 0);
 
-        var readings = TallyTrial.Repeat(Studies, seed => Read(size, seed));
+        var readings = TallyTrial.Repeat(GuessedStudies, seed => Read(size, seed));
         foreach (var name in readings[0].Keys)
             yield return BenchmarkRow.Plain($"{Name}/{size}/{name}", 100 * readings.Average(reading => reading[name]), "%");
     }

@@ -76,6 +76,8 @@ internal sealed class TotalsReader(ResultIndex results, TalliedFigures totals) :
             yield return StudyLimits.Simulated;
         else
             yield return "Each hospital calculated its part of the totals on its own patients. Nobody outside the hospital can check it.";
+        if (Results.Model.Attempts > 1)
+            yield return "If a patient withdrew consent during the study, the numbers that her hospital signed still count her.";
         if (MeasuredLimits.OfStrategies(Results) is { } strategies)
             yield return strategies;
     }

@@ -30,6 +30,9 @@ internal static class ExactVote
         }
 
         var count = patients!.ReportedCount;
+
+        // The reported number stays after a withdrawal, and would then overstate how well a small hospital is hidden.
+        cells[Difference] = patients.Scored.Count < Math.Min(count, smallestCell) ? 1 : 0;
         cells[SmallCells] = count < smallestCell ? (float)count / smallestCell : 0;
         cells[Hospitals] = Math.Sign(count);
         return cells;
