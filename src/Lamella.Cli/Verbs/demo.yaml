@@ -54,8 +54,9 @@ models:
     strategy: {kind: fedavg}
 primary: result               # the model on slides with the best figure answers the study
 secureAggregation: {blur: on, deadlineHours: 72, attempts: 3}   # only sums over hospitals can be read
-analyses:                     # figures and curves over all hospitals, from totals with noise
+analyses:                     # figures and curves over all hospitals, from masked totals
   version: 2
+  exact: true
   thresholds: [0.2, 0.5]
   adjustFor: [age, ki67, node]
   subgroups: [{variable: age, cuts: [60]}, {variable: node}]

@@ -28,8 +28,16 @@ internal static class ExactTexts
             + "certain, as with any published ROC curve. Held-out patients and patients in studies on tables lose protection by this; on "
             + "slides, the training sums already reveal more. In a group of two hospitals, each can subtract its own counts and read the "
             + "other's, however small they are. With one, all members read them.");
+        yield return new("What an attack on all totals read",
+            "It was tried on made-up groups of 60 and 120 held-out patients, with three models. Knowing one patient's predictors, it "
+            + "guessed about 4 more outcomes in 100 than the model, and was certain of 9 to 15. Knowing every patient's predictors, it "
+            + "isolated nobody by subtraction, but solved the sums together for nearly all outcomes, with or without exact totals.");
+        yield return new("A count without outcomes can be 1",
+            "The ledger can show that one patient has a score, a value or the end of her follow-up in some range. If a single patient "
+            + "differs from all others in a number, its mean gives her value. Neither says who she is.");
         yield return new("Several studies reveal more than one",
-            "The register compares two studies at a time, so three or more can still be combined to isolate a patient. Another model on "
+            "Of the patients by whom two studies differ, one may be alone in a subgroup, or alone in having a value. "
+            + "The register compares two studies at a time, so three or more can still be combined to isolate a patient. Another model on "
             + "the same patients has other ranges, and two ranges can differ by one patient. Noise after an exact total only blurs "
             + "their difference. Ask why a further study on the same patients is needed.");
     }

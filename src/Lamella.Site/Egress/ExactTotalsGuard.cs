@@ -87,7 +87,7 @@ internal sealed class ExactTotalsGuard(
         var protocol = study.Protocol;
         var stamped = (await describe(Key)).Groups ?? [];
         return [.. stamped.Select(patients => new ExactRelease(NameOf(study), protocol.Study, study.Attempt?.Number ?? 0,
-            protocol.Reporting.MinimumCell, patients, ExactRules.ListHospitals(study, run, patients.Group)))];
+            ExactBins.GetSmallestCell(protocol), patients, ExactRules.ListHospitals(study, run, patients.Group)))];
     }
 
     private string NameOf(StudyState any) => PatientPseudonym.Of(Key, any.Study);

@@ -136,6 +136,18 @@ public sealed class ExactTotalsTests
         Assert.Equal(Math.Exp(2.5), quartiles[2], tolerance: 0.7);
     }
 
+    [Theory]
+    [InlineData(60, 0.0)]
+    [InlineData(97.4, null)]
+    public void Equal_values_have_no_deviation_and_a_lone_other_one_is_not_published(double first, double? deviation)
+    {
+        var patients = Create(90, _ => 0.3);
+        foreach (var (i, row) in patients.Rows.Index())
+            row[0] = i == 0 ? first : 60;
+
+        Assert.Equal(deviation, Run(patients).ReadExactCharacteristics()[0].Summary.Deviation);
+    }
+
     [Fact]
     public void Survival_has_no_step_below_the_smallest_cell_and_is_calibrated_at_a_stated_time()
     {

@@ -38,6 +38,8 @@ public sealed class ShapeRuleTests : FolderTests, IClassFixture<ShapeRuleTests.T
     [InlineData(nameof(SplitRule), Predictions, "P0003,.*\n", "$0$0")]
     [InlineData(nameof(SlideRule), "results/rosters/h01.csv", "P0003,", "P0003,stranger")]
     [InlineData(nameof(SlideRule), "results/rosters/h01.csv", @"(0,,yes,cross-validation),\d", "$1,1")]
+    [InlineData(nameof(ExactRule), "results/findings.json", @"(truePositives"": ?)\d+", "${1}999")]
+    [InlineData(nameof(ExactRule), "results/findings.json", "isExact", "wasExact")]
     [InlineData(nameof(RangeRule), Report, @">0\.(\d{3})<", ">1.$1<")]
     [InlineData(nameof(SameAnswerRule), "results/passport/passport.json", @"AUC 0\.\d", "AUC 0.4")]
     [InlineData(nameof(ModelUseRule), "predicted/predictions.csv", @",0\.", ",0.0")]

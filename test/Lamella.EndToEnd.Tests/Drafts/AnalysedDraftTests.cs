@@ -74,7 +74,7 @@ public sealed class AnalysedDraftTests : DraftTests
     [Theory]
     [InlineData(5, true)]
     [InlineData(20, false)]
-    public async Task Survival_curves_need_the_smallest_cell_of_events_and_no_C_index(int minimumCell, bool areShown)
+    public async Task Noisy_survival_curves_need_the_smallest_cell_of_events_and_no_C_index(int minimumCell, bool areShown)
     {
         // Twelve of 300 patients die in the first year, and all others are followed for longer.
         string Row(int i) => $"P{i},h{i % 3},{40 + (i * 7 % 41)},{(i < 12 ? $"{i + 0.5},1" : $"{30 + (i % 37)},0")}";
@@ -82,7 +82,8 @@ public sealed class AnalysedDraftTests : DraftTests
         var study = new DraftedStudy(Cli.Commands.All, PathOf("rare.yaml"), Folder);
         study.Draft("--table", PathOf("rare.csv"), "--site", "hospital", "--time", "months", "--event", "died");
 
-        var outcome = await SimulateAsync(study, NoBaselines, $"reporting.minimumCell={minimumCell}", "analyses.times=[12, 24]");
+        var outcome = await SimulateAsync(study, NoBaselines, $"reporting.minimumCell={minimumCell}", "analyses.times=[12, 24]",
+            "analyses.exact=false", "analyses.riskGroups=3");
 
         Assert.Contains("This study has no C-index over all patients.", File.ReadAllText(outcome.ReportFile));
         Assert.Equal(areShown, File.Exists(Path.Combine(outcome.Folder, "figures", "survival.svg")));

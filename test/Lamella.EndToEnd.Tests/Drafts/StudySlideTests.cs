@@ -19,8 +19,8 @@ public sealed class StudySlideTests : TableDraftTests
 
         var report = File.ReadAllText(Path.Combine(results.Folder, "report.html"));
         Assert.Matches(@"reached AUC 0\.[3-6]", report);
-        const string LeftOut = "Slides left out: about (7[6-9]|8[0-4])";
-        Assert.Matches($"{LeftOut}, not selected.*{LeftOut}, another stain.*about 80 slides", report);
+        const string LeftOut = "Slides left out: 80";
+        Assert.Matches($"{LeftOut}, not selected.*{LeftOut}, another stain.*; 80 slides", report);
 
         // Ten of the 27 patients of h0 return under new ids.
         WritePatients("q", copied: 30);

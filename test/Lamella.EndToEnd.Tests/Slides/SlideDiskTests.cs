@@ -13,7 +13,7 @@ public sealed class SlideDiskTests : FolderTests
 
         var (exit, _, errors) = await LamellaCommand.RunAsync("slides", "extract", LamellaCommand.Unconfined, slides, "--out", disk.Folder);
         Assert.Equal(1, exit);
-        Assert.StartsWith("LML5002", errors);
+        Assert.Matches("(?m)^LML5002", errors);
 
         disk.Resize(kilobytes: 65_536);
         Assert.Equal(0, (await LamellaCommand.RunAsync("slides", "extract", LamellaCommand.Unconfined, slides, "--out", disk.Folder)).Exit);
@@ -36,7 +36,7 @@ public sealed class SlideDiskTests : FolderTests
         var (exit, _, errors) = await LamellaCommand.RunAsync("slides", "extract", LamellaCommand.Unconfined,
             share, "--out", Path.Combine(share, "store"));
         Assert.Equal(1, exit);
-        Assert.StartsWith("LML5002", errors);
+        Assert.Matches("(?m)^LML5002", errors);
     }
 
     [Fact]

@@ -23,6 +23,10 @@ internal sealed class JointAttack
         var totals = figures.Totals;
         var isFirstModel = equations.Count == 0;
         var sent = figures.Plan.All.Where(tally => !tally.IsVote && tally.IsSent(totals.IsExact, totals.HasExactOutcomes));
+
+        // These count the hospitals that have both outcomes, and their patients. They are no sums of outcomes, and taking them for one
+        // would tell the attacker who a hospital's only positive patient is.
+        sent = sent.Where(tally => tally.Words.Length > 0 && tally is not { IsByHospital: true, ExactNoise: 0 });
         foreach (var tally in sent.Where(tally => tally.GetNoise(totals) <= maxNoise && (tally.IsAboutModel || isFirstModel)))
         {
             var byPatient = hospitals.SelectMany(hospital => Differentiate(tally, hospital, totals)).ToList();

@@ -22,6 +22,19 @@ internal sealed class ActuarialPlot(EffectFindings effects, ImmutableArray<doubl
         return Svg.FitScreen(Draw(id, width: 640, left: 190, bottom: 320), narrow);
     }
 
+    /// <summary>Lists a curve's corners. It falls in the middle of an interval, since a fall at the end would overstate survival.</summary>
+    public static IEnumerable<SurvivalPoint> ListSteps(RiskCurve group)
+    {
+        yield return group.Points[0];
+        foreach (var (before, after) in group.Points.Zip(group.Points.Skip(1)))
+        {
+            var middle = (before.Time + after.Time) / 2;
+            yield return before with { Time = middle };
+            yield return after with { Time = middle };
+            yield return after;
+        }
+    }
+
     /// <summary>Inside an interval, the number at its end is a lower limit.</summary>
     private static string ShowAtRisk(RiskCurve group, double time)
     {
@@ -101,11 +114,7 @@ internal sealed class ActuarialPlot(EffectFindings effects, ImmutableArray<doubl
 
     private IEnumerable<(double X, double Y)> Trace(RiskCurve group, Axis x, Func<SurvivalPoint, double> getHeight)
     {
-        foreach (var (i, point) in group.Points.Index())
-        {
-            if (effects.HasExactCurves && i > 0)
-                yield return (x[point.Time], getHeight(group.Points[i - 1]));
-            yield return (x[point.Time], getHeight(point));
-        }
+        var corners = effects.HasExactCurves ? ListSteps(group) : group.Points;
+        return corners.Select(point => (x[point.Time], getHeight(point)));
     }
 }

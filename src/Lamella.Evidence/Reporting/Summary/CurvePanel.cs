@@ -32,16 +32,6 @@ internal sealed class CurvePanel(ReportView view, GroupFindings group)
     private static PlotCurve ToCurve(string kind, string name, ClassCurves curves) =>
         new(kind, name, [.. curves.Roc.Select(point => (point.X, point.Y))]);
 
-    private static IEnumerable<(double X, double Y)> ListSteps(RiskCurve curve)
-    {
-        foreach (var (before, after) in curve.Points.Zip(curve.Points.Skip(1)))
-        {
-            yield return (before.Time, before.Survival);
-            yield return (after.Time, before.Survival);
-            yield return (after.Time, after.Survival);
-        }
-    }
-
     /// <summary>Draws curves with their legend; the first lies on top.</summary>
     private static IEnumerable<XElement> DrawCurves(List<PlotCurve> curves, Axis x, Axis y)
     {
@@ -76,7 +66,13 @@ internal sealed class CurvePanel(ReportView view, GroupFindings group)
             return null;
 
         var kinds = ActuarialPlot.Kinds[groups.Length - 1];
-        var curves = groups.Zip(kinds, (risk, kind) => new PlotCurve(kind, risk.Name.Split(' ')[0], [.. ListSteps(risk)])).ToList();
+        var curves = new List<PlotCurve>();
+        foreach (var (risk, kind) in groups.Zip(kinds))
+        {
+            var corners = ActuarialPlot.ListSteps(risk).Select(point => (point.Time, point.Survival));
+            curves.Add(new PlotCurve(kind, risk.Name.Split(' ')[0], [.. corners]));
+        }
+
         var x = Across(0, groups.Max(risk => risk.Points[^1].Time), ticks: 3);
         var y = Upwards(0, 1, ticks: 2);
         return Frame(x, y, SurvivalPlot.TimeTitle(view), "Share without the event", DrawCurves(curves, x, y));

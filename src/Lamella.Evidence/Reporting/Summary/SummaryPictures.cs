@@ -140,6 +140,8 @@ internal sealed class SummaryPictures(ReportView view)
         var name = ReportFormat.Capital(GroupWords.Of(group.Group).Name);
         if (gain?.High < 0)
             return $" {name}: worse with slides.";
+        if (gain?.Value <= 0 && verdict == VerdictKind.Better)
+            return $" {name}: no gain with slides.";
         return gain?.Low > 0 && verdict != VerdictKind.Better ? $" {name}: better with slides." : "";
     }
 

@@ -62,10 +62,14 @@ internal sealed class ExactCharacteristics
 
         foreach (var (number, (column, variable)) in numbers.Index())
         {
+            // If only a few patients differ from a common value, the mean would publish theirs.
+            var search = Search(totals, number, QuartileSearch.Rounds);
+            var summary = Summarise(totals, number);
+            var isTelling = summary is { Deviation: > 0 } && search?.CountApart() < smallestCell;
             byColumn[column] = new CountedVariable(variable, [(int)totals[KnownName][number]])
             {
-                Number = Summarise(totals, number),
-                Quartiles = Search(totals, number, QuartileSearch.Rounds)?.Read(),
+                Number = isTelling ? null : summary,
+                Quartiles = search?.Read(),
             };
         }
 
@@ -87,7 +91,10 @@ internal sealed class ExactCharacteristics
         var spread = variable.Spread!.Value;
         var sums = totals[SumsName].Slice(NumberSums * number, NumberSums);
         var mean = sums[0] / known;
-        var variance = Math.Max(0, sums[1] - (known * mean * mean)) / (known - 1);
+
+        // Equal values have no deviation, whatever the noise makes of their sums.
+        var squares = sums[1] - (known * mean * mean);
+        var variance = squares < Tally.MinSignal * Tally.SlightNoise ? 0 : squares / (known - 1);
         return new NumberSummary(known, variable.Typical!.Value + (spread * mean), spread * Math.Sqrt(variance), spread * Margin,
             IsWhole: sums[2] < 0.5, HasNegatives: sums[3] > 0.5);
     }

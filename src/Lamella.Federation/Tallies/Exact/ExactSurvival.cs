@@ -20,7 +20,8 @@ internal sealed class ExactSurvival(SurvivalTask task, ExactBins bins, RiskGroup
         yield return Tally.OfExactOutcomes(LeavingName, EventsRound - 1, Cells, "1 at the risk group and the range of time", CountLeaving);
         yield return Tally.OfExactOutcomes(EventsName, EventsRound, Cells, "the outcome, at the risk group and interval", CountEvents);
 
-        var order = Tally.OfSums(OrderName, EventsRound + 1, Cells, "how early in that interval follow-up ends, by outcome", SumOrder);
+        // With less noise than a count, the order would show the outcomes in a part of an interval.
+        var order = Tally.OfCounts(OrderName, EventsRound + 1, Cells, "how early in that interval follow-up ends, by outcome", SumOrder);
         yield return order with { Use = TallyUse.ExactOutcomes };
 
         // A model that was trained by a partial likelihood only ranks patients.
@@ -51,7 +52,7 @@ internal sealed class ExactSurvival(SurvivalTask task, ExactBins bins, RiskGroup
         {
             var events = totals[EventsName].Slice(group * width, width);
             var order = totals[OrderName].Slice(group * width, width);
-            tables.Add(new StepTable(plan.Times.Edges, leaving, plan.Borders[group], events, order));
+            tables.Add(new StepTable(plan.Times.Edges, leaving, plan.Borders[group], events, order, totals.CountNoise));
         }
 
         return tables;

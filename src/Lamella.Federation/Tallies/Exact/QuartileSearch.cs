@@ -64,6 +64,9 @@ internal sealed class QuartileSearch
     /// <summary>Gets the lower quartile, the median and the upper quartile.</summary>
     public ImmutableArray<double> Read() => [.. Shares.Select(Interpolate)];
 
+    /// <summary>Counts the patients outside the range of the median.</summary>
+    public double CountApart() => number.Known - CountIn(FindRange(0.5));
+
     private int FindRange(double share) => below.Values.Count(patients => patients < share * number.Known) - 1;
 
     private double CountIn(int range) => below.Values[range + 1] - below.Values[range];

@@ -8,7 +8,7 @@ namespace Lamella.Federation;
 /// <param name="ends">The ends of the narrow ranges.</param>
 /// <param name="order">The noisy sum of <see cref="GetOrderShare"/> in each interval.</param>
 internal sealed class StepTable(ImmutableArray<double> ends, RangeCounts leaving, ImmutableArray<int> borders,
-    ImmutableArray<double> events, ImmutableArray<double> order)
+    ImmutableArray<double> events, ImmutableArray<double> order, double orderNoise)
 {
     public int Patients => leaving.Patients;
 
@@ -52,6 +52,18 @@ internal sealed class StepTable(ImmutableArray<double> ends, RangeCounts leaving
 
     private static double GetOrderScale(double events, double censored) => 2 * Math.Min(events, censored);
 
+    /// <summary>Shrinks the noisy s towards 1/2. In a random order it has the variance <c>(d + c + 1) / (12 d c)</c>.</summary>
+    private double EstimateCensoredFirst(double orderSum, double withEvent, double censored)
+    {
+        var scale = GetOrderScale(withEvent, censored);
+        if (scale == 0)
+            return 0.5;
+
+        var variance = (withEvent + censored + 1) / (12 * withEvent * censored);
+        var weight = variance / (variance + Math.Pow(orderNoise / scale, 2));
+        return Math.Clamp(0.5 + (weight * orderSum / scale), 0, 1);
+    }
+
     /// <summary>The last interval has no end, and so no step.</summary>
     private List<SurvivalPoint> ReadSteps(double varianceFactor)
     {
@@ -62,8 +74,7 @@ internal sealed class StepTable(ImmutableArray<double> ends, RangeCounts leaving
             var before = steps[^1];
             var size = leaving.CountBetween(borders[interval], borders[interval + 1]);
             var censored = size - events[interval];
-            var scale = Math.Max(1, GetOrderScale(events[interval], censored));
-            var censoredFirst = Math.Clamp(0.5 + (order[interval] / scale), 0, 1);
+            var censoredFirst = EstimateCensoredFirst(order[interval], events[interval], censored);
 
             var exposed = before.AtRisk - (censoredFirst * censored);
             var survivors = exposed - events[interval];
