@@ -61,14 +61,14 @@ internal static class StudyFindingsWriter
         if (later.Count > 0)
             output.WriteLine($"  not used    {string.Join(", ", later)} (known only after diagnosis)");
         DescribeModels(protocol, output);
-        output.WriteLine($"  seeds       {string.Join(", ", protocol.Seeds)}");
+        var seeds = $"; {(protocol.Seeds.Length == 1 ? "seed" : "seeds")} {string.Join(", ", protocol.Seeds)}";
         var trainings = protocol.IsEvaluation ? 0 : protocol.Strategies.Sum(s => FoldFits.CountTrainedRuns(protocol, s.Name));
         output.WriteLine($"  trainings   {trainings:N0} federated" + (protocol.Tune is { } tune
             ? $", and {trainings * tune.Folds * (tune.Settings.Length + 1):N0} to choose among {tune.Settings.Length + 1} settings" : "")
             + (protocol.Split is CrossValidation { Folds: > 1 } folds
                 ? FoldFits.AveragesFolds(protocol) ? $", each with the models of {folds.Folds} folds at once"
                     : $", with {FoldFits.Count(protocol)} fits at once: {folds.Folds} folds for each seed, and the final model"
-                : ""));
+                : "") + seeds);
         if (!protocol.IsEvaluation)
             output.WriteLine($"  protection  {Disclosure.Describe(protocol, Disclosure.ForEveryone)}{DescribeNoise(protocol)}");
         foreach (var group in protocol.Plan.Groups.HeldOut)
