@@ -12,19 +12,7 @@ internal static class StudyTables
     public static void WriteSummary(string folder, ReportModel model) => Write(
         Path.Combine(folder, SummaryName),
         ["arm", "strategy", "scope", "metric", "mean", "sd", "low", "high", "seeds", "patients", "withheld", "level"],
-        from arm in model.Comparisons.Summaries
-        let runs = model.Results.Runs.Where(r => r.Arm == arm.Arm && r.Strategy == arm.Strategy).ToList()
-        from metric in MetricSet.For(model.Protocol.Task).Metrics.Select(m => m.Name)
-        let values = runs.SelectMany(r => r.Metrics).Where(m => m.Scope == arm.Scope && m.Name == metric).ToList()
-        let spread = Spread.Of(values.Select(v => v.Value))
-        let isFirst = metric == model.Comparisons.Metric
-        where isFirst || values.Count > 0
-        let only = values.Count == 1 ? values[0] : null
-        let level = (isFirst ? arm.Level : null) ?? ReportFormat.UsualLevel
-        let low = isFirst ? arm.Low : only?.Low
-        select (object?[])[
-            arm.Arm, arm.Strategy, arm.Scope, metric, isFirst ? arm.Mean : spread.Mean, isFirst ? arm.Sd : spread.Deviation,
-            low, isFirst ? arm.High : only?.High, isFirst ? arm.Seeds : spread.Count, arm.N, arm.Withheld, low is null ? null : level]);
+        model.Comparisons.Summaries.SelectMany(arm => ListSummaryRows(model, arm)));
 
     /// <summary>Writes the differences between federated and other arms, with the verdicts.</summary>
     public static void WriteComparisons(string folder, StudyComparisons comparisons) => Write(
@@ -62,5 +50,35 @@ internal static class StudyTables
             from total in part.Totals
             from cell in total.Cells.Index()
             select (string[])[part.Site, total.Name, $"{cell.Index}", $"{cell.Item}"]);
+    }
+
+    private static IEnumerable<object?[]> ListSummaryRows(ReportModel model, ArmSummary arm)
+    {
+        var runs = model.Results.Runs.Where(run => run.Arm == arm.Arm && run.Strategy == arm.Strategy);
+        var measured = runs.SelectMany(run => run.Metrics).Where(value => value.Scope == arm.Scope).ToLookup(value => value.Name);
+        foreach (var metric in MetricSet.For(model.Protocol.Task).Metrics.Select(metric => metric.Name))
+        {
+            if (metric == model.Comparisons.Metric)
+            {
+                yield return BuildSummaryRow(metric, arm);
+                continue;
+            }
+
+            var values = measured[metric].ToList();
+            if (values.Count == 0)
+                continue;
+
+            // Only the figure of a single run has an interval.
+            var only = values.Count == 1 ? values[0] : null;
+            var spread = Spread.Of(values.Select(value => value.Value));
+            var overRuns = arm with { Mean = spread.Mean, Sd = spread.Deviation, Seeds = spread.Count };
+            yield return BuildSummaryRow(metric, overRuns with { Low = only?.Low, High = only?.High, Level = null });
+        }
+    }
+
+    private static object?[] BuildSummaryRow(string metric, ArmSummary arm)
+    {
+        double? level = arm.Low is null ? null : arm.Level ?? ReportFormat.UsualLevel;
+        return [arm.Arm, arm.Strategy, arm.Scope, metric, arm.Mean, arm.Sd, arm.Low, arm.High, arm.Seeds, arm.N, arm.Withheld, level];
     }
 }

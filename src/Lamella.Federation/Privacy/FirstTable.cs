@@ -26,7 +26,7 @@ public sealed class FirstTable(StudyProtocol model)
     public double[] Sum(IReadOnlyList<double[]> rows, IReadOnlyList<double> weights)
     {
         double Total(int variable, Func<double, double> of) =>
-            rows.Zip(weights, (row, weight) => double.IsNaN(row[variable]) ? 0 : weight * of(row[variable])).Sum();
+            CappedSum.Limit(rows.Zip(weights, (row, weight) => double.IsNaN(row[variable]) ? 0 : weight * of(row[variable])).Sum());
         return [weights.Sum(), .. variables.SelectMany((v, i) => Enumerable.Range(0, LengthOf(v)).Select(k => v.Type == VariableType.Code
             ? Total(i, code => code == k ? 1 : 0) : Total(i, x => Math.Pow((x - v.Typical!.Value) / v.Spread!.Value, k))))];
     }
@@ -72,7 +72,7 @@ public sealed class FirstTable(StudyProtocol model)
     private TableRowSummary DescribeNumber(Variable variable, double[] sums)
     {
         var known = sums[0];
-        if (known < Minimum)
+        if (known < Minimum || CappedSum.IsReached(sums[2]))
             return new TableRowSummary(variable.Name);
         var mean = sums[1] / known;
         var deviation = Math.Sqrt(Math.Max(0, (sums[2] / known) - (mean * mean)));

@@ -176,6 +176,35 @@ public sealed class ExactTotalsTests
     }
 
     [Fact]
+    public void Follow_up_that_is_cut_at_five_years_gives_the_survival_at_five_years()
+    {
+        // Every third patient dies, the last of them in the last month, and all others are followed to the end.
+        var protocol = new SmallStudy(SmallStudy.Survival, 60, seed: 1).Protocol;
+        var patients = Create(90, i => Math.Sin(i));
+        float[] times = [.. Enumerable.Range(0, 90).Select(i => i % 3 == 0 ? 31 + (i / 3) : 60)];
+        var scored = new ScoredPatients(patients.Scored.Outcome, patients.Scored.Scores, 1, times);
+
+        var figures = TallyTrial.Run(protocol, [patients with { Scored = scored }], 1, AsPrimary);
+        var curves = TalliedEffects.List(protocol, figures).Single().Curves;
+
+        Assert.All(curves, curve => Assert.Equal(60, curve.Points[^1].Time));
+        Assert.Equal(60, curves.Sum(curve => curve.Points[^1].AtRisk));
+        Assert.Equal(60, curves.Sum(curve => curve.Points[^1].Survival * curve.Points[0].AtRisk), tolerance: 0.01);
+    }
+
+    [Fact]
+    public void A_value_whose_square_no_mask_can_carry_costs_only_its_mean()
+    {
+        var patients = Create(90, _ => 0.3);
+        patients.Rows[0][0] = 9_999_999;
+
+        var figures = Run(patients);
+
+        Assert.All(figures.Totals["table-sums"], sum => Assert.InRange(sum, -1, FixedPoint.MaxValue));
+        Assert.Null(figures.ReadExactCharacteristics()[0].Summary.Mean);
+    }
+
+    [Fact]
     public void A_class_that_few_patients_are_given_hides_the_next_smallest_too()
     {
         var protocol = new SmallStudy(SmallStudy.Classes, 60, seed: 1).Protocol;

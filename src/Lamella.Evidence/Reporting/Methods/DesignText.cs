@@ -16,6 +16,8 @@ internal sealed class DesignText(StudyProtocol protocol)
     /// <summary>Gets a clause on how the folds give a result; empty if their patients are taken together.</summary>
     public string FoldResult { get; init; } = "";
 
+    private string Dividers => FigureList.ListExternalSites(protocol).Count > 0 ? "Each training hospital" : "Each hospital";
+
     public string DescribeSplit() => protocol.Split switch
     {
         SeededSplit split => DescribeTestSet(split),
@@ -30,7 +32,7 @@ internal sealed class DesignText(StudyProtocol protocol)
     private string DescribeTestSet(SeededSplit split)
     {
         var seeds = split.Seed is null ? "separately for each seed" : "the same for every seed";
-        return $"Each hospital drew {100 * split.TestShare:0.#} % of its patients at random as its test set{Strata}, "
+        return $"{Dividers} drew {100 * split.TestShare:0.#} % of its patients at random as its test set{Strata}, "
             + $"{seeds}.";
     }
 
@@ -52,5 +54,5 @@ internal sealed class DesignText(StudyProtocol protocol)
     }
 
     private string DescribeFolds(int folds) =>
-        $"Each hospital divided its patients at random into {folds} folds{Strata}";
+        $"{Dividers} divided its patients at random into {folds} folds{Strata}";
 }

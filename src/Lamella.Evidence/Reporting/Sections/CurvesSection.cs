@@ -172,6 +172,16 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
         return "counts are exact";
     }
 
+    /// <summary>Only exact totals give a class's curve the area of its AUC.</summary>
+    private string NameCurve(ClassCurves ofClass)
+    {
+        if (!group.IsExact)
+            return ofClass.Name;
+
+        var trapezoids = ofClass.Roc.Zip(ofClass.Roc.Skip(1), (left, right) => (right.X - left.X) * (left.Y + right.Y) / 2);
+        return $"{ofClass.Name}: area {trapezoids.Sum():0.00}";
+    }
+
     private IEnumerable<XElement?> BuildClasses(MulticlassTask task)
     {
         yield return ConfusionTable.Draw(task, curves.Confusion, minimum: 1, DescribeConfusion());
@@ -179,9 +189,11 @@ internal sealed class CurvesSection(ReportView view, GroupFindings group)
             ["Class", .. RateHeads], curves.Rates.Select(BuildRow));
         yield return BuildCounts("Class");
 
-        var rocs = curves.Classes.Select((one, i) => new PlotCurve(Styles[i % Styles.Length], one.Name, ToPairs(one.Roc)));
+        var rocs = curves.Classes.Select((one, i) => new PlotCurve(Styles[i % Styles.Length], NameCurve(one), ToPairs(one.Roc)));
         var calibrations = curves.Classes.Select((one, i) =>
             DrawCalibration($"calibration-{i + 1}", one, $"the probability of {one.Name}"));
-        yield return El("div", Class("pair"), RocPlot.Draw([.. rocs], " of each class against the others.", idPrefix), calibrations);
+        var mean = group.IsExact ? " The model\u2019s AUC is the mean over the classes." : "";
+        var roc = RocPlot.Draw([.. rocs], $" of each class against the others.{mean}", idPrefix);
+        yield return El("div", Class("pair"), roc, calibrations);
     }
 }

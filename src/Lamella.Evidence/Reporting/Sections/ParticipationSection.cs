@@ -78,8 +78,10 @@ internal static partial class ParticipationSection
         if (Number().Matches(note).Any(number => int.TryParse(number.Value, out var count) && count > 0 && count < minimum))
             return true;
 
-        // The patients that a map selects, less those analysed, would be a withheld exclusion.
-        return Selected().IsMatch(note) && view.Model.Sites.Any(site => site.WithholdsExclusions(minimum));
+        // A withheld exclusion would follow from the patients that a map selects, or from an exact total less the others' exclusions.
+        var isExact = view.Findings.Groups.Any(group => group.IsExact);
+        var telling = isExact ? Number() : Selected();
+        return telling.IsMatch(note) && view.Model.Sites.Any(site => site.WithholdsExclusions(minimum));
     }
 
     [GeneratedRegex(@"\b\d+\b")]

@@ -19,7 +19,8 @@ internal static class SummarySection
             BuildAnswer(findings.Together, pictures.DrawTogether),
             BuildAnswer(findings.Slides, pictures.DrawSlides),
             BuildAnswer(findings.Tissue?.Answer, pictures.DrawTissue));
-        var summary = Section(Id, "Summary", answers, BuildLimits(view));
+        var outcome = El("p", OutcomeText.Describe(view.Protocol, group: null));
+        var summary = Section(Id, "Summary", outcome, answers, BuildLimits(view));
         answers.AddBeforeSelf(BuildWarnings(view, room: MaxWords - CountWords(summary)));
         return summary;
     }

@@ -20,8 +20,7 @@ internal sealed class ExactBins : ScoreBins
     {
         this.model = model;
         ScoreRanges = [.. Enumerable.Range(0, Tables).Select(CreateScoreRanges)];
-        TimeRanges = new RangeTally("time-ranges", "time", MaxTimeRanges + AnalysesSpec.MaxTimes, ProposeTimes,
-            patients => patients.Time.Select(time => (double)time));
+        TimeRanges = new RangeTally("time-ranges", "time", MaxTimeRanges + AnalysesSpec.MaxTimes, ProposeTimes, ListExits);
     }
 
     public override int TableRound => RangeTally.Round + 1;
@@ -45,6 +44,13 @@ internal sealed class ExactBins : ScoreBins
 
     /// <summary>Reads the patients of each class, or without and with the event.</summary>
     public static int[] ReadOutcomes(TallyTotals totals) => [.. totals[OutcomesName].Select(count => (int)count)];
+
+    /// <summary>
+    /// Lists when each patient leaves follow-up. As for Kaplan and Meier, a censored patient leaves just after the events of the same
+    /// time, so that follow-up which is cut at five years gives an estimate at five years.
+    /// </summary>
+    public static double[] ListExits(ScoredPatients patients) =>
+        [.. patients.Time.Zip(patients.Outcome, (time, outcome) => outcome == 0 ? MathF.BitIncrement(time) : time)];
 
     public override PairTable ReadTable(TallyTotals totals, TallyTotals scales, int output)
     {

@@ -90,6 +90,9 @@ internal sealed class ExactCharacteristics
         var variable = numbers[number].Variable;
         var spread = variable.Spread!.Value;
         var sums = totals[SumsName].Slice(NumberSums * number, NumberSums);
+        if (CappedSum.IsReached(sums[1]))
+            return null;
+
         var mean = sums[0] / known;
 
         // Equal values have no deviation, whatever the noise makes of their sums.
@@ -129,8 +132,8 @@ internal sealed class ExactCharacteristics
         {
             var values = earlier[KnownName][number] < smallestCell ? [] : ListKnown(patients, column);
             var scaled = values.ConvertAll(value => (value - variable.Typical!.Value) / variable.Spread!.Value);
-            sums.Add(scaled.Sum());
-            sums.Add(scaled.Sum(value => value * value));
+            sums.Add(CappedSum.Limit(scaled.Sum()));
+            sums.Add(CappedSum.Limit(scaled.Sum(value => value * value)));
             sums.Add(values.TrueForAll(double.IsInteger) ? 0 : 1);
             sums.Add(values.Exists(value => value < 0) ? 1 : 0);
         }

@@ -126,9 +126,10 @@ internal sealed class ExactSurvival(SurvivalTask task, ExactBins bins, RiskGroup
 
     private IEnumerable<Place> Locate(TalliedPatients patients, TallyTotals totals, Intervals plan)
     {
+        var exits = ExactBins.ListExits(patients.Scored);
         foreach (var (row, group) in AssignGroups(patients, totals).Index())
         {
-            var time = patients.Scored.Time[row];
+            var time = exits[row];
             var leaving = plan.Leaving[group];
             var borders = plan.Borders[group];
             var range = plan.Times.RangeOf(time);

@@ -69,6 +69,9 @@ internal sealed class ExactGroup(JsonNode group, JsonNode effects, List<TestedPa
 
     private static int Predict(TestedPatient patient) => patient.Scores.Index().MaxBy(score => score.Item).Index;
 
+    private static bool IsAtRisk(TestedPatient patient, float time) =>
+        patient.Outcome == 1 ? (float)patient.Time! > time : (float)patient.Time! >= time;
+
     private int CountOutcome(int outcome) => patients.Count(patient => patient.Outcome == outcome);
 
     private IEnumerable<(JsonNode Curve, List<TestedPatient> Members)> ListRiskGroups()
@@ -104,7 +107,7 @@ internal sealed class ExactGroup(JsonNode group, JsonNode effects, List<TestedPa
         {
             yield return ("A risk group's number of events", curve["size"]!["events"], members.Count(one => one.Outcome == 1));
             foreach (var point in List(curve["points"]).Skip(1))
-                yield return ("A number at risk", point["atRisk"], members.Count(one => (float)one.Time! > (float)point["time"]!));
+                yield return ("A number at risk", point["atRisk"], members.Count(one => IsAtRisk(one, (float)point["time"]!)));
         }
     }
 }
