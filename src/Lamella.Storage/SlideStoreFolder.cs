@@ -30,6 +30,15 @@ public static class SlideStoreFolder
     /// <summary>Gets whether a folder is a slide store, complete or not.</summary>
     public static bool IsStore(string folder) => File.Exists(Path.Combine(folder, ContractName));
 
+    /// <summary>Finds the store to which a folder of bags belongs; null if they came from elsewhere.</summary>
+    internal static string? FindStoreOf(string bags)
+    {
+        var folder = Path.TrimEndingDirectorySeparator(bags);
+        return Path.GetFileName(folder) == BagsName && Path.GetDirectoryName(folder) is { Length: > 0 } store && IsStore(store)
+            ? store
+            : null;
+    }
+
     /// <summary>Reads a store's contract; null if it is missing or unreadable.</summary>
     /// <param name="dimension">The encoder's number of features, which the file does not state.</param>
     internal static StudyExtraction? ReadExtraction(string store, int dimension) =>

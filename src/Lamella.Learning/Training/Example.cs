@@ -18,6 +18,6 @@ public sealed record Example(string PatientId, ReadOnlyMemory<float> Covariates,
     /// <summary>Gets how a new patient's slides are unlike those of the study; empty if they are alike, null if not judged.</summary>
     internal string? SlideWarning { get; init; }
 
-    /// <summary>Gets what is unusual in a new patient's clinical values.</summary>
-    internal ImmutableArray<string> ClinicalWarnings { get; init; } = [];
+    /// <summary>Gets what is unusual in a new patient's clinical values, and what the extraction found on the slides.</summary>
+    internal ImmutableArray<string> InputWarnings { get; init; } = [];
 }

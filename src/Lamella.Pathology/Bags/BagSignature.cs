@@ -27,12 +27,15 @@ internal sealed class BagSignature
         this.status = status;
         this.reading = reading;
         var header = TryRead(() => BagFile.ReadHeader(file, reading));
-        Tiles = header?.Count ?? 0;
+        Header = header;
         hash = new(() => header is null ? null : TryRead(() => Compute(header, reading)), LazyThreadSafetyMode.PublicationOnly);
     }
 
     /// <summary>Gets the number of tiles, for which only the header is read; 0 if the bag is unreadable.</summary>
-    public int Tiles { get; }
+    public int Tiles => Header?.Count ?? 0;
+
+    /// <summary>Gets the bag's header; null if the bag is unreadable.</summary>
+    public BagHeader? Header { get; }
 
     /// <summary>Gets the hash of the features; null if the bag is unreadable, or too plain to be recognised.</summary>
     public string? Hash => hash.Value;

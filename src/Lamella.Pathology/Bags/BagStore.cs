@@ -53,6 +53,8 @@ public sealed class BagStore
     /// <summary>Returns true if a patient has a bag.</summary>
     public bool Contains(string patientId) => filesOf.ContainsKey(patientId);
 
+    internal IReadOnlyList<string> GetFiles(string patientId) => filesOf[patientId];
+
     /// <summary>Gets whether bags have several tiles, and not one embedding for each slide.</summary>
     internal bool HasTiles() => Patients.Any(patient => Headers(patient)[0].Count > 1);
 

@@ -33,6 +33,19 @@ internal sealed record SlideDescription
     /// <inheritdoc cref="OriginX"/>
     public double OriginY { get; init; }
 
+    /// <summary>Gets a hash of the scanner's model and serial number, which tells the scanners of a hospital apart.</summary>
+    public string Device { get; init; } = "";
+
+    /// <summary>Gets whether outlines choose the slide's tissue; null if 0.4.0 or earlier described the slide.</summary>
+    public bool? HasOutlines { get; init; }
+
+    /// <summary>Gets the <see cref="Device"/> for what a file states of its scanner.</summary>
+    public static string NameDevice(params string?[] stated)
+    {
+        var text = string.Concat(stated);
+        return text.Length == 0 ? "" : Readable.Hash(ProtocolEncoding.HashText(text));
+    }
+
     public static SlideDescription Of(DicomHeader header)
     {
         var file = header.Elements;
@@ -49,6 +62,7 @@ internal sealed record SlideDescription
             Series = header.Series,
             FrameOfReference = file.Text(DicomTag.FrameOfReference),
             Scanned = acquired.Length > 0 ? acquired : file.Text(DicomTag.ContentDate) + file.Text(DicomTag.ContentTime),
+            Device = NameDevice(file.Text(DicomTag.Manufacturer), file.Text(DicomTag.Model), file.Text(DicomTag.SerialNumber)),
             OriginX = ReadOrigin(DicomTag.OriginX),
             OriginY = ReadOrigin(DicomTag.OriginY),
         };

@@ -168,6 +168,24 @@ public sealed class SlideStore : IDisposable
     /// <summary>Gets whether a folder has a store's catalogue, which its first extraction creates.</summary>
     internal static bool HasCatalogue(string folder) => File.Exists(Path.Combine(folder, "private", "catalogue.db"));
 
+    /// <summary>Reads the rows of the bags in a folder, by slide; none if it is in no store, or the catalogue is unreadable.</summary>
+    internal static Dictionary<string, SlideRecord> ReadRowsOf(string bags)
+    {
+        if (SlideStoreFolder.FindStoreOf(Path.GetFullPath(bags)) is not { } folder || !HasCatalogue(folder))
+            return [];
+        try
+        {
+            using var catalogue = SlideCatalogue.Open(Path.Combine(folder, "private", "catalogue.db"));
+            var withBag = catalogue.Slides().Where(row => row.BagSha256.Length > 0);
+            return withBag.DistinctBy(row => row.Slide).ToDictionary(row => row.Slide);
+        }
+        catch (Exception fault) when (fault is LamellaException or System.Data.Common.DbException)
+        {
+            // A study needs only the bags. Its check says what it could not try.
+            return [];
+        }
+    }
+
     /// <summary>Returns true for an incomplete contract left by an interrupted run.</summary>
     private static bool IsHalfContract(string path) =>
         Path.GetFileName(path) == SlideStoreFolder.ContractName + DurableFile.TemporaryExtension;

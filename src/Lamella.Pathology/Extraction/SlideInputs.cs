@@ -39,6 +39,13 @@ internal readonly record struct SlideInputs(string Hash, string FirstHash)
             job.TruthClass), job.Quality);
     }
 
+    /// <summary>Gets whether a row was made with these settings, the usual thresholds, and neither a region file nor labels.</summary>
+    public static bool MatchesWithoutRegions(SlideRecord row, string contract, double? micronsPerPixel, SlideOverride? settings)
+    {
+        var inputs = Of(string.Join('\n', row.Slide, contract, Number(micronsPerPixel), Describe(settings), "", ""), new QualityOptions());
+        return row.Inputs == inputs.Hash || row.Inputs == inputs.FirstHash;
+    }
+
     /// <summary>Calculates the hashes of some lines and the thresholds.</summary>
     public static SlideInputs Of(string lines, QualityOptions quality)
     {

@@ -179,6 +179,8 @@ internal sealed class SlidePreparer
             Measures = examined.Measures with { ReaderVersion = EarlierReadings.ReaderVersion },
             Findings = examined.Findings,
         });
+        if (examined.Slide?.Info.Device is { Length: > 0 } device && record.Description is { } described)
+            record = record with { Description = described with { Device = device } };
         OverviewFile.Write(store, record.Slide, examined);
         if (record.Verdict != SlideVerdict.Refused && Whole(record) is { } adopted
             && (!hasOldRegions || examined.HasTilesOf(store.BagOf(record.Slide))))

@@ -33,6 +33,8 @@ internal sealed unsafe class OpenSlideSlide : ISlide
         Info = new SlideInfo(Property("openslide.vendor") ?? "unknown", levels[0].Width, levels[0].Height, Resolution.From(Property))
         {
             ScannedArea = ScannedArea.From(Property),
+            Device = SlideDescription.NameDevice(Property("tiff.Make"), Property("tiff.Model"), Property("aperio.ScanScope ID"),
+                Property("hamamatsu.NDP.S/N"), Property("philips.DICOM_DEVICE_SERIAL_NUMBER")),
         };
         Identifying = IdentifyingInfo.Of(properties, Texts(OpenSlideNative.GetAssociatedImageNames(handle)));
         ground = uint.TryParse(Property("openslide.background-color"), NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var colour)

@@ -1,6 +1,6 @@
 namespace Lamella.Pathology;
 
-/// <summary>The properties of a slide file, without names, dates or devices.</summary>
+/// <summary>The properties of a slide file, without names, dates or serial numbers.</summary>
 /// <param name="Format">Vendor as reported by the slide library (<c>aperio</c>, <c>hamamatsu</c>, <c>generic-tiff</c>, ...), or
 /// <c>picture</c>.</param>
 /// <param name="Width">Pixels per row of level 0.</param>
@@ -26,4 +26,7 @@ public sealed record SlideInfo(string Format, long Width, long Height, Resolutio
 
     /// <summary>Gets whether the file stores the four inks of a printer, and not red, green and blue.</summary>
     internal bool IsCmyk { get; init; }
+
+    /// <inheritdoc cref="SlideDescription.Device"/>
+    internal string Device { get; init; } = "";
 }

@@ -30,7 +30,7 @@ public static class StudyChecker
         {
             Sites = sites,
             AllowsExact = policy is null || SiteMetrics.AllowExactTotals(policy.Metrics),
-            SlideNotes = cohorts.Exists(c => !c.Slides.IsEmpty) ? [RosterRows.Summarise(cohorts), .. shared.ListWarnings()] : [],
+            SlideNotes = cohorts.Exists(c => !c.Slides.IsEmpty) ? [.. DescribeSlides(protocol, cohorts), .. shared.ListWarnings()] : [],
             Policy = policy is null ? null
                 : PolicyFindings.Of(policy, protocol, sites, isBinding: policyFile is not null || reading.IsDeployed is true),
             OutcomeWarning = LeakWarning.Of(protocol, [.. patients.Select(p => (p.Values, p.OutcomeValue, p.OutcomeTime))],
@@ -40,6 +40,14 @@ public static class StudyChecker
             Forecasts = PrivacyAudit.ForecastNoise(protocol, audited),
             Faults = faults,
         };
+    }
+
+    private static IEnumerable<string> DescribeSlides(StudyProtocol protocol, List<Cohort> cohorts)
+    {
+        var review = new SlideReview(protocol, cohorts);
+        yield return string.Join(' ', review.ListNotes().Prepend(RosterRows.Summarise(cohorts)));
+        foreach (var warning in review.ListWarnings())
+            yield return $"Warning: {warning}";
     }
 
     private static IEnumerable<(SiteId Site, LamellaException Fault)> ContractFaults(StudyProtocol protocol, List<SiteCheckResult> sites)

@@ -16,7 +16,7 @@ public sealed record StudyFindings(ProtocolReading Reading)
     /// <summary>Gets the warning of predictors that give away the outcome; null for none.</summary>
     public string? OutcomeWarning { get; init; }
 
-    /// <summary>Gets the number of slides, and the warnings of slides that count twice.</summary>
+    /// <summary>Gets the number of slides, and the warnings of shortcuts and of slides that count twice.</summary>
     internal IReadOnlyList<string> SlideNotes { get; init; } = [];
 
     /// <summary>Gets the review of each clinical predictor; empty without data.</summary>

@@ -58,6 +58,8 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
             ProtocolSha256 = study.ProtocolSha256,
             Shortcuts = new ShortcutModels(protocol, data).Summarise(),
         };
+        var cohorts = data.Values.First().Sites.Select(site => site.Cohort).ToList();
+        var shortcuts = new SlideReview(protocol, cohorts).FindShortcuts();
         var model = new ReportModel
         {
             Protocol = protocol,
@@ -66,7 +68,10 @@ internal sealed class StudyWriter(Study study, SimulationOptions options, Output
             Comparisons = comparisons,
             Predictions = predictions,
             Sites = sites,
-            Doubts = [.. SiteDoubts.ListForReport([.. data.Values.First().Sites.Select(s => s.Cohort)])],
+            Doubts = [.. SiteDoubts.ListForReport(cohorts)],
+
+            // The report judges the number of tiles from its totals, as it does between hospitals.
+            SlideShortcuts = [.. shortcuts.Where(shortcut => shortcut.Trait != SlideTrait.TileCount)],
             Scales = data.Values.First().Scale is not { } scale ? ImmutableDictionary<string, (double, double)>.Empty
                 : CovariateLayout.Numbers(protocol).Select((name, i) => (name, (scale.Mean[i], scale.Deviation[i])))
                     .ToImmutableDictionary(s => s.name, s => s.Item2),

@@ -73,6 +73,8 @@ internal static class SiteCheckVerb
             output.WriteLine($"  totals: {EventDescriber.Plain(totals)}");
         foreach (var warning in new[] { result.Warning, found.HeldOutWarning }.OfType<string>())
             output.WriteLine($"  WARNING  {warning}");
+        foreach (var warning in found.SlideWarnings)
+            output.WriteLine($"  WARNING  {EventDescriber.Plain(warning)}");
         foreach (var fault in found.Faults)
             output.WriteLine(EventDescriber.PlainLines($"  PROBLEM  {fault.Code}: {fault.Fault}\n  {fault.Remedy}"));
         if (found.Faults.IsEmpty)

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Lamella.Storage;
 
 /// <summary>
@@ -24,6 +26,10 @@ public sealed record CohortCheck(
 
     /// <summary>Gets the warning that the hospital's held-out patients are too few for the report's figure; null for none.</summary>
     public string? HeldOutWarning { get; init; }
+
+    /// <summary>Gets the warnings that a model may learn something else from the slides than the disease.</summary>
+    [JsonInclude]
+    internal ImmutableArray<string> SlideWarnings { get; init; } = [];
 
     /// <summary>Gets who can be recognised as a training patient; null if it was not measured.</summary>
     public MembershipRisk? Membership { get; init; }

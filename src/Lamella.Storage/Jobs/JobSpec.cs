@@ -218,8 +218,7 @@ public sealed record CheckJob : JobSpec
     public required string MapFile { get; init; }
 
     [JsonIgnore]
-
-    public override IEnumerable<string> Reads => FilesOf(Map);
+    public override IEnumerable<string> Reads => FilesOf(Map).Append(SlideStoreFolder.FindStoreOf(Map.Bags)).OfType<string>();
 
     public StudyProtocol ReadProtocol() => ProtocolEncoding.Decode(JsonSerializer.SerializeToUtf8Bytes(Protocol));
 }

@@ -25,6 +25,5 @@ public abstract record PatientsJob : JobSpec
 
     /// <summary>Gets the slide store that the bags belong to; null if they came from elsewhere.</summary>
     [JsonIgnore]
-    public string? Store => Path.GetFileName(Map.Bags) == SlideStoreFolder.BagsName
-        && Path.GetDirectoryName(Map.Bags) is { Length: > 0 } folder && SlideStoreFolder.IsStore(folder) ? folder : null;
+    public string? Store => SlideStoreFolder.FindStoreOf(Map.Bags);
 }

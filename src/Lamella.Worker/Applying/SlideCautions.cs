@@ -29,7 +29,7 @@ internal static class SlideCautions
 
     /// <summary>Lists all warnings of a result, those about the slides first.</summary>
     public static ImmutableArray<string> ListWarnings(Example patient, bool? isUnlike) =>
-        isUnlike is true ? [patient.SlideWarning ?? Single, .. patient.ClinicalWarnings] : patient.ClinicalWarnings;
+        isUnlike is true ? [patient.SlideWarning ?? Single, .. patient.InputWarnings] : patient.InputWarnings;
 
     private static string Warn(SlideLikeness likeness, double distance)
     {

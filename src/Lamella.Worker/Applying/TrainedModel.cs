@@ -104,13 +104,14 @@ public sealed record TrainedModel(StudyProtocol Protocol, ulong Seed, float[] We
         var tiles = Protocol.Inputs.Bags?.Standardise == Standardisation.Site
             ? Standardiser.FromSums([bags!.Sum(patients.Select(p => p.Id))]) : scales.Bags;
         var inputs = new InputCautions(Protocol, scales.Numbers, map, patients);
-        return (SlideCautions.Judge(this, [.. patients.Zip(inputs.ListForEach(), Prepare)], notes), inputs);
+        var examples = ExtractionCautions.AddTo(patients.Zip(inputs.ListForEach(), Prepare), map.Bags, notes);
+        return (SlideCautions.Judge(this, examples, notes), inputs);
 
         Example Prepare(CohortPatient patient, ImmutableArray<string> warnings)
         {
             var covariates = encoder.Encode(patient, clinical, isTested: true);
             var outcome = new Outcome(patient.OutcomeValue, patient.OutcomeTime);
-            return new Example(patient.Id, covariates, bags?.Of(patient.Id, tiles), outcome) { ClinicalWarnings = warnings };
+            return new Example(patient.Id, covariates, bags?.Of(patient.Id, tiles), outcome) { InputWarnings = warnings };
         }
     }
 

@@ -36,10 +36,11 @@ internal static class StudyTrial
             is { } warning
             && splits.Count > 0)
             splits[0] = splits[0] with { Notes = splits[0].Notes.Add(warning) };
+        var slides = new SlideReview(protocol, patients is null ? [] : [patients]);
         if (patients is { Slides.IsEmpty: false })
         {
             var copies = new SharedSlides(protocol, [patients]).ListWarnings();
-            splits[0] = splits[0] with { Notes = [RosterRows.Summarise([patients]), .. splits[0].Notes, .. copies] };
+            splits[0] = splits[0] with { Notes = [RosterRows.Summarise([patients]), .. slides.ListNotes(), .. splits[0].Notes, .. copies] };
         }
 
         Try(() =>
@@ -64,6 +65,7 @@ internal static class StudyTrial
             MinTrained = trained.Min(),
             Membership = membership,
             Doubts = doubts,
+            SlideWarnings = [.. slides.ListWarnings()],
             HeldOutWarning = patients is null ? null : FigureShortage.OfHeldOut(protocol, [patients], job.AllowsExact).FirstOrDefault(),
         };
 

@@ -28,4 +28,7 @@ public sealed class StoredBag(BagStore store, string patient, int count, int dim
 
     /// <summary>Reads the bag with the tiles' positions and labels.</summary>
     public FeatureBag Load() => store.Load(patient);
+
+    /// <summary>Gets the files of the patient's slides.</summary>
+    internal IReadOnlyList<string> Files => store.GetFiles(patient);
 }

@@ -16,12 +16,12 @@ internal sealed class NewPatients
         (model, predicts) = (TrainedModel.Open(passport), passport.Passport.Predicts);
         (All, var inputs) = model.ReadWithCautions(job.Map, job.MapFile, withoutSlides, cautions);
         cautions.AddRange(inputs.ListForAll(hasOwnMap: false));
-        Warnings = All.ToDictionary(patient => patient.PatientId, patient => patient.ClinicalWarnings);
+        Warnings = All.ToDictionary(patient => patient.PatientId, patient => patient.InputWarnings);
     }
 
     public IReadOnlyList<Example> All { get; }
 
-    /// <summary>Gets what is unusual in each patient's clinical values.</summary>
+    /// <summary>Gets the warnings about each patient's clinical values and slides.</summary>
     public Dictionary<string, ImmutableArray<string>> Warnings { get; }
 
     public PredictionList Predict(CancellationToken cancellation)

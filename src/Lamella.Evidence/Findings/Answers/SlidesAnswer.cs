@@ -18,6 +18,9 @@ internal sealed class SlidesAnswer(StudyProtocol study, StudyComparisons compari
     /// <summary>Gets the clinical columns that the models have dropped.</summary>
     public ImmutableArray<string> Dropped { get; init; } = [];
 
+    /// <inheritdoc cref="ReportModel.SlideShortcuts"/>
+    public ImmutableArray<SlideShortcut> Shortcuts { get; init; } = [];
+
     private ReportedFigure? Effect => figures.Find(FigureKind.SlideRatio) ?? figures.Find(FigureKind.SlideSlope);
 
     private HospitalShare Hospitals => new(difference?.Sites, study);
@@ -87,6 +90,8 @@ internal sealed class SlidesAnswer(StudyProtocol study, StudyComparisons compari
         List<string> sentences = [string.Join(' ', [DescribeEffect(), .. adjustment.Describe()])];
         if (effect.Verdict == VerdictKind.Better && TileCountWarning.Of(figures.Find(FigureKind.TileCount)) is not null)
             sentences.Insert(0, "The slides may add only the amount of tissue, because their number of tiles predicts the outcome too.");
+        if (effect.Verdict == VerdictKind.Better && Shortcuts is [var clearest, ..])
+            sentences.Insert(0, $"This may be an artefact, because {SlideShortcutText.Name(clearest.Trait)} predicts the outcome too.");
         if (DescribeDifference() is { } text)
             sentences.Add($"The difference in {metric} is a less sensitive test. {text}");
         return new ReportAnswer(Question, headline, [.. sentences, .. DescribeHeldOut()], effect.Verdict);

@@ -71,6 +71,9 @@ internal static class StudyWarnings
         if (MergedCodes.FindWarning(results.Protocol, LostCode) is { } ofCodes)
             yield return new(WarningKind.Model, ofCodes) { Brief = "Rare codes may be scored wrongly." };
 
+        foreach (var ofSlides in results.Model.SlideShortcuts)
+            yield return SlideShortcutText.ForReport(ofSlides);
+
         // The totals judge the number of tiles in the same way in a simulation and between hospitals.
         var tiles = figures.Find(FigureKind.TileCount);
         if (TileCountWarning.Of(tiles) is { } byTiles)

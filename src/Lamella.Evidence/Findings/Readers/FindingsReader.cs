@@ -78,8 +78,12 @@ internal abstract class FindingsReader(ResultIndex results)
             OverallInterval95 = totals?.Overall?.GetMetricInterval(),
             Accuracy = new AccuracyAnswer(Protocol, figures).Read(model.Source, groups),
             Together = together with { Sentences = [.. together.Sentences.Take(AnswerSentences)] },
-            Slides = Protocol.Texts.Findings.AnswerSlides(
-                new SlidesAnswer(study, model.Comparisons, figures) { Groups = groups, Dropped = model.DroppedColumns }),
+            Slides = Protocol.Texts.Findings.AnswerSlides(new SlidesAnswer(study, model.Comparisons, figures)
+            {
+                Groups = groups,
+                Dropped = model.DroppedColumns,
+                Shortcuts = model.SlideShortcuts,
+            }),
             Tissue = TissueAnswer.Read(model, IsAtChance),
             Remarks = [.. together.Sentences.Skip(AnswerSentences)],
             Warnings = [.. StudyWarnings.List(results, figures)],

@@ -81,6 +81,9 @@ public sealed record ReportModel
     /// <summary>Gets the doubts about hospitals' columns that a simulation found, as sentences.</summary>
     internal ImmutableArray<string> Doubts { get; init; } = [];
 
+    /// <summary>Gets the traits of slides that go together with the outcome in a simulation, apart from the number of tiles.</summary>
+    internal ImmutableArray<SlideShortcut> SlideShortcuts { get; init; } = [];
+
     /// <summary>Gets the error code of each hospital whose last work for the study failed.</summary>
     internal IReadOnlyDictionary<SiteId, string> Failures { get; init; } = ImmutableDictionary<SiteId, string>.Empty;
 

@@ -100,20 +100,8 @@ internal sealed class LeakSigns(bool isNumber, (double Value, float Outcome, flo
     /// <summary>Gets Spearman's correlation; NaN if one side is constant.</summary>
     private static double RankCorrelation(float[] first, float[] second)
     {
-        var (x, y) = (CentredRanks(first), CentredRanks(second));
+        var x = LinearRankStatistic.Rank(first);
+        var y = LinearRankStatistic.Rank(second);
         return x.Zip(y, (a, b) => a * b).Sum() / Math.Sqrt(x.Sum(a => a * a) * y.Sum(b => b * b));
-    }
-
-    private static double[] CentredRanks(float[] values)
-    {
-        var order = TieGroups.Sort(values, out var starts);
-        var ranks = new double[values.Length];
-        for (var group = 0; group + 1 < starts.Length; group++)
-        {
-            for (var i = starts[group]; i < starts[group + 1]; i++)
-                ranks[order[i]] = (starts[group] + starts[group + 1] - values.Length) / 2.0;
-        }
-
-        return ranks;
     }
 }
