@@ -21,6 +21,11 @@ public static class SlideFeatures
             MicronsPerPixel = own.MicronsPerPixel,
             TileSize = own.TileSize,
         };
+
+        // A store keeps the choice of tiles with which it was made.
+        var stored = SlideStoreFolder.IsStore(store) ? ExtractionContract.Read(Path.Combine(store, SlideStoreFolder.ContractName)) : null;
+        if (stored is not null && stored.ToStudy(dimension: 0).EncodesLike(contract.ToStudy(dimension: 0)))
+            contract = stored;
         contract.Check("the encoder's contract");
         using var builtIn = encoder is null ? ContractEncoder.Open(contract, null, null) : null;
         var job = new ExtractionJob

@@ -44,6 +44,10 @@ public static class SlideStoreFolder
     internal static StudyExtraction? ReadExtraction(string store, int dimension) =>
         ReadContract(Path.Combine(store, ContractName), dimension);
 
+    /// <summary>Gets whether an extraction can copy the features of a store's tiles.</summary>
+    internal static bool CanReuse(string store, StudyExtraction extraction) =>
+        ReadExtraction(store, extraction.Dimension)?.EncodesLike(extraction) is true;
+
     /// <inheritdoc cref="ReadExtraction"/>
     internal static StudyExtraction? ReadContract(string file, int dimension)
     {

@@ -112,7 +112,7 @@ public sealed class QuestionTests : ConsoleTests
     [Fact]
     public async Task Slides_of_another_contract_are_refused_and_an_encoder_in_words_gets_a_warning_at_each_step()
     {
-        var contract = StudyExtraction.BuiltIn.ToFeatureContract();
+        var contract = StudyExtraction.BuiltIn.WithBudget(TileBudget.Earlier).ToFeatureContract();
         foreach (var i in Enumerable.Range(1, 48))
         {
             float[] features = [.. Enumerable.Range(i, contract.Dimension).Select(value => MathF.Sin(value * i))];
@@ -123,7 +123,9 @@ public sealed class QuestionTests : ConsoleTests
         await PutQuestionAsync(Question.Replace("first", "second") + "\nencoder: built-in\nbudget: overnight");
         await AddCohortAsync(Map + "\nbags: bags");
 
-        Assert.Contains("another contract", (await Assert.ThrowsAsync<InvalidOperationException>(() => AnswerAsync("second"))).Message);
+        var refusal = (await Assert.ThrowsAsync<InvalidOperationException>(() => AnswerAsync("second"))).Message;
+        Assert.Contains("up to 10000 random tiles a slide instead of up to 1000 evenly spread", refusal);
+        Assert.Contains($"--contract {Assert.Single(Directory.GetFiles(Site.Stores))}", refusal);
         Assert.Equal(0, Spent);
         Assert.Contains("'Virchow 2', but these slides were extracted with the built-in encoder", await AnswerAsync("first"));
         await ReadAnswerAsync("first");

@@ -61,7 +61,7 @@ public sealed class StudySlidesTests : ConsoleTests
         await AskAsync(extraction);
         await AskAsync(extraction.WithBudget(TileBudget.Thorough), "second");
         Assert.Matches("(?s)Your slides are extracted.*value=\"extracted/tiny-\\w+\" selected", await steward.ReadAsync(Asked));
-        Assert.DoesNotMatch("extracted/tiny|I accept", await steward.ReadAsync("/questions/second"));
+        Assert.DoesNotMatch("value=\"extracted/tiny|I accept", await steward.ReadAsync("/questions/second"));
     }
 
     [Fact]

@@ -35,14 +35,10 @@ internal static class EncoderContractVerb
             Description = "Minimum share of tissue in a tile.",
             DefaultValueFactory = _ => defaults.MinimumTissue
         };
-        var most = new Option<int>("--max-tiles")
-        {
-            Description = "Maximum number of tiles per slide, drawn at random; 0 for all.",
-            DefaultValueFactory = _ => defaults.MaxTiles
-        };
+        var most = new Option<int?>("--max-tiles") { Description = "Maximum number of tiles per slide, drawn at random; 0 for all." };
         var budget = new Option<string?>("--budget")
         {
-            Description = "Sets the tiles instead of --max-tiles. "
+            Description = $"Sets the tiles instead of --max-tiles. Default: {TileBudget.Default.Name}. "
                 + string.Join(' ', TileBudget.All.Select(choice => $"{choice.Name}: {choice.Description}"))
         };
         budget.AcceptOnlyFromAmong([.. TileBudget.All.Select(choice => choice.Name)]);
@@ -80,13 +76,13 @@ internal static class EncoderContractVerb
                     ?? (registered?.Like is { } like ? KnownEncoder.Find(like).TileSize : defaults.TileSize),
                 Tissue = parsed.GetValue(tissue),
                 MinimumTissue = parsed.GetValue(minimum),
-                MaxTiles = parsed.GetValue(most),
                 Seed = parsed.GetValue(seed),
                 NormaliseTo = parsed.GetValue(normalise) ? StainMatrix.Reference : null,
                 LeaveOut = parsed.GetResult(leaveOut) is { Implicit: false, Tokens.Count: 0 } ? [] : parsed.GetValue(leaveOut),
             };
-            if (TileBudget.Find(parsed.GetValue(budget)) is { } chosen)
-                contract = contract.WithBudget(chosen);
+            contract = parsed.GetValue(most) is { } maxTiles
+                ? contract with { MaxTiles = maxTiles }
+                : contract.WithBudget(TileBudget.Find(parsed.GetValue(budget)) ?? TileBudget.Default);
             contract.Check("these options");
             var path = parsed.GetRequiredValue(output);
             if (Path.Exists(path))

@@ -7,8 +7,8 @@ internal sealed class SlideArguments
     private readonly Option<string?> contract =
         new("--contract")
         {
-            Description = "The study's extraction contract. Default: that of the store; for a new store the built-in encoder, tiles of "
-                + "112 um at 0.5 um/px."
+            Description = "The study's extraction contract. Default: that of the store; for a new store the built-in encoder, with "
+                + $"{StudyExtraction.BuiltIn.DescribeTiles()}."
         };
     private readonly Option<double?> mpp =
         new("--mpp") { Description = "Micrometres per pixel for slides that do not state it. Without it, such slides are refused." };

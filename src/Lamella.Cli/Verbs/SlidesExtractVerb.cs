@@ -25,6 +25,11 @@ internal static class SlidesExtractVerb
             Description = "File with the settings of the hospital's cluster, like a site's site.json. The workers then run there.",
         };
         var policy = new PolicyOption();
+        policy.Description += " With a site's folder, slides of patients who have withdrawn consent there are not encoded.";
+        var reuse = new Option<string?>("--reuse")
+        {
+            Description = "Another store with the same encoder and size of tiles. The tiles that it has are not encoded again.",
+        };
         var scratch = new Option<string?>("--scratch")
         {
             Description = "Folder for the slides of an archive while they are extracted. Default: the folder that contains the store.",
@@ -39,12 +44,15 @@ internal static class SlidesExtractVerb
         command.Add(policy);
         command.Add(scratch);
         command.Add(json);
+        command.Add(reuse);
         command.SetAction(async (parsed, cancellation) =>
         {
             var (folder, archives) = (parsed.GetRequiredValue(output), policy.Read(parsed));
             var job = arguments.Job(parsed, folder, archives);
             if (job.Archive is not null)
                 job = job with { Scratch = FetchFolder.For(folder, parsed.GetValue(scratch)) };
+            if (parsed.GetValue(reuse) is { } other)
+                job = job with { ReusedStores = [RequireReusable(other, job)] };
             ExtractionTrial? trial = null;
             var report = await JobProgressBar.ShowAsync("slides", progress => new SlideExtraction(
                 ConfinedWorker.CreateJobs(parsed.GetValue(arguments.Unconfined)), parsed.GetValue(workers),
@@ -70,6 +78,24 @@ internal static class SlidesExtractVerb
             return report.Summary.Unreachable > 0 ? SlideExitCode.TryAgain : 0;
         });
         return command;
+    }
+
+    /// <summary>Gets the full path of a store to reuse, and says why if none of its features fit.</summary>
+    /// <exception cref="LamellaException">The folder is not a store.</exception>
+    private static string RequireReusable(string folder, SlidesJob job)
+    {
+        using var store = SlideStore.OpenForReading(folder);
+        var found = store.ReadContract().ToStudy(dimension: 0);
+        var wanted = (job.ContractFile is { } file ? ExtractionContract.Read(file) : ExtractionContract.Usual).ToStudy(dimension: 0);
+        if (!found.EncodesLike(wanted))
+        {
+            var reason = wanted.NormaliseTo is null
+                ? ContractDifference.Describe(found.ToFeatureContract(), wanted.ToFeatureContract())
+                : "Normalised stains depend on the choice of tiles.";
+            Console.Error.WriteLine($"Warning: the bags in '{folder}' cannot be reused. {reason}");
+        }
+
+        return Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder));
     }
 
     /// <exception cref="LamellaException">The file has no settings of a cluster.</exception>

@@ -19,6 +19,8 @@ internal sealed record StudyExtraction
         Encoder = BuiltInName,
         Licence = "Apache-2.0",
         EncoderSha256 = BuiltInId,
+        MaxTiles = TileBudget.Default.MaxTiles,
+        Sampling = TileBudget.Default.Sampling,
         Dimension = BuiltInDimension,
         Tissue = "adaptive",
         LeaveOut = ["blur", "ink"],
@@ -86,6 +88,14 @@ internal sealed record StudyExtraction
 
     /// <summary>Gets the same extraction with the tiles of a budget.</summary>
     public StudyExtraction WithBudget(TileBudget budget) => this with { MaxTiles = budget.MaxTiles, Sampling = budget.Sampling };
+
+    /// <summary>
+    /// Gets whether a tile has the same features in both extractions, whichever tiles they choose. Normalised stains depend on that choice.
+    /// </summary>
+    public bool EncodesLike(StudyExtraction other) =>
+        EncoderSha256 == other.EncoderSha256 && Scaling == other.Scaling && Precision == other.Precision
+        && MicronsPerPixel.Equals(other.MicronsPerPixel) && TileSize == other.TileSize
+        && NormaliseTo is null && other.NormaliseTo is null;
 
     /// <summary>Describes the tiles, as in "up to 1,000 tiles a slide, of 224 px at 0.5 µm/px".</summary>
     public string DescribeTiles()

@@ -13,6 +13,12 @@ internal sealed record TileBudget(string Name, int MaxTiles, TileSampling Sampli
 
     public static IReadOnlyList<TileBudget> All { get; } = [Overnight, Thorough];
 
+    /// <summary>Gets the budget of a new extraction for which nobody chooses one, in commands and forms alike.</summary>
+    public static TileBudget Default => Overnight;
+
+    /// <summary>Gets the default of 0.4.0 and earlier, which their stores keep.</summary>
+    public static TileBudget Earlier { get; } = new("earlier", 10_000, TileSampling.Random, "Reads 10,000 tiles of each slide at random.");
+
     /// <summary>Finds a budget by its name; null if none has it.</summary>
     public static TileBudget? Find(string? name) => All.FirstOrDefault(budget => budget.Name == name);
 }

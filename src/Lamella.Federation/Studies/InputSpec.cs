@@ -166,7 +166,11 @@ public sealed record BagInput
             return null;
         var fault = $"The bags have contract {Readable.Hash(contract.Hash())}; the protocol requires {Readable.Hash(ContractSha256)}.";
         if (Extraction is not null)
-            return $"{fault} The study reads slides with the encoder {Extraction.Describe()}.";
+        {
+            var difference = ContractDifference.Describe(contract, Extraction.ToFeatureContract());
+            return $"{fault} {difference} The study reads slides with the encoder {Extraction.Describe()}.";
+        }
+
         if (!contract.Declared)
             return fault;
         return $"{fault} Their declared encoder ({contract.EncoderSha256}), resolution, tile size or preprocessing is not the study's. "

@@ -134,9 +134,9 @@ public sealed class SlideStore : IDisposable
         {
             if (!File.Exists(contractFile))
                 contract.Write(contractFile);
-            else if (Difference(ExtractionContract.Read(contractFile), contract) is { } field)
-                throw new LamellaException(ErrorCodes.ContractMismatch, $"'{folder}' has another contract: {field} differs.",
-                    "Choose another folder with --out.");
+            else if (Difference(ExtractionContract.Read(contractFile), contract) is { } difference)
+                throw new LamellaException(ErrorCodes.ContractMismatch, $"The bags in '{folder}' have another contract. {difference}",
+                    $"Choose another folder with --out. To copy the features that fit, add: --reuse {ShellWord.Quote(folder)}");
             var store = new SlideStore(folder, held);
             foreach (var half in store.CreateFolders().Append(store.PrivateFolder).Append(store.Folder)
                 .SelectMany(f => Directory.EnumerateFiles(f, "*" + DurableFile.TemporaryExtension)))
@@ -251,6 +251,10 @@ public sealed class SlideStore : IDisposable
         }
     }
 
-    private static string? Difference(ExtractionContract one, ExtractionContract other) =>
-        one.ToFeatureContract(1).FirstDifference(other.ToFeatureContract(1));
+    private static string? Difference(ExtractionContract stored, ExtractionContract asked)
+    {
+        var found = stored.ToFeatureContract(dimension: 1);
+        var wanted = asked.ToFeatureContract(dimension: 1);
+        return found == wanted ? null : ContractDifference.Describe(found, wanted);
+    }
 }

@@ -14,7 +14,8 @@ public sealed record ExtractionContract
     public static IReadOnlyList<TileDefect> UsualDefects { get; } = [TileDefect.Blur, TileDefect.Ink];
 
     /// <summary>Gets the settings of new contracts. The defaults of the properties are what a file without their keys means.</summary>
-    public static ExtractionContract Usual { get; } = new() { Tissue = TissueMethod.Adaptive, LeaveOut = UsualDefects };
+    public static ExtractionContract Usual { get; } =
+        new ExtractionContract { Tissue = TissueMethod.Adaptive, LeaveOut = UsualDefects }.WithBudget(TileBudget.Default);
 
     private static readonly QualityOptions Bounds = new();
 

@@ -47,6 +47,12 @@ public sealed record ExtractionJob
     /// <summary>Gets the archive that has the slides; null for a folder.</summary>
     internal ArchiveSource? Archive { get; init; }
 
+    /// <summary>Gets other stores, from which the features of the same tiles are copied.</summary>
+    internal IReadOnlyList<string> ReusedStores { get; init; } = [];
+
+    /// <summary>Gets the ids of the patients who have withdrawn consent, whose slides are not encoded.</summary>
+    internal IReadOnlySet<string> Withdrawn { get; init; } = ImmutableHashSet<string>.Empty;
+
     /// <summary>Finds a slide in the table of patients; null if it is not there, or without a table.</summary>
     /// <param name="file">Path relative to the folder of slides.</param>
     internal SlideMatch? FindInTable(string file) => Archive is not null ? Archive.FindInTable(file)

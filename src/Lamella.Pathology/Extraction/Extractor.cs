@@ -201,7 +201,7 @@ public sealed class Extractor : IDisposable
 
     private void EncodeBatches()
     {
-        var dimension = job.Encoder.Dimension;
+        var encoder = new ReusingEncoder(job);
         tally.Report();
         foreach (var buffer in ordered.GetConsumingEnumerable(stop.Token))
         {
@@ -211,7 +211,7 @@ public sealed class Extractor : IDisposable
                 slide.Started = job.Time.GetTimestamp();
             if (slide.Fault is null && buffer.Count > 0)
             {
-                Encode(buffer, slide, dimension);
+                Encode(buffer, slide, encoder);
                 tally.AddTiles(slide, buffer.Count);
             }
 
@@ -228,11 +228,11 @@ public sealed class Extractor : IDisposable
         stop.Token.ThrowIfCancellationRequested();
     }
 
-    private void Encode(TileBuffer buffer, SlideWork slide, int dimension)
+    private void Encode(TileBuffer buffer, SlideWork slide, ReusingEncoder encoder)
     {
         try
         {
-            job.Encoder.Encode(buffer.Filled, slide.Features.AsSpan(buffer.First * dimension, buffer.Count * dimension));
+            tally.AddCopied(encoder.Encode(buffer));
         }
         catch (LamellaException fault) when (fault.Code == ErrorCodes.FeatureNotFinite)
         {

@@ -11,6 +11,7 @@ internal sealed class SlidePreparer
     private readonly Dictionary<string, SlideRecord> known;
     private readonly HashSet<string> knownInputs;
     private readonly HashSet<string> present;
+    private readonly HashSet<string> withdrawn;
     private readonly Dictionary<string, (string File, string Patient)> used = [];
     private readonly Lazy<HashSet<long>> goneSizes;
     private readonly SlideExaminer examiner;
@@ -30,6 +31,10 @@ internal sealed class SlidePreparer
         namesakes = new DuplicateNameCheck(job, files, known.Values);
         contract = job.Contract.ToFeatureContract(job.Encoder.Dimension).Hash();
         Bytes = files.Sum(GetBytes);
+
+        // The store remembers withdrawals, for a later command that knows no site.
+        var remembered = known.Values.Where(row => row.Has(FindingCodes.Withdrawn)).Select(row => row.Patient);
+        withdrawn = job.Withdrawn.Concat(remembered).ToHashSet(ComposedText.Comparer);
     }
 
     /// <summary>Gets the size of all slides in bytes, for estimates.</summary>
@@ -47,6 +52,8 @@ internal sealed class SlidePreparer
     /// </summary>
     public bool IsNew(string file)
     {
+        if (IsWithdrawn(file))
+            return false;
         var (bytes, changed) = Facts(file);
         if (known.GetValueOrDefault(FullName(file)) is not { } before)
             return !goneSizes.Value.Contains(bytes);
@@ -62,7 +69,7 @@ internal sealed class SlidePreparer
     /// <summary>Returns true if a slide of an archive must be fetched before <see cref="Prepare"/>.</summary>
     public bool NeedsFile(string file)
     {
-        if (IsExcluded(file))
+        if (IsExcluded(file) || IsWithdrawn(file))
             return false;
 
         // Only the slide can show its stain, that it names another patient than the table, or that a damaged one was replaced.
@@ -170,6 +177,13 @@ internal sealed class SlidePreparer
                 PatientPseudonym = record.PatientPseudonym
             }, examined: null, kept: true, job.Encoder.Dimension)
             { Replaces = Renamed(record) };
+        // A bag that is still valid was kept above, because approvals cover it. Studies leave its patient out.
+        if (IsWithdrawn(file) && !IsExcluded(file))
+        {
+            record = record with { Verdict = SlideVerdict.Refused, Findings = [PatientFindings.Withdrawn], Inputs = "" };
+            return new SlideWork(record, examined: null, kept: false, job.Encoder.Dimension) { Before = before };
+        }
+
         var examined = examiner.Examine(file, digest, cancellationToken);
         record = WithPatientFinding(record with
         {
@@ -320,6 +334,8 @@ internal sealed class SlidePreparer
     /// <summary>Returns true if a row's slide is still on disk, or is among those that this run takes from an archive.</summary>
     private bool Exists(SlideRecord old) =>
         File.Exists(old.File) || (job.Archive is { } archive && archive.Lists(old.File) && !archive.HasDropped(old.File));
+
+    private bool IsWithdrawn(string file) => withdrawn.Count > 0 && withdrawn.Contains(PatientOf(file));
 
     private bool IsInArchiveOnly(string file) => job.Archive is { } archive && archive.Locate(file) is null;
 

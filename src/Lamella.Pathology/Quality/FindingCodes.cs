@@ -114,6 +114,9 @@ public static class FindingCodes
     /// <summary>The clinical table has no patient for the slide.</summary>
     public const string NoPatient = "no-patient";
 
+    /// <summary>The slide's patient has withdrawn consent.</summary>
+    internal const string Withdrawn = "withdrawn";
+
     /// <summary>The encoder returned numbers that are not finite for a tile.</summary>
     public const string NotFinite = "not-finite";
 }

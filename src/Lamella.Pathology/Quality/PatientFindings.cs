@@ -13,6 +13,9 @@ internal static class PatientFindings
     private static readonly Finding Dropped = new(FindingCodes.NoPatient, SlideVerdict.Warning, "The archive no longer lists this slide "
         + "under the patient's identifier, so studies do not use it. If that is wrong, have the archive corrected, and extract again.");
 
+    public static Finding Withdrawn { get; } =
+        new(FindingCodes.Withdrawn, SlideVerdict.Refused, "The patient has withdrawn consent, so the slide is not encoded.");
+
     /// <summary>Adds the finding for a slide without a patient, or removes an earlier one.</summary>
     /// <param name="isMissing">True if there is a table, but no patient for the slide.</param>
     /// <param name="isAmbiguous">True if the reason is another slide of the same name.</param>

@@ -91,9 +91,13 @@ internal static class AnswerDrafter
     }
 
     /// <summary>Answers have only a contract's hash, by which the built-in encoder's usual settings can be recognised.</summary>
-    private static StudyExtraction? RecogniseBuiltIn(ExtractedSlides? slides) => TileBudget.All
-        .Select(StudyExtraction.BuiltIn.WithBudget).Append(StudyExtraction.BuiltIn)
-        .FirstOrDefault(usual => usual.ContractSha256 == slides?.Contract);
+    private static StudyExtraction? RecogniseBuiltIn(ExtractedSlides? slides)
+    {
+        var usual = from budget in TileBudget.All.Append(TileBudget.Earlier)
+                    from tissue in ContractWords.TissueMethods
+                    select StudyExtraction.BuiltIn.WithBudget(budget) with { Tissue = tissue };
+        return usual.FirstOrDefault(extraction => extraction.ContractSha256 == slides?.Contract);
+    }
 
     private static IEnumerable<string> WarnOfEncoder(StudyQuestion question, Feasibility found)
     {

@@ -183,7 +183,7 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
 
     /// <param name="trained">The patients who trained the model that the study tests, and so are left out.</param>
     /// <exception cref="LamellaException">The worker cannot run.</exception>
-    internal Task<CohortCheck> CheckAsync(StudyProtocol protocol, SiteId site, SiteCohort cohort, TrainedPatients? trained,
+    internal async Task<CohortCheck> CheckAsync(StudyProtocol protocol, SiteId site, SiteCohort cohort, TrainedPatients? trained,
         CancellationToken cancellation)
     {
         var job = new CheckJob
@@ -195,17 +195,31 @@ public sealed class CohortService(SiteFolder folder, IExecutor executor)
             Trained = trained,
             AllowsExact = SiteMetrics.AllowExactTotals(new PolicyFile(folder.Policy).ReadLastValid()?.Metrics ?? []),
         };
-        return Questions.AskAsync(job, result => result.Check is { } check && WorkerResultValidator.IsValid(check) ? check : null, null,
-            cancellation);
+        var found = await Questions.AskAsync(job,
+            result => result.Check is { } check && WorkerResultValidator.IsValid(check) ? check : null, null, cancellation);
+        if (protocol.Inputs.Bags?.Extraction is not { } extraction
+            || found.Faults.FirstOrDefault(fault => fault.Code == ErrorCodes.ContractMismatch) is not { } mismatch)
+            return found;
+        var remedy = new StudyContractFile(folder, extraction).PrepareRemedy(cohort);
+        return found with { Faults = found.Faults.Replace(mismatch, mismatch with { Remedy = remedy }) };
     }
 
     /// <summary>Counts a cohort's patients for a question, exactly.</summary>
     /// <exception cref="LamellaException">The data are invalid, or the worker cannot run.</exception>
-    internal Task<CountResult> CountAsync(StudyQuestion question, SiteId site, SiteCohort cohort, EarlierPatients? earlier,
-        CancellationToken cancellation) =>
-        Questions.AskAsync(new CountJob(question.Encode(), site, cohort.ToMap(), earlier),
-            result => JobAnswers.Count.Read(result) is { Counts: not null, Doubts.IsDefault: false } found
-                && found.Counts.Fits(question) ? found : null, null, cancellation);
+    internal async Task<CountResult> CountAsync(StudyQuestion question, SiteId site, SiteCohort cohort, EarlierPatients? earlier,
+        CancellationToken cancellation)
+    {
+        try
+        {
+            return await Questions.AskAsync(new CountJob(question.Encode(), site, cohort.ToMap(), earlier),
+                result => JobAnswers.Count.Read(result) is { Counts: not null, Doubts.IsDefault: false } found
+                    && found.Counts.Fits(question) ? found : null, null, cancellation);
+        }
+        catch (LamellaException fault) when (fault.Code == ErrorCodes.ContractMismatch && question.Extraction is { } extraction)
+        {
+            throw new LamellaException(fault.Code, fault.Fault, new StudyContractFile(folder, extraction).PrepareRemedy(cohort), fault);
+        }
+    }
 
     /// <summary>Applies a trained model to a cohort.</summary>
     /// <param name="study">The model's study, if this federation had it.</param>

@@ -70,6 +70,16 @@ public sealed record SlidesJob : JobSpec
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal bool IsTrial { get; init; }
 
+    /// <summary>Gets other stores, from which the features of the same tiles are copied; null for none.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyList<string>? ReusedStores { get; init; }
+
+    /// <summary>Gets the ids of the patients who have withdrawn consent; null for none.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyList<string>? Withdrawn { get; init; }
+
     /// <summary>Gets the file of the given contract, or else that of an existing store; null for the default contract.</summary>
     internal string? ContractFile => Contract
         ?? (Store is { } store && SlideStoreFolder.IsStore(store) ? Path.Combine(store, SlideStoreFolder.ContractName) : null);
@@ -83,7 +93,7 @@ public sealed record SlidesJob : JobSpec
     [JsonIgnore]
 
     public override IEnumerable<string> Reads =>
-        new[] { Archive is null ? Slides : null, Encoders, Contract, Overrides, Table, Regions }.OfType<string>();
+        new[] { Archive is null ? Slides : null, Encoders, Contract, Overrides, Table, Regions }.OfType<string>().Concat(ReusedStores ?? []);
 
     [JsonIgnore]
 

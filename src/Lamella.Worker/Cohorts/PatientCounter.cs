@@ -25,10 +25,10 @@ internal static class PatientCounter
     {
         var store = BagStore.Open(map.Bags, new BagStoreOptions { Reading = BagReadOptions.Of(map) });
         var contract = store.RequireOneContract([.. store.Patients.Take(1)]);
-        if (asked?.ToFeatureContract().FirstDifference(contract) is { } field)
+        if (asked?.ToFeatureContract() is { } wanted && wanted.Hash() != contract.Hash())
             throw new LamellaException(ErrorCodes.ContractMismatch,
-                $"These slides have another contract than the question: the {field} differs. It sets the encoder {asked.Describe()}.",
-                "Open the question in the hospital's console, and choose 'Extract for this study'. Or answer without slides.");
+                $"These slides have another contract than the question. {ContractDifference.Describe(contract, wanted)}",
+                "Extract them as the question sets it, or answer without slides.");
         return (new ExtractedSlides(contract.Hash(), contract.Dimension, store.HasTiles()), contract.EncoderSha256);
     }
 }

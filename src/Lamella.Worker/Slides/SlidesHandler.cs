@@ -23,6 +23,8 @@ internal static class SlidesHandler
             AllowsUnusedRegions = asked.AllowsUnusedRegions,
             TruthClass = asked.TruthClass,
             Readers = asked.Readers,
+            ReusedStores = asked.ReusedStores ?? [],
+            Withdrawn = (asked.Withdrawn ?? []).ToHashSet(ComposedText.Comparer),
             Progress = new Reporter(progress),
         };
 

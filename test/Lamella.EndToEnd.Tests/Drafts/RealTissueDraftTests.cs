@@ -46,7 +46,7 @@ public sealed class RealTissueDraftTests : DraftTests
 
     private async Task AssertPassportPreparesSlideAsync(string results)
     {
-        const string Extraction = @"Encoder: built-in \(licence: Apache-2.0\) in float32; up to 10,000 tiles.*224\spx at 0.5";
+        const string Extraction = @"Encoder: built-in \(licence: Apache-2.0\) in float32; up to 1,000 tiles.*224\spx at 0.5";
         var passport = Path.Combine(results, "passport");
         Assert.Matches(Extraction, await File.ReadAllTextAsync(Path.Combine(results, "report.html")));
         Assert.Matches(Extraction, await File.ReadAllTextAsync(Path.Combine(passport, "card.html")));

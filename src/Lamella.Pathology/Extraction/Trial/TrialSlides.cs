@@ -74,7 +74,8 @@ internal static class TrialSlides
         archive.Folder.Release(request);
     }
 
-    private static bool IsExcluded(ExtractionJob job, string file) => job.Overrides.Find(file) is { Exclude: true };
+    private static bool IsExcluded(ExtractionJob job, string file) => job.Overrides.Find(file) is { Exclude: true }
+        || (job.Withdrawn.Count > 0 && job.FindInTable(file) is { } match && job.Withdrawn.Contains(match.Patient));
 
     private static IEnumerable<T[]> Divide<T>(T[] items, int maxGroups)
     {

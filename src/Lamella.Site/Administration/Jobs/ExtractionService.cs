@@ -80,13 +80,15 @@ internal sealed class ExtractionService(DataFolder data, SiteFolder folder, Site
             + (done.Unreachable > 0 ? $" Start it again for {Counted(done.Unreachable, "unreachable slide")}." : "");
     }
 
-    /// <summary>Gives a job the cores that the policy allows, and its encoder if that came with a study.</summary>
+    /// <summary>Gives a job the cores that the policy allows, an encoder that came with a study, and the features that exist.</summary>
     private SlidesJob Equip(SlidesJob job)
     {
         var contract = job.ContractFile is { } file ? SlideStoreFolder.ReadContract(file, dimension: 0) : null;
         var registry = contract is null ? null : folder.FindRegistry(contract.EncoderSha256);
         var cores = policies.GetMaxCores();
-        return job with { Readers = cores, Threads = cores, Encoders = registry ?? job.Encoders };
+        var others = data.List().Bags.Select(data.PathOf).Where(store => store != job.Store);
+        var reused = others.Where(store => SlideStoreFolder.CanReuse(store, contract ?? StudyExtraction.BuiltIn));
+        return job with { Readers = cores, Threads = cores, Encoders = registry ?? job.Encoders, ReusedStores = [.. reused] };
     }
 
     private SiteJob Add(SavedExtraction extraction, bool isTried = false)

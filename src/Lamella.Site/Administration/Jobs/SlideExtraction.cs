@@ -22,7 +22,7 @@ public sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetting
     /// <summary>Gets what receives the error of a worker that has ended early; the extraction may still finish.</summary>
     public Action<LamellaException> OnWorkerFailed { get; init; } = _ => { };
 
-    /// <summary>Gets the file of the policy that names the archives.</summary>
+    /// <summary>Gets the file of the policy that names the archives. If it is a site's, that site's withdrawals apply.</summary>
     internal string? Policy { get; init; }
 
     /// <summary>Gets what receives the estimate before an extraction with a registered encoder; null if nobody reads it.</summary>
@@ -35,6 +35,7 @@ public sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetting
     /// <exception cref="LamellaException">The job failed; what was finished is kept.</exception>
     public async Task<SlidesExtracted> ExtractAsync(SlidesJob job, CancellationToken cancellation)
     {
+        job = AddWithdrawals(job);
         if (NeedsTrial(job))
             await TryFirstAsync(job, cancellation);
         var started = time.GetTimestamp();
@@ -47,7 +48,7 @@ public sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetting
     /// <exception cref="LamellaException">The job is invalid, or the cosine is below <see cref="ExtractionTrial.MinCosine"/>.</exception>
     internal async Task<ExtractionTrial> TryAsync(SlidesJob job, CancellationToken cancellation)
     {
-        var trial = job with { IsTrial = true };
+        var trial = AddWithdrawals(job) with { IsTrial = true };
         if (job.Archive is not null)
             return await FetcherProcess.RunAsync(Policy, trial,
                 (fetching, stop) => jobs.AskAsync(fetching, JobAnswers.Trial.Read, OnProgress, stop), cancellation);
@@ -56,6 +57,14 @@ public sealed class SlideExtraction(ConfinedJobs jobs, int count, ClusterSetting
 
         // Workers on one machine share its cores, but each job of a cluster has its own.
         return cluster is null ? found : found with { Time = found.Time / Math.Clamp(found.Slides, 1, count) };
+    }
+
+    private SlidesJob AddWithdrawals(SlidesJob job)
+    {
+        if (Path.GetDirectoryName(Policy) is not { } folder || !Directory.Exists(Path.Combine(folder, SiteFolder.IdentityName)))
+            return job;
+        var withdrawn = new CohortStore(new SiteFolder(folder)).ListExcluded();
+        return withdrawn.IsEmpty ? job : job with { Withdrawn = [.. withdrawn.Order(StringComparer.Ordinal)] };
     }
 
     /// <summary>The built-in encoder is so fast that its progress gives an estimate sooner than a trial.</summary>

@@ -19,6 +19,7 @@ internal sealed class StudySlidesService(SiteHost host, QuestionService question
         var slides = new StudySlides(extraction, [.. finished, .. stores.ListPlainFolders()])
         {
             Store = finished.FirstOrDefault(),
+            Misfits = [.. stores.DescribeOthers(extraction)],
             LacksEncoder = !encoders.Has(extraction),
             Wanted = encoders.ListWanted(extraction),
             Job = stores.FindLastJob(extraction),

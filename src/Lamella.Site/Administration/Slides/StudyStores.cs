@@ -28,21 +28,36 @@ internal sealed class StudyStores(DataFolder data, SiteFolder folder, Extraction
                    select name];
     }
 
+    /// <summary>Says of each store with another contract why it does not fit, and whether its features are copied.</summary>
+    public IEnumerable<string> DescribeOthers(StudyExtraction extraction)
+    {
+        foreach (var name in ListAll())
+        {
+            var own = SlideStoreFolder.ReadExtraction(data.PathOf(name), extraction.Dimension);
+            if (own is null || own.ContractSha256 == extraction.ContractSha256)
+                continue;
+            var difference = ContractDifference.Describe(own.ToFeatureContract(), extraction.ToFeatureContract());
+            var reuse = own.EncodesLike(extraction) ? " Their tiles are not encoded again, so the estimated time may be too long." : "";
+            yield return $"The slides in '{name}' do not fit. {PrintableText.Of(difference)}{reuse}";
+        }
+    }
+
     /// <summary>Finds the last extraction that was planned here with the contract; null for none.</summary>
     public SiteJob? FindLastJob(StudyExtraction extraction) => extractions.List()
-        .Where(saved => saved.Slides.Contract == GetContractFile(extraction)).Select(saved => saved.Job).MaxBy(job => job.Started);
+        .Where(saved => saved.Slides.Contract == new StudyContractFile(folder, extraction).FullName)
+        .Select(saved => saved.Job).MaxBy(job => job.Started);
 
     /// <summary>Writes the contract's file, and adds it and a store to a job.</summary>
     public SlidesJob Plan(StudyExtraction extraction, SlidesJob source)
     {
-        var contract = GetContractFile(extraction);
-        DurableFile.ReplaceText(contract, ContractText.Write(extraction));
+        var contract = new StudyContractFile(folder, extraction);
+        contract.Write();
 
         // All folders of one table share a store. Another table gets its own, because an approved study may read the first.
         var origin = ProtocolEncoding.HashText($"{extraction.ContractSha256}\n{source.Table}");
         var letters = extraction.Encoder.ToLowerInvariant().Replace('.', '-').Take(MaxNameLetters);
         var name = $"{string.Concat(letters)}-{origin[..NameDigits]}".TrimStart('-', '_');
-        return source with { Contract = contract, Store = Path.Combine(folder.Stores, name), CudaRuntime = FindGpu(extraction) };
+        return source with { Contract = contract.FullName, Store = Path.Combine(folder.Stores, name), CudaRuntime = FindGpu(extraction) };
     }
 
     /// <summary>Finds the runtime of this machine's GPU; null if there is none, or the extraction cannot use it.</summary>
@@ -51,6 +66,4 @@ internal sealed class StudyStores(DataFolder data, SiteFolder folder, Extraction
 
     private static bool HasBags(string store) =>
         new DirectoryInfo(SlideStoreFolder.BagsIn(store)) is { Exists: true } bags && bags.EnumerateFiles().Any();
-
-    private string GetContractFile(StudyExtraction extraction) => Path.Combine(folder.Stores, $"{extraction.ContractSha256}.contract");
 }
