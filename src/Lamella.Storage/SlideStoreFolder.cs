@@ -89,6 +89,8 @@ public static class SlideStoreFolder
             .Select(Path.GetExtension).ToHashSet(StringComparer.OrdinalIgnoreCase);
         if (endings.Contains(".npz"))
             return Advise("NumPy archives (.npz)", "numpy.load('NAME.npz')['features']");
+        if (endings.Contains(".h5ad"))
+            return Advise("AnnData files (.h5ad)", "anndata.read_h5ad('NAME.h5ad').to_df().to_numpy()");
         var isZarr = endings.Overlaps([".zarr", ".zgroup", ".zarray"]) || File.Exists(Path.Combine(folder, "zarr.json"));
         return isZarr ? Advise("Zarr arrays", "zarr.open('NAME.zarr')[:]") : null;
 

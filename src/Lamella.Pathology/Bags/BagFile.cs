@@ -76,6 +76,10 @@ public static class BagFile
     /// <inheritdoc cref="IOpenBag.TryIndex"/>
     internal static RowIndex? TryIndex(string path, BagReadOptions options) => Open(path, options, source => source.TryIndex());
 
+    /// <inheritdoc cref="IOpenBag.ReadStatements"/>
+    internal static List<KeyValuePair<string, string>> ReadStatements(string path) =>
+        Open(path, options: null, source => source.ReadStatements());
+
     private static T Open<T>(string path, BagReadOptions? options, Func<IOpenBag, T> use)
     {
         if (!File.Exists(path))

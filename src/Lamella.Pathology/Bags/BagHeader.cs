@@ -25,4 +25,7 @@ public sealed record BagHeader(
 
     /// <summary>Gets whether the tiles can be drawn as a heatmap: their positions are known in some unit.</summary>
     public bool HasPlaces { get => field || HasCoordinates; init; }
+
+    /// <summary>Gets how the file contradicts a declaration that is accepted all the same; null if it agrees.</summary>
+    internal string? Objection { get; init; }
 }

@@ -39,7 +39,7 @@ internal sealed class BagSource : IOpenBag
             HasCoordinates: places is not null && !isEmbedding && PixelsPerUnit(layout) is not null,
             HasTileLabels: layout is BagLayout.Lamella && file.LinkExists("tile_labels"),
             SourceSha256: layout is BagLayout.Lamella ? BagAttributes.Text(file, "source_sha256") : "")
-        { Encoder = stated?.Encoder ?? "", HasPlaces = places == 2UL * (ulong)count };
+        { Encoder = stated?.Encoder ?? "", HasPlaces = places == 2UL * (ulong)count, Objection = stated?.FindObjection(options) };
     }
 
     public BagHeader Header { get; }
@@ -79,6 +79,18 @@ internal sealed class BagSource : IOpenBag
     {
         _ = (ReadCoordinates(), ReadTileLabels(), ReadSlideIndex(), ReadSlides());
         return Header.Contract is null ? null : RowIndexer.TryCreate(features, Header, stream);
+    }
+
+    public List<KeyValuePair<string, string>> ReadStatements()
+    {
+        List<KeyValuePair<string, string>> statements = [.. BagStatements.ReadAttributes(file), .. BagStatements.ReadAttributes(features)];
+        if (file.LinkExists("coords"))
+            statements.AddRange(BagStatements.ReadAttributes(Dataset("coords")));
+
+        // Where a file states no resolution, only the positions show the size of its tiles.
+        if (stated?.Mpp is null && Header.HasPlaces && TileStride.Find(ReadCoordinates(scale: 1)) is { } stride)
+            statements.Add(KeyValuePair.Create(ForeignComparison.Stride, $"{stride}"));
+        return statements;
     }
 
     private int[]? ReadCoordinates() => Header.HasCoordinates ? ReadCoordinates(PixelsPerUnit(Header.Layout)!.Value) : null;

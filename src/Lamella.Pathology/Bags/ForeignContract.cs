@@ -10,7 +10,34 @@ internal sealed partial record ForeignContract(BagLayout Layout, int Dimension, 
     double? Mpp = null)
 {
     // 20x is nominally .5 um/px, but scanners report .499 or .46.
-    private const double MppTolerance = 0.15;
+    public const double MppTolerance = 0.15;
+
+    /// <summary>The preprocessing of a declaration that was drafted from statements which 0.4.0 did not read.</summary>
+    public const string AsStated = "as the files state";
+
+    /// <summary>
+    /// Gets whether the encoder's name is one that 0.4.0 did not read. Maps declared such bags in their own words, and must keep working.
+    /// So a contradiction refuses the bag only under <see cref="AsStated"/>, and is otherwise an objection.
+    /// </summary>
+    private bool HasLaterName { get; init; }
+
+    /// <summary>Reads what slide2vec writes beside a bag that is only an array.</summary>
+    public static ForeignContract ReadBeside(string path, int dimension)
+    {
+        var stated = BagStatements.ReadSidecar(path) ?? [];
+        if (stated.GetValueOrDefault("encoder_name") is not { Length: > 0 } encoder)
+            return new ForeignContract(BagLayout.Clam, dimension);
+
+        // Its versions name a setting either 'requested' or 'target'.
+        double? ReadSetting(string name) =>
+            BagStatements.ToNumber(stated.GetValueOrDefault($"requested_{name}") ?? stated.GetValueOrDefault($"target_{name}"));
+        return new ForeignContract(BagLayout.Clam, dimension, PrintableText.Of(encoder))
+        {
+            Tile = ReadSetting("tile_size_px"),
+            Mpp = ReadSetting("spacing_um"),
+            HasLaterName = true,
+        };
+    }
 
     public static ForeignContract Read(BagLayout layout, IH5Group file, int dimension)
     {
@@ -22,7 +49,12 @@ internal sealed partial record ForeignContract(BagLayout Layout, int Dimension, 
         };
         var encoder = layout is BagLayout.Stamp ? BagAttributes.Text(file, "extractor")
             : BagAttributes.Text(file.Get("features"), "encoder");
-        return new ForeignContract(layout, dimension, PrintableText.Of(encoder), tile, mpp);
+        var stated = new ForeignContract(layout, dimension, PrintableText.Of(encoder), tile, mpp);
+
+        // STAMP's embeddings of slides and patients name their encoder here.
+        if (encoder.Length == 0 && BagAttributes.Text(file, "encoder") is { Length: > 0 } ofSlide)
+            return stated with { Encoder = PrintableText.Of(ofSlide), HasLaterName = true };
+        return stated;
     }
 
     /// <summary>Gets whether two names mean one encoder. Case, punctuation and the hash that STAMP appends do not count.</summary>
@@ -35,7 +67,7 @@ internal sealed partial record ForeignContract(BagLayout Layout, int Dimension, 
         EncoderSha256 = Encoder.Length > 0 ? Encoder : FeatureContract.EncoderToName,
         MicronsPerPixel = Math.Round(Mpp ?? 0, 3),
         TileSize = (int)(Tile ?? 0),
-        Preprocessing = Layout is BagLayout.Trident or BagLayout.Stamp ? $"as {Layout.ToString().ToUpperInvariant()} does" : "unknown",
+        Preprocessing = HasLaterName ? AsStated : NameProgram(),
         Dimension = Dimension,
         Declared = true,
     };
@@ -47,17 +79,37 @@ internal sealed partial record ForeignContract(BagLayout Layout, int Dimension, 
             return null;
         if (declared.Dimension != Dimension)
             throw BagErrors.Differs(path, "dimension", Dimension, declared.Dimension);
+        var binding = HasLaterName && declared.Preprocessing != AsStated ? WithoutLaterStatements() : this;
+        if (binding.FindContradiction(declared, options) is { } found)
+            throw BagErrors.Differs(path, found.Field, found.Stated, found.Declared);
+        return declared with { Declared = true };
+    }
+
+    /// <summary>Gets the <see cref="BagHeader.Objection"/> to a declaration that <see cref="Resolve"/> has accepted.</summary>
+    public string? FindObjection(BagReadOptions options) =>
+        options.Declared is { NamesEncoder: true } declared && FindContradiction(declared, options) is { } found
+            ? $"the {found.Field} {found.Stated}, but {PrintableText.Of($"{found.Declared}")} is declared"
+            : null;
+
+    private (string Field, object Stated, object Declared)? FindContradiction(FeatureContract declared, BagReadOptions options)
+    {
         if (Tile is { } side && declared.TileSize > 0 && (int)side != declared.TileSize)
-            throw BagErrors.Differs(path, "tile size", side, declared.TileSize);
+            return ("tile size", side, declared.TileSize);
         if (Mpp is { } found && declared.MicronsPerPixel > 0 && Math.Abs(found / declared.MicronsPerPixel - 1) > MppTolerance)
-            throw BagErrors.Differs(path, "um/px", Math.Round(found, 3), declared.MicronsPerPixel);
+            return ("um/px", Math.Round(found, 3), declared.MicronsPerPixel);
 
         // A hash of the weights cannot be compared with a name.
         if (!options.AllowsOwnEncoderName && Encoder.Length > 0 && Sha256().IsMatch(Encoder) == Sha256().IsMatch(declared.EncoderSha256)
             && !IsSameEncoder(Encoder, declared.EncoderSha256))
-            throw BagErrors.Differs(path, "encoder", Encoder, declared.EncoderSha256);
-        return declared with { Declared = true };
+            return ("encoder", Encoder, declared.EncoderSha256);
+        return null;
     }
+
+    /// <summary>The tiles of TRIDENT and STAMP were always compared.</summary>
+    private ForeignContract WithoutLaterStatements() => Layout is BagLayout.Clam ? new(Layout, Dimension) : this with { Encoder = "" };
+
+    private string NameProgram() =>
+        Layout is BagLayout.Trident or BagLayout.Stamp ? $"as {Layout.ToString().ToUpperInvariant()} does" : "unknown";
 
     private static (double? Tile, double? Mpp) Trident(IH5Object coords)
     {

@@ -18,4 +18,7 @@ internal interface IOpenBag
 
     /// <summary>Reads the quality of the tiles; empty if the bag does not contain it.</summary>
     ScoredTile[] ReadScores() => [];
+
+    /// <summary>Reads all that the file itself says of how it was made, as texts by name.</summary>
+    List<KeyValuePair<string, string>> ReadStatements() => [];
 }

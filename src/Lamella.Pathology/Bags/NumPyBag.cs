@@ -36,9 +36,13 @@ internal sealed partial class NumPyBag : IOpenBag
         if (file.Length > end)
             throw BagErrors.Unsupported(path, "contains more than one array.");
 
-        stated = new ForeignContract(BagLayout.Clam, dimension);
+        stated = ForeignContract.ReadBeside(path, dimension);
         Header = new BagHeader(path, options.PatientId ?? Path.GetFileNameWithoutExtension(path), stated.Layout, count, dimension,
-            stated.Resolve(path, options), HasCoordinates: false, HasTileLabels: false, SourceSha256: "");
+            stated.Resolve(path, options), HasCoordinates: false, HasTileLabels: false, SourceSha256: "")
+        {
+            Encoder = stated.Encoder,
+            Objection = stated.FindObjection(options),
+        };
     }
 
     public BagHeader Header { get; }

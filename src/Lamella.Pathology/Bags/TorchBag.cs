@@ -15,9 +15,13 @@ internal sealed class TorchBag : IOpenBag
         if (!tensor.Type.IsFloat)
             throw BagErrors.Unsupported(path, $"has features of type {tensor.Type.Name}; supported: floats.");
         var (count, dimension) = BagShape.Of(path, [.. tensor.Shape.Select(side => (ulong)side)]);
-        stated = new ForeignContract(BagLayout.Clam, dimension);
+        stated = ForeignContract.ReadBeside(path, dimension);
         Header = new BagHeader(path, options.PatientId ?? Path.GetFileNameWithoutExtension(path), stated.Layout, count, dimension,
-            stated.Resolve(path, options), HasCoordinates: false, HasTileLabels: false, SourceSha256: "");
+            stated.Resolve(path, options), HasCoordinates: false, HasTileLabels: false, SourceSha256: "")
+        {
+            Encoder = stated.Encoder,
+            Objection = stated.FindObjection(options),
+        };
     }
 
     public BagHeader Header { get; }

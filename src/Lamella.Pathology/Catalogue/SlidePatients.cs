@@ -31,7 +31,7 @@ public sealed class SlidePatients
             spellings.TryAdd(slide, table.Cell(row, slideColumn!));
             if (slide.Length > 0 && id.Length > 0 && !bySlide.TryAdd(slide, id) && bySlide[slide] != id)
                 throw new LamellaException(ErrorCodes.SlideTableInvalid, $"'{table.Map.File}' line {row.Line}: this slide is also listed "
-                    + "for another patient.", "Correct the table, so that each slide has one patient.");
+                    + "for another patient.", SlideOwnerTable.OnePatientRemedy);
         }
 
         paths = new SlidePaths(bySlide);

@@ -3,6 +3,9 @@ namespace Lamella.Pathology;
 /// <summary>Reads the table that links slides to patients.</summary>
 public static class SlideOwnerTable
 {
+    internal const string OnePatientRemedy = "Correct the table, so that each slide has one patient. For a tissue microarray, first export "
+        + "each core as a picture of its own, for example with QuPath.";
+
     /// <summary>
     /// Reads all slides and their patients in file order, before a study selects among them. It is empty if the map has no slide table,
     /// because bags are then named after patients.
@@ -55,7 +58,7 @@ public static class SlideOwnerTable
                 all.Add(new SlideOfPatient(slide, patient));
             else if (owner[slide] != patient)
                 throw new LamellaException(ErrorCodes.PatientContradicts, $"The slide table '{slides.File}' lists a slide for two "
-                    + $"patients, in line {row.Line}.", "Correct the table, so that each slide has one patient.");
+                    + $"patients, in line {row.Line}.", OnePatientRemedy);
         }
 
         return all;

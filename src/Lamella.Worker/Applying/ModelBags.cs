@@ -19,11 +19,21 @@ internal static class ModelBags
                 notes.Add($"Not checked: whether these features are from the study's encoder{used}. The files do not name theirs.");
                 input = input with { ContractSha256 = "" };
             }
+            else if (model.Features is null && input.Extraction is null && stated.Preprocessing == ForeignContract.AsStated
+                && input.GetContractFault(stated) is not null)
+            {
+                // The passport has only a hash, and a study of 0.4.0 declared such files in its own words.
+                notes.Add($"WARNING: these features are from the encoder {stated.EncoderSha256}, and the study declared its own "
+                    + "differently. Ask those who trained the model whether they used the same.");
+                input = input with { ContractSha256 = "" };
+            }
         }
 
         var bags = SiteBags.OpenForPrediction(model.Protocol, new SiteSource(map, mapFile, Folder: "/"), notes);
         if (input.GetContractFault(bags.Contract) is { } fault)
             throw new LamellaException(ErrorCodes.ContractMismatch, fault, DescribeRemedy(model, bags.Contract));
+        if (bags.Contract.Declared)
+            notes.AddRange(ForeignComparison.ListWarnings(bags.Patients.SelectMany(bags.ReadHeaders)).Select(text => $"WARNING: {text}"));
         return bags;
     }
 

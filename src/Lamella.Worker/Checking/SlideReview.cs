@@ -7,7 +7,10 @@ internal sealed class SlideReview(StudyProtocol protocol, IEnumerable<Cohort> co
 
     public List<SlideShortcut> FindShortcuts() => ShortcutCheck.Find(protocol.Task, hospitals.ConvertAll(hospital => hospital.Measure()));
 
-    public IEnumerable<string> ListWarnings() => FindShortcuts().Select(SlideShortcutText.ForCheck);
+    /// <summary>Lists the signs that bags of other programs were made in different ways, within hospitals or between them.</summary>
+    public List<string> CompareBags() => ForeignComparison.ListWarnings(hospitals.SelectMany(hospital => hospital.Bags));
+
+    public IEnumerable<string> ListWarnings() => FindShortcuts().Select(SlideShortcutText.ForCheck).Concat(CompareBags());
 
     /// <summary>Counts the outlined slides, and says what could not be tried.</summary>
     public IEnumerable<string> ListNotes()

@@ -46,6 +46,7 @@ internal sealed class SlideSelection
         var usedOf = Slides.Where(slide => slide.IsUsed).ToLookup(slide => slide.Patient);
         var used = patients.Select(id => usedOf[id].ToList()).ToList();
         var warnings = ReviewMixtures(used.FindAll(own => own.Count > 1), problems);
+        warnings.AddRange(TcgaBarcodes.ListWarnings(used.SelectMany(own => own)));
         if (joined.IsolatesPatients)
             warnings.AddRange(DescribeUnusedGuesses(used.SelectMany(own => own)));
         if (joined.IsStore && Stains.Selects(protocol.Stain) && overall.StainColumnOf.Count == 0)
