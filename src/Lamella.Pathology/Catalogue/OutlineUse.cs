@@ -3,28 +3,11 @@ namespace Lamella.Pathology;
 /// <summary>Finds out whether outlines choose a slide's tissue. Regions that only label tiles are no outlines.</summary>
 internal static class OutlineUse
 {
-    /// <summary>The use of a region does not depend on the slide's size, so the slide stays closed.</summary>
-    private static readonly SlideInfo AnySlide = new(Format: "", int.MaxValue, int.MaxValue, Resolution: null);
-
     /// <summary>Values of <c>--mpp</c> that people give even if every slide states its own.</summary>
     private static readonly double?[] UsualResolutions = [null, 0.25, 0.5];
 
-    /// <summary>Reads it for a slide of an extraction; null if its region file is invalid, which refuses the slide.</summary>
-    public static bool? Read(ExtractionJob job, string file)
-    {
-        try
-        {
-            var regions = SlideRegions.Read(job, AnySlide, file, job.Overrides.Find(file)).All;
-            return regions is not null && regions.Items.Any(region => region.Use is not RegionUse.Annotation);
-        }
-        catch (LamellaException fault) when (fault.Code == ErrorCodes.RegionsInvalid)
-        {
-            return null;
-        }
-    }
-
     /// <summary>
-    /// Gets it for the rows of a store, by slide. Up to 0.4.0, only the hash of a row's inputs records its regions. Such a slide is whole
+    /// Gets the answer for each slide. Up to 0.4.0, only the hash of a row's inputs records its regions. Such a slide is whole
     /// if that hash can be made without any. A slide is missing from the result if its hash proves nothing.
     /// </summary>
     public static Dictionary<string, bool> Recall(IReadOnlyList<(SlideRecord Row, BagHeader Bag)> slides)
@@ -36,7 +19,7 @@ internal static class OutlineUse
         var hasMatch = false;
         foreach (var (row, bag) in slides)
         {
-            if (row.Description?.HasOutlines is { } recorded)
+            if (row.Measures.IsOutlined is { } recorded)
             {
                 known[row.Slide] = recorded;
             }

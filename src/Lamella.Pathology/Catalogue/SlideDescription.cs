@@ -36,9 +36,6 @@ internal sealed record SlideDescription
     /// <summary>Gets a hash of the scanner's model and serial number, which tells the scanners of a hospital apart.</summary>
     public string Device { get; init; } = "";
 
-    /// <summary>Gets whether outlines choose the slide's tissue; null if 0.4.0 or earlier described the slide.</summary>
-    public bool? HasOutlines { get; init; }
-
     /// <summary>Gets the <see cref="Device"/> for what a file states of its scanner.</summary>
     public static string NameDevice(params string?[] stated)
     {

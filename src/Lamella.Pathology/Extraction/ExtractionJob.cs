@@ -72,7 +72,6 @@ public sealed record ExtractionJob
         {
             Name = FindInTable(file)?.Cell ?? known.Name,
             PatientId = Archive?.FindPatientId(file) ?? stated.PatientId,
-            HasOutlines = OutlineUse.Read(this, file),
         };
     }
 

@@ -104,6 +104,7 @@ internal sealed class SlideExaminer(ExtractionJob job, bool measureRate = false)
             // Without a resolution, area and tiles are unknown.
             TissueSquareMillimetres = resolution is null ? null : tissue.TissueSquareMillimetres,
             ScannedArea = slide.Info.ScannedArea,
+            IsOutlined = regions is not null && regions.Items.Any(region => region.Use is not RegionUse.Annotation),
             Cuts = tissue.Mask.CutCount,
             TilesFound = resolution is null ? null : grid.Tiles.Count,
             FocusMedian = sample.Focus,

@@ -166,7 +166,7 @@ internal sealed class SlidePreparer
         before ??= RenamedFrom(record);
         var hasOldRegions = HasOldRegions(before, isOldReading, file);
         if (before is not null && !hasOldRegions && Current(before, record) is { } header)
-            return KeepExisting(before with { File = record.File, Bytes = bytes, Changed = changed }, record, header);
+            return KeepExisting(WithOutlineUse(before, file) with { File = record.File, Bytes = bytes, Changed = changed }, record, header);
         if (before is not null && !hasOldRegions && IsStillRefused(before, record))
             return new SlideWork(before with
             {
@@ -210,12 +210,20 @@ internal sealed class SlidePreparer
     }
 
     /// <summary>
-    /// Returns true if a slide has a region file that an earlier release may have misread. It is examined again, and keeps its bag if the
-    /// tiles and labels are the same.
+    /// Returns true if a slide has a region file that an earlier release may have misread, or whose use it did not record. It is
+    /// examined again, and keeps its bag if the tiles and labels are the same.
     /// </summary>
     private bool HasOldRegions(SlideRecord? before, bool isOldReading, string file) =>
-        job.Archive is null && (isOldReading || before?.Measures.ScannedArea is null)
+        job.Archive is null && (isOldReading || before?.Measures.ScannedArea is null || before.Measures.IsOutlined is null)
         && RegionFiles.Find(job.RegionFolder, file) is not null;
+
+    /// <summary>Completes a row of an earlier release. Without a region file, only the box of an override can outline its slide.</summary>
+    private SlideRecord WithOutlineUse(SlideRecord row, string file)
+    {
+        if (row.Measures.IsOutlined is not null || RegionFiles.Find(job.RegionFolder, file) is not null)
+            return row;
+        return row with { Measures = row.Measures with { IsOutlined = job.Overrides.Find(file)?.Region is not null } };
+    }
 
     /// <summary>Keeps an existing bag. If its patient has changed, the encoding thread updates it.</summary>
     private SlideWork KeepExisting(SlideRecord before, SlideRecord now, BagHeader header)

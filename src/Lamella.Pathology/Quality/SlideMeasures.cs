@@ -24,6 +24,11 @@ public sealed record SlideMeasures
     /// <summary>The part of the slide that was scanned; null if an earlier release examined the slide.</summary>
     public ScannedArea? ScannedArea { get; init; }
 
+    /// <summary>True if outlines decided which tissue was read. Null from 0.4.0 and earlier; see <see cref="OutlineUse"/>.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal bool? IsOutlined { get; init; }
+
     /// <summary>Number of levels, including level 0.</summary>
     public int Levels { get; init; } = 1;
 

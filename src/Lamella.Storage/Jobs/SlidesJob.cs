@@ -93,7 +93,8 @@ public sealed record SlidesJob : JobSpec
     [JsonIgnore]
 
     public override IEnumerable<string> Reads =>
-        new[] { Archive is null ? Slides : null, Encoders, Contract, Overrides, Table, Regions }.OfType<string>().Concat(ReusedStores ?? []);
+        new[] { Archive is null ? Slides : null, Encoders, Contract, Overrides, Table, Regions }.OfType<string>()
+            .Concat(ReusedStores ?? []);
 
     [JsonIgnore]
 

@@ -2,7 +2,7 @@ namespace Lamella.Federation;
 
 /// <summary>
 /// The sum over patients of a value's centred rank times the centred score of the outcome (Hajek and Sidak 1967). It gives Wilcoxon's test
-/// for a class, Spearman's for a number, and the log-rank test for a time.
+/// for a class, Spearman's for a number, and Peto and Peto's for a time.
 /// </summary>
 internal sealed class LinearRankStatistic
 {
@@ -55,17 +55,21 @@ internal sealed class LinearRankStatistic
         return sum;
     }
 
-    /// <summary>Gets log-rank scores: the event minus the Nelson-Aalen hazard up to the patient's time (Peto and Peto 1972).</summary>
+    /// <summary>
+    /// Gets the scores of Peto and Peto (1972): the estimated share of patients who outlive one, minus the share whom that one outlives.
+    /// </summary>
     private static double[] ScoreTimes(float[] events, float[] times)
     {
         var scores = new double[events.Length];
         var atRisk = events.Length;
-        var hazard = 0.0;
+        var survival = 1.0;
         foreach (var tied in Enumerable.Range(0, events.Length).GroupBy(row => times[row]).OrderBy(rows => rows.Key))
         {
-            hazard += tied.Sum(row => (double)events[row]) / atRisk;
+            // The Kaplan-Meier estimate, before and after this time.
+            var before = survival;
+            survival *= 1 - (tied.Sum(row => (double)events[row]) / atRisk);
             foreach (var row in tied)
-                scores[row] = events[row] - hazard;
+                scores[row] = events[row] == 1 ? survival - (1 - before) : survival - 1;
             atRisk -= tied.Count();
         }
 

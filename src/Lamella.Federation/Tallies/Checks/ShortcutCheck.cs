@@ -48,7 +48,7 @@ internal static class ShortcutCheck
         if (observed.Values.All(statistic => statistic <= MinStatistic))
             return [];
 
-        var limit = Math.Max(MinStatistic, FindLimit(candidates, orders) + Rounding);
+        var limit = Math.Max(MinStatistic, FindLimit(candidates, orders, observed.Values.Max()) + Rounding);
         var clearest = candidates.Where(candidate => observed[candidate] > limit)
             .OrderByDescending(candidate => candidate.Hospital is null)
             .ThenByDescending(candidate => observed[candidate])
@@ -98,19 +98,24 @@ internal static class ShortcutCheck
         return Math.Abs(sum) / Math.Sqrt(variance);
     }
 
-    private static double FindLimit(List<Candidate> candidates, int[][] orders)
+    /// <param name="clearest">The largest observed statistic. The shuffling stops once the limit is known to reach it.</param>
+    private static double FindLimit(List<Candidate> candidates, int[][] orders, double clearest)
     {
+        const int Tail = (int)(FalseAlarms * Orders);
+        var reached = 0;
         var random = new RandomStream(seed: 0, "shortcuts", Purposes.Permutation, step: 0);
         var largest = new double[Orders - 1];
-        for (var i = 0; i < largest.Length; i++)
+        for (var i = 0; i < largest.Length && reached < Tail; i++)
         {
             foreach (var order in orders)
                 random.Shuffle(order.AsSpan());
             largest[i] = candidates.Max(candidate => Standardise(candidate, orders));
+            if (largest[i] >= clearest)
+                reached++;
         }
 
         Array.Sort(largest);
-        return largest[^(int)(FalseAlarms * Orders)];
+        return largest[^Tail];
     }
 
     private static SlideShortcut Describe(TaskSpec task, IReadOnlyList<HospitalTraits> hospitals, Candidate candidate)

@@ -77,6 +77,7 @@ internal sealed class ExtractionService(DataFolder data, SiteFolder folder, Site
         };
         var done = (await extraction.ExtractAsync(Equip(job), cancellation)).Summary;
         return $"{Counted(done.Made + done.Kept, "slide")} ready ({done.Made:N0} new), {done.Refused:N0} refused."
+            + (done is { Made: > 0, Tiles: 0 } ? " No tile had to be encoded." : "")
             + (done.Unreachable > 0 ? $" Start it again for {Counted(done.Unreachable, "unreachable slide")}." : "");
     }
 
