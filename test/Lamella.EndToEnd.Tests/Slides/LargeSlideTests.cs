@@ -16,10 +16,12 @@ public sealed class LargeSlideTests : FolderTests
         var built = Stopwatch.GetTimestamp();
         PyramidWriter.Write(PathOf("slides", "large.tif"), Side, Side, new SparseTissue(),
             new PyramidOptions { MicronsPerPixel = 0.5, Threads = 2 });
+        var allTiles = ExtractionContract.Usual with { MaxTiles = 0 };
+        allTiles.Write(PathOf("contract.json"));
         var started = Stopwatch.GetTimestamp();
 
         using var extraction = LamellaProcess.Start("slides", "extract", LamellaCommand.Unconfined,
-            PathOf("slides"), "--out", PathOf("store"), "--json");
+            PathOf("slides"), "--out", PathOf("store"), "--contract", PathOf("contract.json"), "--json");
         var memory = new WorkerMemory(extraction.Id);
         await Eventually.HoldsAsync(
             () =>
